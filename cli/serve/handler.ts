@@ -2,7 +2,7 @@
  * The HTTP request handler, which passes requests to the simulated API server one at a time. Bad input gets a Status
  * error, and neither that nor a client disconnect affects the simulation.
  */
-import { describeColumn } from '../column-descriptions.ts'
+
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { TLSSocket } from 'node:tls'
 import { failure, isStatus, type Status } from '../../engine/api/status.ts'
@@ -14,6 +14,7 @@ import { answerHttp, type HttpFact, ROUTES } from '../../engine/cluster/api-endp
 import { isEgressCall, performEgressCall } from '../../engine/cluster/apiserver-egress.ts'
 import { kubeletDialError, logOptions, logText } from '../../engine/cluster/kubelet-logs.ts'
 import type { World } from '../../engine/cluster/world.ts'
+import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { userOfCertificate } from './certificates.ts'
 import { sendLog } from './logs.ts'

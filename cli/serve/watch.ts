@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/watch.go
  */
-import { describeColumn } from '../column-descriptions.ts'
+
 import type { ServerResponse } from 'node:http'
 import type { Draft } from '../../engine/api/object.ts'
 import { PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
@@ -12,6 +12,7 @@ import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { writeWatchFrame } from '../../engine/apiserver/http/protobuf.ts'
 import { type TransformedEvent, transformWatchEvents } from '../../engine/apiserver/http/transform-watch.ts'
 import { nextEvents, type Watch } from '../../engine/apiserver/watch.ts'
+import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
 
 type OpenedWatch = NonNullable<HttpResponse['watch']>

@@ -44,7 +44,7 @@ export interface Column {
 export type Cell = string | number | boolean | null
 
 /** In hooks, the subresource `''` means the main resource. */
-export interface KindStrategy<T extends KubeObject = KubeObject> {
+export interface KindStrategy<T extends KubeObject = KubeObject, Stored extends KubeObject = T> {
   readonly resource: ResourceName
   /**
    * Runs after decoding and before admission. It must keep references, including nested ones, when nothing changes,
@@ -65,7 +65,7 @@ export interface KindStrategy<T extends KubeObject = KubeObject> {
   /** Converts any served version to the storage version. Absent if there is only one. */
   readonly toStored?: (object: T) => KubeObject
   /** Converts the storage version to the requested one. */
-  readonly fromStored?: (object: T, apiVersion: string) => KubeObject
+  readonly fromStored?: (object: Stored, apiVersion: string) => KubeObject
   /** Validates names. Defaults to a DNS subdomain. */
   readonly nameFormat?: (name: string) => readonly string[]
   /** Metadata is validated only if the rest is valid, and names only as path segments. */
@@ -106,4 +106,6 @@ export interface KindStrategy<T extends KubeObject = KubeObject> {
 /** A type-erased strategy, as the registry holds it. */
 export type AnyStrategy = KindStrategy<KubeObject & Draft>
 
-export const defineKind = <T extends KubeObject>(strategy: KindStrategy<T>): KindStrategy<T> => strategy
+export const defineKind = <T extends KubeObject, Stored extends KubeObject = T>(
+  strategy: KindStrategy<T, Stored>,
+): KindStrategy<T, Stored> => strategy

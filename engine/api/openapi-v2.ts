@@ -4,16 +4,11 @@
  * Upstream: k8s.io/kube-openapi/pkg/schemaconv, pkg/handler
  * Left out: request and response bodies, parameter descriptions, removal of most v3-only constructs from CRD schemas.
  */
-import { openapiDocument } from './openapi.ts'
+import { type OpenApiDocument, openapiDocument } from './openapi.ts'
 import type { ServedKind } from './schema.ts'
 import { allServed } from './schema-table.ts'
 
 type Json = Readonly<Record<string, unknown>>
-
-interface Document {
-  readonly paths: Json
-  readonly components: { readonly schemas: Json }
-}
 
 /** Keywords that are dropped in v2. */
 const V3_ONLY_KEYWORDS: ReadonlySet<string> = new Set(['default', 'nullable'])
@@ -64,8 +59,8 @@ const convertPath = (path: unknown): Json =>
 
 export function openapiV2Document(kinds: readonly ServedKind[] = allServed()): Json {
   const versions = new Map(kinds.map(({ group, version }) => [`${group}/${version}`, [group, version] as const]))
-  const documents = [...versions.values()].map((of) => openapiDocument(...of, kinds) as unknown as Document)
-  const all = (part: (document: Document) => Json) => Object.assign({}, ...documents.map(part)) as Json
+  const documents = [...versions.values()].map((of) => openapiDocument(...of, kinds)!)
+  const all = (part: (document: OpenApiDocument) => Json) => Object.assign({}, ...documents.map(part)) as Json
   return {
     swagger: '2.0',
     info: { title: 'Kubernetes', version: '1.36' },

@@ -12,6 +12,8 @@ import { allServed, joinGroupVersion, subresourceType, typeOf } from './schema-t
 
 type Json = { readonly [name: string]: unknown }
 
+export type OpenApiDocument = Json & { readonly paths: Json; readonly components: { readonly schemas: Json } }
+
 const MACHINERY = 'io.k8s.apimachinery.pkg'
 
 const PREFIXES: Readonly<Record<string, string>> = {
@@ -327,7 +329,7 @@ export function openapiDocument(
   group: string,
   version: string,
   all: readonly ServedKind[] = allServed(),
-): Json | undefined {
+): OpenApiDocument | undefined {
   const kinds = all.filter((kind) => kind.group === group && kind.version === version)
   if (kinds.length === 0) return undefined
   return {

@@ -5,7 +5,7 @@
  */
 import type { Millis } from '../std/time.ts'
 import type { AnyStrategy, Cell, Column } from './kind.ts'
-import type { KubeObject, ResourceName } from './object.ts'
+import type { Draft, KubeObject, ResourceName } from './object.ts'
 
 export interface ColumnDefinition {
   readonly name: string
@@ -48,8 +48,10 @@ const definitionOf = (column: Column, resource: ResourceName, describe?: Describ
   priority: column.wide ? 1 : 0,
 })
 
-export const columnsOf = ({ resource, columns = DEFAULT_COLUMNS }: AnyStrategy, describe?: DescribeColumn): readonly ColumnDefinition[] =>
-  columns.map((column) => definitionOf(column, resource, describe))
+export const columnsOf = (
+  { resource, columns = DEFAULT_COLUMNS }: AnyStrategy,
+  describe?: DescribeColumn,
+): readonly ColumnDefinition[] => columns.map((column) => definitionOf(column, resource, describe))
 
-export const cellsOf = (strategy: AnyStrategy, object: KubeObject, nowUnix: Millis): readonly Cell[] =>
-  strategy.row ? strategy.row(object as never, nowUnix) : defaultRow(object)
+export const cellsOf = (strategy: AnyStrategy, object: KubeObject & Draft, nowUnix: Millis): readonly Cell[] =>
+  strategy.row ? strategy.row(object, nowUnix) : defaultRow(object)

@@ -3,8 +3,8 @@
  * uids independent of unrelated objects.
  */
 
-import { type DescribeColumn } from '../api/table.ts'
 import { type Draft, type KubeObject, keyFor, type ResourceName } from '../api/object.ts'
+import type { DescribeColumn } from '../api/table.ts'
 import type { APIService } from '../api/types.generated.ts'
 import { emptyStore, type Store, timesRemoved } from '../etcd/store.ts'
 import type { At } from '../std/at.ts'

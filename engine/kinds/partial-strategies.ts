@@ -195,10 +195,15 @@ const volumeAttributesClass = {
 
 const toleration = defaulter<DeviceToleration>({ operator: 'Equal' })
 
-const deviceRequest = defaulter<ExactDeviceRequest>(
-  { allocationMode: 'ExactCount', count: ({ allocationMode }) => (allocationMode === 'ExactCount' ? 1 : undefined) },
-  { tolerations: defaultEach(toleration) },
-)
+const allocationDefaults = {
+  allocationMode: 'ExactCount',
+  count: ({ allocationMode }: ExactDeviceRequest | DeviceSubRequest) =>
+    allocationMode === 'ExactCount' ? 1 : undefined,
+} as const
+
+const deviceRequest = defaulter<ExactDeviceRequest>(allocationDefaults, { tolerations: defaultEach(toleration) })
+
+const deviceSubRequest = defaulter<DeviceSubRequest>(allocationDefaults, { tolerations: defaultEach(toleration) })
 
 const claimSpec = defaulter<ResourceClaimSpec>(
   {},
@@ -211,7 +216,7 @@ const claimSpec = defaulter<ResourceClaimSpec>(
             {},
             {
               exactly: deviceRequest,
-              firstAvailable: defaultEach(deviceRequest as unknown as Defaulter<DeviceSubRequest>),
+              firstAvailable: defaultEach(deviceSubRequest),
             },
           ),
         ),

@@ -2,9 +2,10 @@
  * Replays sessions recorded from a real kube-apiserver against the simulated HTTP handler, in process. A session passes
  * if every response matches: status code, headers, body and watch events.
  */
-import { describeColumn } from '../../cli/column-descriptions.ts'
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { describeColumn } from '../../cli/column-descriptions.ts'
 import { loadInstalledDescriptions } from '../../cli/descriptions.ts'
 import type { IncludeObject } from '../../engine/api/table.ts'
 import type { WebhookCall } from '../../engine/apiserver/admission/policies/webhooks.ts'

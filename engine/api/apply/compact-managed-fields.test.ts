@@ -104,8 +104,15 @@ test('the sole manager of an object owns all its fields', () => {
       let expanded: Entries = []
       let compact: Entries = []
       for (const [index, { annotations, ...fields }] of all.entries()) {
-        const metadata = { name: 'a', labels: { of: 'web' }, ...(annotations && { annotations }) }
-        const now = { kind: 'EndpointSlice', metadata, addressType: 'IPv4', ...fields } as unknown as KubeObject
+        const identity = { name: 'a', uid: '', resourceVersion: '', creationTimestamp: '' }
+        const metadata = { ...identity, labels: { of: 'web' }, ...(annotations && { annotations }) }
+        const now = {
+          apiVersion: 'discovery.k8s.io/v1',
+          kind: 'EndpointSlice',
+          metadata,
+          addressType: 'IPv4',
+          ...fields,
+        }
         const time = String(Math.ceil(index / 2))
         expanded = managedAfterUpdate(
           expanded,

@@ -18,7 +18,7 @@ const AGE: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPat
 
 /** The first value at a path; undefined when there is none. */
 export function firstAt(object: KubeObject, path: JsonPath): JsonValue | undefined {
-  const found = findResults(path, object as unknown as JsonValue, { allowMissingKeys: true })
+  const found = findResults(path, object as KubeObject & JsonValue, { allowMissingKeys: true })
   return isJsonPathError(found) ? undefined : found[0]?.[0]
 }
 

@@ -15,7 +15,6 @@ import { hasCondition } from './conditions.ts'
 import { pruneUnknownFields } from './prune.ts'
 import { customShape } from './shape.ts'
 import { customStrategy } from './strategy.ts'
-import type { JsonMap } from './structural.ts'
 import { byPreference } from './versions.ts'
 
 const VERBS = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch']
@@ -144,7 +143,7 @@ export function versionWarnings(
 
 export function hasUnknownFields(kind: CustomKind, object: KubeObject): boolean {
   let hasUnknown = false
-  pruneUnknownFields(object as unknown as JsonMap, schemaOf(kind), () => {
+  pruneUnknownFields({ ...object }, schemaOf(kind), () => {
     hasUnknown = true
   })
   return hasUnknown

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go
  */
 import { goValue } from '../../std/go-value.ts'
-import { jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 import type { FieldError } from '../field-error.ts'
 import type { Draft, KubeObject } from '../object.ts'
 import type { CustomResourceSubresourceScale } from '../types.generated.ts'
@@ -18,7 +18,7 @@ const stepsOf = (path: string): readonly string[] => path.replace(/^\./, '').spl
 export const atPath = (object: KubeObject, path: string): unknown => jsonAtPath(object, ...stepsOf(path))
 
 export const withPath = (object: KubeObject, path: string, value: number): KubeObject =>
-  withJsonAtPath(object as never, stepsOf(path), value) as unknown as KubeObject
+  withJsonAtPath(object as KubeObject & JsonObject, stepsOf(path), value) as KubeObject & JsonObject
 
 const MAX_REPLICAS = 2 ** 31 - 1
 

@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/authz.go
  */
 import type { FunctionTable } from '../../lang/cel/functions.ts'
-import type { TaggedValue, Value } from '../../lang/cel/values.ts'
+import type { TaggedValue } from '../../lang/cel/values.ts'
 
 /** The attributes collected so far. */
 export interface CheckAttributes {
@@ -48,8 +48,8 @@ export const resourceCheckOf = (decide: Decide, attributes: CheckAttributes): Ta
 
 /** A builder method that sets one attribute. */
 const setter =
-  (type: string, name: keyof CheckAttributes) =>
-  ({ is }: TaggedValue, value: Value): TaggedValue => {
+  <Name extends keyof CheckAttributes>(type: string, name: Name) =>
+  ({ is }: TaggedValue, value: CheckAttributes[Name]): TaggedValue => {
     const { asked: attributes, decide } = is as PendingCheck
     return { type, is: { asked: { ...attributes, [name]: value }, decide } }
   }
@@ -68,7 +68,7 @@ export const AUTHORIZER_TABLE: FunctionTable = {
     one: TaggedValue,
     namespace: string,
     name: string,
-  ) => setter(AUTHORIZER, 'account')(one, { namespace, name } as never),
+  ) => setter(AUTHORIZER, 'account')(one, { namespace, name }),
   [`${GROUP}.resource(string): ${RESOURCE}`]: setter(RESOURCE, 'resource'),
   [`${RESOURCE}.subresource(string): ${RESOURCE}`]: setter(RESOURCE, 'subresource'),
   [`${RESOURCE}.namespace(string): ${RESOURCE}`]: setter(RESOURCE, 'namespace'),

@@ -7,7 +7,7 @@ import { internalName } from '../../api/decode-body.ts'
 import type { AnyStrategy } from '../../api/kind.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
-import { cellsOf, columnsOf, type IncludeObject, type DescribeColumn } from '../../api/table.ts'
+import { cellsOf, columnsOf, type DescribeColumn, type IncludeObject } from '../../api/table.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
 import type { ObjectList } from '../request.ts'
 import type { Resource } from '../resources.ts'
@@ -46,7 +46,11 @@ function rowObject(object: KubeObject, include: IncludeObject, apiVersion: strin
   return { object: include === 'Object' ? object : metadataOnly(object, apiVersion) }
 }
 
-function asTable(body: ResponseBody, format: ResponseFormat, { resource, now, include, describeColumn }: TableContext): Draft {
+function asTable(
+  body: ResponseBody,
+  format: ResponseFormat,
+  { resource, now, include, describeColumn }: TableContext,
+): Draft {
   const apiVersion = metaVersion(format)
   const objects = (isList(body) ? body.items : [body]) as readonly (KubeObject & Draft)[]
   const metadata = isList(body) ? body.metadata : { resourceVersion: (body as KubeObject).metadata.resourceVersion }

@@ -7,7 +7,7 @@
 import type { Draft, KubeObject } from '../../api/object.ts'
 import type { TypeName } from '../../api/schema.ts'
 import { isStatus } from '../../api/status.ts'
-import { type IncludeObject, type DescribeColumn } from '../../api/table.ts'
+import type { DescribeColumn, IncludeObject } from '../../api/table.ts'
 import { zeroValueOf } from '../../api/zero-value.ts'
 import type { Store } from '../../etcd/store.ts'
 import type { Millis } from '../../std/time.ts'

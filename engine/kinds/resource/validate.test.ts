@@ -4,16 +4,19 @@ import { validateSlice, validateSliceUpdate } from './resource-slice.ts'
 import { validateClaim, validateClaimUpdate } from './validate.ts'
 import '../../parts/index.ts'
 
-const claim = (devices: DeviceClaim): ResourceClaim =>
-  ({ apiVersion: 'resource.k8s.io/v1', kind: 'ResourceClaim', metadata: { name: 'c' }, spec: { devices } }) as never
+const claim = (devices: DeviceClaim): ResourceClaim => ({
+  apiVersion: 'resource.k8s.io/v1',
+  kind: 'ResourceClaim',
+  metadata: { name: 'c', uid: '', resourceVersion: '', creationTimestamp: '' },
+  spec: { devices },
+})
 
-const slice = (spec: Partial<ResourceSliceSpec>): ResourceSlice =>
-  ({
-    apiVersion: 'resource.k8s.io/v1',
-    kind: 'ResourceSlice',
-    metadata: { name: 's' },
-    spec: { driver: 'gpu.example.com', pool: { name: 'p', generation: 1, resourceSliceCount: 1 }, ...spec },
-  }) as never
+const slice = (spec: Partial<ResourceSliceSpec>): ResourceSlice => ({
+  apiVersion: 'resource.k8s.io/v1',
+  kind: 'ResourceSlice',
+  metadata: { name: 's', uid: '', resourceVersion: '', creationTimestamp: '' },
+  spec: { driver: 'gpu.example.com', pool: { name: 'p', generation: 1, resourceSliceCount: 1 }, ...spec },
+})
 
 const fields = (errors: readonly { readonly field: string }[]): readonly string[] => errors.map(({ field }) => field)
 

@@ -176,4 +176,4 @@ const VERSION: readonly Field[] = [
 ]
 
 export const toInternalVersion = (version: CustomResourceDefinitionVersion): object =>
-  converterFor(VERSION)(version as unknown as Props)
+  converterFor(VERSION)({ ...version })

@@ -24,8 +24,8 @@ const CONDITIONS = `${PREFIX}conditions`
 type V1Autoscaler = AutoscalingV1HorizontalPodAutoscaler
 type Fields = Readonly<Record<string, unknown>>
 
-const omitUndefined = (fields: Fields): Fields =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
+const omitUndefined = <Value>(fields: Readonly<Record<string, Value | undefined>>): Readonly<Record<string, Value>> =>
+  Object.fromEntries(Object.entries(fields).filter((entry): entry is [string, Value] => entry[1] !== undefined))
 
 const typeOfTarget = ({ targetAverageUtilization, targetValue }: Fields): MetricTarget['type'] => {
   if (targetAverageUtilization !== undefined) return 'Utilization'
@@ -152,9 +152,9 @@ function listIn(text: string | undefined): readonly Fields[] {
   return Array.isArray(list) && list.every(isFields) ? list : []
 }
 
-function withAnnotations(object: KubeObject, annotations: Fields): KubeObject['metadata'] {
+function withAnnotations(object: KubeObject, annotations: Readonly<Record<string, string>>): KubeObject['metadata'] {
   const { annotations: _, ...metadata } = object.metadata
-  return Object.keys(annotations).length > 0 ? { ...metadata, annotations: annotations as never } : metadata
+  return Object.keys(annotations).length > 0 ? { ...metadata, annotations } : metadata
 }
 
 export function toV1(hpa: HorizontalPodAutoscaler): V1Autoscaler {
@@ -213,7 +213,7 @@ export function fromV1(old: V1Autoscaler): HorizontalPodAutoscaler {
   return {
     ...old,
     apiVersion: 'autoscaling/v2',
-    metadata: withAnnotations(old as unknown as KubeObject, annotations),
+    metadata: withAnnotations(old, annotations),
     spec: {
       ...spec,
       metrics: [...others, ...(cpu === undefined ? [] : [cpuUtilizationMetric(cpu)])],

@@ -14,17 +14,18 @@ import { defaultAutoscaler } from './defaults.ts'
 import { targetsText } from './table.ts'
 import { validateAutoscaler, validateStatus } from './validate.ts'
 
+type AnyVersion = HorizontalPodAutoscaler | AutoscalingV1HorizontalPodAutoscaler
+
 const V1 = 'autoscaling/v1'
 
-const isV1 = ({ apiVersion }: Pick<KubeObject, 'apiVersion'>): boolean => apiVersion === V1
+const isV1 = (hpa: KubeObject): hpa is AutoscalingV1HorizontalPodAutoscaler => hpa.apiVersion === V1
 
 /** Converts to v2, the storage version. */
-const toStorageVersion = (hpa: HorizontalPodAutoscaler): HorizontalPodAutoscaler =>
-  isV1(hpa) ? fromV1(hpa as unknown as AutoscalingV1HorizontalPodAutoscaler) : hpa
+const toStorageVersion = (hpa: AnyVersion): HorizontalPodAutoscaler => (isV1(hpa) ? fromV1(hpa) : hpa)
 
 /** Converts back to the version of the request. */
-const toRequestVersion = (hpa: HorizontalPodAutoscaler, original: HorizontalPodAutoscaler): HorizontalPodAutoscaler =>
-  isV1(original) ? (toV1(hpa) as unknown as HorizontalPodAutoscaler) : hpa
+const toRequestVersion = (hpa: HorizontalPodAutoscaler, original: AnyVersion): AnyVersion =>
+  isV1(original) ? toV1(hpa) : hpa
 
 const INITIAL_STATUS = { desiredReplicas: 0, currentMetrics: null } as unknown as NonNullable<
   HorizontalPodAutoscaler['status']
@@ -33,11 +34,11 @@ const INITIAL_STATUS = { desiredReplicas: 0, currentMetrics: null } as unknown a
 const targetText = ({ scaleTargetRef: to }: NonNullable<HorizontalPodAutoscaler['spec']>): string =>
   `${to.kind}/${to.name}`
 
-export const horizontalPodAutoscalerKind = defineKind<HorizontalPodAutoscaler>({
+export const horizontalPodAutoscalerKind = defineKind<AnyVersion, HorizontalPodAutoscaler>({
   resource: 'horizontalpodautoscalers.autoscaling',
   defaults: (hpa) => toRequestVersion(defaultAutoscaler(toStorageVersion(hpa)), hpa),
   toStored: toStorageVersion,
-  fromStored: (hpa, apiVersion) => (apiVersion === V1 ? (toV1(hpa) as unknown as HorizontalPodAutoscaler) : hpa),
+  fromStored: (hpa, apiVersion) => (apiVersion === V1 ? toV1(hpa) : hpa),
   prepareCreate: (hpa) => toRequestVersion({ ...toStorageVersion(hpa), status: INITIAL_STATUS }, hpa),
   prepareUpdate: (hpa, old, subresource) =>
     toRequestVersion(preserveSpecOrStatus(toStorageVersion(hpa), toStorageVersion(old), subresource), hpa),

@@ -5,6 +5,7 @@
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimUpdate)
  */
 
+import { withField } from '../../../api/defaulting.ts'
 import { equalJson } from '../../../api/equal.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import { compareAmounts } from '../../../api/quantity-strings.ts'
@@ -38,13 +39,13 @@ function withOldMutableFields(
 ): PersistentVolumeClaimSpec {
   const { spec: resource = NO_SPEC, status } = claim
   const spec = before.storageClassName === undefined ? withoutClass(resource) : resource
-  const named = before.volumeName ? spec : { ...spec, ...(spec.volumeName && { volumeName: undefined }) }
-  if (status?.phase !== 'Bound' || !spec.resources?.requests) return named as PersistentVolumeClaimSpec
+  const named = before.volumeName ? spec : withField(spec, 'volumeName', spec.volumeName ? undefined : spec.volumeName)
+  if (status?.phase !== 'Bound' || !spec.resources?.requests) return named
   const requests = { ...spec.resources.requests, storage: before.resources?.requests?.storage ?? '0' }
   const { volumeAttributesClassName: _, ...rest } = named
   const className = before.volumeAttributesClassName
   const resources = { ...spec.resources, requests }
-  return { ...rest, resources, ...(className !== undefined && { volumeAttributesClassName: className }) } as never
+  return { ...rest, resources, ...(className !== undefined && { volumeAttributesClassName: className }) }
 }
 
 const IMMUTABLE_ERROR =

@@ -63,6 +63,12 @@ test('the table row shows the waiting reason and the restart count', () => {
 })
 
 test('a negative grace period becomes one second on update too', () => {
-  const pod = { metadata: { name: 'p' }, spec: { containers: [], terminationGracePeriodSeconds: -1 } } as never
+  const metadata = { name: 'p', uid: '', resourceVersion: '', creationTimestamp: '' }
+  const pod: Pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata,
+    spec: { containers: [], terminationGracePeriodSeconds: -1 },
+  }
   expect(preparePodUpdate(pod, pod, '').spec?.terminationGracePeriodSeconds).toBe(1)
 })

@@ -200,12 +200,9 @@ export const taint: Check<Taint> = ({ key = '', value = '', effect = '' }, path)
 
 const positive: Check<number> = must((value) => value > 0, 'must be greater than zero')
 
-function minDomains(
-  { minDomains: count, whenUnsatisfiable: action = '' as never }: TopologySpreadConstraint,
-  path: string,
-) {
+function minDomains({ minDomains: count, whenUnsatisfiable: action }: TopologySpreadConstraint, path: string) {
   if (count === undefined) return NO_ERRORS
-  const detail = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action}`
+  const detail = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action ?? ''}`
   return [...positive(count, path), ...(action === 'DoNotSchedule' ? NO_ERRORS : [invalid(path, count, detail)])]
 }
 

@@ -91,7 +91,7 @@ const ONLY_EXISTS =
 
 const WITH_VALUES = ['PriorityClass', 'VolumeAttributesClass']
 
-function values({ operator = '' as never, values: list = [] }: Requirement): readonly FieldError[] {
+function values({ operator, values: list = [] }: Requirement): readonly FieldError[] {
   if (operator === 'In' || operator === 'NotIn') {
     const detail = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"
     return list.length > 0 ? NO_ERRORS : [required(`${FIELD}.values`, detail)]
@@ -100,7 +100,7 @@ function values({ operator = '' as never, values: list = [] }: Requirement): rea
     const detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"
     return list.length === 0 ? NO_ERRORS : [invalid(`${FIELD}.values`, list, detail)]
   }
-  return [invalid(`${FIELD}.operator`, operator, 'not a valid selector operator')]
+  return [invalid(`${FIELD}.operator`, operator ?? '', 'not a valid selector operator')]
 }
 
 function scopeSelector(spec: ResourceQuotaSpec): readonly FieldError[] {

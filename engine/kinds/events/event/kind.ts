@@ -4,15 +4,15 @@
  * Upstream: pkg/apis/events/v1, pkg/apis/core/validation/events.go
  */
 import { defineKind } from '../../../api/kind.ts'
-import type { EventsV1Event } from '../../../api/types.generated.ts'
+import type { Event, EventsV1Event } from '../../../api/types.generated.ts'
 import { eventColumns, eventRow } from '../../core/event/table.ts'
 import { toCoreEvent, toEventsV1 } from './convert.ts'
 import { validateEventsV1, validateEventsV1Update, validateLegacy } from './validate.ts'
 
-export const eventsV1Kind = defineKind<EventsV1Event>({
+export const eventsV1Kind = defineKind<EventsV1Event, Event>({
   resource: 'events.events.k8s.io',
-  toStored: toCoreEvent as never,
-  fromStored: toEventsV1 as never,
+  toStored: toCoreEvent,
+  fromStored: toEventsV1,
   validateFirst: (event, _context, subresource) => (subresource === undefined ? validateLegacy(event) : []),
   validate: validateEventsV1,
   validateUpdate: validateEventsV1Update,

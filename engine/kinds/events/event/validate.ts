@@ -62,7 +62,7 @@ const IMMUTABLE_FIELDS = [
 ] as const
 
 /** Converts a value to the internal form that errors quote, with zero values. */
-const shownAs: Readonly<Record<string, (value: never) => unknown>> = {
+const shownAs: { readonly [Name in keyof Event]?: (value: Event[Name]) => unknown } = {
   involvedObject: (reference = {}) => internalForm('ObjectReference', reference),
   related: (reference) => reference && internalForm('ObjectReference', reference),
   source: (source = {}) => internalForm('EventSource', source),
@@ -72,9 +72,13 @@ const shownAs: Readonly<Record<string, (value: never) => unknown>> = {
   eventTime: (time) => time,
 }
 
-function validateUnchanged(field: (typeof IMMUTABLE_FIELDS)[number], event: Event, old: Event): readonly FieldError[] {
-  const { [field]: show = (text = '') => text } = shownAs
-  const [now, before] = [show(event[field] as never), show(old[field] as never)]
+function validateUnchanged<Name extends (typeof IMMUTABLE_FIELDS)[number]>(
+  field: Name,
+  event: Event,
+  old: Event,
+): readonly FieldError[] {
+  const show = shownAs[field] ?? ((text: unknown = '') => text)
+  const [now, before] = [show(event[field]), show(old[field])]
   return validateImmutableField(REPORTED_NAMES[field] ?? field, now, before)
 }
 

@@ -21,7 +21,7 @@ const defaultApiGroup = <T extends { readonly apiGroup?: string }>(ref: T): T =>
 
 const subject: Defaulter<Subject> = (ref) => (USER_AND_GROUP_KINDS.includes(ref.kind) ? defaultApiGroup(ref) : ref)
 
-const fill = defaulter<RoleBinding>({}, { roleRef: defaultApiGroup, subjects: defaultEach(subject) })
+const referenceDefaults = { roleRef: defaultApiGroup, subjects: defaultEach<Subject>(subject) }
 
 const columns: readonly Column[] = [NAME, text('Role'), AGE, ...['Users', 'Groups', 'ServiceAccounts'].map(wide)]
 
@@ -56,11 +56,11 @@ const binding = <T extends RoleBinding | ClusterRoleBinding>(
 export const roleBindingKind = defineKind<RoleBinding>({
   ...binding<RoleBinding>('rolebindings.rbac.authorization.k8s.io', validateRoleBinding),
   createsOnUpdate: true,
-  defaults: fill,
+  defaults: defaulter<RoleBinding>({}, referenceDefaults),
 })
 
 export const clusterRoleBindingKind = defineKind<ClusterRoleBinding>({
   ...binding<ClusterRoleBinding>('clusterrolebindings.rbac.authorization.k8s.io', validateClusterRoleBinding),
   createsOnUpdate: true,
-  defaults: fill as unknown as Defaulter<ClusterRoleBinding>,
+  defaults: defaulter<ClusterRoleBinding>({}, referenceDefaults),
 })
