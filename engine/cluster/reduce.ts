@@ -16,7 +16,7 @@ import type { World } from './world.ts'
 
 const network = part<typeof import('./traffic.ts')>('network')
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-const userInput = part<typeof import('./terminal/user-input.ts')>('person')
+const userInput = part<typeof import('./terminal/user-input.ts')>('terminal')
 
 function applyFact(world: World, fact: Fact): World {
   switch (fact.type) {

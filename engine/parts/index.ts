@@ -1,5 +1,5 @@
 /** Loads every part. Used by the CLI, the library and the tests. */
-import './person.ts'
+import './terminal.ts'
 import './programs.ts'
 import './network.ts'
 import './host.ts'

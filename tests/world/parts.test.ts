@@ -10,6 +10,6 @@ test('loading modules during a scenario does not change its result', async () =>
   const freshModule = await import('./fixed-scenario.ts')
   const loaded: string[] = []
   const { world } = await withLazyModules(freshModule.fixedScenario, loaded)
-  expect(loaded).toContain('person')
+  expect(loaded).toContain('terminal')
   expect(hashWorld(world)).toBe(hashWorld(fixedScenario().world))
 })

@@ -15,7 +15,7 @@ import type { Exercise } from './exercise.ts'
 import type { Grading } from './grade.ts'
 import { runInSeparateTerminal } from './what-if.ts'
 
-const controlPlane = part<typeof import('../../cluster/control-plane/index.ts')>('control-plane')
+const kubeadm = part<typeof import('../../cluster/presets/kubeadm-presets.ts')>('control-plane')
 
 const TERMINAL = 'main'
 
@@ -28,9 +28,9 @@ export function typeLine(world: World, line: string): World {
 /** A cluster with ready machines and no workloads. */
 function emptyWorld(exercise: Exercise, shape: Omit<ClusterOptions, 'machines'>): World {
   const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
-  if (bare) return controlPlane().bareMachines({ ...shape, workers, ...(controlPlanes && { controlPlanes }) })
+  if (bare) return kubeadm().bareMachines({ ...shape, workers, ...(controlPlanes && { controlPlanes }) })
   if (controlPlanes > 0)
-    return controlPlane().stackedCluster({ ...shape, controlPlanes, workers, ...(version && { version }) })
+    return kubeadm().stackedCluster({ ...shape, controlPlanes, workers, ...(version && { version }) })
   const make = cloud ? bareCloudCluster : newCluster
   return settle(make({ ...shape, machines: nodes(workers) }), minutes(5))
 }

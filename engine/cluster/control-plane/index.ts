@@ -1,7 +1,5 @@
 /** The interface of the control plane that runs on machines. */
 
-export { bareMachines } from '../presets/bare-machines.ts'
-export { stackedCluster } from '../presets/kubeadm.ts'
 export { interceptHttpRequest, interceptUserRequest, unavailableResponse } from './apiserver-availability.ts'
 export { onConfiguredScheduler, onSchedulerStarted } from './configured-scheduler.ts'
 export { healthFor, healthOf } from './connectivity.ts'

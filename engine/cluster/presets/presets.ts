@@ -12,7 +12,7 @@ import { cloudCluster } from './cloud.ts'
 import { newCluster, nodes } from './cluster.ts'
 import { GUESTBOOK, HELLO, WEB } from './home-files.ts'
 
-const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
+const kubeadm = part<typeof import('./kubeadm-presets.ts')>('control-plane')
 
 export interface Preset {
   readonly nodes: number
@@ -55,8 +55,8 @@ export function presetWorld(name: string, seed: number, now: Millis = 0): World 
   const preset = Object.hasOwn(PRESETS, name) ? PRESETS[name] : undefined
   if (!preset) return undefined
   const { nodes: workers, controlPlanes, files, inCloud, bare } = preset
-  if (bare) return controlPlane().bareMachines({ seed, workers, files, now, ...(controlPlanes && { controlPlanes }) })
-  if (controlPlanes) return controlPlane().stackedCluster({ seed, controlPlanes, workers, files, now })
+  if (bare) return kubeadm().bareMachines({ seed, workers, files, now, ...(controlPlanes && { controlPlanes }) })
+  if (controlPlanes) return kubeadm().stackedCluster({ seed, controlPlanes, workers, files, now })
   const options = { seed, machines: nodes(workers), files, now }
   return inCloud ? cloudCluster(options) : settle(newCluster(options), now + minutes(5))
 }

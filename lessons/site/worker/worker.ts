@@ -202,4 +202,4 @@ function runSlice(): void {
 guarded(runSlice)
 
 // Preloads the modules that the first command needs, without delaying the first frame.
-for (const part of ['person', 'queries']) loadPart(part).catch(() => undefined)
+for (const part of ['terminal', 'queries']) loadPart(part).catch(() => undefined)
