@@ -2,6 +2,7 @@
  * Runs controllers: delivers watch events, lets workers take keys from the workqueue and compute plans, and sends each
  * plan's requests in order. Other facts, including a crash, can occur between any two steps.
  */
+
 import type { Key, KubeObject } from '../api/object.ts'
 import { isFailure, type Status } from '../api/status.ts'
 import { indexRules } from '../apiserver/indexes.ts'
@@ -30,6 +31,7 @@ import { delayForTokens, maxBatchSize, refillBucket, takeTokens } from '../clien
 import { timeQuantumOf } from '../client/time-quantum.ts'
 import { controllers } from '../controllers/index.ts'
 import { schedule } from '../std/agenda.ts'
+import { memoizeByString } from '../std/cache.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, setSorted } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'
@@ -53,19 +55,12 @@ const definitionOf = (name: string): Controller => {
 
 const API_SERVER: User = { name: 'system:apiserver', groups: ['system:masters'] }
 
-const identities = new Map<string, ClientIdentity>()
-
-/** A controller's client identity, cached on first use. */
-function clientIdentityOf(client: string): ClientIdentity {
-  const next = identities.get(client)
-  if (next) return next
+const clientIdentityOf = memoizeByString((client): ClientIdentity => {
   const { name, identity = name, runsInApiServer, inCloud, eventSource = identity } = definitionOf(client)
   const program = runsInApiServer ? 'kube-apiserver' : inCloud ? name : 'kube-controller-manager'
   const user = runsInApiServer ? API_SERVER : controllerUser(identity)
-  const clientIdentity: ClientIdentity = { user, userAgent: program, source: { component: eventSource, program } }
-  identities.set(client, clientIdentity)
-  return clientIdentity
-}
+  return { user, userAgent: program, source: { component: eventSource, program } }
+})
 
 /** A command can run under another ServiceAccount, because one controller may model several upstream ones. */
 function identityForCommand(client: string, { as }: { readonly as?: string }): ClientIdentity {

@@ -1,4 +1,5 @@
 /** The identities and environment of the scheduler and the kubelets, and how their effects are applied to the world. */
+
 import type { User } from '../apiserver/request.ts'
 import type { Effect } from '../client/component.ts'
 import type { ApiRequest, EventSpec } from '../client/controller.ts'
@@ -10,6 +11,7 @@ import type { MachineFact } from '../node/fact.ts'
 import type { AtMachine } from '../node/node-context.ts'
 import type { SchedulerFact } from '../scheduler/fact.ts'
 import { schedule } from '../std/agenda.ts'
+import { memoizeByString } from '../std/cache.ts'
 import type { Fact, RequestFact } from './fact.ts'
 import { requestLatency } from './latency.ts'
 import type { ClusterContext, Routes } from './routes.ts'
@@ -30,20 +32,13 @@ export const SCHEDULER: ClientIdentity = {
 
 const NODE_GROUPS = ['system:nodes', 'system:authenticated']
 
-/** The client identity of each kubelet, cached by node name. */
-const kubelets = new Map<string, ClientIdentity>()
-
-export function kubeletIdentity(name: string): ClientIdentity {
-  const cached = kubelets.get(name)
-  if (cached) return cached
-  const identity: ClientIdentity = {
+export const kubeletIdentity = memoizeByString(
+  (name): ClientIdentity => ({
     user: { name: `system:node:${name}`, groups: NODE_GROUPS },
     userAgent: 'kubelet',
     source: { component: 'kubelet', host: name },
-  }
-  kubelets.set(name, identity)
-  return identity
-}
+  }),
+)
 
 export const clientIdentityOf = (from: string): ClientIdentity =>
   from === 'kube-scheduler' ? SCHEDULER : kubeletIdentity(from)

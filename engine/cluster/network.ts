@@ -31,6 +31,7 @@ import { iptablesShown, proxyTables } from '../node/proxy/mode.ts'
 import type { ProxyNode } from '../node/proxy/objects.ts'
 import { proxyViewOf } from '../node/proxy/proxy-view.ts'
 import { isServing } from '../node/served-request.ts'
+import { memoize } from '../std/cache.ts'
 import type { HttpRequest } from '../std/http.ts'
 import { getSorted, hasSorted, type Sorted, visitSorted } from '../std/sorted.ts'
 import { type Millis, seconds } from '../std/time.ts'
@@ -38,17 +39,12 @@ import { pickBackendNode } from './load-balancer.ts'
 import { policyEvaluator, policySelectedIps } from './network-policies.ts'
 import { atOf, linkName, machineOf, sharedInformerOf, storeOf, type World } from './world.ts'
 
-const NAMES = new WeakMap<object, ReadonlyMap<string, string>>()
-
 /** Machine names by node IP. */
-function namesByAddress(machines: Sorted<Machine>): ReadonlyMap<string, string> {
-  const cached = NAMES.get(machines)
-  if (cached) return cached
+const namesByAddress = memoize((machines: Sorted<Machine>): ReadonlyMap<string, string> => {
   const names = new Map<string, string>()
   visitSorted(machines, ({ identity }, name) => void names.set(identity.address, name))
-  NAMES.set(machines, names)
   return names
-}
+})
 
 /** A machine's network, with routes to the Pod CIDRs that its flanneld knows. */
 function networkOf(world: World, name: string): MachineNetwork | undefined {

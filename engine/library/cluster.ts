@@ -1,6 +1,8 @@
 /** Creates clusters: binds the methods to one mutable state. */
+
 import { act, run, settle } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
+import { cacheSlot } from '../std/cache.ts'
 import { applyObjects } from './apply.ts'
 import { fail, isRecord, millisOf, requireType, STRING, valueText } from './arguments.ts'
 import { validFact } from './facts.ts'
@@ -77,15 +79,16 @@ function sharing(world: World): () => Cluster {
 
 /** Tests start the same cluster again and again, so the last initial state is kept. `defaultWorld` is a prebuilt one for no options. */
 export function clusterFactory(defaultWorld?: () => World): (options?: ClusterOptions) => Cluster {
-  let last: { readonly key: string; readonly create: () => Cluster } | undefined
+  const latest = cacheSlot<{ readonly key: string; readonly create: () => Cluster }>()
   return (options = {}) => {
     const plan = planOf(options)
     const key = JSON.stringify(plan)
-    if (last?.key !== key) {
-      const isDefault = key === JSON.stringify(planOf({}))
-      last = { key, create: sharing(isDefault && defaultWorld ? defaultWorld() : initialWorld(plan)) }
-    }
-    return last.create()
+    const cached = latest.get()
+    if (cached?.key === key) return cached.create()
+    const isDefault = key === JSON.stringify(planOf({}))
+    return latest
+      .set({ key, create: sharing(isDefault && defaultWorld ? defaultWorld() : initialWorld(plan)) })
+      .create()
   }
 }
 

@@ -6,8 +6,10 @@
  * Left out: old revisions of API objects use no space, as if the API server compacted continuously instead of every
  * five minutes.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import { listObjects } from '../../etcd/store.ts'
+import { weakCache } from '../../std/cache.ts'
 import { emptySorted, getSorted, setSorted, sortedEntries, sortedKeys } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
 import { controlPlaneOf } from './connectivity.ts'
@@ -17,7 +19,7 @@ import type { StorageUsage } from './state.ts'
 const PAGE = 4096
 
 /** Objects are immutable, so their size is cached. */
-const sizes = new WeakMap<object, number>()
+const sizes = weakCache<KubeObject, number>()
 
 /** Estimates the stored size, because encoding the object would be slow. */
 function estimateSize(object: KubeObject): number {
