@@ -22,7 +22,8 @@ interface Saved {
   readonly nodes: readonly unknown[]
 }
 
-type Node = readonly unknown[] | { readonly [name: string]: unknown }
+/** An object or an array. */
+type Node = object
 
 const isNode = (value: unknown): value is Node => typeof value === 'object' && value !== null
 
@@ -52,7 +53,7 @@ function checksumOf(text: string): number {
 }
 
 export function saveWorld(world: World): string {
-  const nodes = collect(world as unknown as Node)
+  const nodes = collect(world)
   return JSON.stringify({ format: FORMAT, checksum: checksumOf(JSON.stringify(nodes)), nodes } satisfies Saved)
 }
 
@@ -74,7 +75,7 @@ const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
 })
 
 /** A structural hash, independent of how objects are shared. */
-export const hashWorld = (world: World): string => nodeDigest(world as unknown as Node)
+export const hashWorld = (world: World): string => nodeDigest(world)
 
 function restore(nodes: readonly unknown[]): unknown {
   const built: unknown[] = []

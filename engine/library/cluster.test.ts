@@ -211,8 +211,10 @@ test.each<readonly [(self: Cluster) => unknown, string | RegExp]>([
   ],
   [({ apply }) => apply('deploy/web.yaml'), 'Read the file and pass its contents'],
   [({ apply }) => apply('a: [1'), /<input>:1/],
-  [({ act }) => act({ type: 'machine/crash' } as never), 'Did you mean "machine/crashed"?'],
-  [({ act }) => act({ type: 'machine/crashed' } as never), 'missing required field "machine"'],
+  // @ts-expect-error: a JavaScript caller can pass this
+  [({ act }) => act({ type: 'machine/crash' }), 'Did you mean "machine/crashed"?'],
+  // @ts-expect-error: a JavaScript caller can pass this
+  [({ act }) => act({ type: 'machine/crashed' }), 'missing required field "machine"'],
   [({ act }) => act({ type: 'machine/booted', machine: 'node-9' }), 'unknown node "node-9"'],
   [({ act }) => act({ type: 'link/cut', between: ['node-1', 'x'] }), 'unknown node "x"'],
   [({ act }) => act({ type: 'watch/stalled', client: 'x' }), 'unknown client "x"'],
@@ -220,15 +222,19 @@ test.each<readonly [(self: Cluster) => unknown, string | RegExp]>([
   [({ advance }) => advance('soon'), 'must be a number of milliseconds or a duration'],
   [({ waitFor }) => waitFor(() => Promise.resolve(false)), 'must be synchronous'],
   [({ waitFor }) => waitFor(() => false, { timeout: 0 }), 'check the predicate itself'],
-  [() => cluster({ node: 1 } as never), 'unknown option "node". Did you mean "nodes"?'],
-  [() => cluster({ nodes: '3' } as never), 'option "nodes" must be an integer'],
+  // @ts-expect-error: a JavaScript caller can pass this
+  [() => cluster({ node: 1 }), 'unknown option "node". Did you mean "nodes"?'],
+  // @ts-expect-error: a JavaScript caller can pass this
+  [() => cluster({ nodes: '3' }), 'option "nodes" must be an integer'],
   [() => cluster({ version: 'v1.35.7' }), '"version" requires "controlPlanes"'],
   [() => cluster({ version: 'v1.20.0', controlPlanes: 1 }), 'v1.20.0 is not modelled'],
   [() => cluster({ cloud: true, bare: true }), 'cannot be combined'],
   [() => cluster({ images: [{ match: 'a', startup: 'soon' }] }), 'images[0].startup'],
   [() => cluster({ config: { cluster: { existing: ['a'] } } }), 'applies only to check()'],
-  [() => clusterFrom('not a world' as never), 'expected a world'],
-  [() => check(web(), { scenarios: ['drian' as never] }), 'Did you mean "drain"?'],
+  // @ts-expect-error: a JavaScript caller can pass this
+  [() => clusterFrom('not a world'), 'expected a world'],
+  // @ts-expect-error: a JavaScript caller can pass this
+  [() => check(web(), { scenarios: ['drian'] }), 'Did you mean "drain"?'],
   [() => check({ files: { 'a.txt': '' } }), 'nothing to check'],
 ])('mistake %# throws a clear error', (call, message) => expect(() => call(base.fork())).toThrow(message))
 

@@ -44,7 +44,7 @@ function bind(world: World, protect: () => void): Cluster {
       requireType('run: the command line', line, STRING)
       return commit(runLine(state.world, line))
     },
-    waitFor: (predicate, options) => waitFor(state, predicate, self, options) as never,
+    waitFor: (predicate, options) => waitFor(state, predicate, self, options),
     settle: (limit = '10m') =>
       commit([settle(state.world, limit === Number.POSITIVE_INFINITY ? limit : after('settle: the limit', limit))]),
     advance: (duration) => commit([run(state.world, after('advance: the duration', duration))]),

@@ -63,12 +63,16 @@ function untilChange(before: World, deadline: Millis): World {
 
 const FUNCTION = type('a function', (value) => typeof value === 'function')
 
+type Truthy<T> = Exclude<T, false | 0 | '' | null | undefined>
+
+const isTruthy = <T>(value: T): value is Truthy<T> => Boolean(value)
+
 export function waitFor<T, Argument>(
   state: State,
   predicate: (argument: Argument) => T,
   argument: Argument,
   options: WaitOptions = {},
-): T {
+): Truthy<T> {
   requireType('waitFor: the predicate', predicate, FUNCTION)
   requireOptions('waitFor', options, { timeout: DURATION })
   const timeout = millisOf('waitFor: the timeout', options.timeout ?? DEFAULT_TIMEOUT)
@@ -77,7 +81,7 @@ export function waitFor<T, Argument>(
     const value = predicate(argument)
     if (isRecord(value) && typeof value.then === 'function')
       fail('waitFor: the predicate returned a Promise. It must be synchronous, like all methods of a cluster.')
-    if (value) return value
+    if (isTruthy(value)) return value
     if (state.world.now >= deadline) fail(timeoutMessage(state.world, timeout, value))
     state.world = untilChange(state.world, deadline)
   }

@@ -1,6 +1,6 @@
 /** `podman` and `docker` on the user's workstation. Every node can pull the images that they push. */
 
-import type { ImageStore } from '../../node/podman/podman.ts'
+import type { ImageStore, PodmanState } from '../../node/podman/podman.ts'
 import { podman } from '../../node/podman/podman.ts'
 import type { Command } from '../../shell/command.ts'
 import { setSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
@@ -31,6 +31,6 @@ export function podmanCommand(ctx: CommandContext): Command {
   }
   return {
     about: 'Build images and push them to a registry: podman build -t NAME .',
-    run: (state, input, host) => podman(state as never, input, host, imageStoreOf(ctx.world), save),
+    run: (state, input, host) => podman(state as PodmanState | undefined, input, host, imageStoreOf(ctx.world), save),
   }
 }

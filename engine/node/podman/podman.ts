@@ -495,13 +495,15 @@ const isReading = ({ argv }: CommandHost): boolean =>
   argv.includes('load') && !argv.some((arg) => /^(-q?i|--input)/.test(arg))
 
 /** `save` stores the updated image store. */
+export type PodmanState = PendingOutput | PendingInput
+
 export function podman(
-  state: PendingOutput | PendingInput | undefined,
+  state: PodmanState | undefined,
   input: Parameters<Command['run']>[1],
   host: CommandHost,
   shelf: ImageStore,
   save: (shelf: ImageStore) => void,
-): readonly [PendingOutput | PendingInput, CommandOutput] {
+): readonly [PodmanState, CommandOutput] {
   if (input.type === 'signal') return [{ left: [], code: 130 }, { exit: 130 }]
   if (state && 'left' in state)
     return input.type === 'input' ? [state, { reads: !input.end }] : flushOutput(state, host)
