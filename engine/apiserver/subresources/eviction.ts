@@ -12,7 +12,7 @@ import { listObjects, put } from '../../etcd/store.ts'
 import { isPodReady, isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { withDisruptionAllowedCondition } from '../../kinds/policy/poddisruptionbudget/condition.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import { asStored } from '../compact-form.ts'
+import { asSeenByRequester, asStored } from '../compact-form.ts'
 import { deleteOptions } from '../http/options.ts'
 import { indexRules } from '../indexes.ts'
 import { isDryRun, type RequestContext, type Stage } from '../request-context.ts'
@@ -140,8 +140,8 @@ function addDisruptionCondition(ctx: RequestContext, now: Millis): RequestContex
     ...withExpandedManagedFields(ctx.served, pod),
     status: { ...pod.status, conditions: [...others, condition] },
   }
-  const [store, old] = put(ctx.store, indexRules, 'pods', ctx.key!, asStored(ctx, updated))
-  return { ...ctx, store, old }
+  const [store, written] = put(ctx.store, indexRules, 'pods', ctx.key!, asStored(ctx, updated))
+  return { ...ctx, store, old: asSeenByRequester(ctx, written) }
 }
 
 const readOptions: Stage = (ctx) => {
