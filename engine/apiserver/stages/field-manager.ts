@@ -91,6 +91,9 @@ export const managerOfWrite = (request: Request, served: ServedKind): Manager =>
 /** Resources that are stored exactly as their controllers write them. */
 export const STORED_VERBATIM: readonly ResourceName[] = ['endpoints', 'endpointslices.discovery.k8s.io']
 
+/** The strategy adds status fields that have no owner, but a compact entry would claim them. */
+const SERVER_WRITES_STATUS: readonly ResourceName[] = ['persistentvolumes']
+
 /** Fast path for a sole writer, which needs no diff. Undefined if it does not apply. */
 function entriesOfOnlyWriter(ctx: RequestContext, entries: Entries, now: Millis): Entries | undefined {
   const { request, resource, served, old, object } = ctx
@@ -98,7 +101,7 @@ function entriesOfOnlyWriter(ctx: RequestContext, entries: Entries, now: Millis)
   const manager = managerOfWrite(request, served)
   const time = timestamp(now)
   const versions = old && { old, now: object, shape: shapeOf(served) }
-  if (request.subresource === 'status' && !served.custom)
+  if (request.subresource === 'status' && !served.custom && !SERVER_WRITES_STATUS.includes(resource.name))
     return compactAfterStatusUpdate(entries, versions!, manager, time)
   if (request.subresource || !STORED_VERBATIM.includes(resource.name)) return undefined
   return versions
