@@ -9,7 +9,6 @@ import type { ServedKind } from '../api/schema.ts'
 import type { Pod } from '../api/types.generated.ts'
 import { getObject } from '../etcd/store.ts'
 import { compactDerivedNames, expandDerivedNames } from '../kinds/core/pod/derived-names.ts'
-import { optimizationsEnabled } from '../std/cache.ts'
 import type { RequestContext } from './request-context.ts'
 import type { Resource } from './resources.ts'
 import { storedName } from './resources.ts'
@@ -33,11 +32,12 @@ function shareUnchangedFields(before: KubeObject | undefined, object: KubeObject
   return shared as KubeObject
 }
 
-/** Compacts a client's object for storage. */
+/**
+ * Compacts a client's object for storage. It also runs with optimisations off: admission and the kubelet write the
+ * placeholders for derived names, so a Pod stored with the full names would look changed to them.
+ */
 export const compactForStorage = (object: KubeObject, before: KubeObject | undefined): KubeObject =>
-  isPod(object) && optimizationsEnabled()
-    ? shareUnchangedFields(before, compactDerivedNames(object as Pod) as KubeObject)
-    : object
+  isPod(object) ? shareUnchangedFields(before, compactDerivedNames(object as Pod) as KubeObject) : object
 
 /** A stored object as the requester sees it. */
 export const asSeenByRequester = <T extends KubeObject>({ request, resource, served }: RequestContext, object: T): T =>
