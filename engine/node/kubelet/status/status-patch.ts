@@ -12,9 +12,9 @@ const NO_CONDITIONS: readonly PodCondition[] = []
 
 /** Adds nulls for the fields that a condition no longer has. */
 function withRemovedFields(before: PodCondition | undefined, condition: PodCondition): Draft {
-  const losesReason = before?.reason !== undefined && condition.reason === undefined
-  const losesMessage = before?.message !== undefined && condition.message === undefined
-  return { ...condition, ...(losesReason && { reason: null }), ...(losesMessage && { message: null }) }
+  const next: Draft = { ...condition }
+  const removed = Object.entries(before ?? {}).filter(([field, value]) => value != null && next[field] === undefined)
+  return { ...next, ...Object.fromEntries(removed.map(([field]) => [field, null])) }
 }
 
 /** Conditions merge by type, so only changed ones are sent. */
