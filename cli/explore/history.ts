@@ -1,4 +1,5 @@
 /** The initial world of a run, a cluster with one Deployment, as a history that the playground can replay. */
+import { boundedCache } from '../../engine/std/cache.ts'
 import { healAllFaults, sceneOf } from '../../engine/check/properties/arbitraries.ts'
 import type { Counterexample } from '../../engine/check/properties/search.ts'
 import {
@@ -19,7 +20,7 @@ const SETUP_COMMANDS = ['kubectl apply -f web.yaml']
 /** How long the application runs before the first fault. */
 const WARM_UP: Millis = minutes(1)
 
-const cache = new Map<string, History>()
+const cache = boundedCache<string, History>()
 
 export function initialHistory(preset: string, seed: number): History {
   const name = `${preset} ${seed}`

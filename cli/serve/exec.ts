@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/kubelet/pkg/cri/streaming/remotecommand
  * Left out: terminal resizing.
  */
+import { randomUUID } from 'node:crypto'
 import type { WebSocket } from 'ws'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { uidOf } from '../../engine/cluster/kubelet-logs.ts'
@@ -21,11 +22,9 @@ const CLOSE_INTERNAL_ERROR = 1011
 /** `kubectl cp` streams a tar archive, which is binary: one character per byte. */
 const encodingOf = (command: readonly string[]): Encoding => (/(^| )tar /.test(command.join(' ')) ? 'latin1' : 'utf8')
 
-let openRedirect = 0
-
 export function runExec(connection: WebSocket, request: KubeletRequest, live: LiveWorld): void {
   const { node: machine, container, parameters } = request
-  const [pod, session] = [uidOf(live.now(), request), `http-${++openRedirect}`]
+  const [pod, session] = [uidOf(live.now(), request), `http-${randomUUID()}`]
   const isTerminal = parameters.tty === 'true'
   function dispatch(fact: MachineFact): void {
     try {

@@ -5,6 +5,7 @@
  * Upstream: helm.sh/helm/v4/pkg/action/install.go (LocateChart), pkg/downloader, pkg/repo/v1
  * Left out: OCI registries and repositories on the internet.
  */
+import { lazy } from '../std/cache.ts'
 import { absolutePath, joinPath } from '../kubectl/paths.ts'
 import { writeStdout } from '../kubectl/session.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
@@ -66,17 +67,13 @@ export function refreshRepositories({ session }: HelmContext, repositories: read
   writeStdout(session, 'Update Complete. ⎈Happy Helming!⎈\n')
 }
 
-let cachedCharts: readonly Chart[] | undefined
-
 /** The built-in repository's charts, by name and newest first. They never change, so they are loaded once. */
-function builtInCharts(): readonly Chart[] {
-  cachedCharts ??= REPOSITORY_CHARTS.map(loadChart).toSorted((a, b) => {
+const builtInCharts = lazy((): readonly Chart[] =>
+REPOSITORY_CHARTS.map(loadChart).toSorted((a, b) => {
     const [left, right] = [a.metadata, b.metadata]
     if (left.name !== right.name) return left.name < right.name ? -1 : 1
     return -compareVersions(parseSemver(left.version)!, parseSemver(right.version)!)
-  })
-  return cachedCharts
-}
+  }))
 
 /** The newest chart with this name that satisfies the version constraint. */
 export function findChartVersion(

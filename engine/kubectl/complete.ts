@@ -153,7 +153,7 @@ function completionsFor(root: Command, words: readonly string[], client: Client)
     return completionError(`Error while parsing flags from args [${last.settled.join(' ')}]: ${line.problem}`)
   if (last.problem && line.dashAt < 0) return completionError(last.problem)
   if (line.help) return { completion: NO_COMPLETION, err: '' }
-  const session: Session = { client, commandPath: '__complete', flags: line.values, said: emptyOutput() }
+  const session: Session = { client, commandPath: '__complete', flags: line.values, said: emptyOutput(), state: {} }
   const invocation = { path, args: line.args, dashAt: line.dashAt, flags: line.values, session }
   const completion = completeWord({ ...found, flags, root, given: line.given }, invocation, last, client)
   return { completion, err: session.said.err }

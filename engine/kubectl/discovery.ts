@@ -91,11 +91,6 @@ export function logDiscoveryError(session: Session, error: KubectlError): void {
   )
 }
 
-const sessionCache = new WeakMap<object, readonly Resource[]>()
-
-/** The kubectl invocations that have already fetched discovery. They do not fetch it again on a miss. */
-const refreshedSessions = new WeakSet<object>()
-
 /** The default discovery timeout. --request-timeout overrides it. */
 const DISCOVERY_TIMEOUT = { timeout: '32s' }
 
@@ -114,7 +109,7 @@ function fetchResources(session: Session): readonly Resource[] | KubectlError {
   }
   const resources = documents.flatMap(resourcesIn)
   writeCache(session, resources)
-  refreshedSessions.add(session.said)
+  session.state.hasFetchedDiscovery = true
   return resources
 }
 
@@ -124,21 +119,20 @@ function writeCache(session: Session, resources: readonly Resource[]): void {
   const path = cachePath(session, connection.server)
   session.client.files.makeDirectory(baseDirectory(path))
   session.client.files.write(path, goJsonOf(resources as unknown as JsonValue, { keepOrder: true }))
-  sessionCache.set(session.said, resources)
+  session.state.resources = resources
 }
 
 /** Memoized, because every kubectl invocation reads the same cache file. */
 const parseCacheFile = memoizeByString((text) => JSON.parse(text) as readonly Resource[])
 
 function readCache(session: Session): readonly Resource[] | undefined {
-  const cached = sessionCache.get(session.said)
-  if (cached) return cached
+  if (session.state.resources) return session.state.resources
   const connection = connectionOf(session.client, session.flags)
   if (isKubectlError(connection)) return undefined
   const text = session.client.files.read(cachePath(session, connection.server))
   if (typeof text !== 'string') return undefined
   const resources = parseCacheFile(text)
-  sessionCache.set(session.said, resources)
+  session.state.resources = resources
   return resources
 }
 
@@ -237,7 +231,7 @@ export function resourceFor(session: Session, text: string, attempts = 4): Resou
   warnAmbiguousShortName(session, resources, text)
   const [exact] = parseResourceArg(text)
   if (resources.some((resource) => matchesPartial(resource, exact!))) return findResource(resources, text)!
-  const refreshed = refreshedSessions.has(session.said) ? resources : refreshDiscovery(session)
+  const refreshed = session.state.hasFetchedDiscovery ? resources : refreshDiscovery(session)
   const found = isKubectlError(refreshed) ? undefined : findResource(refreshed, text)
   return found ?? kubectlError(`the server doesn't have a resource type ${goQuote(text.split('.')[0]!)}`)
 }
@@ -254,7 +248,7 @@ export function resourceForKind(
   const resources = discover(session)
   if (isKubectlError(resources)) return resources
   const found = resources.find(matches)
-  if (found || refreshedSessions.has(session.said)) return found
+  if (found || session.state.hasFetchedDiscovery) return found
   const refreshed = refreshDiscovery(session)
   return isKubectlError(refreshed) ? refreshed : refreshed.find(matches)
 }

@@ -36,9 +36,6 @@ export const STATUS_TEXTS: Readonly<Record<number, string>> = {
   504: 'Gateway Timeout',
 }
 
-/** The kubectl invocations that have already logged their kubeconfig. */
-const startupLogged = new WeakSet<object>()
-
 function startupLog({ client, flags }: Session, { credentials }: HttpRequest, write: Write): string {
   const found = configFiles(client, flags).filter((file) => client.files.read(file) !== undefined)
   const loaded = found.map((file) => write(REQUEST_LEVEL, 'loader.go:407', `Config loaded from file:  ${file}`))
@@ -52,12 +49,12 @@ type Write = (level: number, where: string, text: string) => string
 
 /** The log lines for a request at the current verbosity. */
 export function formatRequestLog(session: Session, request: HttpRequest, { code }: HttpResponse): string {
-  const { client, flags, isConnected, said } = session
+  const { client, flags, isConnected, state } = session
   const write: Write = (level, where, text) =>
     flags.number('v') < level ? '' : klogLine('I', client.nowUnix, where, text, KUBECTL_PID)
   if (isConnected) return ''
-  const first = startupLogged.has(said) ? '' : startupLog(session, request, write)
-  startupLogged.add(said)
+  const first = state.hasLoggedStartup ? '' : startupLog(session, request, write)
+  state.hasLoggedStartup = true
   const { method, server, path, query = {} } = request
   const status = code === 0 ? '' : `${code} ${STATUS_TEXTS[code] ?? ''}`.trimEnd()
   const latency = 1 + Math.floor(client.draw('request', method, path, client.now) * 9)

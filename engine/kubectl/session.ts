@@ -8,11 +8,23 @@ import { goQuote } from '../std/go-text.ts'
 import type { JsonObject, JsonValue } from '../std/json-value.ts'
 import { jsonAtPath, toPlainJson } from '../std/json-value.ts'
 import type { Client, HttpRequest, HttpResponse, RequestHeaders } from './client.ts'
+import type { Resource } from './discovery.ts'
 import { isKubectlError, type KubectlError, kubectlError, messageOf, serverError } from './errors.ts'
 import type { FlagValues } from './flags.ts'
 import { type Connection, connectionOf } from './kubeconfig.ts'
 import { encodeQuery } from './query.ts'
 import { formatRequestLog } from './request-log.ts'
+
+/** What an invocation has already done, so that it does it only once. */
+export interface SessionState {
+  /** The result of --match-server-version. */
+  versionCheck?: KubectlError | 'same'
+  hasLoggedStartup?: true
+  /** The API resources, as read from the discovery cache or the server. */
+  resources?: readonly Resource[]
+  /** Whether discovery was fetched from the server. If so, an unknown resource does not fetch it again. */
+  hasFetchedDiscovery?: true
+}
 
 export interface Session {
   readonly client: Client
@@ -21,6 +33,7 @@ export interface Session {
   readonly flags: FlagValues
   /** The output buffers, which the command appends to. */
   readonly said: { out: string; err: string; errorsFirst?: boolean; warned: readonly string[] }
+  readonly state: SessionState
   /** Set for a resumed command, which has already connected. */
   readonly isConnected?: true
   /** The User-Agent of a program other than kubectl. */
@@ -79,11 +92,9 @@ export function timeoutQuery({ flags }: Session): Record<string, string> {
 const queryOf = (query: RestRequest['query']): Record<string, string> =>
   Object.fromEntries(Object.entries(query ?? {}).filter((entry): entry is [string, string] => entry[1] !== undefined))
 
-/** The result of the version check, cached per invocation. */
-const versionChecks = new WeakMap<object, KubectlError | 'same'>()
-
 function checkServerVersion(session: Session): KubectlError | 'same' {
-  versionChecks.set(session.said, 'same')
+  // The request below must not trigger the check again.
+  session.state.versionCheck = 'same'
   const response = send(session, { method: 'GET', path: '/version', query: { timeout: '32s' } })
   if (isKubectlError(response)) return kubectlError(`couldn't read version from server: ${messageOf(response)}`)
   const served = String(jsonAtPath(response.body, 'gitVersion'))
@@ -95,8 +106,8 @@ function checkServerVersion(session: Session): KubectlError | 'same' {
 /** With --match-server-version, checks the server's version before the first request. */
 function validateServerVersion(session: Session): KubectlError | undefined {
   if (!session.flags.given('match-server-version')) return undefined
-  const result = versionChecks.get(session.said) ?? checkServerVersion(session)
-  versionChecks.set(session.said, result)
+  const result = session.state.versionCheck ?? checkServerVersion(session)
+  session.state.versionCheck = result
   return result === 'same' ? undefined : result
 }
 

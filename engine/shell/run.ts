@@ -21,7 +21,7 @@ import {
   advanceWait,
   advanceWhile,
 } from './interpreter/control-flow.ts'
-import { exits, runExitTrap } from './interpreter/exit.ts'
+import { runExitTrap } from './interpreter/exit.ts'
 import { startCommand } from './interpreter/lookup.ts'
 import { hasReader, hasWriter, isCapture, isTerminal } from './interpreter/pipes.ts'
 import { advanceProgram, interruptProgram } from './interpreter/programs.ts'
@@ -109,7 +109,7 @@ function advanceTask(interpreter: Interpreter, task: Task): boolean {
     interpreter.budget--
     progressed = true
   }
-  const isOver = task.frames.length === 0 && isRunning(task) && !exits.has(interpreter)
+  const isOver = task.frames.length === 0 && isRunning(task) && interpreter.exitCode === undefined
   if (isOver && !(task.id === MAIN_TASK && interpreter.host.interactive) && runExitTrap(interpreter, task)) return true
   if (task.frames.length === 0 && task.id !== MAIN_TASK && isRunning(task)) {
     task.code = task.scope.lastCode
@@ -175,8 +175,7 @@ function wakeAtOf(interpreter: Interpreter): Millis | undefined {
 }
 
 function doneCode(interpreter: Interpreter): number | undefined {
-  const exit = exits.get(interpreter)
-  if (exit !== undefined) return exit
+  if (interpreter.exitCode !== undefined) return interpreter.exitCode
   const main = interpreter.tasks.get(MAIN_TASK)!
   return main.frames.length === 0 ? main.scope.lastCode : undefined
 }

@@ -1,4 +1,5 @@
 /** The lines of a file around a finding, without the values of Secrets. */
+import { weakCache } from '../../../engine/std/cache.ts'
 import type { Place } from '../../../engine/check/manifests/finding.ts'
 import { printable } from './printable.ts'
 import type { Paint, Tone } from './style.ts'
@@ -30,7 +31,7 @@ interface SourceDocument {
 }
 
 /** The document of each file that was looked at last: a large List is one document with many findings. */
-const lastDocuments = new WeakMap<readonly string[], SourceDocument>()
+const lastDocuments = weakCache<readonly string[], SourceDocument>()
 
 function documentAt(lines: readonly string[], index: number): SourceDocument {
   const last = lastDocuments.get(lines)

@@ -1,5 +1,6 @@
 /** Invariants and liveness properties of Pods. */
 
+import { cacheSlot } from '../../std/cache.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -22,15 +23,15 @@ const requestedCpu = memoize(({ containers }: Pod['spec']): number =>
   containers.reduce((sum, { resources }) => sum + milli(resources?.requests?.['cpu'] ?? '0'), 0),
 )
 
-let last: { readonly store: Store; readonly node: string; readonly pods: readonly Pod[] } | undefined
+const lastPodsOnNode = cacheSlot<{ readonly store: Store; readonly node: string; readonly pods: readonly Pod[] }>()
 
 /** The non-terminal Pods on a node. The last result is cached, because several properties need it in turn. */
 function podsOn(world: World, node: string): readonly Pod[] {
   const store = storeOf(world)
+  const last = lastPodsOnNode.get()
   if (last?.store === store && last.node === node) return last.pods
   const pods = objectsByIndex(store, 'pods', 'node', node).filter((pod) => !isPodTerminal(pod))
-  last = { store, node, pods }
-  return pods
+  return lastPodsOnNode.set({ store, node, pods }).pods
 }
 
 function allocatableOf({ spec }: Pod, world: World, resource: string): string | undefined {

@@ -1,4 +1,5 @@
 /** The `node-loss` and `zone-loss` scenarios: nodes lose power without warning and do not return. */
+import { weakCache } from '../../std/cache.ts'
 import { act } from '../../cluster/run.ts'
 import { minutes } from '../../std/time.ts'
 import { judgeAvailability, stallProblem, type Trial } from './availability.ts'
@@ -69,7 +70,7 @@ function simulate(baseline: Baseline, domain: Domain): Monitor {
 }
 
 /** A zone with one node fails as that node does, so both scenarios can share the simulation. */
-const simulations = new WeakMap<Baseline, Map<string, Monitor>>()
+const simulations = weakCache<Baseline, Map<string, Monitor>>()
 
 function lose(baseline: Baseline, domain: Domain, onProgress: Progress): readonly Observation[] {
   onProgress(`${domain.type}-loss ${domain.name}`)

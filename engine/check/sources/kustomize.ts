@@ -106,7 +106,7 @@ export function loadKustomization(files: FileTree, root: string, references: rea
 function build(files: FileTree, root: string, references: readonly Reference[]): Loaded {
   const client = offlineClient(files, root)
   // A build reads no flags: they only describe the connection to a cluster.
-  const session = { client, commandPath: 'kustomize build', said: emptyOutput() } as unknown as Session
+  const session = { client, commandPath: 'kustomize build', said: emptyOutput(), state: {} } as unknown as Session
   const strict = buildResources(session, '.', { charts: CHARTS })
   const leavesRoot = isKubectlError(strict) && messageOf(strict).includes('security; file')
   const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, isFree: true }) : strict

@@ -1,4 +1,5 @@
 /** The variables and functions that conditions have in addition to those of Kubernetes' CEL. */
+import { weakCache } from '../../std/cache.ts'
 import { FUNCTIONS } from '../../api/expressions/cel-environment.ts'
 import { type KubeObject, keyOf } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
@@ -26,8 +27,9 @@ import { createProbe, isExternalHost, type Probe, parseDestination, type Traffic
 export const kindNamed = (name: string): ServedKind | undefined =>
   allServed().find(({ plural, verbs }) => plural === name && verbs.includes('list'))
 
-const values = new WeakMap<KubeObject, Value>()
-const originals = new WeakMap<object, KubeObject>()
+const values = weakCache<KubeObject, Value>()
+/** Saves converting a CEL value back to JSON. */
+const originals = weakCache<object, KubeObject>()
 
 function celValueOf(object: KubeObject): Value {
   const known = values.get(object)

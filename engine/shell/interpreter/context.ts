@@ -66,6 +66,8 @@ export interface Interpreter {
   readonly tasks: Map<number, Task>
   readonly pipes: Map<number, string>
   readonly printed: Printed[]
+  /** Set once the main task has called `exit`. */
+  exitCode?: number
   nextId: number
   typed: string
   typedEnd: boolean

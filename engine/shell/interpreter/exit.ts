@@ -24,7 +24,7 @@ export function endTask(work: Interpreter, task: Task, code: number): void {
   task.scope.lastCode = code
   if (runExitTrap(work, task)) return
   if (task.id !== MAIN_TASK) task.code = code
-  else recordExit(work, code)
+  else work.exitCode = code
 }
 
 /** Starts the EXIT trap if it is set and has not run. */
@@ -37,10 +37,3 @@ export function runExitTrap(work: Interpreter, task: Task): boolean {
   task.scope.lastCode = code
   return true
 }
-
-const recordExit = (work: Interpreter, code: number): void => {
-  exits.set(work, code)
-}
-
-/** The exit codes of shells that called `exit` during the current `resume`. */
-export const exits = new WeakMap<Interpreter, number>()

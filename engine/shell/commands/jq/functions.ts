@@ -1,4 +1,5 @@
 /** jq's builtins: native functions on values, and a prelude of those defined in jq itself. */
+import { lazy } from '../../../std/cache.ts'
 import { byteLength } from '../../../std/byte-length.ts'
 import { parseUnix, unixTimestamp } from '../../../std/time.ts'
 import {
@@ -380,12 +381,7 @@ def sub($pattern; replacement; $flags): . as $text
 def ascii: [.] | implode;
 `
 
-const definitions = new Map<string, Definition>()
+const definitions = lazy(() => new Map(parseDefinitions(PRELUDE).map((one) => [`${one.name}/${one.parameters.length}`, one])))
 
 /** Looks up a prelude function. The prelude is parsed on first use. */
-export function preludeFunction(name: string): Definition | undefined {
-  if (definitions.size === 0)
-    for (const definition of parseDefinitions(PRELUDE))
-      definitions.set(`${definition.name}/${definition.parameters.length}`, definition)
-  return definitions.get(name)
-}
+export const preludeFunction = (name: string): Definition | undefined => definitions().get(name)
