@@ -11,7 +11,7 @@ import { newMachine } from '../node/machine-state.ts'
 import { deleteSorted, firstSorted, getSorted, setSorted } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
 import { scheduleFact } from './controller-runner.ts'
-import type { CloudOperation } from './fact.ts'
+import type { CloudOperation, LegacyCloudOperation } from './fact.ts'
 import { boot, crash, withFaults } from './faults/machine-faults.ts'
 import { nodes } from './presets/cluster.ts'
 import { atOf, type World } from './world.ts'
@@ -66,23 +66,32 @@ function deleteInstance(world: World, cloud: Cloud, name: string): World {
   return requeueCloudNode({ ...deleted, cloud: { ...cloud, machines: deleteSorted(cloud.machines, name) } }, name)
 }
 
+export function migrateCloudOperation(operation: CloudOperation | LegacyCloudOperation): CloudOperation {
+  if (operation.do === 'rent') return { ...operation, do: 'create' }
+  if (operation.do === 'giveBack') return { ...operation, do: 'delete' }
+  if (operation.do === 'mend') return { ...operation, do: 'recover' }
+  if (!('saying' in operation)) return operation
+  const { saying: message, ...rest } = operation
+  return { ...rest, message }
+}
+
 /** Does nothing without a cloud provider or for an unknown instance. */
 export function applyCloudOperation(world: World, operation: CloudOperation): World {
   const { cloud } = world
   if (!cloud) return world
   switch (operation.do) {
-    case 'rent':
+    case 'create':
       return createInstance(world, cloud)
     case 'stop':
     case 'start':
       return setPower(world, cloud, operation.machine, operation.do === 'stop')
-    case 'giveBack':
+    case 'delete':
       return deleteInstance(world, cloud, operation.machine)
     case 'fail':
-      return { ...world, cloud: { ...cloud, failure: operation.saying } }
+      return { ...world, cloud: { ...cloud, failure: operation.message } }
     case 'slowDown':
       return { ...world, cloud: { ...cloud, slowness: operation.to } }
-    case 'mend':
+    case 'recover':
       return { ...world, cloud: withoutApiFaults(cloud) }
   }
 }

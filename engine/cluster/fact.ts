@@ -43,17 +43,22 @@ export type UserFact =
   /** A long-running terminal program (`sleep`, `-w`, `rollout status`) wakes up. */
   | { readonly type: 'program/woke'; readonly terminal: string }
 
-/**
- * An operation or fault at the cloud provider. `rent` creates an instance, `giveBack` deletes one, and `mend` clears
- * faults.
- */
+/** An operation on an instance, or a fault of the cloud provider. */
 export type CloudOperation =
-  | { readonly do: 'rent' }
-  | { readonly do: 'stop' | 'start' | 'giveBack'; readonly machine: string }
-  /** The provider's API fails every request with the message `saying` until `mend`. */
-  | { readonly do: 'fail'; readonly saying: string }
+  | { readonly do: 'create' }
+  | { readonly do: 'stop' | 'start' | 'delete'; readonly machine: string }
+  /** The provider's API fails every request with `message` until `recover`. */
+  | { readonly do: 'fail'; readonly message: string }
   /** Sets how long provisioning a load balancer takes. */
   | { readonly do: 'slowDown'; readonly to: Millis }
+  /** Clears `fail` and `slowDown`. */
+  | { readonly do: 'recover' }
+
+/** The names that earlier releases used for `create`, `delete`, `message` and `recover`. */
+export type LegacyCloudOperation =
+  | { readonly do: 'rent' }
+  | { readonly do: 'giveBack'; readonly machine: string }
+  | { readonly do: 'fail'; readonly saying: string }
   | { readonly do: 'mend' }
 
 /** Injected faults and their recovery. */
@@ -80,7 +85,7 @@ export type FaultFact =
   | { readonly type: 'machine/booted'; readonly machine: string }
   | { readonly type: 'link/cut'; readonly between: readonly [string, string] }
   | { readonly type: 'link/healed'; readonly between: readonly [string, string] }
-  | { readonly type: 'cloud/touched'; readonly deed: CloudOperation }
+  | { readonly type: 'cloud/touched'; readonly deed: CloudOperation | LegacyCloudOperation }
   | { readonly type: 'calm/restored' }
 
 /** Sets how container images behave, on all machines. It replaces earlier settings. */

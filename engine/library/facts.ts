@@ -1,4 +1,5 @@
 /** Validates a fact from a caller. The reducer trusts its facts, and ignores or trips over malformed ones. */
+import { migrateCloudOperation } from '../cluster/cloud-provider.ts'
 import type { Fact } from '../cluster/fact.ts'
 import type { World } from '../cluster/world.ts'
 import { sortedKeys } from '../std/sorted.ts'
@@ -106,13 +107,13 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
 }
 
 const CLOUD_ACTIONS: Readonly<Record<string, Fields>> = {
-  rent: {},
+  create: {},
   stop: MACHINE,
   start: MACHINE,
-  giveBack: MACHINE,
-  fail: { saying: STRING },
+  delete: MACHINE,
+  fail: { message: STRING },
   slowDown: { to: MILLISECONDS },
-  mend: {},
+  recover: {},
 }
 
 /** The end of a link that stands for clients outside the cluster. */
@@ -150,9 +151,10 @@ function requireNested(call: string, world: World, fact: Fact): void {
     fail(`${call}: the cluster has no control plane nodes. Create it with the option "controlPlanes".`)
   } else if (fact.type === 'cloud/touched') {
     if (!world.cloud) fail(`${call}: the cluster has no cloud provider. Create it with the option "cloud".`)
-    requireKnown(call, 'cloud action', fact.deed.do, Object.keys(CLOUD_ACTIONS))
-    requireFields(call, 'field', fact.deed, { do: NAME, ...CLOUD_ACTIONS[fact.deed.do] })
-    if ('machine' in fact.deed) requireNode(call, world, fact.deed.machine)
+    const operation = migrateCloudOperation(fact.deed)
+    requireKnown(call, 'cloud action', operation.do, Object.keys(CLOUD_ACTIONS))
+    requireFields(call, 'field', operation, { do: NAME, ...CLOUD_ACTIONS[operation.do] })
+    if ('machine' in operation) requireNode(call, world, operation.machine)
   }
 }
 

@@ -85,9 +85,9 @@ const cloudFaults = ({ machines }: Scene): Actions =>
   fc
     .oneof(
       fc.record({ do: fc.constantFrom('stop' as const, 'start' as const), machine: fc.constantFrom(...machines) }),
-      fc.record({ do: fc.constant('fail' as const), saying: fc.constant('the API is out of order') }),
+      fc.record({ do: fc.constant('fail' as const), message: fc.constant('the API is unavailable') }),
       fc.record({ do: fc.constant('slowDown' as const), to: fc.nat(MAX_LOAD_BALANCER_DELAY) }),
-      fc.record({ do: fc.constantFrom('mend' as const, 'rent' as const) }),
+      fc.record({ do: fc.constantFrom('recover' as const, 'create' as const) }),
     )
     .map((deed) => ({ type: 'cloud/touched', deed }))
 

@@ -9,7 +9,7 @@ import { emptyStore } from '../../etcd/store.ts'
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { part } from '../../std/part.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys } from '../../std/sorted.ts'
-import { applyCloudOperation } from '../cloud-provider.ts'
+import { applyCloudOperation, migrateCloudOperation } from '../cloud-provider.ts'
 import { onMachineFact } from '../components.ts'
 import { scheduleFact } from '../controller-runner.ts'
 import type { FaultFact } from '../fact.ts'
@@ -123,7 +123,7 @@ export function onComponentFault(world: World, fact: Exclude<FaultFact, MachineF
       return withFaults(world, { losing: setSorted(world.faults.losing, fact.client, lost) })
     }
     case 'cloud/touched':
-      return applyCloudOperation(world, fact.deed)
+      return applyCloudOperation(world, migrateCloudOperation(fact.deed))
     case 'calm/restored':
       return healAllFaults(world)
   }

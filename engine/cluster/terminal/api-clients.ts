@@ -19,7 +19,7 @@ const HELM: Program = {
 }
 
 export const kubectlCommand = (send: Send, user?: LastStart): Command =>
-  toShellCommand(KUBECTL, 'Speak to the cluster.', send, user) as Command
+  toShellCommand(KUBECTL, 'Manage Kubernetes resources: kubectl --help', send, user) as Command
 
 export const helmCommand = (send: Send, user?: LastStart): Command =>
   toShellCommand(HELM, 'Install charts: helm search repo, helm install NAME CHART', send, user) as Command

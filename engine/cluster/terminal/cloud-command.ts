@@ -10,7 +10,7 @@ const USAGE = `Manage this cluster's simulated cloud provider. With a real provi
 command like aws, az or gcloud.
 
   cloud                list instances, load balancers and routes
-  cloud rent           create an instance, which joins the cluster
+  cloud create         create an instance, which joins the cluster
   cloud stop NODE      stop an instance
   cloud start NODE     start a stopped instance
   cloud delete NODE    delete an instance and its data
@@ -18,65 +18,62 @@ command like aws, az or gcloud.
 
 type Row = readonly string[]
 
-const machines = ({ cloud }: World): readonly Row[] => [
-  ['MACHINE', 'ID', 'TYPE', 'ZONE', 'ADDRESS', 'STATE'],
+const instances = ({ cloud }: World): readonly Row[] => [
+  ['INSTANCE', 'ID', 'TYPE', 'ZONE', 'ADDRESS', 'STATE'],
   ...sortedEntries(cloud!.machines).map(([name, { id, type, zone, address, isOff }]) => [
     name,
     id,
     type,
     zone,
     address,
-    isOff ? 'off' : 'running',
+    isOff ? 'stopped' : 'running',
   ]),
 ]
 
 const loadBalancers = ({ cloud, now }: World): readonly Row[] => [
-  ['BALANCER', 'PORTS', 'MACHINES', 'FOR', 'STATE'],
+  ['LOAD-BALANCER', 'PORTS', 'INSTANCES', 'SERVICE', 'STATE'],
   ...sortedValues(cloud!.balancers).map(({ address, ports, hosts, service, readyAt }) => [
     address,
     ports.map(({ port, protocol }) => `${port}/${protocol}`).join(','),
     hosts.join(','),
     service,
-    readyAt > now ? 'being set up' : 'running',
+    readyAt > now ? 'provisioning' : 'running',
   ]),
 ]
 
 const routes = ({ cloud }: World): readonly Row[] => [
-  ['ROUTE', 'MACHINE'],
+  ['ROUTE', 'INSTANCE'],
   ...sortedEntries(cloud!.routes).map(([range, machine]) => [range.replace('_', '/'), machine]),
 ]
 
 /** Formats the non-empty tables. */
 const formatResources = (world: World): string =>
-  [machines, loadBalancers, routes]
+  [instances, loadBalancers, routes]
     .map((rowsOf) => rowsOf(world))
     .filter((rows) => rows.length > 1)
     .map((rows) => alignRows(rows))
     .join('\n')
 
-const OPERATIONS: Readonly<Record<string, readonly ['stop' | 'start' | 'giveBack', string]>> = {
-  stop: ['stop', 'is switched off'],
-  start: ['start', 'is switched on'],
-  delete: ['giveBack', 'is given back'],
-}
+const PAST_TENSE = { stop: 'stopped', start: 'started', delete: 'deleted' } as const
 
-function execute(ctx: { world: World }, operation: CloudOperation, message: string): CommandResult {
+function execute(ctx: { world: World }, operation: CloudOperation, subject: string, result: string): CommandResult {
   const { failure } = ctx.world.cloud!
   if (failure !== undefined) return { err: `cloud: ${failure}\n`, code: 1 }
   const after = applyCloudOperation(ctx.world, operation)
-  if (after === ctx.world) return { err: `cloud: nothing to do: it ${message} already\n`, code: 1 }
+  if (after === ctx.world) return { err: `cloud: ${subject} is already ${result}\n`, code: 1 }
   ctx.world = after
-  return { out: `${message}\n` }
+  return { out: `${subject} ${result}\n` }
 }
 
 function run(ctx: { world: World }, [, subcommand, name = '']: readonly string[]): CommandResult {
   const { cloud } = ctx.world
   if (subcommand === undefined) return { out: formatResources(ctx.world) }
-  if (subcommand === 'rent') return execute(ctx, { do: 'rent' }, 'a machine is on its way')
-  const operation = Object.hasOwn(OPERATIONS, subcommand) ? OPERATIONS[subcommand] : undefined
-  if (!operation) return subcommand.endsWith('help') ? { out: USAGE } : { err: USAGE, code: 1 }
+  // `rent` is an alias from an earlier release.
+  if (subcommand === 'create' || subcommand === 'rent') return execute(ctx, { do: 'create' }, 'instance', 'created')
+  if (subcommand !== 'stop' && subcommand !== 'start' && subcommand !== 'delete')
+    return subcommand.endsWith('help') ? { out: USAGE } : { err: USAGE, code: 1 }
   if (!getSorted(cloud!.machines, name)) return { err: `cloud: instance "${name}" not found\n`, code: 1 }
-  return execute(ctx, { do: operation[0], machine: name }, `${name} ${operation[1]}`)
+  return execute(ctx, { do: subcommand, machine: name }, `instance "${name}"`, PAST_TENSE[subcommand])
 }
 
 /** Available only in a cluster with a cloud provider. */

@@ -6,9 +6,9 @@ import type { FaultFact } from '../fact.ts'
 import { onFault } from '../faults/faults.ts'
 import type { World } from '../world.ts'
 import { cloudCommand } from './cloud-command.ts'
+import { explainScheduling } from './explain-scheduling-command.ts'
 import { HOME } from './terminal.ts'
 import { traceFrom } from './trace-command.ts'
-import { weigh } from './weigh-command.ts'
 
 interface CommandContext {
   world: World
@@ -18,13 +18,13 @@ function setPower(ctx: CommandContext, name: string | undefined, on: boolean): C
   const machines = sortedKeys(ctx.world.machines)
   if (name === undefined || !machines.includes(name)) {
     const command = on ? 'poweron' : 'poweroff'
-    return { err: `usage: ${command} NODE, one of ${machines.join(', ')}\n`, code: 1 }
+    return { err: `usage: ${command} NODE\nNodes: ${machines.join(', ')}\n`, code: 1 }
   }
   if (hasSorted(ctx.world.faults.down, name) !== on)
-    return { err: `${name} is ${on ? 'on' : 'off'} already\n`, code: 1 }
+    return { err: `${name} is already powered ${on ? 'on' : 'off'}\n`, code: 1 }
   const fact: FaultFact = { type: on ? 'machine/booted' : 'machine/crashed', machine: name }
   ctx.world = onFault(ctx.world, fact)
-  return { out: `${name} has ${on ? 'power again' : 'lost its power'}\n` }
+  return { out: `${name} powered ${on ? 'on' : 'off'}\n` }
 }
 
 /** Cuts or restores the network links between machines. */
@@ -36,10 +36,10 @@ function setLinks(
   const machines = sortedKeys(ctx.world.machines)
   const peers = others.length > 0 ? others : machines.filter((name) => name !== one)
   if (one === undefined || peers.includes(one) || ![one, ...peers].every((name) => machines.includes(name)))
-    return { err: `usage: ${command} NODE [OTHER…], of ${machines.join(', ')}\n`, code: 1 }
+    return { err: `usage: ${command} NODE [PEER…]\nNodes: ${machines.join(', ')}\n`, code: 1 }
   const type = isConnected ? 'link/healed' : 'link/cut'
   for (const other of peers) ctx.world = onFault(ctx.world, { type, between: [one, other] })
-  return { out: `${one} ${isConnected ? 'hears' : 'no longer hears'} ${peers.join(', ')}\n` }
+  return { out: `${one} ${isConnected ? 'reconnected to' : 'disconnected from'} ${peers.join(', ')}\n` }
 }
 
 const ANSWERS = `${HOME}/.answers`
@@ -50,11 +50,11 @@ export const answerPath = (task: string): string => `${ANSWERS}/${task}`
 const answer: Command = simpleCommand(({ argv, files }) => {
   const [, task, ...args] = argv
   if (task === undefined || args.length === 0 || !/^[\w-]+$/.test(task))
-    return { err: 'usage: answer TASK WORDS…\n', code: 1 }
+    return { err: 'usage: answer TASK VALUE…\n', code: 1 }
   files.makeDirectory(ANSWERS)
   const failed = files.write(answerPath(task), args.join(' '))
-  return failed ? { err: `answer: ${failed.failure}\n`, code: 1 } : { out: 'noted\n' }
-}, 'Answer a question of the exercise: answer TASK WORDS…')
+  return failed ? { err: `answer: ${failed.failure}\n`, code: 1 } : { out: `answer to task "${task}" saved\n` }
+}, 'Submit the answer to an exercise task: answer TASK VALUE…')
 
 /** The check runner depends on this module, so only its type is known here. */
 const checks = part<{ readonly kubefold: Command }>('checks')
@@ -68,16 +68,21 @@ export const teachingCommands = (ctx: CommandContext): Readonly<Record<string, C
   answer,
   kubefold,
   ...cloudCommand(ctx),
-  trace: simpleCommand(({ argv }) => traceFrom(ctx.world, argv), 'Trace a connection: trace POD HOST:PORT'),
-  weigh: simpleCommand(
-    ({ argv }) => weigh(ctx.world, argv),
-    "Show the scheduler's filter results and scores: weigh POD",
+  trace: simpleCommand(
+    ({ argv }) => traceFrom(ctx.world, argv),
+    'Trace the network path of a TCP connection: trace POD HOST:PORT',
+  ),
+  // An alias from an earlier release. Without a description, `help` does not list it.
+  weigh: simpleCommand(({ argv }) => explainScheduling(ctx.world, argv)),
+  'explain-scheduling': simpleCommand(
+    ({ argv }) => explainScheduling(ctx.world, argv),
+    "Show the scheduler's filter results and scores: explain-scheduling POD",
   ),
   disconnect: simpleCommand(
     ({ argv }) => setLinks(ctx, argv, false),
-    'Partition a node from other nodes, or from all: disconnect NODE [OTHER…]',
+    'Partition a node from other nodes, or from all: disconnect NODE [PEER…]',
   ),
-  reconnect: simpleCommand(({ argv }) => setLinks(ctx, argv, true), 'Heal a partition: reconnect NODE [OTHER…]'),
+  reconnect: simpleCommand(({ argv }) => setLinks(ctx, argv, true), 'Heal a network partition: reconnect NODE [PEER…]'),
   poweroff: simpleCommand(({ argv }) => setPower(ctx, argv[1], false), 'Power off a node: poweroff NODE'),
   poweron: simpleCommand(({ argv }) => setPower(ctx, argv[1], true), 'Power on a node: poweron NODE'),
 })

@@ -10,7 +10,11 @@ import { getSorted } from '../../std/sorted.ts'
 import { machinesOf, resolveHost } from '../network.ts'
 import { storeOf, type World } from '../world.ts'
 
-const USAGE: CommandResult = { err: 'usage: trace POD HOST:PORT, with NAMESPACE/POD outside of default\n', code: 1 }
+const USAGE = `usage: trace [NAMESPACE/]POD HOST:PORT
+
+Trace a TCP connection from a Pod. Prints each interface, route and packet filter rule that the request and the
+reply pass, then the result. Exits with 1 if the connection fails.
+`
 
 const packetText = ({ source, sourcePort, destination, destinationPort }: Packet): string =>
   `${source}:${sourcePort} > ${destination}:${destinationPort}`
@@ -18,11 +22,11 @@ const packetText = ({ source, sourcePort, destination, destinationPort }: Packet
 function hopLines(hop: Hop): readonly string[] {
   switch (hop.hop) {
     case 'interface': {
-      const wrapped = hop.vxlan ? `, carrying ${packetText(hop.vxlan.packet)} by VXLAN` : ''
-      return [`${(hop.node ?? 'outside').padEnd(8)} ${hop.interface.padEnd(12)} ${packetText(hop.packet)}${wrapped}`]
+      const inner = hop.vxlan ? `, encapsulating ${packetText(hop.vxlan.packet)} in VXLAN` : ''
+      return [`${(hop.node ?? 'external').padEnd(8)} ${hop.interface.padEnd(12)} ${packetText(hop.packet)}${inner}`]
     }
     case 'arp':
-      return [`${(hop.node ?? 'outside').padEnd(8)} ${hop.interface.padEnd(12)} ${hop.says}`]
+      return [`${(hop.node ?? 'external').padEnd(8)} ${hop.interface.padEnd(12)} ${hop.says}`]
     case 'route':
       return [`${hop.node.padEnd(8)} ${'route'.padEnd(12)} ${hop.route}`]
     case 'rules':
@@ -34,13 +38,15 @@ type RunningPod = { readonly metadata: { readonly uid: string }; readonly spec: 
 
 export function traceFrom(world: World, [, pod = '', target = '']: readonly string[]): CommandResult {
   const [, host = '', port = ''] = /^([^:]+):(\d+)$/.exec(target) ?? []
-  if (host === '') return USAGE
+  if (pod === '--help' || pod === '-h') return { out: USAGE }
+  if (host === '') return { err: USAGE, code: 1 }
   const key = pod.includes('/') ? pod : `default/${pod}`
   const found = getSorted(collectionOf(storeOf(world), 'pods').objects, key) as RunningPod | undefined
-  if (!found?.spec.nodeName) return { err: `trace: there is no running Pod ${key}\n`, code: 1 }
+  if (!found) return { err: `trace: Pod ${key} not found\n`, code: 1 }
+  if (!found.spec.nodeName) return { err: `trace: Pod ${key} is not scheduled to a node\n`, code: 1 }
   const from = { machine: found.spec.nodeName, pod: found.metadata.uid }
   const address = resolveHost(world, from, host)
-  if ('error' in address) return { err: `trace: ${pod} finds no address for ${host}\n`, code: 1 }
+  if ('error' in address) return { err: `trace: Pod ${key} cannot resolve host "${host}"\n`, code: 1 }
   const { hops, turn, verdict } = trace(machinesOf(world), {
     from: { of: 'pod', node: from.machine, uid: from.pod },
     protocol: 'tcp',
@@ -48,10 +54,11 @@ export function traceFrom(world: World, [, pod = '', target = '']: readonly stri
     port: Number(port),
     attempt: world.happened,
   })
-  const back = hops.slice(turn).flatMap(hopLines)
-  const lines = [...hops.slice(0, turn).flatMap(hopLines), ...(back.length > 0 ? ['the answer:', ...back] : [])]
+  const reply = hops.slice(turn).flatMap(hopLines)
+  const lines = [...hops.slice(0, turn).flatMap(hopLines), ...(reply.length > 0 ? ['reply:', ...reply] : [])]
+  const isConnected = verdict.outcome === 'answered'
   return {
-    out: `${lines.join('\n')}\n${verdict.outcome}: ${verdict.words}\n`,
-    code: verdict.outcome === 'answered' ? 0 : 1,
+    out: `${lines.join('\n')}\n${isConnected ? 'connected' : verdict.outcome}: ${verdict.words}\n`,
+    code: isConnected ? 0 : 1,
   }
 }

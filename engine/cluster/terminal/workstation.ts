@@ -74,16 +74,19 @@ export function workstationCommands(
     uname: identityCommand('Print system information.', uname),
     whoami: identityCommand('Print the user name.', whoami),
   }
-  return { ...own, help: simpleCommand(() => ({ out: helpText({ ...others, ...own }) }), 'This list.') }
+  return {
+    ...own,
+    help: simpleCommand(() => ({ out: helpText({ ...others, ...own }) }), 'List the available commands.'),
+  }
 }
 
 const ON_NODES = 'Run this on a node: ssh NODE'
-const NO_PACKAGES = 'Nothing can be installed here. `help` lists what there is.'
-const NO_CLUSTERS = 'The cluster is there already: kubectl get nodes'
+const NO_PACKAGES = 'Packages cannot be installed. Run `help` to list the available commands.'
+const NO_CLUSTERS = 'A cluster is already running: kubectl get nodes'
 
 const NO_LANGUAGES = 'Programs run in containers: docker build, or kubectl run -it box --image=python -- bash'
-const FILE_BY_FILE =
-  'A file comes by its address: curl -LO https://raw.githubusercontent.com/OWNER/REPOSITORY/BRANCH/FILE; `kubectl apply -f ADDRESS` reads it from there'
+const NO_GIT =
+  'Download single files instead: curl -LO https://raw.githubusercontent.com/OWNER/REPOSITORY/BRANCH/FILE; `kubectl apply -f URL` also works'
 
 /** Hints for missing programs. */
 const HINTS: readonly (readonly [advice: string, programs: string])[] = [
@@ -94,13 +97,13 @@ const HINTS: readonly (readonly [advice: string, programs: string])[] = [
     'bridge conntrack crictl ctr dmesg free ip ipset iptables iptables-save ipvsadm journalctl lsof modprobe netstat nft nsenter ps ss sysctl systemctl tcpdump top',
   ],
   [NO_LANGUAGES, 'go java mvn node npm npx pip pip3 python python3 ruby'],
-  [FILE_BY_FILE, 'git'],
+  [NO_GIT, 'git'],
   ['`kubectl config get-contexts`, `kubectl config use-context`', 'kubectx'],
   ['`kubectl config set-context --current --namespace=NAME`', 'kubens'],
   ['`kubectl logs -f -l LABEL=VALUE --prefix`', 'stern'],
   ['`watch kubectl get pods` shows what changes', 'k9s'],
-  ['`help` lists the commands; `COMMAND --help` tells more.', 'man'],
-  ["Through a shell: cat FILE | ssh NODE 'cat > /PATH'", 'scp'],
+  ['`help` lists the commands; `COMMAND --help` describes one.', 'man'],
+  ["Copy a file over ssh: cat FILE | ssh NODE 'cat > /PATH'", 'scp'],
 ]
 
 export const hintForMissingCommand = (name: string): string | undefined =>

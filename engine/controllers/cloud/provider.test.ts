@@ -29,7 +29,7 @@ const eventsOf = (service: string): readonly string[] =>
 const UPDATE_FAILED = `Error updating load balancer with new hosts [node-1] [node names limited, total number of nodes: 1], error: ${PROVIDER_ERROR}`
 
 test('a failed load balancer creation is retried with backoff', () => {
-  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: PROVIDER_ERROR } })
+  it.act({ type: 'cloud/touched', deed: { do: 'fail', message: PROVIDER_ERROR } })
   it.run('kubectl create service loadbalancer two --tcp=80')
   it.advance(seconds(18))
   const failed = `Error syncing load balancer: failed to ensure load balancer: ${PROVIDER_ERROR}`
@@ -37,15 +37,25 @@ test('a failed load balancer creation is retried with backoff', () => {
     'EnsuringLoadBalancer 3 Ensuring load balancer',
     `SyncLoadBalancerFailed 3 ${failed}`,
   ])
-  it.act({ type: 'cloud/touched', deed: { do: 'mend' } })
+  it.act({ type: 'cloud/touched', deed: { do: 'recover' } })
   it.advance(seconds(40))
   expect(eventsOf('two')).toContain('EnsuredLoadBalancer 1 Ensured load balancer')
+})
+
+test('the operation names of earlier releases still work', () => {
+  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: PROVIDER_ERROR } })
+  expect(it.run('cloud create').err).toBe(`cloud: ${PROVIDER_ERROR}\n`)
+  it.act({ type: 'cloud/touched', deed: { do: 'mend' } })
+  it.act({ type: 'cloud/touched', deed: { do: 'rent' } })
+  it.run('cloud rent')
+  it.act({ type: 'cloud/touched', deed: { do: 'giveBack', machine: 'node-1' } })
+  expect(it.run('cloud').out.match(/^node-\d/gm)).toEqual(['node-2', 'node-3', 'node-4'])
 })
 
 test('a failed host update is followed by a full ensure of the load balancer', () => {
   it.run('kubectl create service loadbalancer web --tcp=80')
   it.settle()
-  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: PROVIDER_ERROR } })
+  it.act({ type: 'cloud/touched', deed: { do: 'fail', message: PROVIDER_ERROR } })
   it.run('kubectl label node node-2 node.kubernetes.io/exclude-from-external-load-balancers=true')
   it.advance(seconds(3))
   expect(eventsOf('web')).toEqual([

@@ -37,7 +37,7 @@ describe('a packet to a Service whose pod is on another machine', () => {
   it('gets a reply from the Service IP', () => {
     const last = traced.hops.findLast((hop) => hop.hop === 'interface')
     expect(last).toMatchObject({ pod: 'client', packet: { source: '10.96.0.7', sourcePort: 8080, note: 'S.' } })
-    expect(traced.verdict).toEqual({ outcome: 'answered', words: 'far on node-2 answered' })
+    expect(traced.verdict).toEqual({ outcome: 'answered', words: 'far on node-2 accepted the connection' })
   })
 
   it('has conntrack entries on both machines', () => {

@@ -126,7 +126,7 @@ function verdictOf(
     return { outcome: 'misdirected', words }
   }
   const receiver = describe(state, reached)
-  if (isOpen) return { outcome: 'answered', words: `${receiver} answered` }
+  if (isOpen) return { outcome: 'answered', words: `${receiver} accepted the connection` }
   return {
     outcome: 'closed',
     words: `it reached ${receiver}, but no process listens on port ${request.destinationPort} there`,

@@ -1,6 +1,6 @@
 /**
- * `weigh POD` prints the scheduler's filter results and plugin scores for each node, as if the Pod were scheduled now.
- * A real scheduler logs these at high verbosity.
+ * `explain-scheduling POD` prints the scheduler's filter results and plugin scores for each node, as if the Pod were
+ * scheduled now. A real scheduler logs these at high verbosity.
  */
 
 import { viewOf } from '../../client/view.ts'
@@ -30,21 +30,33 @@ function formatScores(names: readonly string[], scores: readonly PluginScores[])
   const rows = scores
     .filter(({ weighted }) => names.some((_name, i) => weighted[i] !== 0))
     .map(({ plugin, weighted }) => row(plugin.name, weighted))
-  return alignRows([['', ...names], ...rows, row('all together', sumScores(scores, names.length))])
+  return alignRows([['', ...names], ...rows, row('Total', sumScores(scores, names.length))])
 }
 
-export function weigh(world: World, [, name = '']: readonly string[]): CommandResult {
+const USAGE = `usage: explain-scheduling [NAMESPACE/]POD
+
+Run the scheduler's filter and score plugins for a Pod, as if it were scheduled now. Prints the reason for each
+node that is filtered out, then the weighted score of each plugin for the feasible nodes. The highest total wins.
+`
+
+export function explainScheduling(world: World, [, name = '']: readonly string[]): CommandResult {
+  if (name === '--help' || name === '-h') return { out: USAGE }
+  if (name === '') return { err: USAGE, code: 1 }
   const key = name.includes('/') ? name : `default/${name}`
   const pod = getSorted(collectionOf(storeOf(world), 'pods').objects, key) as Pod | undefined
-  if (!pod) return { err: `usage: weigh POD, with NAMESPACE/POD outside of default\n`, code: 1 }
+  if (!pod) return { err: `explain-scheduling: Pod ${key} not found\n`, code: 1 }
   const slice = { ...world.scheduler, snapshot: forgetPod(world.scheduler.snapshot, key) }
   const profile = profileOf(slice, pod)
-  if (!profile) return { err: `weigh: no scheduler here is called ${pod.spec.schedulerName}\n`, code: 1 }
+  if (!profile)
+    return {
+      err: `explain-scheduling: Pod ${key}: spec.schedulerName "${pod.spec.schedulerName}" matches no scheduler profile\n`,
+      code: 1,
+    }
   const cluster = uncachedAlgorithm.cluster(cycleStateOf(slice, profile, viewOf(storeOf(world), atOf(world))))
   const podInfo = podInfoOf(withoutNodeName(pod), key)
   const filter = uncachedEvaluator(profile, podInfo, cluster)
   if ('refusal' in filter)
-    return { out: `every node: ${filter.refusal.reasons.join(', ')} (${filter.plugin})\n`, code: 1 }
+    return { out: `all nodes: ${filter.refusal.reasons.join(', ')} (${filter.plugin})\n`, code: 1 }
   const slots = [...cluster.order].sort((a, b) => (nameAt(cluster, a) < nameAt(cluster, b) ? -1 : 1))
   const rejected = slots.flatMap((slot) => {
     const failure = filter.verdict(slot)

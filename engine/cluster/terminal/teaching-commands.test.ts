@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { cluster } from '../../index.ts'
+
+test('weigh is an unlisted alias of explain-scheduling', () => {
+  const it = cluster({ nodes: 2 })
+  it.run('kubectl run web --image=nginx')
+  it.settle()
+  const { out } = it.run('explain-scheduling web')
+  expect(out).toMatch(/^Total +\d+ +\d+$/m)
+  expect(it.run('weigh web').out).toBe(out)
+  expect(it.run('help').out.match(/^(weigh|explain-scheduling) /gm)).toEqual(['explain-scheduling '])
+})
+
+test.each(['explain-scheduling missing', 'trace missing web:80'])('%s names the Pod that was not found', (line) => {
+  expect(cluster({ nodes: 1 }).run(line).err).toContain('Pod default/missing not found')
+})
