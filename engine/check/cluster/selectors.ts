@@ -4,6 +4,7 @@ import { splitGroupVersion } from '../../api/schema-table.ts'
 import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
 import { findingAt, kindOf, titleOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import { isMisspelling, similarName } from '../manifests/similar-name.ts'
 import type { MissingObjectOptions } from './missing-objects.ts'
 import { possibleCreator } from './operators.ts'
@@ -62,6 +63,25 @@ function otherSource(planning: Planning, namespace: string, options: MissingObje
 const runsAllTheTime = ({ manifest, replicas, spec }: Workload): boolean =>
   replicas > 0 && kindOf(manifest) !== 'CronJob' && (spec.restartPolicy ?? 'Always') === 'Always'
 
+interface MissingTarget {
+  readonly path: readonly string[]
+  /** The assumption to report if something outside the input may provide the target. */
+  readonly assumption: string | undefined
+  /** Whether the input has a target with a similar name or similar labels. */
+  readonly isLikelyTypo: boolean
+  readonly problem: Parameters<typeof findingAt>[3]
+}
+
+/** A missing target is an error. If it may exist elsewhere, it is an assumption, with a warning for a likely typo. */
+function reportMissingTarget(planning: Planning, manifest: Manifest, target: MissingTarget): void {
+  const { path, assumption, isLikelyTypo, problem } = target
+  if (assumption)
+    assume(planning, manifest, path, { topic: 'objects', subject: titleOf(manifest), message: assumption })
+  else planning.failing.add(manifest)
+  if (!assumption || isLikelyTypo)
+    planning.findings.push(findingAt(manifest, path, assumption ? 'warning' : 'error', problem))
+}
+
 function planService(planning: Planning, service: Entry<Service>, options: MissingObjectOptions): void {
   const { manifest, namespace } = service
   const selector = selectorOf(service)
@@ -72,21 +92,18 @@ function planService(planning: Planning, service: Entry<Service>, options: Missi
   const isInNeighbour = options.neighbours && backendsOf({ known: options.neighbours }, service).length > 0
   const source = isInNeighbour ? 'another application in the input has them' : otherSource(planning, namespace, options)
   const hint = hintFor(planning, selector, namespace)
-  const path = ['spec', 'selector']
-  if (source) {
-    const message = `The Pods that these Services select are not in the input; ${source}.`
-    assume(planning, manifest, path, { topic: 'objects', subject: titleOf(manifest), message })
-    if (!hint) return
-  } else planning.failing.add(manifest)
-  planning.findings.push(
-    findingAt(manifest, path, source ? 'warning' : 'error', {
+  reportMissingTarget(planning, manifest, {
+    path: ['spec', 'selector'],
+    assumption: source && `The Pods that these Services select are not in the input; ${source}.`,
+    isLikelyTypo: Boolean(hint),
+    problem: {
       rule: 'no-endpoints',
       message: `spec.selector (${labelsText(selector)}) matches no Pod, so the Service has no endpoints`,
       fix:
         hint ??
         'Set the selector to labels of the Pod template, or list the workload under cluster.existing in kubefold.yaml.',
-    }),
-  )
+    },
+  })
 }
 
 function planAutoscaler(
@@ -97,24 +114,21 @@ function planAutoscaler(
   const { manifest, namespace, object } = entry
   const { apiVersion = '', kind, name } = object.spec?.scaleTargetRef ?? {}
   if (!kind || !name || planning.known.find(kind, namespace, name)) return
-  const path = ['spec', 'scaleTargetRef', 'name']
   const isCustom = splitGroupVersion(apiVersion)[1].includes('.')
   const source = isCustom ? 'they are custom resources' : otherSource(planning, namespace, options)
   const names = planning.known.all(kind).flatMap((one) => (one.namespace === namespace ? one.name : []))
   const meant = similarName(name, names)
   planning.unjudged.add(manifest)
-  if (source) {
-    const message = `The workloads that these autoscalers scale were not simulated; ${source}.`
-    assume(planning, manifest, path, { topic: 'objects', subject: titleOf(manifest), message })
-    if (!meant) return
-  } else planning.failing.add(manifest)
-  planning.findings.push(
-    findingAt(manifest, path, source ? 'warning' : 'error', {
+  reportMissingTarget(planning, manifest, {
+    path: ['spec', 'scaleTargetRef', 'name'],
+    assumption: source && `The workloads that these autoscalers scale were not simulated; ${source}.`,
+    isLikelyTypo: Boolean(meant),
+    problem: {
       rule: 'missing-object',
       message: `spec.scaleTargetRef: ${kind} ${namespace}/${name} is not in the input`,
       fix: meant ? `Did you mean "${meant}"?` : `Name a ${kind} of the same namespace.`,
-    }),
-  )
+    },
+  })
 }
 
 export function planSelectors(planning: Planning, options: MissingObjectOptions): void {

@@ -1,9 +1,11 @@
 /** Invariants and liveness properties of Deployments. */
+
 import type { Deployment } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
 import { always, eventually, type Property, sometimes } from './property.ts'
+import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 
 const isPaused = ({ spec }: Deployment): boolean => spec.paused === true
 
@@ -22,21 +24,12 @@ export const deploymentProperties: readonly Property[] = [
   always('availableReplicas of a Deployment never exceeds replicas', {
     because: 'available Pods are a subset of all Pods',
     of: 'deployments.apps',
-    broken: (object) => {
-      const { status } = object as Deployment
-      const [available, all] = [status?.availableReplicas ?? 0, status?.replicas ?? 0]
-      return available > all ? `it reports that ${available} of ${all} are available` : undefined
-    },
+    broken: exceedsReplicas('available'),
   }),
   always('a Deployment has not observed a generation that does not exist yet', {
     because: 'kubectl rollout status trusts it',
     of: 'deployments.apps',
-    broken: (object) => {
-      const { metadata, status } = object as Deployment
-      return (status?.observedGeneration ?? 0) > (metadata.generation ?? 0)
-        ? `it has observed ${status!.observedGeneration}`
-        : undefined
-    },
+    broken: observesFutureGeneration,
   }),
   eventually('every Deployment completes its rollout: all Pods are updated and available', {
     because: 'once faults stop, the cluster must converge on the desired state',

@@ -1,10 +1,12 @@
 /** Invariants and liveness properties of ReplicaSets. */
+
 import type { Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
 import { always, eachStep, eventually, type Property, sometimes, type Violation } from './property.ts'
+import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 
 const podsOf = (world: World, replicaSet: ReplicaSet): readonly Pod[] =>
   objectsByIndex(storeOf(world), 'pods', 'owner', replicaSet.metadata.uid)
@@ -44,21 +46,12 @@ export const replicaSetProperties: readonly Property[] = [
   always('readyReplicas of a ReplicaSet never exceeds replicas', {
     because: 'a rolling update would scale down Pods that still serve traffic',
     of: 'replicasets.apps',
-    broken: (object) => {
-      const { status } = object as ReplicaSet
-      const [ready, all] = [status?.readyReplicas ?? 0, status?.replicas ?? 0]
-      return ready > all ? `it reports that ${ready} of ${all} are ready` : undefined
-    },
+    broken: exceedsReplicas('ready'),
   }),
   always('a ReplicaSet has not observed a generation that does not exist yet', {
     because: 'observedGeneration identifies the spec that the status describes',
     of: 'replicasets.apps',
-    broken: (object) => {
-      const { metadata, status } = object as ReplicaSet
-      return (status?.observedGeneration ?? 0) > (metadata.generation ?? 0)
-        ? `it has observed ${status!.observedGeneration} and is at ${metadata.generation}`
-        : undefined
-    },
+    broken: observesFutureGeneration,
   }),
   eventually('every ReplicaSet has its desired number of Pods', {
     because: 'once faults stop, the cluster must converge on the desired state',
