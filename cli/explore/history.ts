@@ -1,5 +1,5 @@
 /** The initial world of a run, a cluster with one Deployment, as a history that the playground can replay. */
-import { boundedCache } from '../../engine/std/cache.ts'
+
 import { healAllFaults, sceneOf } from '../../engine/check/properties/arbitraries.ts'
 import type { Counterexample } from '../../engine/check/properties/search.ts'
 import {
@@ -11,6 +11,7 @@ import {
   sharedFrom,
 } from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
+import { boundedCache } from '../../engine/std/cache.ts'
 import { type Millis, minutes } from '../../engine/std/time.ts'
 
 export const DEPLOYMENTS: readonly string[] = ['web']

@@ -60,5 +60,5 @@ export function sendResponse(request: IncomingMessage, response: ServerResponse,
 export const statusResponse = (status: Status): HttpResponse => ({
   code: status.code ?? 500,
   headers: { 'Content-Type': 'application/json', 'Cache-Control': 'no-cache, private' },
-  body: status as unknown as Record<string, unknown>,
+  body: { ...status },
 })

@@ -7,7 +7,6 @@ import type { FileContent } from '../kubectl/client.ts'
 import { fail } from '../lang/go-template/fault.ts'
 import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
-import type { JsonValue } from '../std/json-value.ts'
 import { ARCHIVE_END, binaryStringOf, bytesIn, fileMember, membersOf } from '../std/ustar.ts'
 import { formatYaml } from '../std/yaml.ts'
 import type { Chart, Files, Metadata } from './chart/chart.ts'
@@ -68,7 +67,7 @@ const rank = (path: string): number => {
  * override.
  */
 export function packChart({ raw, metadata }: Pick<Chart, 'raw' | 'metadata'>): string {
-  const files = { ...raw, 'Chart.yaml': formatYaml(metadata as unknown as JsonValue) }
+  const files = { ...raw, 'Chart.yaml': formatYaml(metadata) }
   const members = Object.entries(files)
     .toSorted(([one], [other]) => rank(one) - rank(other))
     .map(([path, text]) => fileMember(`${metadata.name}/${path}`, 0o644, text))

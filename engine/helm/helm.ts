@@ -123,7 +123,8 @@ function prepareCommand(argv: readonly string[], client: Client): readonly [Helm
     client,
     commandPath: path,
     flags: connectionFlags(line.values),
-    said: emptyOutput(), state: {},
+    said: emptyOutput(),
+    state: {},
     agent: `Helm/${VERSION.slice(1)}`,
   }
   for (const name of line.given.filter((given) => flags[given]?.deprecated))

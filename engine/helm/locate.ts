@@ -5,12 +5,13 @@
  * Upstream: helm.sh/helm/v4/pkg/action/install.go (LocateChart), pkg/downloader, pkg/repo/v1
  * Left out: OCI registries and repositories on the internet.
  */
-import { lazy } from '../std/cache.ts'
+
 import { absolutePath, joinPath } from '../kubectl/paths.ts'
 import { writeStdout } from '../kubectl/session.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
+import { lazy } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
-import { isList, type JsonValue, jsonAtPath } from '../std/json-value.ts'
+import { isList, jsonAtPath } from '../std/json-value.ts'
 import { formatYaml, parseYaml } from '../std/yaml.ts'
 import { chartFiles, unpackChart } from './archive.ts'
 import { type Chart, type Files, loadChart, parseHelmignore } from './chart/chart.ts'
@@ -18,7 +19,7 @@ import { compareVersions, parseConstraint, parseSemver, satisfies } from './char
 import type { HelmContext } from './context.ts'
 import { REPOSITORY_CHARTS, REPOSITORY_URL } from './repository/index.ts'
 
-export interface Repository {
+export type Repository = {
   readonly name: string
   readonly url: string
 }
@@ -30,7 +31,7 @@ export function repositoriesOf(ctx: HelmContext): readonly Repository[] {
   const text = ctx.session.client.files.read(configPath(ctx))
   const read = typeof text === 'string' ? parseYaml(text) : undefined
   const list = read?.ok ? jsonAtPath(read.value, 'repositories') : undefined
-  return isList(list) ? (list as unknown as readonly Repository[]) : []
+  return isList(list) ? (list as readonly Repository[]) : []
 }
 
 export function saveRepositories(ctx: HelmContext, repositories: readonly Repository[]): void {
@@ -40,7 +41,7 @@ export function saveRepositories(ctx: HelmContext, repositories: readonly Reposi
   const content = {
     apiVersion: '',
     generated: '0001-01-01T00:00:00Z',
-    repositories: repositories as unknown as JsonValue,
+    repositories,
   }
   files.write(path, formatYaml(content))
 }
@@ -69,11 +70,12 @@ export function refreshRepositories({ session }: HelmContext, repositories: read
 
 /** The built-in repository's charts, by name and newest first. They never change, so they are loaded once. */
 const builtInCharts = lazy((): readonly Chart[] =>
-REPOSITORY_CHARTS.map(loadChart).toSorted((a, b) => {
+  REPOSITORY_CHARTS.map(loadChart).toSorted((a, b) => {
     const [left, right] = [a.metadata, b.metadata]
     if (left.name !== right.name) return left.name < right.name ? -1 : 1
     return -compareVersions(parseSemver(left.version)!, parseSemver(right.version)!)
-  }))
+  }),
+)
 
 /** The newest chart with this name that satisfies the version constraint. */
 export function findChartVersion(

@@ -17,7 +17,7 @@ export interface Manifest {
 }
 
 /** A hook, as it is stored in a release. */
-export interface Hook {
+export type Hook = {
   readonly name: string
   readonly kind: string
   readonly path: string

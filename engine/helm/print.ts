@@ -82,4 +82,4 @@ export function releaseText(release: Release, options: ReleasePrintOptions = {})
 }
 
 /** The release without its chart, for structured output. */
-export const releaseData = ({ chart: _chart, ...release }: Release): JsonValue => release as unknown as JsonValue
+export const releaseData = ({ chart: _chart, ...release }: Release): JsonValue => release

@@ -16,7 +16,7 @@ const inProgress = (message: string): Readiness => ({ status: 'InProgress', mess
 const ready = (message: string): Readiness => ({ status: 'Current', message })
 const failed = (message: string): Readiness => ({ status: 'Failed', message })
 
-interface Condition {
+type Condition = {
   readonly type: string
   readonly status: string
   readonly reason?: string
@@ -25,7 +25,7 @@ interface Condition {
 
 function conditionsOf(object: JsonObject): readonly Condition[] {
   const conditions = jsonAtPath(object, 'status', 'conditions')
-  return isList(conditions) ? (conditions as unknown as readonly Condition[]) : []
+  return isList(conditions) ? (conditions as readonly Condition[]) : []
 }
 
 const conditionOf = (object: JsonObject, type: string): Condition | undefined =>

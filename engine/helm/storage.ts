@@ -31,7 +31,7 @@ interface StoredFile {
   readonly data: string
 }
 
-export interface Release {
+export type Release = {
   readonly name: string
   readonly info: {
     readonly first_deployed: string

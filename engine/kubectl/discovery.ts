@@ -18,7 +18,7 @@ import { KUBECTL_PID } from './request-log.ts'
 import { type Session, send, statusOf, timeoutQuery, warn, writeStderr } from './session.ts'
 
 /** A resource as the API serves it. */
-export interface Resource {
+export type Resource = {
   readonly group: string
   readonly version: string
   readonly plural: string
@@ -118,7 +118,7 @@ function writeCache(session: Session, resources: readonly Resource[]): void {
   if (isKubectlError(connection)) return
   const path = cachePath(session, connection.server)
   session.client.files.makeDirectory(baseDirectory(path))
-  session.client.files.write(path, goJsonOf(resources as unknown as JsonValue, { keepOrder: true }))
+  session.client.files.write(path, goJsonOf(resources, { keepOrder: true }))
   session.state.resources = resources
 }
 

@@ -227,6 +227,9 @@ const valuesOf = (flags: Flags, values: ReadonlyMap<string, FlagValue>, given: r
   }
 }
 
+/** The flag values of a caller that has no command line. */
+export const NO_FLAGS: FlagValues = valuesOf({}, new Map(), [])
+
 /** Parses the arguments after the command's name. */
 export function parseFlags(flags: Flags, words: readonly string[]): ParsedLine | FlagError {
   const parser: ParserState = { flags, words, values: new Map(), given: [], at: 0 }

@@ -124,7 +124,8 @@ function prepare(argv: readonly string[], client: Client, isConnected = false): 
     client,
     commandPath: path,
     flags: connectionFlags(command, line.values),
-    said: emptyOutput(), state: {},
+    said: emptyOutput(),
+    state: {},
     ...(isConnected && { isConnected }),
   }
   session.said.err += deprecationWarnings(flags, line)

@@ -6,6 +6,8 @@
 import type { NodeInfo } from './cache/node-info.ts'
 import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from './objects.ts'
 
+type LabelledNode = Pick<NodeInfo, 'name' | 'labels'>
+
 const NO_VALUES: readonly string[] = []
 
 const INTEGER = /^[+-]?\d+$/
@@ -30,7 +32,7 @@ const matchesRequirement = ({ operator, values }: NodeSelectorRequirement, value
   OPERATORS[operator]?.(value, values ?? NO_VALUES) ?? false
 
 /** An empty term matches no node. */
-export function matchesNodeTerm({ matchExpressions, matchFields }: NodeSelectorTerm, node: NodeInfo): boolean {
+export function matchesNodeTerm({ matchExpressions, matchFields }: NodeSelectorTerm, node: LabelledNode): boolean {
   if (!matchExpressions?.length && !matchFields?.length) return false
   const labelsMatch = (matchExpressions ?? []).every((requirement) =>
     matchesRequirement(requirement, node.labels[requirement.key]),
@@ -41,20 +43,20 @@ export function matchesNodeTerm({ matchExpressions, matchFields }: NodeSelectorT
   )
 }
 
-const fieldOf = (node: NodeInfo, field: string): string | undefined =>
+const fieldOf = (node: LabelledNode, field: string): string | undefined =>
   field === 'metadata.name' ? node.name : undefined
 
-export const selectsNode = ({ nodeSelectorTerms }: NodeSelector, node: NodeInfo): boolean =>
+export const selectsNode = ({ nodeSelectorTerms }: NodeSelector, node: LabelledNode): boolean =>
   nodeSelectorTerms.some((term) => matchesNodeTerm(term, node))
 
-function hasLabels(node: NodeInfo, selector: Readonly<Record<string, string>>): boolean {
+function hasLabels(node: LabelledNode, selector: Readonly<Record<string, string>>): boolean {
   for (const label in selector) if (node.labels[label] !== selector[label]) return false
   return true
 }
 
 export function matchesRequiredNodeAffinity(
   { spec }: { readonly spec: Pick<Pod['spec'], 'nodeSelector' | 'affinity'> },
-  node: NodeInfo,
+  node: LabelledNode,
 ): boolean {
   if (spec.nodeSelector && !hasLabels(node, spec.nodeSelector)) return false
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution

@@ -1,6 +1,7 @@
 /** The lines of a file around a finding, without the values of Secrets. */
-import { weakCache } from '../../../engine/std/cache.ts'
+
 import type { Place } from '../../../engine/check/manifests/finding.ts'
+import { weakCache } from '../../../engine/std/cache.ts'
 import { printable } from './printable.ts'
 import type { Paint, Tone } from './style.ts'
 

@@ -243,7 +243,7 @@ function parseIncident(value: unknown, path: string): Incident {
   if (!isFields(value) || typeof value.at !== 'number')
     throw exerciseError(path, 'missing required field at (seconds from the start)')
   if (typeof value.typed === 'string') return value as Incident
-  if (!FAULTS.includes(value.fault as never))
+  if (!FAULTS.some((fault) => fault === value.fault))
     throw exerciseError(path, `needs typed, or a fault: one of ${FAULTS.join(', ')}`)
   if (typeof value.hits !== 'string' || typeof value.lasts !== 'number')
     throw exerciseError(path, 'a fault needs hits (its target) and lasts (its duration in seconds)')

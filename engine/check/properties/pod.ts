@@ -1,12 +1,11 @@
 /** Invariants and liveness properties of Pods. */
 
-import { cacheSlot } from '../../std/cache.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../../etcd/store.ts'
 import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
-import { memoize } from '../../std/cache.ts'
+import { cacheSlot, memoize } from '../../std/cache.ts'
 import { milliValueOfQuantity, parseQuantity } from '../../std/quantity.ts'
 import { minutes } from '../../std/time.ts'
 import { always, eachStep, eventually, type Property, sometimes } from './property.ts'

@@ -25,8 +25,8 @@ vi.mock('../../controllers/replicaset/controller.ts', async (original) => {
   const isVisible = (object: KubeObject) => object.kind !== 'Pod' || (object as Pod).spec.nodeName !== undefined
   const faultyView = ({ parts: _, ...view }: View): View => ({
     ...view,
-    list: (resource, namespace) => view.list(resource, namespace).filter(isVisible) as never,
-    by: (resource, index, value) => view.by(resource, index, value).filter(isVisible) as never,
+    list: (resource, namespace) => view.list(resource, namespace).filter(isVisible),
+    by: (resource, index, value) => view.by(resource, index, value).filter(isVisible),
   })
   const reconcile: Controller['reconcile'] = (view, key, memory) =>
     real.reconcile(broken.forgets ? faultyView(view) : view, key, memory)

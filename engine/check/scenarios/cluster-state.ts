@@ -12,13 +12,13 @@ export const nodesOf = (world: World): readonly Node[] => listObjects(storeOf(wo
 
 export const zoneOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.[ZONE]
 
-const factsOf = ({ metadata }: Node) => ({ name: metadata.name, labels: metadata.labels ?? {} }) as never
+const factsOf = ({ metadata }: Node) => ({ name: metadata.name, labels: metadata.labels ?? {} })
 
 const toleratesNode = ({ podSpec }: Workload, { spec }: Node): boolean =>
   (spec?.taints ?? []).every(
     (taint) =>
       taint.effect === 'PreferNoSchedule' ||
-      (podSpec.tolerations ?? []).some((toleration) => tolerates(toleration as never, taint as never)),
+      (podSpec.tolerations ?? []).some((toleration) => tolerates(toleration, taint)),
   )
 
 /** The nodes that the workload's nodeName, nodeSelector, node affinity and tolerations allow. */
@@ -26,8 +26,7 @@ export const eligibleNodes = (world: World, workload: Workload): readonly Node[]
   nodesOf(world).filter((node) =>
     workload.podSpec.nodeName
       ? node.metadata.name === workload.podSpec.nodeName
-      : matchesRequiredNodeAffinity({ spec: workload.podSpec } as never, factsOf(node)) &&
-        toleratesNode(workload, node),
+      : matchesRequiredNodeAffinity({ spec: workload.podSpec }, factsOf(node)) && toleratesNode(workload, node),
   )
 
 /** A PersistentVolumeClaim that a Pod mounts. */
@@ -55,7 +54,7 @@ export const isExclusive = ({ claim, volume }: Mount): boolean =>
 
 export function isReachableFrom({ volume }: Mount, node: Node): boolean {
   const required = volume?.spec?.nodeAffinity?.required
-  return required === undefined || selectsNode(required as never, factsOf(node))
+  return required === undefined || selectsNode(required, factsOf(node))
 }
 
 /** The first Event about one of these objects whose message matches. */

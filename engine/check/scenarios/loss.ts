@@ -1,6 +1,7 @@
 /** The `node-loss` and `zone-loss` scenarios: nodes lose power without warning and do not return. */
-import { weakCache } from '../../std/cache.ts'
+
 import { act } from '../../cluster/run.ts'
+import { weakCache } from '../../std/cache.ts'
 import { minutes } from '../../std/time.ts'
 import { judgeAvailability, stallProblem, type Trial } from './availability.ts'
 import { nodesOf } from './cluster-state.ts'

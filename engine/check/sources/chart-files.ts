@@ -27,7 +27,7 @@ export function chartField(text: string | undefined, field: string): unknown {
 
 function dependenciesOf(chart: ChartFiles): readonly Dependency[] {
   const lists = ['Chart.yaml', 'requirements.yaml'].map((name) => chartField(chart.get(name)?.text, 'dependencies'))
-  return (lists.find(isList) ?? []).filter(isMap) as unknown as readonly Dependency[]
+  return (lists.find(isList) ?? []).flatMap((item) => (isMap(item) ? (item as Dependency) : []))
 }
 
 const localPath = (folder: string, { repository }: Dependency): string | undefined =>

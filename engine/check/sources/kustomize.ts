@@ -1,6 +1,7 @@
 /** Builds a kustomization, and turns a failed build into a finding at the line that caused it. */
 
 import { isKubectlError, messageOf } from '../../kubectl/errors.ts'
+import { NO_FLAGS } from '../../kubectl/flags.ts'
 import { buildResources } from '../../kubectl/kustomize/build.ts'
 import { emptyOutput, type Session } from '../../kubectl/session.ts'
 import type { Assumption } from '../manifests/assumption.ts'
@@ -106,7 +107,7 @@ export function loadKustomization(files: FileTree, root: string, references: rea
 function build(files: FileTree, root: string, references: readonly Reference[]): Loaded {
   const client = offlineClient(files, root)
   // A build reads no flags: they only describe the connection to a cluster.
-  const session = { client, commandPath: 'kustomize build', said: emptyOutput(), state: {} } as unknown as Session
+  const session: Session = { client, commandPath: 'kustomize build', flags: NO_FLAGS, said: emptyOutput(), state: {} }
   const strict = buildResources(session, '.', { charts: CHARTS })
   const leavesRoot = isKubectlError(strict) && messageOf(strict).includes('security; file')
   const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, isFree: true }) : strict

@@ -1,5 +1,5 @@
 /** The variables and functions that conditions have in addition to those of Kubernetes' CEL. */
-import { weakCache } from '../../std/cache.ts'
+
 import { FUNCTIONS } from '../../api/expressions/cel-environment.ts'
 import { type KubeObject, keyOf } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
@@ -10,6 +10,7 @@ import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { type Functions, type FunctionTable, functionsOf } from '../../lang/cel/functions.ts'
 import { errorValue, isList, isMap, jsonOfValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
+import { weakCache } from '../../std/cache.ts'
 import {
   allReady,
   allWorkloads,

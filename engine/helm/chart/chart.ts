@@ -18,7 +18,7 @@ import { parseSemver } from './semver.ts'
 /** File contents by path, relative to the chart's directory. */
 export type Files = Readonly<Record<string, string>>
 
-export interface Dependency {
+export type Dependency = {
   readonly name: string
   readonly version?: string
   readonly repository?: string
@@ -29,7 +29,7 @@ export interface Dependency {
 }
 
 /** The contents of Chart.yaml. */
-export interface Metadata {
+export type Metadata = {
   readonly apiVersion: string
   readonly name: string
   readonly version: string
@@ -125,7 +125,7 @@ function readMetadataFile(text: string, file: string): JsonObject {
 /** A chart with `apiVersion: v1` lists its dependencies in requirements.yaml. */
 function readMetadata(text: string, requirements = ''): Metadata {
   const table = { ...readMetadataFile(text, 'Chart.yaml'), ...readMetadataFile(requirements, 'requirements.yaml') }
-  return { ...(table as unknown as Metadata), apiVersion: String(table.apiVersion ?? 'v1') }
+  return { ...(table as Metadata), apiVersion: String(table.apiVersion ?? 'v1') }
 }
 
 const invalid = (message: string): never => fail(`validation: ${message}`)
@@ -241,7 +241,7 @@ export const isLibrary = ({ metadata }: Chart): boolean => metadata.type?.toLowe
 
 /** The `.Chart` object of templates, with zero values for missing fields. */
 export function metadataValue({ metadata, enabledDependencies }: Chart, isRoot: boolean): Value {
-  const fields = fromJson({ ...metadata, dependencies: enabledDependencies ?? [] } as unknown as JsonObject) as ValueMap
+  const fields = fromJson({ ...metadata, dependencies: enabledDependencies ?? [] }) as ValueMap
   const text = (key: string): Value => fields[key] ?? ''
   const list = (key: string): readonly Value[] => (Array.isArray(fields[key]) ? (fields[key] as readonly Value[]) : [])
   return {

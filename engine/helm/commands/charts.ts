@@ -8,7 +8,6 @@ import { absolutePath } from '../../kubectl/paths.ts'
 import { writeStdout } from '../../kubectl/session.ts'
 import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
 import { goQuote } from '../../std/go-text.ts'
-import type { JsonObject } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { type Chart, crdFilesOf } from '../chart/chart.ts'
 import { missingDependencies } from '../chart/dependencies.ts'
@@ -160,7 +159,7 @@ function lint(ctx: HelmContext): void {
 
 const README = /^readme(\.md|\.txt)?$/i
 
-const metadataText = ({ metadata }: Chart): string => formatYaml(metadata as unknown as JsonObject)
+const metadataText = ({ metadata }: Chart): string => formatYaml(metadata)
 
 const readmeText = ({ files }: Chart): string => files[Object.keys(files).find((path) => README.test(path)) ?? ''] ?? ''
 
@@ -282,7 +281,7 @@ const REPO: readonly HelmCommand[] = [
   },
 ]
 
-interface SearchResult {
+type SearchResult = {
   readonly name: string
   readonly version: string
   readonly app_version: string
@@ -306,7 +305,7 @@ function search(ctx: HelmContext): void {
   const cells = shown.map((hit) => Object.values(hit))
   printAs(
     ctx,
-    () => shown as unknown as readonly JsonObject[],
+    () => shown,
     () =>
       shown.length === 0
         ? 'No results found\n'

@@ -148,7 +148,7 @@ export function updateDependencies(ctx: HelmContext, folder: string, isQuiet = f
   if (!isQuiet) refreshIndexes(ctx, parts)
   const locked = downloadAll(ctx, folder, parts, isQuiet)
   const lock = { dependencies: locked, digest: digestOf(parts, locked), generated: currentTimestamp(ctx) }
-  ctx.session.client.files.write(`${folder}/Chart.lock`, formatYaml(lock as unknown as JsonValue, { keepOrder: true }))
+  ctx.session.client.files.write(`${folder}/Chart.lock`, formatYaml(lock, { keepOrder: true }))
 }
 
 /** Downloads the versions recorded in Chart.lock. */
@@ -159,7 +159,7 @@ function build(ctx: HelmContext): void {
   const locked = read?.ok ? jsonAtPath(read.value, 'dependencies') : undefined
   if (!read?.ok || !isList(locked)) return updateDependencies(ctx, folder)
   const declared = loadChartDirectory(ctx, folder).metadata.dependencies ?? []
-  const parts = (locked as unknown as readonly Dependency[]).map(({ name, version, repository }) => ({
+  const parts = (locked as readonly Dependency[]).map(({ name, version, repository }) => ({
     name,
     ...(version && { version }),
     ...(repository !== undefined && { repository }),

@@ -42,8 +42,9 @@ interface DateParts {
 }
 
 function partsOf(unix: Millis): DateParts {
-  const numbers = unixTimestamp(unix).match(/\d+/g) as unknown as DateParts['numbers']
-  const newYear = parseUnix(`${numbers[0]}-01-01T00:00:00Z`)!
+  const [year = '', month = '', day = '', hour = '', minute = '', second = ''] = unixTimestamp(unix).match(/\d+/g) ?? []
+  const numbers = [year, month, day, hour, minute, second] as const
+  const newYear = parseUnix(`${year}-01-01T00:00:00Z`)!
   return {
     numbers,
     millis: ((unix % 1000) + 1000) % 1000,

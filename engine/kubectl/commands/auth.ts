@@ -196,8 +196,7 @@ interface Rule {
   verbs: readonly string[]
 }
 
-const textsAt = (object: JsonObject, name: string): readonly string[] =>
-  listAt(object, name) as unknown as readonly string[]
+const textsAt = (object: JsonObject, name: string): readonly string[] => listAt(object, name).map(String)
 
 function rulesIn(status: JsonObject): readonly Rule[] {
   const rules: Rule[] = []

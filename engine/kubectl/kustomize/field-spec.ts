@@ -4,17 +4,17 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/fieldspec.go, api/filters/fieldspec
  */
-import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
+import { isList, isMap, type JsonValue } from '../../std/json-value.ts'
 import { groupVersionOf, kindOf, type Resource, withObject } from './resource.ts'
 
 /** A group, version and kind filter. An empty field matches anything. */
-export interface GvkFilter {
+export type GvkFilter = {
   readonly group?: string
   readonly version?: string
   readonly kind?: string
 }
 
-export interface FieldSpec extends GvkFilter {
+export type FieldSpec = GvkFilter & {
   readonly path: string
   /** Create missing maps along the path. */
   readonly create?: boolean
@@ -78,4 +78,4 @@ export function updateFieldSpecs(
 
 /** Reads FieldSpecs from a configuration file's value. */
 export const parseFieldSpecs = (value: JsonValue | undefined): readonly FieldSpec[] =>
-  isList(value) ? (value.filter(isMap) as readonly JsonObject[] as unknown as readonly FieldSpec[]) : []
+  isList(value) ? value.flatMap((item) => (isMap(item) ? (item as FieldSpec) : [])) : []

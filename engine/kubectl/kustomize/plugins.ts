@@ -59,13 +59,10 @@ function labelTransformers(
   for (const label of mapsIn(labels)) {
     const specs = labelFieldSpecs(label, settings)
     if (isKubectlError(specs)) return specs
-    steps.push(['LabelTransformer', { labels: label.pairs ?? {}, fieldSpecs: specs as unknown as JsonValue }])
+    steps.push(['LabelTransformer', { labels: label.pairs ?? {}, fieldSpecs: specs }])
   }
   if (!isSet(labels) && !isMap(commonLabels)) return steps
-  return [
-    ...steps,
-    ['LabelTransformer', { labels: commonLabels ?? {}, fieldSpecs: settings.commonLabels as unknown as JsonValue }],
-  ]
+  return [...steps, ['LabelTransformer', { labels: commonLabels ?? {}, fieldSpecs: settings.commonLabels }]]
 }
 
 /** The transformers that the kustomization's fields configure, in the order in which they run. */
@@ -74,7 +71,7 @@ export function builtinTransformers(
   settings: TransformerConfig,
 ): readonly BuiltinConfig[] | KubectlError {
   const { namespace, namePrefix, nameSuffix, commonAnnotations, patchesStrategicMerge, replacements } = kustomization
-  const at = (list: keyof TransformerConfig): JsonValue => settings[list] as unknown as JsonValue
+  const at = (list: Exclude<keyof TransformerConfig, 'nameReference'>): JsonValue => settings[list]
   const labels = labelTransformers(kustomization, settings)
   if (isKubectlError(labels)) return labels
   return [

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_undo.go, pkg/polymorphichelpers/rollback.go
  */
 
-import { type JsonObject, jsonEquals, withoutKey } from '../../../std/json-value.ts'
+import { type JsonObject, type JsonValue, jsonEquals, withoutKey } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
 import { mapAt, textAt } from '../../describe/format.ts'
@@ -57,14 +57,14 @@ function rollbackAnnotations(workload: JsonObject, set: JsonObject): JsonObject 
 function patchFor(
   workload: JsonObject,
   revision: Revision,
-): { readonly contentType: string; readonly body: JsonObject } {
+): { readonly contentType: string; readonly body: JsonValue } {
   if (workload.kind !== 'Deployment')
     return { contentType: 'application/strategic-merge-patch+json', body: mapAt(revision.keeper, 'data') }
   const operations = [
     { op: 'replace', path: '/spec/template', value: withoutHash(mapAt(revision.keeper, 'spec', 'template')) },
     { op: 'replace', path: '/metadata/annotations', value: rollbackAnnotations(workload, revision.keeper) },
   ]
-  return { contentType: 'application/json-patch+json', body: operations as unknown as JsonObject }
+  return { contentType: 'application/json-patch+json', body: operations }
 }
 
 /** Returns the operation to print, or an error. */

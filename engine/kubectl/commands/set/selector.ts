@@ -8,7 +8,7 @@ import { FILENAME_FLAGS } from '../../resource-builder.ts'
 import { parseToLabelSelector } from '../create/simple-generators.ts'
 import { findTyped, patchObjects } from './patch-objects.ts'
 
-interface Expression {
+type Expression = {
   readonly key: string
   readonly operator: string
   readonly values?: readonly string[]
@@ -16,7 +16,7 @@ interface Expression {
 
 function validateSelector(object: JsonObject, selector: JsonObject): KubectlError | undefined {
   if (object.kind !== 'Service') return kubectlError('setting a selector is only supported for Services')
-  const expressions = selector.matchExpressions as unknown as readonly Expression[]
+  const expressions = selector.matchExpressions as readonly Expression[]
   const texts = expressions.map(({ key, operator, values = [] }) => `{${key} ${operator} [${values.join(' ')}]}`)
   return texts.length > 0
     ? kubectlError(`match expression [${texts.join(' ')}] not supported on this object`)

@@ -1,6 +1,7 @@
 /** jq's builtins: native functions on values, and a prelude of those defined in jq itself. */
-import { lazy } from '../../../std/cache.ts'
+
 import { byteLength } from '../../../std/byte-length.ts'
+import { lazy } from '../../../std/cache.ts'
 import { parseUnix, unixTimestamp } from '../../../std/time.ts'
 import {
   compare,
@@ -381,7 +382,9 @@ def sub($pattern; replacement; $flags): . as $text
 def ascii: [.] | implode;
 `
 
-const definitions = lazy(() => new Map(parseDefinitions(PRELUDE).map((one) => [`${one.name}/${one.parameters.length}`, one])))
+const definitions = lazy(
+  () => new Map(parseDefinitions(PRELUDE).map((one) => [`${one.name}/${one.parameters.length}`, one])),
+)
 
 /** Looks up a prelude function. The prelude is parsed on first use. */
 export const preludeFunction = (name: string): Definition | undefined => definitions().get(name)

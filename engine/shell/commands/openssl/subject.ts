@@ -59,7 +59,8 @@ const parseSubjOption = (text: string): Subject =>
     text
       .split('/')
       .filter(Boolean)
-      .map((part) => part.split(/=(.*)/s) as unknown as readonly [string, string]),
+      .map((part) => part.split(/=(.*)/s))
+      .map(([name = '', value = '']) => [name, value] as const),
   )
 
 /** The `req` settings that name an extensions section. */
