@@ -20,6 +20,8 @@ export interface HttpRequest {
   /** The address in the kubeconfig, `https://172.18.0.2:6443`. */
   readonly server: string
   readonly credentials: Credentials
+  /** Real kubectl would read this response from its disk cache, so the transport should answer without side effects. */
+  readonly isCached?: true
 }
 
 /** The credentials from the kubeconfig. */

@@ -3,8 +3,8 @@
  * fetched document is cached indefinitely.
  *
  * Upstream: staging/src/k8s.io/client-go/openapi
- * Left out: documents in the disk cache. A cache file is only a marker; a process that does not have the document in
- * memory fetches it again.
+ * Left out: documents in the disk cache. A cache file is only a marker; the document is read from the server
+ * again, with a request that is marked as cached.
  */
 import { isList, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import { isKubectlError, type KubectlError, serverError } from './errors.ts'
@@ -38,8 +38,6 @@ export function documentUrlOf(index: unknown, group: string, version: string): s
   return typeof url === 'string' ? url : undefined
 }
 
-const documents = new Map<string, unknown>()
-
 const cacheFile = (session: Session, url: string): string => {
   const directory = session.flags.text('cache-dir').replace('$HOME', session.client.env.HOME ?? '')
   return `${directory}/http/${url.replace(/[^\w.-]/g, '_')}`
@@ -56,13 +54,13 @@ const parametersOf = (query: string): Readonly<Record<string, string>> =>
 export function fetchOpenApiDocument(session: Session, url: string): unknown | KubectlError {
   const file = cacheFile(session, url)
   const isCached = session.client.files.read(file) !== undefined
-  if (isCached && documents.has(url)) return documents.get(url)
   const [path = '', query = ''] = url.split('?')
   const response = send(session, {
     method: 'GET',
     path,
     query: { ...parametersOf(query), ...TIMEOUT },
     accept: 'application/json',
+    ...(isCached && { isCached }),
   })
   if (isKubectlError(response)) return response
   if (response.code >= 400) return serverError(statusOf(response))
@@ -70,7 +68,6 @@ export function fetchOpenApiDocument(session: Session, url: string): unknown | K
     session.client.files.makeDirectory(baseDirectory(file))
     session.client.files.write(file, 'kept')
   }
-  documents.set(url, response.body)
   return response.body
 }
 

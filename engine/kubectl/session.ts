@@ -62,6 +62,7 @@ export interface RestRequest {
   readonly body?: JsonValue
   /** Request a connection upgrade to a stream. */
   readonly streams?: true
+  readonly isCached?: true
 }
 
 export const ACCEPT_TABLE =
@@ -124,12 +125,13 @@ export function send(session: Session, options: RestRequest): HttpResponse | Kub
     headers: headersOf(session, options, connection),
     server: connection.server,
     credentials: connection.credentials,
+    ...(options.isCached && { isCached: true }),
     ...(options.body !== undefined && { body: toPlainJson(options.body) }),
   }
   const scheme = connection.server.slice(0, connection.server.indexOf(':'))
   if (!/^https?$/.test(scheme)) return networkError(connection, options, `unsupported protocol scheme "${scheme}"`)
   const response = session.client.send(request)
-  if (session.flags.given('v')) writeStderr(session, formatRequestLog(session, request, response))
+  if (session.flags.given('v') && !options.isCached) writeStderr(session, formatRequestLog(session, request, response))
   if (response.code === 0) return networkError(connection, options, String(response.body))
   for (const text of new Set(response.warnings)) {
     if (session.said.warned.includes(text)) continue

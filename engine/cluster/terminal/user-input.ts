@@ -137,7 +137,9 @@ function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
 const OWNER = 'learner learner'
 
 function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): ShellHost {
-  const send: Send = (request) => sendTo(ctx, request)
+  // A cached response never reaches the server, so it is read from a copy of the context and has no latency.
+  const send: Send = (request) =>
+    request.isCached ? { ...sendTo({ ...ctx }, request), after: 0 } : sendTo(ctx, request)
   const person = terminal.inPause ? undefined : ctx
   const kubectl = kubectlCommand(send, person)
   const known: Readonly<Record<string, Command>> = {

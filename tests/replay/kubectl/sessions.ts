@@ -74,6 +74,7 @@ class SessionRunner {
         now: () => plane.world.now,
         advance: (until) => plane.advance(until),
         send: (request) => {
+          if (request.isCached) return plane.send(request)
           this.sent.push(request)
           plane.advance(plane.world.now + 5)
           return plane.send(request)
