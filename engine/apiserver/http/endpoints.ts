@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/{healthz,routes}, endpoints/discovery
  * Left out: profiling.
  */
+
 import {
   aggregatedDiscovery,
   apiGroup,
@@ -18,6 +19,7 @@ import { openapiDocument, openapiIndex } from '../../api/openapi.ts'
 import { openapiV2Document } from '../../api/openapi-v2.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import type { Store } from '../../etcd/store.ts'
+import { boundedCache } from '../../std/cache.ts'
 import { SERVER_HOST, SERVER_PORT } from '../address.ts'
 import { kindsIn } from '../resources.ts'
 import type { ServerContext } from '../server.ts'
@@ -178,10 +180,22 @@ const aggregated = (root: '/api' | '/apis', kinds: Kinds, at: ServerContext): Pl
 
 const found = (body: Draft | undefined): PlainResponse | undefined => body && { code: 200, body }
 
+const openapiDocuments = boundedCache<string, { readonly kinds: Kinds; readonly document: Draft | undefined }>(100)
+
+/** Cached, because kubectl reads a document to validate every manifest that it applies. */
+function cachedOpenapiDocument(group: string, version: string, kinds: Kinds): Draft | undefined {
+  const cached = openapiDocuments.get(`${group}/${version}`)
+  if (cached?.kinds.length === kinds.length && cached.kinds.every((kind, i) => kind === kinds[i]))
+    return cached.document
+  const document = openapiDocument(group, version, kinds)
+  openapiDocuments.set(`${group}/${version}`, { kinds, document })
+  return document
+}
+
 function openapi([, , ...rest]: readonly string[], kinds: Kinds): PlainResponse | undefined {
   const [root, first = '', second = ''] = rest
   if (root === undefined) return { ...textResponse(200, ''), body: openapiIndex(kinds) }
-  return found(root === 'api' ? openapiDocument('', first, kinds) : openapiDocument(first, second, kinds))
+  return found(root === 'api' ? cachedOpenapiDocument('', first, kinds) : cachedOpenapiDocument(first, second, kinds))
 }
 
 /** z-pages require an Accept header with text/plain. */
