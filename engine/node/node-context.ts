@@ -109,7 +109,7 @@ export function deleteRecord(ctx: NodeContext, uid: string): void {
 export const scheduleAfter = (ctx: NodeContext, delay: Millis, fact: MachineFact): void =>
   void ctx.orders.push({ do: 'after', delay, fact })
 
-export const resolvePath = (ctx: NodeContext, due: Millis, fact: MachineFact): void =>
+export const scheduleAt = (ctx: NodeContext, due: Millis, fact: MachineFact): void =>
   scheduleAfter(ctx, Math.max(0, due - ctx.at.now), fact)
 
 /** Records an Event. `argument` replaces `%s` in the message. */
@@ -140,12 +140,8 @@ export function nextRelist(ctx: NodeContext): Millis {
 export const lastRelist = (ctx: NodeContext): Millis => nextRelist(ctx) - RELIST_PERIOD
 
 /** A duration within 25% of `middle`, rounded up so that it ends on the cluster's time quantum. */
-export function randomLatency(
-  { at: resolvePath }: NodeContext,
-  middle: Millis,
-  ...purpose: readonly (string | number)[]
-): Millis {
-  const end = resolvePath.now + Math.round(middle * (0.75 + 0.5 * resolvePath.draw('latency', ...purpose)))
-  const quantum = timeQuantumOf(resolvePath.view.version?.('nodes').size ?? 0)
-  return Math.ceil(end / quantum) * quantum - resolvePath.now
+export function randomLatency({ at }: NodeContext, middle: Millis, ...purpose: readonly (string | number)[]): Millis {
+  const end = at.now + Math.round(middle * (0.75 + 0.5 * at.draw('latency', ...purpose)))
+  const quantum = timeQuantumOf(at.view.version?.('nodes').size ?? 0)
+  return Math.ceil(end / quantum) * quantum - at.now
 }

@@ -4,8 +4,8 @@ import type { PrecomputedStatus } from '../apiserver/request.ts'
 import type { ApiRequest } from '../client/controller.ts'
 import type { NodeContext } from './node-context.ts'
 
-export function patchNode(turn: NodeContext, subresource: string, body: Draft, foreseen?: PrecomputedStatus): void {
-  const { name } = turn.machine
+export function patchNode(ctx: NodeContext, subresource: string, body: Draft, foreseen?: PrecomputedStatus): void {
+  const { name } = ctx.machine
   const ask: ApiRequest = {
     verb: 'patch',
     patchType: 'strategic',
@@ -14,5 +14,5 @@ export function patchNode(turn: NodeContext, subresource: string, body: Draft, f
     body,
     ...(foreseen && { foreseen }),
   }
-  turn.orders.push({ do: 'ask', ask: subresource ? { ...ask, subresource } : ask })
+  ctx.orders.push({ do: 'ask', ask: subresource ? { ...ask, subresource } : ask })
 }

@@ -4,7 +4,7 @@
  * Upstream: pkg/kubelet/active_deadline.go
  */
 import { instantOf } from '../../std/time.ts'
-import { type NodeContext, record as recordEvent, resolvePath } from '../node-context.ts'
+import { type NodeContext, record as recordEvent, scheduleAt } from '../node-context.ts'
 import { type PodRecord, withWorker } from './pod-record.ts'
 
 const MESSAGE = 'Pod was active on the node longer than the specified deadline'
@@ -19,7 +19,7 @@ function deadline({ pod, status }: PodRecord): number | undefined {
 /** Schedules the deadline. Called once per Pod. */
 export function scheduleActiveDeadline(ctx: NodeContext, record: PodRecord): void {
   const when = deadline(record)
-  if (when !== undefined) resolvePath(ctx, when, { type: 'deadline/passed', pod: record.pod.metadata.uid })
+  if (when !== undefined) scheduleAt(ctx, when, { type: 'deadline/passed', pod: record.pod.metadata.uid })
 }
 
 /** Marks the Pod as failed if its deadline has passed. As upstream, this records an Event on every sync. */

@@ -32,23 +32,21 @@ function mask(capabilities: ReadonlySet<string>): string {
   return number.toString(16).padStart(16, '0')
 }
 
-const EMPTY_SET: ReadonlySet<string> = new Set()
-
 /** Formats the security fields of /proc/self/status. */
 export function formatProcStatus({ spec }: Pod, container: Container, { uid }: ContainerRecord): string {
   const bounding = boundingSetOf(container)
-  const effective = uid === 0 ? bounding : EMPTY_SET
+  const effective = uid === 0 ? bounding : new Set<string>()
   const security = container.securityContext
   const noNewPrivs = security?.allowPrivilegeEscalation === false
   const seccomp = security?.seccompProfile ?? spec.securityContext?.seccompProfile
   const filtered = seccomp !== undefined && seccomp.type !== 'Unconfined'
   return [
     'Name:\tsh',
-    `CapInh:\t${mask(EMPTY_SET)}`,
+    `CapInh:\t${mask(new Set<string>())}`,
     `CapPrm:\t${mask(effective)}`,
     `CapEff:\t${mask(effective)}`,
     `CapBnd:\t${mask(bounding)}`,
-    `CapAmb:\t${mask(EMPTY_SET)}`,
+    `CapAmb:\t${mask(new Set<string>())}`,
     `NoNewPrivs:\t${noNewPrivs ? 1 : 0}`,
     `Seccomp:\t${filtered ? 2 : 0}`,
     '',

@@ -20,7 +20,7 @@ import { hexId } from '../../std/hex-id.ts'
 import type { HttpRequest } from '../../std/http.ts'
 import { isMissingPart } from '../../std/part.ts'
 import type { Millis } from '../../std/time.ts'
-import { type NodeContext, record as recordEvent, resolvePath } from '../node-context.ts'
+import { type NodeContext, record as recordEvent, scheduleAt } from '../node-context.ts'
 import type { NodeHost, NodeProgram } from '../programs/node-host.ts'
 import { getProgram, standInOf } from '../programs/program-registry.ts'
 import {
@@ -331,7 +331,7 @@ function applyOutput(
   if (exit !== undefined) next = { ...next, exiting: exit, ...(killed && { killedBy: 'OOM' as const }) }
   if (wakeAt !== undefined) next = { ...next, wakeAt }
   if (wakeAt !== undefined && wakeAt !== instance.wakeAt) {
-    resolvePath(ctx, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
+    scheduleAt(ctx, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
   }
   const changed = { ...record, processes: withProcess(record.processes, next) }
   return instance.purpose.is === 'probe' ? changed : resumeProbes(ctx, changed)

@@ -7,7 +7,7 @@ import { onPostStartFinished, postStartFailed } from './start-containers.ts'
 import { onPreStopFinished, recordPreStopFailure } from './stop-container.ts'
 
 export function onHookFinished(
-  turn: NodeContext,
+  ctx: NodeContext,
   record: PodRecord,
   container: ContainerRecord,
   hook: HookName,
@@ -15,12 +15,12 @@ export function onHookFinished(
 ): PodRecord {
   if (hook === 'preStop') {
     if (problem !== undefined && record.stopping[container.id]?.stage === 'hook')
-      recordPreStopFailure(turn, record, container)
-    return onPreStopFinished(turn, record, container)
+      recordPreStopFailure(ctx, record, container)
+    return onPreStopFinished(ctx, record, container)
   }
   const { step } = record.worker
   // A kubelet that has restarted no longer waits for this hook.
   if (step?.is !== 'starting' || step.queue[0] !== container.name) return record
-  if (problem !== undefined) return postStartFailed(turn, record, container, problem)
-  return onPostStartFinished(turn, record)
+  if (problem !== undefined) return postStartFailed(ctx, record, container, problem)
+  return onPostStartFinished(ctx, record)
 }

@@ -19,16 +19,16 @@ export function isRelevantToKubelets({ before, after }: Change): boolean {
   return !old || old.metadata.uid !== pod?.metadata.uid || isRelevantUpdate(old, pod)
 }
 
-export function onPodChange(turn: NodeContext, { before, after }: Change): void {
+export function onPodChange(ctx: NodeContext, { before, after }: Change): void {
   const pod = after as Pod | undefined
   const old = before as Pod | undefined
   if ((pod ?? old)?.metadata.annotations?.[MIRROR]) {
-    onMirrorChange(turn, (pod ?? old)!)
+    onMirrorChange(ctx, (pod ?? old)!)
     return
   }
-  if (old && old.metadata.uid !== pod?.metadata.uid) handlePodRemoval(turn, old)
-  if (!pod || pod.spec.nodeName !== turn.machine.name) return
-  const kept = getSorted(turn.machine.pods, pod.metadata.uid)
-  if (!kept) storeRecord(turn, handlePodAddition(turn, pod))
-  else if (isRelevantUpdate(latestPodOf(kept), pod)) storeRecord(turn, handlePodUpdate(turn, recordFrom(kept), pod))
+  if (old && old.metadata.uid !== pod?.metadata.uid) handlePodRemoval(ctx, old)
+  if (!pod || pod.spec.nodeName !== ctx.machine.name) return
+  const kept = getSorted(ctx.machine.pods, pod.metadata.uid)
+  if (!kept) storeRecord(ctx, handlePodAddition(ctx, pod))
+  else if (isRelevantUpdate(latestPodOf(kept), pod)) storeRecord(ctx, handlePodUpdate(ctx, recordFrom(kept), pod))
 }

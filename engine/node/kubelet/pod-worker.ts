@@ -8,12 +8,12 @@
  */
 
 import { type Millis, seconds } from '../../std/time.ts'
-import { lastRelist, type NodeContext, nextRelist, resolvePath } from '../node-context.ts'
+import { lastRelist, type NodeContext, nextRelist, scheduleAt } from '../node-context.ts'
 import { isSameRuntimeState } from '../runtime/cri.ts'
 import { type PodRecord, withWorker } from './pod-record.ts'
 
 function scheduleSync(ctx: NodeContext, record: PodRecord, when: Millis): PodRecord {
-  resolvePath(ctx, when, { type: 'pod/due', pod: record.pod.metadata.uid, at: when })
+  scheduleAt(ctx, when, { type: 'pod/due', pod: record.pod.metadata.uid, at: when })
   return withWorker(record, { dueAt: when })
 }
 
@@ -48,7 +48,7 @@ export const onSyncDue = (ctx: NodeContext, record: PodRecord, when: Millis): Po
 export function scheduleRelist(ctx: NodeContext, record: PodRecord): PodRecord {
   if (record.relistAt !== null || isSameRuntimeState(record.runtime, record.seen)) return record
   const when = nextRelist(ctx)
-  resolvePath(ctx, when, { type: 'pod/relisted', pod: record.pod.metadata.uid })
+  scheduleAt(ctx, when, { type: 'pod/relisted', pod: record.pod.metadata.uid })
   return { ...record, relistAt: when }
 }
 

@@ -1,7 +1,7 @@
 /** Probe results, and the helpers that the HTTP, TCP, gRPC and exec probes share. */
 import type { Probe } from '../../api/types.generated.ts'
 import type { Millis } from '../../std/time.ts'
-import { type NodeContext, resolvePath } from '../node-context.ts'
+import { type NodeContext, scheduleAt } from '../node-context.ts'
 import { readySandbox } from '../runtime/cri.ts'
 import type { PodRecord } from './pod-record.ts'
 import type { ProbeKind, ProbeResult } from './prober/worker.ts'
@@ -15,15 +15,15 @@ export interface ProbeAttempt {
   readonly steady: boolean
 }
 
-export const addressOf = (turn: NodeContext, record: PodRecord): string =>
-  readySandbox(record.runtime)?.ip || turn.machine.identity.address
+export const addressOf = (ctx: NodeContext, record: PodRecord): string =>
+  readySandbox(record.runtime)?.ip || ctx.machine.identity.address
 
 export const unknownResult = (output: string): ProbeResult => ({ result: 'unknown', output })
 export const failureResult = (output: string): ProbeResult => ({ result: 'failure', output })
 export const SUCCESS: ProbeResult = { result: 'success', output: '' }
 
 export function scheduleProbeResult(
-  turn: NodeContext,
+  ctx: NodeContext,
   record: PodRecord,
   name: string,
   kind: ProbeKind,
@@ -31,12 +31,12 @@ export function scheduleProbeResult(
   answer: ProbeResult,
 ): void {
   const { uid } = record.pod.metadata
-  resolvePath(turn, when, {
+  scheduleAt(ctx, when, {
     type: 'probe/answered',
     pod: uid,
     container: name,
     probe: kind,
-    askedAt: turn.at.now,
+    askedAt: ctx.at.now,
     answer,
   })
 }

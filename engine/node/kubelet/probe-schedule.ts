@@ -2,7 +2,7 @@
 import type { Container, ContainerStatus, Probe } from '../../api/types.generated.ts'
 import { statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
 import type { Millis } from '../../std/time.ts'
-import { type NodeContext, resolvePath } from '../node-context.ts'
+import { type NodeContext, scheduleAt } from '../node-context.ts'
 import { containersOf, isSidecar } from './container-kind.ts'
 import { NONE, type PodRecord } from './pod-record.ts'
 import {
@@ -46,35 +46,35 @@ export const withWorker = (record: PodRecord, key: string, worker: ProbeWorker):
   record.probes[key] === worker ? record : { ...record, probes: { ...record.probes, [key]: worker } }
 
 /** Starts the probe workers, once the Pod's volumes are mounted. */
-export function addProbeWorkers(turn: NodeContext, record: PodRecord, delay: Millis): PodRecord {
+export function addProbeWorkers(ctx: NodeContext, record: PodRecord, delay: Millis): PodRecord {
   let next = record
   for (const { key } of probesIn(record))
-    if (!next.probes[key]) next = withWorker(next, key, newProbeWorker(turn.at.now + delay))
+    if (!next.probes[key]) next = withWorker(next, key, newProbeWorker(ctx.at.now + delay))
   return next
 }
 
 /** Upstream probes an unready container right after a status update. */
 const IMMEDIATE_PROBE_DELAY: Millis = 20
 
-export function schedule(turn: NodeContext, record: PodRecord, kind: ProbeKind, name: string, when: Millis): PodRecord {
+export function schedule(ctx: NodeContext, record: PodRecord, kind: ProbeKind, name: string, when: Millis): PodRecord {
   const key = probeKey(kind, name)
   const worker = record.probes[key]!
   if (worker.dueAt === when) return record
-  resolvePath(turn, when, { type: 'probe/due', pod: record.pod.metadata.uid, container: name, probe: kind, at: when })
+  scheduleAt(ctx, when, { type: 'probe/due', pod: record.pod.metadata.uid, container: name, probe: kind, at: when })
   return withWorker(record, key, { ...worker, dueAt: when })
 }
 
 /** After a status update, points the workers at new containers and probes unready ones immediately. */
-export function syncProbeWorkers(turn: NodeContext, record: PodRecord): PodRecord {
+export function syncProbeWorkers(ctx: NodeContext, record: PodRecord): PodRecord {
   if (record.probes === NONE) return record
   let next = record
   for (const { container, kind } of probesIn(record))
-    next = syncProbeWorker(turn, next, container, kind, statusOfContainer(record.status, container.name))
+    next = syncProbeWorker(ctx, next, container, kind, statusOfContainer(record.status, container.name))
   return next
 }
 
 function syncProbeWorker(
-  turn: NodeContext,
+  ctx: NodeContext,
   record: PodRecord,
   container: Container,
   kind: ProbeKind,
@@ -87,20 +87,19 @@ function syncProbeWorker(
   const next = withWorker(record, key, worker)
   if (worker.askedAt !== null || worker.onHold) return next
   if (kind === 'readiness' && status.started && worker.result !== 'success')
-    return schedule(turn, next, kind, container.name, turn.at.now + IMMEDIATE_PROBE_DELAY)
+    return schedule(ctx, next, kind, container.name, ctx.at.now + IMMEDIATE_PROBE_DELAY)
   if (worker.dueAt !== null) return next
-  return schedule(turn, next, kind, container.name, nextTick(worker, probeOf(container, kind)!, turn.at.now))
+  return schedule(ctx, next, kind, container.name, nextTick(worker, probeOf(container, kind)!, ctx.at.now))
 }
 
 /** Resumes suspended probes at their next tick, because something changed in the Pod. */
-export function resumeProbes(turn: NodeContext, record: PodRecord): PodRecord {
+export function resumeProbes(ctx: NodeContext, record: PodRecord): PodRecord {
   if (record.probes === NONE) return record
   let next = record
   for (const { container, kind, key, probe } of probesIn(record)) {
     const worker = record.probes[key]
     const sleeps = worker && worker.containerId !== '' && worker.dueAt === null && worker.askedAt === null
-    if (sleeps && !worker.onHold)
-      next = schedule(turn, next, kind, container.name, nextTick(worker, probe, turn.at.now))
+    if (sleeps && !worker.onHold) next = schedule(ctx, next, kind, container.name, nextTick(worker, probe, ctx.at.now))
   }
   return next
 }

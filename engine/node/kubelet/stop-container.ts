@@ -7,7 +7,7 @@
 
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { type NodeContext, record as recordEvent, resolvePath } from '../node-context.ts'
+import { type NodeContext, record as recordEvent, scheduleAt } from '../node-context.ts'
 import type { ContainerRecord } from '../runtime/cri.ts'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar } from './container-kind.ts'
 import { containerExited, signalContainer } from './container-process.ts'
@@ -54,7 +54,7 @@ function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKil
 }
 
 const scheduleStageDeadline = (ctx: NodeContext, record: PodRecord, container: string, when: Millis): void =>
-  resolvePath(ctx, when, { type: 'grace/ended', pod: record.pod.metadata.uid, container })
+  scheduleAt(ctx, when, { type: 'grace/ended', pod: record.pod.metadata.uid, container })
 
 /** A sidecar may stop once the regular containers and all later sidecars have exited. */
 function mayStop(record: PodRecord, { name, kind }: ContainerRecord): boolean {

@@ -32,8 +32,6 @@ export type Content = ReadonlyMap<string, { readonly text: string; readonly mode
 
 type ContentResult = Content | MissingReference
 
-const NO_CONTENT: Content = new Map()
-
 const DEFAULT_MODE = 0o644
 
 type Projected = NonNullable<Volume['projected']>
@@ -84,10 +82,10 @@ function objectContent(
   mode: number,
 ): ContentResult {
   const object = ctx.at.view.get<DataHolder>(`${kind}s`, `${pod.metadata.namespace}/${name}`)
-  if (!object) return optional ? NO_CONTENT : { problem: `${kind} "${name}" not found` }
+  if (!object) return optional ? new Map() : { problem: `${kind} "${name}" not found` }
   const content = itemsOf(filesOf(object), items, mode)
   if (typeof content !== 'string') return content
-  return optional ? NO_CONTENT : { problem: `${MISSING_KEY[kind]}: ${content}` }
+  return optional ? new Map() : { problem: `${MISSING_KEY[kind]}: ${content}` }
 }
 
 type DownwardItems = NonNullable<NonNullable<Volume['downwardAPI']>['items']>
