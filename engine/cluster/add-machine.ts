@@ -1,8 +1,7 @@
 /** Handles `machine/added`: a new machine boots, and its kubelet registers it as a Node. */
 import { type MachineSpecification, newMachine } from '../node/machine-state.ts'
 import { firstSorted, hasSorted } from '../std/sorted.ts'
-import { scheduleFact } from './controller-runner.ts'
-import { atOf, type World, withMachine } from './world.ts'
+import { atOf, scheduleFact, type World, withMachine } from './world.ts'
 
 /** Nothing happens if a machine of that name exists. */
 export function addMachine(world: World, specification: MachineSpecification): World {

@@ -10,11 +10,10 @@ import type { MachineSpecification } from '../node/machine-state.ts'
 import { newMachine } from '../node/machine-state.ts'
 import { deleteSorted, firstSorted, getSorted, setSorted } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
-import { scheduleFact } from './controller-runner.ts'
 import type { CloudOperation, LegacyCloudOperation } from './fact.ts'
 import { boot, crash, withFaults } from './faults/machine-faults.ts'
 import { nodes } from './presets/cluster.ts'
-import { atOf, type World } from './world.ts'
+import { atOf, scheduleFact, type World } from './world.ts'
 
 /** A cloud node registers with the `uninitialized` taint, which the cloud-controller-manager removes. */
 export const withUninitializedTaint = (machine: MachineSpecification): MachineSpecification => ({

@@ -24,14 +24,14 @@ import { newClusterContext } from './routes.ts'
 import { sendAs } from './send.ts'
 import { atOf, machineOf, sharedInformerOf, storeOf, type World, withMachine, withSharedInformer } from './world.ts'
 
-const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
+const configured = part<typeof import('./control-plane/configured-scheduler.ts')>('control-plane')
 
 /** Skips the lookup in the common case that nothing is down. */
 const isDown = ({ faults: { down } }: World, name: string): boolean => down.size > 0 && hasSorted(down, name)
 
 export function onSchedulerFact(world: World, fact: SchedulerFact | ClientFact): World {
   if (isDown(world, 'kube-scheduler')) return world
-  if (world.scheduler.configuration) return controlPlane().onConfiguredScheduler(world, fact)
+  if (world.scheduler.configuration) return configured().onConfiguredScheduler(world, fact)
   const at = atOf(world)
   const view = viewOf(sharedInformerOf(world, 'kube-scheduler').seen, at)
   const result = scheduler(world.scheduler, fact, { now: at.now, draw: at.draw, view })

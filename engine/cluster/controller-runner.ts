@@ -36,12 +36,12 @@ import { part } from '../std/part.ts'
 import { getSorted, hasSorted, setSorted } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'
 import type { Millis } from '../std/time.ts'
-import type { ControllerFact, Fact } from './fact.ts'
+import type { ControllerFact } from './fact.ts'
 import { countWriteTowardCrash, isCrashing, loseRequest } from './faults/lost-requests.ts'
 import { requestLatency } from './latency.ts'
 import { type ClientIdentity, recordEvent, sendAs } from './send.ts'
 import { sendWatchEvents } from './watch-dispatch.ts'
-import { atOf, controllerStateOf, storeOf, type World, withController } from './world.ts'
+import { atOf, controllerStateOf, scheduleFact, storeOf, type World, withController } from './world.ts'
 
 const network = part<typeof import('./traffic.ts')>('network')
 
@@ -67,11 +67,6 @@ function identityForCommand(client: string, { as }: { readonly as?: string }): C
   const base = clientIdentityOf(client)
   return as === undefined ? base : { ...base, user: controllerUser(as) }
 }
-
-export const scheduleFact = (world: World, delay: Millis, fact: Fact): World => ({
-  ...world,
-  agenda: schedule(world.agenda, world.now + delay, fact),
-})
 
 /** Stores the controller's state and schedules its idle workers, after the facts already due at this instant. */
 function wakeWorkers(world: World, client: string, controllerState: ControllerState): World {

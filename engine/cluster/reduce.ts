@@ -15,7 +15,7 @@ import { dispatchWatchEvents } from './watch-dispatch.ts'
 import type { World } from './world.ts'
 
 const network = part<typeof import('./traffic.ts')>('network')
-const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
+const controlPlane = part<typeof import('./control-plane/control-plane.ts')>('control-plane')
 const userInput = part<typeof import('./terminal/user-input.ts')>('terminal')
 
 function applyFact(world: World, fact: Fact): World {

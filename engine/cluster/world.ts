@@ -11,7 +11,7 @@ import type { Files } from '../images/file-tree.ts'
 import type { Machine } from '../node/machine.ts'
 import type { LocalImage } from '../node/podman/local-image.ts'
 import type { Scheduler } from '../scheduler/scheduler.ts'
-import type { Agenda } from '../std/agenda.ts'
+import { type Agenda, schedule } from '../std/agenda.ts'
 import type { At } from '../std/at.ts'
 import { type Draw, drawForSeed } from '../std/draw.ts'
 import { emptySorted, getNamed, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
@@ -97,6 +97,11 @@ export const linkName = ([one, other]: readonly [string, string]): string =>
 export const atOf = (world: World): At => ({ now: world.now, draw: world.recordedDraw ?? drawForSeed(world.seed) })
 
 export const storeOf = (world: World): Store => world.server.store
+
+export const scheduleFact = (world: World, delay: Millis, fact: Fact): World => ({
+  ...world,
+  agenda: schedule(world.agenda, world.now + delay, fact),
+})
 
 export const sharedInformerOf = (world: World, name: string): SharedInformer => {
   const informer = getNamed(world.cohorts, name)

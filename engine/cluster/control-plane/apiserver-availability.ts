@@ -16,9 +16,17 @@ import type { HttpRequest as Asked, HttpResponse } from '../../std/http.ts'
 import { getSorted, hasSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import type { World } from '../world.ts'
-import { controlPlaneOf, endpointMachineOf, type Health, healthFor, healthOf, raftNetworkOf } from './connectivity.ts'
-import { applyRaftEffects, withControlPlane } from './control-plane.ts'
+import {
+  controlPlaneOf,
+  endpointMachineOf,
+  type Health,
+  healthFor,
+  healthOf,
+  raftNetworkOf,
+  withControlPlane,
+} from './connectivity.ts'
 import { alarmIn, NO_SPACE } from './etcd-quota.ts'
+import { applyRaftEffects } from './raft-effects.ts'
 import type { TimedOutWrite } from './timed-out-write.ts'
 
 const ADDRESS = `dial tcp ${SERVER_HOST}:${SERVER_PORT}: connect:`

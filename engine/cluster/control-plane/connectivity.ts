@@ -59,3 +59,8 @@ export function healthFor(world: World, client: Pick<Request, 'user' | 'userAgen
   const found = new Set(sortedKeys(controlPlaneOf(world).etcd).map((machine) => healthOf(world, machine)))
   return ORDER.find((health) => found.has(health)) ?? 'refused'
 }
+
+export const withControlPlane = (world: World, change: Partial<ControlPlane>): World => ({
+  ...world,
+  controlPlane: { ...controlPlaneOf(world), ...change },
+})

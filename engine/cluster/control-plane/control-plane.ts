@@ -24,28 +24,19 @@ import type { Machine } from '../../node/machine-state.ts'
 import { newTurn } from '../../node/new-turn.ts'
 import { storeRecord } from '../../node/node-context.ts'
 import { getSorted, hasSorted, setSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
-import type { Millis } from '../../std/time.ts'
-import { scheduleFact } from '../controller-runner.ts'
 import { applyEffects, machineEnvironment } from '../effects.ts'
 import { LAZY_ROUTES } from '../lazy-routes.ts'
 import { newClusterContext } from '../routes.ts'
-import { atOf, storeOf, type World, withMachine } from '../world.ts'
+import { storeOf, type World, withMachine } from '../world.ts'
 import { flushAuditLog, onApiServerStarted } from './apiserver-options.ts'
-import { controlPlaneOf, healthOf, raftNetworkOf } from './connectivity.ts'
+import { controlPlaneOf, healthOf, raftNetworkOf, withControlPlane } from './connectivity.ts'
 import { onEndpointsDue, scheduleEndpointSync } from './endpoint-reconciler.ts'
-import { electionLines } from './etcd-election-log.ts'
 import { checkQuota } from './etcd-quota.ts'
 import { restoreFromSnapshot } from './etcd-restore.ts'
-import { applyUserWrite, restoreUserKeys } from './etcd-user-keys.ts'
 import { hasData, initCluster, newControlPlane, withData } from './initial-state.ts'
 import { checkLeaseRenewals, onLeaseExpired, tryAcquireExpiredLeases } from './leader-election.ts'
-import type { Component, ControlPlane, ControlPlaneEvent, Running } from './state.ts'
-import { applyTimedOutWrite } from './timed-out-write.ts'
-
-export const withControlPlane = (world: World, change: Partial<ControlPlane>): World => ({
-  ...world,
-  controlPlane: { ...controlPlaneOf(world), ...change },
-})
+import { applyRaftEffects } from './raft-effects.ts'
+import type { Component, ControlPlaneEvent, Running } from './state.ts'
 
 /** The instance ID of each running container. A server that does not listen yet does not count. */
 function instancesOf(machine: Machine, { metadata }: Pod): readonly (readonly [string, string])[] {
@@ -89,39 +80,6 @@ function firstMember(world: World): World {
   const first = sortedValues(world.machines).find((machine) => machine.manifests && runningOn(machine).etcd)
   return first ? initCluster(world, first.name) : world
 }
-
-/** The network latency between two members, plus a disk write. */
-const messageLatency = (world: World, { by, to }: { readonly by: string; readonly to: string }): Millis =>
-  1 + Math.floor(atOf(world).draw('peer', by, to, world.now) * 3)
-
-const scheduleEvent = (world: World, event: ControlPlaneEvent, delay: Millis = 0): World =>
-  scheduleFact(world, delay, { type: 'control-plane/happened', event })
-
-function sendRaftMessage(world: World, effect: Extract<MemberEffect, { readonly do: 'send' }>): World {
-  const { by, to, message } = effect
-  if (!raftNetworkOf(world).hears(by, to)) return world
-  const fact = { type: 'message/arrived', from: by, message } as const
-  return scheduleEvent(world, { type: 'etcd/happened', member: to, fact }, messageLatency(world, effect))
-}
-
-function applyRaftEffect(world: World, effect: MemberEffect): World {
-  const { by: member } = effect
-  switch (effect.do) {
-    case 'after':
-      return scheduleEvent(world, { type: 'etcd/happened', member, fact: effect.fact }, effect.delay)
-    case 'send':
-      return sendRaftMessage(world, effect)
-    case 'apply':
-      return applyTimedOutWrite(applyUserWrite(world, member, effect.entry), member, effect.entry)
-    case 'restore':
-      return restoreUserKeys(world, member)
-    case 'tell':
-      return scheduleEvent(world, { type: 'etcd/said', member, text: electionLines(world, effect) })
-  }
-}
-
-export const applyRaftEffects = (world: World, effects: readonly MemberEffect[]): World =>
-  effects.reduce(applyRaftEffect, world)
 
 /** Appends a member's output to the log of its container. */
 function appendEtcdLog(world: World, name: string, text: string): World {

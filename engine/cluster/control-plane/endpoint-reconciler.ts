@@ -6,9 +6,9 @@
 import { SERVER_PORT } from '../../apiserver/address.ts'
 import { getSorted, sortedKeys } from '../../std/sorted.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { scheduleFact } from '../controller-runner.ts'
 import { type ClientIdentity, sendAs } from '../send.ts'
 import type { World } from '../world.ts'
+import { scheduleFact } from '../world.ts'
 import { controlPlaneOf, healthFor, instanceIdOf } from './connectivity.ts'
 
 /** How long a stopped API server stays in the endpoints. */

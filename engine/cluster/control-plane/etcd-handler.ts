@@ -3,8 +3,8 @@ import { leaderFor, propose } from '../../etcd/raft/group.ts'
 import type { Entry } from '../../etcd/raft/log.ts'
 import type { Member } from '../../etcd/raft/member.ts'
 import type { World } from '../world.ts'
-import { controlPlaneOf, raftNetworkOf } from './connectivity.ts'
-import { applyRaftEffects, withControlPlane } from './control-plane.ts'
+import { controlPlaneOf, raftNetworkOf, withControlPlane } from './connectivity.ts'
+import { applyRaftEffects } from './raft-effects.ts'
 
 export interface EtcdContext {
   world: World

@@ -8,10 +8,10 @@ import { stepUntilIdle } from '../../etcd/raft/group.ts'
 import { allMembersOf, type Member, newMember } from '../../etcd/raft/member.ts'
 import { getSorted, hasSorted, setSorted, sortedValues } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
-import { controlPlaneOf, raftNetworkOf } from './connectivity.ts'
-import { applyRaftEffects, withControlPlane } from './control-plane.ts'
+import { controlPlaneOf, raftNetworkOf, withControlPlane } from './connectivity.ts'
 import { type Body, type EtcdHandler, proposeWrite } from './etcd-handler.ts'
 import { addressOf, memberId, peerUrl } from './etcd-member-id.ts'
+import { applyRaftEffects } from './raft-effects.ts'
 
 const byId = (world: World) => (one: string, other: string) =>
   BigInt(memberId(world, one)) < BigInt(memberId(world, other)) ? -1 : 1

@@ -5,41 +5,23 @@
  * Upstream: staging/src/k8s.io/client-go/tools/leaderelection
  * Left out: coordinated leader election. Upstream, a leader that cannot renew exits and is restarted; here it waits.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { Lease } from '../../api/types.generated.ts'
-import { controllers } from '../../controllers/index.ts'
 import { pick, randomUid } from '../../std/draw.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
-import { scheduleFact } from '../controller-runner.ts'
 import { killComponent, startComponent } from '../faults/component-faults.ts'
 import { type ClientIdentity, recordEvent, send, sendAs } from '../send.ts'
-import { atOf, type World } from '../world.ts'
+import { atOf, scheduleFact, type World } from '../world.ts'
 import { canWrite, controlPlaneOf, instanceIdOf } from './connectivity.ts'
+import { ELECTED, isRunning, LEADER_CLIENTS, RETRY_PERIOD } from './leaders.ts'
 import type { ElectedComponent, Holder, Leadership } from './state.ts'
 
-const ELECTED: readonly ElectedComponent[] = ['kube-controller-manager', 'kube-scheduler']
-
 const LEASE_DURATION: Millis = seconds(15)
-const RETRY_PERIOD: Millis = seconds(2)
 
 const LEASES = 'leases.coordination.k8s.io'
 const NAMESPACE = 'kube-system'
-
-/** The clients that stop while a Lease has no holder. */
-export const LEADER_CLIENTS: Readonly<Record<ElectedComponent, readonly string[]>> = {
-  'kube-controller-manager': controllers.filter(({ runsInApiServer }) => !runsInApiServer).map(({ name }) => name),
-  'kube-scheduler': ['kube-scheduler'],
-}
-
-/** Whether the component that hosts this client is running and is the leader. */
-export function mayRun(world: World, client: string): boolean {
-  const lease = ELECTED.find((name) => LEADER_CLIENTS[name].includes(client))
-  return lease === undefined || isRunning(world, lease, controlPlaneOf(world).leaders[lease].holder)
-}
-
-const isRunning = (world: World, lease: ElectedComponent, holder: Holder | undefined): holder is Holder =>
-  holder !== undefined && instanceIdOf(world, holder.machine, lease) === holder.life
 
 const withLeadership = (world: World, lease: ElectedComponent, leadership: Leadership): World => {
   const plane = controlPlaneOf(world)
@@ -132,12 +114,3 @@ const recordLeaderEvent = (world: World, lease: ElectedComponent, about: KubeObj
     reason: 'LeaderElection',
     message: `${identity} became leader`,
   })
-
-/** The Lease with the `renewTime` that its holder would have written by now. */
-export function withRenewTime(world: World, object: Lease): Lease {
-  const { holder, freeSince } = controlPlaneOf(world).leaders[object.metadata.name as ElectedComponent] ?? {}
-  if (!holder) return object
-  const until = freeSince ?? world.now
-  const at = until - ((until - holder.since) % RETRY_PERIOD)
-  return { ...object, spec: { ...object.spec, renewTime: microTimestamp(at) } }
-}

@@ -10,8 +10,8 @@ import type { HttpRequest } from '../../apiserver/http/message.ts'
 import type { User } from '../../apiserver/request.ts'
 import type { Entry } from '../../etcd/raft/log.ts'
 import { getSorted } from '../../std/sorted.ts'
-import { scheduleFact } from '../controller-runner.ts'
 import type { World } from '../world.ts'
+import { scheduleFact } from '../world.ts'
 import { controlPlaneOf } from './connectivity.ts'
 
 export interface TimedOutWrite {

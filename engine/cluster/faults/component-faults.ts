@@ -11,12 +11,12 @@ import { part } from '../../std/part.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys } from '../../std/sorted.ts'
 import { applyCloudOperation, migrateCloudOperation } from '../cloud-provider.ts'
 import { onMachineFact } from '../components.ts'
-import { scheduleFact } from '../controller-runner.ts'
 import type { FaultFact } from '../fact.ts'
 import { sendWatchEvents } from '../watch-dispatch.ts'
 import {
   machineOf,
   NO_FAULTS,
+  scheduleFact,
   sharedInformerOf,
   storeOf,
   type World,
@@ -26,6 +26,7 @@ import {
 import { boot, cancelPendingCrash, cancelScheduledFacts, withFaults } from './machine-faults.ts'
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
+const configured = part<typeof import('../control-plane/configured-scheduler.ts')>('control-plane')
 
 type Crash = Extract<FaultFact, { type: 'component/crashed' }>
 
@@ -55,7 +56,7 @@ export function startComponent(world: World, client: string): World {
   const fresh = withSharedInformer(running, client, { seen: emptyStore(), delivering: false })
   if (client !== 'kube-scheduler') return sendWatchEvents(fresh, client)
   return sendWatchEvents(
-    world.controlPlane ? controlPlane().onSchedulerStarted(fresh) : { ...fresh, scheduler: newScheduler() },
+    world.controlPlane ? configured().onSchedulerStarted(fresh) : { ...fresh, scheduler: newScheduler() },
     client,
   )
 }

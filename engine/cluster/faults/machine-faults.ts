@@ -6,11 +6,10 @@ import { leasePatch } from '../../node/node-registration.ts'
 import { withoutItems } from '../../std/agenda.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { scheduleFact } from '../controller-runner.ts'
 import { kubeletIdentity } from '../effects.ts'
 import type { Fact } from '../fact.ts'
 import { sendAs } from '../send.ts'
-import { atOf, type Faults, machineOf, type World, withMachine } from '../world.ts'
+import { atOf, type Faults, machineOf, scheduleFact, type World, withMachine } from '../world.ts'
 
 export const withFaults = (world: World, faults: Partial<Faults>): World => ({
   ...world,

@@ -21,11 +21,10 @@ import { emptyAgenda } from '../../std/agenda.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { inOneLeaf, sortedFrom, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import { scheduleFact } from '../controller-runner.ts'
 import { send } from '../send.ts'
 import { newTerminal } from '../terminal/terminal.ts'
 import { dispatchWatchEvents, SHARED_INFORMERS, sendWatchEvents } from '../watch-dispatch.ts'
-import { NO_FAULTS, type World } from '../world.ts'
+import { NO_FAULTS, scheduleFact, type World } from '../world.ts'
 
 export interface ClusterOptions {
   readonly seed?: number

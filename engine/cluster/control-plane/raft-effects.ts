@@ -1,0 +1,41 @@
+import type { MemberEffect } from '../../etcd/raft/group.ts'
+import type { Millis } from '../../std/time.ts'
+import { atOf, scheduleFact, type World } from '../world.ts'
+import { raftNetworkOf } from './connectivity.ts'
+import { electionLines } from './etcd-election-log.ts'
+import { applyUserWrite, restoreUserKeys } from './etcd-user-keys.ts'
+import type { ControlPlaneEvent } from './state.ts'
+import { applyTimedOutWrite } from './timed-out-write.ts'
+
+/** The network latency between two members, plus a disk write. */
+const messageLatency = (world: World, { by, to }: { readonly by: string; readonly to: string }): Millis =>
+  1 + Math.floor(atOf(world).draw('peer', by, to, world.now) * 3)
+
+const scheduleEvent = (world: World, event: ControlPlaneEvent, delay: Millis = 0): World =>
+  scheduleFact(world, delay, { type: 'control-plane/happened', event })
+
+function sendRaftMessage(world: World, effect: Extract<MemberEffect, { readonly do: 'send' }>): World {
+  const { by, to, message } = effect
+  if (!raftNetworkOf(world).hears(by, to)) return world
+  const fact = { type: 'message/arrived', from: by, message } as const
+  return scheduleEvent(world, { type: 'etcd/happened', member: to, fact }, messageLatency(world, effect))
+}
+
+function applyRaftEffect(world: World, effect: MemberEffect): World {
+  const { by: member } = effect
+  switch (effect.do) {
+    case 'after':
+      return scheduleEvent(world, { type: 'etcd/happened', member, fact: effect.fact }, effect.delay)
+    case 'send':
+      return sendRaftMessage(world, effect)
+    case 'apply':
+      return applyTimedOutWrite(applyUserWrite(world, member, effect.entry), member, effect.entry)
+    case 'restore':
+      return restoreUserKeys(world, member)
+    case 'tell':
+      return scheduleEvent(world, { type: 'etcd/said', member, text: electionLines(world, effect) })
+  }
+}
+
+export const applyRaftEffects = (world: World, effects: readonly MemberEffect[]): World =>
+  effects.reduce(applyRaftEffect, world)
