@@ -51,3 +51,15 @@ test('a change in the store invalidates the cached result', () => {
   send({ verb: 'delete', resource: 'namespaces', namespace: undefined, name: 'ns' })
   expect(send({ verb: 'create', body: BODY }).code).toBe(403)
 })
+
+test('a new LimitRange and a changed ServiceAccount invalidate the cached result', () => {
+  const send = setUp()
+  send({ verb: 'create', body: BODY })
+  const limits = [{ type: 'Container', default: { cpu: '1' } }]
+  send({ verb: 'create', resource: 'limitranges', body: { metadata: { name: 'cpu' }, spec: { limits } } })
+  const limited = send({ verb: 'create', body: BODY }).body as Pod
+  expect(limited.spec!.containers[0]!.resources?.limits).toEqual({ cpu: '1' })
+  const imagePullSecrets = [{ name: 'registry' }]
+  send({ verb: 'patch', patchType: 'merge', resource: 'serviceaccounts', name: 'default', body: { imagePullSecrets } })
+  expect(send({ verb: 'create', body: BODY }).body).toMatchObject({ spec: { imagePullSecrets } })
+})
