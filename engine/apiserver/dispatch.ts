@@ -37,9 +37,9 @@ function newRequestContext(server: ApiServer, request: Request, resource: Resour
 
 const errorResponse = (status: Status): Response => ({ code: status.code ?? 500, body: status })
 
-function responseOf(exchange: RequestContext): Response {
-  const response = exchange.refused ? errorResponse(exchange.refused) : exchange.response!
-  return exchange.warnings.length > 0 ? { ...response, warnings: exchange.warnings } : response
+function responseOf(ctx: RequestContext): Response {
+  const response = ctx.refused ? errorResponse(ctx.refused) : ctx.response!
+  return ctx.warnings.length > 0 ? { ...response, warnings: ctx.warnings } : response
 }
 
 const isList = (body: Response['body']): body is ObjectList => 'items' in body
@@ -56,17 +56,17 @@ function withComputedFields(response: Response, request: Request, { present }: S
 const isAdmissionConfiguration = ({ group }: Resource): boolean => group === 'admissionregistration.k8s.io'
 
 /** Advances the generateName counter, even if the request failed after its name was generated. */
-function subjectsOfKind(server: ApiServer, { request, resource, object, key }: RequestContext): ApiServer {
+function advanceNameCounter(server: ApiServer, { request, resource, object, key }: RequestContext): ApiServer {
   const prefix = request.verb === 'create' && key ? object?.metadata.generateName : undefined
   return prefix ? incrementNameCounter(server, resource.name, request.namespace, prefix) : server
 }
 
-function commitWrite(server: ApiServer, exchange: RequestContext): ApiServer {
-  const changed = withStore(server, exchange.store)
+function commitWrite(server: ApiServer, ctx: RequestContext): ApiServer {
+  const changed = withStore(server, ctx.store)
   if (changed === server) return server
-  return subjectsOfKind(
-    isAdmissionConfiguration(exchange.resource) && !changed.isGuarded ? { ...changed, isGuarded: true } : changed,
-    exchange,
+  return advanceNameCounter(
+    isAdmissionConfiguration(ctx.resource) && !changed.isGuarded ? { ...changed, isGuarded: true } : changed,
+    ctx,
   )
 }
 
@@ -78,13 +78,13 @@ export function dispatch(server: ApiServer, request: Request, at: ServerContext)
   const answer =
     request.trusted && !server.isGuarded && optimizationsEnabled() && tryFastPath(server, request, resource, at)
   if (answer) return answer
-  const exchange = newRequestContext(server, request, resource)
-  if (isStatus(exchange)) return [server, errorResponse(exchange)]
+  const ctx = newRequestContext(server, request, resource)
+  if (isStatus(ctx)) return [server, errorResponse(ctx)]
   const plan = handlerPipelineFor(request) ?? PIPELINES[request.verb]
   if (!plan) return [server, errorResponse(methodNotAllowed())]
-  const result = runPipeline(plan, exchange, server, at)
+  const result = runPipeline(plan, ctx, server, at)
   return [
-    result.refused ? subjectsOfKind(server, result) : commitWrite(server, result),
+    result.refused ? advanceNameCounter(server, result) : commitWrite(server, result),
     withComputedFields(responseOf(result), request, at),
   ]
 }

@@ -35,17 +35,17 @@ import { watch } from './stages/watch.ts'
 
 export type Pipeline = readonly Stage[]
 
-const runUntilIdle: Stage = (ctx) => ctx
+const passThrough: Stage = (ctx) => ctx
 
 /** Runs a stage for external clients only. Trusted requests run `otherwise`. */
 const unlessTrusted =
-  (stage: Stage, otherwise: Stage = runUntilIdle): Stage =>
+  (stage: Stage, otherwise: Stage = passThrough): Stage =>
   (ctx, server, at) =>
     (ctx.request.trusted ? otherwise : stage)(ctx, server, at)
 
 const checkOptions = unlessTrusted(checkAllOptions)
 const decode = unlessTrusted(decodeStrictly, decodeTrusted)
-const forgetDisabled = unlessTrusted(dropDisabledFields)
+const dropDisabled = unlessTrusted(dropDisabledFields)
 const warnOnJobOrphans = unlessTrusted(addOrphanWarning)
 const validateCreate = unlessTrusted(validateNew)
 const validateUpdate = unlessTrusted(validateChanged)
@@ -61,19 +61,19 @@ const PREPARE_STAGES: Pipeline = [
   applyDefaults,
   updateManagedFields,
   admit,
-  forgetDisabled,
+  dropDisabled,
   prepareCreate,
 ]
 
-const draft = cachePerBody((ctx, server, at) => runPipeline(PREPARE_STAGES, ctx, server, at))
+const prepareBody = cachePerBody((ctx, server, at) => runPipeline(PREPARE_STAGES, ctx, server, at))
 
-const CREATE_ON_UPDATE_STAGES: Pipeline = [updateManagedFields, admit, forgetDisabled, prepareCreate, ...CREATE_STAGES]
+const CREATE_ON_UPDATE_STAGES: Pipeline = [updateManagedFields, admit, dropDisabled, prepareCreate, ...CREATE_STAGES]
 
 export const UPDATE_STAGES: Pipeline = [
   updateManagedFields,
   admit,
   checkVersion,
-  forgetDisabled,
+  dropDisabled,
   prepareUpdate,
   validateUpdate,
   admitValidating,
@@ -93,7 +93,7 @@ export const PIPELINES: Readonly<Record<Verb, Pipeline>> = {
   get: [authorize, rejectMalformed, unlessTrusted(checkRequestedVersion), find, respondWithObject],
   list: [authorize, rejectMalformed, checkListOptions, list],
   watch: [authorize, rejectMalformed, watch],
-  create: [authorize, rejectMalformed, checkOptions, draft, ...CREATE_STAGES],
+  create: [authorize, rejectMalformed, checkOptions, prepareBody, ...CREATE_STAGES],
   update: [
     authorize,
     rejectMalformed,

@@ -229,13 +229,13 @@ function reindex(
   for (const rule of rules) {
     if (unchanged(rule, before, after)) continue
     const index = indexes[rule.name] ?? emptySorted<KeySet>()
-    const writeChange = updateIndex(
+    const updated = updateIndex(
       index,
       key,
       before ? rule.values(before) : NO_VALUES,
       after ? rule.values(after) : NO_VALUES,
     )
-    if (writeChange !== index) (next ??= { ...indexes })[rule.name] = writeChange
+    if (updated !== index) (next ??= { ...indexes })[rule.name] = updated
   }
   return next ?? indexes
 }
