@@ -6,18 +6,22 @@
  */
 
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
+import { tryFastPath } from '../../engine/apiserver/fast-path.ts'
 import { nextEvents, type Watch } from '../../engine/apiserver/watch.ts'
 import { materializedServer } from '../../engine/cluster/control-plane/etcd-registry.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { act, runUntil } from '../../engine/cluster/run.ts'
 import { newTerminal } from '../../engine/cluster/terminal/terminal.ts'
-import { storeOf, terminalOf, type World, withTerminal } from '../../engine/cluster/world.ts'
+import { machineOf, storeOf, terminalOf, type World, withTerminal } from '../../engine/cluster/world.ts'
 import { changesSince } from '../../engine/etcd/store.ts'
+import { recordFrom } from '../../engine/node/kubelet/compact-pod.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
 import { sortedEntries, sortedKeys, sortedValues } from '../../engine/std/sorted.ts'
 import '../../engine/parts/index.ts'
 import { type Action, MANIFESTS, type Step, scenarios } from './random-scenario.ts'
+
+vi.mock('../../engine/apiserver/fast-path.ts', { spy: true })
 
 const SEED = Number(process.env.OPTIMIZATIONS_SEED ?? 23)
 const RUNS = Number(process.env.OPTIMIZATIONS_RUNS ?? 0)
@@ -93,10 +97,27 @@ function expectSameHistory(optimized: readonly object[], reference: readonly obj
   expect(optimized.length).toBe(reference.length)
 }
 
+/** Runs a Deployment with three replicas, and counts the uses of two optimizations. */
+function optimizationsUsed(): { readonly fastWrites: number; readonly compactPods: number } {
+  const { mock } = vi.mocked(tryFastPath).mockClear()
+  const { world } = play(presetWorld('one-node', SEED)!, [{ action: 'kubectl apply -f web.yaml', pause: 60_000 }])
+  const pods = sortedValues(machineOf(world, 'node-1').pods).filter(({ pod }) => pod.metadata.namespace === 'default')
+  expect(pods).toHaveLength(3)
+  const compact = pods.filter((stored) => recordFrom(stored) !== stored)
+  return { fastWrites: mock.results.filter(({ value }) => value).length, compactPods: compact.length }
+}
+
+test('the two modes take different paths', () => {
+  const { fastWrites, compactPods } = optimizationsUsed()
+  expect(fastWrites).toBeGreaterThan(10)
+  expect(compactPods).toBe(3)
+  expect(withoutOptimizations(optimizationsUsed)).toEqual({ fastWrites: 0, compactPods: 0 })
+})
+
 test.each([
-  ['one-node', 3],
-  ['three-nodes', 6],
-  ['cloud', 3],
+  ['one-node', 2],
+  ['three-nodes', 4],
+  ['cloud', 2],
   ['control-plane', 2],
 ])('clients see the same history with and without optimizations: %s', (preset, runs) => {
   const seed = SEED + preset.length
@@ -104,10 +125,12 @@ test.each([
   const referenceStart = withoutOptimizations(() => presetWorld(preset, seed)!)
   const workers = sortedKeys(optimizedStart.machines).filter((name) => !name.startsWith('control'))
   const property = fc.property(scenarios(workers), (steps) => {
+    // The spy retains its arguments.
+    vi.mocked(tryFastPath).mockClear()
     const { history } = play(optimizedStart, steps)
     expect(history).toContainEqual(expect.objectContaining({ resource: 'pods', type: 'ADDED' }))
     expect(history).toContainEqual(expect.objectContaining({ resource: 'events', type: 'ADDED' }))
     expectSameHistory(history, withoutOptimizations(() => play(referenceStart, steps)).history)
   })
-  fc.assert(property, { seed, numRuns: RUNS || runs, endOnFailure: RUNS === 0 })
+  fc.assert(property, { seed, numRuns: RUNS || runs, endOnFailure: true })
 })

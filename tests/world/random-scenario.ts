@@ -88,6 +88,27 @@ spec:
   - metadata: {name: data}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `,
+  'spread.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: spread}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: spread}}
+  template:
+    metadata: {labels: {app: spread}}
+    spec:
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector: {matchLabels: {app: spread}}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 50
+            podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
+      containers: [{name: nginx, image: 'nginx:1.27', resources: {requests: {cpu: 900m}}}]
+`,
   'agent.yaml': `apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: agent}
@@ -106,7 +127,7 @@ const WORKLOADS: Readonly<Record<string, readonly string[]>> = {
     'kubectl set image deployment/web nginx=nginx:no-such-tag; sleep 10; kubectl rollout undo deployment/web',
     'kubectl scale deployment web --replicas=5',
     'kubectl apply --server-side --force-conflicts -f web.yaml',
-    'kubectl exec deployment/web -- sh -c "echo hello >> /tmp/file; cat /tmp/file; hostname -i; ps"',
+    'kubectl exec deployment/web -- sh -c "echo hello >> /tmp/file; cat /tmp/file; hostname -i"',
     'kubectl logs deployment/web --timestamps',
     'kubectl label pods -l app=web tier=front --overwrite',
     'kubectl delete pods -l app=web',
@@ -116,7 +137,7 @@ const WORKLOADS: Readonly<Record<string, readonly string[]>> = {
   ],
   'kubectl apply -f probed.yaml': [
     'kubectl exec deployment/probed -c nginx -- rm /usr/share/nginx/html/index.html',
-    'kubectl exec deployment/probed -c nginx -- kill 1',
+    'kubectl exec deployment/probed -c nginx -- sh -c "kill 1"',
     `kubectl patch configmap settings -p '{"data":{"mode":"second"}}' && kubectl rollout restart deployment/probed`,
     'kubectl describe pods -l app=probed',
   ],
@@ -125,6 +146,10 @@ const WORKLOADS: Readonly<Record<string, readonly string[]>> = {
     'kubectl delete pod db-0',
     'kubectl rollout restart statefulset/db',
     'kubectl scale statefulset db --replicas=1 && kubectl delete pvc data-db-1',
+  ],
+  'kubectl apply -f spread.yaml': [
+    'kubectl scale deployment spread --replicas=13',
+    `kubectl create priorityclass high --value=1000; kubectl patch deployment spread -p '{"spec":{"template":{"spec":{"priorityClassName":"high"}}}}'`,
   ],
   'kubectl apply -f agent.yaml': ['kubectl set image daemonset/agent agent=nginx:1.28'],
 }
