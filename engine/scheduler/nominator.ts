@@ -25,11 +25,8 @@ export interface Nomination {
 /** By Pod key. */
 export type Nominations = Sorted<Nomination>
 
-const NO_NOMINEES: ReadonlyMap<string, readonly Key[]> = new Map()
-
 /** The other nominated Pods of equal or higher priority, by node. */
 export function nominatedPodsByNode(nominations: Nominations, podInfo: PodInfo): ReadonlyMap<string, readonly Key[]> {
-  if (nominations.size === 0) return NO_NOMINEES
   const byNode = new Map<string, Key[]>()
   for (const [key, { node, priority }] of sortedEntries(nominations))
     if (priority >= podInfo.priority && key !== podInfo.key) byNode.set(node, [...(byNode.get(node) ?? []), key])

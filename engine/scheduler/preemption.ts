@@ -33,10 +33,11 @@ import {
 
 const NOT_HELPFUL = unresolvable('Preemption is not helpful for scheduling')
 
-const NO_STATUSES: ReadonlyMap<number, FilterFailure> = new Map()
-
 /** The message when there is no candidate. `statuses` covers the nodes on which preemption was simulated. */
-export function formatPreemptionFailure(nodes: number, refusals = NO_STATUSES): string {
+export function formatPreemptionFailure(
+  nodes: number,
+  refusals: ReadonlyMap<number, FilterFailure> = new Map(),
+): string {
   const counts = new Map<string, number>()
   for (const refusal of refusals.values()) countReasons(counts, refusal, 1)
   countReasons(counts, NOT_HELPFUL, nodes - refusals.size)

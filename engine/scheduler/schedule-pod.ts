@@ -50,12 +50,10 @@ export interface FitError {
 
 export type ScheduleOutcome = ScheduleResult | FitError
 
-const NO_VERDICTS: ReadonlyMap<number, PluginStatus> = new Map()
-
 export const preFilterError = (start: number, verdict: PluginStatus): FitError => ({
   fits: false,
   start,
-  verdicts: NO_VERDICTS,
+  verdicts: new Map(),
   absent: verdict,
   beforehand: verdict,
   refusedBy: [verdict.plugin],
@@ -144,7 +142,7 @@ export function schedulePod(
   }
   const found = findFeasible(candidates, start, feasibleNodeTarget(state, candidates), filterAndRecordError)
   const next = (start + found.evaluated) % cluster.order.length
-  if (error) return { fits: false, start: next, verdicts: NO_VERDICTS, refusedBy: [], error }
+  if (error) return { fits: false, start: next, verdicts: new Map(), refusedBy: [], error }
   if (found.feasible.length > 0) return chosen(found, next)
   return buildFitError(candidates, verdict, excludedNodesStatus(profile, podInfo), next)
 }

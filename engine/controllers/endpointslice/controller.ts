@@ -118,8 +118,6 @@ interface PodsToSync {
   readonly doubtful: DirtyPods
 }
 
-const NO_PODS: ReadonlySet<string> = new Set()
-
 function podsToSync(changes: readonly PodChange[]): PodsToSync {
   const pods: Pod[] = []
   const previous: string[] = []
@@ -128,7 +126,7 @@ function podsToSync(changes: readonly PodChange[]): PodsToSync {
     if (after) pods.push(after)
     if (before && shouldPodBeInEndpoints(before, true)) previous.push(before.metadata.name)
   }
-  return { pods, doubtful: previous.length > 0 ? new Set(previous) : NO_PODS }
+  return { pods, doubtful: new Set(previous) }
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {

@@ -49,11 +49,9 @@ function classForResource(resource: string, classes: readonly DeviceClass[]): De
 /** The DeviceClass name for each of the Pod's extended resources. */
 export type DraBackedResources = ReadonlyMap<string, string>
 
-const NO_RESOURCES: DraBackedResources = new Map()
-
 export function draBackedResources(pod: Pod, view: View): DraBackedResources {
   const requested = Object.entries(podUsageOf(pod).requests.others).filter(([, amount]) => amount > 0)
-  if (requested.length === 0) return NO_RESOURCES
+  if (requested.length === 0) return new Map()
   const classes = view.list<DeviceClass>('deviceclasses.resource.k8s.io')
   return new Map(
     requested.flatMap(([resource]) => {

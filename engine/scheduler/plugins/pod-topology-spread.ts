@@ -104,8 +104,6 @@ function softConstraintOf(
   }
 }
 
-const NONE_IGNORED: ReadonlySet<number> = new Set()
-
 const nodesMissingLabels = (
   { places }: Cluster,
   constraints: readonly Constraint[],
@@ -145,7 +143,7 @@ function normalizeScores(scores: Scores, feasible: readonly number[], ignored: R
 
 function scoreAll(scores: Scores, feasible: readonly number[], state: PreScoreState): void {
   const { cluster, constraints, dividing, everyLabelNeeded } = state
-  const ignored = everyLabelNeeded ? nodesMissingLabels(cluster, constraints, feasible) : NONE_IGNORED
+  const ignored = everyLabelNeeded ? nodesMissingLabels(cluster, constraints, feasible) : new Set<number>()
   scores.fill(0, 0, feasible.length)
   for (const active of dividing) addScores(softConstraintOf(cluster, active, feasible, ignored), scores, feasible)
   normalizeScores(scores, feasible, ignored)
