@@ -59,13 +59,13 @@ function managedFieldsAfterStatus(old: Stored, status: StatusFields, write: Writ
   )
 }
 
-/** Uses a kubelet's precomputed patch result if the stored status is unchanged. */
+/** Uses a kubelet's precomputed patch result if the stored status is unchanged. A no-op is left to the full pipeline. */
 function applyPrecomputedStatus(
   old: Stored,
   { uid, of, status }: PrecomputedStatus,
   write: WriteContext,
 ): KubeObject | undefined {
-  if (uid !== old.metadata.uid || !equalJson(of, old.status)) return undefined
+  if (uid !== old.metadata.uid || !equalJson(of, old.status) || equalJson(status, old.status)) return undefined
   const { apiVersion, kind, spec } = old
   const managedFields = managedFieldsAfterStatus(old, status as StatusFields, write)
   const metadata = { ...old.metadata, managedFields, resourceVersion: write.resourceVersion }

@@ -134,3 +134,12 @@ test.each([
   })
   fc.assert(property, { seed, numRuns: RUNS || runs, endOnFailure: true })
 })
+
+test('a restarted kubelet that reports an unchanged Node status causes no watch event in either mode', () => {
+  const steps: readonly Step[] = [
+    { action: 'kubectl apply -f db.yaml; kubectl apply -f agent.yaml; kubectl apply -f spread.yaml', pause: 5720 },
+    { action: { type: 'component/crashed', client: 'node-3', restartAfter: 5000 }, pause: 20_000 },
+  ]
+  const history = () => play(presetWorld('cloud', 105)!, steps).history
+  expectSameHistory(history(), withoutOptimizations(history))
+})
