@@ -1,3 +1,5 @@
+/** Reads the state of leader election: which clients may run, and when a leader last renewed its Lease. */
+
 import type { Lease } from '../../api/types.generated.ts'
 import { controllers } from '../../controllers/index.ts'
 import { type Millis, microTimestamp, seconds } from '../../std/time.ts'

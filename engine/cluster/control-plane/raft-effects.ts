@@ -1,3 +1,5 @@
+/** Applies the effects of etcd's Raft members to the world: timers, messages, committed entries and log lines. */
+
 import type { MemberEffect } from '../../etcd/raft/group.ts'
 import type { Millis } from '../../std/time.ts'
 import { atOf, scheduleFact, type World } from '../world.ts'
