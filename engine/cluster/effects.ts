@@ -54,7 +54,7 @@ export function recordEventVia(
   if (!recording) return world
   const { namespace = 'default', name } = event.about.metadata
   const verb = recording.before ? 'patch' : 'create'
-  const request: ApiRequest = { verb, resource: 'events', namespace, name, body: recording as never }
+  const request: ApiRequest = { verb, resource: 'events', namespace, name, body: { ...recording } }
   return send(world, requestOf(request, user, userAgent))[0]
 }
 
