@@ -4,17 +4,17 @@ import type { Container, Pod } from '../../api/types.generated.ts'
 import { coredns } from '../../images/coredns.ts'
 import { pause } from '../../images/pause.ts'
 import type { ImageSettings, StandIn } from '../../images/registry/image-settings.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import { part } from '../../std/part.ts'
 import { nginx } from './nginx.ts'
 import type { NodeProgram } from './node-host.ts'
-
-/** Caches each program after its first use. */
-const programCache: Record<string, NodeProgram | undefined> = { coredns, pause } as Record<string, NodeProgram>
 
 const extended = part<typeof import('./programs.ts')>('programs')
 
 /** A name may carry a parameter: a version in `nginx 1.27.5`, a port in `stand-in 8080`. */
 function createProgram(name: string): NodeProgram {
+  if (name === 'coredns') return coredns as NodeProgram
+  if (name === 'pause') return pause as NodeProgram
   const [program, rest = ''] = name.split(' ')
   if (program === 'nginx') return nginx(rest) as NodeProgram
   const found = program === 'stand-in' ? (extended().standIn(Number(rest)) as NodeProgram) : extended().PROGRAMS[name]
@@ -22,7 +22,7 @@ function createProgram(name: string): NodeProgram {
   return found
 }
 
-export const getProgram = (name: string): NodeProgram => (programCache[name] ??= createProgram(name))
+export const getProgram = memoizeByString(createProgram)
 
 /**
  * Returns undefined if the container runs the built-in model of its image, which is always the case on a machine
