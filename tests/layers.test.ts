@@ -34,7 +34,7 @@ const sources = readdirSync(join(ROOT, 'engine'), { recursive: true, encoding: '
   .map((name) => `engine/${name.split(sep).join('/')}`)
   .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts'))
 
-/** `all` includes type-only and lazy imports; `values` has those that are evaluated when the module loads. */
+/** `all` includes type-only imports. `values` are evaluated when the module loads, and `lazy` are reached through a part. */
 function importsOf(path: string) {
   const text = readFileSync(join(ROOT, path), 'utf8')
   const resolve = (specifier: string) => posix.join(posix.dirname(path), specifier)
@@ -44,7 +44,11 @@ function importsOf(path: string) {
     ...staticImports.filter(({ entries }) => entries.length === 0 || entries.some(({ isType }) => !isType)),
     ...staticExports.flatMap(({ entries }) => entries.filter(({ isType }) => !isType)),
   ].flatMap(({ moduleRequest }) => (moduleRequest?.value.startsWith('.') ? resolve(moduleRequest.value) : []))
-  return { all, values }
+  const lazy = [...text.matchAll(/part<typeof import\('([^']+)'\)>\('([^']+)'\)/g)].map(([, specifier, part]) => ({
+    target: resolve(specifier!),
+    part: part!,
+  }))
+  return { all, values, lazy }
 }
 
 const graph = new Map(sources.map((path) => [path, importsOf(path)]))
@@ -76,9 +80,26 @@ test('no file imports a value from a file that depends on it', () => {
   expect(cycles).toEqual([])
 })
 
-test('the part "network" does not depend on a file that loads it', () => {
-  const reached = new Set(['engine/cluster/traffic.ts'])
-  for (const path of reached) for (const target of graph.get(path)?.values ?? []) reached.add(target)
-  expect(reached).toContain('engine/cluster/pod-connections.ts')
-  expect([...reached].filter((path) => readFileSync(join(ROOT, path), 'utf8').includes(">('network')"))).toEqual([])
+/** The files whose values a file uses, directly or not, through static and lazy imports. */
+function dependenciesOf(start: string): ReadonlySet<string> {
+  const found = new Set([start])
+  for (const path of found) {
+    const { values = [], lazy = [] } = graph.get(path) ?? {}
+    for (const target of [...values, ...lazy.map((edge) => edge.target)]) found.add(target)
+  }
+  return found
+}
+
+/**
+ * Parts that call back into the code that calls them: systemd starts the kubelet, and a shell starts other programs. Do not
+ * add to this list. The terminal's `kubefold check` also recurses, into the reducer, but through the `Command` interface
+ * and without an import.
+ */
+const RECURSIVE_PARTS: readonly string[] = ['host', 'programs']
+
+test('a lazy part hides no cycle, except for the parts that are known to be recursive', () => {
+  const edges = [...graph].flatMap(([path, { lazy }]) => lazy.map((edge) => ({ path, ...edge })))
+  const onCycle = edges.filter(({ path, target }) => dependenciesOf(target).has(path))
+  expect(edges.length).toBeGreaterThan(5)
+  expect([...new Set(onCycle.map(({ part }) => part))].sort()).toEqual(RECURSIVE_PARTS)
 })
