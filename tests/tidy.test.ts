@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize, relative, sep } from 'node:path'
 import { type ESTree, parseSync, Visitor } from 'vite'
 import { expect, test } from 'vitest'
+import { mutableHolders } from './module-state.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 
@@ -68,6 +69,28 @@ test('the engine has no clock, randomness, promise, class or locale', () => {
       if (path !== exemptFile && pattern.test(withoutComments(source))) found.push(`${path}: ${instead}`)
   expect(sources.size).toBeGreaterThan(10)
   expect(found).toEqual([])
+})
+
+const STATEFUL_FILES = ['engine/std/cache.ts', 'engine/std/part.ts']
+
+test('only the cache module and the registry of parts have module-level mutable state', () => {
+  const found = [...sources]
+    .filter(([path]) => !STATEFUL_FILES.includes(path))
+    .flatMap(([path, source]) => mutableHolders(path, source).map((name) => `${path}: ${name}`))
+  expect(found, 'use a cache from engine/std/cache.ts, or pass the value as an argument').toEqual([])
+})
+
+test.each([
+  ['export let state = 0', ['state']],
+  ['const state = new WeakMap<object, number>()', ['state']],
+  ['const state = { count: 0 }; const next = () => state.count++', ['state']],
+  ['const state: string[] = []; function log(line: string) { state.push(line) }', ['state']],
+  ['const state = {} as Table; const get = (key: string) => (state[key] ??= 1)', ['state']],
+  ['const state = (() => { let count = 0; return () => count++ })()', ['state']],
+  ['const NONE: ReadonlySet<string> = new Set(); const TABLE = new Map([[1, 2]])', []],
+  ['const cache = weakCache(); function put(key: object) { let value = 1; cache.set(key, value) }', []],
+])('the mutable holders in `%s` are %j', (source, names) => {
+  expect(mutableHolders('example.ts', source)).toEqual(names)
 })
 
 interface Measured {
