@@ -56,8 +56,8 @@ function runSearch(args: ParsedArgs, properties: readonly Property[]): SearchRep
   const report = search({
     begin,
     properties,
-    deeds: actionsFor(scene),
-    calm: healAllFaults(scene),
+    actions: actionsFor(scene),
+    recovery: healAllFaults(scene),
     worlds: WORLDS,
     runs,
     seed: seedOf(args),

@@ -44,7 +44,7 @@ export interface DispatchResult {
 
 /** The kubelet's side of a request: the log text, or whether a stream can be opened. */
 function callKubelet(world: World, question: KubeletRequest): string | Status {
-  if (question.door === 'log') return logText(world, question, logOptions(question, world))
+  if (question.subresource === 'log') return logText(world, question, logOptions(question, world))
   return kubeletDialError(world, question) ?? ''
 }
 
@@ -79,7 +79,7 @@ function respond(
 ): void {
   const { response, question, seen } = result
   if (response.watch) streamWatch(outgoing, response, ctx.live)
-  else if (response.code === 200 && question?.door === 'log') sendLog(outgoing, question, seen!, ctx.live)
+  else if (response.code === 200 && question?.subresource === 'log') sendLog(outgoing, question, seen!, ctx.live)
   else if (response.code === 200 && question) sendResponse(incoming, outgoing, statusResponse(notUpgraded()))
   else sendResponse(incoming, outgoing, response)
 }

@@ -52,7 +52,8 @@ const offeredBy = ({ headers }: IncomingMessage): readonly string[] =>
 /** Logs are sent unframed, also to clients that offer no subprotocol. */
 const SUBRESOURCE_PROTOCOLS: Readonly<Record<string, readonly string[]>> = { portforward: [TUNNEL], log: [BYTES, ''] }
 
-const protocolsFor = ({ door }: KubeletRequest): readonly string[] => SUBRESOURCE_PROTOCOLS[door] ?? PROTOCOLS
+const protocolsFor = ({ subresource }: KubeletRequest): readonly string[] =>
+  SUBRESOURCE_PROTOCOLS[subresource] ?? PROTOCOLS
 
 const isWebSocket = ({ headers }: IncomingMessage): boolean => headers.upgrade?.toLowerCase() === 'websocket'
 
@@ -64,7 +65,7 @@ function validateUpgrade(incoming: IncomingMessage, question: KubeletRequest): S
   const supported = protocolsFor(question)
   if (!offeredBy(incoming).some((offered) => supported.includes(offered)))
     return badRequest(`a sub-protocol must be one of ${supported.join(', ')}`)
-  if (question.door !== 'exec') return undefined
+  if (question.subresource !== 'exec') return undefined
   const { command } = question.parameters
   if (!Array.isArray(command) || command.length === 0)
     return badRequest('you must specify at least 1 command for the container')
@@ -100,7 +101,7 @@ function upgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, 
   if (rejection) return writeResponse(socket, statusResponse(rejection))
   incoming.headers['sec-websocket-protocol'] = offeredBy(incoming).join(',').replace(TUNNEL, TUNNEL_ALIAS)
   sockets.handleUpgrade(incoming, socket, head, (connection) =>
-    STREAM_HANDLERS[question.door]!(connection, question, ctx.live, seen!),
+    STREAM_HANDLERS[question.subresource]!(connection, question, ctx.live, seen!),
   )
 }
 

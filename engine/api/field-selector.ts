@@ -13,7 +13,7 @@ export interface FieldRequirement {
 export type FieldSelector = readonly FieldRequirement[]
 
 export interface FieldSelectorError {
-  readonly mistake: string
+  readonly error: string
 }
 
 /** Cuts at commas that are not escaped. */
@@ -52,12 +52,12 @@ function unescaped(text: string): Unescaped {
   for (let i = 0; i < text.length; i++) {
     const char = text.charAt(i)
     if (char !== '\\') {
-      if (ESCAPABLE.includes(char)) return { mistake: `unescaped character in value: ${char.charCodeAt(0)}` }
+      if (ESCAPABLE.includes(char)) return { error: `unescaped character in value: ${char.charCodeAt(0)}` }
       value += char
       continue
     }
     const next = text.charAt(++i)
-    if (next === '' || !ESCAPABLE.includes(next)) return { mistake: `invalid escape sequence: \\${next}` }
+    if (next === '' || !ESCAPABLE.includes(next)) return { error: `invalid escape sequence: \\${next}` }
     value += next
   }
   return { value }
@@ -69,10 +69,10 @@ export function parseFieldSelector(text: string): FieldSelector | FieldSelectorE
   for (const term of [...termsOf(text)].sort()) {
     if (term === '') continue
     const split = splitTerm(term)
-    if (!split) return { mistake: `invalid selector: '${text}'; can't understand '${term}'` }
+    if (!split) return { error: `invalid selector: '${text}'; can't understand '${term}'` }
     const [field, operator, escaped] = split
     const result = unescaped(escaped)
-    if ('mistake' in result) return { mistake: `invalid field selector: ${result.mistake}` }
+    if ('error' in result) return { error: `invalid field selector: ${result.error}` }
     const isEmptyTerm = field === '' && result.value === ''
     if (!isEmptyTerm) requirements.push({ field, equal: operator !== '!=', value: result.value })
   }

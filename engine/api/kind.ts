@@ -38,7 +38,7 @@ export interface Column {
   /** Shown with `-o wide` only. */
   readonly wide?: true
   /** An inline column description. */
-  readonly about?: string
+  readonly description?: string
 }
 
 export type Cell = string | number | boolean | null
@@ -100,7 +100,7 @@ export interface KindStrategy<T extends KubeObject = KubeObject, Stored extends 
    * Objects that the server stores and deletes together with this one, such as a Service's IPAddresses. They have no
    * uid, version or timestamps yet.
    */
-  readonly companions?: (object: T) => readonly KubeObject[]
+  readonly companionObjects?: (object: T) => readonly KubeObject[]
 }
 
 /** A type-erased strategy, as the registry holds it. */

@@ -73,7 +73,7 @@ export interface CustomKind extends CustomResourceDefinitionVersion {
   /** The storage version. */
   readonly stored: string
   /** The CRD uses a conversion webhook. */
-  readonly asksWebhook: boolean
+  readonly usesConversionWebhook: boolean
 }
 
 /** A served kind, with what routing, discovery and storage need. */

@@ -9,10 +9,10 @@ import { formatErrorValue } from './validate/field-errors.ts'
 import { labelValue, qualifiedName } from './validate/formats.ts'
 
 export interface SelectorError {
-  readonly mistake: string
+  readonly error: string
 }
 
-export const isSelectorError = (parsed: Selector | SelectorError): parsed is SelectorError => 'mistake' in parsed
+export const isSelectorError = (parsed: Selector | SelectorError): parsed is SelectorError => 'error' in parsed
 
 type TokenType = 'identifier' | 'end' | 'error' | 'in' | 'notin' | Symbol
 type Symbol = ')' | '(' | ',' | '!' | '==' | '=' | '!=' | '>' | '<'
@@ -59,10 +59,10 @@ interface Cursor {
   next: number
 }
 
-const selectorError = (text: string): SelectorError => ({ mistake: text })
+const selectorError = (text: string): SelectorError => ({ error: text })
 const expected = (found: Token, what: string): SelectorError =>
   selectorError(`found '${found.text}', expected: ${what}`)
-const failed = (value: object): value is SelectorError => 'mistake' in value
+const failed = (value: object): value is SelectorError => 'error' in value
 
 /** As keys or values, `in` and `notin` are ordinary identifiers. */
 const asValue = (token: Token): Token =>
@@ -184,7 +184,7 @@ function parseTokens(cursor: Cursor): Selector | SelectorError {
     if (token.type === 'end') return requirements.sort(byKey)
     if (!beginsRequirement(token)) return expected(token, "!, identifier, or 'end of string'")
     const requirement = parseRequirement(cursor)
-    if (failed(requirement)) return selectorError(`unable to parse requirement: ${requirement.mistake}`)
+    if (failed(requirement)) return selectorError(`unable to parse requirement: ${requirement.error}`)
     requirements.push(requirement)
     const separator = consume(cursor)
     if (!endsRequirement(separator)) return expected(separator, "',' or 'end of string'")

@@ -4,7 +4,7 @@ import { isSelectorError, parseSelector } from './selector-parser.ts'
 
 const parsed = (text: string): Selector => {
   const selector = parseSelector(text)
-  if (isSelectorError(selector)) throw new Error(selector.mistake)
+  if (isSelectorError(selector)) throw new Error(selector.error)
   return selector
 }
 
@@ -20,9 +20,9 @@ test('in and notin are names like any other where a key or a value stands', () =
 })
 
 test('selector errors use the upstream messages', () => {
-  expect(parseSelector('a=b=c')).toEqual({ mistake: "found '=', expected: ',' or 'end of string'" })
-  expect(parseSelector('a in b')).toEqual({ mistake: "unable to parse requirement: found 'b' expected: '('" })
-  expect(parseSelector(',a')).toEqual({ mistake: "found ',', expected: !, identifier, or 'end of string'" })
+  expect(parseSelector('a=b=c')).toEqual({ error: "found '=', expected: ',' or 'end of string'" })
+  expect(parseSelector('a in b')).toEqual({ error: "unable to parse requirement: found 'b' expected: '('" })
+  expect(parseSelector(',a')).toEqual({ error: "found ',', expected: !, identifier, or 'end of string'" })
 })
 
 test('an absent LabelSelector selects nothing, an empty one everything', () => {

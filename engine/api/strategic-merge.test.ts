@@ -31,7 +31,7 @@ test('directives delete an item, replace a list and give an order', () => {
 test('an item without its key is refused', () => {
   expect(strategicMerge({ containers: containers('a') }, { containers: [{ image: 'x' }] }, TYPE)).toEqual({
     code: 500,
-    mistake: 'map: map[image:x] does not contain declared merge key: name',
+    patchError: 'map: map[image:x] does not contain declared merge key: name',
   })
 })
 

@@ -17,16 +17,16 @@ type List = readonly Json[]
 
 export interface PatchError {
   readonly code: 400 | 500
-  readonly mistake: string
+  readonly patchError: string
 }
 
 /** Holds the first error of one patch. */
 interface ErrorSink {
-  mistake?: PatchError
+  error?: PatchError
 }
 
-const reportError = (sink: ErrorSink, mistake: string, code: 400 | 500 = 500): void => {
-  sink.mistake ??= { code, mistake }
+const reportError = (sink: ErrorSink, patchError: string, code: 400 | 500 = 500): void => {
+  sink.error ??= { code, patchError }
 }
 
 const DOLLAR = '$'.charCodeAt(0)
@@ -342,8 +342,8 @@ function checkOrder(patch: List, order: List, key: string | undefined, sink: Err
 export function strategicMerge(original: JsonMap, patch: JsonMap, type: TypeName): JsonMap | PatchError {
   const sink: ErrorSink = {}
   const result = mergeMaps(original, patch, type, sink)
-  return sink.mistake ?? result
+  return sink.error ?? result
 }
 
 export const isPatchError = (result: JsonMap | PatchError): result is PatchError =>
-  'mistake' in result && 'code' in result && !('metadata' in result)
+  'error' in result && 'code' in result && !('metadata' in result)

@@ -44,7 +44,7 @@ const definitionOf = (column: Column, resource: ResourceName, describe?: Describ
   name: column.name,
   type: column.type,
   format: column.format ?? '',
-  description: column.about ?? describe?.(resource, column.name) ?? '',
+  description: column.description ?? describe?.(resource, column.name) ?? '',
   priority: column.wide ? 1 : 0,
 })
 

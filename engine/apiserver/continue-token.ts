@@ -24,10 +24,10 @@ export const continueToken = ({ version, start }: ContinueToken): string =>
     .replace(/=+$/, '')
 
 export interface TokenError {
-  readonly mistake: string
+  readonly error: string
 }
 
-const invalidToken = (text: string): TokenError => ({ mistake: `continue key is not valid: ${text}` })
+const invalidToken = (text: string): TokenError => ({ error: `continue key is not valid: ${text}` })
 
 type Json = { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown }
 
@@ -65,7 +65,7 @@ export function readContinueToken(token: string): ContinueToken | TokenError {
   if (illegal !== undefined) return invalidToken(`illegal base64 data at input byte ${illegal}`)
   const canonical = token.replaceAll('-', '+').replaceAll('_', '/')
   const json = parseToken(decodeBase64(canonical.padEnd(Math.ceil(token.length / 4) * 4, '=')))
-  if ('mistake' in json) return json
+  if ('error' in json) return json
   if (json.v !== TOKEN_VERSION) return invalidToken(`server does not recognize this encoded version ${json.v ?? ''}`)
   if (json.rv === undefined || json.rv === 0)
     return invalidToken(`incorrect encoded start resourceVersion (version ${TOKEN_VERSION})`)

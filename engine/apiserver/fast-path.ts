@@ -35,7 +35,7 @@ import { withAllFields } from './versions.ts'
 type Stored = WithStatus & { readonly metadata: { readonly managedFields: Entries }; readonly spec?: unknown }
 
 interface WriteContext {
-  readonly who: Manager
+  readonly manager: Manager
   readonly time: string
   readonly shape: Shape
   readonly resourceVersion: string
@@ -43,7 +43,7 @@ interface WriteContext {
 }
 
 /** The general case, where other managers also own fields. */
-function managedFieldsWithOthers(old: Stored, now: Stored, { who: manager, time, shape }: WriteContext): Entries {
+function managedFieldsWithOthers(old: Stored, now: Stored, { manager, time, shape }: WriteContext): Entries {
   const versions = { old: withAllFields(old), now: withAllFields(now), shape }
   const entries = expandManagedFields(old.metadata.managedFields, versions.old, shape)
   return managedAfterUpdate(entries, versions, manager, time, undefined)
@@ -51,7 +51,7 @@ function managedFieldsWithOthers(old: Stored, now: Stored, { who: manager, time,
 
 /** The managedFields after a status-only change. */
 function managedFieldsAfterStatus(old: Stored, status: StatusFields, write: WriteContext): Entries {
-  const { who: manager, time, shape } = write
+  const { manager, time, shape } = write
   const versions = { old: old.status!, now: status, shape: statusShape(shape) }
   return (
     compactAfterStatusChange(old.metadata.managedFields, versions, manager, time) ??
@@ -89,7 +89,7 @@ const meetsPreconditions = ({ uid, resourceVersion }: Partial<ObjectMeta>, old: 
 
 /** A controller's update of an object whose only manager it is. */
 function applySoleManagerUpdate(old: Stored, now: Stored, write: WriteContext): KubeObject | undefined {
-  const { who: manager, time, shape, resourceVersion, strategy } = write
+  const { manager, time, shape, resourceVersion, strategy } = write
   const managedFields = compactAfterCreatorUpdate(old.metadata.managedFields, { old, now, shape }, manager, time)
   if (!managedFields || !meetsPreconditions(now.metadata, old.metadata)) return undefined
   const { uid, creationTimestamp, generation = 0 } = old.metadata
@@ -123,7 +123,7 @@ function updateFastPath(
   const old = getObject(store, resource.name, key) as Stored | undefined
   if (!old?.metadata.managedFields) return undefined
   const next = updatedObjectOf(old, request, {
-    who: managerOfWrite(request, resource.stored),
+    manager: managerOfWrite(request, resource.stored),
     time: timestamp(now),
     shape: shapeOf(resource.stored),
     resourceVersion: nextVersion(store),

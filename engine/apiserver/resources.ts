@@ -34,7 +34,7 @@ export interface Resource {
   readonly versions: readonly ServedKind[]
   readonly stored: ServedKind
   /** The GroupKind used in errors. events.k8s.io Events report the core group. */
-  readonly refusedAs: { readonly group: string; readonly kind: string }
+  readonly errorKind: { readonly group: string; readonly kind: string }
   readonly strategy: AnyStrategy
   readonly hasStatus: boolean
 }
@@ -62,7 +62,7 @@ function resourceOf(versions: readonly ServedKind[]): Resource {
     namespaced,
     versions,
     stored: preferred,
-    refusedAs: { group: name in STORED_AS ? '' : group, kind },
+    errorKind: { group: name in STORED_AS ? '' : group, kind },
     strategy,
     hasStatus: preferred.subresources?.some((sub) => sub.name === 'status') ?? false,
   }

@@ -48,12 +48,12 @@ function unsupportedFieldError(resource: Resource, field: string): Status {
 
 function parseLabels(text: string): Selector | Status {
   const parsed = parseSelector(text)
-  return isSelectorError(parsed) ? badRequest(parsed.mistake) : parsed
+  return isSelectorError(parsed) ? badRequest(parsed.error) : parsed
 }
 
 function parseFields(text: string, resource: Resource): FieldSelector | Status {
   const parsed = parseFieldSelector(text)
-  if ('mistake' in parsed) return badRequest(parsed.mistake)
+  if ('error' in parsed) return badRequest(parsed.error)
   const unsupported = parsed.find(({ field }) => !readerOf(resource, field))
   return unsupported ? unsupportedFieldError(resource, unsupported.field) : parsed
 }
@@ -63,7 +63,7 @@ export function selectorSyntaxError({ labelSelector = '', fieldSelector = '' }: 
   const labels = parseLabels(labelSelector)
   if (isStatus(labels)) return labels
   const fields = parseFieldSelector(fieldSelector)
-  return 'mistake' in fields ? badRequest(fields.mistake) : undefined
+  return 'error' in fields ? badRequest(fields.error) : undefined
 }
 
 export function selectionOf(options: Options | undefined, resource: Resource): Selection | Status {

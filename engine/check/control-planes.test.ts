@@ -18,8 +18,8 @@ test('a cluster with three control planes recovers from whatever breaks in it', 
   const report = search({
     begin: () => world,
     properties: PROPERTIES,
-    deeds: actionsFor(scene),
-    calm: healAllFaults(scene),
+    actions: actionsFor(scene),
+    recovery: healAllFaults(scene),
     runs: 30,
     seed: 1,
   })

@@ -30,8 +30,8 @@ test(`every "sometimes" is seen in ${RUNS} runs`, () => {
   const { found, seen, runs } = search({
     begin: (seed) => ({ ...world, seed }),
     properties: PROPERTIES,
-    deeds: actionsFor(scene),
-    calm: healAllFaults(scene),
+    actions: actionsFor(scene),
+    recovery: healAllFaults(scene),
     runs: RUNS,
     seed: 1,
   })

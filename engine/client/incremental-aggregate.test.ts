@@ -31,7 +31,7 @@ const newSum = () =>
   incrementalAggregate<Counted, Counted, { cpus: number }>({
     resource: 'pods',
     found: () => ['label', 'demo/app=a'],
-    isAbout: (_, { metadata }) => metadata.labels?.app === 'a',
+    belongsTo: (_, { metadata }) => metadata.labels?.app === 'a',
     begin: (_, __, objects) => ({ cpus: objects.reduce((sum, { spec }) => sum + spec.cpus, 0) }),
     change: (_, sum, before, after) => {
       sum.cpus += (after?.spec.cpus ?? 0) - (before?.spec.cpus ?? 0)

@@ -17,7 +17,7 @@ export interface AggregateSpec<Subject extends SelectingObject, T extends KubeOb
   readonly resource: ResourceName
   /** An index lookup that returns a superset of the selected objects. */
   readonly found: (subject: Subject) => readonly [index: IndexName, value: string]
-  readonly isAbout: (subject: Subject, object: T) => boolean
+  readonly belongsTo: (subject: Subject, object: T) => boolean
   readonly begin: (view: View, subject: Subject, objects: readonly T[]) => Sum
   readonly change: (view: View, sum: Sum, before: T | undefined, after: T | undefined) => void
   /** An additional dependency. When it changes, the aggregate is recomputed. */
@@ -35,11 +35,11 @@ interface CachedAggregate<Sum> {
 export function incrementalAggregate<Subject extends SelectingObject, T extends KubeObject, Sum>(
   spec: AggregateSpec<Subject, T, Sum>,
 ): (view: View, subject: Subject) => Sum {
-  const { resource, found, isAbout, begin, change } = spec
+  const { resource, found, belongsTo, begin, change } = spec
   const cache = boundedWeakCache<object, CachedAggregate<Sum>>()
   const fromScratch = (view: View, subject: Subject, basis: unknown): Sum => {
     const lookup = found(subject)
-    const objects = view.by<T>(resource, ...lookup).filter((object) => isAbout(subject, object))
+    const objects = view.by<T>(resource, ...lookup).filter((object) => belongsTo(subject, object))
     const sum = begin(view, subject, objects)
     const parts = view.parts?.(resource, ...lookup)
     if (parts) cache.set(subject.spec, { uid: subject.metadata.uid, place: lookup, parts, basis, sum })
@@ -52,8 +52,8 @@ export function incrementalAggregate<Subject extends SelectingObject, T extends 
       return fromScratch(view, subject, basis)
     const parts = view.parts(resource, ...cached.place)
     visitSubtreeDifferences(cached.parts, parts, (_, before, after) => {
-      const was = before && isAbout(subject, before as T) ? (before as T) : undefined
-      const is = after && isAbout(subject, after as T) ? (after as T) : undefined
+      const was = before && belongsTo(subject, before as T) ? (before as T) : undefined
+      const is = after && belongsTo(subject, after as T) ? (after as T) : undefined
       if (was || is) change(view, cached.sum, was, is)
     })
     cached.parts = parts

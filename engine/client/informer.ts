@@ -194,8 +194,8 @@ type RequestCommand = Extract<Command, { do: 'ask' }>
 /** One worker step: the commands that need no request, and the next request or batch. */
 export interface Step {
   readonly records: readonly EventSpec[]
-  readonly asks: readonly RequestCommand[]
-  readonly lookAgain: Millis | undefined
+  readonly requests: readonly RequestCommand[]
+  readonly requeueAfter: Millis | undefined
 }
 
 /** Splits the next step off a plan, within the rate limit. */
@@ -216,7 +216,7 @@ export function nextStep({ commands, next }: Plan, maxRequests: number): readonl
       requeueAfter = Math.min(command.after, requeueAfter ?? Number.POSITIVE_INFINITY)
   }
   return [
-    { records, asks: requests, lookAgain: requeueAfter },
+    { records, requests: requests, requeueAfter: requeueAfter },
     { commands, next: index },
   ]
 }

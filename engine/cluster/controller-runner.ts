@@ -124,7 +124,7 @@ function hasRequests({ commands, next }: Plan): boolean {
 function sendNextRequests(world: World, client: string, controllerState: ControllerState, key: Key, plan: Plan): World {
   const { rate } = world.controllerSettings
   const bucket = refillBucket(controllerState.bucket, rate, world.now)
-  const asks = nextStep(plan, maxBatchSize(bucket, rate, timeQuantumOf(world.machines.size)))[0].asks.length
+  const asks = nextStep(plan, maxBatchSize(bucket, rate, timeQuantumOf(world.machines.size)))[0].requests.length
   const due = world.now + delayForTokens(bucket, rate, asks) + requestLatency(atOf(world), client)
   const agenda = schedule(world.agenda, due, { type: 'request/arrived', client, key, asks })
   const reserved = {
@@ -159,7 +159,7 @@ const requeueAfter = (world: World, client: string, key: Key, after: Millis): Wo
 const onKeyDue = (world: World, client: string, key: Key): World =>
   wakeWorkers(world, client, addWork(controllerStateOf(world, client), key))
 
-type RequestCommand = Step['asks'][number]
+type RequestCommand = Step['requests'][number]
 type RequestArrived = Extract<ControllerFact, { type: 'request/arrived' }>
 
 /** While watch events are in flight, a controller still sees the results of its own writes. */
@@ -223,9 +223,9 @@ function onRequestsArrived(world: World, { client, key, asks }: RequestArrived):
     (reached, event) => recordEvent(reached, identityForCommand(client, event), event),
     world,
   )
-  if (step.lookAgain !== undefined) state = requeueAfter(state, client, key, step.lookAgain)
+  if (step.requeueAfter !== undefined) state = requeueAfter(state, client, key, step.requeueAfter)
   let next: Plan | undefined = rest
-  for (const command of step.asks) {
+  for (const command of step.requests) {
     const [reached, error] = executeRequest(state, client, command)
     state = reached
     if (error && next === rest) next = planAfterError(state, command, error, rest)

@@ -88,7 +88,7 @@ const NXDOMAIN: DnsResponse = { rcode: 'NXDOMAIN', flags: [], answer: [], author
 /** The external resolver does not know cluster names, and the cluster DNS is unreachable. */
 const resolver = {
   files: () => ({ read: () => `nameserver ${ADDRESS}\n` }),
-  ask: (nameserver: string) => (nameserver === ADDRESS ? NXDOMAIN : undefined),
+  queryDns: (nameserver: string) => (nameserver === ADDRESS ? NXDOMAIN : undefined),
 }
 
 export function externalCommands(ctx: ClientContext): Readonly<Record<string, Command>> {
@@ -96,16 +96,16 @@ export function externalCommands(ctx: ClientContext): Readonly<Record<string, Co
     fetch: (name: string, port: number, request: HttpRequest) => fetchFrom(ctx, name, port, request),
   }
   return {
-    curl: { ...curl(host), about: 'Send an HTTP request: curl http://NODE-ADDRESS:NODE-PORT' },
+    curl: { ...curl(host), description: 'Send an HTTP request: curl http://NODE-ADDRESS:NODE-PORT' },
     wget: {
       ...warnAboutIgnoredOptions('wget', wget(host)),
-      about: 'Download a URL: wget -qO- http://NODE-ADDRESS:NODE-PORT',
+      description: 'Download a URL: wget -qO- http://NODE-ADDRESS:NODE-PORT',
     },
     nslookup: simpleCommand(({ argv }) => bindNslookup(resolver, argv), 'Resolve a name from outside the cluster.'),
     ping: {
       ...(workstationPing((name) => sendPing(ctx.world, name)) as Command),
-      about: 'Check that a node is reachable: ping NODE-ADDRESS',
+      description: 'Check that a node is reachable: ping NODE-ADDRESS',
     },
-    nc: { ...netcat(host), about: 'Check that a port is open: nc -zv NODE-ADDRESS PORT' },
+    nc: { ...netcat(host), description: 'Check that a port is open: nc -zv NODE-ADDRESS PORT' },
   }
 }

@@ -82,8 +82,8 @@ function latestCheckpoint(kept: Sorted<World, Millis>, instant: Millis): World {
 }
 
 /** Replays actions up to `until`. */
-function replay(world: World, deeds: readonly UserAction[], until: Millis): World {
-  for (const action of deeds) {
+function replay(world: World, actions: readonly UserAction[], until: Millis): World {
+  for (const action of actions) {
     if (action.at > until || action.happened < world.happened) continue
     world = run(world, action.at, action.happened - world.happened)
     world = act({ ...world, now: action.at }, action.fact)
@@ -117,12 +117,12 @@ export interface Shared {
   readonly deeds: readonly UserAction[]
 }
 
-export const sharedFrom = ({ preset, seed, world, deeds }: History): Shared => ({
+export const sharedFrom = ({ preset, seed, world, deeds: actions }: History): Shared => ({
   version: 2,
   preset,
   seed,
   until: world.now,
-  deeds,
+  deeds: actions,
 })
 
 /** Why a record cannot be replayed: it is truncated, from another version, or malformed. */
@@ -147,10 +147,10 @@ export function readShared(text: string): Shared | Unreadable {
     return 'cut'
   }
   if (![1, 2].includes(value.version as number)) return 'other-version'
-  const { preset, seed, until, deeds } = value
+  const { preset, seed, until, deeds: actions } = value
   const isValid = typeof preset === 'string' && typeof seed === 'number' && isInstant(until)
-  if (!isValid || !Array.isArray(deeds) || !deeds.every(isUserAction)) return 'edited'
-  return { version: 2, preset, seed, until, deeds }
+  if (!isValid || !Array.isArray(actions) || !actions.every(isUserAction)) return 'edited'
+  return { version: 2, preset, seed, until, deeds: actions }
 }
 
 /**

@@ -69,8 +69,8 @@ function serve(ctx: ClusterContext, to: Server, request: HttpRequest): HttpRespo
   const at = machineEnvironment(ctx)
   const {
     machine: served,
-    orders: effects,
-    answer: response,
+    effects,
+    response,
   } = serveRequest(machineOf(ctx.world, to.machine), to.pod, to.port, request, at)
   ctx.turns?.delete(to.machine)
   ctx.world = applyEffects(ctx.routes, withMachine(ctx.world, to.machine, served), to.machine, effects)
@@ -109,7 +109,7 @@ export const networkOf = (ctx: ClusterContext): ClusterAccess => ({
   resolve: (from, nameserver, query) => queryNameserver(ctx.world, placeOfPod(ctx.world, from), nameserver, query),
   echo: (from, host, protocol) => echoFrom(ctx.world, from, host, protocol),
   rules: (machine) => rulesOf(ctx.world, machine),
-  look: () => viewOf(storeOf(ctx.world), atOf(ctx.world)),
+  view: () => viewOf(storeOf(ctx.world), atOf(ctx.world)),
   component: (machine, component, request) =>
     component === 'etcd'
       ? controlPlane().handleEtcdRequest(ctx, machine, request)

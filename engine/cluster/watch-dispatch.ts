@@ -44,7 +44,7 @@ interface Watchers {
    */
   kinds: readonly ResourceName[] | undefined
   /** The controllers whose predicates match, cached by change mask. */
-  readonly minding: Map<number, readonly Controller[]>
+  readonly byChangeMask: Map<number, readonly Controller[]>
 }
 
 const watchersOf = memoizeByString(
@@ -52,23 +52,23 @@ const watchersOf = memoizeByString(
     resource: watchKeyOf(resource),
     cohorts: SHARED_INFORMERS.filter((cohort) => SHARED_INFORMER_WATCHES[cohort]!.includes(resource)),
     kinds: undefined,
-    minding: new Map(),
+    byChangeMask: new Map(),
   }),
 )
 
 function matchingControllers(watchers: Watchers, changeMask: number, { collections }: Store): readonly Controller[] {
-  const { resource, minding } = watchers
+  const { resource, byChangeMask } = watchers
   const kinds = isLeaf(collections) ? collections.keys : undefined
-  if (watchers.kinds !== kinds) minding.clear()
+  if (watchers.kinds !== kinds) byChangeMask.clear()
   watchers.kinds = kinds
-  const cached = minding.get(changeMask)
+  const cached = byChangeMask.get(changeMask)
   if (cached) return cached
   const found = controllers.filter(
     (controller) =>
       matchesPredicate(controller, resource, changeMask) &&
       !(kinds && controller.isIdleForKinds?.(kinds, resource, changeMask)),
   )
-  minding.set(changeMask, found)
+  byChangeMask.set(changeMask, found)
   return found
 }
 

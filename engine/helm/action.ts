@@ -187,8 +187,8 @@ const SUCCESS_DESCRIPTIONS: Readonly<Partial<Record<ActionType, string>>> = {
 }
 
 /** An upgrade supersedes the revision that it started from, even a failed one. */
-const isReplaced = ({ deed, before }: ActionState, { version }: Release): boolean =>
-  deed === 'upgrade' && version === before
+const isReplaced = ({ deed: action, before }: ActionState, { version }: Release): boolean =>
+  action === 'upgrade' && version === before
 
 /** Marks the new revision as deployed and the previous ones as superseded. */
 const markDeployed: Step = (ctx, action) => {

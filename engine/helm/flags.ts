@@ -59,7 +59,7 @@ export const DRY_RUN_FLAG: Flags = {
   'dry-run': {
     kind: 'string',
     default: 'none',
-    alone: 'unset',
+    noOptDefault: 'unset',
     help: 'simulate the operation: client does not contact the cluster, server does',
   },
 }
@@ -69,7 +69,7 @@ export const WAIT_FLAGS: Flags = {
   wait: {
     kind: 'string',
     default: 'hookOnly',
-    alone: 'watcher',
+    noOptDefault: 'watcher',
     help: 'wait until all objects are ready: watcher, legacy or hookOnly',
   },
 }
@@ -85,7 +85,7 @@ export const CHANGE_FLAGS: Flags = {
     notModelled: 'objects are applied',
   },
   'no-hooks': { kind: 'bool', help: 'run no hooks' },
-  'server-side': { kind: 'string', default: 'auto', alone: 'true', help: 'use server-side apply' },
+  'server-side': { kind: 'string', default: 'auto', noOptDefault: 'true', help: 'use server-side apply' },
   'wait-for-jobs': { kind: 'bool', help: 'with --wait, also wait until all Jobs have completed' },
 }
 

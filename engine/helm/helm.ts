@@ -105,7 +105,7 @@ function connectionFlags(flags: FlagValues): FlagValues {
     ...flags,
     text: (name) => (helmNameOf(name) ? flags.text(helmNameOf(name)!) : (defaults[name] ?? '')),
     list: (name) => (helmNameOf(name) ? flags.list(helmNameOf(name)!) : []),
-    given: () => false,
+    isSet: () => false,
     on: () => false,
   }
 }
@@ -117,24 +117,24 @@ function prepareCommand(argv: readonly string[], client: Client): readonly [Helm
   if (line.help || (command.commands && (command !== ROOT || line.args.length === 0)))
     return helpText(path, command, GLOBAL_FLAGS)
   checkArguments(path, command, line.args)
-  const unsupported = line.given.find((name) => flags[name]?.notModelled)
+  const unsupported = line.provided.find((name) => flags[name]?.notModelled)
   if (unsupported) fail(`--${unsupported} is not modelled: ${flags[unsupported]!.notModelled}`)
   const session = {
     client,
     commandPath: path,
     flags: connectionFlags(line.values),
-    said: emptyOutput(),
+    output: emptyOutput(),
     state: {},
     agent: `Helm/${VERSION.slice(1)}`,
   }
-  for (const name of line.given.filter((given) => flags[given]?.deprecated))
-    session.said.err += `Flag --${name} has been deprecated, ${flags[name]!.deprecated}\n`
+  for (const name of line.provided.filter((given) => flags[given]?.deprecated))
+    session.output.err += `Flag --${name} has been deprecated, ${flags[name]!.deprecated}\n`
   return [command, path, { session, args: line.args, flags: line.values }]
 }
 
 function outcomeOf(ctx: HelmContext, argv: readonly string[], run: () => unknown): Outcome {
   const result = orFault(() => [run()] as const)
-  const { out, err, errorsFirst } = ctx.session.said
+  const { out, err, errorsFirst } = ctx.session.output
   const first = errorsFirst ? ({ errorsFirst: true } as const) : {}
   if (isFault(result)) return { out, err: `${err}Error: ${result.fault}\n`, code: 1, ...first }
   const waits = result[0] as HelmContinuation | undefined
@@ -147,7 +147,7 @@ function start(argv: readonly string[], client: Client, progress?: Progress): Ou
   if (isFault(prepared)) return { out: '', err: `Error: ${prepared.fault}\n`, code: 1 }
   if (typeof prepared.made === 'string') return { out: prepared.made, err: '', code: 0 }
   const [command, , ctx] = prepared.made
-  if (progress) ctx.session.said.err = ''
+  if (progress) ctx.session.output.err = ''
   return outcomeOf(ctx, argv, () => (progress ? command.follow?.(ctx, progress) : command.run?.(ctx)))
 }
 

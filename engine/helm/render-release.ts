@@ -164,7 +164,7 @@ function notesIn(files: Files, chart: Chart, all: boolean): string {
 export interface RenderOptions {
   readonly release: ReleaseOptions
   readonly values: ValueMap
-  readonly surroundings: RenderEnvironment
+  readonly environment: RenderEnvironment
   readonly withAllNotes?: boolean
   readonly skipsSchemaValidation?: boolean
   /** Receives the rendered output if it is not valid YAML. */
@@ -172,14 +172,14 @@ export interface RenderOptions {
 }
 
 export function renderRelease(loaded: Chart, options: RenderOptions): Rendered {
-  const { release, values: supplied, surroundings, withAllNotes = false, skipsSchemaValidation = false } = options
+  const { release, values: supplied, environment, withAllNotes = false, skipsSchemaValidation = false } = options
   const chart = processDependencies(loaded, supplied)
   const values = coalesceValues(chart, supplied)
   const schemaErrors = skipsSchemaValidation ? '' : validateAgainstSchema(chart, values)
   if (schemaErrors)
     fail(`values don't meet the specifications of the schema(s) in the following chart(s):\n${schemaErrors}`)
-  checkKubeVersion(chart, surroundings.capabilities)
-  const files = render(chart, values, release, surroundings)
+  checkKubeVersion(chart, environment.capabilities)
+  const files = render(chart, values, release, environment)
   const objects = Object.fromEntries(Object.entries(files).filter(([path]) => !path.endsWith(NOTES)))
   const sorted = orFault(() => sortManifests(objects))
   if (!isFault(sorted)) return { chart, ...sorted, notes: notesIn(files, chart, withAllNotes) }

@@ -106,7 +106,7 @@ export function bindNslookup(host: DnsClient, argv: readonly string[]): CommandR
     return { err: 'nslookup: kubefold does not support interactive mode; pass the name as an argument\n', code: 1 }
   const config = resolverConfig(host)
   const server = options.server ?? config.nameservers[0] ?? '127.0.0.1'
-  const resolve: Resolve = (query) => host.ask?.(server, { ...query, name: absolute(query.name) })
+  const resolve: Resolve = (query) => host.queryDns?.(server, { ...query, name: absolute(query.name) })
   if (ADDRESS.test(options.name)) return reverseLookup(resolve, options.name)
   const [fqdn, answer] = firstFound(resolve, namesFor(options.name, config), options.type ?? 'A')
   if (!answer) return timeoutResult(server)

@@ -12,7 +12,7 @@ export const BANNER = '.:53\nCoreDNS-1.13.1\nlinux/amd64, go1.25.2, 1db4568\n'
 export const coredns = httpServer({
   ports: [53, 8080, 8181, 9153],
   banner: BANNER,
-  answer: ({ path }) => {
+  handle: ({ path }) => {
     const text = HEALTH_RESPONSES[path]
     return text === undefined ? textResponse('404 page not found\n', 404) : textResponse(text)
   },

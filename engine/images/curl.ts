@@ -159,9 +159,9 @@ function formatTrace(
   response: HttpResponse | FetchFailure,
   {
     now,
-    mistrust: tlsError,
+    tlsError,
     isVerified,
-  }: { readonly now: Millis; readonly mistrust: string | undefined; readonly isVerified: boolean },
+  }: { readonly now: Millis; readonly tlsError: string | undefined; readonly isVerified: boolean },
 ): string {
   const address = addressOf(url, response)
   if (isFetchFailure(response) && response.error === 'no-such-host')
@@ -336,7 +336,7 @@ function transfer(options: Options, url: Url, host: Caller, command: CommandHost
   const { out = '', err = '', ...ended }: ClientResult = finished
   const isVerified = !options.values.has('insecure')
   const trace = options.values.has('verbose')
-    ? formatTrace(request, url, response, { now: command.now(), mistrust: tlsError, isVerified })
+    ? formatTrace(request, url, response, { now: command.now(), tlsError: tlsError, isVerified })
     : ''
   const code = isFetchFailure(response) ? '000' : String(response.code)
   const variables = {

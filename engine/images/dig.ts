@@ -73,7 +73,7 @@ export function dig(host: DnsClient, command: CommandHost): CommandResult {
   const server = request.server ?? config.nameservers[0] ?? '127.0.0.1'
   const replies = queryNames(request, config).map((name) => {
     const query: Query = { name, type: request.type }
-    return { query, answer: host.ask?.(server, query) }
+    return { query, answer: host.queryDns?.(server, query) }
   })
   const best = replies.find(({ answer }) => (answer?.answer.length ?? 0) > 0) ?? replies.at(-1)!
   if (!best.answer)
@@ -90,7 +90,7 @@ const NO_RESPONSE: DnsResponse = { rcode: 'SERVFAIL', flags: [], answer: [], aut
 /** Resolves a name to its first IP address through the search list. */
 export function resolveAddress(host: DnsClient, name: string): string | undefined {
   const config = resolverConfig(host)
-  const ask = (query: Query): DnsResponse => host.ask?.(config.nameservers[0] ?? '', query) ?? NO_RESPONSE
+  const ask = (query: Query): DnsResponse => host.queryDns?.(config.nameservers[0] ?? '', query) ?? NO_RESPONSE
   return lookUp(name, config, ask).addresses[0]
 }
 

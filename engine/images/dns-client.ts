@@ -3,7 +3,7 @@ import { parseResolvConf, type ResolverConfig } from './dns/resolver.ts'
 import { type FileTree, isFileError } from './file-tree.ts'
 import type { ProgramHost } from './program.ts'
 
-export type DnsClient = Pick<ProgramHost, 'ask'> & { readonly files: () => Pick<FileTree, 'read'> }
+export type DnsClient = Pick<ProgramHost, 'queryDns'> & { readonly files: () => Pick<FileTree, 'read'> }
 
 /** Returns the content of a file, or an empty string if it cannot be read. */
 export function fileText({ files }: Pick<DnsClient, 'files'>, path: string): string {

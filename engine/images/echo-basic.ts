@@ -51,7 +51,7 @@ function echo(request: HttpRequest, host: ProgramHost): HttpResponse {
   }
 }
 
-function answer(request: HttpRequest, host: ProgramHost): HttpResponse {
+function handle(request: HttpRequest, host: ProgramHost): HttpResponse {
   const path = pathOf(request)
   if (path === '/health') return textResponse('OK')
   if (!path.startsWith('/status/')) return echo(request, host)
@@ -62,7 +62,7 @@ export const echoBasic = httpServer({
   ports: (host) => [Number(portOf(host))],
   banner: (host) => `Starting server, listening on port ${portOf(host)} (http)\n`,
   needsEnvironment: true,
-  answer,
+  handle,
   log: ({ path, remote }) => `Echoing back request made to ${path} to client (${remote})\n`,
   ends: { SIGTERM: 2, SIGINT: 2 },
 })

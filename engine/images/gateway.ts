@@ -103,8 +103,8 @@ function routeRequest(view: View, gateway: Gateway, listener: Listener, request:
   if (preflightResponse) return preflightResponse
   const redirect = filters.find((filter) => filter.requestRedirect)?.requestRedirect
   if (redirect) return applyResponseFilters(buildRedirect(request, choice.match, listener, redirect), filters)
-  const answer = forward(view, choice, applyRequestFilters(request, choice.match, filters), host)
-  return withCorsHeaders(request, applyResponseFilters(answer, filters), filters)
+  const handle = forward(view, choice, applyRequestFilters(request, choice.match, filters), host)
+  return withCorsHeaders(request, applyResponseFilters(handle, filters), filters)
 }
 
 /** The certificate of the listener that matches the client's SNI name. */
@@ -117,7 +117,7 @@ function serverCertificate(view: View, gateway: Gateway, port: number, request: 
   return isConditionError(text) ? undefined : text
 }
 
-function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
+function handle(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
   const view = host.watchedView()
   const gateway = view.get<Gateway>(GATEWAYS, flagValues(host, 'gateway')[0] ?? '')
   const name = withoutPort(headerOf(request, 'host')).toLowerCase()
@@ -132,5 +132,5 @@ function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResp
 export const gateway = reverseProxy({
   ports: (host) => ['http', 'https'].flatMap((protocol) => flagValues(host, protocol)).map(Number),
   isSecure: (port, host) => flagValues(host, 'https').includes(String(port)),
-  answer,
+  handle,
 })

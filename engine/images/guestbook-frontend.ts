@@ -47,7 +47,7 @@ function handleGuestbook(request: HttpRequest, host: ProgramHost): HttpResponse 
 
 export const guestbookFrontend = httpServer({
   ports: () => [80],
-  answer: (request, host) =>
+  handle: (request, host) =>
     pathOf(request) === '/guestbook.php' ? handleGuestbook(request, host) : htmlResponse(PAGE),
   log: formatAccessLogLine,
 })

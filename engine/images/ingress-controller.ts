@@ -31,7 +31,7 @@ function routeRequest(
   return typeof servers === 'string' ? errorResponse(503, servers) : proxyTo(servers, request, host)
 }
 
-function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
+function handle(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
   const view = host.watchedView()
   const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isManagedBy(OWN_CONTROLLER, view, ingress))
   const response = routeRequest(view, ingresses, request, host)
@@ -40,4 +40,4 @@ function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResp
     : response
 }
 
-export const ingressController = reverseProxy({ ports: [80, 443], isSecure: (port) => port === 443, answer })
+export const ingressController = reverseProxy({ ports: [80, 443], isSecure: (port) => port === 443, handle })

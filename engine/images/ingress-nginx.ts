@@ -124,7 +124,7 @@ function handleAdmissionReview({ body }: HttpRequest): HttpResponse {
 
 const WEBHOOK_PORT = 8443
 
-function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
+function handle(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
   if (port === WEBHOOK_PORT) return handleAdmissionReview(request)
   const view = host.watchedView()
   const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isManagedBy(NGINX_CONTROLLER, view, ingress))
@@ -134,7 +134,7 @@ function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResp
     : response
 }
 
-const server = reverseProxy({ ports: [80, 443, WEBHOOK_PORT], isSecure: (port) => port === 443, answer })
+const server = reverseProxy({ ports: [80, 443, WEBHOOK_PORT], isSecure: (port) => port === 443, handle })
 
 const RULE = '-'.repeat(79)
 

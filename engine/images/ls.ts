@@ -16,7 +16,7 @@ import { BUSYBOX_PATH } from './registry/image-files.ts'
 interface LsOptions {
   readonly long: boolean
   readonly all: boolean
-  readonly itself: boolean
+  readonly listsDirectory: boolean
   readonly follow: boolean
   readonly recursive: boolean
   readonly numeric: boolean
@@ -33,7 +33,7 @@ function parseOptions(argv: readonly string[]): LsOptions | string {
   return {
     long: has('l') || has('n'),
     all: has('a'),
-    itself: has('d'),
+    listsDirectory: has('d'),
     follow: has('L'),
     recursive: has('R'),
     numeric: has('n'),
@@ -64,10 +64,10 @@ const directorySize = (entries: number): number => 40 + 20 * entries
 
 interface Listing {
   readonly host: ProgramHost
-  readonly wanted: LsOptions
+  readonly options: LsOptions
 }
 
-const statOf = ({ host, wanted: options }: Listing, path: string): FileNode | undefined =>
+const statOf = ({ host, options }: Listing, path: string): FileNode | undefined =>
   options.follow ? host.files().stat(path) : host.files().lstat(path)
 
 const entriesOf = ({ host }: Listing, path: string): readonly string[] => {
@@ -85,7 +85,7 @@ function linkCount(listing: Listing, path: string): number {
 type Cells = readonly string[]
 
 function longLine(listing: Listing, path: string, name: string, node: FileNode): Cells {
-  const { numeric } = listing.wanted
+  const { numeric } = listing.options
   const isDirectory = node.kind === 'directory'
   const named = (file: string, id: number): string =>
     (numeric ? undefined : lookupName(listing.host.files(), file, id)) ?? String(id)
@@ -97,7 +97,7 @@ function longLine(listing: Listing, path: string, name: string, node: FileNode):
 }
 
 const cellsOf = (listing: Listing, path: string, name: string, node: FileNode): Cells =>
-  listing.wanted.long ? longLine(listing, path, name, node) : [name]
+  listing.options.long ? longLine(listing, path, name, node) : [name]
 
 const BUSYBOX_WIDTHS = [0, 4, 8, 8, 9]
 
@@ -132,7 +132,7 @@ function totalOf(listing: Listing, path: string, names: readonly string[]): numb
 }
 
 function directoryLines(listing: Listing, path: string): string[] {
-  const { wanted: options } = listing
+  const { options } = listing
   const children = entriesOf(listing, path).filter((name) => options.all || !name.startsWith('.'))
   const lines = options.long ? [`total ${totalOf(listing, path, children)}`] : []
   const rows: Cells[] = []
@@ -153,9 +153,9 @@ const DEFAULT_DIRECTORY: FileNode = { kind: 'directory', mode: 0o755, uid: 0, gi
 /** Lists a directory and, with -R, its subdirectories, each under a heading. */
 function treeLines(listing: Listing, path: string, displayName: string, titled: boolean): string[] {
   const lines = [...(titled ? [`${displayName}:`] : []), ...directoryLines(listing, path)]
-  if (!listing.wanted.recursive) return lines
+  if (!listing.options.recursive) return lines
   for (const name of entriesOf(listing, path)) {
-    if (!listing.wanted.all && name.startsWith('.')) continue
+    if (!listing.options.all && name.startsWith('.')) continue
     if (listing.host.files().lstat(`${path}/${name}`)?.kind !== 'directory') continue
     lines.push('', ...treeLines(listing, `${path}/${name}`, `${displayName === '/' ? '' : displayName}/${name}`, true))
   }
@@ -165,7 +165,7 @@ function treeLines(listing: Listing, path: string, displayName: string, titled: 
 export function listFiles(host: ProgramHost, command: CommandHost): CommandResult {
   const options = parseOptions(command.argv.slice(1))
   if (typeof options === 'string') return { err: `ls: unrecognized option: ${options}\n`, code: 1 }
-  const listing: Listing = { host, wanted: options }
+  const listing: Listing = { host, options }
   const args = command.argv.slice(1).filter((arg) => !/^-[^-]/.test(arg))
   const operands = args.length > 0 ? args : ['.']
   const paths = operands.map((displayName) => {
@@ -178,7 +178,7 @@ export function listFiles(host: ProgramHost, command: CommandHost): CommandResul
   }))
   const missing = found.filter(({ node }) => !node)
   const listsContents = ({ path, node }: (typeof found)[number]) =>
-    !options.itself && host.files().stat(path || '/') && isDirectory(host, path, node)
+    !options.listsDirectory && host.files().stat(path || '/') && isDirectory(host, path, node)
   const files = found.filter((operand) => operand.node && !listsContents(operand))
   const directories = found.filter((operand) => operand.node && listsContents(operand))
   const isBusybox = hasBusybox(host)

@@ -21,13 +21,13 @@ export function busyboxNslookup(host: DnsClient, argv: readonly string[]): Comma
   const nameserver = server ?? config.nameservers[0] ?? '127.0.0.1'
   let timedOut = false
   const resolve = (query: Query): DnsResponse => {
-    const answer = host.ask?.(nameserver, query)
+    const answer = host.queryDns?.(nameserver, query)
     timedOut ||= answer === undefined
     return answer ?? { rcode: 'SERVFAIL', flags: [], answer: [], authority: [], additional: [] }
   }
-  const { asked } = nslookup(name, config, resolve)
+  const { exchanges } = nslookup(name, config, resolve)
   if (timedOut) return { out: ';; connection timed out; no servers could be reached\n\n', code: 1 }
-  return { out: formatNslookup(nameserver, asked), code: nslookupExitCode(asked) }
+  return { out: formatNslookup(nameserver, exchanges), code: nslookupExitCode(exchanges) }
 }
 
 /**
@@ -50,7 +50,7 @@ export function legacyBusyboxNslookup(host: DnsClient, argv: readonly string[]):
   const config = resolverConfig(host)
   const nameserver = server ?? config.nameservers[0] ?? '127.0.0.1'
   const resolve = (query: Query): DnsResponse =>
-    host.ask?.(nameserver, query) ?? { rcode: 'SERVFAIL', flags: [], answer: [], authority: [], additional: [] }
+    host.queryDns?.(nameserver, query) ?? { rcode: 'SERVFAIL', flags: [], answer: [], authority: [], additional: [] }
   const { addresses } = lookUp(name, config, resolve)
   const head = `Server:    ${nameserver}\nAddress 1: ${withPtrName(nameserver, resolve)}\n\n`
   if (addresses.length === 0) return { out: head, err: `nslookup: can't resolve '${name}'\n`, code: 1 }

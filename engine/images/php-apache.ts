@@ -20,7 +20,7 @@ const cpuShareOf = (host: ProgramHost): number => {
 export const phpApache = httpServer({
   ports: [80],
   banner: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name\n",
-  answer: (_request, host) => ({
+  handle: (_request, host) => ({
     ...htmlResponse('OK!'),
     after: Math.round(cpuTimePerRequest('php-apache') / cpuShareOf(host)),
   }),

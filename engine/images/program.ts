@@ -55,7 +55,7 @@ export interface ProgramHost {
   /** Sends a request from this container's network namespace. */
   readonly fetch: (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure
   /** Sends a DNS query. Returns undefined on timeout. */
-  readonly ask?: (nameserver: string, query: Query) => DnsResponse | undefined
+  readonly queryDns?: (nameserver: string, query: Query) => DnsResponse | undefined
   /** Whether any container of the Pod listens on the port. */
   readonly isListening: (port: number) => boolean
   /** The spec of the container that the process runs in. */

@@ -4,9 +4,9 @@ import type { Program, ProgramHost, ProgramOutput } from './program.ts'
 
 export interface Repl<State> {
   /** Handles the arguments. Returns the initial state, or the final output of a non-interactive run. */
-  readonly begin: (host: ProgramHost) => { readonly state: State; readonly says?: string } | ProgramOutput
+  readonly begin: (host: ProgramHost) => { readonly state: State; readonly output?: string } | ProgramOutput
   readonly prompt: (state: State, host: ProgramHost) => string
-  readonly hear: (state: State, line: string, host: ProgramHost) => readonly [State, ProgramOutput]
+  readonly evaluate: (state: State, line: string, host: ProgramHost) => readonly [State, ProgramOutput]
 }
 
 export interface ReplSession<State> {
@@ -31,7 +31,7 @@ function handleInput<State>(
   const hasEnded = after.length > 0
   let [state, stdout, stderr] = [session.state, '', '']
   for (const line of hasEnded && unfinished !== '' ? [...lines, unfinished] : lines) {
-    const [next, output] = repl.hear(state, line, host)
+    const [next, output] = repl.evaluate(state, line, host)
     state = next
     stdout += output.stdout ?? ''
     // A TTY interleaves stdout and stderr.
@@ -54,7 +54,7 @@ export const replProgram = <State>(repl: Repl<State>): Program<ReplSession<State
       const started = repl.begin(host)
       if (!('state' in started)) return [null, started]
       if (!host.hasInput) return [null, { exit: 0 }]
-      const { state, says: greeting = '' } = started
+      const { state, output: greeting = '' } = started
       return [
         { state, unfinished: '' },
         { stdout: (host.isAtTerminal ? greeting : '') + promptText(repl, state, host) },

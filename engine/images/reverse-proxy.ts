@@ -37,30 +37,30 @@ export function proxyTo(
 ): HttpResponse {
   const { address, port } =
     servers[Math.floor(host.draw('endpoint', request.remote, pathOf(request)) * servers.length)]!
-  const answer = host.fetch(address, port, withForwardedHeaders(request))
+  const handle = host.fetch(address, port, withForwardedHeaders(request))
   const gatewayTimeout = { ...errorResponse(504, `${address}:${port} did not answer`) }
-  if (!isFetchFailure(answer)) return (answer.after ?? 0) > timeout ? { ...gatewayTimeout, after: timeout } : answer
-  if (answer.error === 'refused') return errorResponse(502, `${address}:${port} refused the connection`)
-  return { ...gatewayTimeout, after: Math.min(answer.after ?? 0, CONNECT_TIMEOUT, timeout) }
+  if (!isFetchFailure(handle)) return (handle.after ?? 0) > timeout ? { ...gatewayTimeout, after: timeout } : handle
+  if (handle.error === 'refused') return errorResponse(502, `${address}:${port} refused the connection`)
+  return { ...gatewayTimeout, after: Math.min(handle.after ?? 0, CONNECT_TIMEOUT, timeout) }
 }
 
 interface ProxyOptions {
   readonly ports: HttpServerOptions['ports']
   readonly isSecure: (port: number, host: ProgramHost) => boolean
-  readonly answer: (port: number, request: HttpRequest, host: ProgramHost) => HttpResponse
+  readonly handle: (port: number, request: HttpRequest, host: ProgramHost) => HttpResponse
 }
 
 function handleRequest(
   port: number,
   request: HttpRequest,
   host: ProgramHost,
-  { isSecure, answer }: ProxyOptions,
+  { isSecure, handle }: ProxyOptions,
 ): HttpResponse {
   if (port === HEALTH_PORT)
     return request.path === '/healthz' ? textResponse('ok') : textResponse('404 page not found\n', 404)
   if (!request.isSecure && isSecure(port, host))
     return textResponse('Client sent an HTTP request to an HTTPS server.\n', 400)
-  return answer(port, request, host)
+  return handle(port, request, host)
 }
 
 /** Builds a proxy program that writes an access log and serves /healthz on a separate port. */
@@ -68,7 +68,7 @@ export function reverseProxy(options: ProxyOptions): Program<string> {
   const { ports } = options
   const allPorts =
     typeof ports === 'function' ? (host: ProgramHost) => [...ports(host), HEALTH_PORT] : [...ports, HEALTH_PORT]
-  const server = httpServer({ ports: allPorts, answer: () => textResponse('') })
+  const server = httpServer({ ports: allPorts, handle: () => textResponse('') })
   return {
     ...server,
     run: (state, input, host) => {

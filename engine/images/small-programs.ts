@@ -61,18 +61,18 @@ export const agent = httpServer({
   ports: (host) =>
     [getEnv(host, 'HEALTH_PORT') ?? flagValue(host, '--health-port')].flatMap((port) => Number(port ?? 0) || []),
   banner: (host) => `time=${JSON.stringify(timestamp(host.now()))} level=info msg="started"\n`,
-  answer: () => textResponse('ok'),
+  handle: () => textResponse('ok'),
   needsEnvironment: true,
 })
 
 /** A server whose protocol is not modeled; it only accepts connections. */
 export const listener = (port: number, ready: string, answer = textResponse('', 400)): Program<string> =>
-  httpServer({ ports: [port], banner: `${ready}\n`, answer: () => answer, ends: { SIGTERM: 0, SIGINT: 0 } })
+  httpServer({ ports: [port], banner: `${ready}\n`, handle: () => answer, ends: { SIGTERM: 0, SIGINT: 0 } })
 
 export const httpd = httpServer({
   ports: [80],
   banner: "AH00558: httpd: Could not reliably determine the server's fully qualified domain name\n",
-  answer: ({ path }, host) => {
+  handle: ({ path }, host) => {
     const text = host.files().read(`/usr/local/apache2/htdocs${path.endsWith('/') ? `${path}index.html` : path}`)
     return typeof text === 'string'
       ? htmlResponse(text)
@@ -84,7 +84,7 @@ export const httpd = httpServer({
 export const httpEcho = httpServer({
   ports: (host) => [Number(flagValue(host, '-listen', '--listen')?.replace(/^.*:/, '') ?? 5678)],
   banner: (host) => `Server is listening on ${flagValue(host, '-listen', '--listen') ?? ':5678'}\n`,
-  answer: (_request, host) => textResponse(`${flagValue(host, '-text', '--text') ?? 'hello world'}\n`),
+  handle: (_request, host) => textResponse(`${flagValue(host, '-text', '--text') ?? 'hello world'}\n`),
 })
 
 /**
@@ -93,11 +93,11 @@ export const httpEcho = httpServer({
  */
 export const kubeNetworkPolicies = httpServer({
   ports: [9080],
-  answer: ({ path }) => (path === '/metrics' ? textResponse('') : textResponse('404 page not found\n', 404)),
+  handle: ({ path }) => (path === '/metrics' ? textResponse('') : textResponse('404 page not found\n', 404)),
 })
 
 export const serveHostname = httpServer({
   ports: [9376],
   banner: 'Serving on port 9376.\n',
-  answer: (_request, host) => textResponse(host.hostname),
+  handle: (_request, host) => textResponse(host.hostname),
 })

@@ -27,10 +27,10 @@ import { BUSYBOX_PATH } from './registry/image-files.ts'
 import { ERRNO_MESSAGES } from './shell-files-adapter.ts'
 
 interface TarOptions {
-  readonly does: 'create' | 'extract' | 'list'
+  readonly operation: 'create' | 'extract' | 'list'
   readonly file: string
   readonly directory: string
-  readonly isTelling: boolean
+  readonly isVerbose: boolean
   readonly isZipped: boolean
   /** `-O`: extract to stdout. */
   readonly isPrinted: boolean
@@ -87,13 +87,13 @@ function parseTarOptions({ argv, directory }: CommandHost): TarOptions | undefin
   const read = parseArguments(expandTraditionalOptions(argv), GRAMMAR)
   if (typeof read === 'string') return undefined
   const { flags, values, operands } = read
-  const does = OPERATIONS.find(([letter]) => flags.has(letter))?.[1]
+  const operation = OPERATIONS.find(([letter]) => flags.has(letter))?.[1]
   return (
-    does && {
-      does,
+    operation && {
+      operation,
       file: values.f ?? '-',
       directory: absolutePath(directory, values.C ?? '.'),
-      isTelling: flags.has('v'),
+      isVerbose: flags.has('v'),
       isZipped: flags.has('z'),
       isPrinted: flags.has('O'),
       names: operands,
@@ -173,17 +173,17 @@ const formatListing = (members: readonly Member[]): string => joinLines(members.
 function pack(files: FileTree, tarOptions: TarOptions, directory: string): CommandResult {
   const { out: archive = '', err = '', ...ended } = create(files, tarOptions)
   const out = tarOptions.isZipped ? binaryStringOf(gzip(bytesIn(archive))) : archive
-  const listed = tarOptions.isTelling ? formatListing(membersOf(archive)) : ''
+  const listed = tarOptions.isVerbose ? formatListing(membersOf(archive)) : ''
   if (tarOptions.file === '-') return { ...ended, out, err: err + listed }
   const writeError = files.write(absolutePath(directory, tarOptions.file), out)
   return writeError ? { err: cannotOpen(tarOptions.file, writeError), code: 1 } : { ...ended, out: listed, err }
 }
 
 function unpack(files: FileTree, tarOptions: TarOptions, members: readonly Member[]): CommandResult {
-  if (tarOptions.does === 'list') return { out: formatListing(members) }
+  if (tarOptions.operation === 'list') return { out: formatListing(members) }
   if (tarOptions.isPrinted) return { out: members.map(({ bytes }) => textOfUtf8(bytesIn(bytes))).join('') }
   const err = members.map((entry) => extract(files, tarOptions, entry)).join('')
-  return { ...(tarOptions.isTelling && { out: formatListing(members) }), err, ...(err && { code: 1 }) }
+  return { ...(tarOptions.isVerbose && { out: formatListing(members) }), err, ...(err && { code: 1 }) }
 }
 
 /** Unpacks the named members, or all members if none are named. */
@@ -204,7 +204,7 @@ function unpackNamed(files: FileTree, tarOptions: TarOptions, archive: string): 
 function run(files: FileTree, command: CommandHost, input: string): CommandResult {
   const tarOptions = parseTarOptions(command)
   if (!tarOptions) return { err: USAGE, code: 1 }
-  if (tarOptions.does === 'create') return pack(files, tarOptions, command.directory)
+  if (tarOptions.operation === 'create') return pack(files, tarOptions, command.directory)
   const archive = tarOptions.file === '-' ? input : files.read(absolutePath(command.directory, tarOptions.file))
   return isFileError(archive)
     ? { err: cannotOpen(tarOptions.file, archive), code: 1 }
@@ -212,7 +212,7 @@ function run(files: FileTree, command: CommandHost, input: string): CommandResul
 }
 
 const readsInput = (tarOptions: TarOptions | undefined): boolean =>
-  tarOptions?.file === '-' && tarOptions.does !== 'create'
+  tarOptions?.file === '-' && tarOptions.operation !== 'create'
 
 export const tar = (host: FileHost): Command =>
   bufferedCommand(

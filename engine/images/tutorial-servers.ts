@@ -21,13 +21,13 @@ export const helloApp = (version: string): Program<string> =>
   httpServer({
     ports: [8080],
     banner: 'Server listening on port 8080\n',
-    answer: (_request, host) => textResponse(`Hello, world!\nVersion: ${version}\nHostname: ${host.hostname}\n`),
+    handle: (_request, host) => textResponse(`Hello, world!\nVersion: ${version}\nHostname: ${host.hostname}\n`),
     log: ({ path }) => `Serving request: ${path}\n`,
     ends: { SIGTERM: 2, SIGINT: 2 },
   })
 
 /** The backend of "Connect a Frontend to a Backend Using Services". */
-export const helloBackend = httpServer({ ports: [80], answer: () => textResponse('{"message":"Hello"}\n') })
+export const helloBackend = httpServer({ ports: [80], handle: () => textResponse('{"message":"Hello"}\n') })
 
 const BACKEND = 'hello'
 
@@ -40,7 +40,7 @@ export const helloFrontend = httpServer({
   ports: () => [80],
   needsEnvironment: true,
   instead: (host) => (resolveAddress(host, BACKEND) ? undefined : { stderr: notFound, exit: 1 }),
-  answer: (request, host) => {
+  handle: (request, host) => {
     const answer = host.fetch(BACKEND, 80, request)
     return isFetchFailure(answer) ? errorPage(502) : answer
   },
@@ -92,7 +92,7 @@ export const echoServer = httpServer({
   needsEnvironment: true,
   ports: (host) => portFrom(host, 'PORT', 8080),
   banner: (host) => `Echo server listening on port ${portFrom(host, 'PORT', 8080)[0]}.\n`,
-  answer: ({ method, path, headers, body }, host) => {
+  handle: ({ method, path, headers, body }, host) => {
     const lines = byName(headers.filter((header) => !isHost(header))).map(([name, value]) => `${name}: ${value}\n`)
     const requestText = `HTTP/1.1 ${method} ${path}\n\nHost: ${headers.find(isHost)?.[1] ?? ''}\n${lines.join('')}`
     return textResponse(`Request served by ${host.hostname}\n\n${requestText}${body && `\n${body}`}`)
@@ -117,7 +117,7 @@ export const whoami = httpServer({
   needsEnvironment: true,
   ports: (host) => portFrom(host, 'WHOAMI_PORT_NUMBER', 80),
   banner: (host) => `Starting up on port ${portFrom(host, 'WHOAMI_PORT_NUMBER', 80)[0]}\n`,
-  answer: (request, host) => {
+  handle: (request, host) => {
     const addresses = ownAddresses(host, request).map((address) => `IP: ${address}\n`)
     return textResponse(
       `Hostname: ${host.hostname}\n${addresses.join('')}RemoteAddr: ${request.remote}\n${formatRawRequest(request)}`,
@@ -184,12 +184,12 @@ Request Body:
 /** `registry.k8s.io/echoserver`, whose response format changed in 1.5. */
 export const oldEchoServer = httpServer({
   ports: [8080],
-  answer: (request) => textResponse(oldEcho(request)),
+  handle: (request) => textResponse(oldEcho(request)),
   log: formatAccessLogLine,
 })
 export const newEchoServer = httpServer({
   ports: [8080],
-  answer: (request, host) => textResponse(newEcho(request, host)),
+  handle: (request, host) => textResponse(newEcho(request, host)),
   log: formatAccessLogLine,
 })
 
@@ -201,7 +201,7 @@ const requestId = (host: ProgramHost, { remote }: HttpRequest): string =>
 
 export const nginxHello = httpServer({
   ports: [80],
-  answer: (request, host) =>
+  handle: (request, host) =>
     textResponse(
       `Server address: ${request.local}\nServer name: ${host.hostname}\nDate: ${formatLogTime(host.now())}\nURI: ${pathOf(request)}\nRequest ID: ${requestId(host, request)}\n`,
     ),

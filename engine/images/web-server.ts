@@ -10,7 +10,7 @@ export interface HttpServerOptions<Host extends ProgramHost = ProgramHost> {
   readonly ports: readonly number[] | ((host: Host) => readonly number[])
   /** The startup log. */
   readonly banner?: string | ((host: Host) => string)
-  readonly answer: (request: HttpRequest, host: Host) => HttpResponse
+  readonly handle: (request: HttpRequest, host: Host) => HttpResponse
   /** One line per request, for servers that keep an access log. */
   readonly log?: (request: HttpRequest, response: HttpResponse, host: Host) => string
   /** The exit code for each signal that stops the server. */
@@ -61,7 +61,7 @@ function start<Host extends ProgramHost>(
 export const httpServer = <Host extends ProgramHost = ProgramHost>(
   server: HttpServerOptions<Host>,
 ): Program<string, Host> => {
-  const { answer, log, ends = DEFAULT_EXIT_CODES, needsEnvironment } = server
+  const { handle, log, ends = DEFAULT_EXIT_CODES, needsEnvironment } = server
   const beginning = precomputeStart(server)
   return {
     ...(!needsEnvironment && { ignoresEnvironment: true as const }),
@@ -73,7 +73,7 @@ export const httpServer = <Host extends ProgramHost = ProgramHost>(
         return [UP, code === undefined ? {} : { exit: code }]
       }
       if (input.type !== 'http') return [state ?? UP, {}]
-      const response = answer(input.request, host)
+      const response = handle(input.request, host)
       if (!log || isProbe(input.request)) return [UP, { response }]
       return [UP, { response, stdout: log(input.request, response, host) }]
     },

@@ -24,7 +24,7 @@ function canReachDatabase(host: ProgramHost): boolean {
   return !isFetchFailure(host.fetch(name, Number(port), request))
 }
 
-function answer(request: HttpRequest, host: ProgramHost): HttpResponse {
+function handle(request: HttpRequest, host: ProgramHost): HttpResponse {
   if (!canReachDatabase(host))
     return htmlPage('Database Error', '<h1>Error establishing a database connection</h1>', 500)
   if (pathOf(request) !== INSTALL_PATH) return { code: 302, headers: [['Location', INSTALL_PATH]], body: '' }
@@ -34,6 +34,6 @@ function answer(request: HttpRequest, host: ProgramHost): HttpResponse {
 export const wordpress = httpServer({
   ports: [80],
   banner: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name\n",
-  answer,
+  handle,
   needsEnvironment: true,
 })

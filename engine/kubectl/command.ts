@@ -14,7 +14,7 @@ export type Progress = object
 
 /** The result of a command that is still running: its saved state and the maximum delay until it is resumed. */
 export interface Continuation {
-  readonly goesOn: Progress
+  readonly progress: Progress
   readonly lookAgainAfter: Millis
   /** A program to run first in the same terminal. `follow` receives its result as `ended`. */
   readonly runs?: readonly string[]
@@ -82,10 +82,10 @@ export interface Command {
   readonly exit?: number
 }
 
-export const continueWith = (goesOn: Progress, lookAgainAfter: Millis = 1000): Continuation => ({
-  goesOn,
+export const continueWith = (progress: Progress, lookAgainAfter: Millis = 1000): Continuation => ({
+  progress,
   lookAgainAfter,
 })
 
 export const isContinuation = (result: CommandResult): result is Continuation =>
-  result !== undefined && 'goesOn' in result
+  result !== undefined && 'progress' in result

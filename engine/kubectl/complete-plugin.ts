@@ -58,7 +58,7 @@ export function completePluginLine(
   const depth = pluginDepth(root, before, client)
   if (depth === 0) return undefined
   const children = depth < before.length ? [] : pluginCommands(root, before, client)
-  const offered = children
+  const candidates = children
     .filter(({ name }) => name.startsWith(prefix))
     .map(({ name, short }) => withDescription(name, short))
   const name = before
@@ -70,7 +70,7 @@ export function completePluginLine(
   const program = client.programs?.().find((path) => baseName(path) === helper)
   if (program === undefined) {
     const missing = `[Debug] Plugin kubectl-${name} does not provide a matching completion executable\n`
-    return completionOutcome({ words: offered, directive: 0 }, err + missing, withDescriptions)
+    return completionOutcome({ words: candidates, directive: 0 }, err + missing, withDescriptions)
   }
   const args = words.slice(depth)
   return {
@@ -78,7 +78,7 @@ export function completePluginLine(
     err: `${err}[Debug] About to call: ${program} ${args.join(' ')}\n`,
     running: {
       argv: [withDescriptions ? '__complete' : '__completeNoDesc', ...words],
-      progress: { offered },
+      progress: { candidates },
       lookAgainAfter: 0,
       runs: [program, ...args],
     },
@@ -96,6 +96,6 @@ function parseCompletionOutput({ code, output }: ProgramResult): Completion {
 
 export function finishPluginCompletion({ argv, progress }: RunningCommand, ended: ProgramResult | undefined): Outcome {
   const { words, directive } = ended ? parseCompletionOutput(ended) : { words: [], directive: NO_FILES }
-  const { offered } = progress as { readonly offered: readonly string[] }
-  return completionOutcome({ words: [...offered, ...words], directive }, '', argv[0] === '__complete')
+  const { candidates } = progress as { readonly candidates: readonly string[] }
+  return completionOutcome({ words: [...candidates, ...words], directive }, '', argv[0] === '__complete')
 }

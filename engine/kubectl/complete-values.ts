@@ -43,7 +43,7 @@ function namesOf({ session, flags }: Invocation, type: string, namespace?: strin
   const listing = {
     resource,
     namespace: resource.namespaced ? (namespace ?? namespaceOf(session)) : undefined,
-    labelSelector: flags.given('selector') ? flags.text('selector') : '',
+    labelSelector: flags.isSet('selector') ? flags.text('selector') : '',
     fieldSelector: '',
   }
   const list = listObjects(session, listing, {}, CHUNK)

@@ -44,32 +44,32 @@ function withHelp(commands: Command, client: Client): Command {
 /** The resolved command, and the names of the flags that are already set (`given`). */
 interface ParsedLine extends FoundCommand {
   readonly root: Command
-  readonly given: readonly string[]
+  readonly provided: readonly string[]
 }
 
 const REPEATABLE_KINDS: readonly FlagKind[] = ['stringSlice', 'stringArray', 'pairs']
 
 /** Completes flag names, global flags first. If required flags are missing, only they are offered. */
-function flagNames({ root, command, flags, given }: ParsedLine, prefix: string): readonly string[] {
+function flagNames({ root, command, flags, provided }: ParsedLine, prefix: string): readonly string[] {
   const all: Flags = { ...flags, help: { kind: 'bool', short: 'h', help: `help for ${command.name}` } }
   const isOwn = (name: string): boolean => command === root || name in command.flags || name === 'help'
   const available = Object.keys(all)
     .filter((name) => !all[name]!.hidden && !all[name]!.deprecated)
-    .filter((name) => !given.includes(name) || REPEATABLE_KINDS.includes(all[name]!.kind))
+    .filter((name) => !provided.includes(name) || REPEATABLE_KINDS.includes(all[name]!.kind))
     .sort()
   const candidates = [...available.filter((name) => !isOwn(name)), ...available.filter(isOwn)].flatMap((name) => {
     const { short, help } = all[name]!
     const words = [`--${name}`, ...(short ? [`-${short}`] : [])]
     return words.filter((word) => word.startsWith(prefix)).map((word) => withDescription(word, help))
   })
-  const required = requiredFlags(command, given, prefix)
+  const required = requiredFlags(command, provided, prefix)
   return required.length > 0 ? required : candidates
 }
 
 /** The required flags that are not set yet. */
-const requiredFlags = ({ flags }: Command, given: readonly string[], prefix: string): readonly string[] =>
+const requiredFlags = ({ flags }: Command, provided: readonly string[], prefix: string): readonly string[] =>
   Object.keys(flags)
-    .filter((name) => flags[name]!.required && !given.includes(name) && `--${name}`.startsWith(prefix))
+    .filter((name) => flags[name]!.required && !provided.includes(name) && `--${name}`.startsWith(prefix))
     .map((name) => withDescription(`--${name}`, flags[name]!.help))
 
 /** The word being completed: the value of `flag` if that is set, otherwise an argument. */
@@ -122,16 +122,16 @@ function completeWord(
   { flag, prefix }: LastWord,
   client: Client,
 ): Completion {
-  const { root, command, given } = line
+  const { root, command, provided } = line
   const endsFlags = invocation.dashAt >= 0
   if (flag !== undefined && !endsFlags) return completeFlagValue(invocation, command, flag, prefix)
   if (prefix.startsWith('-') && !endsFlags) return { words: flagNames(line, prefix), directive: NO_FILES }
   const expectsSubcommand =
-    command.commands !== undefined && invocation.args.length === 0 && !given.some((name) => name in command.flags)
+    command.commands !== undefined && invocation.args.length === 0 && !provided.some((name) => name in command.flags)
   const children = expectsSubcommand ? subcommands(root, command, prefix, client) : []
   const { words, directive } = completeArguments(invocation, command, prefix)
   return {
-    words: [...children, ...requiredFlags(command, given, prefix), ...words],
+    words: [...children, ...requiredFlags(command, provided, prefix), ...words],
     directive: expectsSubcommand && !command.complete ? NO_FILES : directive,
   }
 }
@@ -153,10 +153,10 @@ function completionsFor(root: Command, words: readonly string[], client: Client)
     return completionError(`Error while parsing flags from args [${last.settled.join(' ')}]: ${line.problem}`)
   if (last.problem && line.dashAt < 0) return completionError(last.problem)
   if (line.help) return { completion: NO_COMPLETION, err: '' }
-  const session: Session = { client, commandPath: '__complete', flags: line.values, said: emptyOutput(), state: {} }
+  const session: Session = { client, commandPath: '__complete', flags: line.values, output: emptyOutput(), state: {} }
   const invocation = { path, args: line.args, dashAt: line.dashAt, flags: line.values, session }
-  const completion = completeWord({ ...found, flags, root, given: line.given }, invocation, last, client)
-  return { completion, err: session.said.err }
+  const completion = completeWord({ ...found, flags, root, provided: line.provided }, invocation, last, client)
+  return { completion, err: session.output.err }
 }
 
 /** Handles `kubectl __complete …`. */

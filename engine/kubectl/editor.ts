@@ -69,7 +69,7 @@ function runEditor(session: Session, state: Progress, edit: EditState, text: str
   session.client.files.write(absolutePath(session.client, edit.file), text)
   const { words, isLine } = editorOf(session)
   const runs = isLine ? ['sh', '-c', `${words.at(-1)} ${goQuote(edit.file)}`] : [...words, edit.file]
-  return { goesOn: { ...state, edit }, lookAgainAfter: 1000, runs }
+  return { progress: { ...state, edit }, lookAgainAfter: 1000, runs }
 }
 
 /** A unique temporary file name. */
@@ -123,7 +123,7 @@ function isSameYaml(a: string, b: string): boolean {
 function objectsIn({ session }: Invocation, { file }: EditState): readonly Target[] | KubectlError {
   const plan = planTargets(session, { args: [], filenames: [file] })
   if (isKubectlError(plan)) return plan
-  return plan.is === 'targets' ? (combineErrors(plan.refusals) ?? plan.targets) : []
+  return plan.is === 'targets' ? (combineErrors(plan.errors) ?? plan.targets) : []
 }
 
 function validateNamespace({ session }: Invocation, targets: readonly Target[]): KubectlError | undefined {

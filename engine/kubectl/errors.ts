@@ -62,13 +62,13 @@ export const serverError = (status: Status, message = status.message ?? ''): Kub
 })
 
 /** Returns undefined for no errors, the error itself for one, and an aggregate for several. */
-export function combineErrors(refusals: readonly KubectlError[]): KubectlError | undefined {
-  return refusals.length < 2 ? refusals[0] : { refused: true, by: 'several', refusals, exit: 1 }
+export function combineErrors(errors: readonly KubectlError[]): KubectlError | undefined {
+  return errors.length < 2 ? errors[0] : { refused: true, by: 'several', refusals: errors, exit: 1 }
 }
 
 /** Aggregates even a single error, so that each is printed on its own line without the `error:` prefix. */
-export const aggregateErrors = (refusals: readonly KubectlError[]): KubectlError | undefined =>
-  refusals.length === 0 ? undefined : { refused: true, by: 'several', refusals, exit: 1 }
+export const aggregateErrors = (errors: readonly KubectlError[]): KubectlError | undefined =>
+  errors.length === 0 ? undefined : { refused: true, by: 'several', refusals: errors, exit: 1 }
 
 export const usageError = (commandPath: string, message: string): KubectlError =>
   kubectlError(`${message}\nSee '${commandPath} -h' for help and examples`)

@@ -27,7 +27,7 @@ function consumesNextArg(flags: Flags, word: string): boolean {
   if (word.includes('=')) return false
   const name = word.startsWith('--') ? word.slice(2) : flagByShort(flags, word.at(-1)!)
   const flag = name === undefined ? undefined : flags[name]
-  if (flag && (flag.kind === 'bool' || flag.alone !== undefined)) return false
+  if (flag && (flag.kind === 'bool' || flag.noOptDefault !== undefined)) return false
   return word.startsWith('--') || word.length === 2
 }
 

@@ -28,7 +28,7 @@ export interface Flag {
   /** The default as help prints it: `''`, `false`, `[]`, `0s`. If absent, the kind's zero value. */
   readonly default?: string
   /** The value when the flag has no argument (pflag's NoOptDefVal). Boolean flags use `true`. */
-  readonly alone?: string
+  readonly noOptDefault?: string
   readonly help: string
   readonly hidden?: true
   readonly deprecated?: string
@@ -57,7 +57,7 @@ export interface FlagValues {
   readonly number: (name: string) => number
   readonly list: (name: string) => readonly string[]
   /** Whether it was given on the command line. */
-  readonly given: (name: string) => boolean
+  readonly isSet: (name: string) => boolean
   /** The names of the flags that were set, in command-line order. */
   readonly names: readonly string[]
 }
@@ -143,7 +143,7 @@ export interface ParsedLine {
   /** The number of arguments before `--`, or -1 if there is no `--`. */
   readonly dashAt: number
   readonly values: FlagValues
-  readonly given: readonly string[]
+  readonly provided: readonly string[]
   readonly help: boolean
 }
 
@@ -153,7 +153,7 @@ export interface FlagError {
 
 /** The flag's value when it has no argument. If undefined, the flag consumes the next argument. */
 export const noOptDefaultOf = (flag: Flag): string | undefined =>
-  flag.alone ?? (flag.kind === 'bool' ? 'true' : undefined)
+  flag.noOptDefault ?? (flag.kind === 'bool' ? 'true' : undefined)
 
 export const HELP: Flag = { kind: 'bool', short: 'h', help: 'help for this command' }
 
@@ -162,20 +162,20 @@ interface ParserState {
   readonly flags: Flags
   readonly words: readonly string[]
   readonly values: Map<string, FlagValue>
-  readonly given: string[]
+  readonly provided: string[]
   at: number
 }
 
 function setFlag(parser: ParserState, name: string, text: string): FlagError | undefined {
   const flag = parser.flags[name] ?? HELP
-  const before = parser.given.includes(name) ? parser.values.get(name) : undefined
+  const before = parser.provided.includes(name) ? parser.values.get(name) : undefined
   const parsed = parseValue(flag, text, before)
   if (typeof parsed === 'object' && 'problem' in parsed) {
     const shown = flag.short ? `-${flag.short}, --${name}` : `--${name}`
     return { problem: `invalid argument ${goQuote(text)} for ${goQuote(shown)} flag: ${parsed.problem}` }
   }
   parser.values.set(name, parsed)
-  if (!parser.given.includes(name)) parser.given.push(name)
+  if (!parser.provided.includes(name)) parser.provided.push(name)
   return undefined
 }
 
@@ -222,7 +222,7 @@ const valuesOf = (flags: Flags, values: ReadonlyMap<string, FlagValue>, given: r
     on: (name) => value(name) === true,
     number: (name) => Number(value(name)),
     list: (name) => value(name) as readonly string[],
-    given: (name) => given.includes(name),
+    isSet: (name) => given.includes(name),
     names: given,
   }
 }
@@ -232,7 +232,7 @@ export const NO_FLAGS: FlagValues = valuesOf({}, new Map(), [])
 
 /** Parses the arguments after the command's name. */
 export function parseFlags(flags: Flags, words: readonly string[]): ParsedLine | FlagError {
-  const parser: ParserState = { flags, words, values: new Map(), given: [], at: 0 }
+  const parser: ParserState = { flags, words, values: new Map(), provided: [], at: 0 }
   const args: string[] = []
   let dashAt = -1
   while (parser.at < words.length) {
@@ -249,8 +249,8 @@ export function parseFlags(flags: Flags, words: readonly string[]): ParsedLine |
     const problem = word.startsWith('--') ? parseLongArg(parser, word) : parseShortArg(parser, word)
     if (problem) return problem
   }
-  const values = valuesOf(flags, parser.values, parser.given)
-  return { args, dashAt, values, given: parser.given, help: parser.values.get('help') === true }
+  const values = valuesOf(flags, parser.values, parser.provided)
+  return { args, dashAt, values, provided: parser.provided, help: parser.values.get('help') === true }
 }
 
 /** The default value as help prints it. */

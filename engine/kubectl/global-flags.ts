@@ -47,7 +47,7 @@ export const GLOBAL_FLAGS: Flags = {
   user: { kind: 'string', help: 'The kubeconfig user to use.' },
   username: { kind: 'string', help: 'The user name for basic authentication.' },
   v: { kind: 'int32', short: 'v', help: 'The log verbosity.' },
-  version: { kind: 'string', default: 'false', alone: 'true', help: 'Print the version and exit.' },
+  version: { kind: 'string', default: 'false', noOptDefault: 'true', help: 'Print the version and exit.' },
   vmodule: { kind: 'string', help: 'The log verbosity per source file.' },
   'warnings-as-errors': { kind: 'bool', help: 'Exit with a non-zero code if the server returns a warning.' },
 }

@@ -48,7 +48,7 @@ function unknownCommand(word: string): KubectlError {
 }
 
 function outcomeOf(session: Session, result: CommandResult, argv: readonly string[], command: Command): Outcome {
-  const { out, err, warned } = session.said
+  const { out, err, warned } = session.output
   if (isKubectlError(result)) {
     const prompt = result.by === 'kubectl' ? (result.asked ?? '') : ''
     return {
@@ -61,13 +61,13 @@ function outcomeOf(session: Session, result: CommandResult, argv: readonly strin
     }
   }
   if (isContinuation(result)) {
-    const { goesOn, lookAgainAfter, runs, readsInput } = result
+    const { progress, lookAgainAfter, runs, readsInput } = result
     return {
       out,
       err,
       running: {
         argv,
-        progress: goesOn,
+        progress,
         lookAgainAfter,
         ...(runs && { runs }),
         ...(readsInput && { readsInput }),
@@ -84,18 +84,18 @@ function outcomeOf(session: Session, result: CommandResult, argv: readonly strin
 
 const validateRequiredFlags = (flags: Flags, line: ParsedLine): KubectlError | undefined => {
   const missing = Object.keys(flags)
-    .filter((name) => flags[name]!.required && !line.given.includes(name))
+    .filter((name) => flags[name]!.required && !line.provided.includes(name))
     .sort()
   return missing.length === 0 ? undefined : kubectlError(`required flag(s) ${missing.map(goQuote).join(', ')} not set`)
 }
 
 const notModelled = (flags: Flags, line: ParsedLine): KubectlError | undefined => {
-  const name = line.given.find((given) => flags[given]?.notModelled)
+  const name = line.provided.find((given) => flags[given]?.notModelled)
   return name === undefined ? undefined : kubectlError(`--${name} is not modelled: ${flags[name]!.notModelled}`)
 }
 
 function deprecationWarnings(flags: Flags, line: ParsedLine): string {
-  const deprecated = line.given.filter((name) => flags[name]?.deprecated)
+  const deprecated = line.provided.filter((name) => flags[name]?.deprecated)
   return deprecated.map((name) => `Flag --${name} has been deprecated, ${flags[name]!.deprecated}\n`).join('')
 }
 
@@ -124,16 +124,18 @@ function prepare(argv: readonly string[], client: Client, isConnected = false): 
     client,
     commandPath: path,
     flags: connectionFlags(command, line.values),
-    said: emptyOutput(),
+    output: emptyOutput(),
     state: {},
     ...(isConnected && { isConnected }),
   }
-  session.said.err += deprecationWarnings(flags, line)
+  session.output.err += deprecationWarnings(flags, line)
   const error =
     validateRequiredFlags(flags, line) ??
     notModelled(flags, line) ??
     ('profile' in command.flags ? undefined : validateProfile(line)) ??
-    (line.given.includes('client') ? undefined : validateOverrides(client, path.replace('kubectl ', ''), session.flags))
+    (line.provided.includes('client')
+      ? undefined
+      : validateOverrides(client, path.replace('kubectl ', ''), session.flags))
   if (error) return outcomeOf(session, error, argv, command)
   return { found, invocation: { path, args: line.args, dashAt: line.dashAt, flags: line.values, session } }
 }
@@ -146,7 +148,7 @@ export function connectionFlags(command: Command, values: FlagValues): FlagValue
     ...values,
     text,
     list: (name) => (own(name) ? [] : values.list(name)),
-    given: (name) => !own(name) && values.given(name),
+    isSet: (name) => !own(name) && values.isSet(name),
   }
 }
 
@@ -194,8 +196,8 @@ function runPlugin(argv: readonly string[], client: Client): Outcome | undefined
   return runs && { out: '', err: '', running: { argv, progress: {}, lookAgainAfter: 0, runs, becomes: true } }
 }
 
-const withStreamOrder = ({ said }: Session, outcome: Outcome): Outcome =>
-  said.errorsFirst ? { ...outcome, errorsFirst: true } : outcome
+const withStreamOrder = ({ output }: Session, outcome: Outcome): Outcome =>
+  output.errorsFirst ? { ...outcome, errorsFirst: true } : outcome
 
 const isCompletion = ([verb]: readonly string[]): boolean => verb === '__complete' || verb === '__completeNoDesc'
 
@@ -243,7 +245,7 @@ export function resumeKubectl(running: RunningCommand, client: Client, ended?: P
   if (isOutcome(prepared)) return prepared
   const { found, invocation } = prepared
   const { session } = invocation
-  Object.assign(session.said, { err: '', errorsFirst: undefined, warned: running.warned ?? [] })
+  Object.assign(session.output, { err: '', errorsFirst: undefined, warned: running.warned ?? [] })
   const result = found.command.follow?.(invocation, running.progress, ended)
   return withStreamOrder(session, outcomeOf(session, result, running.argv, found.command))
 }

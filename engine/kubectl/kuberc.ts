@@ -45,7 +45,7 @@ const VERSIONS: Readonly<Record<string, { readonly defaults: string; readonly op
 
 /** The parsed preferences and the paths of unknown fields. */
 interface ParsedKuberc {
-  readonly said: Preferences
+  readonly preferences: Preferences
   readonly unknown: readonly string[]
 }
 
@@ -72,7 +72,7 @@ function decodePreference(document: JsonValue): ParsedKuberc | undefined {
     'credentialPluginAllowlist',
   ]
   return {
-    said: { defaults: defaults.map(entry) as PreferredDefaults[], aliases: aliases.map(entry) as Alias[] },
+    preferences: { defaults: defaults.map(entry) as PreferredDefaults[], aliases: aliases.map(entry) as Alias[] },
     unknown: [
       ...unknownFieldsIn(document, topLevelFields),
       ...defaults.flatMap((item, index) => unknownFieldsIn(item, defaultFields, `${names.defaults}[${index}].`)),
@@ -87,7 +87,7 @@ export function readPreferences(text: string): ParsedKuberc | undefined {
     .filter((part) => part.text.trim() !== '')
     .map((part) => parseYaml(part.text))
   const found = documents.map((parsed) => (parsed.ok ? decodePreference(parsed.value) : undefined)).find(Boolean)
-  return found ?? (documents.length === 0 ? { said: NO_PREFERENCES, unknown: [] } : undefined)
+  return found ?? (documents.length === 0 ? { preferences: NO_PREFERENCES, unknown: [] } : undefined)
 }
 
 interface KubercError {
@@ -105,11 +105,11 @@ function kubercFlagValue(argv: readonly string[]): string | KubercError {
 }
 
 interface LoadedKuberc {
-  readonly said: Preferences
+  readonly preferences: Preferences
   readonly warnings: string
 }
 
-const NOT_LOADED: LoadedKuberc = { said: NO_PREFERENCES, warnings: '' }
+const NOT_LOADED: LoadedKuberc = { preferences: NO_PREFERENCES, warnings: '' }
 
 /** An explicitly named file must exist and be valid. An invalid default file produces only a warning. */
 function load(client: Client, named: string): LoadedKuberc | KubercError {
@@ -126,10 +126,11 @@ function load(client: Client, named: string): LoadedKuberc | KubercError {
   const read = readPreferences(String(text))
   const noPreferences = `no valid preferences found in ${file}, use --v=5 to see details`
   if (!read && explicit) return { problem: `kuberc error kuberc: ${noPreferences}` }
-  if (!read) return { said: NO_PREFERENCES, warnings: `kuberc: no preferences loaded from ${file}: ${noPreferences}` }
+  if (!read)
+    return { preferences: NO_PREFERENCES, warnings: `kuberc: no preferences loaded from ${file}: ${noPreferences}` }
   const unknownFields = read.unknown.map((field) => `unknown field "${field}"`).join(', ')
   const strict = `kuberc: ignoring strict decoding error in ${file}: strict decoding error: ${unknownFields}`
-  return { said: read.said, warnings: unknownFields && strict }
+  return { preferences: read.preferences, warnings: unknownFields && strict }
 }
 
 function validatePreferences({ aliases, defaults }: Preferences): string | undefined {
@@ -165,7 +166,7 @@ function applyOptions(
 ): readonly string[] | KubercError {
   const { flags, words } = findCommand(argv, root)
   const line = parseFlags(flags, words)
-  const given = 'problem' in line ? [] : line.given
+  const given = 'problem' in line ? [] : line.provided
   const unset = defaults.options.filter(({ name }) => !given.includes(name))
   for (const option of unset) {
     if (!Object.hasOwn(flags, option.name)) return { problem: defaults.unknown(option.name) }
@@ -244,18 +245,20 @@ export function applyPreferences(
   const named = kubercFlagValue(argv)
   const loaded = typeof named === 'string' ? load(client, named) : named
   if ('problem' in loaded) return failed(loaded.problem)
-  const { said, warnings } = loaded
-  const error = validatePreferences(said)
+  const { preferences, warnings } = loaded
+  const error = validatePreferences(preferences)
   if (error) return failed(error)
-  const alias = commandNamed(root.commands!, argv[0]!) ? undefined : said.aliases.find(({ name }) => name === argv[0])
+  const alias = commandNamed(root.commands!, argv[0]!)
+    ? undefined
+    : preferences.aliases.find(({ name }) => name === argv[0])
   const isUnknownCommand = ({ command }: PreferredDefaults): boolean =>
     findCommand(command.split(' '), root).command === root
-  const unknownCommands = said.defaults.filter(isUnknownCommand)
+  const unknownCommands = preferences.defaults.filter(isUnknownCommand)
   const line = alias
     ? expandAlias(root, argv, alias, isCompleting)
     : isCompleting
       ? argv
-      : withDefaults(root, argv, said.defaults)
+      : withDefaults(root, argv, preferences.defaults)
   if ('problem' in line) return failed(line.problem)
   const missing = unknownCommands.map(
     ({ command }) => `Warning: command "${command}" not found to set kuberc override\n`,

@@ -190,5 +190,5 @@ export function applyPatch(object: JsonObject, patch: JsonValue, kind: PatchKind
     )
   if (!isMap(patch)) return kubectlError('invalid JSON document')
   const merged = strategicMerge(object, patch, served.type)
-  return isPatchError(merged) ? kubectlError(merged.mistake) : (merged as JsonObject)
+  return isPatchError(merged) ? kubectlError(merged.patchError) : (merged as JsonObject)
 }

@@ -25,7 +25,7 @@ export interface Manifest {
 /** The objects that were read, and the errors for the rest. */
 export interface Manifests {
   readonly manifests: readonly Manifest[]
-  readonly refusals: readonly KubectlError[]
+  readonly errors: readonly KubectlError[]
 }
 
 export const FILE_EXTENSIONS = ['.json', '.yaml', '.yml']
@@ -141,30 +141,28 @@ function splitJsonObjects(part: YamlPart): readonly YamlPart[] {
 /** Reads the documents of a YAML or JSON stream. */
 export function readStream(text: string, source: string, check: DocumentValidator): Manifests {
   const manifests: Manifest[] = []
-  const refusals: KubectlError[] = []
+  const errors: KubectlError[] = []
   for (const part of splitYaml(text).flatMap(splitJsonObjects)) {
     if (part.onSeparatorLine !== undefined) {
-      refusals.push(kubectlError(`error parsing ${source}: invalid Yaml document separator: ${part.onSeparatorLine}`))
+      errors.push(kubectlError(`error parsing ${source}: invalid Yaml document separator: ${part.onSeparatorLine}`))
       break
     }
     const parsed = parseYaml(part.text, { allowsRepeated: true })
     if (!parsed.ok) {
-      refusals.push(
-        kubectlError(`error parsing ${source}: error converting YAML to JSON: yaml: ${parsed.problem.says}`),
-      )
+      errors.push(kubectlError(`error parsing ${source}: error converting YAML to JSON: yaml: ${parsed.problem.says}`))
       break
     }
     if (parsed.empty || parsed.value === null) continue
     const invalid = check(parsed.value, source)
     if (invalid) {
-      refusals.push(invalid)
+      errors.push(invalid)
       break
     }
     const error = validateDecodable(parsed.value, source)
-    if (error) refusals.push(error)
+    if (error) errors.push(error)
     else manifests.push(...flattenList(parsed.value as JsonObject, source))
   }
-  return { manifests, refusals }
+  return { manifests, errors }
 }
 
 export interface ManifestOptions {
@@ -196,5 +194,5 @@ export function readManifests(
     if (isKubectlError(content)) return content
     all.push(readStream(textOf(content), file === '-' ? 'STDIN' : file, check))
   }
-  return { manifests: all.flatMap((result) => result.manifests), refusals: all.flatMap((result) => result.refusals) }
+  return { manifests: all.flatMap((result) => result.manifests), errors: all.flatMap((result) => result.errors) }
 }

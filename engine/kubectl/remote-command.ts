@@ -103,7 +103,7 @@ export const readStdin = ({ client }: Session): string => (typeof client.stdin =
 
 /** Polls again after 100 ms, or as soon as there is input. */
 export const stayConnected = (progress: unknown, connection: StreamConnection): Continuation => ({
-  goesOn: progress as Progress,
+  progress: progress as Progress,
   lookAgainAfter: 100,
   readsInput: connection.query.stdin === 'true' && (connection.query.tty === 'true' ? 'keys' : true),
 })
@@ -136,7 +136,7 @@ export function startStream(
   onExit: (code: number) => CommandResult,
 ): CommandResult {
   const state: StreamState = { connection, typed: readStdin(session) }
-  if (session.said.err !== '') return { ...stayConnected(state, connection), lookAgainAfter: 1 }
+  if (session.output.err !== '') return { ...stayConnected(state, connection), lookAgainAfter: 1 }
   return continueStream(session, { connection }, onExit)
 }
 

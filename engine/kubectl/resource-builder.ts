@@ -59,7 +59,7 @@ export type TargetPlan =
   | {
       readonly is: 'targets'
       readonly targets: readonly Target[]
-      readonly refusals: readonly KubectlError[]
+      readonly errors: readonly KubectlError[]
       /** Whether the arguments name a single item: one name, or one file regardless of its content. */
       readonly single: boolean
       readonly fromFiles: boolean
@@ -241,7 +241,7 @@ function planNamed(session: Session, options: TargetOptions, parsedArgs: Resourc
       return kubectlError('a resource cannot be retrieved by name across all namespaces')
     targets.push({ resource, name, namespace: resource.namespaced ? connection.namespace : '', source: '', object: {} })
   }
-  return { is: 'targets', targets, refusals: [], single: pairs.length === 1, fromFiles: false }
+  return { is: 'targets', targets, errors: [], single: pairs.length === 1, fromFiles: false }
 }
 
 function readKustomized(
@@ -257,7 +257,7 @@ function readKustomized(
 function filterBySelector(text: string | undefined, targets: readonly Target[]): readonly Target[] | KubectlError {
   if (!text) return targets
   const selector = parseSelector(text)
-  if (isSelectorError(selector)) return kubectlError(selector.mistake)
+  if (isSelectorError(selector)) return kubectlError(selector.error)
   return targets.filter(({ object }) => matchesLabels(selector, jsonAtPath(object, 'metadata', 'labels') as Labels))
 }
 
@@ -277,20 +277,20 @@ function planFiles(session: Session, options: TargetOptions, parsedArgs: Resourc
       })
   // A kustomize error is reported like an unreadable file.
   if (isKubectlError(read) && options.kustomize)
-    return { is: 'targets', targets: [], refusals: [read], single: false, fromFiles: true }
+    return { is: 'targets', targets: [], errors: [read], single: false, fromFiles: true }
   if (isKubectlError(read)) return read
   const targets: Target[] = []
-  const refusals: KubectlError[] = [...read.refusals]
+  const errors: KubectlError[] = [...read.errors]
   for (const manifest of read.manifests) {
     const target = options.local ? localTarget(manifest) : mapManifest(session, manifest)
-    if (isKubectlError(target)) refusals.push(target)
+    if (isKubectlError(target)) errors.push(target)
     else targets.push(target)
   }
   const selected = filterBySelector(options.labelSelector, targets)
   if (isKubectlError(selected)) return selected
   const files = new Set(read.manifests.map(({ source }) => source))
   const single = files.size === 1 && filenames.length < 2 && filenames[0] !== '-'
-  return { is: 'targets', targets: selected, refusals, single, fromFiles: true }
+  return { is: 'targets', targets: selected, errors, single, fromFiles: true }
 }
 
 const textAt = (object: JsonObject, ...path: string[]): string => {
@@ -345,7 +345,7 @@ function mapManifest(session: Session, { object, source }: Manifest): Target | K
   const connection = connectionOf(session.client, session.flags)
   if (isKubectlError(connection)) return connection
   if (!resource.namespaced) return { resource, name, namespace: '', source, object }
-  if (named && session.flags.given('namespace') && named !== connection.namespace)
+  if (named && session.flags.isSet('namespace') && named !== connection.namespace)
     return kubectlError(
       `the namespace from the provided object ${goQuote(named)} does not match the namespace ${goQuote(connection.namespace)}. You must pass '--namespace=${named}' to perform this operation.`,
     )
@@ -452,7 +452,7 @@ export const targetOf = (resource: Resource, object: JsonObject, source = ''): T
 
 export interface FoundObjects {
   readonly targets: readonly Target[]
-  readonly refusals: readonly KubectlError[]
+  readonly errors: readonly KubectlError[]
   readonly single: boolean
 }
 
@@ -479,21 +479,21 @@ export function findObjects(session: Session, options: FindOptions): FoundObject
   const plan = planTargets(session, options)
   if (isKubectlError(plan)) return plan
   const targets: Target[] = []
-  const refusals: KubectlError[] = plan.is === 'targets' ? [...plan.refusals] : []
+  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.errors] : []
   if (plan.is === 'listings') {
     for (const listing of plan.listings) {
       const list = listObjects(session, listing, options.question, options.limit)
-      if (isKubectlError(list)) refusals.push(list)
+      if (isKubectlError(list)) errors.push(list)
       else targets.push(...itemsOf(list, listing.resource).map((object) => targetOf(listing.resource, object)))
     }
-    return { targets, refusals, single: false }
+    return { targets, errors, single: false }
   }
   for (const target of plan.targets) {
     const object = plan.fromFiles && !options.latest ? target.object : getTarget(session, target, options.question)
-    if (isKubectlError(object)) refusals.push(object)
+    if (isKubectlError(object)) errors.push(object)
     else targets.push({ ...target, object })
   }
-  return { targets, refusals, single: plan.single }
+  return { targets, errors, single: plan.single }
 }
 
 export interface VisitOptions {
@@ -512,8 +512,8 @@ export function visitObjects(
   options: VisitOptions,
   visit: (target: Target) => KubectlError | undefined,
 ): readonly KubectlError[] {
-  const refusals: KubectlError[] = plan.is === 'targets' ? [...plan.refusals] : []
-  const collect = (error: KubectlError | undefined): void => void (error && refusals.push(error))
+  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.errors] : []
+  const collect = (error: KubectlError | undefined): void => void (error && errors.push(error))
   for (const listing of plan.is === 'listings' ? plan.listings : []) {
     const list = listObjects(session, listing, options.question, options.limit)
     if (isKubectlError(list)) collect(list)
@@ -524,11 +524,11 @@ export function visitObjects(
     const object = needsFetch && !options.local ? getTarget(session, target, options.question) : target.object
     collect(isKubectlError(object) ? object : visit({ ...target, object }))
   }
-  return refusals
+  return errors
 }
 
 /** The result of a command that continued after errors. */
-export const endWith = (refusals: readonly KubectlError[]): KubectlError | undefined => combineErrors(refusals)
+export const endWith = (errors: readonly KubectlError[]): KubectlError | undefined => combineErrors(errors)
 
 /** The effective namespace of the command. */
 export function namespaceOf(session: Session): string {

@@ -32,7 +32,7 @@ export interface Session {
   readonly commandPath: string
   readonly flags: FlagValues
   /** The output buffers, which the command appends to. */
-  readonly said: { out: string; err: string; errorsFirst?: boolean; warned: readonly string[] }
+  readonly output: { out: string; err: string; errorsFirst?: boolean; warned: readonly string[] }
   readonly state: SessionState
   /** Set for a resumed command, which has already connected. */
   readonly isConnected?: true
@@ -40,15 +40,15 @@ export interface Session {
   readonly agent?: string
 }
 
-export const emptyOutput = (): Session['said'] => ({ out: '', err: '', warned: [] })
+export const emptyOutput = (): Session['output'] => ({ out: '', err: '', warned: [] })
 
 export const writeStdout = (session: Session, text: string): void => {
-  session.said.out += text
+  session.output.out += text
 }
 
-export const writeStderr = ({ said }: Session, text: string): void => {
-  said.err += text
-  said.errorsFirst ??= said.out === ''
+export const writeStderr = ({ output }: Session, text: string): void => {
+  output.err += text
+  output.errorsFirst ??= output.out === ''
 }
 
 export const warn = (session: Session, text: string): void => writeStderr(session, `Warning: ${text}\n`)
@@ -106,7 +106,7 @@ function checkServerVersion(session: Session): KubectlError | 'same' {
 
 /** With --match-server-version, checks the server's version before the first request. */
 function validateServerVersion(session: Session): KubectlError | undefined {
-  if (!session.flags.given('match-server-version')) return undefined
+  if (!session.flags.isSet('match-server-version')) return undefined
   const result = session.state.versionCheck ?? checkServerVersion(session)
   session.state.versionCheck = result
   return result === 'same' ? undefined : result
@@ -131,11 +131,11 @@ export function send(session: Session, options: RestRequest): HttpResponse | Kub
   const scheme = connection.server.slice(0, connection.server.indexOf(':'))
   if (!/^https?$/.test(scheme)) return networkError(connection, options, `unsupported protocol scheme "${scheme}"`)
   const response = session.client.send(request)
-  if (session.flags.given('v') && !options.isCached) writeStderr(session, formatRequestLog(session, request, response))
+  if (session.flags.isSet('v') && !options.isCached) writeStderr(session, formatRequestLog(session, request, response))
   if (response.code === 0) return networkError(connection, options, String(response.body))
   for (const text of new Set(response.warnings)) {
-    if (session.said.warned.includes(text)) continue
-    session.said.warned = [...session.said.warned, text]
+    if (session.output.warned.includes(text)) continue
+    session.output.warned = [...session.output.warned, text]
     warn(session, text)
   }
   return response

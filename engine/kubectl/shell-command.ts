@@ -158,8 +158,13 @@ function resume(
 }
 
 /** Without a `user`, there is no startup delay between programs. */
-export const toShellCommand = (program: Program, about: string, send: Send, user?: LastStart): Command<State> => ({
-  about,
+export const toShellCommand = (
+  program: Program,
+  description: string,
+  send: Send,
+  user?: LastStart,
+): Command<State> => ({
+  description,
   run: (saved, input, host) => {
     const startsAt = input.type === 'start' && user ? scheduleFirstRequest(host.now(), user) : 0
     if (startsAt > host.now()) return [{ input: '' }, { wakeAt: startsAt }]

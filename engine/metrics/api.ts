@@ -69,7 +69,7 @@ export function handleMetricsRequest(source: MetricsSource, path: string, labelS
   if (!match) return errorResponse(404, 'NotFound', 'the server could not find the requested resource')
   if (plural === undefined) return { code: 200, body: RESOURCES }
   const selector = parseSelector(labelSelector)
-  if (isSelectorError(selector)) return errorResponse(400, 'BadRequest', selector.mistake)
+  if (isSelectorError(selector)) return errorResponse(400, 'BadRequest', selector.error)
   const at = lastScrapeAt(source.firstAt, source.now)
   const isNodes = plural === 'nodes'
   const all =

@@ -177,5 +177,5 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
 export const machine: Component<Machine, MachineFact> = (slice, fact, at: ClientContext) => {
   const ctx = newTurn(slice, at)
   dispatch(ctx, fact)
-  return [ctx.machine, ctx.orders]
+  return [ctx.machine, ctx.effects]
 }

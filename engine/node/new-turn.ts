@@ -7,21 +7,21 @@ import { syncTerminatedPod, syncTerminatingPod } from './kubelet/terminate-pod.t
 import type { Machine } from './machine-state.ts'
 import type { AtMachine, NodeContext, PodWorker } from './node-context.ts'
 
-function runWorker(turn: NodeContext, record: PodRecord): PodRecord {
+function runWorker(ctx: NodeContext, record: PodRecord): PodRecord {
   const started = withWorker(record, { dueAt: null, again: false })
   switch (record.worker.phase) {
     case 'syncing':
-      return syncPod(turn, started)
+      return syncPod(ctx, started)
     case 'terminating':
-      return syncTerminatingPod(turn, started)
+      return syncTerminatingPod(ctx, started)
     case 'terminated':
-      return syncTerminatedPod(turn, started)
+      return syncTerminatedPod(ctx, started)
     case 'ended':
     case 'rejected':
       return record
   }
 }
 
-const podWorker: PodWorker = { run: runWorker, goOnAfterStopping: resumeAfterStopping }
+const podWorker: PodWorker = { run: runWorker, continueAfterStop: resumeAfterStopping }
 
-export const newTurn = (machine: Machine, at: AtMachine): NodeContext => ({ machine, at, orders: [], podWorker })
+export const newTurn = (machine: Machine, at: AtMachine): NodeContext => ({ machine, at, effects: [], podWorker })

@@ -60,7 +60,7 @@ export interface ClusterAccess {
   readonly resolve: Resolve
   readonly echo: SendEcho
   /** The cluster state, for programs that watch the API server. */
-  readonly look: () => View
+  readonly view: () => View
   readonly rules: (machine: string) => KernelRules
   /** Sends a request to a control plane component on a machine. */
   readonly component: (machine: string, component: 'etcd' | 'kube-apiserver', request: HttpRequest) => HttpResponse
@@ -81,13 +81,13 @@ export interface PodWorker {
   /** Runs the step that belongs to the worker's phase. */
   readonly run: (ctx: NodeContext, record: PodRecord) => PodRecord
   /** Continues the current step once no container is stopping. */
-  readonly goOnAfterStopping: (ctx: NodeContext, record: PodRecord) => PodRecord
+  readonly continueAfterStop: (ctx: NodeContext, record: PodRecord) => PodRecord
 }
 
 export interface NodeContext {
   machine: Machine
   readonly at: AtMachine
-  readonly orders: Effect<MachineFact>[]
+  readonly effects: Effect<MachineFact>[]
   readonly podWorker: PodWorker
 }
 
@@ -107,7 +107,7 @@ export function deleteRecord(ctx: NodeContext, uid: string): void {
 }
 
 export const scheduleAfter = (ctx: NodeContext, delay: Millis, fact: MachineFact): void =>
-  void ctx.orders.push({ do: 'after', delay, fact })
+  void ctx.effects.push({ do: 'after', delay, fact })
 
 export const scheduleAt = (ctx: NodeContext, due: Millis, fact: MachineFact): void =>
   scheduleAfter(ctx, Math.max(0, due - ctx.at.now), fact)
@@ -122,7 +122,7 @@ export const record = (
   fieldPath = '',
   argument?: string,
 ): void =>
-  void ctx.orders.push(
+  void ctx.effects.push(
     argument === undefined
       ? { do: 'record', about, type, reason, message, fieldPath }
       : { do: 'record', about, type, reason, message, fieldPath, filling: argument },

@@ -14,5 +14,5 @@ export function patchNode(ctx: NodeContext, subresource: string, body: Draft, fo
     body,
     ...(foreseen && { foreseen }),
   }
-  ctx.orders.push({ do: 'ask', ask: subresource ? { ...ask, subresource } : ask })
+  ctx.effects.push({ do: 'ask', ask: subresource ? { ...ask, subresource } : ask })
 }

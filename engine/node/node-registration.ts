@@ -73,7 +73,7 @@ export function kubeletStarted(ctx: NodeContext): void {
 
 function register(ctx: NodeContext): void {
   const { name } = ctx.machine
-  ctx.orders.push({
+  ctx.effects.push({
     do: 'ask',
     ask: { verb: 'create', resource: 'nodes', name, body: nodeBody(ctx) },
     tag: NODE_CREATED,
@@ -81,7 +81,7 @@ function register(ctx: NodeContext): void {
 }
 
 export function kubeletStopped(ctx: NodeContext): void {
-  ctx.orders.push({ do: 'ask', ask: leasePatch(ctx.machine.name, leaseRenewTime(ctx.machine, ctx.at.now)) })
+  ctx.effects.push({ do: 'ask', ask: leasePatch(ctx.machine.name, leaseRenewTime(ctx.machine, ctx.at.now)) })
   updateKubelet(ctx, { running: false, stoppedAt: ctx.at.now })
 }
 
@@ -185,7 +185,7 @@ function createLease(ctx: NodeContext, node: KubeObject): void {
     metadata: { name, namespace: LEASE_NAMESPACE, ownerReferences: [owner] },
     spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS },
   }
-  ctx.orders.push({
+  ctx.effects.push({
     do: 'ask',
     ask: { verb: 'create', resource: 'leases.coordination.k8s.io', namespace: LEASE_NAMESPACE, name, body },
   })
@@ -205,7 +205,7 @@ export function onNodeCreateResponse(
   updateKubelet(ctx, { registered: true })
   if (object) createLease(ctx, object)
   else {
-    ctx.orders.push({ do: 'ask', ask: leasePatch(ctx.machine.name, undefined) })
+    ctx.effects.push({ do: 'ask', ask: leasePatch(ctx.machine.name, undefined) })
     recordReboot(ctx)
     updateNodeStatus(ctx)
   }

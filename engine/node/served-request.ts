@@ -30,18 +30,18 @@ function serveAndCount(
   port: number,
   request: HttpRequest,
 ): HttpResponse | FetchFailure {
-  const { record: after, answer } = askPod(ctx, record, port, request)
+  const { record: after, response } = askPod(ctx, record, port, request)
   const server = listenerOn(after, port)
   const answered = server && countRequest(server.answered, ctx.at.now)
   const processes = answered ? withProcess(after.processes, { ...server, answered }) : after.processes
   storeRecord(ctx, { ...after, processes })
-  return answer
+  return response
 }
 
 export interface ServeResult {
   readonly machine: Machine
-  readonly orders: readonly Effect<MachineFact>[]
-  readonly answer: HttpResponse | FetchFailure
+  readonly effects: readonly Effect<MachineFact>[]
+  readonly response: HttpResponse | FetchFailure
 }
 
 export function serveRequest(
@@ -53,9 +53,9 @@ export function serveRequest(
 ): ServeResult {
   const ctx = newTurn(machine, at)
   const record = recordOf(ctx, pod)
-  if (!record) return { machine, orders: [], answer: { error: 'refused' } }
-  const answer = serveAndCount(ctx, record, port, request)
-  return { machine: ctx.machine, orders: ctx.orders, answer }
+  if (!record) return { machine, effects: [], response: { error: 'refused' } }
+  const response = serveAndCount(ctx, record, port, request)
+  return { machine: ctx.machine, effects: ctx.effects, response }
 }
 
 /** Serves a request to a Pod on the machine that is currently handling a fact. */

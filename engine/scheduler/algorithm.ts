@@ -15,7 +15,7 @@ import type { CycleState } from './schedule-pod.ts'
 import { getCachedSelector } from './selector-cache.ts'
 
 export interface Algorithm {
-  readonly suppose: Simulator
+  readonly simulate: Simulator
   readonly cluster: (state: CycleState) => Cluster
   /** Returns a status if a PreFilter plugin rejects the Pod. */
   readonly judge: (profile: Profile, podInfo: PodInfo, cluster: Cluster) => NodeEvaluator | PluginStatus
@@ -28,18 +28,18 @@ const clusterOf =
   ({ snapshot, services, view }: CycleState): Cluster => {
     const { places, changes } = nodeListOf(snapshot)
     const order = searchOrder(snapshot.zones)
-    return { snapshot, services, view, places, changes, order, tallies: podCounterOf(snapshot) }
+    return { snapshot, services, view, places, changes, order, podCounter: podCounterOf(snapshot) }
   }
 
 const cachedAlgorithm: Algorithm = {
-  suppose: simulator(cachedPodCounter),
+  simulate: simulator(cachedPodCounter),
   cluster: clusterOf(cachedNodeList, cachedPodCounter),
   judge: cachedEvaluator,
   precedent: getCachedSelector,
 }
 
 export const uncachedAlgorithm: Algorithm = {
-  suppose: simulator(uncachedPodCounter),
+  simulate: simulator(uncachedPodCounter),
   cluster: clusterOf(uncachedNodeList, uncachedPodCounter),
   judge: uncachedEvaluator,
 }

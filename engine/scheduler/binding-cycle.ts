@@ -77,7 +77,7 @@ const schedulePoll = (
   { do: 'after', delay, fact: { type: 'reservation/checked', pod } },
 ]
 
-const volumeWrites = ({ bound, made: created }: PodVolumes, node: string): readonly AssumedObject[] => [
+const volumeWrites = ({ bound, provisions: created }: PodVolumes, node: string): readonly AssumedObject[] => [
   ...bound.map(([claim, volume]) => ({ resource: 'persistentvolumes', object: bindVolumeToClaim(volume, claim) })),
   ...created.map((claim) => ({
     resource: 'persistentvolumeclaims',
@@ -299,17 +299,17 @@ export function deallocateClaims(
   state: Pick<CycleState, 'snapshot' | 'view'>,
   pod: Pod,
   fitError: FitError,
-): { readonly says: string; readonly orders: Effects } {
+): { readonly message: string; readonly effects: Effects } {
   const { view } = state
   const own = findExtendedClaim(pod, view)
-  if (own) return { says: 'deletion of ResourceClaim completed', orders: deleteClaim(own) }
+  if (own) return { message: 'deletion of ResourceClaim completed', effects: deleteClaim(own) }
   if (!hasResourceClaims(pod) && draBackedResources(pod, view).size === 0)
-    return { says: NOTHING_TO_DEALLOCATE, orders: [] }
+    return { message: NOTHING_TO_DEALLOCATE, effects: [] }
   const blocking = findClaimToDeallocate(state, pod, fitError)
-  if (!blocking) return { says: 'still not schedulable', orders: [] }
+  if (!blocking) return { message: 'still not schedulable', effects: [] }
   const ask = { verb: 'update', ...claimAt(blocking), subresource: 'status' } as const
-  const orders: Effects = [{ do: 'ask', ask: { ...ask, body: deallocate(blocking) } }]
-  return { says: 'deallocation of ResourceClaim completed', orders }
+  const effects: Effects = [{ do: 'ask', ask: { ...ask, body: deallocate(blocking) } }]
+  return { message: 'deallocation of ResourceClaim completed', effects }
 }
 
 /** Overlays the assumed objects on the informer cache (upstream's AssumeCache). */

@@ -35,7 +35,7 @@ interface ResultCache {
   /** The filters that must rerun when only the node's Pods changed. */
   readonly ofPods: readonly Filter[]
   /** The Node record of each node that passed. Node-scoped results are valid while it is unchanged. */
-  readonly suitable: (NodeInfo | undefined)[]
+  readonly feasible: (NodeInfo | undefined)[]
   /** Scorers without NormalizeScore. */
   readonly simple: readonly ActiveScorer[]
   /** Scorers with NormalizeScore. */
@@ -59,13 +59,13 @@ const REJECTED = -1
 const MAX_SIGNATURES = 200
 const GROWTH_FACTOR = 1.25
 
-const isClusterScoped = ({ looksAt }: AnyPlugin): boolean => looksAt === 'cluster'
+const isClusterScoped = ({ dependsOn }: AnyPlugin): boolean => dependsOn === 'cluster'
 
 /** A profile's plugins, partitioned into per-node and cluster-scoped. */
 interface PartitionedPlugins {
-  readonly ofPlace: Pick<Profile, 'filters' | 'scorers'>
+  readonly byTopology: Pick<Profile, 'filters' | 'scorers'>
   readonly ofCluster: Pick<Profile, 'filters' | 'scorers'>
-  readonly memories: Map<string, ResultCache>
+  readonly resultCaches: Map<string, ResultCache>
 }
 
 function partitionPlugins({ filters, scorers }: Profile): PartitionedPlugins {
@@ -73,24 +73,28 @@ function partitionPlugins({ filters, scorers }: Profile): PartitionedPlugins {
     filters: filters.filter(has),
     scorers: scorers.filter(({ plugin }: WeightedPlugin) => has(plugin)),
   })
-  return { ofPlace: part((plugin) => !isClusterScoped(plugin)), ofCluster: part(isClusterScoped), memories: new Map() }
+  return {
+    byTopology: part((plugin) => !isClusterScoped(plugin)),
+    ofCluster: part(isClusterScoped),
+    resultCaches: new Map(),
+  }
 }
 
 const partitionOf = memoize(partitionPlugins)
 
-function newResultCache({ ofPlace }: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
+function newResultCache({ byTopology }: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
   const { changes, snapshot } = cluster
   const size = Math.ceil(snapshot.nextSlot * GROWTH_FACTOR)
-  const active = runPreScorePlugins(ofPlace.scorers, podInfo, cluster)
+  const active = runPreScorePlugins(byTopology.scorers, podInfo, cluster)
   const relative = active.filter(({ plugin }) => plugin.spread)
-  const filters = runPreFilterPlugins(ofPlace, podInfo, cluster)
+  const filters = runPreFilterPlugins(byTopology, podInfo, cluster)
   return {
     size,
     changes,
     read: changes.length,
     filters,
-    ofPods: 'refusal' in filters ? [] : filters.filter(({ plugin }) => plugin.looksAt === 'place'),
-    suitable: [],
+    ofPods: 'failure' in filters ? [] : filters.filter(({ plugin }) => plugin.dependsOn === 'place'),
+    feasible: [],
     simple: active.filter(({ plugin }) => !plugin.spread),
     relative: relative.map((scorer) => ({
       ...scorer,
@@ -113,36 +117,37 @@ function invalidateChanged(cache: ResultCache, changes: ChangeLog): void {
 }
 
 function cacheFor(plugins: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
-  const { memories } = plugins
-  const cached = memories.get(podInfo.signature)
+  const { resultCaches } = plugins
+  const cached = resultCaches.get(podInfo.signature)
   if (cached && cached.size >= cluster.snapshot.nextSlot) {
     invalidateChanged(cached, cluster.changes)
     return cached
   }
-  if (memories.size >= MAX_SIGNATURES) memories.delete(memories.keys().next().value!)
+  if (resultCaches.size >= MAX_SIGNATURES) resultCaches.delete(resultCaches.keys().next().value!)
   const fresh = newResultCache(plugins, podInfo, cluster)
-  memories.set(podInfo.signature, fresh)
+  resultCaches.set(podInfo.signature, fresh)
   return fresh
 }
 
 /** Runs the per-node plugins and caches their results. */
 function evaluateNode(cache: ResultCache, podInfo: PodInfo, nodeState: NodeState): PluginStatus | undefined {
   const { slot, facts } = nodeState
-  const { suitable, relative, simple } = cache
-  const isSuitable = suitable[slot] === facts
+  const { feasible, relative, simple } = cache
+  const isSuitable = feasible[slot] === facts
   const verdict = runFilterPlugins(isSuitable ? cache.ofPods : (cache.filters as readonly Filter[]), podInfo, nodeState)
   if (verdict) cache.verdicts.set(slot, verdict)
   cache.fixed[slot] = verdict ? REJECTED : sumSimpleScores(simple, podInfo, nodeState)
   if (isSuitable && !verdict) return undefined
-  suitable[slot] = verdict ? undefined : facts
+  feasible[slot] = verdict ? undefined : facts
   for (const scorer of relative)
-    recordScore(cache, scorer, slot, verdict ? UNKNOWN : scorer.plugin.score!(podInfo, nodeState, scorer.rated))
+    recordScore(cache, scorer, slot, verdict ? UNKNOWN : scorer.plugin.score!(podInfo, nodeState, scorer.preScoreState))
   return verdict
 }
 
 function sumSimpleScores(simple: readonly ActiveScorer[], podInfo: PodInfo, nodeState: NodeState): number {
   let sum = 0
-  for (const { plugin, weight, rated } of simple) sum += weight * plugin.score!(podInfo, nodeState, rated)
+  for (const { plugin, weight, preScoreState } of simple)
+    sum += weight * plugin.score!(podInfo, nodeState, preScoreState)
   return sum
 }
 
@@ -165,13 +170,16 @@ const isDecisive = ({ nodesWith }: NormalizedScorer): boolean => nodesWith.size 
 const NO_SCORES: readonly number[] = [0]
 
 /** Maps each raw score that occurs to its normalized, weighted value. */
-function normalizedScores({ plugin, weight, rated, nodesWith }: NormalizedScorer, cluster: Cluster): readonly number[] {
-  const worth: number[] = []
+function normalizedScores(
+  { plugin, weight, preScoreState, nodesWith }: NormalizedScorer,
+  cluster: Cluster,
+): readonly number[] {
+  const weightedScores: number[] = []
   const occurring = [...nodesWith.keys()]
   const points = Float64Array.from(occurring)
-  plugin.spread!(points, points.length, rated, cluster)
-  for (const [i, score] of occurring.entries()) worth[score] = weight * points[i]!
-  return worth
+  plugin.spread!(points, points.length, preScoreState, cluster)
+  for (const [i, score] of occurring.entries()) weightedScores[score] = weight * points[i]!
+  return weightedScores
 }
 
 /**
@@ -185,11 +193,11 @@ function fastPathFor(
   cluster: Cluster,
 ): NodeEvaluator['pick'] {
   const { fixed, relative, novelties } = cache
-  const byCount = scorer?.plugin.byCount?.(scorer.rated)
+  const byCount = scorer?.plugin.byCount?.(scorer.preScoreState)
   const [one, ...more] = relative.filter(isDecisive)
   if (others.length + more.length > 0 || (scorer && !byCount) || (one && !one.plugin.isAbsolute)) return undefined
-  const worth = one ? normalizedScores(one, cluster) : NO_SCORES
-  const field = { points: fixed, said: one?.points, worth, byCount, weight: scorer?.weight ?? 0 }
+  const weightedScores = one ? normalizedScores(one, cluster) : NO_SCORES
+  const field = { points: fixed, rawScores: one?.points, weightedScores, byCount, weight: scorer?.weight ?? 0 }
   return (now, start, enough) => {
     invalidateChanged(cache, now.changes)
     const picked = pick(field, (slot) => evaluateNode(cache, podInfo, now.places[slot]!), now, start, enough)
@@ -203,7 +211,7 @@ export function cachedEvaluator(profile: Profile, podInfo: PodInfo, cluster: Clu
   const { ofCluster } = plugins
   const filters = runPreFilterPlugins(ofCluster, podInfo, cluster)
   const cache = cacheFor(plugins, podInfo, cluster)
-  if ('refusal' in cache.filters || 'refusal' in filters || filters.length > 0)
+  if ('failure' in cache.filters || 'failure' in filters || filters.length > 0)
     return uncachedEvaluator(profile, podInfo, cluster)
   const { fixed, verdicts } = cache
   const verdict = (slot: number): PluginStatus | undefined => {

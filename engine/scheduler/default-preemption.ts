@@ -15,7 +15,7 @@ import type { CycleState, FitError } from './schedule-pod.ts'
 const cannotHelp = ({ spec, status }: PodInfo['pod'], { verdicts }: FitError): boolean =>
   spec.preemptionPolicy !== 'Never' &&
   !status?.nominatedNodeName &&
-  [...verdicts.values()].every(({ refusal: failure }) => failure.unresolvable)
+  [...verdicts.values()].every(({ failure }) => failure.unresolvable)
 
 export function tryPreemption(
   state: CycleState,
@@ -24,7 +24,7 @@ export function tryPreemption(
   at: SchedulerContext,
 ): PreemptionResult {
   if (cannotHelp(podInfo.pod, fitError))
-    return { says: formatPreemptionFailure(state.snapshot.facts.size), eligible: true }
+    return { message: formatPreemptionFailure(state.snapshot.facts.size), eligible: true }
   const budgets = state.view.list<PodDisruptionBudget>('poddisruptionbudgets.policy')
   return preempt(state, podInfo, fitError, defaultAlgorithm(), budgets, at)
 }

@@ -17,8 +17,8 @@ export interface ScoreTable {
   /** Each node's score by slot, excluding the count-based score. Negative if the node is infeasible. */
   readonly points: Int32Array
   /** One more plugin's raw score for each node. `worth` maps a raw score to its final value. */
-  readonly said: Int32Array | undefined
-  readonly worth: readonly number[]
+  readonly rawScores: Int32Array | undefined
+  readonly weightedScores: readonly number[]
   readonly byCount: ByCount | undefined
   readonly weight: number
 }
@@ -41,7 +41,7 @@ function zeros(length: number): Int32Array {
  * of them can win. `goodness` encodes the remaining score and the tie-break rank in one number.
  */
 interface BestByCount {
-  readonly goodness: number[]
+  readonly scores: number[]
   readonly slots: number[]
   /** The numbers of feasible and of evaluated nodes. */
   readonly found: number
@@ -54,12 +54,12 @@ const NO_NODE = Number.NEGATIVE_INFINITY
 function scanNodes(
   table: ScoreTable,
   evaluate: Evaluate,
-  { order, tallies }: Cluster,
+  { order, podCounter }: Cluster,
   start: number,
   limit: number,
 ): BestByCount {
-  const { points, said: rawScores = zeros(points.length), worth, byCount } = table
-  const counts = byCount ? tallies(byCount.counted).bySlot : zeros(points.length)
+  const { points, rawScores = zeros(points.length), weightedScores, byCount } = table
+  const counts = byCount ? podCounter(byCount.counted).bySlot : zeros(points.length)
   const { length } = order
   const ranks = tieBreakRanks(length)
   const sortKeys = [NO_NODE]
@@ -72,13 +72,13 @@ function scanNodes(
     if (points[slot]! < 0) continue
     if (found === limit) break
     const count = counts[slot]!
-    const sortKey = (points[slot]! + worth[rawScores[slot]!]!) * ranks.length - ranks[found++]!
+    const sortKey = (points[slot]! + weightedScores[rawScores[slot]!]!) * ranks.length - ranks[found++]!
     if (count < sortKeys.length && sortKey <= sortKeys[count]!) continue
     for (; sortKeys.length <= count; slots.push(0)) sortKeys.push(NO_NODE)
     sortKeys[count] = sortKey
     slots[count] = slot
   }
-  return { goodness: sortKeys, slots, found, evaluated }
+  return { scores: sortKeys, slots, found, evaluated }
 }
 
 /** Undefined if no node is feasible. */
@@ -90,7 +90,7 @@ export function pick(
   limit: number,
 ): Picked | undefined {
   const { byCount, weight } = table
-  const { goodness: sortKeys, slots, found, evaluated } = scanNodes(table, evaluate, cluster, start, limit)
+  const { scores: sortKeys, slots, found, evaluated } = scanNodes(table, evaluate, cluster, start, limit)
   if (found === 0) return undefined
   const perPoint = tieBreakRanks(cluster.order.length).length
   const fewest = sortKeys.findIndex((top) => top > NO_NODE)

@@ -13,7 +13,7 @@ import { type FilterFailure, isFilterFailure } from './status.ts'
 /** The plugin that rejected a node, and its status. */
 export interface PluginStatus {
   readonly plugin: string
-  readonly refusal: FilterFailure
+  readonly failure: FilterFailure
 }
 
 /** A Filter plugin that was not skipped, with its PreFilter state. */
@@ -43,7 +43,7 @@ export function runPreFilterPlugins(
   const filters: Filter[] = []
   for (const plugin of plugins) {
     const prepared = plugin.prepare ? plugin.prepare(podInfo, cluster) : true
-    if (isFilterFailure(prepared)) return { plugin: plugin.name, refusal: prepared }
+    if (isFilterFailure(prepared)) return { plugin: plugin.name, failure: prepared }
     if (prepared !== undefined) filters.push({ plugin, prepared })
   }
   return filters
@@ -56,14 +56,14 @@ export function runFilterPlugins(
 ): PluginStatus | undefined {
   for (const { plugin, prepared } of filters) {
     const status = plugin.filter!(podInfo, nodeState, prepared)
-    if (status) return { plugin: plugin.name, refusal: status }
+    if (status) return { plugin: plugin.name, failure: status }
   }
   return undefined
 }
 
 /** A Score plugin that was not skipped, with its PreScore state. */
 export interface ActiveScorer extends WeightedPlugin {
-  readonly rated: unknown
+  readonly preScoreState: unknown
 }
 
 export function runPreScorePlugins(
@@ -73,8 +73,8 @@ export function runPreScorePlugins(
 ): readonly ActiveScorer[] {
   const active: ActiveScorer[] = []
   for (const { plugin, weight } of scorers) {
-    const rated = plugin.rate ? plugin.rate(podInfo, cluster) : true
-    if (rated !== undefined) active.push({ plugin, weight, rated })
+    const preScoreState = plugin.rate ? plugin.rate(podInfo, cluster) : true
+    if (preScoreState !== undefined) active.push({ plugin, weight, preScoreState })
   }
   return active
 }
@@ -91,11 +91,11 @@ export function runScorePlugins(
   cluster: Cluster,
   feasible: readonly number[],
 ): readonly PluginScores[] {
-  return runPreScorePlugins(scorers, podInfo, cluster).map(({ plugin, weight, rated }) => {
+  return runPreScorePlugins(scorers, podInfo, cluster).map(({ plugin, weight, preScoreState }) => {
     const scores = new Float64Array(feasible.length)
-    if (plugin.scoreAll) plugin.scoreAll(scores, feasible, rated)
-    else feasible.forEach((slot, i) => void (scores[i] = plugin.score!(podInfo, cluster.places[slot]!, rated)))
-    plugin.spread?.(scores, feasible.length, rated, cluster)
+    if (plugin.scoreAll) plugin.scoreAll(scores, feasible, preScoreState)
+    else feasible.forEach((slot, i) => void (scores[i] = plugin.score!(podInfo, cluster.places[slot]!, preScoreState)))
+    plugin.spread?.(scores, feasible.length, preScoreState, cluster)
     return { plugin, weighted: scores.map((points) => points * weight) }
   })
 }
@@ -113,7 +113,7 @@ export const totalsFor =
 
 export function uncachedEvaluator(profile: Profile, podInfo: PodInfo, cluster: Cluster): NodeEvaluator | PluginStatus {
   const filters = runPreFilterPlugins(profile, podInfo, cluster)
-  if ('refusal' in filters) return filters
+  if ('failure' in filters) return filters
   return {
     pick: undefined,
     verdict: (slot) => runFilterPlugins(filters, podInfo, cluster.places[slot]!),

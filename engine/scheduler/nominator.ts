@@ -38,7 +38,7 @@ export type Simulator = (cluster: Cluster, snapshot: Snapshot) => Cluster
 
 export const simulator =
   (tallies: (snapshot: Snapshot) => PodCounter): Simulator =>
-  (cluster, snapshot) => ({ ...cluster, snapshot, tallies: tallies(snapshot) })
+  (cluster, snapshot) => ({ ...cluster, snapshot, podCounter: tallies(snapshot) })
 
 /** Runs PreFilter and Filter for one node of a simulated cluster. */
 export function filterSimulatedNode(
@@ -48,7 +48,7 @@ export function filterSimulatedNode(
   slot: number,
 ): PluginStatus | undefined {
   const filters = runPreFilterPlugins(profile, podInfo, cluster)
-  if ('refusal' in filters) return filters
+  if ('failure' in filters) return filters
   return runFilterPlugins(filters, podInfo, nodeStateAt(cluster.snapshot, slot)!)
 }
 
@@ -67,9 +67,9 @@ export function runFilterPluginsWithNominatedPods(
   cluster: Cluster,
   at: NodeState,
   keys: readonly Key[],
-  suppose: Simulator,
+  simulate: Simulator,
 ): PluginStatus | undefined {
-  const simulated = suppose(cluster, withNominees(cluster.snapshot, keys, at.facts.name, cluster))
+  const simulated = simulate(cluster, withNominees(cluster.snapshot, keys, at.facts.name, cluster))
   const withThem = filterSimulatedNode(profile, podInfo, simulated, at.slot)
   // Always run this pass: the cached Pod counts follow the last snapshot used, and the other nodes need the real one.
   const withoutThem = filterSimulatedNode(profile, podInfo, cluster, at.slot)
@@ -83,7 +83,7 @@ export function withNominatedPods(
   profile: Profile,
   podInfo: PodInfo,
   cluster: Cluster,
-  { suppose }: { readonly suppose: Simulator },
+  { simulate }: { readonly simulate: Simulator },
 ): NodeEvaluator['verdict'] {
   const byNode = nominatedPodsByNode(nominations, podInfo)
   if (byNode.size === 0) return evaluator.verdict
@@ -91,7 +91,7 @@ export function withNominatedPods(
     const at = cluster.places[slot]!
     const keys = byNode.get(at.facts.name)
     return keys
-      ? runFilterPluginsWithNominatedPods(profile, podInfo, cluster, at, keys, suppose)
+      ? runFilterPluginsWithNominatedPods(profile, podInfo, cluster, at, keys, simulate)
       : evaluator.verdict(slot)
   }
 }

@@ -28,7 +28,7 @@ export interface Cluster extends Handle {
   readonly changes: ChangeLog
   /** The slots of all nodes, in search order. */
   readonly order: Int32Array
-  readonly tallies: PodCounter
+  readonly podCounter: PodCounter
 }
 
 export type Scores = Float64Array
@@ -46,7 +46,7 @@ export interface Plugin<Prepared = unknown, Rated = unknown> {
    * What the plugin's results depend on, which decides how they are cached. `node`: the Pod's signature and the Node.
    * `place`: also the Pods on that node. `cluster`: anything.
    */
-  readonly looksAt: 'node' | 'place' | 'cluster'
+  readonly dependsOn: 'node' | 'place' | 'cluster'
   /** PreEnqueue: returns the reason if the Pod is gated. */
   readonly holds?: (pod: PodInfo['pod'], view: View) => string | undefined
   /** PreFilter: a failure status ends the cycle, and undefined skips Filter. Without this hook, Filter always runs. */

@@ -36,11 +36,11 @@ const NOT_HELPFUL = unresolvable('Preemption is not helpful for scheduling')
 /** The message when there is no candidate. `statuses` covers the nodes on which preemption was simulated. */
 export function formatPreemptionFailure(
   nodes: number,
-  refusals: ReadonlyMap<number, FilterFailure> = new Map(),
+  failures: ReadonlyMap<number, FilterFailure> = new Map(),
 ): string {
   const counts = new Map<string, number>()
-  for (const refusal of refusals.values()) countReasons(counts, refusal, 1)
-  countReasons(counts, NOT_HELPFUL, nodes - refusals.size)
+  for (const failure of failures.values()) countReasons(counts, failure, 1)
+  countReasons(counts, NOT_HELPFUL, nodes - failures.size)
   return formatNoNodesAvailable(nodes, formatReasonCounts(counts))
 }
 
@@ -128,21 +128,21 @@ interface DryRun {
   readonly cluster: Cluster
   readonly incoming: PodInfo
   readonly budgets: readonly PodDisruptionBudget[]
-  readonly way: Algorithm
+  readonly algorithm: Algorithm
 }
 
 /** Filters the node against a simulated snapshot. */
 function filterSnapshot(
-  { situation: state, cluster, incoming: podInfo, way: algorithm }: DryRun,
+  { situation: state, cluster, incoming: podInfo, algorithm }: DryRun,
   snapshot: Snapshot,
   slot: number,
 ): PluginStatus | undefined {
-  const simulated = algorithm.suppose(cluster, snapshot)
+  const simulated = algorithm.simulate(cluster, snapshot)
   const { profile, nominations } = state
   const at = nodeStateAt(snapshot, slot)!
   const keys = nominatedPodsByNode(nominations, podInfo).get(at.facts.name)
   return keys
-    ? runFilterPluginsWithNominatedPods(profile, podInfo, simulated, at, keys, algorithm.suppose)
+    ? runFilterPluginsWithNominatedPods(profile, podInfo, simulated, at, keys, algorithm.simulate)
     : filterSimulatedNode(profile, podInfo, simulated, slot)
 }
 
@@ -172,7 +172,7 @@ function selectVictimsOnNode(dryRun: DryRun, slot: number): Candidate | FilterFa
   const { name } = nodeStateAt(snapshot, slot)!.facts
   const emptied = potential.reduce((rest, { key }) => removePod(rest, key, name), snapshot)
   const verdict = filterSnapshot(dryRun, emptied, slot)
-  return verdict ? verdict.refusal : reprieve(dryRun, emptied, slot, potential)
+  return verdict ? verdict.failure : reprieve(dryRun, emptied, slot, potential)
 }
 
 const highestPriority = ({ victims }: Candidate): number => victims[0]?.priority ?? Number.NEGATIVE_INFINITY
@@ -210,7 +210,7 @@ export type PreemptionResult =
    * If not `eligible`, the Pod keeps its nomination. `failed` marks an error, whose message replaces the other
    * PostFilter messages.
    */
-  | { readonly says: string; readonly eligible: boolean; readonly failed?: true }
+  | { readonly message: string; readonly eligible: boolean; readonly failed?: true }
 
 /** The scheduler sets this condition on its victims. */
 export const isBeingPreempted = ({ metadata, status }: Pod): boolean =>
@@ -228,7 +228,7 @@ function checkEligibility(
   if (podInfo.pod.spec.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.'
   const nominated = podInfo.pod.status?.nominatedNodeName
   const slot = nominated ? getSorted(state.snapshot.slots, nominated) : undefined
-  if (slot === undefined || fitError.verdicts.get(slot)?.refusal.unresolvable) return undefined
+  if (slot === undefined || fitError.verdicts.get(slot)?.failure.unresolvable) return undefined
   const hasTerminatingVictim = victimsOn(state.snapshot, slot, podInfo, cluster).some(({ pod }) =>
     isBeingPreempted(pod),
   )
@@ -248,24 +248,24 @@ const calculateNumCandidates = (slots: readonly number[]): number =>
 
 interface DryRunResult {
   readonly candidates: readonly Candidate[]
-  readonly refusals: ReadonlyMap<number, FilterFailure>
+  readonly failures: ReadonlyMap<number, FilterFailure>
   /** Nodes that pass the plugins without victims, because an extender rejected them. */
-  readonly unwilling: readonly string[]
+  readonly rejections: readonly string[]
 }
 
 function dryRunPreemption(dryRun: DryRun, slots: readonly number[]): DryRunResult {
   const candidates: Candidate[] = []
-  const refusals = new Map<number, FilterFailure>()
+  const failures = new Map<number, FilterFailure>()
   const withoutVictims: string[] = []
   for (const slot of slots) {
     const result = selectVictimsOnNode(dryRun, slot)
-    if (isFilterFailure(result)) refusals.set(slot, result)
+    if (isFilterFailure(result)) failures.set(slot, result)
     else if (result.victims.length > 0) candidates.push(result)
     else withoutVictims.push(result.node)
     if (candidates.length >= calculateNumCandidates(slots) && candidates.some(({ violations }) => violations === 0))
       break
   }
-  return { candidates, refusals, unwilling: withoutVictims }
+  return { candidates, failures, rejections: withoutVictims }
 }
 
 export const noVictims = (node: string): string => `expected at least one victim pod on node "${node}"`
@@ -274,14 +274,14 @@ export const noVictims = (node: string): string => `expected at least one victim
 const aggregateErrors = (errors: readonly string[]): string =>
   errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]`
 
-const failed = (message: string): PreemptionResult => ({ says: message, eligible: false, failed: true })
+const failed = (message: string): PreemptionResult => ({ message, eligible: false, failed: true })
 
 function selectCandidate(
   candidates: readonly Candidate[],
   { uid, resourceVersion }: Pod['metadata'],
   draw: Draw,
 ): PreemptionResult {
-  if (candidates.length === 0) return { says: 'no candidate node for preemption', eligible: false }
+  if (candidates.length === 0) return { message: 'no candidate node for preemption', eligible: false }
   const tied = lowestCostCandidates(candidates)
   return { candidate: tied[Math.floor(draw('preemption', 'which', uid, resourceVersion) * tied.length)]! }
 }
@@ -299,18 +299,18 @@ export function preempt(
     cluster: algorithm.cluster(state),
     incoming: podInfo,
     budgets,
-    way: algorithm,
+    algorithm: algorithm,
   }
   const ineligible = checkEligibility(dryRun, fitError)
-  if (ineligible) return { says: ineligible, eligible: false }
-  const slots = [...fitError.verdicts].filter(([, { refusal }]) => !refusal.unresolvable).map(([slot]) => slot)
+  if (ineligible) return { message: ineligible, eligible: false }
+  const slots = [...fitError.verdicts].filter(([, { failure }]) => !failure.unresolvable).map(([slot]) => slot)
   const { uid, resourceVersion } = podInfo.pod.metadata
   const order = rotateRandomly(slots, draw('preemption', 'first', uid, resourceVersion))
-  const { candidates, refusals, unwilling: withoutVictims } = dryRunPreemption(dryRun, order)
+  const { candidates, failures, rejections: withoutVictims } = dryRunPreemption(dryRun, order)
   if (candidates.length === 0 && withoutVictims.length > 0)
     return failed(aggregateErrors(withoutVictims.map(noVictims)))
   if (candidates.length === 0)
-    return { says: formatPreemptionFailure(state.snapshot.facts.size, refusals), eligible: true }
+    return { message: formatPreemptionFailure(state.snapshot.facts.size, failures), eligible: true }
   const remaining = advice ? advice.spare(state, podInfo, candidates) : candidates
   return 'error' in remaining ? failed(remaining.error) : selectCandidate(remaining, podInfo.pod.metadata, draw)
 }

@@ -39,21 +39,21 @@ function assumeAndBind(slice: Scheduler, podInfo: PodInfo, { node, slot, start }
 }
 
 /** `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` */
-export function formatFitError(nodes: number, { beforehand, verdicts, absent }: FitError): string {
-  if (beforehand) return formatNoNodesAvailable(nodes, beforehand.refusal.reasons.join(', '))
+export function formatFitError(nodes: number, { preFilterStatus, verdicts, absent }: FitError): string {
+  if (preFilterStatus) return formatNoNodesAvailable(nodes, preFilterStatus.failure.reasons.join(', '))
   const counts = new Map<string, number>()
-  for (const { refusal } of verdicts.values()) countReasons(counts, refusal, 1)
-  if (absent) countReasons(counts, absent.refusal, nodes - verdicts.size)
+  for (const { failure } of verdicts.values()) countReasons(counts, failure, 1)
+  if (absent) countReasons(counts, absent.failure, nodes - verdicts.size)
   return formatNoNodesAvailable(nodes, formatReasonCounts(counts))
 }
 
 /** The result of PostFilter: a preemption candidate, or a message explaining why there is none. */
 interface PostFilterResult {
   readonly candidate?: Candidate
-  readonly says: string
+  readonly message: string
   /** Clear the Pod's nominated node. */
-  readonly forgets?: boolean
-  readonly orders?: Effects | undefined
+  readonly clearsNomination?: boolean
+  readonly effects?: Effects | undefined
 }
 
 function runPostFilterPlugins(
@@ -63,20 +63,21 @@ function runPostFilterPlugins(
   at: SchedulerContext,
 ): PostFilterResult {
   const { postFilters } = state.profile
-  const { beforehand } = fitError
+  const { preFilterStatus } = fitError
   // If an earlier PreFilter plugin rejected the Pod, the PostFilter plugins find no cycle state. DynamicResources runs
   // last, so the state exists if it rejected the Pod.
-  if (beforehand && beforehand.plugin !== DYNAMIC_RESOURCES) return { says: postFilters.length > 0 ? 'not found' : '' }
-  const { says: message, orders: effects }: PostFilterResult =
-    state.profile.claims && !beforehand
+  if (preFilterStatus && preFilterStatus.plugin !== DYNAMIC_RESOURCES)
+    return { message: postFilters.length > 0 ? 'not found' : '' }
+  const { message, effects }: PostFilterResult =
+    state.profile.claims && !preFilterStatus
       ? deallocateClaims(state, podInfo.pod, fitError)
-      : { says: NOTHING_TO_DEALLOCATE }
+      : { message: NOTHING_TO_DEALLOCATE }
   const messages = postFilters.includes(DYNAMIC_RESOURCES) ? [message] : []
-  if (!postFilters.includes(DEFAULT_PREEMPTION)) return { says: messages.join(), orders: effects }
+  if (!postFilters.includes(DEFAULT_PREEMPTION)) return { message: messages.join(), effects }
   const preemption = tryPreemption(state, podInfo, fitError, at)
-  if ('candidate' in preemption) return { candidate: preemption.candidate, says: '', orders: effects }
-  const all = [...(preemption.failed ? [] : messages), `preemption: ${preemption.says}`]
-  return { says: all.join(', '), forgets: preemption.eligible, orders: effects }
+  if ('candidate' in preemption) return { candidate: preemption.candidate, message: '', effects }
+  const all = [...(preemption.failed ? [] : messages), `preemption: ${preemption.message}`]
+  return { message: all.join(', '), clearsNomination: preemption.eligible, effects }
 }
 
 function setNomination(slice: Scheduler, { key, priority }: PodInfo, node: string): Scheduler {
@@ -103,18 +104,18 @@ function handleFitError(
       { reason: 'SchedulerError', message: fitError.error, refusedBy: [] },
       view,
     )
-  const { candidate, says: message, forgets, orders: effects = [] } = runPostFilterPlugins(state, podInfo, fitError, at)
+  const { candidate, message, clearsNomination, effects = [] } = runPostFilterPlugins(state, podInfo, fitError, at)
   const text = formatFitError(state.snapshot.facts.size, fitError)
   const failure = {
     reason: 'Unschedulable',
     message: message ? `${text} ${message}` : text,
-    refusedBy: fitError.refusedBy,
+    refusedBy: fitError.rejectingPlugins,
   }
   const searched = { ...slice, start: fitError.start }
   const [evicting, evictions] = candidate
     ? prepareCandidate(searched, podInfo.pod, podInfo.key, candidate, view)
     : [searched, []]
-  const nominated = candidate?.node ?? (forgets ? '' : undefined)
+  const nominated = candidate?.node ?? (clearsNomination ? '' : undefined)
   const withNomination = nominated === undefined ? evicting : setNomination(evicting, podInfo, nominated)
   const [waiting, reports] = handleSchedulingFailure(withNomination, queued, podInfo.pod, failure, view, nominated)
   return [waiting, [...effects, ...evictions, ...reports]]

@@ -42,10 +42,10 @@ export interface FitError {
   /** The status of nodes that were not evaluated. */
   readonly absent?: PluginStatus
   /** Set if a PreFilter plugin rejected the Pod. */
-  readonly beforehand?: PluginStatus
+  readonly preFilterStatus?: PluginStatus
   /** A plugin error, which fails the cycle regardless of other nodes. */
   readonly error?: string
-  readonly refusedBy: readonly string[]
+  readonly rejectingPlugins: readonly string[]
 }
 
 export type ScheduleOutcome = ScheduleResult | FitError
@@ -55,8 +55,8 @@ export const preFilterError = (start: number, verdict: PluginStatus): FitError =
   start,
   verdicts: new Map(),
   absent: verdict,
-  beforehand: verdict,
-  refusedBy: [verdict.plugin],
+  preFilterStatus: verdict,
+  rejectingPlugins: [verdict.plugin],
 })
 
 /** The status of nodes that a plugin's PreFilterResult excluded. */
@@ -65,7 +65,7 @@ export function excludedNodesStatus({ filters }: Profile, podInfo: PodInfo): Plu
   const [plugin] = restricting
   if (plugin === undefined) return undefined
   const reason = `node(s) didn't satisfy plugin(s) [${restricting.sort().join(' ')}]`
-  return { plugin, refusal: { reasons: [reason], unresolvable: true } }
+  return { plugin, failure: { reasons: [reason], unresolvable: true } }
 }
 
 export function buildFitError(
@@ -77,7 +77,7 @@ export function buildFitError(
   const verdicts = new Map<number, PluginStatus>()
   for (const slot of candidates) verdicts.set(slot, verdict(slot)!)
   const plugins = new Set([...verdicts.values(), ...(others ? [others] : [])].map(({ plugin }) => plugin))
-  return { fits: false, start, verdicts, ...(others && { absent: others }), refusedBy: [...plugins].sort() }
+  return { fits: false, start, verdicts, ...(others && { absent: others }), rejectingPlugins: [...plugins].sort() }
 }
 
 /** A Pod with a nominated node is evaluated against that node first. */
@@ -117,7 +117,7 @@ export function schedulePod(
   const cachedResult = hasNominations ? undefined : pickNode(state, algorithm.precedent?.(state, podInfo), cluster)
   if (cachedResult) return cachedResult
   const evaluator = algorithm.judge(profile, podInfo, cluster)
-  if ('refusal' in evaluator) return preFilterError(start, evaluator)
+  if ('failure' in evaluator) return preFilterError(start, evaluator)
   const verdict = hasNominations
     ? withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
     : evaluator.verdict
@@ -137,12 +137,12 @@ export function schedulePod(
   let error: string | undefined
   const filterAndRecordError: NodeEvaluator['verdict'] = (slot) => {
     const status = verdict(slot)
-    error ??= status?.refusal.error
+    error ??= status?.failure.error
     return status
   }
   const found = findFeasible(candidates, start, feasibleNodeTarget(state, candidates), filterAndRecordError)
   const next = (start + found.evaluated) % cluster.order.length
-  if (error) return { fits: false, start: next, verdicts: new Map(), refusedBy: [], error }
+  if (error) return { fits: false, start: next, verdicts: new Map(), rejectingPlugins: [], error }
   if (found.feasible.length > 0) return chosen(found, next)
   return buildFitError(candidates, verdict, excludedNodesStatus(profile, podInfo), next)
 }

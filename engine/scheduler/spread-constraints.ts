@@ -49,7 +49,7 @@ const NO_LABELS: Labels = {}
 
 const labelsOf = ({ metadata }: Pod): Labels => metadata.labels ?? NO_LABELS
 
-const NO_PODS: PodMatcher = { text: 'spread;none', fits: () => false }
+const NO_PODS: PodMatcher = { text: 'spread;none', matches: () => false }
 
 /** An empty selector matches no Pods, as upstream. */
 function podMatcherFor(namespace: string, selector: Selector | undefined): PodMatcher {
@@ -57,7 +57,7 @@ function podMatcherFor(namespace: string, selector: Selector | undefined): PodMa
   const exact = selector.findLast(({ operator }) => operator === '=')
   return {
     text: `spread;${namespace};${selectorText(selector)}`,
-    fits: (attributes) =>
+    matches: (attributes) =>
       !attributes.leaving && attributes.namespace === namespace && matchesLabels(selector, attributes.labels),
     ...(exact && { label: `${exact.key}=${exact.values[0]}` }),
   }

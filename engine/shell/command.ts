@@ -96,7 +96,7 @@ export interface CommandHost {
 export interface Command<State = unknown> {
   readonly run: (state: State | undefined, input: CommandInput, host: CommandHost) => readonly [State, CommandOutput]
   /** One line for `help`. */
-  readonly about?: string
+  readonly description?: string
 }
 
 export interface CommandResult {
@@ -114,14 +114,14 @@ const toOutput = ({ out, err, code, errorsFirst }: CommandResult): CommandOutput
 })
 
 /** Builds a command that completes immediately and does not read stdin. */
-export const simpleCommand = (run: (host: CommandHost) => CommandResult, about?: string): Command => ({
+export const simpleCommand = (run: (host: CommandHost) => CommandResult, description?: string): Command => ({
   run: (_state, _input, host) => [null, toOutput(run(host))],
-  ...(about && { about }),
+  ...(description && { description }),
 })
 
 /** Builds a command that either runs a child and exits with its code, or completes immediately. */
-export const wrapperCommand = (run: (host: CommandHost) => CommandOutput, about: string): Command => ({
-  about,
+export const wrapperCommand = (run: (host: CommandHost) => CommandOutput, description: string): Command => ({
+  description,
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     return [null, input.type === 'ended' ? { exit: input.code } : run(host)]
@@ -132,7 +132,7 @@ export const wrapperCommand = (run: (host: CommandHost) => CommandOutput, about:
 export const bufferedCommand = (
   needsInput: (host: CommandHost) => boolean,
   run: (input: string, host: CommandHost) => CommandResult,
-  about?: string,
+  description?: string,
 ): Command<string> => ({
   run: (state, input, host) => {
     if (input.type === 'signal') return ['', { exit: 130 }]
@@ -140,7 +140,7 @@ export const bufferedCommand = (
     const text = (state ?? '') + (input.type === 'input' ? input.text : '')
     return input.type === 'input' && input.end ? ['', toOutput(run(text, host))] : [text, { reads: true }]
   },
-  ...(about && { about }),
+  ...(description && { description }),
 })
 
 /** Resolves a path such as `a/../b` against a directory. */

@@ -161,12 +161,12 @@ export function memoize<Argument extends object, Answer>(
 export function memoizeWithDependency<Argument extends object, Basis, Answer>(
   compute: (argument: Argument, basis: Basis) => Answer,
 ): (argument: Argument, basis: Basis) => Answer {
-  const cache = boundedWeakCache<Argument, { readonly basis: Basis; readonly answer: Answer }>()
+  const cache = boundedWeakCache<Argument, { readonly basis: Basis; readonly result: Answer }>()
   return (argument, basis) => {
     const cached = cache.get(argument)
-    if (cached && cached.basis === basis) return cached.answer
+    if (cached && cached.basis === basis) return cached.result
     const result = compute(argument, basis)
-    cache.set(argument, { basis, answer: result })
+    cache.set(argument, { basis, result: result })
     return result
   }
 }

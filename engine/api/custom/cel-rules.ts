@@ -127,7 +127,7 @@ function valuesFor({ optionalOldSelf }: ValidationRule, { value, schema, before 
 
 function evaluate(rule: ValidationRule, text: string, { schema }: RuleInput, values: Values): Value {
   const compiled = programOf(schema, rule, text)
-  return isCompileFailure(compiled) ? errorValue(compiled.problem) : (compiled as Program).ask(values)
+  return isCompileFailure(compiled) ? errorValue(compiled.problem) : (compiled as Program).evaluateWithCost(values)
 }
 
 function detailOf(rule: ValidationRule, input: RuleInput, values: Values): string {
@@ -157,7 +157,7 @@ function evaluateRule(rule: ValidationRule, input: RuleInput): FieldError | unde
   const { reason = 'FieldValueInvalid', fieldPath = '' } = rule
   const field = (input.place + fieldPath).replace(/^\./, '') || '<nil>'
   if (isErrorValue(result)) {
-    const detail = `${result.mistake} evaluating rule: ${rule.message || rule.rule.trim()}`
+    const detail = `${result.errorMessage} evaluating rule: ${rule.message || rule.rule.trim()}`
     return invalid(input.place.replace(/^\./, '') || '<nil>', input.schema.type, detail)
   }
   const message = messageFor(reason, input.value, detailOf(rule, input, values))

@@ -52,13 +52,13 @@ function readMetadata({ metadata }: Draft, path: string): ReadMetadata {
 interface CoerceContext {
   /** A path prefix, including its trailing dot. */
   readonly place: string
-  readonly tell: (text: string) => void
+  readonly onError: (text: string) => void
 }
 
 /** Decodes the metadata of embedded resources. */
-function withInnerMetadata(value: unknown, schema: Schema, { place: path, tell: report }: CoerceContext): unknown {
+function withInnerMetadata(value: unknown, schema: Schema, { place: path, onError: report }: CoerceContext): unknown {
   const inner = (part: unknown, of: Schema | undefined, name: string) =>
-    withInnerMetadata(part, of ?? {}, { place: `${name}.`, tell: report })
+    withInnerMetadata(part, of ?? {}, { place: `${name}.`, onError: report })
   if (Array.isArray(value))
     return withItems(value, (item, index) => inner(item, itemSchema(schema), `${path.slice(0, -1)}[${index}]`))
   if (!isJsonMap(value)) return value
@@ -71,7 +71,7 @@ function withInnerMetadata(value: unknown, schema: Schema, { place: path, tell: 
 /** Prunes and defaults an object, and reports each pruned field. */
 export function coerceToSchema(object: JsonMap, schema: Schema, report: (text: string) => void = () => {}): JsonMap {
   const prunedObject = pruneUnknownFields(object, schema, (path) => report(unknownField(path)))
-  return withSchemaDefaults(withInnerMetadata(prunedObject, schema, { place: '', tell: report }), schema) as JsonMap
+  return withSchemaDefaults(withInnerMetadata(prunedObject, schema, { place: '', onError: report }), schema) as JsonMap
 }
 
 /** `duplicates` come from the text parser, as for the types that are built in. */

@@ -58,7 +58,7 @@ function compileColumn({
       type: type as Column['type'],
       ...(format && { format }),
       ...(priority && { wide: true as const }),
-      ...(about !== undefined && { about }),
+      ...(about !== undefined && { description: about }),
     },
     cell: (object, nowUnix) => {
       const value = isJsonPathError(path) ? undefined : firstAt(object, path)

@@ -61,7 +61,7 @@ function kindOf(definition: CustomResourceDefinition, version: CustomResourceDef
       ...version,
       listKind,
       stored: versions.find(({ storage }) => storage)!.name,
-      asksWebhook: conversion?.strategy === 'Webhook',
+      usesConversionWebhook: conversion?.strategy === 'Webhook',
     },
   }
 }
@@ -108,7 +108,7 @@ export function resourceOf(definition: CustomResourceDefinition, version?: strin
     namespaced,
     versions: kinds,
     stored: served,
-    refusedAs: { group, kind },
+    errorKind: { group, kind },
     strategy: strategies.get(served)!,
     hasStatus: subresources.some(({ name }) => name === 'status'),
   }

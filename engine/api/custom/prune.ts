@@ -25,35 +25,35 @@ const childPathOf = (path: string, name: string): string => (path ? `${path}.${n
 
 interface PruneContext {
   readonly place: string
-  readonly tell: OnPruned
+  readonly onPruned: OnPruned
   /** List items inherit preserve-unknown-fields. */
-  readonly keeps?: boolean
+  readonly preservesUnknown?: boolean
 }
 
 function pruneMap(
   map: JsonMap,
   schema: Schema,
-  { place: path, tell: onPruned, keeps }: PruneContext,
+  { place: path, onPruned, preservesUnknown }: PruneContext,
   isObject: boolean,
 ): JsonMap {
   return withFields(map, (value, name) => {
     if (isObject && META_FIELDS.has(name)) return value
     const known = fieldSchema(schema, name)
     const inner = childPathOf(path, name)
-    if (known) return pruneValue(value, known, { place: inner, tell: onPruned })
-    if (keeps) return value
+    if (known) return pruneValue(value, known, { place: inner, onPruned: onPruned })
+    if (preservesUnknown) return value
     onPruned(inner)
     return undefined
   })
 }
 
 function pruneValue(value: unknown, schema: Schema, ctx: PruneContext): unknown {
-  const keeps = ctx.keeps || preservesUnknownFields(schema)
-  const inside = { ...ctx, keeps }
+  const preservesUnknown = ctx.preservesUnknown || preservesUnknownFields(schema)
+  const inside = { ...ctx, preservesUnknown }
   if (isJsonMap(value)) return pruneMap(value, schema, inside, isResource(schema))
   if (!Array.isArray(value)) return value
   const items = itemSchema(schema)
-  if (keeps && !items) return value
+  if (preservesUnknown && !items) return value
   return withItems(value, (item, index) =>
     pruneValue(item, items ?? ANY_SCHEMA, { ...inside, place: `${ctx.place}[${index}]` }),
   )
@@ -73,6 +73,11 @@ function withoutNulls(value: unknown, schema: Schema): unknown {
 }
 
 export function pruneUnknownFields(object: JsonMap, schema: Schema, onPruned: OnPruned = () => {}): JsonMap {
-  const known = pruneMap(object, schema, { place: '', tell: onPruned, keeps: preservesUnknownFields(schema) }, true)
+  const known = pruneMap(
+    object,
+    schema,
+    { place: '', onPruned: onPruned, preservesUnknown: preservesUnknownFields(schema) },
+    true,
+  )
   return withoutNulls(known, schema) as JsonMap
 }

@@ -68,9 +68,9 @@ export const sizeEstimateOf = memoize((schema: Schema): SizeBound => {
   const fields = fieldsIn(schema)
   const inner = itemSchema(schema) ?? additionalPropertiesSchema(schema)
   const inside = (step: string) => {
-    if (step === KEYS) return inner && { most: 0, inside: () => undefined }
+    if (step === KEYS) return inner && { max: 0, inside: () => undefined }
     const found = step === ITEMS ? inner : fields.get(step)?.[0]
     return found && sizeEstimateOf(found)
   }
-  return { most: maxElements(schema), inside }
+  return { max: maxElements(schema), inside }
 })

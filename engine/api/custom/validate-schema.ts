@@ -26,10 +26,10 @@ import {
 /** `fits` counts passed checks. It selects the alternative to report when none is valid. */
 interface ValidationResult {
   readonly problems: readonly FieldError[]
-  readonly fits: number
+  readonly matchCount: number
 }
 
-const VALID: ValidationResult = { problems: [], fits: 1 }
+const VALID: ValidationResult = { problems: [], matchCount: 1 }
 
 const containsError = (failed: readonly FieldError[], { field, message }: FieldError): boolean =>
   failed.some((one) => one.field === field && one.message === message)
@@ -38,10 +38,10 @@ const containsError = (failed: readonly FieldError[], { field, message }: FieldE
 function mergeResults(all: readonly ValidationResult[]): ValidationResult {
   const errors: FieldError[] = []
   for (const found of all) for (const error of found.problems) if (!containsError(errors, error)) errors.push(error)
-  return { problems: errors, fits: all.reduce((sum, { fits }) => sum + fits, 0) }
+  return { problems: errors, matchCount: all.reduce((sum, { matchCount }) => sum + matchCount, 0) }
 }
 
-const failed = (...errors: readonly FieldError[]): ValidationResult => ({ problems: errors, fits: 0 })
+const failed = (...errors: readonly FieldError[]): ValidationResult => ({ problems: errors, matchCount: 0 })
 
 /** The field path of errors that have none. */
 const NO_FIELD = '<nil>'
@@ -126,7 +126,7 @@ const rootError = (detail: string): FieldError => invalid(NO_FIELD, '', detail)
 
 /** Ties go to the first result. */
 const best = (all: readonly ValidationResult[]): ValidationResult =>
-  all.reduce((one, other) => (other.fits > one.fits ? other : one))
+  all.reduce((one, other) => (other.matchCount > one.matchCount ? other : one))
 
 const isValid = ({ problems: errors }: ValidationResult): boolean => errors.length === 0
 
@@ -243,7 +243,7 @@ function validateValue(value: unknown, schema: Schema, path: string, before: Old
         ]
   const found = mergeResults(parts)
   return found.problems.length > 0 && before && equalJson(before.value, value)
-    ? { problems: [], fits: found.fits }
+    ? { problems: [], matchCount: found.matchCount }
     : found
 }
 

@@ -29,7 +29,7 @@ export interface Decision {
 export type Decide = (attributes: CheckAttributes) => Decision
 
 interface PendingCheck {
-  readonly asked: CheckAttributes
+  readonly attributes: CheckAttributes
   readonly decide: Decide
 }
 
@@ -39,23 +39,23 @@ const GROUP = 'kubernetes.authorization.GroupCheck'
 const RESOURCE = 'kubernetes.authorization.ResourceCheck'
 const DECISION = 'kubernetes.authorization.Decision'
 
-export const authorizerOf = (decide: Decide): TaggedValue => ({ type: AUTHORIZER, is: { asked: {}, decide } })
+export const authorizerOf = (decide: Decide): TaggedValue => ({ type: AUTHORIZER, is: { attributes: {}, decide } })
 
 export const resourceCheckOf = (decide: Decide, attributes: CheckAttributes): TaggedValue => ({
   type: RESOURCE,
-  is: { asked: attributes, decide },
+  is: { attributes: attributes, decide },
 })
 
 /** A builder method that sets one attribute. */
 const setter =
   <Name extends keyof CheckAttributes>(type: string, name: Name) =>
   ({ is }: TaggedValue, value: CheckAttributes[Name]): TaggedValue => {
-    const { asked: attributes, decide } = is as PendingCheck
-    return { type, is: { asked: { ...attributes, [name]: value }, decide } }
+    const { attributes, decide } = is as PendingCheck
+    return { type, is: { attributes: { ...attributes, [name]: value }, decide } }
   }
 
 const check = ({ is }: TaggedValue, verb: string): TaggedValue => {
-  const { asked: attributes, decide } = is as PendingCheck
+  const { attributes, decide } = is as PendingCheck
   return { type: DECISION, is: decide({ ...attributes, verb }) }
 }
 

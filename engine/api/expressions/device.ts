@@ -30,5 +30,5 @@ export function deviceSelectorError(text: string): string | undefined {
 
 export function evaluateDeviceSelector(text: string, device: Value): Value {
   const compiled = compileSelector(text)
-  return isCompileFailure(compiled) ? errorValue(compiled.problem) : (compiled as Program).ask({ device })
+  return isCompileFailure(compiled) ? errorValue(compiled.problem) : (compiled as Program).evaluateWithCost({ device })
 }

@@ -35,7 +35,7 @@ const defaultsOf = (range: LimitRange): Defaults => ({
 interface DefaultedContainer {
   readonly container: Container
   /** What was set, for the annotation. */
-  readonly said: readonly string[]
+  readonly descriptions: readonly string[]
 }
 
 const missing = (defaults: ResourceAmounts, specified: ResourceAmounts): readonly string[] =>
@@ -56,7 +56,7 @@ function applyContainerDefaults(
     (container.resources?.limits ?? {}) as ResourceAmounts,
   ]
   const [noRequest, noLimit] = [missing(requests, ownRequests), missing(limits, ownLimits)]
-  if (noRequest.length + noLimit.length === 0) return { container, said: [] }
+  if (noRequest.length + noLimit.length === 0) return { container, descriptions: [] }
   const resources = {
     ...container.resources,
     ...unlessEmpty('limits', { ...limits, ...ownLimits }),
@@ -66,7 +66,7 @@ function applyContainerDefaults(
     names.length > 0 ? [`${names.join(', ')} ${what} for ${kind} ${container.name}`] : []
   return {
     container: { ...container, resources },
-    said: [...describe(noRequest, 'request'), ...describe(noLimit, 'limit')],
+    descriptions: [...describe(noRequest, 'request'), ...describe(noLimit, 'limit')],
   }
 }
 
@@ -78,7 +78,7 @@ export function withDefaults(pod: Pod, range: LimitRange): Pod {
   const initContainers = (pod.spec?.initContainers ?? []).map((one) =>
     applyContainerDefaults(one, defaults, 'init container'),
   )
-  const notes = [...containers, ...initContainers].flatMap((one) => one.said)
+  const notes = [...containers, ...initContainers].flatMap((one) => one.descriptions)
   if (notes.length === 0) return pod
   const annotations = { ...pod.metadata.annotations, [ANNOTATION]: `LimitRanger plugin set: ${notes.join('; ')}` }
   const spec = defaultPodLevelResources({

@@ -157,7 +157,7 @@ function serveRoute(
     return [server, errorResponse(badInclude(include), format)]
   const handleRequest = (context: ServerContext) =>
     applyAuditAndEncryption(server, handle(server, request, context), request, at)
-  const isConverted = route.resource.stored.custom?.asksWebhook === true
+  const isConverted = route.resource.stored.custom?.usesConversionWebhook === true
   const [next, response] = isConverted ? withConversionWebhook(server, request, at, handleRequest) : handleRequest(at)
   return [next, toHttpResponse(response, route, url, format, at)]
 }

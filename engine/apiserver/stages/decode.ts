@@ -23,22 +23,18 @@ import { dedupOwnerReferences } from './dedup-owner-references.ts'
 const validationOf = ({ request }: RequestContext): FieldValidation => request.options?.fieldValidation ?? 'Warn'
 
 /** Rejects, warns about or ignores strict decoding errors. */
-function applyFieldValidation(
-  ctx: RequestContext,
-  object: Draft,
-  mistakes: readonly string[],
-): RequestContext | Status {
+function applyFieldValidation(ctx: RequestContext, object: Draft, errors: readonly string[]): RequestContext | Status {
   const validation = validationOf(ctx)
-  if (validation === 'Strict' && mistakes.length > 0) return badRequest(strictMessage(ctx, mistakes))
+  if (validation === 'Strict' && errors.length > 0) return badRequest(strictMessage(ctx, errors))
   const decoded = { ...ctx, object: object as KubeObject }
-  return validation === 'Ignore' ? decoded : withWarnings(decoded, mistakes)
+  return validation === 'Ignore' ? decoded : withWarnings(decoded, errors)
 }
 
 const YAML_LINE = /^line \d+: /
 
 /** Duplicate YAML keys get their own heading. */
-function strictMessage({ served }: RequestContext, mistakes: readonly string[]): string {
-  const formatted = mistakes.map((strictError) =>
+function strictMessage({ served }: RequestContext, errors: readonly string[]): string {
+  const formatted = errors.map((strictError) =>
     YAML_LINE.test(strictError) ? `yaml: unmarshal errors:\n  ${strictError}` : strictError,
   )
   const cannot = `${served.kind} in version "${served.version}" cannot be handled as a ${served.kind}`
@@ -107,9 +103,9 @@ function decodePatchResult(ctx: RequestContext, draft: Draft): RequestContext | 
   const validation = validationOf(ctx)
   const { object, strictErrors, error } = decodeAs(ctx.served, body, validation === 'Ignore' ? 'Ignore' : 'Warn')
   if (error !== undefined) return patchError(ctx, body, error)
-  const { patchType, mistakes = [] } = ctx.request
+  const { patchType, mistakes: errors = [] } = ctx.request
   const unknown = patchType === 'strategic' ? strictErrors.toSorted() : strictErrors
-  const warnings = validation === 'Ignore' ? [] : [...(patchType === 'apply' ? [] : mistakes), ...unknown]
+  const warnings = validation === 'Ignore' ? [] : [...(patchType === 'apply' ? [] : errors), ...unknown]
   if (validation === 'Strict' && warnings.length > 0)
     return patchError(ctx, body, `strict decoding error: ${warnings.join(', ')}`)
   return withWarnings({ ...ctx, object: object as KubeObject }, warnings)

@@ -103,7 +103,7 @@ function resumeFromToken(
   if (version !== '' && version !== '0')
     return badRequest('specifying resource version is not allowed when using continue')
   const token = readContinueToken(text)
-  if ('mistake' in token) return badRequest(`invalid continue token: ${token.mistake}`)
+  if ('error' in token) return badRequest(`invalid continue token: ${token.error}`)
   const from = ctx.request.namespace ? `${ctx.request.namespace}/${token.start}` : token.start
   if (token.version < 0) return { store: ctx.store, from, ...paged }
   if (token.version > ctx.store.revision) return tooLargeResourceVersion(String(token.version), ctx.store.revision)

@@ -25,7 +25,7 @@ const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, ct
   strategic: (original, { request, served }) => {
     const patched = strategicMerge(original, request.body as Draft, served.type)
     if (!isPatchError(patched)) return { draft: patched }
-    return failure(patched.code, patched.code === 400 ? 'BadRequest' : '', patched.mistake)
+    return failure(patched.code, patched.code === 400 ? 'BadRequest' : '', patched.patchError)
   },
 }
 

@@ -30,7 +30,7 @@ function metadataRules(resource: Resource): MetadataRules {
 const NONE: readonly FieldError[] = []
 
 const rejectIfInvalid = (ctx: RequestContext, errors: readonly FieldError[]): ReturnType<Stage> =>
-  errors.length > 0 ? invalid(ctx.resource.refusedAs, objectOf(ctx).metadata.name ?? '', errors) : ctx
+  errors.length > 0 ? invalid(ctx.resource.errorKind, objectOf(ctx).metadata.name ?? '', errors) : ctx
 
 /** Subresource writes produce no warnings. */
 function addStrategyWarnings(ctx: RequestContext): RequestContext {

@@ -70,7 +70,7 @@ function logOptions(input: Draft): LogOptions {
 }
 
 export interface KubeletRequest {
-  readonly door: string
+  readonly subresource: string
   readonly node: string
   readonly namespace: string
   readonly pod: string
@@ -121,12 +121,12 @@ export function kubeletUnreachableError(
   why: string,
   port = DEFAULT_KUBELET_PORT,
 ): Status {
-  const { door, namespace, pod, container } = kubeletRequest
+  const { subresource, namespace, pod, container } = kubeletRequest
   const address = `${host}:${port}`
   const reason = `dial tcp ${address}: connect: ${why}`
-  const url = `https://${address}/${PATHS[door] ?? door}/${namespace}/${pod}/${container}${queryOf(kubeletRequest)}`
-  if (door === 'log') return failure(500, '', `Get "${url}": ${reason}`)
-  if (door === 'portforward') return failure(500, '', `error dialing backend: ${reason}`)
+  const url = `https://${address}/${PATHS[subresource] ?? subresource}/${namespace}/${pod}/${container}${queryOf(kubeletRequest)}`
+  if (subresource === 'log') return failure(500, '', `Get "${url}": ${reason}`)
+  if (subresource === 'portforward') return failure(500, '', `error dialing backend: ${reason}`)
   return failure(500, 'InternalError', `Internal error occurred: error sending request: Post "${url}": ${reason}`)
 }
 
@@ -147,7 +147,7 @@ function connectionRefusedError(kubeletRequest: KubeletRequest, server: ApiServe
 function asked(kubeletRequest: KubeletRequest, server: ApiServer, at: ServerContext, withoutUpgrade: boolean): unknown {
   const result = at.call?.(`kubelet/${kubeletRequest.node}`, kubeletRequest)
   if (result !== undefined) return result
-  return withoutUpgrade && kubeletRequest.door !== 'log'
+  return withoutUpgrade && kubeletRequest.subresource !== 'log'
     ? badRequest('Upgrade request required')
     : connectionRefusedError(kubeletRequest, server)
 }
@@ -161,7 +161,7 @@ function kubeletRequestFor(ctx: RequestContext, container: string): KubeletReque
   const { request } = ctx
   const pod = ctx.old as Pod
   return {
-    door: request.subresource!,
+    subresource: request.subresource!,
     node: pod.spec?.nodeName ?? '',
     namespace: request.namespace ?? '',
     pod: request.name ?? '',
@@ -193,15 +193,15 @@ const forwardToKubelet: Stage = (ctx, server, at) => {
 const LOG_STAGES = [authorize, rejectMalformed, find, checkLogOptions, forwardToKubelet]
 const CONNECT_STAGES = [authorize, rejectMalformed, find, admit, forwardToKubelet]
 
-const door = (subresource: string, ...verbs: readonly Verb[]): SubresourceHandler => ({
+const subresource = (subresource: string, ...verbs: readonly Verb[]): SubresourceHandler => ({
   resources: ['pods'],
   subresource,
   plans: Object.fromEntries(verbs.map((verb) => [verb, subresource === 'log' ? LOG_STAGES : CONNECT_STAGES])),
 })
 
 export const kubeletHandlers: readonly SubresourceHandler[] = [
-  door('log', 'get'),
-  door('exec', 'get', 'create'),
-  door('attach', 'get', 'create'),
-  door('portforward', 'get', 'create'),
+  subresource('log', 'get'),
+  subresource('exec', 'get', 'create'),
+  subresource('attach', 'get', 'create'),
+  subresource('portforward', 'get', 'create'),
 ]

@@ -76,7 +76,7 @@ const IS_PARSABLE: Readonly<Record<SelectorKind, (item: Requirement) => boolean>
 }
 
 const IS_RAW_PARSABLE: Readonly<Record<SelectorKind, (text: string) => boolean>> = {
-  fieldSelector: (text) => !('mistake' in parseFieldSelector(text)),
+  fieldSelector: (text) => !('error' in parseFieldSelector(text)),
   labelSelector: (text) => !isSelectorError(parseSelector(text)),
 }
 

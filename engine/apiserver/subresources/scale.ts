@@ -54,7 +54,7 @@ function patchedScale({ request, old, served }: RequestContext): Patched {
     return draft === undefined ? rejected() : { draft }
   }
   const draft = strategicMerge(scale, request.body as Draft, AS_SCALE.type)
-  return isPatchError(draft) ? failure(draft.code, '', draft.mistake) : { draft }
+  return isPatchError(draft) ? failure(draft.code, '', draft.patchError) : { draft }
 }
 
 const patchScale: Stage = (ctx) => {

@@ -55,7 +55,7 @@ export function planCluster(
     placeholders: [],
     substitutes: new Map(),
     failing: new Set(),
-    unjudged: new Set(),
+    skipped: new Set(),
     usingPlaceholders: new Set(),
   }
   planMissingObjects(planning, options, ({ kind, namespace, name }) => has(world, kind, namespace, name))

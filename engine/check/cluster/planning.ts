@@ -22,7 +22,7 @@ export interface Planning {
   /** Manifests that an error already explains. They are not expected to become ready. */
   readonly failing: Set<Manifest>
   /** Manifests whose readiness cannot be known here. */
-  readonly unjudged: Set<Manifest>
+  readonly skipped: Set<Manifest>
   /** Workloads that read a placeholder, whose content is made up. */
   readonly usingPlaceholders: Set<Manifest>
 }

@@ -87,7 +87,7 @@ function planService(planning: Planning, service: Entry<Service>, options: Missi
   const selector = selectorOf(service)
   const backends = backendsOf(planning, service)
   if (!selector || backends.some(runsAllTheTime)) return
-  planning.unjudged.add(manifest)
+  planning.skipped.add(manifest)
   if (backends.length > 0) return
   const isInNeighbour = options.neighbours && backendsOf({ known: options.neighbours }, service).length > 0
   const source = isInNeighbour ? 'another application in the input has them' : otherSource(planning, namespace, options)
@@ -118,7 +118,7 @@ function planAutoscaler(
   const source = isCustom ? 'they are custom resources' : otherSource(planning, namespace, options)
   const names = planning.known.all(kind).flatMap((one) => (one.namespace === namespace ? one.name : []))
   const meant = similarName(name, names)
-  planning.unjudged.add(manifest)
+  planning.skipped.add(manifest)
   reportMissingTarget(planning, manifest, {
     path: ['spec', 'scaleTargetRef', 'name'],
     assumption: source && `The workloads that these autoscalers scale were not simulated; ${source}.`,

@@ -59,7 +59,7 @@ export function simulate(installed: Installed, planning: Planning, options: Simu
   const { applied, rejected, history } = installed
   const titles = (manifests: Iterable<Applied['manifest']>): ReadonlySet<string> => new Set([...manifests].map(titleOf))
   const dependencies = dependenciesOf(planning, options.images)
-  const [broken, unknown] = [titles([...rejected, ...planning.failing]), titles(planning.unjudged)]
+  const [broken, unknown] = [titles([...rejected, ...planning.failing]), titles(planning.skipped)]
   const blocked = new Set([...broken, ...dependentsOf(dependencies, broken)])
   const awaited = applied.filter(({ manifest }) => !blocked.has(titleOf(manifest)) && !unknown.has(titleOf(manifest)))
   const { world, readySince } = waitUntilReady(history.world, awaited.map(refOf), options.timeout, options.onProgress)

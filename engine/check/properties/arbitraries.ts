@@ -89,7 +89,7 @@ const cloudFaults = ({ machines }: Scene): Actions =>
       fc.record({ do: fc.constant('slowDown' as const), to: fc.nat(MAX_LOAD_BALANCER_DELAY) }),
       fc.record({ do: fc.constantFrom('recover' as const, 'create' as const) }),
     )
-    .map((deed) => ({ type: 'cloud/touched', deed }))
+    .map((action) => ({ type: 'cloud/touched', deed: action }))
 
 const IMAGES = ['nginx:1.25', 'nginx:1.26', 'nginx:1.27']
 const MAX_REPLICAS = 5

@@ -72,7 +72,7 @@ function checkStep(index: PropertyIndex, monitored: MonitoredRun, world: World, 
   if (storeOf(world).collections === collections) return { world, broken, seen, facts }
   const found: PropertyViolation[] = []
   for (const change of objectChangesSince(storeOf(world), from) ?? []) {
-    const properties = index.about(change.resource)
+    const properties = index.forResource(change.resource)
     checkChange(properties, change, world, fact, found)
     for (const property of properties.sometimes)
       if (!seen.has(property.sometimes) && property.seen(change, world)) seen = new Set([...seen, property.sometimes])

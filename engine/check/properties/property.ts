@@ -100,7 +100,7 @@ export interface ResourceProperties {
 
 /** Properties indexed by resource, so that a change checks only the relevant ones. */
 export interface PropertyIndex {
-  readonly about: (resource: ResourceName) => ResourceProperties
+  readonly forResource: (resource: ResourceName) => ResourceProperties
   readonly eventually: readonly Eventually[]
 }
 
@@ -115,10 +115,10 @@ function propertiesFor(properties: readonly Property[], resource: ResourceName):
 
 export function indexProperties(properties: readonly Property[]): PropertyIndex {
   const cache = new Map<ResourceName, ResourceProperties>()
-  const about = (resource: ResourceName): ResourceProperties => {
+  const forResource = (resource: ResourceName): ResourceProperties => {
     const forResource = cache.get(resource) ?? propertiesFor(properties, resource)
     cache.set(resource, forResource)
     return forResource
   }
-  return { about, eventually: properties.filter((property) => 'eventually' in property) }
+  return { forResource, eventually: properties.filter((property) => 'eventually' in property) }
 }

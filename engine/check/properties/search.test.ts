@@ -69,8 +69,8 @@ function searchFrom(world: World) {
   return search({
     begin: (seed) => ({ ...world, seed }),
     properties,
-    deeds: actionsFor(scene),
-    calm: healAllFaults(scene),
+    actions: actionsFor(scene),
+    recovery: healAllFaults(scene),
     runs: RUNS,
     seed: 7,
   })

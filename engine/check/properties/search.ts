@@ -25,16 +25,16 @@ export interface SearchTask {
   readonly begin: (seed: number) => World
   readonly properties: readonly Property[]
   /** The generator of faults and user actions. */
-  readonly deeds: fc.Arbitrary<Fact>
+  readonly actions: fc.Arbitrary<Fact>
   /** The facts that start the recovery phase. By default all faults are healed. */
-  readonly calm?: readonly Fact[]
-  readonly mostDeeds?: number
+  readonly recovery?: readonly Fact[]
+  readonly maxActions?: number
   readonly runs: number
   readonly seed: number
   /** An exclusive upper bound on world seeds. */
   readonly worlds?: number
   /** The maximum number of shrink attempts. Each is a full run. */
-  readonly mostShrinks?: number
+  readonly maxShrinks?: number
   /** Called after each run, including shrink runs. */
   readonly onRun?: (runs: number) => void
   /** The usual maximum delay between actions. Some delays are up to 20 times longer. */
@@ -68,7 +68,7 @@ export function runPlan(
   index: PropertyIndex,
   world: World,
   plan: Plan,
-  calm: readonly Fact[] = HEAL_ALL,
+  recovery: readonly Fact[] = HEAL_ALL,
 ): MonitoredRun {
   let monitored = startMonitoring(world)
   for (const { after, fact } of plan) {
@@ -78,7 +78,7 @@ export function runPlan(
   }
   return recover(
     index,
-    calm.reduce((reached, fact) => actMonitored(index, reached, fact), monitored),
+    recovery.reduce((reached, fact) => actMonitored(index, reached, fact), monitored),
   )
 }
 
@@ -89,9 +89,9 @@ const NO_EXCEPTIONS = {
 }
 
 /** An exception is reported as a violation. */
-function runPlanCatching(index: PropertyIndex, world: World, plan: Plan, calm?: readonly Fact[]): MonitoredRun {
+function runPlanCatching(index: PropertyIndex, world: World, plan: Plan, recovery?: readonly Fact[]): MonitoredRun {
   try {
-    return runPlan(index, world, plan, calm)
+    return runPlan(index, world, plan, recovery)
   } catch (thrown) {
     const says = thrown instanceof Error ? thrown.message : String(thrown)
     return { ...startMonitoring(world), broken: [{ ...NO_EXCEPTIONS, says, at: world.now }] }
@@ -124,18 +124,18 @@ const LONG_PAUSE = 20
 
 const MAX_SHRINKS = 60
 
-const planOf = ({ deeds, mostDeeds = 8, pause = 5000 }: SearchTask): fc.Arbitrary<Plan> =>
-  fc.array(fc.record({ after: pauses(pause), fact: deeds }), { minLength: 1, maxLength: mostDeeds })
+const planOf = ({ actions, maxActions = 8, pause = 5000 }: SearchTask): fc.Arbitrary<Plan> =>
+  fc.array(fc.record({ after: pauses(pause), fact: actions }), { minLength: 1, maxLength: maxActions })
 
 export function search(task: SearchTask): SearchReport {
   const index = indexProperties(task.properties)
   const seen: Record<string, number> = {}
   let [runs, facts] = [0, 0]
-  let shrinksLeft = task.mostShrinks ?? MAX_SHRINKS
+  let shrinksLeft = task.maxShrinks ?? MAX_SHRINKS
   let failed = false
   const holds = (seed: number, plan: Plan) => {
     if (failed && shrinksLeft-- <= 0) return true
-    const last = runPlanCatching(index, task.begin(seed), plan, task.calm)
+    const last = runPlanCatching(index, task.begin(seed), plan, task.recovery)
     failed ||= last.broken.length > 0
     runs++
     facts += last.facts
@@ -150,17 +150,17 @@ export function search(task: SearchTask): SearchReport {
   if (!details.failed) return { runs, facts, found: undefined, seen }
   if (!details.counterexample) throw details.errorInstance
   const [seed, plan] = details.counterexample
-  const { broken } = runPlanCatching(index, task.begin(seed), plan, task.calm)
+  const { broken } = runPlanCatching(index, task.begin(seed), plan, task.recovery)
   return { runs, facts, seen, found: { seed, plan, broken, shrinks: details.numShrinks } }
 }
 
 export function formatCounterexample({ seed, plan, broken }: Counterexample): string {
-  const deeds = plan.map(({ after, fact }) => `  +${after}ms  ${JSON.stringify(fact)}`)
+  const actions = plan.map(({ after, fact }) => `  +${after}ms  ${JSON.stringify(fact)}`)
   const violations = broken
     .slice(0, 3)
     .map(
       ({ object, says, sentence, because, at }) =>
         `  ${object}: ${says} (at ${(at / 1000).toFixed(3)}s)\n  broken: ${sentence}\n  because: ${because}`,
     )
-  return [`seed ${seed}, then:`, ...deeds, 'and then:', ...violations].join('\n')
+  return [`seed ${seed}, then:`, ...actions, 'and then:', ...violations].join('\n')
 }

@@ -44,21 +44,21 @@ export interface AvailabilityRules {
   /** Why no replica was left. Undefined if the scenario did not remove all of them. */
   readonly whyNoReplica: () => Cause | undefined
   /** After a sudden failure, every application loses some requests. Only the loss of all replicas counts. */
-  readonly isSudden?: boolean
+  readonly isInvoluntary?: boolean
 }
 
 export function judgeAvailability(
   trial: Trial,
   track: Track,
-  { whyNoReplica, isSudden }: AvailabilityRules,
+  { whyNoReplica, isInvoluntary }: AvailabilityRules,
 ): Omit<Observation, 'finishes'> {
   const { baseline, monitor, trigger } = trial
-  const outages = track.outages.filter((one) => (isSudden ? has(one, 'no-replica') : isSignificant(monitor, one)))
+  const outages = track.outages.filter((one) => (isInvoluntary ? has(one, 'no-replica') : isSignificant(monitor, one)))
   const needs = dependenciesOf(baseline, track.workload)
   const fallback = needs.length === 0 ? unexplainedCause(track) : undefined
   const problems = new Map<string, Problem>()
   for (const outage of outages)
-    for (const symptom of outage.symptoms.filter(({ type }) => !isSudden || type === 'no-replica')) {
+    for (const symptom of outage.symptoms.filter(({ type }) => !isInvoluntary || type === 'no-replica')) {
       const cause =
         symptom.type === 'no-replica' ? (whyNoReplica() ?? fallback) : causeOf(trial, track, outage, symptom)
       if (!cause || problems.has(cause.id)) continue
@@ -72,7 +72,7 @@ export function judgeAvailability(
     outage: outages.reduce((sum, outage) => sum + lengthOf(monitor, outage), 0),
     problems: [...problems.values()],
     ...(outages.some(({ until }) => until === undefined) && { isOutageOngoing: true }),
-    ...(isCausedByDependency && { remark: `not ready without ${needs.join(', ')}` }),
+    ...(isCausedByDependency && { note: `not ready without ${needs.join(', ')}` }),
   }
 }
 

@@ -40,7 +40,7 @@ function evictAll({ stallTimeout }: Baseline, monitor: Monitor, node: string): R
   const targets = new Set(
     allPods(monitor.world).flatMap((pod) => (nodeOf(pod) === node && isEvictable(pod) ? pod.metadata.uid : [])),
   )
-  const refusals = new Map<string, string>()
+  const failures = new Map<string, string>()
   const unfinished = (): readonly Track[] => monitor.tracks.filter((track) => remaining(track, node).length > 0)
   const deadline = monitor.world.now + stallTimeout * (targets.size + 1)
   const isProgressing = ({ progressAt }: Track): boolean => monitor.world.now - progressAt < stallTimeout
@@ -49,12 +49,12 @@ function evictAll({ stallTimeout }: Baseline, monitor: Monitor, node: string): R
     for (const pod of allPods(world).filter((one) => targets.has(one.metadata.uid) && !isDeleting(one))) {
       const reply = evict(world, pod)
       world = reply.world
-      if (reply.failure) refusals.set(pod.metadata.uid, reply.failure.message ?? '')
+      if (reply.failure) failures.set(pod.metadata.uid, reply.failure.message ?? '')
     }
     intervene(monitor, world)
     runMonitored(monitor, world.now + RETRY, () => unfinished().length === 0)
   }
-  return refusals
+  return failures
 }
 
 function blockedProblems(trial: Trial, track: Track, domain: Domain, refusal: string | undefined): readonly Problem[] {
@@ -72,11 +72,11 @@ function drainNode(baseline: Baseline, domain: Domain): readonly Observation[] {
   const subjects = baseline.subjects.filter(({ workload }) => workload.kind !== 'DaemonSet')
   const monitor = startMonitor(setUnschedulable(baseline.world, node, true), subjects)
   const trial = { baseline, monitor, trigger: `kubectl drain ${node}` }
-  const refusals = evictAll(baseline, monitor, node)
+  const failures = evictAll(baseline, monitor, node)
   const blocked = new Map(
     monitor.tracks.flatMap((track) => {
       const [pod] = remaining(track, node)
-      return pod ? [[track, blockedProblems(trial, track, domain, refusals.get(pod.metadata.uid))] as const] : []
+      return pod ? [[track, blockedProblems(trial, track, domain, failures.get(pod.metadata.uid))] as const] : []
     }),
   )
   // Replacements that can run elsewhere are scheduled before the node returns.
@@ -88,7 +88,7 @@ function drainNode(baseline: Baseline, domain: Domain): readonly Observation[] {
     const problems = blocked.get(track) ?? recoveryProblems(trial, track)
     const finishes = !blocked.has(track) && problems.length === 0
     if (blocked.get(track)?.length === 0)
-      return { ...verdict, finishes: undefined, remark: 'shares a blocked PodDisruptionBudget' }
+      return { ...verdict, finishes: undefined, note: 'shares a blocked PodDisruptionBudget' }
     return { ...verdict, finishes, problems: [...problems, ...verdict.problems] }
   })
 }

@@ -33,9 +33,9 @@ const waitsForNode = (track: Track, domain: Domain): boolean =>
 function judge(trial: Trial, track: Track, domain: Domain): Observation {
   const { baseline, monitor } = trial
   const whyNoReplica = () => redundancyCause(baseline, track, domain)
-  const verdict = judgeAvailability(trial, track, { whyNoReplica, isSudden: true })
+  const verdict = judgeAvailability(trial, track, { whyNoReplica, isInvoluntary: true })
   if (waitsForNode(track, domain))
-    return { remark: 'its Pod is replaced only when the node returns or is deleted', ...verdict, finishes: undefined }
+    return { note: 'its Pod is replaced only when the node returns or is deleted', ...verdict, finishes: undefined }
   if (isRecovered(monitor, track)) return { ...verdict, finishes: true }
   if (!isHit(track, domain)) return { ...verdict, finishes: undefined }
   if (verdict.problems.length > 0) return { ...verdict, finishes: false }
@@ -49,8 +49,8 @@ function degraded(trial: Trial, track: Track): Partial<Observation> {
   const cause = stallCause({ baseline, world, track, isRollout: false })
   // A real quota controller releases the share of a Pod on a lost node at its next resync, which is not modelled.
   if (cause.id === 'quota')
-    return { finishes: undefined, remark: 'the replacement waits for the ResourceQuota to be recounted' }
-  if (baseline.hasInferredNodes && cause.id.startsWith('replacement')) return { problems: [], remark: cause.summary }
+    return { finishes: undefined, note: 'the replacement waits for the ResourceQuota to be recounted' }
+  if (baseline.hasInferredNodes && cause.id.startsWith('replacement')) return { problems: [], note: cause.summary }
   const state = `${liveReplicas(world, track).length} of ${desiredReplicas(world, track.workload)} replicas are ready`
   return { problems: [stallProblem(trial, track, { ...cause, severity: 'warning' }, state)] }
 }

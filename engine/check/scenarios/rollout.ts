@@ -106,8 +106,8 @@ export function rollout(baseline: Baseline, onProgress: Progress): ScenarioRun {
   const { world, subjects } = baseline
   const rolled = subjects.filter(({ workload }) => whyNotRolled(world, workload) === undefined)
   const others = subjects.flatMap(({ workload }): readonly Observation[] => {
-    const remark = whyNotRolled(world, workload)
-    return remark ? [{ workload, staysAvailable: undefined, finishes: undefined, outage: 0, problems: [], remark }] : []
+    const note = whyNotRolled(world, workload)
+    return note ? [{ workload, staysAvailable: undefined, finishes: undefined, outage: 0, problems: [], note }] : []
   })
   return [
     ...restartAll(baseline, world, rolled, 'kubectl rollout restart'),

@@ -35,9 +35,9 @@ const worstOf = (values: readonly (boolean | undefined)[]): boolean | undefined 
 
 function outcomeOf(workload: Workload, observations: readonly Observation[], exclusion?: string): WorkloadOutcome {
   const summaries = observations.flatMap(({ problems }) => problems.map(({ cause }) => cause.summary))
-  const remark = observations.find((one) => one.remark)?.remark
+  const note = observations.find((one) => one.note)?.note
   const fallback = observations.length === 0 ? 'runs on every node' : undefined
-  const cause = [...new Set(summaries)].join('; ') || (exclusion ?? remark ?? fallback)
+  const cause = [...new Set(summaries)].join('; ') || (exclusion ?? note ?? fallback)
   return {
     workload: workload.title,
     staysAvailable: worstOf(observations.map(({ staysAvailable }) => staysAvailable)),

@@ -46,7 +46,7 @@ export interface Observation {
   readonly isOutageOngoing?: true
   readonly problems: readonly Problem[]
   /** Explains in the table a result that is no finding. */
-  readonly remark?: string
+  readonly note?: string
 }
 
 export type ScenarioRun = readonly Observation[] | { readonly skipped: string }

@@ -94,7 +94,7 @@ function render(source: Source, chart: Chart, values: ValueMap, { name, namespac
   const result = renderRelease(chart, {
     release: { name: releaseName, namespace: namespace ?? 'default', revision: 1, isUpgrade: false },
     values,
-    surroundings: {
+    environment: {
       draw: drawForSeed(1),
       nowUnix: RENDER_TIME,
       capabilities: capabilitiesWith('v1.36.0', servedVersions()),

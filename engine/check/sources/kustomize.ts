@@ -107,7 +107,7 @@ export function loadKustomization(files: FileTree, root: string, references: rea
 function build(files: FileTree, root: string, references: readonly Reference[]): Loaded {
   const client = offlineClient(files, root)
   // A build reads no flags: they only describe the connection to a cluster.
-  const session: Session = { client, commandPath: 'kustomize build', flags: NO_FLAGS, said: emptyOutput(), state: {} }
+  const session: Session = { client, commandPath: 'kustomize build', flags: NO_FLAGS, output: emptyOutput(), state: {} }
   const strict = buildResources(session, '.', { charts: CHARTS })
   const leavesRoot = isKubectlError(strict) && messageOf(strict).includes('security; file')
   const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, isFree: true }) : strict

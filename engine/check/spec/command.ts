@@ -130,12 +130,12 @@ const FLAGS: Flags = {
 const USAGE = 'usage: kubefold check FILE… [--each FILE-OR-FOLDER] [--runs N] [--seed N]\n'
 
 function check(files: FileTree, paths: readonly string[], flags: FlagValues): CommandResult {
-  const runs = flags.given('runs') ? flags.number('runs') : undefined
+  const runs = flags.isSet('runs') ? flags.number('runs') : undefined
   if (runs !== undefined && !(runs >= 1 && runs <= MAX_RUNS)) reject(`--runs must be from 1 to ${MAX_RUNS}`)
   const options = { seed: flags.number('seed'), ...(runs !== undefined && { runs }) }
   const inputs = paths.flatMap((path) => filesAt(files, path))
   if (inputs.length === 0) reject(`there are no manifests in ${paths.join(', ')}`)
-  return flags.given('each') ? checkEach(files, inputs, flags.list('each'), options) : checkAll(files, inputs, options)
+  return flags.isSet('each') ? checkEach(files, inputs, flags.list('each'), options) : checkAll(files, inputs, options)
 }
 
 function run(host: CommandHost): CommandResult {

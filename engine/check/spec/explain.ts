@@ -106,6 +106,6 @@ export function explain(root: Node, library: Library, snapshot: Snapshot, expect
   const scope = scopeWith(evaluate(root, scopeWith(false)) === expected)
   const value = evaluate(root, scope)
   if (!isErrorValue(value)) return explainNode(root, scope, !expected)
-  const message = `the condition cannot be evaluated: ${value.mistake}`
-  return { message, ...(value.mistake.startsWith('no such key') && { fix: OPTIONAL_FIELD }) }
+  const message = `the condition cannot be evaluated: ${value.errorMessage}`
+  return { message, ...(value.errorMessage.startsWith('no such key') && { fix: OPTIONAL_FIELD }) }
 }

@@ -57,7 +57,7 @@ function evaluateNow(root: Node, library: Library, snapshot: Snapshot): Omit<Cac
   const evaluation = {
     mustHold: first === true && second === true,
     mayHold: first === true || second === true,
-    ...(isErrorValue(first) && { error: first.mistake }),
+    ...(isErrorValue(first) && { error: first.errorMessage }),
     ...(unmodelled && { unmodelled }),
   }
   return { evaluation, traffic: contexts.flatMap(({ traffic }) => [...traffic]) }

@@ -57,7 +57,7 @@ export type Matcher = (object: KubeObject) => boolean
 /** Parses a label selector such as `app=web,tier!=cache`, or returns its syntax error. */
 export function matcherFor(text: string): Matcher | string {
   const selector = parseSelector(text)
-  return isSelectorError(selector) ? selector.mistake : ({ metadata }) => matchesLabels(selector, metadata.labels)
+  return isSelectorError(selector) ? selector.error : ({ metadata }) => matchesLabels(selector, metadata.labels)
 }
 
 /** The state of one evaluation, which the functions read and add to. */

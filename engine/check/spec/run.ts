@@ -297,8 +297,8 @@ export function continueRun(run: Run, limit: Millis, stopWhen: (snapshot: Snapsh
 }
 
 /** The run so far, as the site can replay it. */
-export const sharedOf = ({ initial: { shared }, deeds, world }: Run): Shared => ({
+export const sharedOf = ({ initial: { shared }, deeds: actions, world }: Run): Shared => ({
   ...shared,
-  deeds: [...shared.deeds, ...deeds],
+  deeds: [...shared.deeds, ...actions],
   until: world.now,
 })

@@ -102,7 +102,7 @@ const DISCOVERY_PATH = /^\/(api(\/v1)?|apis(\/[^/]+){0,2}|version|openapi\/.*)$/
 function writeWithoutQuorum(ctx: { world: World }, user: Request['user'], request: HttpRequest): DelayedResponse {
   const { etcd } = controlPlaneOf(ctx.world)
   const network = raftNetworkOf(ctx.world)
-  const leader = sortedValues(etcd).find(({ name, role }) => role === 'leader' && network.hears(name, name))
+  const leader = sortedValues(etcd).find(({ name, role }) => role === 'leader' && network.canReach(name, name))
   if (leader) {
     const data: TimedOutWrite = { request, user }
     const [members, effects] = propose(etcd, leader, { data }, network)

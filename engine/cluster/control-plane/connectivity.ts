@@ -19,7 +19,7 @@ export const instanceIdOf = (world: World, machine: string, component: Component
 
 export const raftNetworkOf = (world: World): RaftNetwork => ({
   ...atOf(world),
-  hears: (one, other) =>
+  canReach: (one, other) =>
     instanceIdOf(world, one, 'etcd') !== undefined &&
     instanceIdOf(world, other, 'etcd') !== undefined &&
     (one === other || !hasSorted(world.faults.cut, linkName([one, other]))),

@@ -119,7 +119,7 @@ function wakeProber(world: World, name: string): World {
   if (!record) return world
   const ctx = newTurn(machine, machineEnvironment(newClusterContext(LAZY_ROUTES, world)))
   storeRecord(ctx, resumeProbes(ctx, record))
-  return applyEffects(LAZY_ROUTES, withMachine(world, name, ctx.machine), name, ctx.orders)
+  return applyEffects(LAZY_ROUTES, withMachine(world, name, ctx.machine), name, ctx.effects)
 }
 
 const wakeProbers = (before: World, after: World): World =>

@@ -36,14 +36,14 @@ const TICK = 100
 const TICKS = 10
 
 function voteRequestLines(
-  { before, after, orders, name, now }: Transition,
+  { before, after, effects, name, now }: Transition,
   from: string,
   voteRequest: Vote<'vote/asked'>,
 ): readonly Line[] {
   const voted = before.term === after.term ? before.votedFor : null
   const me = `${name(before.name)} [${positionText(lastPosition(before.log))}, vote: ${name(voted)}]`
   const them = `${voteMessageType(voteRequest)} from ${name(from)} [${positionText(voteRequest.last)}] at term ${after.term}`
-  const response = orders.flatMap((effect) =>
+  const response = effects.flatMap((effect) =>
     effect.do === 'send' && effect.message.type === 'vote/answered' ? [effect.message] : [],
   )[0]
   if (response?.granted) return [['raft.go:1233', `${me} cast ${them.replace(' from ', ' for ')}`]]
@@ -82,9 +82,9 @@ function pollLines(
 }
 
 /** A candidate requests votes from its peers and votes for itself. */
-function campaignLines({ after, orders, name }: Transition): readonly Line[] {
+function campaignLines({ after, effects, name }: Transition): readonly Line[] {
   const me = name(after.name)
-  const voteRequest = orders.flatMap((effect) =>
+  const voteRequest = effects.flatMap((effect) =>
     effect.do === 'send' && effect.message.type === 'vote/asked' ? [{ to: effect.to, message: effect.message }] : [],
   )
   const isPre = after.role === 'pre-candidate'

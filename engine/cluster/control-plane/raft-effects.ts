@@ -18,7 +18,7 @@ const scheduleEvent = (world: World, event: ControlPlaneEvent, delay: Millis = 0
 
 function sendRaftMessage(world: World, effect: Extract<MemberEffect, { readonly do: 'send' }>): World {
   const { by, to, message } = effect
-  if (!raftNetworkOf(world).hears(by, to)) return world
+  if (!raftNetworkOf(world).canReach(by, to)) return world
   const fact = { type: 'message/arrived', from: by, message } as const
   return scheduleEvent(world, { type: 'etcd/happened', member: to, fact }, messageLatency(world, effect))
 }

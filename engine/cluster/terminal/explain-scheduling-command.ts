@@ -55,12 +55,12 @@ export function explainScheduling(world: World, [, name = '']: readonly string[]
   const cluster = uncachedAlgorithm.cluster(cycleStateOf(slice, profile, viewOf(storeOf(world), atOf(world))))
   const podInfo = podInfoOf(withoutNodeName(pod), key)
   const filter = uncachedEvaluator(profile, podInfo, cluster)
-  if ('refusal' in filter)
-    return { out: `all nodes: ${filter.refusal.reasons.join(', ')} (${filter.plugin})\n`, code: 1 }
+  if ('failure' in filter)
+    return { out: `all nodes: ${filter.failure.reasons.join(', ')} (${filter.plugin})\n`, code: 1 }
   const slots = [...cluster.order].sort((a, b) => (nameAt(cluster, a) < nameAt(cluster, b) ? -1 : 1))
   const rejected = slots.flatMap((slot) => {
     const failure = filter.verdict(slot)
-    return failure ? [`${nameAt(cluster, slot)}: ${failure.refusal.reasons.join(', ')} (${failure.plugin})\n`] : []
+    return failure ? [`${nameAt(cluster, slot)}: ${failure.failure.reasons.join(', ')} (${failure.plugin})\n`] : []
   })
   const feasible = slots.filter((slot) => !filter.verdict(slot))
   if (feasible.length === 0) return { out: rejected.join(''), code: 1 }

@@ -30,7 +30,7 @@ export function podmanCommand(ctx: CommandContext): Command {
     ctx.world = withImageStore(ctx.world, store)
   }
   return {
-    about: 'Build images and push them to a registry: podman build -t NAME .',
+    description: 'Build images and push them to a registry: podman build -t NAME .',
     run: (state, input, host) => podman(state as PodmanState | undefined, input, host, imageStoreOf(ctx.world), save),
   }
 }

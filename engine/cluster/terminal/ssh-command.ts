@@ -131,7 +131,7 @@ function sendInput(ctx: CommandContext, state: Connected, text: string, host: Co
 }
 
 export const sshCommand = (ctx: CommandContext): Command<State> => ({
-  about: 'Log in to a node as root: ssh NODE',
+  description: 'Log in to a node as root: ssh NODE',
   run: (state, input, host) => {
     if (!state) return input.type === 'signal' ? [null, { exit: 130 }] : connect(ctx, host)
     if ('problem' in state) return [null, { stderr: state.problem, exit: SSH_ERROR_EXIT }]

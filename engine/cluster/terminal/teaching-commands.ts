@@ -60,7 +60,7 @@ const answer: Command = simpleCommand(({ argv, files }) => {
 const checks = part<{ readonly kubefold: Command }>('checks')
 
 const kubefold: Command = {
-  about: 'Test expectations under injected faults: kubefold check FILE…',
+  description: 'Test expectations under injected faults: kubefold check FILE…',
   run: (state, input, host) => checks().kubefold.run(state, input, host),
 }
 

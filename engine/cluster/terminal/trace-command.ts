@@ -26,7 +26,7 @@ function hopLines(hop: Hop): readonly string[] {
       return [`${(hop.node ?? 'external').padEnd(8)} ${hop.interface.padEnd(12)} ${packetText(hop.packet)}${inner}`]
     }
     case 'arp':
-      return [`${(hop.node ?? 'external').padEnd(8)} ${hop.interface.padEnd(12)} ${hop.says}`]
+      return [`${(hop.node ?? 'external').padEnd(8)} ${hop.interface.padEnd(12)} ${hop.message}`]
     case 'route':
       return [`${hop.node.padEnd(8)} ${'route'.padEnd(12)} ${hop.route}`]
     case 'rules':

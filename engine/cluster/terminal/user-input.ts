@@ -81,10 +81,11 @@ const kubeletCalls =
     const kubeletRequest: KubeletRequest = { ...(payload as KubeletRequest), parameters: query }
     const dialError = kubeletDialError(ctx.world, kubeletRequest)
     if (dialError) return dialError
-    stream.hasEnded = kubeletRequest.door === 'log' && isLogAtEnd(ctx.world, kubeletRequest)
-    if (kubeletRequest.door === 'log') return logText(ctx.world, kubeletRequest, logOptions(kubeletRequest, ctx.world))
-    if (kubeletRequest.door === 'portforward') return {}
-    const handler = kubeletRequest.door === 'attach' ? attachToContainer : execInContainer
+    stream.hasEnded = kubeletRequest.subresource === 'log' && isLogAtEnd(ctx.world, kubeletRequest)
+    if (kubeletRequest.subresource === 'log')
+      return logText(ctx.world, kubeletRequest, logOptions(kubeletRequest, ctx.world))
+    if (kubeletRequest.subresource === 'portforward') return {}
+    const handler = kubeletRequest.subresource === 'attach' ? attachToContainer : execInContainer
     const [world, streamed] = handler(ctx.world, kubeletRequest, (body ?? {}) as Parameters<typeof execInContainer>[2])
     ctx.world = world
     return streamed
@@ -149,7 +150,7 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
     docker: podmanCommand(ctx),
     podman: podmanCommand(ctx),
     ssh: sshCommand(ctx) as Command,
-    tar: { ...tar({ files: () => tree }), about: 'Create or extract an archive.' },
+    tar: { ...tar({ files: () => tree }), description: 'Create or extract an archive.' },
     helm: helmCommand(send, person),
     kubectl,
     k: kubectl,

@@ -28,9 +28,9 @@ const historyOf = ({ printed }: Terminal): string =>
 function helpText(commands: Readonly<Record<string, Command>>): string {
   const names = Object.keys(commands)
     .sort()
-    .filter((name) => commands[name]!.about)
+    .filter((name) => commands[name]!.description)
   const width = Math.max(...names.map((name) => name.length)) + 2
-  return names.map((name) => `${name.padEnd(width)}${commands[name]!.about}\n`).join('')
+  return names.map((name) => `${name.padEnd(width)}${commands[name]!.description}\n`).join('')
 }
 
 const ACCOUNTS: Readonly<Record<string, string>> = {

@@ -104,11 +104,11 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const observed = ownedBy<Pod>(view.heard?.() ?? view, 'pods', set.metadata.uid)
   const reported = syncStateOf(view, set, hash, observed)
   const { hasActed, ...saved } = (memory as Memory | undefined) ?? {}
-  const cleanup = cleanupHistory(set, history.old, claimed.mine)
+  const cleanup = cleanupHistory(set, history.old, claimed.owned)
   if (hasActed) return [remember(saved), ...cleanup, ...updateDaemonSetStatus(reported), REQUEUE_NOW]
-  if (!areExpectationsSatisfied(observed, claimed.mine))
+  if (!areExpectationsSatisfied(observed, claimed.owned))
     return updateDaemonSetStatus(reported, set.status?.observedGeneration)
-  return manage(syncStateOf(view, set, hash, claimed.mine), cleanup, saved)
+  return manage(syncStateOf(view, set, hash, claimed.owned), cleanup, saved)
 }
 
 const livePodUids = (pods: readonly Pod[]): string =>
@@ -160,9 +160,9 @@ function keysOfNode({ before, after }: Change, view: View): readonly Key[] {
   if (!node || (before && isNodeUnchanged(before as Node, node))) return []
   const podsOnNode = view.by<Pod>('pods', 'node', node.metadata.name)
   const needsSync = (set: DaemonSet): boolean => {
-    const { start, stay } = nodeShouldRunDaemonPod(set, node)
+    const { start, shouldContinueRunning } = nodeShouldRunDaemonPod(set, node)
     const hasPod = podsOnNode.some((pod) => controllerOf(pod)?.uid === set.metadata.uid)
-    return hasPod ? !stay : start
+    return hasPod ? !shouldContinueRunning : start
   }
   return view.list<DaemonSet>(DAEMON_SETS).filter(needsSync).map(keyOf)
 }

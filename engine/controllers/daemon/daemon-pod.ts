@@ -110,10 +110,10 @@ export interface NodeEligibility {
   /** Upstream's shouldRun: create a Pod if there is none. */
   readonly start: boolean
   /** Upstream's shouldContinueRunning: keep an existing Pod. */
-  readonly stay: boolean
+  readonly shouldContinueRunning: boolean
 }
 
-const INELIGIBLE: NodeEligibility = { start: false, stay: false }
+const INELIGIBLE: NodeEligibility = { start: false, shouldContinueRunning: false }
 
 const isEvicting = ({ effect }: Taint): boolean => effect === 'NoExecute'
 
@@ -124,6 +124,6 @@ export function nodeShouldRunDaemonPod({ spec }: DaemonSet, node: Node): NodeEli
   if ((pod.nodeName && pod.nodeName !== node.metadata.name) || !matchesRequiredNodeAffinity({ spec: pod }, facts))
     return INELIGIBLE
   const tolerations = tolerationsOf(pod)
-  if (!hasUntolerated(facts.taints, tolerations)) return { start: true, stay: true }
-  return { start: false, stay: !hasUntolerated(facts.taints.filter(isEvicting), tolerations) }
+  if (!hasUntolerated(facts.taints, tolerations)) return { start: true, shouldContinueRunning: true }
+  return { start: false, shouldContinueRunning: !hasUntolerated(facts.taints.filter(isEvicting), tolerations) }
 }

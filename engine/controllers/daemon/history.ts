@@ -39,8 +39,8 @@ function snapshot(view: View, set: DaemonSet, revision: number): Command {
 export function constructHistory(view: View, set: DaemonSet): History {
   const claimed = claimObjects<ControllerRevision>(view, REVISIONS, set, set.spec.selector, () => true)
   const templatePatch = revisionPatchOf(set)
-  const current = claimed.mine.find(({ data }) => equalJson(data, templatePatch))
-  const old = claimed.mine.filter((revision) => revision !== current)
+  const current = claimed.owned.find(({ data }) => equalJson(data, templatePatch))
+  const old = claimed.owned.filter((revision) => revision !== current)
   const next = Math.max(0, ...old.map(({ revision }) => revision)) + 1
   const commands: Command[] = [...claimed.commands]
   if (!current) commands.push(snapshot(view, set, next))

@@ -151,7 +151,7 @@ function podsShouldBeOnNode(
   plan: MutablePlan,
 ): void {
   const { fit, node, pods } = nodePods
-  if (!fit.stay) plan.stop.push(...pods.filter((pod) => !isDeleting(pod)))
+  if (!fit.shouldContinueRunning) plan.stop.push(...pods.filter((pod) => !isDeleting(pod)))
   else if (pods.length === 0) {
     if (fit.start) plan.start.push(node)
   } else {

@@ -179,8 +179,8 @@ function reconcile(view: View, key: Key): readonly Command[] {
   if (!deployment) return []
   if (selectsEverything(deployment)) return rejectEmptySelector(deployment)
   const claimed = claimObjects<ReplicaSet>(view, REPLICA_SETS, deployment, deployment.spec.selector, () => true)
-  const current = findNewReplicaSet(deployment, claimed.mine)
-  const old = claimed.mine.filter((replicaSet) => replicaSet !== current)
+  const current = findNewReplicaSet(deployment, claimed.owned)
+  const old = claimed.owned.filter((replicaSet) => replicaSet !== current)
   return syncDeployment({ view, deployment, current, old, commands: claimed.commands }).commands
 }
 

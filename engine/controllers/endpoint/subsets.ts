@@ -195,7 +195,7 @@ function change(_: View, state: EndpointsState, before: Pod | undefined, after: 
 export const endpointsStateOf = incrementalAggregate<Service, Pod, EndpointsState>({
   resource: 'pods',
   found: podIndexQuery,
-  isAbout: selectsPod,
+  belongsTo: selectsPod,
   begin: (_, service, pods) => ({ service, subsets: subsetsOfAll(service, pods), changes: [], times: undefined }),
   change,
 })

@@ -115,7 +115,7 @@ function slicesOf(view: View, key: Key): readonly EndpointSlice[] {
 /** The Pods to process: all of them, or only those that changed since the last sync. */
 interface PodsToSync {
   readonly pods: readonly Pod[]
-  readonly doubtful: DirtyPods
+  readonly dirtyPods: DirtyPods
 }
 
 function podsToSync(changes: readonly PodChange[]): PodsToSync {
@@ -126,7 +126,7 @@ function podsToSync(changes: readonly PodChange[]): PodsToSync {
     if (after) pods.push(after)
     if (before && shouldPodBeInEndpoints(before, true)) previous.push(before.metadata.name)
   }
-  return { pods, doubtful: new Set(previous) }
+  return { pods, dirtyPods: new Set(previous) }
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
@@ -144,7 +144,7 @@ function syncService(
 ): readonly Command[] {
   const last = syncCacheOf(view, service)
   const changes = changesSince(last, service, slices, times?.pods)
-  const { pods, doubtful } = changes ? podsToSync(changes) : { pods: podsOf(view, service), doubtful: undefined }
+  const { pods, dirtyPods } = changes ? podsToSync(changes) : { pods: podsOf(view, service), dirtyPods: undefined }
   const { groups, lost } = desiredEndpointsOf(view, service, pods)
   const trigger = computeTriggerTime(service, times, changes, pods)
   const stillHinted: string[] = []
@@ -159,7 +159,7 @@ function syncService(
       for (const slice of ofType) commands.push(remove(ENDPOINT_SLICES, slice))
       continue
     }
-    const planned = reconcileByAddressType(service, type, ofType, desired, randomOrder(view), doubtful)
+    const planned = reconcileByAddressType(service, type, ofType, desired, randomOrder(view), dirtyPods)
     const result = reconcileHints(planned, service, view, type, hinted.includes(type), changes !== undefined)
     const changeSet = reuseDeletedSlices(result.division, service)
     if (result.enabled) stillHinted.push(type)

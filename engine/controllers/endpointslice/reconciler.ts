@@ -108,32 +108,32 @@ export type DirtyPods = ReadonlySet<string> | undefined
 /** Returns the endpoints that stay in a slice, and removes them from `remaining`. Of duplicates, the first stays. */
 function retainEndpoints(list: EndpointList, remaining: Map<string, Endpoint>, dirtyPods: DirtyPods): EndpointList {
   if (dirtyPods && (dirtyPods.size === 0 || !list.some((old) => dirtyPods.has(podOf(old))))) return list
-  const stay: Endpoint[] = []
+  const retained: Endpoint[] = []
   let isStale = false
   for (const old of list) {
     const pod = podOf(old)
     const next = dirtyPods && !dirtyPods.has(pod) ? old : successorOf(old, remaining.get(pod))
     if (next !== old) isStale = true
     if (!next) continue
-    stay.push(next)
+    retained.push(next)
     remaining.delete(pod)
   }
-  return isStale ? stay : list
+  return isStale ? retained : list
 }
 
 /** A slice under construction: `stay` holds existing endpoints, and `come` added ones. */
 interface SliceBuilder {
   readonly slice: SliceDraft
-  readonly stay: EndpointList
-  readonly come: Endpoint[]
+  readonly retained: EndpointList
+  readonly added: Endpoint[]
 }
 
-const sizeOf = ({ stay, come }: SliceBuilder): number => stay.length + come.length
+const sizeOf = ({ retained, added }: SliceBuilder): number => retained.length + added.length
 
 function fill(filling: SliceBuilder, desired: Map<string, Endpoint>): void {
   for (const [id, endpoint] of desired) {
     if (sizeOf(filling) >= MAX_ENDPOINTS_PER_SLICE) return
-    filling.come.push(endpoint)
+    filling.added.push(endpoint)
     desired.delete(id)
   }
 }
@@ -148,9 +148,9 @@ function getSliceToFill(slices: readonly EndpointSlice[], count: number): Endpoi
   return best
 }
 
-function buildSlice({ slice, stay, come }: SliceBuilder, service: Service): SliceDraft {
+function buildSlice({ slice, retained, added }: SliceBuilder, service: Service): SliceDraft {
   const labels = labelsFor(service)
-  const endpoints = stay.toSpliced(stay.length, 0, ...come)
+  const endpoints = retained.toSpliced(retained.length, 0, ...added)
   if (slice.metadata.labels === labels) return { ...slice, endpoints }
   return { ...slice, metadata: { ...slice.metadata, labels }, endpoints }
 }
@@ -163,7 +163,7 @@ interface ReconcileState {
   readonly service: Service
   readonly addressType: string
   readonly shuffled: Shuffle
-  readonly doubtful: DirtyPods
+  readonly dirtyPods: DirtyPods
   readonly create: SliceDraft[]
   readonly update: SliceDraft[]
   readonly remove: EndpointSlice[]
@@ -183,8 +183,8 @@ function placeEndpoints(
   while (desired.size > 0) {
     const existing = desired.size < MAX_ENDPOINTS_PER_SLICE ? getSliceToFill(untouched, desired.size) : undefined
     const next: SliceBuilder = existing
-      ? { slice: existing, stay: listOf(existing), come: [] }
-      : { slice: newSlice(service, addressType, ports), stay: NO_ENDPOINTS, come: [] }
+      ? { slice: existing, retained: listOf(existing), added: [] }
+      : { slice: newSlice(service, addressType, ports), retained: NO_ENDPOINTS, added: [] }
     if (existing) untouched.splice(untouched.indexOf(existing), 1)
     fill(next, desired)
     if (existing) filling.push(next)
@@ -194,15 +194,16 @@ function placeEndpoints(
 
 /** Reconciles the endpoints and slices that share one set of ports. */
 function reconcileByPortMapping(state: ReconcileState, slices: readonly EndpointSlice[], group: PortGroup): void {
-  const { service, update, remove, unchanged, shuffled, doubtful: dirtyPods } = state
+  const { service, update, remove, unchanged, shuffled, dirtyPods } = state
   const untouched: EndpointSlice[] = []
   const filling: SliceBuilder[] = []
   for (const slice of slices) {
     const list = listOf(slice)
-    const stay = retainEndpoints(list, group.endpoints, dirtyPods)
-    if (stay.length === 0) remove.push(slice)
-    else if (stay === list && (dirtyPods || equalJson(slice.metadata.labels, labelsFor(service)))) untouched.push(slice)
-    else filling.push({ slice, stay, come: [] })
+    const retained = retainEndpoints(list, group.endpoints, dirtyPods)
+    if (retained.length === 0) remove.push(slice)
+    else if (retained === list && (dirtyPods || equalJson(slice.metadata.labels, labelsFor(service))))
+      untouched.push(slice)
+    else filling.push({ slice, retained, added: [] })
   }
   if (group.endpoints.size > 0) placeEndpoints(state, group, shuffled(group.endpoints), filling, untouched)
   for (const builder of filling) update.push(buildSlice(builder, service))
@@ -237,7 +238,7 @@ export function reconcileByAddressType(
     service,
     addressType,
     shuffled,
-    doubtful: dirtyPods,
+    dirtyPods: dirtyPods,
     create: [],
     update: [],
     remove: [],

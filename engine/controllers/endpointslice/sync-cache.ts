@@ -33,7 +33,7 @@ const newSyncCache = (): SyncCache => ({
 export const syncCacheOf = incrementalAggregate<Service, Pod, SyncCache>({
   resource: 'pods',
   found: podIndexQuery,
-  isAbout: selectsPod,
+  belongsTo: selectsPod,
   begin: newSyncCache,
   change: (_, { changes }, before, after) => void changes.push({ before, after }),
   basis: nodeTopologyIn,

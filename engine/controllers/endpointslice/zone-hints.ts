@@ -109,7 +109,7 @@ function getMost(zones: Counts): readonly [string, number] {
 function getGivingAndReceivingZones(
   allocations: Allocations,
   hinted: Counts,
-): { readonly lend: Counts; readonly borrow: Counts } {
+): { readonly giving: Counts; readonly receiving: Counts } {
   const over: Counts = new Map()
   const under: Counts = new Map()
   for (const [zone, { desired }] of allocations) {
@@ -117,28 +117,28 @@ function getGivingAndReceivingZones(
     if (excess > 0) over.set(zone, excess)
     else if (excess < 0) under.set(zone, -excess)
   }
-  const lend: Counts = new Map()
-  const borrow: Counts = new Map()
+  const giving: Counts = new Map()
+  const receiving: Counts = new Map()
   for (;;) {
     const [giver, max] = getMost(over)
     const [receiver, deficit] = getMost(under)
-    if (!giver || !receiver || (max < 1 && deficit < 1) || max < 0.5 || deficit < 0.5) return { lend, borrow }
-    count(lend, giver, 1)
+    if (!giver || !receiver || (max < 1 && deficit < 1) || max < 0.5 || deficit < 0.5) return { giving, receiving }
+    count(giving, giver, 1)
     count(over, giver, -1)
-    count(borrow, receiver, 1)
+    count(receiving, receiver, 1)
     count(under, receiver, -1)
   }
 }
 
 /** Hints each endpoint for its own zone, unless that zone still has endpoints to give. */
-function redistributeHints(lend: Counts, borrow: Counts): HintFunction {
+function redistributeHints(giving: Counts, receiving: Counts): HintFunction {
   return (endpoint) => {
     if (!isReady(endpoint) || !endpoint.zone) return undefined
     const receiver =
-      (lend.get(endpoint.zone) ?? 0) > 0 ? [...borrow].find(([, remaining]) => remaining > 0)?.[0] : undefined
+      (giving.get(endpoint.zone) ?? 0) > 0 ? [...receiving].find(([, remaining]) => remaining > 0)?.[0] : undefined
     if (receiver === undefined) return { forZones: [{ name: endpoint.zone }] }
-    count(lend, endpoint.zone, -1)
-    count(borrow, receiver, -1)
+    count(giving, endpoint.zone, -1)
+    count(receiving, receiver, -1)
     return { forZones: [{ name: receiver }] }
   }
 }
@@ -164,8 +164,8 @@ export function addProportionalHints(
   if (moving.some(({ zone }) => !zone))
     return disabled(changes, 'One or more endpoints do not have a zone specified', addressType)
   for (const { zone } of moving) count(hinted, zone!, 1)
-  const { lend, borrow } = getGivingAndReceivingZones(allocations, hinted)
-  const rehint = redistributeHints(lend, borrow)
+  const { giving, receiving } = getGivingAndReceivingZones(allocations, hinted)
+  const rehint = redistributeHints(giving, receiving)
   const message = `Topology Aware Hints has been enabled, addressType: ${addressType}`
   return {
     division: {

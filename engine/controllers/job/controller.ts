@@ -133,14 +133,14 @@ function reconcile(view: View, key: Key, saved: unknown): readonly Command[] {
   if (deferred) return deferred
   const claimed = claimObjects<Pod>(view, 'pods', job, job.spec.selector!, () => true, [TRACKING_FINALIZER])
   if (claimed.commands.length > 0) return [...claimed.commands, { do: 'lookAgain', after: 0 }]
-  const state = jobSyncStateOf(view, job, claimed.mine, memory?.setbacks)
+  const state = jobSyncStateOf(view, job, claimed.owned, memory?.setbacks)
   const { commands, wait } = syncJob(state)
   // A sync for a spec change does not postpone a pending batched sync.
   const due = memory?.due !== undefined && memory.due > view.now ? memory.due : undefined
   const after: Memory = {
     generation: job.metadata.generation ?? 0,
     ...(due !== undefined && { due }),
-    ...(state.setbacks && { setbacks: state.setbacks }),
+    ...(state.backoff && { setbacks: state.backoff }),
     ...(wait !== undefined && { wake: view.now + wait }),
   }
   const requeue: readonly Command[] = wait === undefined ? [] : [{ do: 'lookAgain', after: wait }]

@@ -188,10 +188,10 @@ const unchangedResult = ({ active, ready, terminating }: JobSyncState): ManageRe
 })
 
 function createPods(state: JobSyncState, count: number, onFailure: CreateFailureHandler): ManageResult {
-  const { job, setbacks, view } = state
+  const { job, backoff, view } = state
   const unchanged = unchangedResult(state)
   const hasPerIndexBackoff = job.spec.backoffLimitPerIndex !== undefined
-  const wait = hasPerIndexBackoff ? 0 : remainingBackoff(setbacks, view.now)
+  const wait = hasPerIndexBackoff ? 0 : remainingBackoff(backoff, view.now)
   if (wait > 0) return { ...unchanged, active: 0, wait }
   const desired = isIndexed(job) ? nextIndexes(state, count) : Array<undefined>(count).fill(undefined)
   const now = desired.filter((index) => index === undefined || !hasPerIndexBackoff || indexBackoff(state, index) === 0)

@@ -36,7 +36,7 @@ export interface JobSyncState {
   readonly failedIndexes: Indexes | undefined
   /** Failed Pods that keep their finalizer until a replacement carries their index's failure count. */
   readonly kept: ReadonlyMap<number, Pod>
-  readonly setbacks: BackoffRecord | undefined
+  readonly backoff: BackoffRecord | undefined
 }
 
 const stateOf = (pod: Pod): PodState => pod
@@ -143,6 +143,6 @@ export function jobSyncStateOf(
           settled,
         )
       : new Map(),
-    setbacks: newBackoffRecord(setbacks, newSucceeded, newFailed),
+    backoff: newBackoffRecord(setbacks, newSucceeded, newFailed),
   }
 }

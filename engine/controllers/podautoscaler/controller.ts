@@ -85,7 +85,7 @@ function rescale(sync: HpaSync, { resource, scale }: ScaleTarget, change: Rescal
 }
 
 interface MetricsRecommendation {
-  readonly look: HpaSync
+  readonly sync: HpaSync
   readonly replicas: number
   readonly title: string
   readonly metrics: readonly MetricStatus[]
@@ -112,11 +112,11 @@ function computeReplicasForMetrics(
   const inputs = {
     now: view.now,
     pods,
-    wanted: specReplicas,
+    specReplicas,
     current: scale.status?.replicas ?? 0,
     tolerances: tolerancesOf(spec),
   }
-  const query = { view, namespace: hpa.metadata.namespace!, selector, about: inputs }
+  const query = { view, namespace: hpa.metadata.namespace!, selector, inputs }
   const results = (spec.metrics ?? []).map((metric) => computeReplicasForMetric(query, metric))
   const failures = results.filter(isFailed)
   const valid = results.filter((result): result is MetricResult => !isFailed(result))
@@ -130,15 +130,15 @@ function computeReplicasForMetrics(
   if (first && (!best || best.replicas < specReplicas)) {
     const message = `the HPA was unable to compute the replica count: ${first.problem}`
     const problem = `invalid metrics (${failures.length} invalid out of ${results.length}), first error is: ${first.summary}`
-    return { look: withCondition(sync, 'ScalingActive', false, first.reason, message), problem, metrics }
+    return { sync: withCondition(sync, 'ScalingActive', false, first.reason, message), problem, metrics }
   }
   const { replicas, title } = best!
   const message = `the HPA was able to successfully calculate a replica count from ${title}`
-  return { look: withCondition(sync, 'ScalingActive', true, 'ValidMetricFound', message), replicas, title, metrics }
+  return { sync: withCondition(sync, 'ScalingActive', true, 'ValidMetricFound', message), replicas, title, metrics }
 }
 
 function failComputeReplicas(
-  { look: sync, problem }: SyncFailure,
+  { sync, problem }: SyncFailure,
   current: number,
   metrics: readonly MetricStatus[] | null,
 ): HpaSync {
@@ -163,7 +163,7 @@ function scaleByMetrics(sync: HpaSync, target: ScaleTarget, from: number): HpaSy
   const request = { now: sync.view.now, current: from, replicas }
   const stabilized = stabilizeRecommendation(spec, sync.past!, request)
   const bounded = applyScalingLimits(spec, sync.past!, { ...request, replicas: stabilized.replicas })
-  const able = withNormalizedCondition(advice.look, 'AbleToScale', true, stabilized)
+  const able = withNormalizedCondition(advice.sync, 'AbleToScale', true, stabilized)
   const withLimit = withNormalizedCondition(able, 'ScalingLimited', bounded.replicas !== stabilized.replicas, bounded)
   const past = updateHistory(spec, sync.past!, request.now, { advice: [{ replicas, at: request.now }] })
   const next = { ...withLimit, past }

@@ -34,7 +34,7 @@ export interface MetricQuery {
   readonly view: View
   readonly namespace: string
   readonly selector: Selector
-  readonly about: ReplicaInputs
+  readonly inputs: ReplicaInputs
 }
 
 export interface MetricResult {
@@ -77,7 +77,7 @@ interface Resource {
 }
 
 function propose(
-  { about: inputs }: MetricQuery,
+  { inputs }: MetricQuery,
   samples: Samples,
   { name, target, container }: Resource,
 ): Proposal | ErrorMessage {
@@ -120,7 +120,7 @@ function computePodsMetric(
   query: MetricQuery,
   { metric, target }: NonNullable<MetricSpec['pods']>,
 ): MetricResult | MetricFailure {
-  const { view, namespace, selector, about: inputs } = query
+  const { view, namespace, selector, inputs } = query
   const samples = podSamples(view, namespace, selectorText(selector), metric)
   const found = isErrorMessage(samples) ? samples : getMetricReplicas(inputs, samples, milliOf(target.averageValue))
   if (isErrorMessage(found))
@@ -162,7 +162,7 @@ function computeObjectMetric(query: MetricQuery, source: ObjectSource): MetricRe
   const found = isErrorMessage(milli)
     ? // Upstream's message has its arguments in this order.
       `unable to get metric ${metric.name}: ${describedObject.kind} on ${query.namespace} ${describedObject.name}/${milli}`
-    : byTarget(query.about, milli, target)
+    : byTarget(query.inputs, milli, target)
   if (isErrorMessage(found)) {
     const problem = isPerPod ? `failed to get ${metric.name} object metric: ${found}` : found
     return {
@@ -183,7 +183,7 @@ function computeExternalMetric(
   query: MetricQuery,
   { metric, target }: NonNullable<MetricSpec['external']>,
 ): MetricResult | MetricFailure {
-  const { view, namespace, about: inputs } = query
+  const { view, namespace, inputs } = query
   const { name, selector } = metric
   const milli = externalValue(view, namespace, metric)
   const found = isErrorMessage(milli)

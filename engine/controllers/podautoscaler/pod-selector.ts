@@ -58,7 +58,7 @@ export interface SelectedPods {
 
 /** The sync ends early. The condition and the Event are already recorded. */
 export interface SyncFailure {
-  readonly look: HpaSync
+  readonly sync: HpaSync
   readonly problem: ErrorMessage
 }
 
@@ -69,7 +69,7 @@ function failSync(
   message = problem,
   event = reason,
 ): SyncFailure {
-  return { look: withCondition(withWarning(sync, event, problem), 'ScalingActive', false, reason, message), problem }
+  return { sync: withCondition(withWarning(sync, event, problem), 'ScalingActive', false, reason, message), problem }
 }
 
 /** Returns the target's Pods, or fails if the selector is missing, invalid or ambiguous. */

@@ -30,7 +30,7 @@ export interface ReplicaInputs {
   readonly now: Millis
   readonly pods: readonly Pod[]
   /** `spec.replicas` of the target. `current` is its `status.replicas`. */
-  readonly wanted: number
+  readonly specReplicas: number
   readonly current: number
   readonly tolerances: Tolerances
 }
@@ -105,7 +105,7 @@ function withFallbackValues(
 }
 
 function calculateReplicas(
-  { wanted: specReplicas, tolerances }: ReplicaInputs,
+  { specReplicas, tolerances }: ReplicaInputs,
   groups: PodGroups,
   measure: Measure,
   fallbackFor: (name: string) => number,
@@ -201,7 +201,7 @@ const isServing = (pod: Pod): boolean => pod.status?.phase === 'Running' && cond
 
 /** A Value target for an object or external metric. */
 export function getUsageRatioReplicas(
-  { pods, wanted: specReplicas, tolerances }: ReplicaInputs,
+  { pods, specReplicas, tolerances }: ReplicaInputs,
   milli: number,
   target: number,
 ) {

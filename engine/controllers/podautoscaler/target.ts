@@ -39,7 +39,7 @@ export function targetOf(view: View, { metadata, spec }: HorizontalPodAutoscaler
 /** Parses the Scale's selector, or returns the error. */
 export function selectorIn({ status }: Scale): Selector | ErrorMessage {
   const parsed = parseSelector(status?.selector ?? '')
-  return isSelectorError(parsed) ? parsed.mistake : parsed
+  return isSelectorError(parsed) ? parsed.error : parsed
 }
 
 /** Uses the label index if the selector has an equality requirement. */

@@ -18,7 +18,7 @@ import type { Command, View } from '../../client/controller.ts'
 import { adopt, release } from '../requests.ts'
 
 export interface Claimed<T extends KubeObject> {
-  readonly mine: readonly T[]
+  readonly owned: readonly T[]
   /** The adoption and release requests. */
   readonly commands: readonly Command[]
 }
@@ -81,16 +81,16 @@ export function claimObjects<T extends KubeObject>(
   const { uid, namespace = '' } = owner.metadata
   const matches = (object: T) => matchesSelector(selector, object.metadata.labels)
   const owned = ownedBy<T>(view, resource, uid).filter(filter)
-  if (isDeleting(owner)) return { mine: owned.filter(matches), commands: NO_COMMANDS }
+  if (isDeleting(owner)) return { owned: owned.filter(matches), commands: NO_COMMANDS }
   const orphans = view
     .by<T>(resource, 'orphan', namespace)
     .filter((object) => !isDeleting(object) && filter(object) && matches(object))
-  if (orphans.length === 0 && owned.every(matches)) return { mine: owned, commands: NO_COMMANDS }
+  if (orphans.length === 0 && owned.every(matches)) return { owned: owned, commands: NO_COMMANDS }
   const commands = [
     ...owned
       .filter((object) => !matches(object))
       .map((object) => release(resource, object, uid, CLAIM_BATCH, finalizers)),
     ...orphans.map((object) => adopt(resource, object, owner, CLAIM_BATCH, finalizers)),
   ]
-  return { mine: [...owned.filter(matches), ...orphans], commands }
+  return { owned: [...owned.filter(matches), ...orphans], commands }
 }

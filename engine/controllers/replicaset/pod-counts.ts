@@ -79,7 +79,7 @@ function change(_: View, totals: ReplicaCounts, before: Pod | undefined, after: 
 export const replicaCountsOf = incrementalAggregate<ReplicaSet, Pod, ReplicaCounts>({
   resource: 'pods',
   found: ({ metadata }) => ['owner', metadata.uid],
-  isAbout: ({ metadata }, pod) => controllerOf(pod)?.uid === metadata.uid,
+  belongsTo: ({ metadata }, pod) => controllerOf(pod)?.uid === metadata.uid,
   begin,
   change,
 })
@@ -88,7 +88,7 @@ export const replicaCountsOf = incrementalAggregate<ReplicaSet, Pod, ReplicaCoun
 const orphansOf = incrementalAggregate<ReplicaSet, Pod, { count: number }>({
   resource: 'pods',
   found: ({ metadata }) => ['orphan', metadata.namespace ?? ''],
-  isAbout: ({ spec }, pod) => isPodActive(pod) && matchesSelector(spec.selector, pod.metadata.labels),
+  belongsTo: ({ spec }, pod) => isPodActive(pod) && matchesSelector(spec.selector, pod.metadata.labels),
   begin: (_, __, pods) => ({ count: pods.length }),
   change: (_, orphans, before, after) => {
     orphans.count += Number(after !== undefined) - Number(before !== undefined)

@@ -38,7 +38,7 @@ interface Candidate {
   /** Compared in order. The lowest is deleted first. */
   readonly before: readonly number[]
   readonly restarts: readonly number[]
-  readonly drawn: number
+  readonly tieBreaker: number
 }
 
 function candidateOf(pod: Pod, neighbours: number, draw: Draw): Candidate {
@@ -51,7 +51,7 @@ function candidateOf(pod: Pod, neighbours: number, draw: Draw): Candidate {
     createdAt: instantOf(pod.metadata.creationTimestamp) ?? 0,
     before: [pod.spec.nodeName ? 1 : 0, phase, ready ? 1 : 0, deletionCost(pod), -neighbours],
     restarts: [-maxRestarts(pod.status?.containerStatuses ?? []), -sidecarRestarts(pod)],
-    drawn: draw('victim', pod.metadata.uid),
+    tieBreaker: draw('victim', pod.metadata.uid),
   }
 }
 
@@ -116,7 +116,7 @@ export function getPodsToDelete(
   const onNode = countByNode(related)
   const candidates = pods.map((pod) => candidateOf(pod, onNode.get(pod.spec.nodeName ?? '') ?? 0, draw))
   return sortCandidates(
-    candidates.sort((a, b) => a.drawn - b.drawn),
+    candidates.sort((a, b) => a.tieBreaker - b.tieBreaker),
     now,
   )
     .slice(0, count)

@@ -184,15 +184,15 @@ function reconcile(view: View, key: Key, deferred: unknown): readonly Command[] 
   const history = historyOf(view, set)
   if (history.commands.length > 0) return [...history.commands, REQUEUE_NOW]
   // The revisions of a set that is being deleted with orphaning were already released, and must not be recreated.
-  if (set.metadata.finalizers?.includes('orphan') && history.mine.length === 0) return []
+  if (set.metadata.finalizers?.includes('orphan') && history.owned.length === 0) return []
   const isMember = (pod: Pod) => ordinalOf(set, pod) !== undefined
   const claimed = claimObjects<Pod>(view, 'pods', set, set.spec.selector, isMember)
   if (claimed.commands.length > 0) return [...claimed.commands, REQUEUE_NOW]
-  const revisions = getStatefulSetRevisions(view, set, history.mine)
+  const revisions = getStatefulSetRevisions(view, set, history.owned)
   if (!('update' in revisions)) return [...revisions, REQUEUE_NOW]
-  const state: SyncState = { view, set, revisions, pods: claimed.mine }
+  const state: SyncState = { view, set, revisions, pods: claimed.owned }
   const commands = isDeleting(set) ? [] : updateStatefulSet(state)
-  const rest = [...updateStatefulSetStatus(state, commands), ...truncateHistory(set, revisions, claimed.mine)]
+  const rest = [...updateStatefulSetStatus(state, commands), ...truncateHistory(set, revisions, claimed.owned)]
   if (ownsClaims(set) && commands.some(createsPod)) return deferUntilClaimsOwned(commands, rest)
   return [...commands, ...rest]
 }

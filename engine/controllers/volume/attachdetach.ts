@@ -156,13 +156,13 @@ interface SyncState {
   readonly view: View
   readonly volume: PersistentVolume
   readonly desiredNodes: PodsByNode
-  readonly there: readonly VolumeAttachment[]
+  readonly attachments: readonly VolumeAttachment[]
   readonly memory: Memory
 }
 
 /** Detaches the volume from nodes where no Pod uses it. */
 function detachUnusedVolumes(
-  { view, volume, desiredNodes: podsByNode, there: attachments, memory }: SyncState,
+  { view, volume, desiredNodes: podsByNode, attachments, memory }: SyncState,
   unwanted: Record<string, Millis>,
 ): readonly Command[] {
   const name = uniqueVolumeName(volume.spec!.csi!)
@@ -183,7 +183,7 @@ function detachUnusedVolumes(
  * Multi-Attach Event.
  */
 function attachDesiredVolumes(
-  { view, volume, desiredNodes: podsByNode, there: attachments, memory }: SyncState,
+  { view, volume, desiredNodes: podsByNode, attachments, memory }: SyncState,
   reported: string[],
 ): readonly Command[] {
   const isFree = attachments.length === 0
@@ -208,7 +208,7 @@ function reconcile(view: View, name: Key, saved: unknown): readonly Command[] {
   if (!volume?.spec?.csi || !requiresAttach(view, volume.spec.csi.driver)) return []
   const memory = (saved ?? {}) as Memory
   const attachments = view.by<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
-  const state = { view, volume, desiredNodes: desiredAttachments(view, volume), there: attachments, memory }
+  const state = { view, volume, desiredNodes: desiredAttachments(view, volume), attachments: attachments, memory }
   const [unwanted, reported]: [Record<string, Millis>, string[]] = [{}, []]
   const detaching = detachUnusedVolumes(state, unwanted)
   const attaching = attachDesiredVolumes(state, reported)

@@ -15,7 +15,7 @@ export type Members = Sorted<Member>
 
 export interface RaftNetwork extends At {
   /** Whether both members are running and not partitioned. */
-  readonly hears: (one: string, other: string) => boolean
+  readonly canReach: (one: string, other: string) => boolean
 }
 
 /** A transition that etcd logs: a vote, a leadership change or a log truncation. */
@@ -24,7 +24,7 @@ export interface LoggedTransition {
   readonly fact: RaftFact
   readonly before: Member
   readonly after: Member
-  readonly orders: readonly RaftEffect[]
+  readonly effects: readonly RaftEffect[]
 }
 
 /** An effect and the member that produced it. */
@@ -56,27 +56,27 @@ function stepMember(
   const before = getSorted(members, name)!
   const [after, produced] = raft(before, fact, network)
   if (isVote(fact) || hasLeadershipChanged(before, after) || wasTruncated(before, after))
-    effects.push({ do: 'tell', by: name, fact, before, after, orders: produced })
+    effects.push({ do: 'tell', by: name, fact, before, after, effects: produced })
   for (const effect of produced) effects.push({ ...effect, by: name })
   return setSorted(members, name, after)
 }
 
-const reachesQuorum = ({ name, membership }: Member, { hears }: RaftNetwork): boolean =>
-  membership.voters.filter((voter) => hears(name, voter)).length >= quorumOf(membership)
+const reachesQuorum = ({ name, membership }: Member, { canReach }: RaftNetwork): boolean =>
+  membership.voters.filter((voter) => canReach(name, voter)).length >= quorumOf(membership)
 
 /** Whether a follower receives heartbeats, or a leader receives responses from a quorum. */
 function isInContact(members: Members, member: Member, network: RaftNetwork): boolean {
   if (member.role === 'leader') return reachesQuorum(member, network)
   const leader = member.leader === null ? undefined : getSorted(members, member.leader)
-  const isLed = leader?.role === 'leader' && leader.term === member.term && network.hears(leader.name, member.name)
+  const isLed = leader?.role === 'leader' && leader.term === member.term && network.canReach(leader.name, member.name)
   return isLed && allMembersOf(leader.membership).includes(member.name)
 }
 
 /** A removed member learns of its removal from the leader and stops. */
-const isRemoved = (members: Members, { name }: Member, { hears }: RaftNetwork): boolean =>
+const isRemoved = (members: Members, { name }: Member, { canReach }: RaftNetwork): boolean =>
   !visitSorted(
     members,
-    (other) => other.role !== 'leader' || !hears(name, other.name) || allMembersOf(other.membership).includes(name),
+    (other) => other.role !== 'leader' || !canReach(name, other.name) || allMembersOf(other.membership).includes(name),
   )
 
 /** Whether an election timeout would change anything. */
@@ -93,14 +93,14 @@ function contactChangeOf(members: Members, member: Member, network: RaftNetwork)
 function needsHeartbeat(
   members: Members,
   { name, role, term, log, committed, progress }: Member,
-  { hears }: RaftNetwork,
+  { canReach }: RaftNetwork,
 ): boolean {
   if (role !== 'leader') return false
   const last = lastIndex(log)
   return !visitSorted(progress, ({ match }, to) => {
     const other = getSorted(members, to)
     const knows = match === last && other?.committed === committed && other.leader === name && other.term === term
-    return knows || !hears(name, to)
+    return knows || !canReach(name, to)
   })
 }
 
@@ -109,7 +109,7 @@ export function checkConnectivity(members: Members, network: RaftNetwork): Group
   const effects: MemberEffect[] = []
   let next = members
   for (const name of sortedKeys(members)) {
-    const silence = network.hears(name, name) && contactChangeOf(next, getSorted(next, name)!, network)
+    const silence = network.canReach(name, name) && contactChangeOf(next, getSorted(next, name)!, network)
     if (silence) next = stepMember(next, name, silence, network, effects)
     const member = getSorted(next, name)!
     if (member.isBeating || !needsHeartbeat(next, member, network)) continue
@@ -120,7 +120,7 @@ export function checkConnectivity(members: Members, network: RaftNetwork): Group
 }
 
 export function dispatchToMember(members: Members, name: string, fact: RaftFact, network: RaftNetwork): GroupResult {
-  if (!network.hears(name, name)) return [members, []]
+  if (!network.canReach(name, name)) return [members, []]
   const effects: MemberEffect[] = []
   const [next, noticed] = checkConnectivity(stepMember(members, name, fact, network, effects), network)
   return [next, [...effects, ...noticed]]
@@ -133,7 +133,7 @@ export function stepUntilIdle(members: Members, name: string, fact: RaftFact, ne
   const rest: MemberEffect[] = []
   for (const effect of pending)
     if (effect.do !== 'send') rest.push(effect)
-    else if (network.hears(effect.by, effect.to))
+    else if (network.canReach(effect.by, effect.to))
       next = stepMember(
         next,
         effect.to,
@@ -148,7 +148,7 @@ export function stepUntilIdle(members: Members, name: string, fact: RaftFact, ne
 export function leaderFor(members: Members, name: string, network: RaftNetwork): Member | undefined {
   const { leader } = getSorted(members, name)!
   const found = leader === null ? undefined : getSorted(members, leader)
-  return found?.role === 'leader' && network.hears(name, found.name) ? found : undefined
+  return found?.role === 'leader' && network.canReach(name, found.name) ? found : undefined
 }
 
 /** Whether a member can serve requests: its leader has a quorum and has committed an entry in its term. */

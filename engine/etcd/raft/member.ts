@@ -119,7 +119,7 @@ export const isVoter = ({ name, membership }: Member): boolean => membership.vot
 export interface RaftContext {
   member: Member
   readonly at: At
-  readonly orders: RaftEffect[]
+  readonly effects: RaftEffect[]
 }
 
 export const updateMember = (ctx: RaftContext, to: Partial<Member>): void => {
@@ -127,7 +127,7 @@ export const updateMember = (ctx: RaftContext, to: Partial<Member>): void => {
 }
 
 export const send = (ctx: RaftContext, to: string, message: Message): void =>
-  void ctx.orders.push({ do: 'send', to, message })
+  void ctx.effects.push({ do: 'send', to, message })
 
 /** A newer term resets the vote. */
 export function becomeFollower(ctx: RaftContext, term: number, leader: string | null): void {

@@ -53,7 +53,7 @@ const linkOf = (one: string, other: string): string => [one, other].sort().join(
 const networkOf = (sim: Simulation): RaftNetwork => ({
   now: sim.now,
   draw,
-  hears: (one, other) => !sim.down.has(one) && !sim.down.has(other) && !sim.cut.has(linkOf(one, other)),
+  canReach: (one, other) => !sim.down.has(one) && !sim.down.has(other) && !sim.cut.has(linkOf(one, other)),
 })
 
 function applyEffects(sim: Simulation, effects: readonly MemberEffect[]): void {
@@ -63,7 +63,7 @@ function applyEffects(sim: Simulation, effects: readonly MemberEffect[]): void {
       sim.agenda = schedule(sim.agenda, sim.now + effect.delay, due)
     } else if (effect.do === 'send') {
       const chance = draw('wire', sim.now, i, effect.by, effect.to)
-      if (!networkOf(sim).hears(effect.by, effect.to) || (sim.loses && chance < 0.1)) continue
+      if (!networkOf(sim).canReach(effect.by, effect.to) || (sim.loses && chance < 0.1)) continue
       const delay = 1 + Math.floor(chance * (sim.loses && chance > 0.8 ? 2000 : 5))
       const fact: RaftFact = { type: 'message/arrived', from: effect.by, message: effect.message }
       sim.agenda = schedule(sim.agenda, sim.now + delay, { to: effect.to, from: effect.by, fact, life: 0 })
@@ -123,7 +123,7 @@ function wait(sim: Simulation, millis: number): void {
     sim.agenda = rest
     sim.now = due
     const isLost =
-      item.from === undefined ? item.life !== sim.lives[item.to] : !networkOf(sim).hears(item.from, item.to)
+      item.from === undefined ? item.life !== sim.lives[item.to] : !networkOf(sim).canReach(item.from, item.to)
     if (!isLost) applyResult(sim, dispatchToMember(sim.members, item.to, item.fact, networkOf(sim)))
   }
   sim.now = until

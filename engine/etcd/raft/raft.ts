@@ -99,7 +99,7 @@ function step(ctx: RaftContext, fact: RaftFact): void {
 }
 
 export function raft(member: Member, fact: RaftFact, at: At): readonly [Member, readonly RaftEffect[]] {
-  const ctx: RaftContext = { member, at, orders: [] }
+  const ctx: RaftContext = { member, at, effects: [] }
   step(ctx, fact)
-  return [ctx.member, ctx.orders]
+  return [ctx.member, ctx.effects]
 }

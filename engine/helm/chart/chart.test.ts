@@ -11,7 +11,7 @@ import { type Files, loadChart, parseHelmignore } from './chart.ts'
 const OPTIONS = {
   release: { name: 'r', namespace: 'default', revision: 1, isUpgrade: false },
   values: {},
-  surroundings: { draw: () => 0, nowUnix: 0, capabilities: capabilitiesWith('v1.36.0', []), lookup: () => ({}) },
+  environment: { draw: () => 0, nowUnix: 0, capabilities: capabilitiesWith('v1.36.0', []), lookup: () => ({}) },
 }
 
 function template(files: Files): string {

@@ -20,7 +20,7 @@ interface Schema {
 
 interface SchemaError {
   readonly place: string
-  readonly says: string
+  readonly message: string
   readonly inner?: readonly SchemaError[]
 }
 
@@ -118,7 +118,7 @@ function checkItems(list: readonly Value[], schema: Schema, context: Context): r
   const errors = list.flatMap((item, at) => check(item, prefix[at] ?? rest, childContext(context, at)))
   const needsMatch = schema.contains !== undefined && schema.minContains !== 0
   return needsMatch && !list.some((item) => check(item, schema.contains, context).length === 0)
-    ? [...errors, { place: context.place, says: 'no items match contains schema' }]
+    ? [...errors, { place: context.place, message: 'no items match contains schema' }]
     : errors
 }
 
@@ -130,8 +130,8 @@ function checkDependents(map: ValueMap, schema: Schema, context: Context): reado
   return dependents.flatMap(([name, dependent]) => {
     if (!Array.isArray(dependent)) return check(map, dependent, context)
     const missing = dependent.filter((other) => !Object.hasOwn(map, other)).map(formatValue)
-    const says = `properties ${missing.join(', ')} required, if ${formatValue(name)} exists`
-    return missing.length > 0 ? [{ place: context.place, says }] : []
+    const message = `properties ${missing.join(', ')} required, if ${formatValue(name)} exists`
+    return missing.length > 0 ? [{ place: context.place, message }] : []
   })
 }
 
@@ -141,7 +141,7 @@ function checkProperties(map: ValueMap, schema: Schema, context: Context): reado
     const schemas = declared.length > 0 ? declared : [schema.additionalProperties || true]
     const inner = check(name, schema.propertyNames, { ...context, place: '' })
     const invalidName =
-      inner.length > 0 ? [{ place: '', says: `invalid propertyName ${formatValue(name)}`, inner }] : []
+      inner.length > 0 ? [{ place: '', message: `invalid propertyName ${formatValue(name)}`, inner }] : []
     return [...invalidName, ...schemas.flatMap((item) => check(map[name], item, childContext(context, name)))]
   })
   return [...errors, ...checkDependents(map, schema, context)]
@@ -154,16 +154,16 @@ function checkCombinations(value: Value, schema: Schema, context: Context): read
     ((schema[keyword] ?? []) as readonly unknown[]).map((item) => check(value, item, context))
   const passes = (item: unknown): boolean => check(value, item, context).length === 0
   const inner = each('allOf').flat()
-  const errors: SchemaError[] = inner.length > 0 ? [{ place, says: "'allOf' failed", inner }] : []
+  const errors: SchemaError[] = inner.length > 0 ? [{ place, message: "'allOf' failed", inner }] : []
   for (const keyword of ['anyOf', 'oneOf']) {
     const tried = each(keyword)
     const matched = tried.flatMap((found, index) => (found.length === 0 ? [index] : []))
-    const says = `'${keyword}' failed${keyword === 'oneOf' ? ', none matched' : ''}`
-    if (tried.length > 0 && matched.length === 0) errors.push({ place, says, inner: tried.flat() })
+    const message = `'${keyword}' failed${keyword === 'oneOf' ? ', none matched' : ''}`
+    if (tried.length > 0 && matched.length === 0) errors.push({ place, message, inner: tried.flat() })
     if (keyword === 'oneOf' && matched.length > 1)
-      errors.push({ place, says: `'oneOf' failed, subschemas ${matched[0]}, ${matched[1]} matched` })
+      errors.push({ place, message: `'oneOf' failed, subschemas ${matched[0]}, ${matched[1]} matched` })
   }
-  if (schema.not && passes(schema.not)) errors.push({ place, says: "'not' failed" })
+  if (schema.not && passes(schema.not)) errors.push({ place, message: "'not' failed" })
   if (schema.if !== undefined) errors.push(...check(value, passes(schema.if) ? schema.then : schema.else, context))
   return errors
 }
@@ -181,13 +181,13 @@ const ignoresRefSiblings = ({ $schema }: Schema): boolean => /draft-0[467]/.test
 function check(value: Value, expected: unknown, outer: Context): readonly SchemaError[] {
   const { place } = outer
   if (typeof expected !== 'object' || expected === null)
-    return expected === false ? [{ place, says: 'false schema' }] : []
+    return expected === false ? [{ place, message: 'false schema' }] : []
   const schema = expected as Schema
   const context = /^[a-z]+:[^#]+#?$/.test(String(schema.$id)) ? { place, root: schema } : outer
   const referenced = check(value, resolve(schema.$ref, context.root), context)
   if (schema.$ref !== undefined && ignoresRefSiblings(context.root)) return referenced
   const wrongType = validateType(value, schema.type)
-  if (wrongType) return [{ place, says: wrongType }]
+  if (wrongType) return [{ place, message: wrongType }]
   const violations = Object.keys(KEYWORDS)
     .filter(
       (word) =>
@@ -197,7 +197,7 @@ function check(value: Value, expected: unknown, outer: Context): readonly Schema
     .flatMap((word) => KEYWORDS[word]!(value, schema[word] as never) || [])
   const unknown = unknownProperties(value, schema)
   const more = unknown.length > 0 ? [`additional properties ${unknown.map(formatValue).join(', ')} not allowed`] : []
-  const own = [...violations, ...more].map((says): SchemaError => ({ place, says }))
+  const own = [...violations, ...more].map((message): SchemaError => ({ place, message }))
   const inner = isList(value)
     ? checkItems(value, schema, context)
     : isMap(value)
@@ -217,8 +217,8 @@ function validate(values: ValueMap, { schema, metadata }: Chart): readonly Schem
   return isFault(errors) ? invalid(errors.fault) : errors
 }
 
-const formatError = ({ place, says, inner = [] }: SchemaError, indent = ''): string =>
-  `${indent}- at '${place}': ${says}\n${inner.map((item) => formatError(item, `${indent}  `)).join('')}`
+const formatError = ({ place, message, inner = [] }: SchemaError, indent = ''): string =>
+  `${indent}- at '${place}': ${message}\n${inner.map((item) => formatError(item, `${indent}  `)).join('')}`
 
 /** Validates the values of a chart and its subcharts. Returns the formatted errors, or an empty string. */
 export function validateAgainstSchema(chart: Chart, values: ValueMap): string {

@@ -43,7 +43,7 @@ function renderForTemplate(ctx: HelmContext, name: string, chart: Chart): Render
     renderRelease(chart, {
       release: { name, namespace: namespaceOf(ctx), revision: 1, isUpgrade: ctx.flags.on('is-upgrade') },
       values,
-      surroundings: renderEnvironmentOf(ctx, usesCluster),
+      environment: renderEnvironmentOf(ctx, usesCluster),
       skipsSchemaValidation: ctx.flags.on('skip-schema-validation'),
       ...(ctx.flags.on('debug') && { onInvalidYaml: (text: string) => writeStdout(ctx.session, text) }),
     }),
@@ -94,7 +94,7 @@ function lintTemplates(ctx: HelmContext, chart: Chart): readonly LintMessage[] {
     renderRelease(chart, {
       release: { name: 'test-release', namespace: namespaceOf(ctx), revision: 0, isUpgrade: false },
       values: mergeUserValues(ctx),
-      surroundings: { ...renderEnvironmentOf(ctx, false), isLint: true },
+      environment: { ...renderEnvironmentOf(ctx, false), isLint: true },
     }),
   )
   if (!isFault(result)) return findings
@@ -209,7 +209,7 @@ function addRepository(ctx: HelmContext): void {
 function listRepositories(ctx: HelmContext): void {
   const repositories = repositoriesOf(ctx)
   if (repositories.length === 0 && ctx.flags.text('output') === 'table') {
-    ctx.session.said.err += 'no repositories to show\n'
+    ctx.session.output.err += 'no repositories to show\n'
     return
   }
   printAs(
@@ -363,7 +363,7 @@ export const CHART_COMMANDS: readonly HelmCommand[] = [
       'dry-run': {
         kind: 'string',
         default: 'client',
-        alone: 'client',
+        noOptDefault: 'client',
         help: 'client does not contact the cluster, server does',
       },
       'generate-name': { kind: 'bool', short: 'g', help: 'generate a release name' },

@@ -153,7 +153,7 @@ function prepareRelease(
   const result = renderRelease(chart, {
     release: { name, namespace, revision, isUpgrade },
     values,
-    surroundings: renderEnvironmentOf(ctx, dryRun !== 'client'),
+    environment: renderEnvironmentOf(ctx, dryRun !== 'client'),
     withAllNotes: ctx.flags.on('render-subchart-notes'),
     skipsSchemaValidation: ctx.flags.on('skip-schema-validation'),
   })
@@ -389,16 +389,16 @@ const rollbackOnFailure: FailureHandler = (ctx, { deed, name, namespace, revisio
 
 function reportSuccess(
   ctx: HelmContext,
-  { deed, name, namespace, revision }: ActionState,
+  { deed: action, name, namespace, revision }: ActionState,
 ): HelmContinuation | undefined {
-  if (deed === 'rollback') return void writeStdout(ctx.session, SUCCESS)
-  if (deed === 'uninstall') {
+  if (action === 'rollback') return void writeStdout(ctx.session, SUCCESS)
+  if (action === 'uninstall') {
     writeStdout(ctx.session, `release "${name}" uninstalled\n`)
     return uninstall(ctx, ctx.args.slice(ctx.args.indexOf(name) + 1))
   }
-  if (deed === 'upgrade' && ctx.flags.text('output') === 'table')
+  if (action === 'upgrade' && ctx.flags.text('output') === 'table')
     writeStdout(ctx.session, `Release "${name}" has been upgraded. Happy Helming!\n`)
-  show(ctx, getRelease(ctx, namespace, name, revision), deed === 'test' || isWithoutNotes(ctx))
+  show(ctx, getRelease(ctx, namespace, name, revision), action === 'test' || isWithoutNotes(ctx))
 }
 
 const runAction = (ctx: HelmContext, action: ActionState): HelmContinuation | undefined =>

@@ -43,12 +43,12 @@ export const nslookupCandidates = (name: string, { search }: ResolverConfig): re
 
 export interface DnsExchange {
   readonly query: Query
-  readonly answer: DnsResponse
+  readonly response: DnsResponse
 }
 
 export interface Lookup {
   /** Every query sent. The A and AAAA queries for a name are sent in parallel. */
-  readonly asked: readonly DnsExchange[]
+  readonly exchanges: readonly DnsExchange[]
   readonly addresses: readonly string[]
 }
 
@@ -56,12 +56,12 @@ export interface Lookup {
 const TYPES: readonly RecordType[] = ['A', 'AAAA']
 
 const addressesIn = (exchanges: readonly DnsExchange[]): readonly string[] =>
-  exchanges.flatMap(({ answer }) =>
-    answer.answer.filter(({ type }) => type === 'A' || type === 'AAAA').map(({ data }) => data),
+  exchanges.flatMap(({ response }) =>
+    response.answer.filter(({ type }) => type === 'A' || type === 'AAAA').map(({ data }) => data),
   )
 
 const queryBothFamilies = (name: string, send: (query: Query) => DnsResponse): readonly DnsExchange[] =>
-  TYPES.map((type) => ({ query: { name, type }, answer: send({ name, type }) }))
+  TYPES.map((type) => ({ query: { name, type }, response: send({ name, type }) }))
 
 /** Resolves a name as getaddrinfo does. A name that exists without addresses does not end the search. */
 export function lookUp(name: string, config: ResolverConfig, send: (query: Query) => DnsResponse): Lookup {
@@ -70,27 +70,27 @@ export function lookUp(name: string, config: ResolverConfig, send: (query: Query
     const both = queryBothFamilies(candidate, send)
     exchanges.push(...both)
     const addresses = addressesIn(both)
-    if (addresses.length > 0) return { asked: exchanges, addresses }
+    if (addresses.length > 0) return { exchanges, addresses }
   }
-  return { asked: exchanges, addresses: [] }
+  return { exchanges, addresses: [] }
 }
 
 /** Resolves a name as nslookup does: it queries every candidate, regardless of the responses. */
 export function nslookup(name: string, config: ResolverConfig, send: (query: Query) => DnsResponse): Lookup {
   const exchanges = nslookupCandidates(name, config).flatMap((candidate) => queryBothFamilies(candidate, send))
-  return { asked: exchanges, addresses: addressesIn(exchanges) }
+  return { exchanges, addresses: addressesIn(exchanges) }
 }
 
 const withoutTrailingDot = (name: string): string => (name.endsWith('.') ? name.slice(0, -1) : name)
 
-function formatReply({ query, answer }: DnsExchange): string {
-  if (answer.rcode !== 'NOERROR') return `** server can't find ${withoutTrailingDot(query.name)}: ${answer.rcode}\n`
+function formatReply({ query, response }: DnsExchange): string {
+  if (response.rcode !== 'NOERROR') return `** server can't find ${withoutTrailingDot(query.name)}: ${response.rcode}\n`
   const line: Partial<Record<RecordType, (name: string, data: string) => string>> = {
     A: (name, data) => `Name:\t${name}\nAddress: ${data}\n`,
     AAAA: (name, data) => `Name:\t${name}\nAddress: ${data}\n`,
     CNAME: (name, data) => `${name}\tcanonical name = ${withoutTrailingDot(data)}\n`,
   }
-  return answer.answer.map(({ name, type, data }) => line[type]?.(withoutTrailingDot(name), data) ?? '').join('')
+  return response.answer.map(({ name, type, data }) => line[type]?.(withoutTrailingDot(name), data) ?? '').join('')
 }
 
 /** Formats the output of busybox's nslookup. */
@@ -98,4 +98,4 @@ export const formatNslookup = (server: string, exchanges: readonly DnsExchange[]
   `Server:\t\t${server}\nAddress:\t${server}:53\n\n${exchanges.map((exchange) => `${formatReply(exchange)}\n`).join('')}`
 
 export const nslookupExitCode = (exchanges: readonly DnsExchange[]): number =>
-  exchanges.some(({ answer }) => answer.rcode !== 'NOERROR') ? 1 : 0
+  exchanges.some(({ response }) => response.rcode !== 'NOERROR') ? 1 : 0

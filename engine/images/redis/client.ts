@@ -47,7 +47,7 @@ export const redisCli = replProgram<Invocation>({
     return { ...output, exit: output.stderr ? 1 : 0 }
   },
   prompt: ({ server, port }) => `${server}:${port}> `,
-  hear: (call, line, host) => {
+  evaluate: (call, line, host) => {
     if (/^\s*(?:quit|exit)\s*$/i.test(line)) return [call, { exit: 0 }]
     return [call, line.trim() === '' ? {} : sendCommand(call, line, host)]
   },

@@ -22,8 +22,8 @@ type CommandResult = readonly [RedisState, Reply]
 
 interface Command {
   /** The minimum and maximum number of arguments. */
-  readonly least: number
-  readonly most?: number
+  readonly minArguments: number
+  readonly maxArguments?: number
   readonly run: (state: RedisState, args: readonly string[]) => CommandResult
 }
 
@@ -97,11 +97,15 @@ function deleteKeys(state: RedisState, keys: readonly string[]): CommandResult {
   return [deleted.reduce(without, state), number(deleted.length)]
 }
 
-const popCommand = (at: 0 | -1): Command => ({ least: 1, most: 1, run: listCommand((items) => pop(items, at)) })
+const popCommand = (at: 0 | -1): Command => ({
+  minArguments: 1,
+  maxArguments: 1,
+  run: listCommand((items) => pop(items, at)),
+})
 
 /** BLPOP and BRPOP, whose reply also names the list. */
 const blockingPopCommand = (at: 0 | -1): Command => ({
-  least: 2,
+  minArguments: 2,
   run: (state, args) => {
     const key = args.slice(0, -1).find((name) => isList(state.values[name])) ?? ''
     const [after, reply] = popCommand(at).run(state, [key])
@@ -111,8 +115,8 @@ const blockingPopCommand = (at: 0 | -1): Command => ({
 
 const COMMANDS: Readonly<Record<string, Command>> = {
   APPEND: {
-    least: 2,
-    most: 2,
+    minArguments: 2,
+    maxArguments: 2,
     run: stringCommand((state, key, value, [more = '']) => {
       const whole = value + more
       return [withValue(state, key, whole), number(whole.length)]
@@ -120,48 +124,48 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   BLPOP: blockingPopCommand(0),
   BRPOP: blockingPopCommand(-1),
-  CONFIG: { least: 1, run: configure },
-  DBSIZE: { least: 0, most: 0, run: (state) => [state, number(Object.keys(state.values).length)] },
-  DECR: { least: 1, most: 1, run: (state, [key = '']) => increment(state, key, -1) },
-  DEL: { least: 1, run: deleteKeys },
+  CONFIG: { minArguments: 1, run: configure },
+  DBSIZE: { minArguments: 0, maxArguments: 0, run: (state) => [state, number(Object.keys(state.values).length)] },
+  DECR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, -1) },
+  DEL: { minArguments: 1, run: deleteKeys },
   EXISTS: {
-    least: 1,
+    minArguments: 1,
     run: (state, keys) => [state, number(keys.filter((key) => key in state.values).length)],
   },
-  FLUSHALL: { least: 0, run: (state) => [{ ...state, values: {} }, OK] },
+  FLUSHALL: { minArguments: 0, run: (state) => [{ ...state, values: {} }, OK] },
   GET: {
-    least: 1,
-    most: 1,
+    minArguments: 1,
+    maxArguments: 1,
     run: stringCommand((state, key, value) => [state, key in state.values ? text(value) : NIL]),
   },
-  INCR: { least: 1, most: 1, run: (state, [key = '']) => increment(state, key, 1) },
+  INCR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, 1) },
   KEYS: {
-    least: 1,
-    most: 1,
+    minArguments: 1,
+    maxArguments: 1,
     run: (state, [pattern = '']) => [
       state,
       { is: 'list', items: Object.keys(state.values).filter((key) => matchesPattern(key, pattern)) },
     ],
   },
-  LLEN: { least: 1, most: 1, run: listCommand((items) => [items, number(items.length)]) },
+  LLEN: { minArguments: 1, maxArguments: 1, run: listCommand((items) => [items, number(items.length)]) },
   LPOP: popCommand(0),
-  LPUSH: { least: 2, run: listCommand((items, more) => pushed([...more.toReversed(), ...items])) },
+  LPUSH: { minArguments: 2, run: listCommand((items, more) => pushed([...more.toReversed(), ...items])) },
   LRANGE: {
-    least: 3,
-    most: 3,
+    minArguments: 3,
+    maxArguments: 3,
     run: listCommand((items, [from, last]) => [
       items,
       { is: 'list', items: items.slice(Number(from), sliceEnd(Number(last))) },
     ]),
   },
   PING: {
-    least: 0,
-    most: 1,
+    minArguments: 0,
+    maxArguments: 1,
     run: (state, [message]) => [state, message ? text(message) : { is: 'status', text: 'PONG' }],
   },
   RPOP: popCommand(-1),
-  RPUSH: { least: 2, run: listCommand((items, more) => pushed([...items, ...more])) },
-  SET: { least: 2, run: (state, [key = '', value = '']) => [withValue(state, key, value), OK] },
+  RPUSH: { minArguments: 2, run: listCommand((items, more) => pushed([...items, ...more])) },
+  SET: { minArguments: 2, run: (state, [key = '', value = '']) => [withValue(state, key, value), OK] },
 }
 
 const WORDS = /"([^"]*)"|'([^']*)'|(\S+)/g
@@ -173,8 +177,8 @@ export function executeCommand(state: RedisState, line: string): CommandResult {
   const [name = '', ...args] = [...line.matchAll(WORDS)].map(([, double, single, plain]) => double ?? single ?? plain!)
   const command = COMMANDS[name.toUpperCase()]
   if (!command) return [state, error(`ERR unknown command '${name}', with args beginning with: ${quoted(args)}`)]
-  const { least, most = Number.POSITIVE_INFINITY, run } = command
-  return args.length < least || args.length > most
+  const { minArguments, maxArguments = Number.POSITIVE_INFINITY, run } = command
+  return args.length < minArguments || args.length > maxArguments
     ? [state, error(`ERR wrong number of arguments for '${name.toLowerCase()}' command`)]
     : run(state, args)
 }

@@ -70,7 +70,7 @@ export const redis: Program<RedisState> = { ignoresEnvironment: true, run: step 
 export const redisFollower: Program<string> = httpServer({
   ports: () => [PORT],
   banner: () => banner(PORT, ' (follower of redis-leader:6379)'),
-  answer: (request, host) => {
+  handle: (request, host) => {
     const answer = host.fetch('redis-leader', PORT, request)
     return 'error' in answer ? textResponse('ERR MASTERDOWN Link with MASTER is down\n', 502) : answer
   },

@@ -174,15 +174,15 @@ const HUB = /^(?:docker\.io|mirror\.gcr\.io|public\.ecr\.aws\/docker)\/library\/
 
 interface Repository {
   readonly versions: string
-  readonly made: ImageSource
+  readonly source: ImageSource
 }
 
 function findRepository(repository: string): Repository | undefined {
-  if (Object.hasOwn(VENDOR_IMAGES, repository)) return { versions: ANY_VERSION, made: VENDOR_IMAGES[repository]! }
+  if (Object.hasOwn(VENDOR_IMAGES, repository)) return { versions: ANY_VERSION, source: VENDOR_IMAGES[repository]! }
   const name = HUB.test(repository) ? repository.replace(HUB, '') : ''
   if (!Object.hasOwn(OFFICIAL, name)) return undefined
   const official = name as keyof typeof OFFICIAL_VERSIONS
-  return { versions: OFFICIAL_VERSIONS[official], made: OFFICIAL[official] }
+  return { versions: OFFICIAL_VERSIONS[official], source: OFFICIAL[official] }
 }
 
 /** The Alpine variant has busybox utilities and a third of the size. */
@@ -193,8 +193,8 @@ const alpineVariant = (definition: ImageDefinition): ImageDefinition => ({
   megabytes: definition.megabytes / 3,
 })
 
-function contentOf({ made }: Repository, { version, isAlpine }: ResolvedTag): ImageDefinition {
-  const definition = typeof made === 'function' ? made(version) : made
+function contentOf({ source }: Repository, { version, isAlpine }: ResolvedTag): ImageDefinition {
+  const definition = typeof source === 'function' ? source(version) : source
   return isAlpine ? alpineVariant(definition) : definition
 }
 

@@ -49,8 +49,8 @@ export function runStatements(
 export function parseOptions(
   argv: readonly string[],
   withValue: Readonly<Record<string, string>>,
-): { readonly given: Readonly<Record<string, string>>; readonly rest: readonly string[] } {
-  const given: Record<string, string> = {}
+): { readonly options: Readonly<Record<string, string>>; readonly rest: readonly string[] } {
+  const options: Record<string, string> = {}
   const rest: string[] = []
   for (let at = 1; at < argv.length; at++) {
     const arg = argv[at]!
@@ -59,8 +59,8 @@ export function parseOptions(
     if (name === undefined) {
       if (!arg.startsWith('-')) rest.push(arg)
     } else if (long !== undefined)
-      given[name] = value ?? (Object.values(withValue).includes(name) ? (argv[++at] ?? '') : '')
-    else given[name] = arg.length > 2 ? arg.slice(2) : (argv[++at] ?? '')
+      options[name] = value ?? (Object.values(withValue).includes(name) ? (argv[++at] ?? '') : '')
+    else options[name] = arg.length > 2 ? arg.slice(2) : (argv[++at] ?? '')
   }
-  return { given, rest }
+  return { options, rest }
 }

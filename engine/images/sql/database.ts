@@ -22,7 +22,7 @@ export type SqlError =
 
 export type Result =
   | { readonly columns: readonly string[]; readonly rows: readonly (readonly Value[])[] }
-  | { readonly done: Statement['does']; readonly count: number }
+  | { readonly done: Statement['type']; readonly count: number }
   | { readonly problem: SqlError }
   | { readonly uses: string }
 
@@ -64,13 +64,13 @@ function unknownColumn(table: Table, statement: Statement): string | undefined {
   return named.find((name) => !['*', 'count(*)'].includes(name) && !table.columns.includes(name))
 }
 
-type StatementOf<Does extends Statement['does']> = Extract<Statement, { readonly does: Does }>
+type StatementOf<Does extends Statement['type']> = Extract<Statement, { readonly type: Does }>
 
 function executeSelect(table: Table, { columns, where, orderBy, limit }: StatementOf<'select'>): Result {
   const rows = table.rows.filter((row) => matchesWhere(table, row, where))
   if (columns[0] === 'count(*)') return { columns: ['count(*)'], rows: [[String(rows.length)]] }
   const at = table.columns.indexOf(orderBy?.column ?? '')
-  const direction = orderBy?.isFalling ? -1 : 1
+  const direction = orderBy?.isDescending ? -1 : 1
   const sorted = at < 0 ? rows : rows.toSorted((one, other) => direction * (compareValues(one[at]!, other[at]!) || 0))
   const projected = columns.flatMap((name) => (name === '*' ? table.columns : [name]))
   const indexes = projected.map((name) => table.columns.indexOf(name))
@@ -81,8 +81,8 @@ function executeSelect(table: Table, { columns, where, orderBy, limit }: Stateme
 function executeOnTable(table: Table, statement: Statement): readonly [Table, Result] {
   const missing = unknownColumn(table, statement)
   if (missing !== undefined) return [table, { problem: { what: 'unknown column', name: missing } }]
-  if (statement.does === 'select') return [table, executeSelect(table, statement)]
-  if (statement.does === 'insert') {
+  if (statement.type === 'select') return [table, executeSelect(table, statement)]
+  if (statement.type === 'insert') {
     const columns = statement.columns.length > 0 ? statement.columns : table.columns
     if (statement.rows.some(({ length }) => length !== columns.length))
       return [table, { problem: { what: 'wrong count' } }]
@@ -94,8 +94,8 @@ function executeOnTable(table: Table, statement: Statement): readonly [Table, Re
   }
   const { where } = statement as StatementOf<'update' | 'delete'>
   const count = table.rows.filter((row) => matchesWhere(table, row, where)).length
-  const result: Result = { done: statement.does, count }
-  if (statement.does === 'delete')
+  const result: Result = { done: statement.type, count }
+  if (statement.type === 'delete')
     return [{ ...table, rows: table.rows.filter((row) => !matchesWhere(table, row, where)) }, result]
   const { changes } = statement as StatementOf<'update'>
   const valueAt = (name: string, old: Value) => {
@@ -112,13 +112,13 @@ function executeDatabaseStatement(
   databases: Databases,
   statement: StatementOf<'create database' | 'drop database'>,
 ): Execution {
-  const { does, name, isLenient } = statement
+  const { type, name, isLenient } = statement
   const exists = Object.hasOwn(databases, name)
-  const isConflict = exists === (does === 'create database')
-  if (isConflict && isLenient) return [databases, { done: does, count: 0 }]
+  const isConflict = exists === (type === 'create database')
+  if (isConflict && isLenient) return [databases, { done: type, count: 0 }]
   if (isConflict) return [databases, { problem: { what: exists ? 'database exists' : 'unknown database', name } }]
   const { [name]: _gone, ...others } = databases
-  return [does === 'create database' ? { ...databases, [name]: {} } : others, { done: does, count: Number(!exists) }]
+  return [type === 'create database' ? { ...databases, [name]: {} } : others, { done: type, count: Number(!exists) }]
 }
 
 function executeTableStatement(
@@ -126,22 +126,22 @@ function executeTableStatement(
   currentDatabase: string,
   statement: Statement & { readonly name: string },
 ): Execution {
-  const { does, name } = statement
+  const { type, name } = statement
   const tables = databases[currentDatabase]!
   const table = Object.hasOwn(tables, name) ? tables[name] : undefined
   const withTables = (next: Databases[string]): Databases => ({ ...databases, [currentDatabase]: next })
-  if (does === 'create table') {
+  if (type === 'create table') {
     if (table && !statement.isLenient) return [databases, { problem: { what: 'table exists', name } }]
     const created = table ? tables : { ...tables, [name]: { columns: statement.columns, rows: [] } }
-    return [withTables(created), { done: does, count: 0 }]
+    return [withTables(created), { done: type, count: 0 }]
   }
   if (!table) {
-    const isIgnored = does === 'drop table' && statement.isLenient
-    return [databases, isIgnored ? { done: does, count: 0 } : { problem: { what: 'unknown table', name } }]
+    const isIgnored = type === 'drop table' && statement.isLenient
+    return [databases, isIgnored ? { done: type, count: 0 } : { problem: { what: 'unknown table', name } }]
   }
-  if (does === 'drop table') {
+  if (type === 'drop table') {
     const { [name]: _gone, ...others } = tables
-    return [withTables(others), { done: does, count: 0 }]
+    return [withTables(others), { done: type, count: 0 }]
   }
   const [next, result] = executeOnTable(table, statement)
   return [next === table ? databases : withTables({ ...tables, [name]: next }), result]
@@ -159,18 +159,18 @@ export function executeStatement(
   statement: Statement | undefined,
 ): Execution {
   if (!statement) return [databases, { problem: { what: 'not understood' } }]
-  if (statement.does === 'show databases') return [databases, nameList('Database', Object.keys(databases))]
-  if (statement.does === 'create database' || statement.does === 'drop database')
+  if (statement.type === 'show databases') return [databases, nameList('Database', Object.keys(databases))]
+  if (statement.type === 'create database' || statement.type === 'drop database')
     return executeDatabaseStatement(databases, statement)
-  if (statement.does === 'say') return [databases, { columns: statement.titles, rows: [statement.values] }]
-  if (statement.does === 'use')
+  if (statement.type === 'say') return [databases, { columns: statement.titles, rows: [statement.values] }]
+  if (statement.type === 'use')
     return Object.hasOwn(databases, statement.name)
       ? [databases, { uses: statement.name }]
       : [databases, { problem: { what: 'unknown database', name: statement.name } }]
   const [name = '', other] = 'name' in statement ? statement.name.split('.').reverse() : []
   const target = other ?? currentDatabase
   if (!Object.hasOwn(databases, target)) return [databases, { problem: { what: 'no database' } }]
-  return statement.does === 'show tables'
+  return statement.type === 'show tables'
     ? [databases, nameList(`Tables_in_${currentDatabase}`, Object.keys(databases[currentDatabase]!))]
     : executeTableStatement(databases, target, { ...statement, name })
 }

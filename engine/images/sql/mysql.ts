@@ -22,17 +22,17 @@ const SHORT_OPTIONS = { u: 'user', h: 'host', P: 'port', D: 'database', e: 'exec
 /** A bare `-p` would prompt for a password. Hidden input is not supported, so it is ignored. */
 function connectionOf(host: ProgramHost): Connection & { readonly execute?: string } {
   const secret = host.argv.find((arg) => /^-p./.test(arg))?.slice(2)
-  const { given, rest } = parseOptions(
+  const { options, rest } = parseOptions(
     host.argv.filter((arg) => !/^-p/.test(arg)),
     SHORT_OPTIONS,
   )
   return {
-    server: given.host ?? '127.0.0.1',
-    port: Number(given.port ?? 3306),
-    user: given.user ?? 'root',
-    password: secret ?? given.password ?? getEnv(host, 'MYSQL_PWD') ?? '',
-    database: given.database ?? rest[0] ?? '',
-    ...(given.execute !== undefined && { execute: given.execute }),
+    server: options.host ?? '127.0.0.1',
+    port: Number(options.port ?? 3306),
+    user: options.user ?? 'root',
+    password: secret ?? options.password ?? getEnv(host, 'MYSQL_PWD') ?? '',
+    database: options.database ?? rest[0] ?? '',
+    ...(options.execute !== undefined && { execute: options.execute }),
   }
 }
 
@@ -137,12 +137,12 @@ export const mysql = replProgram<ClientSession>({
     const warning = host.argv.some((arg) => /^-p./.test(arg)) ? WARNING : ''
     const [, connected] = runSql(caller, caller.database ? `use ${caller.database}` : 'select 1', host, 'frames')
     if (connected.stderr) return { stderr: warning + connected.stderr, exit: 1 }
-    if (execute === undefined) return { state: { caller, pending: '' }, says: warning + WELCOME }
+    if (execute === undefined) return { state: { caller, pending: '' }, output: warning + WELCOME }
     const [, output] = runSql(caller, execute, host, host.isAtTerminal ? 'frames' : 'plain')
     return { ...output, stderr: warning + (output.stderr ?? ''), exit: output.stderr ? 1 : 0 }
   },
   prompt: ({ pending }) => (pending === '' ? 'mysql> ' : '    -> '),
-  hear: ({ caller, pending }, line, host) => {
+  evaluate: ({ caller, pending }, line, host) => {
     const sql = `${pending}${line}\n`
     const rest = { caller, pending: '' }
     if (QUIT.test(sql)) return [rest, { ...(host.isAtTerminal && { stdout: 'Bye\n' }), exit: 0 }]

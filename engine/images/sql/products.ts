@@ -20,7 +20,7 @@ export const MYSQL: Product = {
     'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
     'MARIADB_RANDOM_ROOT_PASSWORD',
   ],
-  complains: `[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified
+  errorPrefix: `[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified
     You need to specify one of the following as an environment variable:
     - MYSQL_ROOT_PASSWORD
     - MYSQL_ALLOW_EMPTY_PASSWORD
@@ -37,7 +37,7 @@ export const POSTGRES: Product = {
   directory: '/var/lib/postgresql/data',
   ready: 'LOG:  database system is ready to accept connections',
   needs: ['POSTGRES_PASSWORD', 'POSTGRES_PASSWORD_FILE', 'POSTGRES_HOST_AUTH_METHOD'],
-  complains: `Error: Database is uninitialized and superuser password is not specified.
+  errorPrefix: `Error: Database is uninitialized and superuser password is not specified.
        You must specify POSTGRES_PASSWORD to a non-empty value for the
        superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".
 `,

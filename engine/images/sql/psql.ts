@@ -20,17 +20,17 @@ import type { Result, SqlError } from './database.ts'
 const SHORT_OPTIONS = { U: 'username', h: 'host', p: 'port', d: 'dbname', c: 'command' }
 
 function connectionOf(host: ProgramHost): Connection & { readonly command?: string } {
-  const { given, rest } = parseOptions(host.argv, SHORT_OPTIONS)
+  const { options, rest } = parseOptions(host.argv, SHORT_OPTIONS)
   const env = (name: string) => getEnv(host, name)
-  const user = given.username ?? rest[1] ?? env('PGUSER') ?? (host.user.uid === 0 ? 'root' : 'postgres')
+  const user = options.username ?? rest[1] ?? env('PGUSER') ?? (host.user.uid === 0 ? 'root' : 'postgres')
   return {
-    server: given.host ?? env('PGHOST') ?? LOCAL,
-    port: Number(given.port ?? env('PGPORT') ?? 5432),
+    server: options.host ?? env('PGHOST') ?? LOCAL,
+    port: Number(options.port ?? env('PGPORT') ?? 5432),
     user,
     // Local connections need no password.
-    password: env('PGPASSWORD') ?? (given.host ? '' : (env('POSTGRES_PASSWORD') ?? '')),
-    database: given.dbname ?? rest[0] ?? env('PGDATABASE') ?? user,
-    ...(given.command !== undefined && { command: given.command }),
+    password: env('PGPASSWORD') ?? (options.host ? '' : (env('POSTGRES_PASSWORD') ?? '')),
+    database: options.dbname ?? rest[0] ?? env('PGDATABASE') ?? user,
+    ...(options.command !== undefined && { command: options.command }),
   }
 }
 
@@ -168,12 +168,13 @@ export const psql = replProgram<ClientSession>({
     const { command, ...caller } = connectionOf(host)
     const [, connected] = runSql(caller, 'show tables', host)
     if (connected.stderr) return { ...connected, stdout: '' }
-    if (command === undefined) return { state: { caller, pending: '' }, says: 'psql (17.6)\nType "help" for help.\n\n' }
+    if (command === undefined)
+      return { state: { caller, pending: '' }, output: 'psql (17.6)\nType "help" for help.\n\n' }
     const [, output] = runSql(caller, command, host)
     return { ...output, exit: output.stderr ? 1 : 0 }
   },
   prompt: ({ caller: { database }, pending }) => `${database}${pending === '' ? '=' : '-'}# `,
-  hear: ({ caller, pending }, line, host) => {
+  evaluate: ({ caller, pending }, line, host) => {
     const sql = `${pending}${line}\n`
     if (/^\s*(?:exit|quit|\\q)\s*;?\s*$/i.test(sql)) return [{ caller, pending: '' }, { exit: 0 }]
     if (sql.trim() !== '' && !/;\s*$/.test(sql) && !sql.startsWith('\\')) return [{ caller, pending: sql }, {}]

@@ -27,7 +27,7 @@ export interface Product {
   readonly ready: string
   /** The first start requires one of these environment variables to configure authentication. */
   readonly needs: readonly string[]
-  readonly complains: string
+  readonly errorPrefix: string
   /** The environment variables for the initial database, its owner and the password. */
   readonly names: { readonly database: string; readonly user: string; readonly password: string }
   readonly databases: readonly string[]
@@ -69,10 +69,10 @@ function loadOrInitialize(product: Product, host: ProgramHost): ServerState | un
 }
 
 function start(product: Product, host: ProgramHost): readonly [ServerState | null, ProgramOutput] {
-  const { port, ready, complains } = product
+  const { port, ready, errorPrefix } = product
   if (host.isListening(port)) return [null, { stderr: `port ${port} is in use\n`, exit: 1 }]
   const state = loadOrInitialize(product, host)
-  return state ? [state, { listens: [port], stdout: `${ready}\n` }] : [null, { stderr: complains, exit: 1 }]
+  return state ? [state, { listens: [port], stdout: `${ready}\n` }] : [null, { stderr: errorPrefix, exit: 1 }]
 }
 
 const READ_ONLY: Result = { problem: { what: 'read only' } }

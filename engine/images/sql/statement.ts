@@ -14,41 +14,41 @@ export interface Condition {
 }
 
 export type Statement =
-  | { readonly does: 'create database' | 'drop database'; readonly name: string; readonly isLenient: boolean }
-  | { readonly does: 'use'; readonly name: string }
-  | { readonly does: 'show databases' }
-  | { readonly does: 'show tables' }
+  | { readonly type: 'create database' | 'drop database'; readonly name: string; readonly isLenient: boolean }
+  | { readonly type: 'use'; readonly name: string }
+  | { readonly type: 'show databases' }
+  | { readonly type: 'show tables' }
   | {
-      readonly does: 'create table'
+      readonly type: 'create table'
       readonly name: string
       readonly columns: readonly string[]
       readonly isLenient: boolean
     }
-  | { readonly does: 'drop table'; readonly name: string; readonly isLenient: boolean }
+  | { readonly type: 'drop table'; readonly name: string; readonly isLenient: boolean }
   | {
-      readonly does: 'insert'
+      readonly type: 'insert'
       readonly name: string
       readonly columns: readonly string[]
       readonly rows: readonly (readonly Value[])[]
     }
   | {
-      readonly does: 'select'
+      readonly type: 'select'
       readonly name: string
       /** `*`, `count(*)`, or columns. */
       readonly columns: readonly string[]
       readonly where: readonly Condition[]
-      readonly orderBy?: { readonly column: string; readonly isFalling: boolean }
+      readonly orderBy?: { readonly column: string; readonly isDescending: boolean }
       readonly limit?: number
     }
   /** `select 1` */
-  | { readonly does: 'say'; readonly titles: readonly string[]; readonly values: readonly Value[] }
+  | { readonly type: 'say'; readonly titles: readonly string[]; readonly values: readonly Value[] }
   | {
-      readonly does: 'update'
+      readonly type: 'update'
       readonly name: string
       readonly changes: readonly Condition[]
       readonly where: readonly Condition[]
     }
-  | { readonly does: 'delete'; readonly name: string; readonly where: readonly Condition[] }
+  | { readonly type: 'delete'; readonly name: string; readonly where: readonly Condition[] }
 
 /** Thrown on a syntax error and caught in this file. */
 const SYNTAX_ERROR = { isLost: true } as const
@@ -152,30 +152,30 @@ function parseSelect(parser: Parser): Statement {
   const isTable = parser.tokens.slice(parser.at).some(({ is, text }) => is === 'word' && /^from$/i.test(text))
   if (!isTable) {
     const items = parseList(parser, (one) => [one.tokens[one.at]?.text ?? '', parseValue(one)] as const)
-    return { does: 'say', titles: items.map(([title]) => title), values: items.map(([, value]) => value) }
+    return { type: 'say', titles: items.map(([title]) => title), values: items.map(([, value]) => value) }
   }
   const columns = parseList(parser, parseSelectItem)
   expect(parser, 'from')
-  const found = { does: 'select', columns, name: parseTableName(parser), where: parseWhere(parser) } as const
+  const found = { type: 'select', columns, name: parseTableName(parser), where: parseWhere(parser) } as const
   const column = accept(parser, 'order by') ? parseName(parser) : undefined
-  const isFalling = accept(parser, 'desc') || (accept(parser, 'asc') && false)
+  const isDescending = accept(parser, 'desc') || (accept(parser, 'asc') && false)
   const limit = accept(parser, 'limit') ? Number(parseValue(parser)) : undefined
-  return { ...found, ...(column && { orderBy: { column, isFalling } }), ...(limit !== undefined && { limit }) }
+  return { ...found, ...(column && { orderBy: { column, isDescending } }), ...(limit !== undefined && { limit }) }
 }
 
 const STATEMENT_PARSERS: readonly (readonly [words: string, read: (parser: Parser) => Statement])[] = [
   [
     'create database',
-    (parser) => ({ does: 'create database', isLenient: accept(parser, 'if not exists'), name: parseName(parser) }),
+    (parser) => ({ type: 'create database', isLenient: accept(parser, 'if not exists'), name: parseName(parser) }),
   ],
   [
     'drop database',
-    (parser) => ({ does: 'drop database', isLenient: accept(parser, 'if exists'), name: parseName(parser) }),
+    (parser) => ({ type: 'drop database', isLenient: accept(parser, 'if exists'), name: parseName(parser) }),
   ],
   [
     'create table',
     (parser) => ({
-      does: 'create table',
+      type: 'create table',
       isLenient: accept(parser, 'if not exists'),
       name: parseTableName(parser),
       columns: parseParenthesized(parser, parseColumnDefinition),
@@ -183,18 +183,18 @@ const STATEMENT_PARSERS: readonly (readonly [words: string, read: (parser: Parse
   ],
   [
     'drop table',
-    (parser) => ({ does: 'drop table', isLenient: accept(parser, 'if exists'), name: parseTableName(parser) }),
+    (parser) => ({ type: 'drop table', isLenient: accept(parser, 'if exists'), name: parseTableName(parser) }),
   ],
-  ['use', (parser) => ({ does: 'use', name: parseName(parser) })],
-  ['show databases', () => ({ does: 'show databases' })],
-  ['show tables', () => ({ does: 'show tables' })],
+  ['use', (parser) => ({ type: 'use', name: parseName(parser) })],
+  ['show databases', () => ({ type: 'show databases' })],
+  ['show tables', () => ({ type: 'show tables' })],
   [
     'insert into',
     (parser) => {
       const name = parseTableName(parser)
       const columns = parser.tokens[parser.at]?.text === '(' ? parseParenthesized(parser, parseName) : []
       expect(parser, 'values')
-      return { does: 'insert', name, columns, rows: parseList(parser, (row) => parseParenthesized(row, parseValue)) }
+      return { type: 'insert', name, columns, rows: parseList(parser, (row) => parseParenthesized(row, parseValue)) }
     },
   ],
   ['select', parseSelect],
@@ -203,10 +203,10 @@ const STATEMENT_PARSERS: readonly (readonly [words: string, read: (parser: Parse
     (parser) => {
       const name = parseTableName(parser)
       expect(parser, 'set')
-      return { does: 'update', name, changes: parseList(parser, parseCondition), where: parseWhere(parser) }
+      return { type: 'update', name, changes: parseList(parser, parseCondition), where: parseWhere(parser) }
     },
   ],
-  ['delete from', (parser) => ({ does: 'delete', name: parseTableName(parser), where: parseWhere(parser) })],
+  ['delete from', (parser) => ({ type: 'delete', name: parseTableName(parser), where: parseWhere(parser) })],
 ]
 
 /** Returns undefined for invalid or unsupported SQL. */

@@ -34,6 +34,6 @@ export const annotateCommand = buildMetadataCommand({
   exampleFile: 'rsrc',
   parse,
   taken: validateNoOverwrites,
-  deed: () => 'annotated',
+  describeOutcome: () => 'annotated',
   sharesPrinter: true,
 })

@@ -26,8 +26,8 @@ const FORMATS = ['json', 'kyaml', 'name', 'wide', 'yaml']
 
 function matchesFilters({ flags }: Invocation, resource: Resource): boolean {
   if (resource.verbs.length === 0) return false
-  if (flags.given('api-group') && flags.text('api-group') !== resource.group) return false
-  if (flags.given('namespaced') && flags.on('namespaced') !== resource.namespaced) return false
+  if (flags.isSet('api-group') && flags.text('api-group') !== resource.group) return false
+  if (flags.isSet('namespaced') && flags.on('namespaced') !== resource.namespaced) return false
   return (
     flags.list('verbs').every((verb) => resource.verbs.includes(verb)) &&
     flags.list('categories').every((category) => resource.categories.includes(category))

@@ -371,13 +371,13 @@ function applyAll(invocation: Invocation, state: ApplyState): CommandResult {
   })
   if (isKubectlError(plan)) return plan
   if (plan.is !== 'targets') return kubectlError('no objects passed to apply')
-  const errors: KubectlError[] = state.done > 0 || state.until ? [...state.refusals] : [...plan.refusals]
+  const errors: KubectlError[] = state.done > 0 || state.until ? [...state.refusals] : [...plan.errors]
   if (errors.length === 0 && plan.targets.length === 0) return kubectlError('no objects passed to apply')
   const prepared = prepareTargets(invocation, plan.targets, dryRun)
   if (isKubectlError(prepared)) return prepared
   const { targets, applySet } = prepared
   const serverSide = flags.on('server-side')
-  const manager = serverSide && !flags.given('field-manager') ? { fieldManager: 'kubectl' } : managerOf(flags)
+  const manager = serverSide && !flags.isSet('field-manager') ? { fieldManager: 'kubectl' } : managerOf(flags)
   const query = { ...(dryRun === 'server' && { dryRun: 'All' }), ...manager, fieldValidation }
   const printers = new Map<string, Printer | KubectlError>()
   const options = { invocation, dryRun, query }
@@ -399,7 +399,7 @@ function applyAll(invocation: Invocation, state: ApplyState): CommandResult {
       namespaces: [...new Set([...visited.namespaces, ...nonEmptyStrings(target.namespace)])],
     }
   }
-  if (errors.length > 0 || !flags.on('prune')) return combineErrors(aggregateReadErrors(errors, plan.refusals.length))
+  if (errors.length > 0 || !flags.on('prune')) return combineErrors(aggregateReadErrors(errors, plan.errors.length))
   return applySet ? pruneApplySet(invocation, applySet, visited.uids, dryRun) : prune(invocation, dryRun, visited)
 }
 
@@ -464,7 +464,7 @@ export const applyCommand: Command = {
     cascade: {
       kind: 'string',
       default: 'background',
-      alone: 'background',
+      noOptDefault: 'background',
       help: 'Cascading deletion policy for dependents: background, orphan or foreground.',
     },
     ...mutationFlags('kubectl-client-side-apply'),

@@ -36,7 +36,7 @@ function run(invocation: Invocation): CommandResult {
   if (timeoutError) return timeoutError
   const found = findObjects(session, { args: [args.join('/')], defaultType: 'pods' })
   if (isKubectlError(found)) return found
-  if (found.refusals[0]) return found.refusals[0]
+  if (found.errors[0]) return found.errors[0]
   const choice = podForObject(session, found.targets[0]!.object, namespaceOf(session), false)
   if (isKubectlError(choice)) return choice
   const { pod } = choice

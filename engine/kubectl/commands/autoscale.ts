@@ -68,7 +68,7 @@ function buildHpa({ flags, session }: Invocation, target: Target, metrics: reado
     kind: 'HorizontalPodAutoscaler',
     metadata: {
       name: flags.text('name') || target.name,
-      ...(flags.given('namespace') && { namespace: namespaceOf(session) }),
+      ...(flags.isSet('namespace') && { namespace: namespaceOf(session) }),
     },
     spec: {
       scaleTargetRef: { kind: target.resource.kind, name: target.name, apiVersion: groupVersion(target.resource) },
@@ -156,7 +156,7 @@ function run(invocation: Invocation): CommandResult {
   const errors = found.targets
     .map((target) => autoscaleOne(invocation, target, metrics, dryRun))
     .filter((error) => error !== undefined)
-  return combineErrors([...found.refusals, ...errors])
+  return combineErrors([...found.errors, ...errors])
 }
 
 export const autoscaleCommand: Command = {

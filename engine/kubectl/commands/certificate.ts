@@ -79,8 +79,8 @@ function run(invocation: Invocation, decision: Decision): CommandResult {
   const found = findObjects(session, { args, defaultType: 'certificatesigningrequests', ...files, latest: true })
   if (isKubectlError(found)) return found
   const errors = found.targets.flatMap((target) => modifyCertificateCondition(invocation, target, decision) ?? [])
-  if (found.targets.length === 0 && found.refusals.length === 0) writeStdout(session, 'No resources found\n')
-  return combineErrors([...found.refusals, ...errors])
+  if (found.targets.length === 0 && found.errors.length === 0) writeStdout(session, 'No resources found\n')
+  return combineErrors([...found.errors, ...errors])
 }
 
 const commandFor = (decision: Decision, short: string): Command => ({

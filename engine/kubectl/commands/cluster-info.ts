@@ -48,7 +48,7 @@ function showServices(invocation: Invocation): KubectlError | undefined {
     },
   )
   if (isKubectlError(found)) return found
-  if (found.refusals[0]) return found.refusals[0]
+  if (found.errors[0]) return found.errors[0]
   writeStdout(session, `Kubernetes control plane is running at ${connection.server}\n`)
   for (const { object } of found.targets)
     writeStdout(

@@ -25,7 +25,7 @@ export function resolveNodes(
       ? findObjects(session, { args: [arg], typeIsKnown: true, labelSelector: selector, limit: DEFAULT_CHUNK_SIZE })
       : findObjects(session, { args: [arg], defaultType: 'nodes' })
     if (isKubectlError(found)) return found
-    if (found.refusals[0]) return found.refusals[0]
+    if (found.errors[0]) return found.errors[0]
     targets.push(...found.targets)
   }
   return targets

@@ -102,9 +102,9 @@ function download(invocation: Invocation, source: FileSpec, target: FileSpec): C
   if (source.path === '') return kubectlError('filepath can not be empty')
   const path = cleanPath(source.path)
   // For downloads, upstream sends all messages to standard output.
-  const captured: Session = { ...session, said: emptyOutput() }
+  const captured: Session = { ...session, output: emptyOutput() }
   const result = execInContainer({ ...invocation, session: captured }, source, ['tar', 'cf', '-', source.path])
-  writeStdout(session, captured.said.err)
+  writeStdout(session, captured.output.err)
   if (isKubectlError(result)) return result
   writeStdout(session, result.err)
   const isFolder = listFiles(session.client, target.path) !== undefined

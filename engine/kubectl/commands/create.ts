@@ -75,7 +75,7 @@ function run(invocation: Invocation): CommandResult {
   if (isKubectlError(plan)) return plan
   if (plan.is !== 'targets') return kubectlError('no objects passed to create')
   const query = { ...(dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags), fieldValidation }
-  const errors: KubectlError[] = [...plan.refusals]
+  const errors: KubectlError[] = [...plan.errors]
   for (const target of plan.targets) {
     const object =
       dryRun === 'client'

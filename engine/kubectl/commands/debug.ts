@@ -64,7 +64,7 @@ function validateOptions(
   commandArgs: readonly string[],
 ): KubectlError | undefined {
   const { flags, session } = invocation
-  if (flags.given('attach') && flags.on('attach') && !flags.text('image') && !flags.text('container'))
+  if (flags.isSet('attach') && flags.on('attach') && !flags.text('image') && !flags.text('container'))
     return kubectlError('you must specify --container or create a new container using --image in order to attach.')
   const error = validateCopyFlags(invocation, commandArgs) ?? validateImageFlags(invocation, names)
   if (error) return error
@@ -136,7 +136,7 @@ const newContainer = (options: DebugOptions, name: string): JsonObject =>
 
 /** Attaches to the new container if --attach or --stdin requests it. */
 function attachTo({ flags, session }: Invocation, name: string, container: string, isEphemeral = false): CommandResult {
-  const attaches = flags.given('attach') ? flags.on('attach') : flags.on('stdin')
+  const attaches = flags.isSet('attach') ? flags.on('attach') : flags.on('stdin')
   if (!attaches) return undefined
   const attachment: Attachment = {
     namespace: namespaceOf(session),
@@ -256,7 +256,7 @@ function debugByCopy(options: DebugOptions, { name: original, object }: Target):
       ...spec,
       containers: withImages(objectsIn(spec.containers), flags.list('set-image')),
       ...(flags.on('same-node') && nodeName && { nodeName }),
-      ...(flags.given('share-processes') && { shareProcessNamespace: flags.on('share-processes') }),
+      ...(flags.isSet('share-processes') && { shareProcessNamespace: flags.on('share-processes') }),
     },
   })
   if (isKubectlError(copy)) return copy
@@ -316,7 +316,7 @@ function run(invocation: Invocation): CommandResult {
   const found = findObjects(session, { args: names, defaultType: 'pods', filenames: flags.list('filename') })
   if (isKubectlError(found)) return found
   const [target] = found.targets
-  if (found.refusals[0] || !target) return found.refusals[0]
+  if (found.errors[0] || !target) return found.errors[0]
   const options: DebugOptions = { invocation, words: commandArgs, custom }
   const { kind } = target.resource
   if (kind === 'Node') return debugNode(options, target)

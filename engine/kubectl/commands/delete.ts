@@ -200,8 +200,8 @@ function run(invocation: Invocation): CommandResult {
 /** With -i, resolves and lists all objects before deleting any. */
 function confirmAndDelete(invocation: Invocation, plan: TargetPlan, dryRun: DryRun): CommandResult {
   const targets: Target[] = []
-  const refusals = visitObjects(invocation.session, plan, { local: true }, (target) => void targets.push(target))
-  const found: TargetPlan = { is: 'targets', targets, refusals, single: targets.length === 1, fromFiles: true }
+  const errors = visitObjects(invocation.session, plan, { local: true }, (target) => void targets.push(target))
+  const found: TargetPlan = { is: 'targets', targets, errors, single: targets.length === 1, fromFiles: true }
   if (targets.length === 0) return deleteAll(invocation, found, dryRun)
   const names = targets.map((target) => `${kindText(target)}/${target.name}\n`).join('')
   writeStdout(
@@ -214,7 +214,7 @@ function confirmAndDelete(invocation: Invocation, plan: TargetPlan, dryRun: DryR
 function deleteAll(invocation: Invocation, plan: TargetPlan, dryRun: DryRun): CommandResult {
   const { flags, session } = invocation
   const awaited: PendingDeletion[] = []
-  const refusals = visitObjects(session, plan, { local: true }, (target) => {
+  const errors = visitObjects(session, plan, { local: true }, (target) => {
     const answer = deleteOne(invocation, target, dryRun)
     const missing = isKubectlError(answer) && flags.on('ignore-not-found') && isNotFound(answer)
     if (isKubectlError(answer) && !missing) return answer
@@ -222,7 +222,7 @@ function deleteAll(invocation: Invocation, plan: TargetPlan, dryRun: DryRun): Co
     if (!missing) printDeleted(invocation, target, dryRun)
     return undefined
   })
-  if (refusals.length > 0) return combineErrors(refusals)
+  if (errors.length > 0) return combineErrors(errors)
   if (awaited.length === 0) {
     writeStdout(session, 'No resources found\n')
     return undefined
@@ -244,7 +244,7 @@ export const deleteCommand: Command = {
     cascade: {
       kind: 'string',
       default: 'background',
-      alone: 'background',
+      noOptDefault: 'background',
       help: 'Cascading deletion policy for dependents: background, orphan or foreground.',
     },
     ...DRY_RUN_FLAG,

@@ -51,7 +51,7 @@ function describeOne(invocation: Invocation, target: Target, isSingle: boolean):
     session,
     object: { apiVersion: target.object.apiVersion ?? 'v1', kind: target.resource.kind, ...object } as JsonObject,
     nowUnix: session.client.nowUnix,
-    showEvents: flags.given('show-events') ? flags.on('show-events') : isSingle,
+    showEvents: flags.isSet('show-events') ? flags.on('show-events') : isSingle,
     chunk: chunkSizeOf(invocation),
   })
   return isKubectlError(text) ? text : alignColumns(text)
@@ -59,7 +59,7 @@ function describeOne(invocation: Invocation, target: Target, isSingle: boolean):
 
 function printAll(
   invocation: Invocation,
-  { targets, refusals }: Pick<FoundObjects, 'targets' | 'refusals'>,
+  { targets, errors: refusals }: Pick<FoundObjects, 'targets' | 'errors'>,
 ): CommandResult {
   const { session } = invocation
   const errors: KubectlError[] = [...refusals]
@@ -124,7 +124,7 @@ function run(invocation: Invocation): CommandResult {
     limit: chunkSizeOf(invocation),
   })
   if (isKubectlError(found)) return found
-  const [first] = found.refusals
+  const [first] = found.errors
   if (first && isNotFound(first) && args.length === 2 && found.targets.length === 0)
     return describeMatchingResources(invocation, first)
   return printAll(invocation, found)

@@ -51,7 +51,7 @@ function merged(
   isLocked: boolean,
 ): JsonObject | KubectlError {
   const own = flags.text('field-manager')
-  const manager = flags.on('server-side') && !flags.given('field-manager') ? 'kubectl' : own
+  const manager = flags.on('server-side') && !flags.isSet('field-manager') ? 'kubectl' : own
   const query = { dryRun: 'All', fieldManager: manager }
   if (flags.on('server-side')) {
     const force = String(flags.on('force-conflicts'))
@@ -171,7 +171,7 @@ function runExternalDiff(
     for (const [index, text] of [before, after].entries())
       client.files.write(`${directories[index]}/${fileName(target)}`, text)
   const plain = options.filter((option) => /^[a-zA-Z0-9=-]+$/.test(option))
-  return { goesOn: { name, directories }, lookAgainAfter: 1000, runs: [name, ...plain, ...directories] }
+  return { progress: { name, directories }, lookAgainAfter: 1000, runs: [name, ...plain, ...directories] }
 }
 
 function follow({ session }: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
@@ -238,8 +238,8 @@ function run(invocation: Invocation): CommandResult {
     labelSelector: flags.text('selector'),
   })
   if (isKubectlError(plan)) return plan
-  const { targets, refusals } = plan.is === 'targets' ? plan : { targets: [], refusals: [] }
-  const readError = combineErrors(refusals)
+  const { targets, errors } = plan.is === 'targets' ? plan : { targets: [], errors: [] }
+  const readError = combineErrors(errors)
   const { differences, uids, refusal = readError } = appliedDifferences(invocation, readError ? [] : targets)
   const pruned = flags.on('prune') ? prunedDifferences(invocation, targets, uids) : []
   return refusal ?? printDiffs(invocation, [...differences, ...pruned])

@@ -17,7 +17,7 @@ const textAt = (object: JsonObject, ...path: string[]): string => {
 
 /** Whether a Pod is evicted (`go`), with any warning or error. */
 interface PodDeleteStatus {
-  readonly go: boolean
+  readonly shouldDelete: boolean
   readonly warning?: string
   readonly error?: string
 }
@@ -43,30 +43,34 @@ function daemonSetFilter({ flags, session }: Invocation, pod: JsonObject, owner:
     accept: ACCEPT_TYPED,
   })
   if (isKubectlError(daemonSet)) {
-    if (isNotFound(daemonSet) && flags.on('force')) return { go: true, warning: messageOf(daemonSet) }
-    return { go: false, error: messageOf(daemonSet) }
+    if (isNotFound(daemonSet) && flags.on('force')) return { shouldDelete: true, warning: messageOf(daemonSet) }
+    return { shouldDelete: false, error: messageOf(daemonSet) }
   }
   return flags.on('ignore-daemonsets')
-    ? { go: false, warning: 'ignoring DaemonSet-managed Pods' }
-    : { go: false, error: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' }
+    ? { shouldDelete: false, warning: 'ignoring DaemonSet-managed Pods' }
+    : { shouldDelete: false, error: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' }
 }
 
 /** Runs the filters in order: deleted, DaemonSet, mirror Pod, local storage, unreplicated. */
 function filterPod(invocation: Invocation, pod: JsonObject): PodDeleteStatus {
   const { flags } = invocation
   const deleted = jsonAtPath(pod, 'metadata', 'deletionTimestamp') !== undefined
-  if (deleted && flags.number('skip-wait-for-delete-timeout') > 0) return { go: false }
+  if (deleted && flags.number('skip-wait-for-delete-timeout') > 0) return { shouldDelete: false }
   const owner = controllerOf(pod)
   if (owner?.kind === 'DaemonSet' && !isFinished(pod)) return daemonSetFilter(invocation, pod, owner)
-  if (jsonAtPath(pod, 'metadata', 'annotations', 'kubernetes.io/config.mirror') !== undefined) return { go: false }
+  if (jsonAtPath(pod, 'metadata', 'annotations', 'kubernetes.io/config.mirror') !== undefined)
+    return { shouldDelete: false }
   const local = hasEmptyDir(pod) && !isFinished(pod)
   if (local && !flags.on('delete-emptydir-data'))
-    return { go: false, error: `cannot delete ${LOCAL_STORAGE_PODS} (use --delete-emptydir-data to override)` }
+    return {
+      shouldDelete: false,
+      error: `cannot delete ${LOCAL_STORAGE_PODS} (use --delete-emptydir-data to override)`,
+    }
   if (!owner && !isFinished(pod))
     return flags.on('force')
-      ? { go: true, warning: 'deleting Pods that declare no controller' }
-      : { go: false, error: 'cannot delete Pods that declare no controller (use --force to override)' }
-  return { go: true }
+      ? { shouldDelete: true, warning: 'deleting Pods that declare no controller' }
+      : { shouldDelete: false, error: 'cannot delete Pods that declare no controller (use --force to override)' }
+  return { shouldDelete: true }
 }
 
 export const podName = (pod: JsonObject): string =>
@@ -109,7 +113,7 @@ export function getPodsForDeletion(invocation: Invocation, node: Target): PodDel
       status[severity] === undefined ? [] : [[status[severity]!, podName(status.pod)] as const],
     )
   return {
-    pods: statuses.filter(({ go }) => go).map(({ pod }) => pod),
+    pods: statuses.filter(({ shouldDelete }) => shouldDelete).map(({ pod }) => pod),
     warnings: groupByMessage(entries('warning')).join('; '),
     errors: groupByMessage(entries('error')),
   }

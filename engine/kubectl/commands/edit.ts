@@ -59,7 +59,7 @@ function fetchTargets({ args, flags, session }: Invocation): readonly Target[] |
     typeMeansAll: true,
   })
   if (isKubectlError(plan)) return plan
-  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.refusals] : []
+  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.errors] : []
   const found: Target[] = []
   for (const listing of plan.is === 'listings' ? plan.listings : []) {
     const list = listObjects(session, listing)

@@ -36,7 +36,7 @@ function run(invocation: Invocation): CommandResult {
   const filenames = flags.list('filename')
   const found = findObjects(session, { args: args.slice(0, dashAt), defaultType: 'pods', filenames, latest: true })
   if (isKubectlError(found)) return found
-  if (found.refusals[0]) return found.refusals[0]
+  if (found.errors[0]) return found.errors[0]
   const choice = podForObject(session, found.targets[0]!.object, namespaceOf(session), false)
   if (isKubectlError(choice)) return choice
   return execInPod(invocation, choice.pod, command)

@@ -132,7 +132,7 @@ function exposeOne(invocation: Invocation, target: Target, dryRun: DryRun, print
   if (isKubectlError(service)) return service
   const namespace = namespaceOf(session)
   if (dryRun === 'client') {
-    const metadata = { ...(service.metadata as JsonObject), ...(flags.given('namespace') && { namespace }) }
+    const metadata = { ...(service.metadata as JsonObject), ...(flags.isSet('namespace') && { namespace }) }
     return printer.print(typedObject({ ...service, metadata }))
   }
   const created = requestObject(session, {
@@ -158,7 +158,7 @@ function run(invocation: Invocation): CommandResult {
   })
   if (isKubectlError(found)) return found
   const errors = found.targets.map((target) => exposeOne(invocation, target, dryRun, printer)).filter(isKubectlError)
-  return combineErrors([...errors, ...found.refusals])
+  return combineErrors([...errors, ...found.errors])
 }
 
 export const exposeCommand: Command = {

@@ -74,8 +74,8 @@ interface FetchResult {
 }
 
 interface FetchResults {
-  readonly answers: readonly FetchResult[]
-  readonly refusals: readonly KubectlError[]
+  readonly results: readonly FetchResult[]
+  readonly errors: readonly KubectlError[]
   readonly single: boolean
 }
 
@@ -91,11 +91,11 @@ const chunkSizeOf = ({ flags }: Invocation): string | undefined =>
 function fetchAll(invocation: Invocation, plan: TargetPlan): FetchResults {
   const { flags, session } = invocation
   const requestOptions = requestOptionsFor(invocation)
-  const answers: FetchResult[] = []
-  const refusals: KubectlError[] = plan.is === 'targets' ? [...plan.refusals] : []
+  const results: FetchResult[] = []
+  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.errors] : []
   const take = (resource: Resource, object: JsonObject | KubectlError): void => {
-    if (!isKubectlError(object)) answers.push({ resource, object })
-    else if (!(flags.on('ignore-not-found') && isNotFound(object))) refusals.push(object)
+    if (!isKubectlError(object)) results.push({ resource, object })
+    else if (!(flags.on('ignore-not-found') && isNotFound(object))) errors.push(object)
   }
   if (plan.is === 'listings')
     for (const listing of plan.listings)
@@ -103,7 +103,7 @@ function fetchAll(invocation: Invocation, plan: TargetPlan): FetchResults {
   else
     for (const target of plan.targets)
       take(target.resource, getTarget(session, target, requestOptions, flags.text('subresource') || undefined))
-  return { answers, refusals, single: plan.is === 'targets' && plan.single }
+  return { results, errors, single: plan.is === 'targets' && plan.single }
 }
 
 function tableOptions({ flags }: Invocation, resource: Resource, withKind: boolean): TableOptions {
@@ -131,9 +131,9 @@ function columnsOf(invocation: Invocation, { resource, object }: FetchResult, op
 }
 
 /** Consecutive results of the same resource type share a table. */
-function groupByType(answers: readonly FetchResult[]): readonly (readonly FetchResult[])[] {
+function groupByType(results: readonly FetchResult[]): readonly (readonly FetchResult[])[] {
   const groups: FetchResult[][] = []
-  for (const result of answers) {
+  for (const result of results) {
     const last = groups.at(-1)
     if (
       last &&
@@ -159,12 +159,12 @@ function formatGroup(invocation: Invocation, group: readonly FetchResult[], with
   return alignRows(rows)
 }
 
-function sortResults(invocation: Invocation, answers: readonly FetchResult[]): readonly FetchResult[] | KubectlError {
+function sortResults(invocation: Invocation, results: readonly FetchResult[]): readonly FetchResult[] | KubectlError {
   const field = invocation.flags.text('sort-by')
-  if (field === '') return answers
-  if (answers.every(({ object }) => isTable(object))) {
+  if (field === '') return results
+  if (results.every(({ object }) => isTable(object))) {
     const sorted: FetchResult[] = []
-    for (const result of answers) {
+    for (const result of results) {
       // A table that lacks the field is skipped silently. Unsortable values abort the command.
       const table = sortTable(invocation, result.object, field)
       if (!isKubectlError(table)) sorted.push({ ...result, object: table })
@@ -172,29 +172,29 @@ function sortResults(invocation: Invocation, answers: readonly FetchResult[]): r
     }
     return sorted
   }
-  const flat = answers.flatMap(({ resource, object }) =>
+  const flat = results.flatMap(({ resource, object }) =>
     (isList(object.items) ? itemsOf(object, resource) : [object]).map((item) => ({ resource, object: item })),
   )
   return sortByField(invocation.session, flat, ({ object }) => object, field)
 }
 
-function printTables(invocation: Invocation, { answers, refusals }: FetchResults): CommandResult {
+function printTables(invocation: Invocation, { results, errors }: FetchResults): CommandResult {
   const { flags, session } = invocation
-  const sorted = sortResults(invocation, answers)
+  const sorted = sortResults(invocation, results)
   if (isKubectlError(sorted)) return sorted
-  const kinds = new Set(answers.map(({ resource }) => `${resource.plural}.${resource.group}`))
+  const kinds = new Set(results.map(({ resource }) => `${resource.plural}.${resource.group}`))
   const texts = groupByType(sorted)
     .map((group) => formatGroup(invocation, group, kinds.size > 1))
     .filter((text) => text !== '')
   writeStdout(session, texts.join(flags.on('no-headers') ? '' : '\n'))
-  if (texts.length === 0 && !flags.on('ignore-not-found') && refusals.length === 0) {
-    const isClusterWide = flags.on('all-namespaces') || answers.some(({ resource }) => !resource.namespaced)
+  if (texts.length === 0 && !flags.on('ignore-not-found') && errors.length === 0) {
+    const isClusterWide = flags.on('all-namespaces') || results.some(({ resource }) => !resource.namespaced)
     writeStderr(
       session,
       isClusterWide ? 'No resources found\n' : `No resources found in ${namespaceOf(session)} namespace.\n`,
     )
   }
-  return aggregateErrors(refusals)
+  return aggregateErrors(errors)
 }
 
 function customColumns({ flags, session }: Invocation): readonly CustomColumn[] | KubectlError {
@@ -246,10 +246,10 @@ const listFor = (items: readonly JsonObject[]): JsonObject => ({
   metadata: { resourceVersion: '' },
 })
 
-function printGeneric(invocation: Invocation, { answers, refusals, single }: FetchResults): CommandResult {
-  const items = answers.flatMap(({ resource, object }) => (isList(object.items) ? itemsOf(object, resource) : [object]))
-  if (refusals.length > 0 && (single || answers.length === 0)) return combineErrors(refusals)
-  if (answers.length === 0 && invocation.flags.on('ignore-not-found')) return undefined
+function printGeneric(invocation: Invocation, { results, errors, single }: FetchResults): CommandResult {
+  const items = results.flatMap(({ resource, object }) => (isList(object.items) ? itemsOf(object, resource) : [object]))
+  if (errors.length > 0 && (single || results.length === 0)) return combineErrors(errors)
+  if (results.length === 0 && invocation.flags.on('ignore-not-found')) return undefined
   const field = invocation.flags.text('sort-by')
   const sorted = field ? sortByField(invocation.session, items, (item) => item, field) : items
   if (isKubectlError(sorted)) return sorted
@@ -257,7 +257,7 @@ function printGeneric(invocation: Invocation, { answers, refusals, single }: Fet
   if (isKubectlError(printer)) return printer
   const object = single && sorted.length === 1 ? sorted[0]! : listFor(sorted)
   const error = printer.print(object)
-  return combineErrors(error ? [error] : refusals)
+  return combineErrors(error ? [error] : errors)
 }
 
 /** The state of a watch. Column widths only grow from one event to the next. */
@@ -317,15 +317,15 @@ function startWatching(invocation: Invocation, plan: TargetPlan): CommandResult 
   const { flags } = invocation
   const count = plan.is === 'listings' ? plan.listings.length : plan.targets.length
   if (plan.is === 'targets' && count > 1) {
-    const { refusals } = fetchAll(invocation, plan)
-    if (refusals.length > 0) return combineErrors(refusals)
+    const { errors } = fetchAll(invocation, plan)
+    if (errors.length > 0) return combineErrors(errors)
   }
   if (count !== 1 || (plan.is === 'targets' && plan.fromFiles && plan.targets.length > 1))
     return kubectlError('you may only specify a single resource type')
-  const { answers, refusals } = fetchAll(invocation, plan)
-  if (refusals.length > 0) return combineErrors(refusals)
-  if (answers.length === 0) return undefined
-  const { resource, object } = answers[0]!
+  const { results, errors } = fetchAll(invocation, plan)
+  if (errors.length > 0) return combineErrors(errors)
+  if (results.length === 0) return undefined
+  const { resource, object } = results[0]!
   const isListing = plan.is === 'listings'
   const target = plan.is === 'targets' ? (plan.targets[0] as Target) : undefined
   const listing = plan.is === 'listings' ? plan.listings[0]! : undefined
@@ -436,8 +436,8 @@ function run(invocation: Invocation): CommandResult {
   })
   if (isKubectlError(plan)) return plan
   if (isWatching(invocation)) return startWatching(invocation, plan)
-  const answers = fetchAll(invocation, plan)
-  return isHumanReadable(invocation) ? printTables(invocation, answers) : printGeneric(invocation, answers)
+  const results = fetchAll(invocation, plan)
+  return isHumanReadable(invocation) ? printTables(invocation, results) : printGeneric(invocation, results)
 }
 
 export const getCommand: Command = {

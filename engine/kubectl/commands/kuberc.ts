@@ -20,7 +20,7 @@ const fileOf = ({ flags, session }: Invocation): string =>
 
 function loadPreferences(invocation: Invocation): Preferences | undefined {
   const text = invocation.session.client.files.read(fileOf(invocation))
-  return text === undefined ? undefined : readPreferences(String(text))?.said
+  return text === undefined ? undefined : readPreferences(String(text))?.preferences
 }
 
 /** Serializes options in Go's field order and omits an empty list. */

@@ -24,6 +24,6 @@ export const labelCommand = buildMetadataCommand({
         .filter((key) => key in labels && labels[key] !== set[key])
         .map((key) => kubectlError(`'${key}' already has a value (${String(labels[key])}), and --overwrite is false`)),
     ),
-  deed: operationFor,
+  describeOutcome: operationFor,
   missing: (key) => `label "${key}" not found.\n`,
 })

@@ -50,7 +50,7 @@ function queryFor(
   container: string,
   selecting: boolean,
 ): Record<string, string | undefined> {
-  const tail = flags.given('tail') ? flags.number('tail') : selecting ? 10 : -1
+  const tail = flags.isSet('tail') ? flags.number('tail') : selecting ? 10 : -1
   const since = flags.number('since')
   const limit = flags.number('limit-bytes')
   void session
@@ -121,11 +121,11 @@ function resolvePods(invocation: Invocation): readonly JsonObject[] | KubectlErr
   const selector = flags.text('selector')
   if (selector) {
     const found = findObjects(session, { args: ['pods'], typeIsKnown: true, labelSelector: selector })
-    return isKubectlError(found) ? found : (found.refusals[0] ?? found.targets.map(({ object }) => object))
+    return isKubectlError(found) ? found : (found.errors[0] ?? found.targets.map(({ object }) => object))
   }
   const found = findObjects(session, { args: [args[0]!], defaultType: 'pods' })
   if (isKubectlError(found)) return found
-  const [error] = found.refusals
+  const [error] = found.errors
   if (error)
     return isNotFound(error)
       ? kubectlError(

@@ -49,7 +49,7 @@ export interface MetadataField {
   /** Returns an error if a key already has a different value. Skipped with --overwrite. */
   readonly taken: (marks: JsonObject, set: Changes['set']) => KubectlError | undefined
   /** The operation to print, such as `labeled`. Undefined if nothing changes; no patch is sent then. */
-  readonly deed: (marks: JsonObject, changes: Changes) => string | undefined
+  readonly describeOutcome: (marks: JsonObject, changes: Changes) => string | undefined
   /** All objects share one printer, so -o yaml separates them as documents. */
   readonly sharesPrinter?: true
   /** The message for a key to remove that does not exist. */
@@ -113,7 +113,7 @@ function updateObject(options: UpdateOptions, target: Target): KubectlError | un
     for (const key of changes.remove) if (!(key in before)) writeStdout(session, marks.missing(key))
   const error = flags.on('overwrite') ? undefined : marks.taken(before, changes.set)
   if (error) return error
-  const operation = marks.deed(before, changes)
+  const operation = marks.describeOutcome(before, changes)
   const object = operation === undefined ? target.object : applyChanges(target.object, options)
   if (flags.on('list')) return list(options, target, object)
   const after = isClientOnly || operation === undefined ? object : sendPatch(options, target, object)

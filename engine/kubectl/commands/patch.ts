@@ -102,7 +102,7 @@ function run(invocation: Invocation): CommandResult {
   if (isKubectlError(plan)) return plan
   if (plan.is !== 'targets') return kubectlError('no objects passed to patch')
   const kind = flags.text('type').toLowerCase() as PatchKind
-  const errors: KubectlError[] = [...plan.refusals]
+  const errors: KubectlError[] = [...plan.errors]
   if (plan.targets.length === 0 && errors.length === 0) return kubectlError('no objects passed to patch')
   for (const target of plan.targets) {
     const object = plan.fromFiles

@@ -131,7 +131,7 @@ function run(invocation: Invocation): CommandResult {
   if (timeoutError) return timeoutError
   const found = findObjects(session, { args: args.slice(0, 1), defaultType: 'pods' })
   if (isKubectlError(found)) return found
-  if (found.refusals[0]) return found.refusals[0]
+  if (found.errors[0]) return found.errors[0]
   const { object } = found.targets[0]!
   const choice = podForObject(session, object, namespaceOf(session), false)
   if (isKubectlError(choice)) return choice

@@ -48,7 +48,7 @@ function rejectUnsupportedFlags({ session, flags }: Pick<Invocation, 'session' |
     const reason = `stat ${directory}: no such file or directory`
     klog(session, 'W', 'proxy.go:200', `Failed to stat static file directory ${directory}: ${reason}`)
   }
-  const unsupported = flags.given('unix-socket') ? 'unix-socket' : directory !== '' && !isMissing && 'www'
+  const unsupported = flags.isSet('unix-socket') ? 'unix-socket' : directory !== '' && !isMissing && 'www'
   return unsupported
     ? kubectlError(`--${unsupported} is not modelled: only the API server is behind the port`)
     : undefined

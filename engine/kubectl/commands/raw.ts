@@ -98,7 +98,7 @@ function validateRawFlags({ flags }: Invocation): string | undefined {
   if (files.length !== 1) return '--raw can only use a single local file or stdin'
   if (/^https?:/.test(files[0]!)) return '--raw cannot read from a url'
   if (flags.on('recursive')) return '--raw and --recursive are mutually exclusive'
-  if (flags.given('selector')) return '--raw and --selector (-l) are mutually exclusive'
+  if (flags.isSet('selector')) return '--raw and --selector (-l) are mutually exclusive'
   if (flags.text('output')) return '--raw and --output are mutually exclusive'
   return validateUrl(raw)
 }

@@ -75,7 +75,7 @@ const ruleText = (rule: Rule): string =>
   `{Verbs:${goValue(rule.verbs)} APIGroups:${goValue(rule.apiGroups)} Resources:${goValue(rule.resources)} ResourceNames:${goValue(rule.resourceNames)} NonResourceURLs:${goValue(rule.nonResourceURLs)}}`
 
 interface ReconcileResult {
-  readonly does: 'none' | 'create' | 'update' | 'recreate'
+  readonly operation: 'none' | 'create' | 'update' | 'recreate'
   readonly object: JsonObject
   readonly isProtected: boolean
   /** The missing and the extra rules or subjects, formatted for the report. */
@@ -137,7 +137,7 @@ function buildResult(
   extra: readonly string[],
 ): ReconcileResult {
   const isProtected = mapAt(existing, 'metadata', 'annotations')[AUTOUPDATE] === 'false'
-  return { does: jsonEquals(object, existing) ? 'none' : 'update', object, isProtected, missing, extra }
+  return { operation: jsonEquals(object, existing) ? 'none' : 'update', object, isProtected, missing, extra }
 }
 
 function computeReconciledRole(options: ReconcileOptions): ReconcileResult {
@@ -155,7 +155,7 @@ const subjectText = (subject: JsonObject): string =>
 function computeReconciledBinding(options: ReconcileOptions): ReconcileResult {
   const { expected, existing } = options
   if (!jsonEquals(expected.roleRef, existing.roleRef))
-    return { ...buildResult(options, expected, [], []), does: 'recreate' }
+    return { ...buildResult(options, expected, [], []), operation: 'recreate' }
   const [requested, granted] = [listAt(expected, 'subjects'), listAt(existing, 'subjects')]
   const [missing, extra] = [missingFrom(granted, requested), missingFrom(requested, granted)]
   return buildResult(
@@ -223,12 +223,12 @@ function recreate(session: Session, object: JsonObject, existing: JsonObject): J
 
 function applyResult(
   session: Session,
-  { does, object }: ReconcileResult,
+  { operation, object }: ReconcileResult,
   existing: JsonObject,
 ): JsonObject | KubectlError {
-  if (does === 'none') return object
-  if (does === 'create') return create(session, object)
-  if (does === 'recreate') return recreate(session, object, existing)
+  if (operation === 'none') return object
+  if (operation === 'create') return create(session, object)
+  if (operation === 'recreate') return recreate(session, object, existing)
   return send(session, 'PUT', `${collectionOf(object)}/${nameAt(object)}`, object)
 }
 
@@ -239,11 +239,14 @@ const CAVEAT = `, but object opted out (${AUTOUPDATE}: false)`
 const formatSection = (head: string, items: readonly string[]): readonly string[] =>
   items.length > 0 ? [`${head}:`, ...items.map((item) => `\t${item}`)] : []
 
-function report({ flags, session }: Invocation, { does, object, isProtected, missing, extra }: ReconcileResult): void {
-  if (does === 'none') return
+function report(
+  { flags, session }: Invocation,
+  { operation, object, isProtected, missing, extra }: ReconcileResult,
+): void {
+  if (operation === 'none') return
   const noun = isBinding(object) ? 'subjects' : 'rules'
   const lines = [
-    `reconciliation required ${does}${isProtected ? CAVEAT : ''}`,
+    `reconciliation required ${operation}${isProtected ? CAVEAT : ''}`,
     ...formatSection(`missing ${noun} added`, missing),
     ...formatSection(`extra ${noun} removed`, flags.on(REMOVE_EXTRA_FLAGS[noun]) ? extra : []),
   ]
@@ -251,7 +254,7 @@ function report({ flags, session }: Invocation, { does, object, isProtected, mis
 }
 
 const resultForCreate = (object: JsonObject): ReconcileResult => ({
-  does: 'create',
+  operation: 'create',
   object,
   isProtected: false,
   missing: isBinding(object) ? listAt(object, 'subjects').map(subjectText) : rulesIn(object).map(ruleText),
@@ -296,11 +299,11 @@ function run(invocation: Invocation): CommandResult {
   if (isKubectlError(plan)) return plan
   const printer = printerFor(session, flags, { operation: `reconciled${isDryRun ? ' (dry run)' : ''}` })
   if (isKubectlError(printer)) return printer
-  const { targets, refusals } = plan.is === 'targets' ? plan : { targets: [], refusals: [] }
+  const { targets, errors } = plan.is === 'targets' ? plan : { targets: [], errors: [] }
   const found = targets
     .filter(({ resource }) => resource.group === GROUP)
     .flatMap(({ object }) => reconcileOne(invocation, object, isDryRun, printer.print) ?? [])
-  return combineErrors([...found, ...refusals])
+  return combineErrors([...found, ...errors])
 }
 
 export const reconcileCommand: Command = {

@@ -82,7 +82,7 @@ function validateOptions(invocation: Invocation): KubectlError | undefined {
 function loadTargets(
   invocation: Invocation,
   fieldValidation: string,
-): { readonly targets: readonly Target[]; readonly refusals: readonly KubectlError[] } | KubectlError {
+): { readonly targets: readonly Target[]; readonly errors: readonly KubectlError[] } | KubectlError {
   const { flags, session } = invocation
   const result = planTargets(session, {
     args: [],
@@ -90,7 +90,7 @@ function loadTargets(
     ...(fieldValidation !== '' && { check: createValidator(session, fieldValidation) }),
   })
   if (isKubectlError(result)) return result
-  return result.is === 'targets' ? result : { targets: [], refusals: [] }
+  return result.is === 'targets' ? result : { targets: [], errors: [] }
 }
 
 function run(invocation: Invocation): CommandResult {
@@ -108,13 +108,13 @@ function run(invocation: Invocation): CommandResult {
   if (isKubectlError(printer)) return printer
   const planned = loadTargets(invocation, fieldValidation)
   if (isKubectlError(planned)) return planned
-  const refusals: KubectlError[] = []
+  const errors: KubectlError[] = []
   for (const target of planned.targets) {
     const object = replaceOne(invocation, target, { dryRun, fieldValidation })
     const error = isKubectlError(object) ? object : printer.print(object)
-    if (error) refusals.push(error)
+    if (error) errors.push(error)
   }
-  return combineErrors([...refusals, ...planned.refusals])
+  return combineErrors([...errors, ...planned.errors])
 }
 
 interface ForceReplaceState {
@@ -156,7 +156,7 @@ function forceReplace(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
   const planned = loadTargets(invocation, '')
   if (isKubectlError(planned)) return planned
-  const [error] = planned.refusals
+  const [error] = planned.errors
   if (error) return error
   for (const target of planned.targets) {
     const error = deleteOld(invocation, target)
@@ -196,7 +196,7 @@ function createNew(invocation: Invocation): CommandResult {
   if (isKubectlError(printer)) return printer
   const planned = loadTargets(invocation, fieldValidation)
   if (isKubectlError(planned)) return planned
-  const refusals: KubectlError[] = [...planned.refusals]
+  const errors: KubectlError[] = [...planned.errors]
   for (const target of planned.targets) {
     const created = requestObject(session, {
       method: 'POST',
@@ -206,10 +206,10 @@ function createNew(invocation: Invocation): CommandResult {
       body: withoutVersion(prepareObject(invocation, target)),
     })
     const error = isKubectlError(created) ? created : printer.print(created)
-    if (error) refusals.push(error)
+    if (error) errors.push(error)
   }
-  if (planned.targets.length === 0 && refusals.length === 0) return kubectlError('no objects passed to replace')
-  return combineErrors(refusals)
+  if (planned.targets.length === 0 && errors.length === 0) return kubectlError('no objects passed to replace')
+  return combineErrors(errors)
 }
 
 export const replaceCommand: Command = {
@@ -224,7 +224,7 @@ export const replaceCommand: Command = {
     cascade: {
       kind: 'string',
       default: 'background',
-      alone: 'background',
+      noOptDefault: 'background',
       help: 'Cascading deletion policy for dependents: "background", "orphan", or "foreground".',
     },
     ...DRY_RUN_FLAG,

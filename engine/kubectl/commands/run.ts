@@ -30,7 +30,7 @@ const PULL_POLICIES = ['', 'Always', 'IfNotPresent', 'Never']
 const RESTART_POLICIES = ['Always', 'OnFailure', 'Never']
 
 const isAttaching = (flags: FlagValues): boolean =>
-  flags.given('attach') ? flags.on('attach') : flags.on('stdin') || flags.on('tty')
+  flags.isSet('attach') ? flags.on('attach') : flags.on('stdin') || flags.on('tty')
 
 function validateOptions(invocation: Invocation, dryRun: DryRun): KubectlError | undefined {
   const { args, dashAt, flags, path } = invocation
@@ -96,7 +96,7 @@ function buildPod({ args, flags }: Invocation, labels: JsonObject): JsonObject |
     imagePullPolicy: flags.text('image-pull-policy'),
     ...(flags.on('stdin') && { stdin: true, stdinOnce: !flags.on('leave-stdin-open') }),
     ...(flags.on('tty') && { tty: true }),
-    ...(flags.given('privileged') && { securityContext: { privileged: flags.on('privileged') } }),
+    ...(flags.isSet('privileged') && { securityContext: { privileged: flags.on('privileged') } }),
   }
   return typedObject({
     apiVersion: 'v1',
@@ -199,7 +199,12 @@ function attachmentTo({ args, flags, session }: Invocation): Attachment {
 
 /** The flags for --rm. Upstream registers all of delete's flags here, although most have no effect. */
 const DELETE_FLAGS: Flags = {
-  cascade: { kind: 'string', default: 'background', alone: 'background', help: 'What --rm does with dependents.' },
+  cascade: {
+    kind: 'string',
+    default: 'background',
+    noOptDefault: 'background',
+    help: 'What --rm does with dependents.',
+  },
   ...FILENAME_FLAGS('Has no effect on this command.'),
   force: { kind: 'bool', help: 'With --rm, delete the Pod immediately.' },
   'grace-period': { kind: 'int', default: '-1', help: 'With --rm, the termination grace period in seconds.' },

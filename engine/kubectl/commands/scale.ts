@@ -104,7 +104,7 @@ function run(invocation: Invocation): CommandResult {
   if (isKubectlError(found)) return found
   if (flags.text('resource-version') && found.targets.length > 1)
     return kubectlError('cannot use --resource-version with multiple resources')
-  if (found.targets.length === 0 && found.refusals.length === 0) return kubectlError('no objects passed to scale')
+  if (found.targets.length === 0 && found.errors.length === 0) return kubectlError('no objects passed to scale')
   const scaled: string[] = []
   for (const target of found.targets) {
     const error =
@@ -112,7 +112,7 @@ function run(invocation: Invocation): CommandResult {
     if (error) return error
     scaled.push(targetPath(target, 'scale'))
   }
-  const lookupError = combineErrors(found.refusals)
+  const lookupError = combineErrors(found.errors)
   if (lookupError || flags.number('timeout') === 0 || dryRun !== 'none') return lookupError
   return waitForReplicas(invocation, { paths: scaled, until: session.client.now + flags.number('timeout') })
 }

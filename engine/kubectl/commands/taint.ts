@@ -168,7 +168,7 @@ function run(invocation: Invocation): CommandResult {
   const errors = found.targets
     .map((node) => taintOne(invocation, node, changes, dryRun, fieldValidation))
     .filter(isKubectlError)
-  return combineErrors([...errors, ...found.refusals])
+  return combineErrors([...errors, ...found.errors])
 }
 
 export const taintCommand: Command = {

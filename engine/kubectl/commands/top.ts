@@ -43,9 +43,9 @@ function validateOptions(
   const hasSelector = flags.text('selector') || (selectors === 'selector' && flags.text('field-selector'))
   if (args.length > 0 && hasSelector) return kubectlError(`only one of NAME or ${selectors} can be provided`)
   const selector = parseSelector(flags.text('selector'))
-  if (isSelectorError(selector)) return kubectlError(selector.mistake)
+  if (isSelectorError(selector)) return kubectlError(selector.error)
   const fields = parseFieldSelector(selectors === 'selector' ? flags.text('field-selector') : '')
-  return 'mistake' in fields ? kubectlError(fields.mistake) : undefined
+  return 'error' in fields ? kubectlError(fields.error) : undefined
 }
 
 /** Returns an error unless discovery lists the metrics.k8s.io group. */

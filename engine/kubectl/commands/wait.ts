@@ -218,10 +218,10 @@ function fetchItem(
   return [{ ...next, object, isKnown: true }]
 }
 
-function finalResult(conditions: readonly Condition[], { refusals, visited }: WaitState): CommandResult {
-  if (visited === 0 && refusals.length === 0 && !waitsForDeletion(conditions))
+function finalResult(conditions: readonly Condition[], { refusals: errors, visited }: WaitState): CommandResult {
+  if (visited === 0 && errors.length === 0 && !waitsForDeletion(conditions))
     return kubectlError('no matching resources found')
-  return combineErrors(refusals)
+  return combineErrors(errors)
 }
 
 function continueWait(invocation: Invocation, conditions: readonly Condition[], waiting: WaitState): CommandResult {
@@ -244,11 +244,11 @@ function waitFor(
   target: Target,
 ): CommandResult {
   const { flags, session } = invocation
-  const { until, refusals } = waiting
+  const { until, refusals: errors } = waiting
   const { now } = session.client
   const done: WaitState = { ...waiting, next: waiting.next.slice(1), condition: 0 }
   const failWith = (error: KubectlError): CommandResult =>
-    continueWait(invocation, conditions, { ...done, refusals: [...refusals, error] })
+    continueWait(invocation, conditions, { ...done, refusals: [...errors, error] })
   if (now >= until && !place && flags.number('timeout') !== 0) return failWith(timedOut(target))
   const result = checkCondition(invocation, target, conditions[waiting.condition]!, place)
   if (isKubectlError(result)) return failWith(result)
@@ -283,8 +283,8 @@ const optionsOf = ({ args, flags }: Invocation): TargetOptions => ({
 function startWait(invocation: Invocation, conditions: readonly Condition[], until: Millis): CommandResult {
   const plan = planTargets(invocation.session, optionsOf(invocation))
   if (isKubectlError(plan)) return plan
-  const [next, refusals] = plan.is === 'listings' ? [plan.listings, []] : [plan.targets, plan.refusals]
-  return continueWait(invocation, conditions, { next, refusals, condition: 0, visited: 0, until })
+  const [next, errors] = plan.is === 'listings' ? [plan.listings, []] : [plan.targets, plan.errors]
+  return continueWait(invocation, conditions, { next, refusals: errors, condition: 0, visited: 0, until })
 }
 
 /** Polls every 500 ms until the objects exist. */
@@ -299,9 +299,9 @@ function awaitCreation(
   if (now >= until && !isNew) return kubectlError('timed out waiting for the condition')
   const found = findObjects(session, { ...optionsOf(invocation), latest: !invocation.flags.on('local') })
   if (isKubectlError(found)) return found
-  const fatal = found.refusals.find((error) => !isNotFound(error))
+  const fatal = found.errors.find((error) => !isNotFound(error))
   if (fatal) return fatal
-  if (found.refusals.length === 0 && found.targets.length > 0) return startWait(invocation, conditions, until)
+  if (found.errors.length === 0 && found.targets.length > 0) return startWait(invocation, conditions, until)
   return continueWith({ until }, Math.max(0, Math.min(500, until - now)))
 }
 

@@ -232,7 +232,7 @@ function runGenerators(ctx: BuildContext, all: readonly Resource[], kustomizatio
       const generate = generators[plugins.indexOf(plugin)]!
       const generated = isKubectlError(generate) ? generate : generate(ctx, plugin.config)
       if (isKubectlError(generated)) return generated
-      return reduceUntilError(from(generated.made, plugin.origin), before, (now, item) =>
+      return reduceUntilError(from(generated.generated, plugin.origin), before, (now, item) =>
         absorb(ctx, now, item, generated.behavior),
       )
     })

@@ -103,7 +103,7 @@ export function optionsOf(all: unknown, own: unknown): JsonObject {
 
 /** A generator's resources and its `behavior`: create, merge or replace. */
 export interface GeneratorResult {
-  readonly made: readonly Resource[]
+  readonly generated: readonly Resource[]
   readonly behavior: string
 }
 
@@ -178,7 +178,7 @@ function generateIamPolicy(
   ].map((value) => String(value ?? ''))
   const annotations = { 'iam.gke.io/gcp-service-account': `${gcpAccount}@${project}.iam.gserviceaccount.com` }
   const metadata = { annotations, name: name!, ...(namespace && { namespace }) }
-  return { made: [newResource({ apiVersion: 'v1', kind: 'ServiceAccount', metadata })], behavior: '' }
+  return { generated: [newResource({ apiVersion: 'v1', kind: 'ServiceAccount', metadata })], behavior: '' }
 }
 
 export type Generator = (root: Loader, config: JsonObject) => GeneratorResult | KubectlError
@@ -189,7 +189,7 @@ const dataGenerator =
   (root, config) => {
     const both = { ...(isMap(config.metadata) ? config.metadata : {}), ...config }
     const resource = generateResource(root, kind, both)
-    return isKubectlError(resource) ? resource : { made: [resource], behavior: String(config.behavior ?? '') }
+    return isKubectlError(resource) ? resource : { generated: [resource], behavior: String(config.behavior ?? '') }
   }
 
 export const GENERATORS: Readonly<Record<string, Generator>> = {

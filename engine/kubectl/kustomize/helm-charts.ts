@@ -127,5 +127,5 @@ export function inflateChart(root: Loader, config: JsonObject): GeneratorResult 
   const resources = isKubectlError(printed) ? printed : parseResources(printed, '')
   return isKubectlError(resources)
     ? resources
-    : { made: resources.map((resource) => ({ ...resource, isInflated: true as const })), behavior: '' }
+    : { generated: resources.map((resource) => ({ ...resource, isInflated: true as const })), behavior: '' }
 }

@@ -57,7 +57,7 @@ export function patchTransformer(root: Loader, config: JsonObject): Change | Kub
   return applyAll(root, parts, {
     target: isMap(target) ? target : undefined,
     source,
-    freedom: (options ?? {}) as PatchOptions,
+    options: (options ?? {}) as PatchOptions,
   })
 }
 

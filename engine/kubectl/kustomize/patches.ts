@@ -132,7 +132,7 @@ const allowsIdChange = ({ allowNameChange = false, allowKindChange = false }: Pa
   allowNameChange || allowKindChange
 
 const mergeInto =
-  (patch: JsonObject, { freedom: { allowNameChange, allowKindChange } = {}, schema = builtInSchema }: PatchSpec) =>
+  (patch: JsonObject, { options: { allowNameChange, allowKindChange } = {}, schema = builtInSchema }: PatchSpec) =>
   (object: JsonObject): JsonValue | undefined => {
     const merged = mergeMap(object, patch, schema(object))
     return (
@@ -162,7 +162,7 @@ function mergeByName(all: readonly Resource[], patch: JsonObject, spec: PatchSpe
     hadIdentity(one, { name, namespace })
   const id = formatResId(gvk, { name, namespace })
   return all.some(isTarget)
-    ? updateSelected(all, isTarget, mergeInto(patch, spec), allowsIdChange(spec.freedom))
+    ? updateSelected(all, isTarget, mergeInto(patch, spec), allowsIdChange(spec.options))
     : kubectlError(
         `${spec.source && `no resource matches strategic merge patch "${id}": `}no matches for Id ${id}; failed to find unique target for patch ${id}`,
       )
@@ -172,7 +172,7 @@ export interface PatchSpec {
   readonly target: JsonObject | undefined
   /** The patch's source for error messages. Empty for `patchesStrategicMerge`. */
   readonly source: string
-  readonly freedom?: PatchOptions
+  readonly options?: PatchOptions
   readonly schema?: MergeSchema | undefined
   /** The resource's previous ID is not recorded. */
   readonly skipsPreviousId?: true
@@ -189,7 +189,7 @@ const withAnnotations = (object: JsonObject): JsonObject =>
 
 /** Applies one parsed patch. A JSON patch requires a target; a strategic merge patch does not. */
 export function applyResourcePatch(all: readonly Resource[], patch: JsonValue, spec: PatchSpec): PatchResult {
-  const { target, source, freedom, skipsPreviousId } = spec
+  const { target, source, options, skipsPreviousId } = spec
   const error = target && validateSelector(target, isList(patch) ? '' : targetNotFoundPrefix(target))
   if (error) return error
   if (!isList(patch))
@@ -198,7 +198,7 @@ export function applyResourcePatch(all: readonly Resource[], patch: JsonValue, s
           all,
           (one) => isSelected(one, target),
           mergeInto(patch as JsonObject, spec),
-          allowsIdChange(freedom),
+          allowsIdChange(options),
         )
       : mergeByName(all, patch as JsonObject, spec)
   if (!target) return kubectlError(`must specify a target for JSON patch ${source}`)

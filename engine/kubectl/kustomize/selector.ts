@@ -60,5 +60,5 @@ export function validateSelector(target: JsonObject, context = ''): KubectlError
   }
   const selectors = [target.annotationSelector, target.labelSelector].map((text) => parseSelector(String(text ?? '')))
   const parseError = selectors.find(isSelectorError)
-  return parseError && kubectlError(parseError.mistake)
+  return parseError && kubectlError(parseError.error)
 }

@@ -231,7 +231,7 @@ export const DRY_RUN_FLAG: Flags = {
   'dry-run': {
     kind: 'string',
     default: 'none',
-    alone: 'unchanged',
+    noOptDefault: 'unchanged',
     help: 'Must be "none", "server", or "client". Client: only print the object. Server: submit the request without persisting it.',
   },
 }

@@ -12,8 +12,8 @@ const compileText = (text: string) =>
 function evaluateText(text: string, object: object = {}): unknown {
   const program = compileText(text)
   if (isCompileFailure(program)) return program.problem
-  const result = program.ask({ object: valueOfJson(object), name: 'web' })
-  return isErrorValue(result) ? result.mistake : jsonOfValue(result)
+  const result = program.evaluateWithCost({ object: valueOfJson(object), name: 'web' })
+  return isErrorValue(result) ? result.errorMessage : jsonOfValue(result)
 }
 
 test('expressions evaluate as on a real API server', () => {

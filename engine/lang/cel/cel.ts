@@ -26,7 +26,7 @@ export const NO_FUNCTIONS = functionsOf()
 
 export interface Program {
   readonly type: Type
-  readonly ask: (names: Readonly<Record<string, Value>>) => Value
+  readonly evaluateWithCost: (names: Readonly<Record<string, Value>>) => Value
   /** The worst-case cost, given the size limits of the inputs. */
   readonly cost: (of: SizeBound) => number
 }
@@ -60,12 +60,12 @@ const isNode = (parsed: Node | readonly SourceError[]): parsed is Node => 'is' i
 export function compile(source: string, scope: Scope): Program | CompileFailure {
   const node = parse(source)
   if (!isNode(node)) return compileFailure(source, node)
-  const { types, mistakes: errors } = check(node, scope)
+  const { types, errors } = check(node, scope)
   if (errors.length > 0) return compileFailure(source, errors)
   const { functions } = scope
   return {
     type: types.get(node)!,
-    ask: (names) => evaluate(node, { names, functions }),
+    evaluateWithCost: (names) => evaluate(node, { names, functions }),
     cost: (of) => estimateMaxCost(node, { of, types, functions }),
   }
 }

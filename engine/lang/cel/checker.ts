@@ -35,13 +35,13 @@ export interface Scope {
 }
 
 interface CheckContext extends Scope {
-  readonly mistakes: SourceError[]
+  readonly errors: SourceError[]
   /** Findings of the AST validators, reported only if there are no type errors. */
   readonly validatorErrors: SourceError[]
   readonly types: Map<Node, Type>
 }
 
-function reportError({ mistakes: errors }: CheckContext, at: number, text: string): Type {
+function reportError({ errors }: CheckContext, at: number, text: string): Type {
   errors.push({ at, text })
   return ERROR_TYPE
 }
@@ -82,7 +82,7 @@ function resultOf(overload: Overload, argTypes: readonly Type[]): Type | undefin
   const isValid =
     overload.takes.length === argTypes.length &&
     overload.takes.every((type, i) => isAssignable(argTypes[i]!, type, bindings))
-  return isValid ? substitute(overload.gives, bindings) : undefined
+  return isValid ? substitute(overload.resultType, bindings) : undefined
 }
 
 /** If several overloads match with different result types, the result is `dyn`. */
@@ -267,11 +267,11 @@ function typeOfNode(ctx: CheckContext, node: Node): Type {
 export interface Checked {
   /** The type of every subexpression. */
   readonly types: ReadonlyMap<Node, Type>
-  readonly mistakes: readonly SourceError[]
+  readonly errors: readonly SourceError[]
 }
 
 export function check(node: Node, scope: Scope): Checked {
   const [errors, validatorErrors, types]: [SourceError[], SourceError[], Map<Node, Type>] = [[], [], new Map()]
-  checkNode({ ...scope, mistakes: errors, validatorErrors, types }, node)
-  return { types, mistakes: errors.length > 0 ? errors : validatorErrors }
+  checkNode({ ...scope, errors, validatorErrors, types }, node)
+  return { types, errors: errors.length > 0 ? errors : validatorErrors }
 }

@@ -15,7 +15,7 @@ import { isTaggedValue, type Value } from './values.ts'
 
 /** The maximum size of an input value and of its children. */
 export interface SizeBound {
-  readonly most: number
+  readonly max: number
   /** Takes a field name, `ITEMS` or `KEYS`. */
   readonly inside: (step: string | typeof ITEMS | typeof KEYS) => SizeBound | undefined
 }
@@ -25,8 +25,8 @@ export const KEYS = '@keys'
 
 /** The minimum and maximum number of items, entries or characters. */
 interface SizeEstimate {
-  readonly least: number
-  readonly most: number
+  readonly min: number
+  readonly max: number
 }
 
 /** The sizes of the elements of a list or map that the expression builds. */
@@ -54,25 +54,25 @@ const UNBOUNDED = 2 ** 64
 
 /** Upstream saturates at this value. */
 export const capped = (amount: number): number => Math.min(amount, UNBOUNDED)
-const exactly = (length: number): SizeEstimate => ({ least: length, most: length })
-const upTo = (most: number): SizeEstimate => ({ least: 0, most: capped(most) })
+const exactly = (length: number): SizeEstimate => ({ min: length, max: length })
+const upTo = (max: number): SizeEstimate => ({ min: 0, max: capped(max) })
 
 const UNKNOWN = upTo(UNBOUNDED)
 
 const unionSize = (one: SizeEstimate, other: SizeEstimate): SizeEstimate => ({
-  least: Math.min(one.least, other.least),
-  most: Math.max(one.most, other.most),
+  min: Math.min(one.min, other.min),
+  max: Math.max(one.max, other.max),
 })
 
 const addSizes = (one: SizeEstimate, other: SizeEstimate): SizeEstimate => ({
-  least: capped(one.least + other.least),
-  most: capped(one.most + other.most),
+  min: capped(one.min + other.min),
+  max: capped(one.max + other.max),
 })
 
 /** The cost of traversing a string. */
-const traversalCost = ({ most }: SizeEstimate, times = 1): number => capped(Math.ceil(most * (times * 0.1)))
+const traversalCost = ({ max }: SizeEstimate, times = 1): number => capped(Math.ceil(max * (times * 0.1)))
 
-const regexCost = (pattern: SizeEstimate): number => capped(Math.ceil(pattern.most * 0.25))
+const regexCost = (pattern: SizeEstimate): number => capped(Math.ceil(pattern.max * 0.25))
 
 const LIST_COST = 10
 const MAP_COST = 30
@@ -98,10 +98,10 @@ const isScalar = ({ name, of }: Type): boolean =>
 const lengthOfScalar = (type: Type): SizeEstimate | undefined => (isScalar(type) ? exactly(1) : undefined)
 
 /** The result of a path that leads to no known value. */
-const NO_BOUND: SizeBound = { most: Number.NaN, inside: () => undefined }
+const NO_BOUND: SizeBound = { max: Number.NaN, inside: () => undefined }
 
 const lengthAt = (place: SizeBound | undefined): SizeEstimate | undefined =>
-  place && place !== NO_BOUND ? upTo(place.most) : undefined
+  place && place !== NO_BOUND ? upTo(place.max) : undefined
 
 const lengthOf = ({ length }: CostEstimate): SizeEstimate => length ?? UNKNOWN
 
@@ -113,7 +113,7 @@ interface CallArguments {
   readonly nodes: readonly Node[]
   readonly types: readonly Type[]
   readonly lengths: readonly SizeEstimate[]
-  readonly priced: readonly CostEstimate[]
+  readonly estimates: readonly CostEstimate[]
 }
 
 type CostEstimator = (args: CallArguments) => CostEstimate
@@ -123,7 +123,7 @@ const mayBe = (type: Type, ...names: readonly string[]): boolean => isAny(type) 
 const STRING_TYPES = ['string', 'bytes']
 
 const equalityCost: CostEstimator = ({ lengths: [one, other] }) => ({
-  cost: traversalCost(upTo(Math.min(one!.most, other!.most))),
+  cost: traversalCost(upTo(Math.min(one!.max, other!.max))),
 })
 
 const orderingCost: CostEstimator = (args) =>
@@ -132,7 +132,7 @@ const orderingCost: CostEstimator = (args) =>
 const union = (one: Content | undefined, other: Content | undefined): Content | undefined =>
   one && other && { key: unionSize(one.key, other.key), value: unionSize(one.value, other.value) }
 
-const additionCost: CostEstimator = ({ types: [type], lengths: [one, other], priced: estimates }) => {
+const additionCost: CostEstimator = ({ types: [type], lengths: [one, other], estimates }) => {
   if (!mayBe(type!, 'list', ...STRING_TYPES)) return { cost: 1 }
   const length = addSizes(one!, other!)
   const content = union(estimates[0]!.content, estimates[1]!.content)
@@ -140,7 +140,7 @@ const additionCost: CostEstimator = ({ types: [type], lengths: [one, other], pri
 }
 
 /** The size of a list's items, and the cost of visiting one. */
-function itemsIn({ types, priced: estimates }: CallArguments): { readonly item: SizeEstimate; readonly cost: number } {
+function itemsIn({ types, estimates }: CallArguments): { readonly item: SizeEstimate; readonly cost: number } {
   const [type] = types[0]!.of ?? []
   const item = lengthAt(estimates[0]!.place?.inside(ITEMS)) ?? UNKNOWN
   return { item, cost: type && mayBe(type, ...STRING_TYPES) && !isAny(type) ? 1 + traversalCost(item) : 1 }
@@ -148,15 +148,15 @@ function itemsIn({ types, priced: estimates }: CallArguments): { readonly item: 
 
 const scanCost: CostEstimator = (args) => {
   const { types, lengths } = args
-  return { cost: types[0]!.of ? capped(lengths[0]!.most * itemsIn(args).cost) : traversalCost(lengths[0]!) }
+  return { cost: types[0]!.of ? capped(lengths[0]!.max * itemsIn(args).cost) : traversalCost(lengths[0]!) }
 }
 
 const transformCost: CostEstimator = ({ lengths: [text] }) => ({ cost: traversalCost(text!), length: text })
 
 /** The longest possible result. An empty pattern matches between all characters. */
 function longestReplaced(text: SizeEstimate, old: SizeEstimate, now: SizeEstimate): number {
-  if (old.least === 0) return (text.most + 1) * now.most + text.most
-  return now.most <= old.least ? text.most : Math.ceil(text.most / old.least) * now.most
+  if (old.min === 0) return (text.max + 1) * now.max + text.max
+  return now.max <= old.min ? text.max : Math.ceil(text.max / old.min) * now.max
 }
 
 const replaceCost: CostEstimator = ({ lengths: [text, old, now] }) => ({
@@ -164,11 +164,11 @@ const replaceCost: CostEstimator = ({ lengths: [text, old, now] }) => ({
   length: upTo(longestReplaced(text!, old!, now!)),
 })
 
-const splitCost: CostEstimator = ({ lengths: [text] }) => ({ cost: traversalCost(text!, 2), length: upTo(text!.most) })
+const splitCost: CostEstimator = ({ lengths: [text] }) => ({ cost: traversalCost(text!, 2), length: upTo(text!.max) })
 
 const joinCost: CostEstimator = (args) => {
   const [list, between = exactly(0)] = args.lengths
-  const length = upTo(list!.most * itemsIn(args).item.most + between.most * Math.max(list!.most - 1, 0))
+  const length = upTo(list!.max * itemsIn(args).item.max + between.max * Math.max(list!.max - 1, 0))
   return { cost: traversalCost(length), length }
 }
 
@@ -183,42 +183,42 @@ const parseCost =
 
 /** A character takes up to four bytes. */
 const toBytes: CostEstimator = ({ types: [type], lengths: [text] }) =>
-  mayBe(type!, 'string') ? { cost: traversalCost(text!), length: upTo(text!.most * 4) } : { cost: 1 }
+  mayBe(type!, 'string') ? { cost: traversalCost(text!), length: upTo(text!.max * 4) } : { cost: 1 }
 
 const toText: CostEstimator = ({ types: [type], lengths: [bytes] }) =>
-  type!.name === 'bytes' ? { cost: traversalCost(bytes!), length: upTo(bytes!.most) } : { cost: 1 }
+  type!.name === 'bytes' ? { cost: traversalCost(bytes!), length: upTo(bytes!.max) } : { cost: 1 }
 
 /** In the worst case, every character is escaped. */
 const quoteCost: CostEstimator = ({ lengths: [text] }) => ({
   cost: traversalCost(text!),
-  length: upTo(text!.most * 2 + 2),
+  length: upTo(text!.max * 2 + 2),
 })
 
 const isText = (type: Type | undefined): boolean => type !== undefined && STRING_TYPES.includes(type.name)
 
 /** The cost of comparing all pairs of items. */
 const pairwiseCost = (items: SizeEstimate, areTexts: boolean): number =>
-  capped(Math.ceil(items.most ** 2 * (areTexts ? 2.1 : 2)) + LIST_COST + 1)
+  capped(Math.ceil(items.max ** 2 * (areTexts ? 2.1 : 2)) + LIST_COST + 1)
 
 /** Upstream estimates the result size as the number of comparisons. */
-const pairwiseSize = ({ most }: SizeEstimate): SizeEstimate => upTo(most ** 2)
+const pairwiseSize = ({ max }: SizeEstimate): SizeEstimate => upTo(max ** 2)
 
 const sortCost: CostEstimator = ({ types: [type], lengths: [list] }) => ({
   cost: pairwiseCost(list!, isText(type!.of?.[0])),
   length: pairwiseSize(list!),
 })
 
-const copyCost = (length: SizeEstimate): CostEstimate => ({ cost: capped(length.most + LIST_COST + 1), length })
+const copyCost = (length: SizeEstimate): CostEstimate => ({ cost: capped(length.max + LIST_COST + 1), length })
 
 const intLiteralOf = (node: Node | undefined): number | undefined =>
   node?.is === 'literal' && typeof node.value === 'bigint' ? Number(node.value) : undefined
 
 const sliceCost: CostEstimator = ({ nodes: [, from, to], lengths: [list] }) =>
-  copyCost(upTo(Math.max((intLiteralOf(to) ?? list!.most) - (intLiteralOf(from) ?? 0), 0)))
+  copyCost(upTo(Math.max((intLiteralOf(to) ?? list!.max) - (intLiteralOf(from) ?? 0), 0)))
 
 const setCost =
   (times: number): CostEstimator =>
-  ({ lengths: [one, other] }) => ({ cost: capped(one!.most * other!.most * times + 1) })
+  ({ lengths: [one, other] }) => ({ cost: capped(one!.max * other!.max * times + 1) })
 
 /** An IP address has at most 16 bytes. */
 const ADDRESS = exactly(16)
@@ -237,13 +237,13 @@ const ESTIMATORS: Readonly<Record<string, CostEstimator>> = {
   '_>_': orderingCost,
   '_>=_': orderingCost,
   '_+_': additionCost,
-  '@in': ({ types, lengths }) => ({ cost: mayBe(types[1]!, 'list') ? lengths[1]!.most : 1 }),
+  '@in': ({ types, lengths }) => ({ cost: mayBe(types[1]!, 'list') ? lengths[1]!.max : 1 }),
   startsWith: ({ lengths }) => ({ cost: traversalCost(lengths[1]!) }),
   endsWith: ({ lengths }) => ({ cost: traversalCost(lengths[1]!) }),
   contains: ({ lengths: [text, part] }) => ({ cost: capped(traversalCost(text!) * traversalCost(part!)) }),
   matches: matchCost,
-  find: (args) => ({ ...matchCost(args), length: upTo(args.lengths[0]!.most) }),
-  findAll: (args) => ({ ...matchCost(args), length: upTo(args.lengths[0]!.most) }),
+  find: (args) => ({ ...matchCost(args), length: upTo(args.lengths[0]!.max) }),
+  findAll: (args) => ({ ...matchCost(args), length: upTo(args.lengths[0]!.max) }),
   lowerAscii: transformCost,
   upperAscii: transformCost,
   substring: transformCost,
@@ -320,7 +320,7 @@ function callCost(ctx: CostContext, call: Call): CostEstimate {
   const result = (ESTIMATORS[own ?? call.name] ?? unitCost)({
     nodes,
     types,
-    priced: estimates,
+    estimates: estimates,
     lengths: estimates.map(lengthOf),
   })
   return { ...result, cost: capped(sum(estimates) + result.cost) }
@@ -382,7 +382,7 @@ function comprehensionCost(ctx: CostContext, walk: Comprehension): CostEstimate 
   if (walk.name.startsWith('opt')) return optionalMacroCost(range, steps, walk.name === 'optMap' ? 1 : 0)
   const { round, once } = MACRO_OVERHEAD[walk.name]!
   const length = lengthOf(range)
-  const cost = capped(range.cost + once + length.most * (sum(steps) + round))
+  const cost = capped(range.cost + once + length.max * (sum(steps) + round))
   if (walk.name === 'sortBy') {
     const areTexts = isText(ctx.types.get(walk.steps[0]!))
     return { cost: capped(cost + pairwiseCost(length, areTexts)), length: pairwiseSize(length) }

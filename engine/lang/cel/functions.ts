@@ -18,18 +18,18 @@ export interface Overload {
   /** The first parameter is the receiver. */
   readonly isMember: boolean
   readonly takes: readonly Type[]
-  readonly gives: Type
-  readonly does: Implementation
+  readonly resultType: Type
+  readonly implementation: Implementation
 }
 
 /** The listed prefixes are namespaces; any other prefix is a receiver type. */
 const SIGNATURE =
   /^(?:(?!(?:optional|sets|strings|lists|ip|format|jsonpatch)\.)(.+?)\.(?=\w+\())?([^(]+)\((.*)\): (.+)$/
 
-function overloadOf([signature, does]: readonly [string, Implementation]): Overload {
+function overloadOf([signature, implementation]: readonly [string, Implementation]): Overload {
   const [, target, name = '', inside = '', gives = ''] = SIGNATURE.exec(signature)!
   const takes = [...(target === undefined ? [] : [target]), ...splitTypeList(inside)].map(typeOf)
-  return { name, isMember: target !== undefined, takes, gives: typeOf(gives), does }
+  return { name, isMember: target !== undefined, takes, resultType: typeOf(gives), implementation }
 }
 
 export type Functions = ReadonlyMap<string, readonly Overload[]>
@@ -52,5 +52,5 @@ export function callOverload(overloads: readonly Overload[], isMember: boolean, 
       overload.takes.length === args.length &&
       overload.takes.every((type, index) => accepts(type, args[index]!)),
   )
-  return found ? found.does(...args) : errorValue('no such overload')
+  return found ? found.implementation(...args) : errorValue('no such overload')
 }

@@ -55,7 +55,7 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
 
 export interface LexResult {
   readonly tokens: readonly Token[]
-  readonly mistakes: readonly SourceError[]
+  readonly errors: readonly SourceError[]
 }
 
 /** An unterminated string is reported up to its first invalid escape. */
@@ -73,7 +73,7 @@ export function tokenize(text: string): LexResult {
     else if (is !== 'blank') tokens.push({ is, text: lexeme, at })
     at += lexeme.length
   }
-  return { tokens: [...tokens, { is: 'end', text: '<EOF>', at: text.length }], mistakes: errors }
+  return { tokens: [...tokens, { is: 'end', text: '<EOF>', at: text.length }], errors }
 }
 
 const SIMPLE_ESCAPES: Readonly<Record<string, string>> = {

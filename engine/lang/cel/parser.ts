@@ -54,7 +54,7 @@ export type Node =
 interface Parser {
   readonly text: string
   readonly tokens: readonly Token[]
-  readonly mistakes: SourceError[]
+  readonly errors: SourceError[]
   next: number
 }
 
@@ -75,8 +75,7 @@ function take(parser: Parser): Token {
 const accept = (parser: Parser, ...marks: readonly string[]): Token | undefined =>
   isPunctuation(peek(parser), ...marks) ? take(parser) : undefined
 
-const reportError = (parser: Parser, text: string, at = peek(parser).at): void =>
-  void parser.mistakes.push({ at, text })
+const reportError = (parser: Parser, text: string, at = peek(parser).at): void => void parser.errors.push({ at, text })
 
 function abort(parser: Parser, text: string, at?: number): never {
   reportError(parser, `Syntax error: ${text}`, at)
@@ -371,13 +370,13 @@ function parseRoot(parser: Parser): Node {
 
 /** Returns the syntax tree, or the errors. */
 export function parse(text: string): Node | readonly SourceError[] {
-  const { tokens, mistakes: errors } = tokenize(text)
-  const parser: Parser = { text, tokens, mistakes: [...errors], next: 0 }
+  const { tokens, errors } = tokenize(text)
+  const parser: Parser = { text, tokens, errors: [...errors], next: 0 }
   try {
     const node = parseRoot(parser)
-    return parser.mistakes.length > 0 ? parser.mistakes : node
+    return parser.errors.length > 0 ? parser.errors : node
   } catch (thrown) {
     if (thrown !== ABORT) throw thrown
-    return parser.mistakes
+    return parser.errors
   }
 }

@@ -18,7 +18,7 @@ export interface Lazy {
 }
 
 export interface ErrorValue {
-  readonly mistake: string
+  readonly errorMessage: string
 }
 
 export type Value =
@@ -33,12 +33,12 @@ export type Value =
   | Lazy
   | ErrorValue
 
-export const errorValue = (mistake: string): ErrorValue => ({ mistake })
+export const errorValue = (errorMessage: string): ErrorValue => ({ errorMessage })
 
 const isPlainObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Map)
 
-export const isErrorValue = (value: unknown): value is ErrorValue => isPlainObject(value) && 'mistake' in value
+export const isErrorValue = (value: unknown): value is ErrorValue => isPlainObject(value) && 'errorMessage' in value
 export const isTaggedValue = (value: unknown): value is TaggedValue => isPlainObject(value) && 'type' in value
 export const isLazy = (value: unknown): value is Lazy => isPlainObject(value) && 'lazily' in value
 export const isMap = (value: unknown): value is ReadonlyMap<Value, Value> => value instanceof Map

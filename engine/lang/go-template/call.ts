@@ -15,7 +15,7 @@ export interface GoFunction {
   readonly rest?: Kind
   /** Receives integers as plain numbers. */
   readonly run: (...args: readonly never[]) => unknown
-  readonly gives: Kind
+  readonly resultKind: Kind
 }
 
 export type Functions = Readonly<Record<string, GoFunction>>
@@ -23,10 +23,10 @@ export type Functions = Readonly<Record<string, GoFunction>>
 const SIGNATURE = /^(\w+)\(([^)]*)\) (\w+)$/
 
 function functionOf(signature: string, run: GoFunction['run']): GoFunction {
-  const [, name, list, gives] = SIGNATURE.exec(signature)!
+  const [, name, list, resultKind] = SIGNATURE.exec(signature)!
   const kinds = list === '' ? [] : list!.split(', ')
   const rest = kinds.at(-1)?.startsWith('...') ? (kinds.pop()!.slice(3) as Kind) : undefined
-  return { name: name!, takes: kinds as Kind[], run, gives: gives as Kind, ...(rest && { rest }) }
+  return { name: name!, takes: kinds as Kind[], run, resultKind: resultKind as Kind, ...(rest && { rest }) }
 }
 
 /** `functions({ 'repeat(int, string) string': (count: number, text: string) => text.repeat(count) })` */

@@ -98,7 +98,7 @@ interface ExecState {
   readonly printed: Printed
   /** The number of `template` actions that are in progress. */
   readonly depth: number
-  looksAt: ErrorNode | undefined
+  currentNode: ErrorNode | undefined
 }
 
 function nodeText(node: ErrorNode): string {
@@ -115,9 +115,9 @@ function positionOf({ source }: Definition, at: number): string {
   return `${source.name}:${before.split('\n').length}:${byteLength(before.slice(line))}`
 }
 
-function execError({ definition, looksAt }: ExecState, message: string, cause?: Parameters<typeof fail>[1]): never {
-  const location = looksAt
-    ? `${positionOf(definition, looksAt.at)}: executing ${goQuote(definition.name)} at <${nodeText(looksAt)}>`
+function execError({ definition, currentNode }: ExecState, message: string, cause?: Parameters<typeof fail>[1]): never {
+  const location = currentNode
+    ? `${positionOf(definition, currentNode.at)}: executing ${goQuote(definition.name)} at <${nodeText(currentNode)}>`
     : definition.name
   return fail(`template: ${location}: ${message}`, cause)
 }
@@ -137,7 +137,7 @@ export function executeDefinition(
   into: Printed = { out: '' },
 ): string {
   const dot: TypedValue = { value: data ?? undefined, isBoxed: false }
-  const run: ExecState = { set, definition, variables: [['$', dot]], printed: into, depth: 0, looksAt: undefined }
+  const run: ExecState = { set, definition, variables: [['$', dot]], printed: into, depth: 0, currentNode: undefined }
   const flow = recovering(() => runNodes(run, dot, definition.nodes))
   if (!isFault(flow)) return into.out
   return flow.fault.startsWith('template: ') ? fail(flow.fault, flow.cause) : execError(run, flow.fault)
@@ -232,14 +232,14 @@ function declare(run: ExecState, name: string, typedValue: TypedValue, assigns: 
 const MAX_TEMPLATE_DEPTH = 500
 
 function runTemplate(run: ExecState, dot: TypedValue, node: TemplateInvocation): Flow {
-  run.looksAt = node
+  run.currentNode = node
   const definition = run.set.definitions.get(node.name)
   if (!definition) return execError(run, `template ${goQuote(node.name)} not defined`)
   if (run.depth >= MAX_TEMPLATE_DEPTH) return execError(run, `exceeded maximum template depth (${MAX_TEMPLATE_DEPTH})`)
   const value = node.pipeline ? evaluatePipeline(run, dot, node.pipeline) : undefined
   const inner: TypedValue = { value, isBoxed: false }
   return runNodes(
-    { ...run, definition, variables: [['$', inner]], depth: run.depth + 1, looksAt: undefined },
+    { ...run, definition, variables: [['$', inner]], depth: run.depth + 1, currentNode: undefined },
     inner,
     definition.nodes,
   )
@@ -249,7 +249,7 @@ function runTemplate(run: ExecState, dot: TypedValue, node: TemplateInvocation):
 type Final = readonly [] | readonly [TypedValue]
 
 function evaluatePipeline(run: ExecState, dot: TypedValue, pipeline: Pipeline): Value {
-  run.looksAt = pipeline
+  run.currentNode = pipeline
   let final: Final = []
   for (const call of pipeline.calls) {
     const { value } = evaluateCall(run, dot, call, final)
@@ -263,19 +263,19 @@ function evaluatePipeline(run: ExecState, dot: TypedValue, pipeline: Pipeline): 
 function evaluateCall(run: ExecState, dot: TypedValue, call: Call, final: Final): TypedValue {
   const [first, ...others] = call.operands
   if (first.is === 'function') {
-    run.looksAt = first
+    run.currentNode = first
     return callFunction(run, dot, run.set.functions[first.name]!, { node: call, operands: others, final })
   }
   if (first.is === 'field' || first.is === 'chain' || (first.is === 'variable' && first.names.length > 0))
     return followFields(run, dot, first, { node: first, operands: others, final })
-  if (first.is !== 'pipeline') run.looksAt = first
+  if (first.is !== 'pipeline') run.currentNode = first
   if (others.length > 0 || final.length > 0) execError(run, `can't give argument to non-function ${nodeText(first)}`)
   if (first.is === 'nil') return execError(run, 'nil is not a command')
   return evaluate(run, dot, first)
 }
 
 function evaluate(run: ExecState, dot: TypedValue, operand: Operand): TypedValue {
-  run.looksAt = operand
+  run.currentNode = operand
   switch (operand.is) {
     case 'dot':
       return dot
@@ -303,7 +303,7 @@ interface Invocation {
 type WithFields = Operand & { is: 'field' | 'variable' | 'chain' }
 
 function followFields(run: ExecState, dot: TypedValue, operand: WithFields, invocation: Invocation): TypedValue {
-  run.looksAt = operand
+  run.currentNode = operand
   let typedValue = dot
   if (operand.is === 'variable') typedValue = variableNamed(run, operand.name)[1]
   if (operand.is === 'chain') typedValue = evaluate(run, dot, operand.of)
@@ -357,8 +357,8 @@ function callFunction(run: ExecState, dot: TypedValue, fn: GoFunction, invocatio
   if (final.length > 0) args.push(validateType(run, final[0]!, kindAt(args.length)))
   const kinds = args.map((_arg, index) => kindAt(index))
   const result = recovering(() => [fn.run(...(args.map((arg, index) => toArgument(arg, kinds[index]!)) as never[]))])
-  if (!isFault(result)) return { value: fromResult(result[0], fn.gives), isBoxed: fn.gives === 'any' }
-  run.looksAt = node
+  if (!isFault(result)) return { value: fromResult(result[0], fn.resultKind), isBoxed: fn.resultKind === 'any' }
+  run.currentNode = node
   return execError(run, `error calling ${fn.name}: ${result.fault}`, result)
 }
 
@@ -381,7 +381,7 @@ const CONSTANTS: Readonly<Partial<Record<Kind, string>>> = {
 }
 
 function argumentOf(run: ExecState, dot: TypedValue, operand: Operand, kind: Kind): Value {
-  run.looksAt = operand
+  run.currentNode = operand
   if (operand.is === 'nil') return mayBeNil(kind) ? null : execError(run, `cannot assign nil to ${TYPE_OF[kind]}`)
   if (operand.is !== 'constant' && operand.is !== 'number') return validateType(run, evaluate(run, dot, operand), kind)
   const { value } = evaluate(run, dot, operand)

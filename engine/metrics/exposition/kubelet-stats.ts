@@ -29,7 +29,7 @@ export interface Usage {
   /** Recent CPU usage in millicores. */
   readonly milliCpu: number
   /** Cumulative CPU time. */
-  readonly work: Millis
+  readonly cpuTime: Millis
   readonly bytes: number
 }
 
@@ -71,7 +71,7 @@ export interface MachineStats extends Usage {
 
 const sum = (usages: readonly Usage[]): Usage => ({
   milliCpu: usages.reduce((total, { milliCpu }) => total + milliCpu, 0),
-  work: usages.reduce((total, { work }) => total + work, 0),
+  cpuTime: usages.reduce((total, { cpuTime }) => total + cpuTime, 0),
   bytes: usages.reduce((total, { bytes }) => total + bytes, 0),
 })
 
@@ -86,8 +86,8 @@ function containerStats(
   const { milliCpu: nodeMilliCpu } = machine.capacity
   const own = record.processes.filter((instance) => instance.container === container.id)
   const use = containerUsage(spec, own, metricsPeriodStart(now), nodeMilliCpu)
-  const work = containerCpuTime(spec, own, now - container.startedAt, nodeMilliCpu)
-  return [{ ...use, work, container, spec, written: writableLayerBytes(machine, record, container) }]
+  const cpuTime = containerCpuTime(spec, own, now - container.startedAt, nodeMilliCpu)
+  return [{ ...use, cpuTime, container, spec, written: writableLayerBytes(machine, record, container) }]
 }
 
 /** Resolves a Pod's claim to its PersistentVolume. */
@@ -135,7 +135,7 @@ function diskOf(machine: Machine): Disk {
 /** The constant system overhead since the kubelet started. */
 export const systemUsage = ({ kubelet }: Machine, now: Millis): Usage => ({
   ...SYSTEM_USAGE,
-  work: (SYSTEM_USAGE.milliCpu * (now - kubelet.startedAt)) / 1000,
+  cpuTime: (SYSTEM_USAGE.milliCpu * (now - kubelet.startedAt)) / 1000,
 })
 
 export function collectStats(machine: Machine, now: Millis, resolveClaim: ClaimResolver): MachineStats {

@@ -10,7 +10,7 @@ import { counter, gauge, type Labels, type MetricFamily, type Sample } from './p
 export const unixSeconds = (at: Millis): number => (EPOCH + at) / 1000
 
 /** Cumulative CPU seconds, rounded to nanoseconds. */
-export const coreSeconds = ({ work }: Usage): number => Math.round(work * 1e6) / 1e9
+export const coreSeconds = ({ cpuTime }: Usage): number => Math.round(cpuTime * 1e6) / 1e9
 
 const podLabels = ({ pod: { metadata } }: PodStats): Labels => ({
   namespace: metadata.namespace ?? '',

@@ -11,10 +11,10 @@ import type { ContainerStats, Disk, MachineStats, PodStats, Usage, VolumeStats }
 
 const NANOSECONDS = 1_000_000
 
-const cpu = (time: string, { milliCpu, work }: Usage) => ({
+const cpu = (time: string, { milliCpu, cpuTime }: Usage) => ({
   time,
   usageNanoCores: Math.round(milliCpu * NANOSECONDS),
-  usageCoreNanoSeconds: Math.round(work * NANOSECONDS),
+  usageCoreNanoSeconds: Math.round(cpuTime * NANOSECONDS),
 })
 
 /** A `limit` of 0 means unlimited. */
@@ -82,7 +82,7 @@ function podSummary(time: string, stats: PodStats, disk: Disk) {
 
 const podsSystemContainer = (time: string, { pods, machine }: MachineStats, startTime: string) => {
   const sum = (field: keyof Usage): number => pods.reduce((total, pod) => total + pod[field], 0)
-  const usage = { milliCpu: sum('milliCpu'), work: sum('work'), bytes: sum('bytes') }
+  const usage = { milliCpu: sum('milliCpu'), cpuTime: sum('cpuTime'), bytes: sum('bytes') }
   const limit = allocatableMemory(machine)
   return { name: 'pods', startTime, cpu: cpu(time, usage), memory: memory(time, usage, limit) }
 }

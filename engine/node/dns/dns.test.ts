@@ -60,20 +60,20 @@ describe('the resolver in a pod', () => {
   )
 
   it('finds a short name at once and a long one only after the whole search list', () => {
-    expect(lookUp('web', config, ask)).toMatchObject({ addresses: ['10.96.0.7'], asked: { length: 2 } })
-    expect(lookUp('web.default.svc.cluster.local', config, ask)).toMatchObject({ asked: { length: 8 } })
+    expect(lookUp('web', config, ask)).toMatchObject({ addresses: ['10.96.0.7'], exchanges: { length: 2 } })
+    expect(lookUp('web.default.svc.cluster.local', config, ask)).toMatchObject({ exchanges: { length: 8 } })
   })
 
   it('skips the search list for a fully qualified name', () => {
-    expect(lookUp('example.com.', config, ask).asked.map(({ query }) => query.name)).toEqual([
+    expect(lookUp('example.com.', config, ask).exchanges.map(({ query }) => query.name)).toEqual([
       'example.com.',
       'example.com.',
     ])
   })
 
   it('as nslookup uses the search list for names without a dot only', () => {
-    expect(nslookup('web', config, ask).asked).toHaveLength(6)
-    expect(nslookup('web.default', config, ask).asked.map(({ answer }) => answer.rcode)).toEqual([
+    expect(nslookup('web', config, ask).exchanges).toHaveLength(6)
+    expect(nslookup('web.default', config, ask).exchanges.map(({ response }) => response.rcode)).toEqual([
       'NXDOMAIN',
       'NXDOMAIN',
     ])

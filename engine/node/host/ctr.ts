@@ -38,7 +38,7 @@ import { isUp, servicesOf } from './unit-state.ts'
 const CRI_NAMESPACE = 'k8s.io'
 
 interface Invocation {
-  readonly turn: NodeContext
+  readonly ctx: NodeContext
   readonly host: CommandHost
   readonly namespace: string
   readonly isCluster: boolean
@@ -82,7 +82,7 @@ const MANIFEST = 'application/vnd.oci.image.manifest.v1+json'
 /** Locally built images have a single-platform manifest; all others have an index. */
 const mediaTypeOf = ({ tree }: ImageContent): string => (tree ? MANIFEST : INDEX)
 
-function listImages({ turn: ctx, isCluster, isQuiet }: Invocation): CommandResult {
+function listImages({ ctx, isCluster, isQuiet }: Invocation): CommandResult {
   const found = isCluster ? imageReferences(ctx) : []
   if (isQuiet) return { out: found.map(({ name }) => `${name}\n`).join('') }
   const rows = found.map(({ name, image: { content, digest, sizeBytes } }) => [
@@ -101,7 +101,7 @@ function storeImages(ctx: NodeContext, images: NodeContext['machine']['images'])
   scheduleNodeStatusUpdate(ctx)
 }
 
-function importImage({ turn: ctx, host, isCluster, operands: [file = ''], input }: Invocation): CommandResult {
+function importImage({ ctx, host, isCluster, operands: [file = ''], input }: Invocation): CommandResult {
   const text = file === '-' ? input : host.files.read(absolutePath(host.directory, file))
   if (typeof text !== 'string') return fail(`open ${file}: no such file or directory`)
   const image = parseImageArchive(text)
@@ -118,7 +118,7 @@ function importImage({ turn: ctx, host, isCluster, operands: [file = ''], input 
   return { out: `${lines.join('')}Completed import\telapsed: 0.1 s\ttotal:   0.0 B\t(0.0 B/s)\t\n` }
 }
 
-function pullImage({ turn: ctx, isCluster, operands: [name = ''] }: Invocation): CommandResult {
+function pullImage({ ctx, isCluster, operands: [name = ''] }: Invocation): CommandResult {
   const reference = parseImage(name)
   const first = name.split('/')[0]!
   if (isInvalidReference(reference) || !/[.:]/.test(first) || !name.includes('/'))
@@ -130,7 +130,7 @@ function pullImage({ turn: ctx, isCluster, operands: [name = ''] }: Invocation):
   return { out: `${name.padEnd(40).slice(0, 40)}\tsaved\t\n${mediaTypeOf(fetched.image)} ${fetched.image.digest}\n` }
 }
 
-function tagImage({ turn: ctx, isCluster, operands: [name = '', ...others] }: Invocation): CommandResult {
+function tagImage({ ctx, isCluster, operands: [name = '', ...others] }: Invocation): CommandResult {
   const found = isCluster && imageReferences(ctx).find((one) => one.name === name)
   if (!found) return fail(`image "${name}": not found`)
   for (const other of others) storeImages(ctx, withImage(ctx.machine.images, found.image.content, other))
@@ -168,7 +168,7 @@ function podContainerInfos(ctx: NodeContext, record: PodRecord): readonly Contai
 }
 
 /** Lists containers grouped by Pod, sandbox first. */
-const containerInfos = ({ turn: ctx, isCluster }: Invocation): readonly ContainerInfo[] =>
+const containerInfos = ({ ctx, isCluster }: Invocation): readonly ContainerInfo[] =>
   isCluster ? recordsIn(ctx.machine).flatMap((record) => podContainerInfos(ctx, record)) : []
 
 function listContainers(invocation: Invocation): CommandResult {
@@ -240,7 +240,7 @@ const readsInput = (host: CommandHost): boolean => {
 
 export const ctr = (program: NodeHost): Command<string> =>
   bufferedCommand(readsInput, (input, host) => {
-    const { turn: ctx } = program.kernel()
+    const { ctx } = program.kernel()
     const { namespace, words, flags } = parseCommandLine(host)
     const [group = '', name = '', ...operands] = words
     if (!isUp(servicesOf(ctx.machine).containerd)) return fail(runtimeConnectionError(CRI_SOCKET))
@@ -248,7 +248,7 @@ export const ctr = (program: NodeHost): Command<string> =>
     if (!Object.hasOwn(verbs, name)) return { err: `ctr: kubefold models only ${SUPPORTED_COMMANDS}\n`, code: 1 }
     const isQuiet = flags.some((flag) => /^--?q(?:uiet)?$/.test(flag))
     return verbs[name]!({
-      turn: ctx,
+      ctx,
       host,
       namespace,
       isCluster: namespace === CRI_NAMESPACE,

@@ -252,7 +252,7 @@ export const formatJournalLine = (machine: Machine, { at, from, text }: JournalL
 
 interface JournalOptions {
   readonly units: readonly ServiceName[]
-  readonly most: number
+  readonly maxLines: number
   readonly since: Millis
   readonly follows: boolean
   readonly newestFirst: boolean
@@ -331,7 +331,7 @@ function parseOptions(argv: readonly string[], now: Millis): JournalOptions | st
   const follows = flags.has('f')
   return {
     units: units.filter(isService),
-    most: Number(flags.get('n')?.[0] || (follows || flags.has('n') ? 10 : Number.POSITIVE_INFINITY)),
+    maxLines: Number(flags.get('n')?.[0] || (follows || flags.has('n') ? 10 : Number.POSITIVE_INFINITY)),
     since: instant,
     follows,
     newestFirst: flags.has('r'),
@@ -339,9 +339,10 @@ function parseOptions(argv: readonly string[], now: Millis): JournalOptions | st
   }
 }
 
-function formatJournal({ turn: ctx }: ReturnType<NodeHost['kernel']>, options: JournalOptions): string {
+function formatJournal({ ctx }: ReturnType<NodeHost['kernel']>, options: JournalOptions): string {
   const lines = journalOf(ctx, options.units).filter(({ at }) => at >= options.since)
-  const shown = options.most === Number.POSITIVE_INFINITY ? lines : options.most === 0 ? [] : lines.slice(-options.most)
+  const shown =
+    options.maxLines === Number.POSITIVE_INFINITY ? lines : options.maxLines === 0 ? [] : lines.slice(-options.maxLines)
   const ordered = options.newestFirst ? shown.toReversed() : shown
   return ordered.map((line) => (options.isBare ? `${line.text}\n` : formatJournalLine(ctx.machine, line))).join('')
 }
@@ -358,7 +359,7 @@ export const journalctl = (host: NodeHost): Command<{ readonly told: Millis }> =
     if (typeof options === 'string') return [{ told: now }, { stderr: options, exit: 1 }]
     const text = formatJournal(
       host.kernel(),
-      state ? { ...options, since: state.told + 1, most: Number.POSITIVE_INFINITY } : options,
+      state ? { ...options, since: state.told + 1, maxLines: Number.POSITIVE_INFINITY } : options,
     )
     if (options.follows) return [{ told: now }, { stdout: text, wakeAt: now + FOLLOW_INTERVAL }]
     return [{ told: now }, { stdout: text || '-- No entries --\n', exit: 0 }]

@@ -66,7 +66,7 @@ function activity(service: Service, now: Millis): string {
 }
 
 function statusText(host: NodeHost, name: ServiceName, { lines: maxLines }: Options): string {
-  const { turn: ctx } = host.kernel()
+  const { ctx } = host.kernel()
   const { machine, at } = ctx
   const service = servicesOf(machine)[name]
   const [unit, dropIn] = FILES[name]
@@ -97,19 +97,19 @@ const NOT_ACTIVE = 3
 
 const QUERIES: Readonly<Record<string, (host: NodeHost, name: ServiceName, options: Options) => QueryOutput>> = {
   status: (host, name, options) => {
-    const service = servicesOf(host.kernel().turn.machine)[name]
+    const service = servicesOf(host.kernel().ctx.machine)[name]
     return { stdout: statusText(host, name, options), exit: isUp(service) ? 0 : NOT_ACTIVE }
   },
   'is-active': (host, name) => {
-    const service = servicesOf(host.kernel().turn.machine)[name]
+    const service = servicesOf(host.kernel().ctx.machine)[name]
     return { stdout: `${stateOf(service)}\n`, exit: isUp(service) ? 0 : NOT_ACTIVE }
   },
   'is-enabled': (host, name) => {
-    const { enabled } = servicesOf(host.kernel().turn.machine)[name]
+    const { enabled } = servicesOf(host.kernel().ctx.machine)[name]
     return { stdout: enabled ? 'enabled\n' : 'disabled\n', exit: enabled ? 0 : 1 }
   },
   cat: (host, name) => {
-    const { machine } = host.kernel().turn
+    const { machine } = host.kernel().ctx
     const texts = FILES[name].map((path) => `# ${path}\n${fileOn(machine, path)?.text ?? ''}`)
     return { stdout: texts.join('\n'), exit: 0 }
   },
@@ -122,13 +122,13 @@ const CONTROL_VERBS: readonly string[] = ['start', 'stop', 'restart', 'enable', 
 const JOB_DURATION: Millis = 300
 
 function enqueueJob(host: NodeHost, service: ServiceName, verb: Verb): void {
-  scheduleAfter(host.kernel().turn, 0, { type: 'service/asked', service, verb })
+  scheduleAfter(host.kernel().ctx, 0, { type: 'service/asked', service, verb })
 }
 
 const LINK = '/etc/systemd/system/multi-user.target.wants'
 
 function linkText(host: NodeHost, verb: string, name: ServiceName): string {
-  const { enabled } = servicesOf(host.kernel().turn.machine)[name]
+  const { enabled } = servicesOf(host.kernel().ctx.machine)[name]
   if (verb === 'enable' && !enabled) return `Created symlink ${LINK}/${name}.service → ${FILES[name][0]}.\n`
   return verb === 'disable' && enabled ? `Removed "${LINK}/${name}.service".\n` : ''
 }

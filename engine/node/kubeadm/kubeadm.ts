@@ -34,7 +34,9 @@ const durationFlag = (help: string): Flag => ({ kind: 'duration', default: '24h0
 
 /** Declares kubeadm flags that are not simulated. Using one is an error. */
 const unmodelled = (names: string): Flags =>
-  Object.fromEntries(names.split(' ').map((name) => [name, { ...stringFlag(''), alone: '', notModelled: 'yes' }]))
+  Object.fromEntries(
+    names.split(' ').map((name) => [name, { ...stringFlag(''), noOptDefault: '', notModelled: 'yes' }]),
+  )
 
 const PREFLIGHT_FLAGS: Flags = {
   'ignore-preflight-errors': listFlag('Preflight checks whose errors become warnings; "all" selects every check.'),
@@ -167,7 +169,7 @@ function commandFor(host: NodeHost, args: readonly string[]): Command {
   const { flags, steps } = SUBCOMMANDS[name]!
   const line = parseFlags(flags, rest)
   if ('problem' in line) return errorCommand(line.problem)
-  const ignored = line.given.find((flag) => flags[flag]?.notModelled)
+  const ignored = line.provided.find((flag) => flags[flag]?.notModelled)
   if (ignored) return errorCommand(`kubefold does not model --${ignored} of kubeadm ${name}`)
   if (line.args[0] === 'phase') return errorCommand('kubefold does not model single phases of kubeadm')
   return workflow(host, steps, { flags: line.values, words: line.args }) as Command

@@ -40,19 +40,19 @@ export interface TokenSpec {
   readonly token: string
   readonly description?: string
   /** The TTL. 0 means that the token never expires. */
-  readonly lasts: Millis
+  readonly ttl: Millis
   readonly usages?: readonly string[]
   readonly groups?: readonly string[]
 }
 
 const USAGES = ['signing', 'authentication']
 
-function dataOf({ token, description, lasts, usages = USAGES, groups = [BOOTSTRAP_GROUP] }: TokenSpec, now: Millis) {
+function dataOf({ token, description, ttl, usages = USAGES, groups = [BOOTSTRAP_GROUP] }: TokenSpec, now: Millis) {
   const [, id = '', secret = ''] = TOKEN.exec(token) ?? []
   const texts = {
     ...(groups.length > 0 && { 'auth-extra-groups': groups.join(',') }),
     ...(description && { description }),
-    ...(lasts > 0 && { expiration: timestamp(now + lasts) }),
+    ...(ttl > 0 && { expiration: timestamp(now + ttl) }),
     'token-id': id,
     'token-secret': secret,
     ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
@@ -84,22 +84,22 @@ export const caCertHash = (certificate: string): string => `sha256:${sha256(publ
 
 interface JoinCommandOptions {
   /** Wraps the command over several lines. */
-  readonly breaks?: true
+  readonly wrapsLines?: true
   /** Adds `--control-plane`. */
-  readonly leads?: true
+  readonly isControlPlane?: true
   readonly certificateKey?: string
 }
 
 export function joinCommand(
   ctx: KubeadmContext,
   token: string,
-  { breaks, leads, certificateKey }: JoinCommandOptions = {},
+  { wrapsLines, isControlPlane, certificateKey }: JoinCommandOptions = {},
 ): string {
   const server = connectionFrom(ctx, ADMIN_KUBECONFIG)?.server.replace('https://', '')
   const hash = caCertHash(textAt(ctx, '/etc/kubernetes/pki/ca.crt') ?? '')
-  const next = breaks ? '\\\n\t' : ''
+  const next = wrapsLines ? '\\\n\t' : ''
   const controlPlaneFlags = `${next}--control-plane ${certificateKey ? `--certificate-key ${certificateKey}` : ''}`
-  return `kubeadm join ${server} --token ${token} ${next}--discovery-token-ca-cert-hash ${hash} ${leads ? controlPlaneFlags : ''}`
+  return `kubeadm join ${server} --token ${token} ${next}--discovery-token-ca-cert-hash ${hash} ${isControlPlane ? controlPlaneFlags : ''}`
 }
 
 /** Fails unless admin.conf is present, as it is on control plane nodes. */
@@ -116,13 +116,13 @@ const create: Step = (ctx) => {
   const { fails } = createToken(ctx, {
     token,
     ...(description && { description }),
-    lasts: flags.number('ttl'),
+    ttl: flags.number('ttl'),
     usages: flags.list('usages'),
     groups: flags.list('groups'),
   })
   if (fails) return { fails }
   const certificateKey = flags.text('certificate-key')
-  const line = () => joinCommand(ctx, token, certificateKey ? { leads: true, certificateKey } : {})
+  const line = () => joinCommand(ctx, token, certificateKey ? { isControlPlane: true, certificateKey } : {})
   if (flags.on('print-join-command')) return { out: `${line()}\n` }
   return certificateKey ? { fails: 'cannot use --certificate-key without --print-join-command' } : { out: `${token}\n` }
 }

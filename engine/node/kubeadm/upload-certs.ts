@@ -93,7 +93,7 @@ const secretKeyOf = (path: string): string => path.replace('/', '-')
 function createOwnerToken(ctx: KubeadmContext): object | string {
   const token = newTokenAt(ctx)
   const description = 'Proxy for managing TTL for the kubeadm-certs secret'
-  const { fails } = createToken(ctx, { token, description, lasts: hours(2), usages: [], groups: [] })
+  const { fails } = createToken(ctx, { token, description, ttl: hours(2), usages: [], groups: [] })
   if (fails) return fails
   const name = `bootstrap-token-${token.slice(0, 6)}`
   const { metadata }: Partial<Secret> = callAsAdmin(ctx, ['GET', CERTS_SECRET_PATH.replace(NAME, name)]).body

@@ -48,7 +48,7 @@ export const printStep =
   (...lines: readonly string[]): Step =>
   () => ({ out: lines.map((line) => `${line}\n`).join('') })
 
-export const nodeContextOf = ({ host }: Pick<KubeadmContext, 'host'>): NodeContext => host.kernel().turn
+export const nodeContextOf = ({ host }: Pick<KubeadmContext, 'host'>): NodeContext => host.kernel().ctx
 
 export const machineName = (ctx: KubeadmContext): string => nodeContextOf(ctx).machine.name
 

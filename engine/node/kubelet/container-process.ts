@@ -117,7 +117,7 @@ const isMounted = ({ volumeMounts }: Container, below: string | undefined): bool
 
 /** Starts the main process of a newly created container. */
 export function startProcess(context: ContainerContext): PodRecord {
-  const { turn: ctx, record, container, running: created } = context
+  const { ctx, record, container, running: created } = context
   if (container.workingDir && !treeOf(context).stat(container.workingDir))
     makeDirectories(treeOf(context), container.workingDir)
   // Accessing the filesystem creates missing subPaths in the shared volume.
@@ -138,10 +138,7 @@ export function startProcess(context: ContainerContext): PodRecord {
   return deliverInput(ctx, persistChanges(context, waiting), created.id, { type: 'start' })
 }
 
-function markRunning(
-  { turn: ctx, record, running: created }: ContainerContext,
-  processes = record.processes,
-): PodRecord {
+function markRunning({ ctx, record, running: created }: ContainerContext, processes = record.processes): PodRecord {
   const running: ContainerRecord = { ...created, state: 'running', startedAt: ctx.at.now }
   return { ...record, runtime: withContainer(record.runtime, running), processes }
 }
@@ -166,7 +163,7 @@ function cacheStart({ container, content, running }: ContainerContext, record: P
 
 /** Fast path: starts the container from the cached state of its template. Returns undefined on a cache miss. */
 export function startFromCache(context: ContainerContext): PodRecord | undefined {
-  const { turn: ctx, record, container, content, running } = context
+  const { ctx, record, container, content, running } = context
   const last = running.standIn ? undefined : startCache.get(container)
   if (last?.content !== content || last.inheritance !== initialEnvironmentOf(context)) return undefined
   if (!arePortsFree(record, last.first.ports)) return undefined
@@ -244,15 +241,15 @@ export function deliverWithOutput(
       current = next
       return response
     },
-    ask: (nameserver, query) =>
+    queryDns: (nameserver, query) =>
       ctx.at.outside?.().resolve({ machine: ctx.machine.name, pod: current.pod.metadata.uid }, nameserver, query),
     executable: (path) => imageProgram(context.content, path),
     isListening: (port) => isBound(record, port),
     container,
     pod: record.pod,
     nodeView: () => ctx.at.view,
-    watchedView: () => ctx.at.outside!().look(),
-    kernel: () => ({ turn: ctx, pod: current, container, running }),
+    watchedView: () => ctx.at.outside!().view(),
+    kernel: () => ({ ctx, pod: current, container, running }),
   }
   const [state, output] = runProgram(instance, input, host)
   let next = persistChanges(
@@ -397,7 +394,7 @@ export function containerExited(
     stopping: withEntry(record.stopping, container.id, undefined),
   }
   const noticed = scheduleRelist(ctx, exited)
-  return record.stopping[container.id] ? ctx.podWorker.goOnAfterStopping(ctx, noticed) : noticed
+  return record.stopping[container.id] ? ctx.podWorker.continueAfterStop(ctx, noticed) : noticed
 }
 
 /** Runs an additional process in a container: an exec probe, a lifecycle hook or a session. */
@@ -424,7 +421,7 @@ const REFUSED: FetchFailure = { error: 'refused' }
 /** Sends a request to the process that listens on the port. */
 export function askPod(ctx: NodeContext, record: PodRecord, port: number, request: HttpRequest): PodResponse {
   const server = listenerOn(record, port)
-  if (!server) return { record, answer: REFUSED, steady: true }
+  if (!server) return { record, response: REFUSED, steady: true }
   const given = deliverWithOutput(ctx, record, server.id, { type: 'http', port, request })
-  return { record: given.record, answer: given.output.response ?? REFUSED, steady: given.steady }
+  return { record: given.record, response: given.output.response ?? REFUSED, steady: given.steady }
 }

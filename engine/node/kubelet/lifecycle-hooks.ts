@@ -80,10 +80,10 @@ function runHttpHandler(
     remote: `${ctx.machine.identity.address}:40000`,
     local: `${ip}:${number}`,
   }
-  const { record: updated, answer } = askPod(ctx, record, number, request)
+  const { record: updated, response } = askPod(ctx, record, number, request)
   const url = `${(scheme ?? 'HTTP').toLowerCase()}://${host || ip}:${number}${path ?? '/'}`
-  if (isFetchFailure(answer)) finish(5, `Get "${url}": dial tcp ${ip}:${number}: connect: connection refused`)
-  else finish(answer.after ?? 5)
+  if (isFetchFailure(response)) finish(5, `Get "${url}": dial tcp ${ip}:${number}: connect: connection refused`)
+  else finish(response.after ?? 5)
   return updated
 }
 

@@ -23,7 +23,7 @@ export function listenerOn(record: PodRecord, port: number): Process | undefined
 
 export interface PodResponse {
   readonly record: PodRecord
-  readonly answer: HttpResponse | FetchFailure
+  readonly response: HttpResponse | FetchFailure
   readonly steady: boolean
 }
 
@@ -41,8 +41,8 @@ export function fetchFromPod(
 ): readonly [PodRecord, HttpResponse | FetchFailure] {
   const isHostService = record.pod.spec.hostNetwork && !listenerOn(record, port)
   if (isLocal(record, host) && !isHostService) {
-    const { record: updated, answer } = sendToPod(ctx, record, port, request)
-    return [updated, answer]
+    const { record: updated, response } = sendToPod(ctx, record, port, request)
+    return [updated, response]
   }
   const from = { machine: ctx.machine.name, pod: record.pod.metadata.uid }
   return [record, ctx.at.outside?.().dial(from, host, port, request, ctx) ?? { error: 'unreachable' }]

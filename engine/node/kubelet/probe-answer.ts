@@ -11,7 +11,7 @@ export const timeoutOf = (probe: Probe): Millis => (probe.timeoutSeconds ?? 1) *
 export interface ProbeAttempt {
   readonly record: PodRecord
   /** Undefined if the result arrives later. */
-  readonly answer: ProbeResult | undefined
+  readonly result: ProbeResult | undefined
   readonly steady: boolean
 }
 

@@ -22,7 +22,7 @@ import { linkedServices } from './service-environment.ts'
 import { fieldContextFor } from './volumes/volume-content.ts'
 
 export interface ContainerContext {
-  readonly turn: NodeContext
+  readonly ctx: NodeContext
   readonly record: PodRecord
   readonly container: Container
   readonly running: ContainerRecord
@@ -39,16 +39,16 @@ const contentOf = ({ machine }: NodeContext, container: ContainerRecord): ImageC
   imageOf(machine.images, container.imageDigest)?.content ?? EMPTY_IMAGE
 
 export const contextOf = (
-  turn: NodeContext,
+  ctx: NodeContext,
   record: PodRecord,
   container: Container,
   running: ContainerRecord,
 ): ContainerContext => ({
-  turn,
+  ctx,
   record,
   container,
   running,
-  content: contentOf(turn, running),
+  content: contentOf(ctx, running),
   inheritance: undefined,
   variables: undefined,
   files: undefined,
@@ -61,13 +61,13 @@ const ofServicesOnly = memoize(
   (services: InitialEnvironment['services']): InitialEnvironment => ({ own: NO_ENVIRONMENT, services }),
 )
 
-function computeInitialEnvironment({ turn, record, container, running }: ContainerContext): InitialEnvironment {
+function computeInitialEnvironment({ ctx, record, container, running }: ContainerContext): InitialEnvironment {
   const stored = processById(record.processes, running.id)?.inheritance
   if (stored) return stored
-  const services = linkedServices(turn, record.pod)
+  const services = linkedServices(ctx, record.pod)
   if (!container.env && !container.envFrom) return ofServicesOnly(services)
-  const podIp = readySandbox(record.runtime)?.ip || turn.machine.identity.address
-  const own = containerEnvironment(turn, container, fieldContextFor(turn, record.pod, podIp))
+  const podIp = readySandbox(record.runtime)?.ip || ctx.machine.identity.address
+  const own = containerEnvironment(ctx, container, fieldContextFor(ctx, record.pod, podIp))
   return isMissing(own) ? ofServicesOnly(services) : { own: [...own], services }
 }
 
@@ -79,15 +79,15 @@ const variablesIn = (context: ContainerContext): ReadonlyMap<string, string> =>
   (context.variables ??= variablesOf(initialEnvironmentOf(context)))
 
 const findFiles = (context: ContainerContext): ContainerTree =>
-  containerTree(context.turn, context.record, context.container, context.running, variablesIn(context))
+  containerTree(context.ctx, context.record, context.container, context.running, variablesIn(context))
 
 export const treeOf = (context: ContainerContext): FileTree => (context.files ??= findFiles(context)).tree
 
 /** Stores any filesystem changes in the record. */
-export const persistChanges = ({ turn, files }: ContainerContext, record: PodRecord): PodRecord =>
-  files ? persistFiles(turn, record, files) : record
+export const persistChanges = ({ ctx, files }: ContainerContext, record: PodRecord): PodRecord =>
+  files ? persistFiles(ctx, record, files) : record
 
-export const hostnameIn = ({ record, turn }: ContainerContext): string => hostnameOf(record.pod, turn.machine.name)
+export const hostnameIn = ({ record, ctx }: ContainerContext): string => hostnameOf(record.pod, ctx.machine.name)
 
 const environmentIn = (context: ContainerContext, isAtTerminal: boolean | undefined): Environment =>
   processEnvironment(

@@ -11,48 +11,48 @@ import { fetchFor, recorderFor, startNextPull } from './image-manager.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
 import { imageArrived, imageFailed } from './start-containers.ts'
 
-function dequeuePull(turn: NodeContext, image: string): ImagePull | undefined {
-  const { pulls } = turn.machine
+function dequeuePull(ctx: NodeContext, image: string): ImagePull | undefined {
+  const { pulls } = ctx.machine
   if (pulls[0]?.image !== image) return undefined
-  turn.machine = { ...turn.machine, pulls: pulls.slice(1) }
+  ctx.machine = { ...ctx.machine, pulls: pulls.slice(1) }
   return pulls[0]
 }
 
-export function onImagePulled(turn: NodeContext, image: string): void {
-  const first = dequeuePull(turn, image)
+export function onImagePulled(ctx: NodeContext, image: string): void {
+  const first = dequeuePull(ctx, image)
   if (!first) return
   const reference = parseImage(image) as ImageReference
-  const record = recordOf(turn, first.pod)
-  const fetched = fetchFor(turn, record, first)
+  const record = recordOf(ctx, first.pod)
+  const fetched = fetchFor(ctx, record, first)
   if ('image' in fetched) {
-    const images = withImage(turn.machine.images, fetched.image, reference.name)
-    if (images !== turn.machine.images) turn.machine = { ...turn.machine, images }
-    scheduleNodeStatusUpdate(turn)
-    if (record) storeRecord(turn, pullSucceeded(turn, record, first, imageOnDisk(turn.machine.images, reference)!))
-  } else if (record) pullFailed(turn, record, first, fetched.problem)
-  startNextPull(turn)
+    const images = withImage(ctx.machine.images, fetched.image, reference.name)
+    if (images !== ctx.machine.images) ctx.machine = { ...ctx.machine, images }
+    scheduleNodeStatusUpdate(ctx)
+    if (record) storeRecord(ctx, pullSucceeded(ctx, record, first, imageOnDisk(ctx.machine.images, reference)!))
+  } else if (record) pullFailed(ctx, record, first, fetched.problem)
+  startNextPull(ctx)
 }
 
-function pullSucceeded(turn: NodeContext, record: PodRecord, first: ImagePull, image: ImageOnDisk): PodRecord {
-  const took = formatDuration(turn.at.now - first.startedAt!)
-  const waited = formatDuration(turn.at.now - first.askedAt)
+function pullSucceeded(ctx: NodeContext, record: PodRecord, first: ImagePull, image: ImageOnDisk): PodRecord {
+  const took = formatDuration(ctx.at.now - first.startedAt!)
+  const waited = formatDuration(ctx.at.now - first.askedAt)
   const message = `Successfully pulled image "${first.image}" in %s. Image size: ${image.sizeBytes} bytes.`
-  recorderFor(turn, record, first.container)('Normal', 'Pulled', message, `${took} (${waited} including waiting)`)
+  recorderFor(ctx, record, first.container)('Normal', 'Pulled', message, `${took} (${waited} including waiting)`)
   const pullBackOff = withEntry(record.pullBackOff, first.image, undefined)
-  return imageArrived(turn, pullBackOff === record.pullBackOff ? record : { ...record, pullBackOff }, image)
+  return imageArrived(ctx, pullBackOff === record.pullBackOff ? record : { ...record, pullBackOff }, image)
 }
 
-function pullFailed(turn: NodeContext, record: PodRecord, { image, container }: ImagePull, message: string): void {
-  recorderFor(turn, record, container)('Warning', 'Failed', `Failed to pull image "${image}": ${message}`)
+function pullFailed(ctx: NodeContext, record: PodRecord, { image, container }: ImagePull, message: string): void {
+  recorderFor(ctx, record, container)('Warning', 'Failed', `Failed to pull image "${image}": ${message}`)
   const before = record.pullBackOff[image]
-  const entry = { ...nextBackOff(before, before?.updatedAt ?? turn.at.now, turn.at.now), cause: message }
+  const entry = { ...nextBackOff(before, before?.updatedAt ?? ctx.at.now, ctx.at.now), cause: message }
   const held = { ...record, pullBackOff: withEntry(record.pullBackOff, image, entry) }
-  storeRecord(turn, imageFailed(turn, held, { reason: 'ErrImagePull', message }))
+  storeRecord(ctx, imageFailed(ctx, held, { reason: 'ErrImagePull', message }))
 }
 
-export function onPullFailed(turn: NodeContext, image: string, message: string): void {
-  const first = dequeuePull(turn, image)
-  const record = first && recordOf(turn, first.pod)
-  if (first && record) pullFailed(turn, record, first, message)
-  startNextPull(turn)
+export function onPullFailed(ctx: NodeContext, image: string, message: string): void {
+  const first = dequeuePull(ctx, image)
+  const record = first && recordOf(ctx, first.pod)
+  if (first && record) pullFailed(ctx, record, first, message)
+  startNextPull(ctx)
 }

@@ -35,7 +35,7 @@ const withStopping = (record: PodRecord, id: string, stopping: Stopping | undefi
 export function stopContainers(ctx: NodeContext, record: PodRecord, kills: readonly ContainerToKill[]): PodRecord {
   let next = record
   for (const kill of kills) next = beginStopping(ctx, next, kill)
-  return ctx.podWorker.goOnAfterStopping(ctx, next)
+  return ctx.podWorker.continueAfterStop(ctx, next)
 }
 
 function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKill): PodRecord {
@@ -90,7 +90,7 @@ export function signalWaiting(ctx: NodeContext, record: PodRecord): PodRecord {
 
 export function onPreStopFinished(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
   if (record.stopping[container.id]?.stage !== 'hook') return record
-  return ctx.podWorker.goOnAfterStopping(ctx, signalInOrder(ctx, record, container))
+  return ctx.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
 }
 
 /** Abandons the preStop hook, or sends SIGKILL. */

@@ -47,7 +47,7 @@ export const writableLayerBytes = (
 interface Usage {
   readonly bytes: number
   readonly limit: unknown
-  readonly complaint: (limit: string) => string
+  readonly evictionMessage: (limit: string) => string
 }
 
 /** Lists usage against each limit, in upstream's order. */
@@ -65,17 +65,17 @@ function storageUsages(ctx: NodeContext, record: PodRecord): readonly Usage[] {
     ...volumes.map(({ name, emptyDir, bytes }) => ({
       bytes,
       limit: emptyDir.sizeLimit,
-      complaint: (limit: string) => `Usage of EmptyDir volume "${name}" exceeds the limit "${limit}". `,
+      evictionMessage: (limit: string) => `Usage of EmptyDir volume "${name}" exceeds the limit "${limit}". `,
     })),
     {
       bytes: onDisk.reduce((sum, { bytes }) => sum + bytes, 0),
       limit: effectivePodResources(pod, 'limits')['ephemeral-storage'],
-      complaint: (limit) => `Pod ephemeral local storage usage exceeds the total limit of containers ${limit}. `,
+      evictionMessage: (limit) => `Pod ephemeral local storage usage exceeds the total limit of containers ${limit}. `,
     },
     ...containers.map(({ name, bytes }) => ({
       bytes,
       limit: pod.spec.containers.find((container) => container.name === name)?.resources?.limits?.['ephemeral-storage'],
-      complaint: (limit: string) => `Container ${name} exceeded its local ephemeral storage limit "${limit}". `,
+      evictionMessage: (limit: string) => `Container ${name} exceeded its local ephemeral storage limit "${limit}". `,
     })),
   ]
 }
@@ -87,7 +87,7 @@ const isLimited = ({ spec }: Pod): boolean =>
 function evictionMessage(ctx: NodeContext, record: PodRecord): string | undefined {
   if (!isLimited(record.pod)) return undefined
   const excess = storageUsages(ctx, record).find(({ bytes, limit }) => limit && bytes > amountOf(String(limit)))
-  return excess?.complaint(String(excess.limit))
+  return excess?.evictionMessage(String(excess.limit))
 }
 
 /** Called after a write. Schedules a measurement if the Pod now exceeds a limit. */

@@ -18,8 +18,8 @@ interface CapturePoint {
   readonly pod?: string
 }
 
-const recordArp = (state: TraceState, at: CapturePoint, frame: Frame, says: string): void =>
-  void state.hops.push({ hop: 'arp', ...at, frame, says })
+const recordArp = (state: TraceState, at: CapturePoint, frame: Frame, message: string): void =>
+  void state.hops.push({ hop: 'arp', ...at, frame, message })
 
 const atBridge = (node: string): CapturePoint => ({ node, interface: 'cni0' })
 const atVeth = (node: string, link: PodLink): CapturePoint => ({ node, interface: vethOf(link), pod: link.name })

@@ -51,7 +51,7 @@ export const newConntrackEntry = (packet: Packet): ConntrackEntry => ({
 export type Direction = 'original' | 'reply'
 
 export interface Tracked {
-  readonly conversation: ConntrackEntry
+  readonly entry: ConntrackEntry
   readonly direction: Direction
 }
 
@@ -59,14 +59,14 @@ export interface Tracked {
 export function findConntrackEntry(entries: readonly ConntrackEntry[], packet: Packet): Tracked | undefined {
   for (const entry of entries) {
     if (entry.protocol !== packet.protocol) continue
-    if (isSameTuple(entry.original, packet)) return { conversation: entry, direction: 'original' }
-    if (isSameTuple(entry.reply, packet)) return { conversation: entry, direction: 'reply' }
+    if (isSameTuple(entry.original, packet)) return { entry: entry, direction: 'original' }
+    if (isSameTuple(entry.reply, packet)) return { entry: entry, direction: 'reply' }
   }
   return undefined
 }
 
 /** The tuple after NAT, which is the reverse of the other direction's tuple. */
-const translatedTuple = ({ conversation: entry, direction }: Tracked): Tuple =>
+const translatedTuple = ({ entry, direction }: Tracked): Tuple =>
   reversed(direction === 'original' ? entry.reply : entry.original)
 
 /** Applies DNAT, or reverses SNAT on a reply. */

@@ -12,7 +12,7 @@ import { type TraceQuery, trace } from './trace.ts'
 
 export interface Echo {
   readonly address: string
-  readonly isAnswered: boolean
+  readonly hasReply: boolean
   /** The TTL of the reply on arrival. */
   readonly ttl: number
   /** The intermediate machines, each by the address from which it would reply. */
@@ -64,7 +64,7 @@ export function echo(
   const hasAnswer = verdict.outcome === 'answered' || verdict.outcome === 'closed'
   return {
     address,
-    isAnswered: hasAnswer && reached !== undefined && isReachable(machines, reached.place, from, address),
+    hasReply: hasAnswer && reached !== undefined && isReachable(machines, reached.place, from, address),
     ttl: ttlOf(hops.slice(turn)),
     routers: first ? routersOn(machines, requestHops, from, first.packet.source) : [],
     isFar: requestHops.some((hop) => hop.hop === 'interface' && hop.interface === 'eth0' && hop.pod === undefined),

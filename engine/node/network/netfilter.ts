@@ -29,7 +29,7 @@ export interface MatchContext {
    */
   readonly takes: (share: number, chain: string, index: number, always: boolean) => boolean
   /** The `recent` match: whether this source was sent to the endpoint within the given time. */
-  readonly remembers: (endpointChain: string, source: Ipv4, seconds: number) => boolean
+  readonly hasAffinity: (endpointChain: string, source: Ipv4, seconds: number) => boolean
 }
 
 export interface Decision {
@@ -39,14 +39,14 @@ export interface Decision {
   /** The rules that matched, in order, in iptables-save format. */
   readonly rules: readonly string[]
   /** The endpoint chains to record for this source's session affinity. */
-  readonly remembered: readonly string[]
+  readonly affinityUpdates: readonly string[]
 }
 
 interface Evaluation {
   readonly chains: Chains
-  readonly around: MatchContext
+  readonly context: MatchContext
   readonly rules: string[]
-  readonly remembered: string[]
+  readonly affinityUpdates: string[]
   passing: MatchFields
   decided: Target | undefined
   /** The chains of Services with session affinity. */
@@ -70,17 +70,17 @@ const TESTS: { readonly [M in Match['match']]: MatchTest<M> } = {
   comment: () => true,
   nfacct: () => true,
   port: ({ port }, { passing }) => port === undefined || port === passing.destinationPort,
-  addrtype: ({ side }, { passing, around }) => around.isLocal(sideOf(passing, side)),
+  addrtype: ({ side }, { passing, context }) => context.isLocal(sideOf(passing, side)),
   mark: ({ mark, not }, { passing }) => ((passing.mark & mark) === mark) !== (not === true),
   conntrack: ({ states, not }, { passing }) =>
     states.some((state) => passing.states.includes(state)) !== (not === true),
-  statistic: ({ share }, { around, sticky }, chain, index) => around.takes(share, chain, index, sticky.has(chain)),
-  recent: (match, { passing, around, remembered, sticky }, chain) => {
+  statistic: ({ share }, { context, sticky }, chain, index) => context.takes(share, chain, index, sticky.has(chain)),
+  recent: (match, { passing, context, affinityUpdates, sticky }, chain) => {
     if ('remembered' in match) {
       sticky.add(chain)
-      return around.remembers(match.remembered, passing.source, match.seconds)
+      return context.hasAffinity(match.remembered, passing.source, match.seconds)
     }
-    remembered.push(match.remember)
+    affinityUpdates.push(match.remember)
     return true
   },
 }
@@ -151,18 +151,18 @@ function evaluateChain(chain: string, evaluation: Evaluation): boolean {
 }
 
 /** Evaluates the chain of a hook. The default policy is ACCEPT. */
-export function evaluateHook(chains: Chains, hook: string, passing: MatchFields, around: MatchContext): Decision {
+export function evaluateHook(chains: Chains, hook: string, passing: MatchFields, context: MatchContext): Decision {
   const evaluation: Evaluation = {
     chains,
-    around,
+    context,
     passing,
     rules: [],
-    remembered: [],
+    affinityUpdates: [],
     decided: undefined,
     sticky: new Set(),
   }
   evaluateChain(hook, evaluation)
-  const { decided, rules, remembered } = evaluation
+  const { decided, rules, affinityUpdates } = evaluation
   const verdict = (decided?.to ?? 'ACCEPT') as Decision['verdict']
-  return { verdict, ...(decided ? { target: decided } : {}), mark: evaluation.passing.mark, rules, remembered }
+  return { verdict, ...(decided ? { target: decided } : {}), mark: evaluation.passing.mark, rules, affinityUpdates }
 }

@@ -79,11 +79,11 @@ interface Direction {
   readonly type: PolicyType
   /** The field of the policy's spec. */
   readonly rules: 'ingress' | 'egress'
-  readonly way: 'into' | 'out of'
+  readonly preposition: 'into' | 'out of'
 }
 
-const INGRESS: Direction = { type: 'Ingress', rules: 'ingress', way: 'into' }
-const EGRESS: Direction = { type: 'Egress', rules: 'egress', way: 'out of' }
+const INGRESS: Direction = { type: 'Ingress', rules: 'ingress', preposition: 'into' }
+const EGRESS: Direction = { type: 'Egress', rules: 'egress', preposition: 'out of' }
 
 const peersOf = (rule: { readonly from?: readonly NetworkPolicyPeer[]; readonly to?: readonly NetworkPolicyPeer[] }) =>
   rule.from ?? rule.to ?? []
@@ -111,7 +111,7 @@ function evaluateDirection(
 ): PolicyDecision | undefined {
   const policies = of?.policies.filter(({ spec }) => spec.policyTypes?.includes(direction.type)) ?? []
   if (!of || policies.length === 0) return undefined
-  const where = `${direction.way} ${nameOf(of.pod)}`
+  const where = `${direction.preposition} ${nameOf(of.pod)}`
   for (const policy of policies) {
     const index = allowingRule(policy, direction, connection)
     if (index >= 0)

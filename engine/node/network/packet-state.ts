@@ -28,8 +28,8 @@ import type { NetworkTopology } from './topology.ts'
 export interface TraceState {
   readonly machines: NetworkTopology
   readonly hops: Hop[]
-  readonly conversations: Map<string, ConntrackEntry[]>
-  readonly remembered: { readonly node: string; readonly endpointChain: string; readonly source: string }[]
+  readonly conntrackEntries: Map<string, ConntrackEntry[]>
+  readonly affinityUpdates: { readonly node: string; readonly endpointChain: string; readonly source: string }[]
   readonly resolved: Set<string>
 }
 
@@ -63,8 +63,8 @@ export interface PacketState {
 export const newTraceState = (machines: NetworkTopology): TraceState => ({
   machines,
   hops: [],
-  conversations: new Map(),
-  remembered: [],
+  conntrackEntries: new Map(),
+  affinityUpdates: [],
   resolved: new Set(),
 })
 
@@ -99,7 +99,7 @@ const isIcmpError = ({ note }: Packet): boolean => note.startsWith('destination 
 
 function statesOf({ packet, fresh, tracked }: PacketState): readonly ConnectionState[] {
   if (isIcmpError(packet)) return ['RELATED']
-  const entry = tracked?.conversation
+  const entry = tracked?.entry
   const redirected = entry && entry.original.destination !== entry.reply.source
   return [fresh ? 'NEW' : 'ESTABLISHED', ...(redirected ? (['DNAT'] as const) : [])]
 }
@@ -121,39 +121,39 @@ function matchContextOf({ machines }: TraceState, { node, network, packet }: Pac
     isLocal: (address) => isLocalAddress(network, formatIpv4(address)),
     takes: (share, chain, index, always) =>
       machines.draw('endpoint', node, chain, index, packet.source, always ? 0 : packet.sourcePort) * 0x80000000 < share,
-    remembers: (chain, source, seconds) => machines.remembers?.(node, chain, formatIpv4(source), seconds) ?? false,
+    hasAffinity: (chain, source, seconds) => machines.hasAffinity?.(node, chain, formatIpv4(source), seconds) ?? false,
   }
 }
 
 function runTable(state: TraceState, current: PacketState, table: TableName, hook: Hook): Decision {
   const decision = evaluateHook(current.tables[table], hook, matchFieldsOf(current), matchContextOf(state, current))
-  const { rules, remembered } = decision
+  const { rules, affinityUpdates } = decision
   if (rules.length > 0) state.hops.push({ hop: 'rules', node: current.node, hook, table, rules })
-  for (const endpointChain of remembered)
-    state.remembered.push({ node: current.node, endpointChain, source: current.packet.source })
+  for (const endpointChain of affinityUpdates)
+    state.affinityUpdates.push({ node: current.node, endpointChain, source: current.packet.source })
   current.mark = decision.mark
   return decision
 }
 
 export function conntrackOf(state: TraceState, node: string): ConntrackEntry[] {
-  const list = state.conversations.get(node) ?? []
-  state.conversations.set(node, list)
+  const list = state.conntrackEntries.get(node) ?? []
+  state.conntrackEntries.set(node, list)
   return list
 }
 
 function track(state: TraceState, current: PacketState, entry: ConntrackEntry): void {
   const list = conntrackOf(state, current.node)
-  const index = current.tracked ? list.indexOf(current.tracked.conversation) : -1
+  const index = current.tracked ? list.indexOf(current.tracked.entry) : -1
   if (index >= 0) list[index] = entry
   else list.push(entry)
-  current.tracked = { conversation: entry, direction: 'original' }
+  current.tracked = { entry: entry, direction: 'original' }
 }
 
 /** Removes the unconfirmed conntrack entry of a dropped first packet. */
 function dropUnconfirmed(state: TraceState, { node, tracked, fresh }: PacketState): void {
   if (!fresh || !tracked) return
   const list = conntrackOf(state, node)
-  list.splice(list.indexOf(tracked.conversation), 1)
+  list.splice(list.indexOf(tracked.entry), 1)
 }
 
 /** Enters a machine's network stack: applies an existing conntrack entry, or runs the mangle and nat tables. */
@@ -190,7 +190,7 @@ export function runPostrouting(state: TraceState, current: PacketState, outgoing
     const { source, sourcePort } = current.packet
     const drawn = state.machines.draw('masquerade port', current.node, source, sourcePort, outgoing)
     const port = current.packet.protocol === 'icmp' ? sourcePort : 1024 + Math.floor(drawn * (65536 - 1024))
-    track(state, current, withSnat(current.tracked.conversation, outgoing, port))
+    track(state, current, withSnat(current.tracked.entry, outgoing, port))
   }
   current.packet = rewriteSource(current.packet, current.tracked)
 }

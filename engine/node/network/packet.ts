@@ -47,7 +47,7 @@ export interface InterfaceHop extends Capture {
 /** An ARP request or reply. */
 export interface ArpHop extends Capture {
   readonly hop: 'arp'
-  readonly says: string
+  readonly message: string
 }
 
 /** The matching rules of one table in iptables-save format, or the reasons for a NetworkPolicy decision. */

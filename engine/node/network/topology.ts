@@ -22,7 +22,7 @@ export interface NetworkTopology {
   /** Whether two machines are partitioned. `outside` counts as a machine. */
   readonly isCut?: (from: string, to: string) => boolean
   /** Session affinity: whether the machine sent this source to this endpoint within the given time. */
-  readonly remembers?: (node: string, endpointChain: string, source: string, seconds: number) => boolean
+  readonly hasAffinity?: (node: string, endpointChain: string, source: string, seconds: number) => boolean
   /** The NetworkPolicy decision for a connection's first packet, or undefined if no policy applies. */
   readonly judge?: (node: string, hook: 'INPUT' | 'POSTROUTING', packet: Packet) => PolicyDecision | undefined
   /** Whether the ARP cache of a machine's cni0, or of a Pod, has this address. Defaults to true. */

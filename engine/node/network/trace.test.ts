@@ -108,10 +108,10 @@ it('a client with session affinity reaches its previous endpoint', () => {
   const both = [smallSlice('web', 80, ['10.244.0.3', '10.244.1.2'])]
   const machines = smallCluster([sticky], both)
   const first = connect(machines, CLIENT, '10.96.0.7', 8080)
-  const remembers = (node: string, endpointChain: string, source: string) =>
-    first.remembered.some((m) => m.node === node && m.endpointChain === endpointChain && m.source === source)
+  const hasAffinity = (node: string, endpointChain: string, source: string) =>
+    first.affinityUpdates.some((m) => m.node === node && m.endpointChain === endpointChain && m.source === source)
   const later = Array.from({ length: 20 }, (_, attempt) =>
-    connect({ ...machines, remembers }, CLIENT, '10.96.0.7', 8080, 'tcp', { attempt }),
+    connect({ ...machines, hasAffinity }, CLIENT, '10.96.0.7', 8080, 'tcp', { attempt }),
   )
   expect(new Set(later.map(({ arrivedAt }) => arrivedAt?.address))).toEqual(new Set([first.arrivedAt?.address]))
 })

@@ -36,7 +36,11 @@ export interface Trace {
   /** Each machine's conntrack entries after the exchange, excluding those of ICMP errors. */
   readonly conntrack: Readonly<Record<string, readonly ConntrackEntry[]>>
   /** New session affinity entries for the caller to store. */
-  readonly remembered: readonly { readonly node: string; readonly endpointChain: string; readonly source: string }[]
+  readonly affinityUpdates: readonly {
+    readonly node: string
+    readonly endpointChain: string
+    readonly source: string
+  }[]
 }
 
 const LENGTHS: Readonly<Record<Protocol, number>> = { tcp: 60, udp: 34, sctp: 68, icmp: 84 }
@@ -150,17 +154,17 @@ function sendIcmpError(state: TraceState, { node, about, note }: NonNullable<Sto
 }
 
 function finish(state: TraceState, verdict: TraceVerdict, turn: number, reached?: Trace['reached']): Trace {
-  const nonEmpty = [...state.conversations].filter(([, list]) => list.length > 0)
+  const nonEmpty = [...state.conntrackEntries].filter(([, list]) => list.length > 0)
   const conntrack = Object.fromEntries(nonEmpty.map(([node, list]) => [node, [...list]]))
-  const { hops, remembered } = state
-  return { hops, turn, verdict, ...(reached ? { reached } : {}), conntrack, remembered }
+  const { hops, affinityUpdates } = state
+  return { hops, turn, verdict, ...(reached ? { reached } : {}), conntrack, affinityUpdates }
 }
 
 /** Removes the conntrack entries of a TCP connection that was reset during the handshake. */
 function dropReset(state: TraceState, request: Packet, isOpen: boolean): void {
   if (isOpen || request.protocol !== 'tcp') return
-  for (const [node, list] of state.conversations)
-    state.conversations.set(
+  for (const [node, list] of state.conntrackEntries)
+    state.conntrackEntries.set(
       node,
       list.filter(({ protocol }) => protocol !== request.protocol),
     )

@@ -65,7 +65,7 @@ export interface BuildOptions {
 
 export interface BuildResult {
   readonly images: readonly LocalImage[]
-  readonly said: readonly OutputChunk[]
+  readonly output: readonly OutputChunk[]
   readonly code: number
 }
 
@@ -76,24 +76,24 @@ interface BuildContext {
   readonly draw: At['draw']
   now: Millis
   images: readonly LocalImage[]
-  readonly said: OutputChunk[]
+  readonly output: OutputChunk[]
   /** The result of each stage, by name. */
   readonly built: Map<string, LocalImage>
 }
 
 /** Aborts the build. It is thrown and caught only within this file. */
 interface BuildError {
-  readonly why: string
+  readonly reason: string
   readonly code: number
 }
 
-const buildError = (why: string, code = 125): BuildError => ({ why, code })
+const buildError = (reason: string, code = 125): BuildError => ({ reason, code })
 
 const STEP_TIME: Millis = 200
 
 function emit(ctx: BuildContext, text: string, after: Millis = 0, isError?: true): void {
   ctx.now += after
-  ctx.said.push({ text, ...(after > 0 && { after }), ...(isError && { isError }) })
+  ctx.output.push({ text, ...(after > 0 && { after }), ...(isError && { isError }) })
 }
 
 /** The planned effect of an instruction, computed before the cache lookup. */
@@ -174,7 +174,7 @@ const run: InstructionHandler = (ctx, image, { rest }, { variables, given }) => 
         for (let time = 0; time < 2; time++) emit(ctx, `subprocess exited with status ${ran.code}\n`, 0, true)
         throw buildError(`exit status ${ran.code}`, ran.code)
       }
-      ctx.now += ran.took
+      ctx.now += ran.duration
       const content = BUILD_TOOLS.test(rest) ? { ...image.content, otherwise: 'stand-in' } : image.content
       return withLayer(ran.files, content, before)
     },
@@ -296,8 +296,8 @@ const dockerOnly: InstructionHandler = (ctx, image, step, scope) => {
       : keyword === 'ONBUILD'
         ? `, ${rest}`
         : ' and'
-  const why = `${keyword} is not supported for OCI image format${what} will be ignored. Must use \`docker\` format`
-  emit(ctx, `time="${timestamp(ctx.now)}" level=warning msg="${why}"\n`, 0, true)
+  const reason = `${keyword} is not supported for OCI image format${what} will be ignored. Must use \`docker\` format`
+  emit(ctx, `time="${timestamp(ctx.now)}" level=warning msg="${reason}"\n`, 0, true)
   return historyOnly(ctx, image, step, scope)
 }
 
@@ -331,7 +331,7 @@ const INSTRUCTION_HANDLERS: Readonly<Record<string, InstructionHandler>> = {
 
 function pullBase(ctx: BuildContext, name: string): LocalImage | undefined {
   const fetched = pullToLocal(ctx.images, name, ctx.fetching)
-  for (const { text, after, isError } of fetched.said) emit(ctx, text, after, isError)
+  for (const { text, after, isError } of fetched.output) emit(ctx, text, after, isError)
   ctx.images = fetched.images
   return fetched.image
 }
@@ -362,8 +362,8 @@ function runInstruction(
   const handler = INSTRUCTION_HANDLERS[step.keyword]
   if (!handler) throw buildError(`Build error: Unknown instruction: "${step.keyword}"`)
   const { depends, by, make } = handler(ctx, image, step, scope)
-  const deed = cacheKeyOf(step, depends)
-  const existing = ctx.images.find((one) => one.parent === image.id && one.deed === deed)
+  const action = cacheKeyOf(step, depends)
+  const existing = ctx.images.find((one) => one.parent === image.id && one.deed === action)
   if (existing && !ctx.buildOptions.ignoresCache) {
     emit(ctx, `--> Using cache ${existing.id}\n`)
     return existing
@@ -372,13 +372,13 @@ function runInstruction(
   ctx.now += STEP_TIME
   const done = { by, at: ctx.now, sizeBytes, ...(comment && { comment }) }
   const next: LocalImage = {
-    id: idOf(image.id, deed, ctx.now),
+    id: idOf(image.id, action, ctx.now),
     names: [],
     createdAt: ctx.now,
     content,
     history: [...image.history, done],
     parent: image.id,
-    deed,
+    deed: action,
   }
   ctx.images = [...ctx.images, next]
   return next
@@ -397,9 +397,9 @@ function buildStage(ctx: BuildContext, stage: Stage, prefix: string, isLast: boo
     try {
       image = runInstruction(ctx, image, step, scope, at === 1 ? comment : undefined)
     } catch (thrown) {
-      const { why, code } = thrown as BuildError
-      if (why === undefined) throw thrown
-      throw why.startsWith('COPY --from') ? thrown : buildError(`building at STEP "${step.text}": ${why}`, code)
+      const { reason, code } = thrown as BuildError
+      if (reason === undefined) throw thrown
+      throw reason.startsWith('COPY --from') ? thrown : buildError(`building at STEP "${step.text}": ${reason}`, code)
     }
     if (at < count - 1 || !isLast) emit(ctx, `--> ${shortId(image.id)}\n`)
   }
@@ -443,16 +443,16 @@ export function build(
   fetching: RegistryContents,
   { now, draw }: At,
 ): BuildResult {
-  const ctx: BuildContext = { buildOptions, files, fetching, draw, now, images, said: [], built: new Map() }
+  const ctx: BuildContext = { buildOptions, files, fetching, draw, now, images, output: [], built: new Map() }
   const stages = parseDockerfile(buildOptions.dockerfile, buildOptions.values)
   try {
     if (typeof stages === 'string') throw buildError(stages)
     buildAll(ctx, stages)
-    return { images: ctx.images, said: ctx.said, code: 0 }
+    return { images: ctx.images, output: ctx.output, code: 0 }
   } catch (thrown) {
-    const { why, code } = thrown as BuildError
-    if (why === undefined) throw thrown
-    emit(ctx, `Error: ${why}\n`, 0, true)
-    return { images: ctx.images, said: ctx.said, code }
+    const { reason, code } = thrown as BuildError
+    if (reason === undefined) throw thrown
+    emit(ctx, `Error: ${reason}\n`, 0, true)
+    return { images: ctx.images, output: ctx.output, code }
   }
 }

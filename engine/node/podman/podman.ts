@@ -26,16 +26,16 @@ export interface ImageStore {
 
 interface Result {
   readonly shelf?: ImageStore
-  readonly said: readonly OutputChunk[]
+  readonly output: readonly OutputChunk[]
   /** Undefined if the command runs until interrupted. */
   readonly code: number | undefined
 }
 
 const FAILED = 125
 
-const failed = (text: string): Result => ({ said: [{ text: `Error: ${text}\n`, isError: true }], code: FAILED })
+const failed = (text: string): Result => ({ output: [{ text: `Error: ${text}\n`, isError: true }], code: FAILED })
 
-const printed = (text: string): Result => ({ said: [{ text }], code: 0 })
+const printed = (text: string): Result => ({ output: [{ text }], code: 0 })
 
 interface CommandLine {
   readonly flags: ReadonlyMap<string, readonly string[]>
@@ -144,16 +144,20 @@ const buildImage: Subcommand = ({ flags, operands }, shelf, host) => {
     ignoresCache: flags.has('no-cache'),
     ...(target !== undefined && { target }),
   }
-  const { images, said, code } = build(shelf.images, buildOptions, host.files, shelf, {
+  const { images, output, code } = build(shelf.images, buildOptions, host.files, shelf, {
     now: host.now(),
     draw: host.draw,
   })
-  return { shelf: { ...shelf, images }, said: isQuiet({ flags, operands }) && code === 0 ? lastLine(said) : said, code }
+  return {
+    shelf: { ...shelf, images },
+    output: isQuiet({ flags, operands }) && code === 0 ? lastLine(output) : output,
+    code,
+  }
 }
 
 /** The last line of build output, which is the image ID. */
-const lastLine = (said: readonly OutputChunk[]): readonly OutputChunk[] => [
-  { text: `${said.at(-1)!.text.trimEnd().split('\n').at(-1)}\n` },
+const lastLine = (output: readonly OutputChunk[]): readonly OutputChunk[] => [
+  { text: `${output.at(-1)!.text.trimEnd().split('\n').at(-1)}\n` },
 ]
 
 const listImages: Subcommand = ({ flags, operands }, { images }, host) => {
@@ -194,7 +198,7 @@ const tagImage = withImage((image, { operands }, shelf) => {
     const now = all.find(({ id }) => id === image.id)!
     return withTag(all, now, qualifyLocalName(name))
   }, shelf.images)
-  return { shelf: { ...shelf, images }, said: [], code: 0 }
+  return { shelf: { ...shelf, images }, output: [], code: 0 }
 })
 
 const sameName = (one: RegistryImage, other: RegistryImage): boolean =>
@@ -203,19 +207,19 @@ const sameName = (one: RegistryImage, other: RegistryImage): boolean =>
 const pushImage = withImage((image, line, shelf) => {
   // A short name means `localhost` as the source and docker.io as the destination.
   const [name = '', to = name] = line.operands
-  const { said, image: pushed } = push(image, to)
-  if (!pushed) return { said, code: FAILED }
+  const { output, image: pushed } = push(image, to)
+  if (!pushed) return { output, code: FAILED }
   const others = shelf.pushed.filter((one) => !sameName(one, pushed))
-  return { shelf: { ...shelf, pushed: [...others, pushed] }, said: isQuiet(line) ? [] : said, code: 0 }
+  return { shelf: { ...shelf, pushed: [...others, pushed] }, output: isQuiet(line) ? [] : output, code: 0 }
 })
 
 const pullImage: Subcommand = ({ operands }, shelf) => {
   const [name = ''] = operands
   const reference = parseImage(name)
   if (isInvalidReference(reference)) return failed(reference.problem)
-  const { images, image, said } = pullToLocal(shelf.images, name, shelf)
-  if (!image) return { said: [...said, { text: notFound(name, reference), isError: true }], code: FAILED }
-  return { shelf: { ...shelf, images }, said: [...said, { text: `${image.id}\n` }], code: 0 }
+  const { images, image, output } = pullToLocal(shelf.images, name, shelf)
+  if (!image) return { output: [...output, { text: notFound(name, reference), isError: true }], code: FAILED }
+  return { shelf: { ...shelf, images }, output: [...output, { text: `${image.id}\n` }], code: 0 }
 }
 
 /** Deletes an untagged image and any parents that only it used. */
@@ -244,18 +248,18 @@ const removeImage = withImage((image, { operands, flags }, shelf) => {
   const left = { ...image, names: image.names.filter((name) => !lost.includes(name)) }
   const kept = shelf.images.map((one) => (one.id === image.id ? left : one))
   const [images, gone] = deleteUntagged(kept, image.id)
-  const said = [...lost.map((name) => `Untagged: ${name}\n`), ...gone.map((id) => `Deleted: ${id}\n`)]
-  return { shelf: { ...shelf, images }, said: said.map((text) => ({ text })), code: 0 }
+  const output = [...lost.map((name) => `Untagged: ${name}\n`), ...gone.map((id) => `Deleted: ${id}\n`)]
+  return { shelf: { ...shelf, images }, output: output.map((text) => ({ text })), code: 0 }
 })
 
 const removeImages: Subcommand = (line, shelf, host, given) => {
   if (line.operands.length === 0) return failed('image name or ID must be specified')
   return line.operands.reduce<Result>(
     (before, name) => {
-      const { shelf: left, said, code } = removeImage({ ...line, operands: [name] }, before.shelf!, host, given)
-      return { shelf: left ?? before.shelf!, said: [...before.said, ...said], code: code || before.code }
+      const { shelf: left, output, code } = removeImage({ ...line, operands: [name] }, before.shelf!, host, given)
+      return { shelf: left ?? before.shelf!, output: [...before.output, ...output], code: code || before.code }
     },
-    { shelf, said: [], code: 0 },
+    { shelf, output: [], code: 0 },
   )
 }
 
@@ -263,12 +267,12 @@ const removeImages: Subcommand = (line, shelf, host, given) => {
 const prune: Subcommand = (_line, shelf) => {
   const dangling = shownImages(shelf.images, false).filter(({ names }) => names.length === 0)
   let { images } = shelf
-  const said = dangling.flatMap(({ id }): readonly OutputChunk[] => {
+  const output = dangling.flatMap(({ id }): readonly OutputChunk[] => {
     const [left, gone] = deleteUntagged(images, id)
     images = left
     return gone.map((text) => ({ text: `${text}\n` }))
   })
-  return { shelf: { ...shelf, images }, said, code: 0 }
+  return { shelf: { ...shelf, images }, output, code: 0 }
 }
 
 const parseImageName = (name: string): string => {
@@ -300,19 +304,19 @@ const runImage: Subcommand = ({ flags, operands }, shelf, host) => {
   const environment = Object.fromEntries((flags.get('env') ?? []).map((text) => pairOf(text, host.environment)))
   const at = { now: host.now(), draw: host.draw }
   const ran = runInContainer(own, argv, environment, at, idOf('container', image.id, at.now))
-  const before = (fetched?.said ?? []).slice(0, -1)
+  const before = (fetched?.output ?? []).slice(0, -1)
   const then = { shelf: { ...shelf, images } }
   if (typeof ran === 'string') {
     const text = `Error: runc: runc create failed: unable to start container process: ${ran}: OCI runtime attempted to invoke a command that was not found\n`
-    return { ...then, said: [...before, { text, isError: true }], code: 127 }
+    return { ...then, output: [...before, { text, isError: true }], code: 127 }
   }
   let last: Millis = at.now
-  const said = ran.printed.map(({ text, stream, at: when }): OutputChunk => {
+  const output = ran.printed.map(({ text, stream, at: when }): OutputChunk => {
     const after = when - last
     last = when
     return { text, after, ...(stream === 'stderr' && { isError: true }) }
   })
-  return { ...then, said: [...before, ...said], code: ran.code }
+  return { ...then, output: [...before, ...output], code: ran.code }
 }
 
 const inspectImages: Subcommand = ({ flags, operands }, { images }) => {
@@ -322,7 +326,7 @@ const inspectImages: Subcommand = ({ flags, operands }, { images }) => {
   if ('problem' in rendered) return failed(rendered.problem)
   const missing = operands.find((name) => !findLocalImage(images, name))
   if (missing === undefined) return printed(rendered.out)
-  return { said: [{ text: rendered.out }, ...failed(`no such object: "${missing}"`).said], code: FAILED }
+  return { output: [{ text: rendered.out }, ...failed(`no such object: "${missing}"`).output], code: FAILED }
 }
 
 function validateSave({ flags, operands }: CommandLine, { images }: ImageStore, host: CommandHost): string | undefined {
@@ -351,11 +355,11 @@ const saveImage: Subcommand = (line, shelf, host) => {
   const text = archiveOf(flags.get('format')?.at(-1) ?? 'docker-archive', { ...image, names })
   const output = flags.get('output')?.at(-1)
   const said = isQuiet(line) ? [] : copyProgress(image, ARCHIVE_TIME).slice(1)
-  if (output === undefined) return { said: [...said, { text }], code: 0 }
+  if (output === undefined) return { output: [...said, { text }], code: 0 }
   const failure = host.files.write(absolute(host, output), text)
   return failure
     ? failed(`opening file "${output}": open ${output}: ${failure.failure.toLowerCase()}`)
-    : { said, code: 0 }
+    : { output: said, code: 0 }
 }
 
 const ARCHIVE_TIME: Millis = 300
@@ -377,8 +381,8 @@ const loadImage: Subcommand = (line, shelf, host, given) => {
   const loaded = (image.names.length > 0 ? image.names : [`sha256:${image.id}`]).map(
     (name) => `Loaded image: ${name}\n`,
   )
-  const said = isQuiet(line) ? [] : copyProgress(image, ARCHIVE_TIME)
-  return { shelf: { ...shelf, images }, said: [...said, { text: loaded.join('') }], code: 0 }
+  const output = isQuiet(line) ? [] : copyProgress(image, ARCHIVE_TIME)
+  return { shelf: { ...shelf, images }, output: [...output, { text: loaded.join('') }], code: 0 }
 }
 
 const LOGGED_IN = `Authenticating with existing credentials for docker.io
@@ -453,7 +457,7 @@ function runSubcommand(shelf: ImageStore, host: CommandHost, given: string): Res
   if (known) {
     const line = parseCommandLine(verb, isGrouped ? rest.slice(1) : rest)
     const result = known(line, shelf, host, given)
-    return { ...result, said: [...ignoredFlagWarnings(verb, line), ...result.said] }
+    return { ...result, output: [...ignoredFlagWarnings(verb, line), ...result.output] }
   }
   if (verb === '' || verb === 'help' || verb === '--help') return printed(HELP)
   if (verb === 'ps') return printed(NO_CONTAINERS)
@@ -477,10 +481,10 @@ function flushOutput({ left, code }: PendingOutput, host: CommandHost): readonly
   const later = left.findIndex((one, at) => at > 0 && isLater(one, left[0]!))
   const [due, rest] = later < 0 ? [left, []] : [left.slice(0, later), left.slice(later)]
   const text = due.map((one) => one.text).join('')
-  const said = text && (due[0]!.isError ? { stderr: text } : { stdout: text })
+  const output = text && (due[0]!.isError ? { stderr: text } : { stdout: text })
   const next = { left: rest, code }
-  if (rest[0]) return [next, { ...said, wakeAt: host.now() + Math.max(1, rest[0].after ?? 0) }]
-  return [next, code === null ? { ...said, reads: true } : { ...said, exit: code }]
+  if (rest[0]) return [next, { ...output, wakeAt: host.now() + Math.max(1, rest[0].after ?? 0) }]
+  return [next, code === null ? { ...output, reads: true } : { ...output, exit: code }]
 }
 
 const EMULATED = 'Emulate Docker CLI using podman. Create /etc/containers/nodocker to quiet msg.\n'
@@ -512,6 +516,8 @@ export function podman(
   const result = runSubcommand(shelf, host, given)
   if (result.shelf) save(result.shelf)
   const isDocker = host.argv[0] === 'docker'
-  const said: readonly OutputChunk[] = isDocker ? [{ text: EMULATED, isError: true }, ...result.said] : result.said
-  return flushOutput({ left: said, code: result.code ?? null }, host)
+  const output: readonly OutputChunk[] = isDocker
+    ? [{ text: EMULATED, isError: true }, ...result.output]
+    : result.output
+  return flushOutput({ left: output, code: result.code ?? null }, host)
 }

@@ -43,24 +43,24 @@ export const manifestDigestOf = (id: string): string => digestOf(`manifest ${id}
 export interface PullResult {
   readonly images: readonly LocalImage[]
   readonly image?: LocalImage
-  readonly said: readonly OutputChunk[]
+  readonly output: readonly OutputChunk[]
 }
 
 export function pullToLocal(images: readonly LocalImage[], name: string, { pushed }: RegistryContents): PullResult {
   const reference = parseImage(name)
-  if (isInvalidReference(reference)) return { images, said: [progress(`Error: ${reference.problem}\n`)] }
+  if (isInvalidReference(reference)) return { images, output: [progress(`Error: ${reference.problem}\n`)] }
   const isShort = reference.registry === 'docker.io' && !name.startsWith('docker.io/')
   const short = name.replace(/:[^/]*$/, '')
   const resolving = `Resolving "${short}" using unqualified-search registries (/etc/containers/registries.conf)\n`
   const trying = progress(`${isShort ? resolving : ''}Trying to pull ${reference.name}...\n`)
   const fetched = fetchImage(reference, pushed, undefined, '172.18.0.1')
-  if ('problem' in fetched) return { images, said: [trying] }
+  if ('problem' in fetched) return { images, output: [trying] }
   const pulled = fromRegistryImage(fetched.image, reference.name)
   const image = images.find(({ id }) => id === pulled.id || manifestDigestOf(id) === fetched.image.digest) ?? pulled
   return {
     images: withTag(images, image, reference.name),
     image,
-    said: [trying, ...copyProgress(image, pullTime(fetched.image))],
+    output: [trying, ...copyProgress(image, pullTime(fetched.image))],
   }
 }
 
@@ -79,13 +79,13 @@ export function toRegistryImage(
 }
 
 export interface PushResult {
-  readonly said: readonly OutputChunk[]
+  readonly output: readonly OutputChunk[]
   readonly image?: RegistryImage
 }
 
 export function push(image: LocalImage, to: string): PushResult {
   const reference = parseImage(to.replace(/^docker:\/\//, ''))
-  if (isInvalidReference(reference)) return { said: [progress(`Error: ${reference.problem}\n`)] }
+  if (isInvalidReference(reference)) return { output: [progress(`Error: ${reference.problem}\n`)] }
   const { repository, registry, path, tag = 'latest', name } = reference
   if (registry !== 'docker.io' || path.split('/')[0] !== ACCOUNT) {
     const cause =
@@ -93,7 +93,7 @@ export function push(image: LocalImage, to: string): PushResult {
         ? `requested access to the resource is denied (you are logged in as ${ACCOUNT}, and may push docker.io/${ACCOUNT}/…)`
         : `kubefold has no registry ${registry}`
     const text = `Error: trying to reuse blob at destination: checking whether a blob exists in ${name}: ${cause}\n`
-    return { said: [progress(SIGNATURES), progress(text)] }
+    return { output: [progress(SIGNATURES), progress(text)] }
   }
-  return { image: toRegistryImage(image, { repository, tag }), said: copyProgress(image, 300) }
+  return { image: toRegistryImage(image, { repository, tag }), output: copyProgress(image, 300) }
 }

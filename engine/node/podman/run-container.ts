@@ -29,7 +29,7 @@ export interface RunResult {
   /** Undefined if the command never exits. */
   readonly code: number | undefined
   readonly files: Files
-  readonly took: Millis
+  readonly duration: Millis
 }
 
 const ADDRESS = '10.88.0.2'
@@ -108,7 +108,7 @@ export function runInContainer(
     const { exiting, wakeAt, output } = process
     if (exiting !== undefined || wakeAt === undefined || wakeAt > now + MAX_RUN_TIME) {
       const files = next.layers[id] ?? imageFiles(content)
-      return { printed: output.pieces, code: exiting, files, took: ctx.at.now - now }
+      return { printed: output.pieces, code: exiting, files, duration: ctx.at.now - now }
     }
     ctx = { ...ctx, at: at(wakeAt) }
     next = deliverInput(ctx, next, id, { type: 'woke' })

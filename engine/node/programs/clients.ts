@@ -62,7 +62,7 @@ const fileServer = httpServer({
     const port = argv.find((arg) => /^\d+$/.test(arg)) ?? '8000'
     return `Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`
   },
-  answer: ({ path }, { files, workingDirectory }) => {
+  handle: ({ path }, { files, workingDirectory }) => {
     const target = `${workingDirectory.replace(/\/$/, '')}${path.split('?')[0]}`
     const text = files().read(target.endsWith('/') ? `${target}index.html` : target)
     if (typeof text === 'string') return htmlResponse(text)

@@ -45,8 +45,8 @@ const instantCommand =
 
 /** A gVisor sandbox reports its own kernel version. */
 function kernelOf({ kernel }: NodeHost): string {
-  const { turn, pod } = kernel()
-  return pod.pod.spec.runtimeClassName && host().isInGvisor(turn, pod.pod) ? '4.19.0-gvisor' : KERNEL_VERSION
+  const { ctx, pod } = kernel()
+  return pod.pod.spec.runtimeClassName && host().isInGvisor(ctx, pod.pod) ? '4.19.0-gvisor' : KERNEL_VERSION
 }
 
 const identityCommand = (describe: IdentityCommand): CommandFactory =>

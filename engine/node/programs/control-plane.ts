@@ -64,14 +64,14 @@ const ETCD: FileFlags = [
 ]
 
 interface MissingFile {
-  readonly says: string
+  readonly message: string
   readonly path: string
 }
 
 function findMissingFile(fileFlags: FileFlags, host: NodeHost): MissingFile | undefined {
   for (const [flag, log] of fileFlags) {
     const path = flagOf(host, flag)
-    if (path !== undefined && typeof host.files().read(path) !== 'string') return { says: log, path }
+    if (path !== undefined && typeof host.files().read(path) !== 'string') return { message: log, path }
   }
   return undefined
 }
@@ -87,15 +87,15 @@ const checkFiles =
   (fileFlags: FileFlags) =>
   (host: NodeHost): string | undefined => {
     const missingFile = findMissingFile(fileFlags, host)
-    return missingFile && commandFailed(host, `${missingFile.says} ${missingFile.path}: no such file or directory`)
+    return missingFile && commandFailed(host, `${missingFile.message} ${missingFile.path}: no such file or directory`)
   }
 
 function checkEtcdFiles(host: NodeHost): string | undefined {
   const missingFile = findMissingFile(ETCD, host)
   if (!missingFile) return undefined
-  const caller = `etcdmain/etcd.go:${missingFile.says === 'discovery failed' ? 183 : 198}`
+  const caller = `etcdmain/etcd.go:${missingFile.message === 'discovery failed' ? 183 : 198}`
   const error = `open ${missingFile.path}: no such file or directory`
-  return `${JSON.stringify({ level: 'fatal', ts: microTimestamp(host.now()), caller, msg: missingFile.says, error })}\n`
+  return `${JSON.stringify({ level: 'fatal', ts: microTimestamp(host.now()), caller, msg: missingFile.message, error })}\n`
 }
 
 const HEALTH_PATHS: ReadonlySet<string> = new Set(['/healthz', '/livez', '/readyz'])
@@ -106,22 +106,22 @@ const forwardTo =
   (request: HttpRequest, host: NodeHost): HttpResponse => {
     if (isHealthCheck(request) && component === 'etcd') return healthCheckResponse()
     if (isProbe(request) && component === 'etcd') return textResponse('ok')
-    const { turn } = host.kernel()
+    const { ctx } = host.kernel()
     const forwarded = isProbe(request) ? { ...request, isSecure: true } : request
-    const answer = turn.at.outside!().component(turn.machine.name, component, forwarded)
-    return isProbe(request) && answer.code !== 200 ? textResponse('etcd failed: reason withheld', 500) : answer
+    const handle = ctx.at.outside!().component(ctx.machine.name, component, forwarded)
+    return isProbe(request) && handle.code !== 200 ? textResponse('etcd failed: reason withheld', 500) : handle
   }
 
 const health = (request: HttpRequest): HttpResponse =>
   HEALTH_PATHS.has(pathOf(request)) ? textResponse('ok') : textResponse('404 page not found\n', 404)
 
 /** Startup depends on files, so the program has no precomputed start output. */
-function componentProgram(ports: readonly number[], answer: Handler, checkStartup: StartupCheck): NodeProgram<string> {
+function componentProgram(ports: readonly number[], handle: Handler, checkStartup: StartupCheck): NodeProgram<string> {
   const earlyExit = (host: NodeHost) => {
     const reason = checkStartup(host)
     return reason === undefined ? undefined : { stderr: reason, exit: 1 }
   }
-  const { beginning: _, ...program } = httpServer({ ports, answer, instead: earlyExit })
+  const { beginning: _, ...program } = httpServer({ ports, handle, instead: earlyExit })
   return program
 }
 
@@ -187,7 +187,7 @@ const apiServer: NodeProgram<string> = {
 
 const METRICS_PORT = 10_249
 
-const proxy = httpServer({ ports: [METRICS_PORT, 10_256], answer: health })
+const proxy = httpServer({ ports: [METRICS_PORT, 10_256], handle: health })
 
 const MODES = ['iptables', 'ipvs', 'nftables']
 

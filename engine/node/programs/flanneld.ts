@@ -13,14 +13,14 @@ import { startFlannel } from '../node-registration.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
 function joinOverlay(host: NodeHost): ProgramOutput {
-  const { turn } = host.kernel()
-  const { name, network } = turn.machine
-  const podCidr = turn.at.view.get<Node>('nodes', name)?.spec?.podCIDR
+  const { ctx } = host.kernel()
+  const { name, network } = ctx.machine
+  const podCidr = ctx.at.view.get<Node>('nodes', name)?.spec?.podCIDR
   if (podCidr === undefined) {
     const message = `Error registering network: failed to acquire lease: node "${name}" pod cidr not assigned`
     return { stderr: klogLine('E', EPOCH + host.now(), 'main.go:359', message), exit: 1 }
   }
-  if (!network.overlay) startFlannel(turn, podCidr)
+  if (!network.overlay) startFlannel(ctx, podCidr)
   return {}
 }
 

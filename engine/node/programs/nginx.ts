@@ -37,7 +37,7 @@ export function nginx(version: string): NodeProgram<string> {
   const defaultServer = httpServer<NodeHost>({
     ports: [80],
     banner: bannerOf(name),
-    answer: (request, host) => answer(request, host, name),
+    handle: (request, host) => answer(request, host, name),
     log: (...access) => extended().formatAccessLogLine(...access),
     instead: (host) => extended().nginxEarlyExit(host, name),
   })

@@ -8,7 +8,7 @@ import type { ContainerRecord } from '../runtime/cri.ts'
 
 /** Kernel-level state of the container, its Pod and the machine, for tools such as `ip`, `ps`, `df` and `ping`. */
 export interface Kernel {
-  readonly turn: NodeContext
+  readonly ctx: NodeContext
   readonly pod: PodRecord
   readonly container: Container
   readonly running: ContainerRecord

@@ -67,8 +67,8 @@ const cgroupFile = (host: NodeHost): string =>
   isHostShell(host) ? '0::/user.slice/user-0.slice/session-1.scope\n' : '0::/\n'
 
 function oomScore(host: NodeHost): string {
-  const { turn, pod, container } = host.kernel()
-  return `${isHostShell(host) ? 0 : oomScoreOf(pod.pod, container, turn.machine.capacity.memoryBytes)}\n`
+  const { ctx, pod, container } = host.kernel()
+  return `${isHostShell(host) ? 0 : oomScoreOf(pod.pod, container, ctx.machine.capacity.memoryBytes)}\n`
 }
 
 const VIRTUAL_FILES: Readonly<Record<string, (host: NodeHost) => string>> = {

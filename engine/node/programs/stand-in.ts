@@ -40,8 +40,8 @@ function portsOf(container: Container): readonly number[] {
 const DEFAULT_PORTS = [80, 8080]
 
 function listenPorts({ kernel, isListening }: NodeHost): readonly number[] {
-  const { container, pod, running, turn } = kernel()
-  const exposed = imageOf(turn.machine.images, running.imageDigest)?.content.exposes ?? []
+  const { container, pod, running, ctx } = kernel()
+  const exposed = imageOf(ctx.machine.images, running.imageDigest)?.content.exposes ?? []
   const own = [...new Set([...portsOf(container), ...exposed])]
   const others = containersOf(pod.pod).flatMap(portsOf)
   const candidates = own.length > 0 ? own : DEFAULT_PORTS.filter((port) => !others.includes(port))

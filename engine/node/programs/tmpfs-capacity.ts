@@ -24,10 +24,10 @@ function memoryLimitOf(pod: Pod): number | undefined {
 /** In bytes; undefined if the mount is not a tmpfs. */
 export function tmpfsCapacity(host: NodeHost, { fileSystem, source }: Mount): number | undefined {
   if (fileSystem !== 'tmpfs') return undefined
-  const { pod, turn } = host.kernel()
+  const { pod, ctx } = host.kernel()
   const name = source.slice('volume '.length).split('\n', 1)[0]
   const sizeLimit = pod.pod.spec.volumes?.find((volume) => volume.name === name)?.emptyDir?.sizeLimit
-  const limits = [amountOf(sizeLimit as string | undefined), memoryLimitOf(pod.pod), allocatableMemory(turn.machine)]
+  const limits = [amountOf(sizeLimit as string | undefined), memoryLimitOf(pod.pod), allocatableMemory(ctx.machine)]
   return Math.min(...limits.map((limit) => limit || Number.POSITIVE_INFINITY))
 }
 

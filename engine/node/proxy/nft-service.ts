@@ -15,7 +15,7 @@ import { isExternallyAccessible, type ServicePort } from './service-port.ts'
 /** A map element and its equivalent rule. */
 export interface NftElement {
   readonly text: string
-  readonly does: Rule
+  readonly rule: Rule
 }
 
 export interface NftService {
@@ -64,14 +64,14 @@ function element(port: ServicePort, address: string, note: string, verdict: stri
   const text = `${address} . ${port.protocol} . ${port.port}${note} : ${verdict}`
   return {
     text,
-    does: { destination: range(address), protocol: port.protocol, matches: [at(port, port.port)], target },
+    rule: { destination: range(address), protocol: port.protocol, matches: [at(port, port.port)], target },
   }
 }
 
 function nodePortElement({ port, node }: PortContext, note: string, verdict: string, target: Target): NftElement {
   const { protocol, nodePort } = port
-  const does: Rule = { destination: range(node.address), protocol, matches: [at(port, nodePort)], target }
-  return { text: `${protocol} . ${nodePort}${note} : ${verdict}`, does }
+  const rules: Rule = { destination: range(node.address), protocol, matches: [at(port, nodePort)], target }
+  return { text: `${protocol} . ${nodePort}${note} : ${verdict}`, rule: rules }
 }
 
 const hasInternal = ({ port, usable }: PortContext): boolean =>
@@ -135,12 +135,12 @@ function firewallChain({ port, names, node }: PortContext): NftChain {
   const address = parseIpv4(node.address) ?? 0
   const fromNode = port.sourceRanges.some((source) => contains(parseCidr(source), address))
   const sources = [...port.sourceRanges, ...(fromNode ? port.loadBalancerIps : [])]
-  const does: Rule[] = [
+  const rules: Rule[] = [
     ...sources.map((source): Rule => ({ source: range(source), matches: [], target: { to: 'RETURN' } })),
     { matches: [], target: { to: 'DROP' } },
   ]
   const text = `ip saddr != { ${sources.map(withoutFullLength).join(', ')} } drop`
-  return { name: names.firewall, rules: [{ text, does }] }
+  return { name: names.firewall, rules: [{ text, rules }] }
 }
 
 /** Masquerades hairpin traffic, which only local endpoints can produce. */
@@ -150,7 +150,7 @@ function hairpins({ port, usable }: PortContext): readonly NftElement[] {
     .filter(({ local }) => local)
     .map((endpoint) => ({
       text: `${endpoint.address} . ${endpoint.address} . ${protocol} . ${endpoint.port}`,
-      does: {
+      rule: {
         source: range(endpoint.address),
         destination: range(endpoint.address),
         protocol,
@@ -160,7 +160,7 @@ function hairpins({ port, usable }: PortContext): readonly NftElement[] {
     }))
 }
 
-const goto = (chain: string): NftRule => ({ text: `goto ${chain}`, does: [{ matches: [], target: jump(chain) }] })
+const goto = (chain: string): NftRule => ({ text: `goto ${chain}`, rules: [{ matches: [], target: jump(chain) }] })
 
 const MARK = `meta mark set meta mark | 0x0000${MASQUERADE_MARK.toString(16)}`
 
@@ -172,24 +172,24 @@ function shortCircuit({ names, node }: PortContext): readonly NftRule[] {
   const pods = node.clusterCidr
   const forPods = (cidr: string): NftRule => ({
     text: `ip saddr ${cidr} goto ${names.cluster} comment "short-circuit pod traffic"`,
-    does: [{ source: range(cidr), matches: [], target: all }],
+    rules: [{ source: range(cidr), matches: [], target: all }],
   })
   return [
     ...(pods ? [forPods(pods)] : []),
     {
       text: `fib saddr type local ${MARK} comment "masquerade local traffic"`,
-      does: [{ matches: [fromHere], target: marking }],
+      rules: [{ matches: [fromHere], target: marking }],
     },
     {
       text: `fib saddr type local goto ${names.cluster} comment "short-circuit local traffic"`,
-      does: [{ matches: [fromHere], target: all }],
+      rules: [{ matches: [fromHere], target: all }],
     },
   ]
 }
 
 function externalChain(ctx: PortContext): NftChain {
   const { port, names } = ctx
-  const mark: NftRule = { text: `${MARK} comment "masquerade"`, does: [{ matches: [], target: marking }] }
+  const mark: NftRule = { text: `${MARK} comment "masquerade"`, rules: [{ matches: [], target: marking }] }
   const policy = port.externalLocal ? names.local : names.cluster
   return {
     name: names.external,
@@ -210,7 +210,7 @@ const dnat = ({ address, port }: Endpoint): Target => ({ to: 'DNAT', address, po
 function randomEndpointRules({ protocol }: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] {
   const map = endpoints.map(({ address, port }, index) => `${index} : ${address} . ${port}`).join(', ')
   const text = `meta l4proto ${protocol} dnat ip to numgen random mod ${endpoints.length} map { ${map} }`
-  return [{ text, does: uniformRules(endpoints.map(dnat), protocol) }]
+  return [{ text, rules: uniformRules(endpoints.map(dnat), protocol) }]
 }
 
 function affinityRules(port: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] {
@@ -218,11 +218,11 @@ function affinityRules(port: ServicePort, endpoints: readonly Endpoint[]): reado
   const again = endpoints.map((endpoint, index): NftRule => {
     const remembered = `affinity-${endpointBase(port, endpoint)}`
     const matches: Match[] = [{ match: 'recent', remembered, seconds: port.affinitySeconds ?? 0 }]
-    return { text: `ip saddr @${remembered} goto ${chains[index]}`, does: [{ matches, target: jump(chains[index]!) }] }
+    return { text: `ip saddr @${remembered} goto ${chains[index]}`, rules: [{ matches, target: jump(chains[index]!) }] }
   })
   const map = chains.map((chain, index) => `${index} : goto ${chain}`).join(', ')
   const text = `numgen random mod ${chains.length} vmap { ${map} }`
-  return [...again, { text, does: uniformRules(chains.map(jump)) }]
+  return [...again, { text, rules: uniformRules(chains.map(jump)) }]
 }
 
 const endpointRules = (port: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] =>
@@ -235,10 +235,10 @@ function endpointChain(port: ServicePort, endpoint: Endpoint): NftChain {
   return {
     name: `endpoint-${base}`,
     rules: [
-      { text: `update @affinity-${base} { ip saddr }`, does: [] },
+      { text: `update @affinity-${base} { ip saddr }`, rules: [] },
       {
         text: `meta l4proto ${protocol} dnat to ${endpoint.address}:${endpoint.port}`,
-        does: [{ protocol, matches: [remember], target: dnat(endpoint) }],
+        rules: [{ protocol, matches: [remember], target: dnat(endpoint) }],
       },
     ],
   }

@@ -8,7 +8,7 @@ import type { Chains, Hook, Rule, TableName, Tables } from '../network/rule.ts'
 
 export interface NftRule {
   readonly text: string
-  readonly does: readonly Rule[]
+  readonly rules: readonly Rule[]
 }
 
 export interface NftChain {
@@ -61,7 +61,7 @@ const chainText = ({ name, base, comment, rules }: NftChain): string =>
 export const nftList = ({ comment, sets, chains }: NftTable): string =>
   `table ip kube-proxy {\n\tcomment "${comment}"\n${[...sets.map(setText), ...chains.map(chainText)].join('\n')}}\n`
 
-const equivalentRules = ({ text, does }: NftRule): readonly Rule[] => does.map((rule) => ({ ...rule, text }))
+const equivalentRules = ({ text, rules }: NftRule): readonly Rule[] => rules.map((rule) => ({ ...rule, text }))
 
 /** Converts the table for tracing: base chains at their hooks, and the others by name. */
 export function nftTables({ chains }: NftTable): Tables {

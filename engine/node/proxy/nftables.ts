@@ -18,11 +18,11 @@ import { slicesOf } from './slices.ts'
 
 const isNew: Match = { match: 'conntrack', states: ['NEW'] }
 
-const jumpTo = (chain: string): NftRule => ({ text: `jump ${chain}`, does: [{ matches: [], target: jump(chain) }] })
+const jumpTo = (chain: string): NftRule => ({ text: `jump ${chain}`, rules: [{ matches: [], target: jump(chain) }] })
 
 const jumpIfNew = (chain: string): NftRule => ({
   text: `ct state new jump ${chain}`,
-  does: [{ matches: [isNew], target: jump(chain) }],
+  rules: [{ matches: [isNew], target: jump(chain) }],
 })
 
 const base = (table: 'mangle' | 'nat' | 'filter', hook: string, priority: string): NonNullable<NftChain['base']> => ({
@@ -61,14 +61,14 @@ const BASE_CHAINS: readonly NftChain[] = [
 const REJECT_CHAIN: NftChain = {
   name: 'reject-chain',
   comment: 'helper for @no-endpoint-services / @no-endpoint-nodeports',
-  rules: [{ text: 'reject', does: [{ matches: [], target: { to: 'REJECT' } }] }],
+  rules: [{ text: 'reject', rules: [{ matches: [], target: { to: 'REJECT' } }] }],
 }
 
-const rulesOf = (elements: readonly NftElement[]): readonly Rule[] => elements.map(({ does }) => does)
+const rulesOf = (elements: readonly NftElement[]): readonly Rule[] => elements.map(({ rule: rules }) => rules)
 
 const lookup = (map: string, elements: readonly NftElement[], what = 'ip daddr . meta l4proto'): NftRule => ({
   text: `${what} . th dport vmap @${map}`,
-  does: rulesOf(elements),
+  rules: rulesOf(elements),
 })
 
 const NODE_PORT = 'ip daddr @nodeport-ips meta l4proto'
@@ -84,7 +84,7 @@ function markRule({ clusterIps }: CombinedServices, { clusterCidr, masqueradeAll
   if (!masqueradeAll && !clusterCidr) return []
   const nonPodSource = masqueradeAll ? '' : ` ip saddr != ${clusterCidr}`
   const note = masqueradeAll ? 'masquerade all clusterIP traffic' : 'masquerade clusterIP traffic from outside cluster'
-  const does = clusterIps.map(
+  const rules = clusterIps.map(
     (address): Rule => ({
       destination: { cidr: parseCidr(address) },
       ...(masqueradeAll ? {} : { source: { cidr: parseCidr(clusterCidr!), not: true } }),
@@ -93,7 +93,7 @@ function markRule({ clusterIps }: CombinedServices, { clusterCidr, masqueradeAll
     }),
   )
   const text = `ip daddr @cluster-ips${nonPodSource} meta mark set meta mark | ${MARK_BITS} comment "${note}"`
-  return [{ text, does }]
+  return [{ text, rules }]
 }
 
 function masquerading({ hairpins }: CombinedServices): NftChain {
@@ -103,11 +103,11 @@ function masquerading({ hairpins }: CombinedServices): NftChain {
     rules: [
       {
         text: `meta mark & ${MARK_BITS} != 0x00000000 meta mark set meta mark ^ ${MARK_BITS} masquerade fully-random`,
-        does: [marked],
+        rules: [marked],
       },
       {
         text: 'ct status dnat ip saddr . ip daddr . meta l4proto . th dport @hairpin-connections masquerade fully-random',
-        does: rulesOf(hairpins),
+        rules: rulesOf(hairpins),
       },
     ],
   }
@@ -122,11 +122,11 @@ function clusterIpsCheck({ clusterIps }: CombinedServices, { serviceCidrs = [] }
   const ranges = serviceCidrs.length === 1 ? serviceCidrs[0] : `{ ${serviceCidrs.join(', ')} }`
   const drop: NftRule = {
     text: `ip daddr ${ranges} drop comment "Drop traffic to unallocated ClusterIPs"`,
-    does: serviceCidrs.map((cidr) => destinationRule(cidr, 'DROP')),
+    rules: serviceCidrs.map((cidr) => destinationRule(cidr, 'DROP')),
   }
   const reject: NftRule = {
     text: 'ip daddr @cluster-ips reject comment "Reject traffic to invalid ports of ClusterIPs"',
-    does: clusterIps.map((address) => destinationRule(address, 'REJECT')),
+    rules: clusterIps.map((address) => destinationRule(address, 'REJECT')),
   }
   return { name: 'cluster-ips-check', rules: [reject, ...(serviceCidrs.length > 0 ? [drop] : [])] }
 }

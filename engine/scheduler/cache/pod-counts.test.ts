@@ -29,7 +29,7 @@ function withPod(snapshot: Snapshot, app: string, index: number): Snapshot {
 const podsOf = (app: string): PodMatcher => ({
   text: app,
   label: `app=${app}`,
-  fits: ({ labels }) => labels.app === app,
+  matches: ({ labels }) => labels.app === app,
 })
 
 const byNode = ({ bySlot }: { readonly bySlot: Int32Array }): number[] => [...bySlot.slice(0, NODES.length)]

@@ -12,7 +12,7 @@ import { type Snapshot, type Usage, visitMoves } from './snapshot.ts'
 /** A Pod predicate. `text` is its cache key: equal keys must match the same Pods. */
 export interface PodMatcher {
   readonly text: string
-  readonly fits: (looks: PodAttributes, key: GroupKey) => boolean
+  readonly matches: (looks: PodAttributes, key: GroupKey) => boolean
   /** A label that every matching Pod has, as `name=value`. Only Pods with this label are tested. */
   readonly label?: string
 }
@@ -84,10 +84,10 @@ function countDomains(facts: NodeInfos, label: string, nodeMatcher: NodeMatcher,
   return totals
 }
 
-function countPods({ usage, nextSlot }: Snapshot, { fits }: PodMatcher): Counts {
+function countPods({ usage, nextSlot }: Snapshot, { matches }: PodMatcher): Counts {
   const bySlot = new Int32Array(nextSlot)
   visitSorted(usage, ({ footprints }, slot) => {
-    bySlot[slot] = footprints.filter(({ looks, crowd }) => fits(looks, crowd)).length
+    bySlot[slot] = footprints.filter(({ looks, crowd }) => matches(looks, crowd)).length
     return true
   })
   return bySlot
@@ -179,7 +179,7 @@ function groupOf(index: PodIndex, { crowd: key, looks }: CachedPod): PodGroup {
   for (const label of bucketKeysOf(looks)) {
     const { groups, counters } = bucketOf(index, label)
     groups.add(fresh)
-    for (const counter of counters) if (counter.matcher.fits(looks, key)) fresh.counters.add(counter)
+    for (const counter of counters) if (counter.matcher.matches(looks, key)) fresh.counters.add(counter)
   }
   index.groups.set(key, fresh)
   return fresh
@@ -259,7 +259,7 @@ function createCounter(index: PodIndex, matcher: PodMatcher): CachedCounter {
   const fresh: CachedCounter = { matcher, bySlot, totals: new Map(), lastUsed: index.generation }
   const bucket = bucketOf(index, matcher.label ?? ANY_LABEL)
   for (const { key, looks, slots, counters } of bucket.groups) {
-    if (!matcher.fits(looks, key)) continue
+    if (!matcher.matches(looks, key)) continue
     counters.add(fresh)
     for (const slot of slots) count(fresh, slot, 1)
   }

@@ -52,7 +52,7 @@ function pluginArgsOf(configuration: Configuration, { pluginConfig = [] }: Profi
 /** The scheduler cannot know why an extender rejected a node, so any event requeues the Pod. */
 const EXTENDERS: AnyPlugin = {
   name: EXTENDER,
-  looksAt: 'cluster',
+  dependsOn: 'cluster',
   queueingHint: () => true,
   storageOrDeviceHint: () => true,
 }

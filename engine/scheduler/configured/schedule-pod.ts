@@ -51,7 +51,7 @@ export interface ExtenderContext {
 
 export interface ExtendedResult extends ScheduleResult {
   readonly found: SearchResult
-  readonly opinions: readonly ExtenderScore[]
+  readonly extenderScores: readonly ExtenderScore[]
   /** The cluster as the Score plugins saw it. */
   readonly seen: Cluster
   readonly ranking: Ranking | undefined
@@ -68,7 +68,7 @@ interface Cycle extends ExtenderContext {
 
 interface FilteredNodes {
   readonly slots: readonly number[]
-  readonly refusals: ReadonlyMap<number, PluginStatus>
+  readonly statuses: ReadonlyMap<number, PluginStatus>
   /** An extender returned full Node objects, so the Pods and images on them are lost, as upstream. */
   readonly isBare: boolean
 }
@@ -82,13 +82,13 @@ const NO_REASON = unresolvable()
 
 function extenderStatus({ failed, unresolvable: permanent }: ExtenderFilterResult, name: string): PluginStatus {
   const [permanentReason, reason] = [permanent[name], failed[name]]
-  const refusal =
+  const failure =
     permanentReason !== undefined
       ? unresolvable(permanentReason)
       : reason !== undefined
         ? unschedulable(reason)
         : NO_REASON
-  return { plugin: EXTENDER, refusal }
+  return { plugin: EXTENDER, failure }
 }
 
 /** Runs each extender's filter in order. */
@@ -96,7 +96,7 @@ function findNodesThatPassExtenders(
   { extenders, call, cluster, incoming: podInfo }: Cycle,
   slots: readonly number[],
 ): FilteredNodes | Failed {
-  const refusals = new Map<number, PluginStatus>()
+  const statuses = new Map<number, PluginStatus>()
   let [remaining, isBare] = [slots, false]
   for (const extender of extenders) {
     if (remaining.length === 0) break
@@ -107,11 +107,11 @@ function findNodesThatPassExtenders(
     }
     const names = new Set(result.names)
     for (const slot of remaining)
-      if (!names.has(nameAt(cluster, slot))) refusals.set(slot, extenderStatus(result, nameAt(cluster, slot)))
+      if (!names.has(nameAt(cluster, slot))) statuses.set(slot, extenderStatus(result, nameAt(cluster, slot)))
     remaining = result.names.map((name) => getSorted(cluster.snapshot.slots, name)!)
     isBare ||= !!extender.filterVerb && !extender.nodeCacheCapable
   }
-  return { slots: remaining, refusals, isBare }
+  return { slots: remaining, statuses, isBare }
 }
 
 const withoutPodsAndImages = ({ slot, facts }: NodeState): NodeState => ({
@@ -153,15 +153,17 @@ function choose(cycle: Cycle, { slots, isBare }: FilteredNodes, evaluated: numbe
   const names = slots.map((slot) => nameAt(seen, slot))
   const isAlone = slots.length === 1
   const nodes = isAlone ? [] : nodesAt(seen, slots)
-  const opinions = isAlone ? [] : extenders.flatMap((extender) => callPrioritize(extender, podInfo.pod, nodes, call))
-  const [best, ...others] = isAlone ? [0] : rankByHeap(totalsOf(cycle, seen, slots, opinions))
+  const extenderScores = isAlone
+    ? []
+    : extenders.flatMap((extender) => callPrioritize(extender, podInfo.pod, nodes, call))
+  const [best, ...others] = isAlone ? [0] : rankByHeap(totalsOf(cycle, seen, slots, extenderScores))
   const [node, rest] = [names[best!]!, others.map((at) => names[at]!)]
   const ranking =
     signature !== undefined && rest.length > 0
       ? { signature, nodes: rest, since: state.view.now, taken: node }
       : undefined
   const found = { feasible: slots, evaluated }
-  return { fits: true, node, slot: slots[best!]!, start, found, opinions, seen, ranking }
+  return { fits: true, node, slot: slots[best!]!, start, found, extenderScores, seen, ranking }
 }
 
 /** Returns the next node of the ranking, if the previous Pod filled its node. */
@@ -194,7 +196,7 @@ const errorOutcome = (start: number, error: string): ScheduleOutcome => ({
   fits: false,
   start,
   verdicts: new Map(),
-  refusedBy: [],
+  rejectingPlugins: [],
   error,
 })
 
@@ -205,7 +207,7 @@ function searchAll(cycle: Cycle, verdict: NodeEvaluator['verdict']): ScheduleOut
   let error: string | undefined
   const filterAndRecordError: NodeEvaluator['verdict'] = (slot) => {
     const results = verdict(slot)
-    error ??= results?.refusal.error
+    error ??= results?.failure.error
     return results
   }
   const enough =
@@ -218,7 +220,7 @@ function searchAll(cycle: Cycle, verdict: NodeEvaluator['verdict']): ScheduleOut
   const remaining = findNodesThatPassExtenders(cycle, found.feasible)
   if (hasFailed(remaining)) return errorOutcome(next, remaining.error)
   if (remaining.slots.length > 0) return choose(cycle, remaining, found.evaluated, next)
-  const results: NodeEvaluator['verdict'] = (slot) => verdict(slot) ?? remaining.refusals.get(slot)
+  const results: NodeEvaluator['verdict'] = (slot) => verdict(slot) ?? remaining.statuses.get(slot)
   return buildFitError(candidates, results, excludedNodesStatus(profile, podInfo), next)
 }
 
@@ -231,7 +233,7 @@ export function schedulePodWithExtenders(
   const { profile, nominations } = state
   const cluster = algorithm.cluster(state)
   const evaluator = algorithm.judge(profile, podInfo, cluster)
-  if ('refusal' in evaluator) return preFilterError(state.start, evaluator)
+  if ('failure' in evaluator) return preFilterError(state.start, evaluator)
   const verdict = withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
   const hasNoExtenders = ctx.extenders.length === 0
   const signature = hasNoExtenders ? signatureOf(profile, ctx.configuration, podInfo) : undefined

@@ -59,19 +59,19 @@ export const pluginError = (message: string): FilterFailure => ({
 
 /** `whose` identifies the selector in error messages. */
 export interface Selector {
-  readonly whose: string
+  readonly origin: string
   readonly expression: string
 }
 
 export const selectorsOf = (owner: string, selectors: readonly DeviceSelector[] = []): readonly Selector[] =>
-  selectors.map(({ cel }, index) => ({ whose: `${owner}: selector #${index}`, expression: cel?.expression ?? '' }))
+  selectors.map(({ cel }, index) => ({ origin: `${owner}: selector #${index}`, expression: cel?.expression ?? '' }))
 
 /** A CEL runtime error is an error status, not a mismatch. */
 export function matches(item: PoolDevice, selectors: readonly Selector[]): boolean | FilterFailure {
   const device = toCelDevice(item, selectors)
-  for (const { whose, expression } of selectors) {
+  for (const { origin, expression } of selectors) {
     const result = evaluateDeviceSelector(expression, device)
-    if (isErrorValue(result)) return pluginError(`${whose}: CEL runtime error: ${result.mistake}`)
+    if (isErrorValue(result)) return pluginError(`${origin}: CEL runtime error: ${result.errorMessage}`)
     if (result !== true) return false
   }
   return true

@@ -73,7 +73,7 @@ interface Prepared {
   readonly claims: readonly ResourceClaim[]
   /** The Pod's extended resources that DRA drivers can provide. */
   readonly served: DraBackedResources
-  readonly stock: DeviceInventory
+  readonly inventory: DeviceInventory
 }
 
 function prepare(pod: Pod, view: View): Prepared | FilterFailure {
@@ -85,7 +85,7 @@ function prepare(pod: Pod, view: View): Prepared | FilterFailure {
     const status = claim.status?.allocation ? undefined : validateDeviceClasses(claim, view)
     if (status) return status
   }
-  return { pod, claims, served, stock: inventoryOf(view) }
+  return { pod, claims, served, inventory: inventoryOf(view) }
 }
 
 const CLAIM_NOT_AVAILABLE = unresolvable('resourceclaim not available on the node')
@@ -106,15 +106,15 @@ const unallocated = (claims: readonly ResourceClaim[]): readonly ResourceClaim[]
  * comes last.
  */
 function allocateOnNode(
-  { pod, claims, served, stock }: Prepared,
+  { pod, claims, served, inventory }: Prepared,
   node: NodeInfo,
 ): readonly Allocation[] | FilterFailure {
-  if (served.size > 0 && findExtendedClaim(pod, stock.view)) return STALE_EXTENDED_CLAIM
+  if (served.size > 0 && findExtendedClaim(pod, inventory.view)) return STALE_EXTENDED_CLAIM
   const own = buildExtendedClaim(pod, served, node)
-  const allocations = allocate(stock, unallocated(own ? [...claims, own.claim] : claims), node)
+  const allocations = allocate(inventory, unallocated(own ? [...claims, own.claim] : claims), node)
   if (allocations && 'reasons' in allocations) return allocations
   if (!allocations) return CANNOT_ALLOCATE
-  return claims.every((claim) => isUsableOnNode(claim, node, stock.view.now)) ? allocations : CLAIM_NOT_AVAILABLE
+  return claims.every((claim) => isUsableOnNode(claim, node, inventory.view.now)) ? allocations : CLAIM_NOT_AVAILABLE
 }
 
 const MAX_SUBREQUESTS = 8
@@ -145,7 +145,7 @@ function isSchedulableAfterClaimChange(event: StorageOrDeviceEvent, pod: Pod): b
 
 const devices: Plugin<Prepared, Prepared> = {
   name: 'DynamicResources',
-  looksAt: 'cluster',
+  dependsOn: 'cluster',
   holds: (pod, view) => (deviceClaimsOf(pod, view).every(exists) ? undefined : 'a claim is missing'),
   prepare({ pod }, { view }) {
     const prepared = prepare(pod, view)
@@ -178,7 +178,7 @@ interface FitState {
 /** Wraps NodeResourcesFit to ignore extended resources that a DRA driver provides. */
 const withDraResources = (fit: Plugin<ResourceRequests>): Plugin<FitState> => ({
   ...fit,
-  looksAt: 'cluster',
+  dependsOn: 'cluster',
   prepare: (podInfo, cluster) => ({
     resourceRequests: fit.prepare!(podInfo, cluster) as ResourceRequests,
     served: draBackedResources(podInfo.pod, cluster.view),
@@ -227,7 +227,7 @@ export function findClaimToDeallocate(
   pod: Pod,
   { verdicts }: FitError,
 ): ResourceClaim | undefined {
-  const nodes = [...verdicts].flatMap(([slot, { refusal: status }]) =>
+  const nodes = [...verdicts].flatMap(([slot, { failure: status }]) =>
     status === CLAIM_NOT_AVAILABLE ? (nodeStateAt(snapshot, slot)?.facts ?? []) : [],
   )
   return deviceClaimsOf(pod, view)
@@ -242,7 +242,7 @@ export function allocatedClaims(pod: Pod, node: NodeInfo, view: View): readonly 
   const claims = deviceClaimsOf(pod, view).filter(exists)
   const served = draBackedResources(pod, view)
   const own = buildExtendedClaim(pod, served, node)
-  const allocations = allocateOnNode({ pod, claims, served, stock: inventoryOf(view) }, node)
+  const allocations = allocateOnNode({ pod, claims, served, inventory: inventoryOf(view) }, node)
   const fresh = 'reasons' in allocations ? [] : [...allocations]
   const consumer = { resource: 'pods', name: pod.metadata.name, uid: pod.metadata.uid }
   return [...claims, ...(own ? [own.claim] : [])].flatMap((claim) => {

@@ -7,7 +7,7 @@
 import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
 
-export const dynamicResources: Plugin = { name: 'DynamicResources', looksAt: 'node', score: () => 0 }
+export const dynamicResources: Plugin = { name: 'DynamicResources', dependsOn: 'node', score: () => 0 }
 
 export const hasResourceClaims = ({ spec }: Pod): boolean =>
   spec.resourceClaims !== undefined && spec.resourceClaims.length > 0

@@ -41,7 +41,7 @@ export function calculatePriority(bytes: number, containers: number): number {
  */
 export const imageLocality: Plugin<unknown, readonly string[]> = {
   name: 'ImageLocality',
-  looksAt: 'node',
+  dependsOn: 'node',
   rate: ({ pod }) => imagesOf(pod),
   score(_, { facts }, images) {
     let bits = 0

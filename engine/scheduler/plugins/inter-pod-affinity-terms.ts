@@ -31,8 +31,8 @@ const hasMatchInDomain = ({ totals, domainOf }: TermCounts, slot: number): boole
   return domain !== NO_DOMAIN && totals.byDomain[domain]! > 0
 }
 
-function countTerm({ tallies, snapshot }: Cluster, counted: PodMatcher, label: string, weight: number): TermCounts {
-  const totals = tallies(counted).totals(label, EVERY_NODE)
+function countTerm({ podCounter, snapshot }: Cluster, counted: PodMatcher, label: string, weight: number): TermCounts {
+  const totals = podCounter(counted).totals(label, EVERY_NODE)
   return { totals, domainOf: domainsOf(snapshot.facts, label).bySlot, weight }
 }
 
@@ -44,12 +44,12 @@ function matcherForTerms(terms: readonly PodAffinityTerm[], ownNamespace: string
     : ''
   return {
     text: `terms;${ownNamespace};${JSON.stringify(terms)};${namespaces}`,
-    fits: (looks) =>
+    matches: (looks) =>
       terms.every((term) => termMatches(term, ownNamespace, looks, namespaceLabels(view, looks.namespace))),
   }
 }
 
-const matcherForGroup = (key: GroupKey): PodMatcher => ({ text: `crowd;${key}`, fits: (_, other) => other === key })
+const matcherForGroup = (key: GroupKey): PodMatcher => ({ text: `crowd;${key}`, matches: (_, other) => other === key })
 
 const podNamespace = ({ metadata }: Pod): string => metadata.namespace ?? ''
 
@@ -82,7 +82,7 @@ export interface AffinityFilterState {
   readonly near: readonly TermCounts[]
   /** No Pod matches the terms, but the new Pod matches them itself, so it may be the first of its group. */
   readonly isFirst: boolean
-  readonly away: readonly TermCounts[]
+  readonly antiAffinity: readonly TermCounts[]
   readonly others: readonly TermCounts[]
 }
 
@@ -104,11 +104,11 @@ function affinityCounts(cluster: Cluster, pod: Pod): Pick<AffinityFilterState, '
 
 export function affinityFilterStateOf(cluster: Cluster, pod: Pod): AffinityFilterState | undefined {
   const others = countExistingPodTerms(cluster, pod, antiAffinityTermsOf).filter(({ totals }) => totals.sum > 0)
-  const away = requiredTerms(pod.spec.affinity?.podAntiAffinity).map((term) =>
+  const antiAffinity = requiredTerms(pod.spec.affinity?.podAntiAffinity).map((term) =>
     countTerm(cluster, matcherForTerms([term], podNamespace(pod), cluster), term.topologyKey, 1),
   )
   const { near, isFirst } = affinityCounts(cluster, pod)
-  return others.length + away.length + near.length > 0 ? { near, isFirst, away, others } : undefined
+  return others.length + antiAffinity.length + near.length > 0 ? { near, isFirst, antiAffinity, others } : undefined
 }
 
 const satisfiesPodAffinity = ({ near, isFirst }: AffinityFilterState, slot: number): boolean =>
@@ -117,7 +117,7 @@ const satisfiesPodAffinity = ({ near, isFirst }: AffinityFilterState, slot: numb
 
 export function filterByAffinity(slot: number, state: AffinityFilterState): FilterFailure | undefined {
   if (!satisfiesPodAffinity(state, slot)) return AFFINITY_NOT_MATCHED
-  if (state.away.some((pods) => hasMatchInDomain(pods, slot))) return ANTI_AFFINITY_NOT_MATCHED
+  if (state.antiAffinity.some((pods) => hasMatchInDomain(pods, slot))) return ANTI_AFFINITY_NOT_MATCHED
   return state.others.some((pods) => hasMatchInDomain(pods, slot)) ? EXISTING_ANTI_AFFINITY : undefined
 }
 
@@ -205,8 +205,8 @@ const isItself = ({ of, after }: PodEvent, pod: Pod): boolean =>
 function isSchedulableAfterPodChange(event: PodEvent, pod: Pod): boolean {
   const { change, before, after } = event
   const near = requiredTerms(pod.spec.affinity?.podAffinity)
-  const away = requiredTerms(pod.spec.affinity?.podAntiAffinity)
-  const [matchesAffinity, matchesAntiAffinity] = [near, away].map(
+  const antiAffinity = requiredTerms(pod.spec.affinity?.podAntiAffinity)
+  const [matchesAffinity, matchesAntiAffinity] = [near, antiAffinity].map(
     (terms) => (other: Pod | undefined) => other !== undefined && matchesAllTerms(terms, podNamespace(pod), other),
   ) as [(other: Pod | undefined) => boolean, (other: Pod | undefined) => boolean]
   if (change === 'Add') return matchesAffinity(after)

@@ -28,7 +28,7 @@ const isApplicable = (pod: Pod, { snapshot }: Cluster): boolean => hasAffinityTe
 
 export const interPodAffinity = (args: InterPodAffinityArgs): Plugin<AffinityFilterState, AffinityScoreState> => ({
   name: 'InterPodAffinity',
-  looksAt: 'cluster',
+  dependsOn: 'cluster',
   prepare: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityFilterStateOf(cluster, pod) : undefined),
   filter: (_, { slot }, state) => filterByAffinity(slot, state),
   rate: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityScoreStateOf(args, pod, cluster) : undefined),

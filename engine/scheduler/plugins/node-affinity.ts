@@ -43,7 +43,7 @@ export function nodeAffinity({ addedAffinity }: NodeAffinityArgs): Plugin<unknow
 
   return {
     name: 'NodeAffinity',
-    looksAt: 'node',
+    dependsOn: 'node',
     prepare: ({ pod }) => (namedNodes(pod)?.length === 0 ? CONFLICT : true),
     only: ({ pod }) => namedNodes(pod),
     filter: ({ pod }, { facts }) =>

@@ -40,7 +40,7 @@ function isSchedulableAfterNodeChange({ of, change, after }: NodeOrPodEvent, pod
 
 export const nodeDeclaredFeatures: Plugin<readonly string[]> = {
   name: 'NodeDeclaredFeatures',
-  looksAt: 'node',
+  dependsOn: 'node',
   prepare({ pod }) {
     const required = requiredFeatures(pod)
     return required.length > 0 ? required : undefined

@@ -28,7 +28,7 @@ function portsFreed({ change, before }: NodeOrPodEvent, pod: Pod): boolean {
 
 export const nodePorts: Plugin = {
   name: 'NodePorts',
-  looksAt: 'place',
+  dependsOn: 'place',
   prepare: ({ load }) => (load.ports.length > 0 ? true : undefined),
   filter: ({ load }, { usage }) => (hasConflict(load.ports, usage.ports) ? PORT_IN_USE : undefined),
   queueingHint: (event, pod) =>

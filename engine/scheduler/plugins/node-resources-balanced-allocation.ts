@@ -32,7 +32,7 @@ export function nodeResourcesBalancedAllocation(args: NodeResourcesBalancedAlloc
   const resources = args.resources ?? CPU_AND_MEMORY
   return {
     name: 'NodeResourcesBalancedAllocation',
-    looksAt: 'place',
+    dependsOn: 'place',
     rate: ({ load }) => resources.some(({ name }) => resourceValue(load.requests, name) > 0) || undefined,
     score({ load: { requests } }, nodeState) {
       const withPod: number[] = []

@@ -100,7 +100,7 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<ResourceReq
   const requestedBy = (pod: Pod): ResourceRequests => requested(podUsageOf(pod).requests)
   return {
     name: 'NodeResourcesFit',
-    looksAt: 'place',
+    dependsOn: 'place',
     prepare: ({ load }) => requested(load.requests),
     filter: (_, nodeState, requested) => fitsRequest(nodeState, requested),
     score: ({ scored }, nodeState) => score(scored, nodeState),

@@ -17,7 +17,7 @@ const toleratesUnschedulable = ({ spec }: Pod): boolean => isTolerated(UNSCHEDUL
 
 export const nodeUnschedulable: Plugin = {
   name: 'NodeUnschedulable',
-  looksAt: 'node',
+  dependsOn: 'node',
   filter: ({ pod }, { facts }) => (facts.unschedulable && !toleratesUnschedulable(pod) ? CORDONED : undefined),
   queueingHint(event, pod) {
     if (event.of === 'UnschedulablePod')

@@ -48,7 +48,7 @@ interface SoftConstraint {
 interface PreScoreState {
   readonly cluster: Cluster
   readonly constraints: readonly Constraint[]
-  readonly dividing: readonly ActiveConstraint[]
+  readonly activeConstraints: readonly ActiveConstraint[]
   /** Nodes that lack a topology key score zero. */
   readonly everyLabelNeeded: boolean
 }
@@ -57,16 +57,16 @@ type NodeInfos = Cluster['snapshot']['facts']
 
 const cache = boundedWeakCache<
   readonly Constraint[],
-  { readonly facts: NodeInfos; readonly dividing: readonly ActiveConstraint[] }
+  { readonly facts: NodeInfos; readonly activeConstraints: readonly ActiveConstraint[] }
 >()
 
 function activeConstraints(constraints: readonly Constraint[], facts: NodeInfos): readonly ActiveConstraint[] {
   const last = cache.get(constraints)
-  if (last?.facts === facts) return last.dividing
+  if (last?.facts === facts) return last.activeConstraints
   const dividing = constraints
     .map((constraint) => ({ constraint, domains: domainsOf(facts, constraint.label) }))
     .filter(({ domains }) => domains.count > 0)
-  cache.set(constraints, { facts, dividing })
+  cache.set(constraints, { facts, activeConstraints: dividing })
   return dividing
 }
 
@@ -86,13 +86,13 @@ function countDomains(
 }
 
 function softConstraintOf(
-  { tallies }: Cluster,
+  { podCounter }: Cluster,
   { constraint, domains }: ActiveConstraint,
   feasible: readonly number[],
   ignored: ReadonlySet<number>,
 ): SoftConstraint {
   const { label, choice, counted, maxSkew } = constraint
-  const selectorCounts = tallies(counted)
+  const selectorCounts = podCounter(counted)
   const ownDomain = label === HOSTNAME
   const domainCount = ownDomain ? feasible.length - ignored.size : countDomains(domains, feasible, ignored)
   return {
@@ -142,17 +142,18 @@ function normalizeScores(scores: Scores, feasible: readonly number[], ignored: R
 }
 
 function scoreAll(scores: Scores, feasible: readonly number[], state: PreScoreState): void {
-  const { cluster, constraints, dividing, everyLabelNeeded } = state
+  const { cluster, constraints, activeConstraints, everyLabelNeeded } = state
   const ignored = everyLabelNeeded ? nodesMissingLabels(cluster, constraints, feasible) : new Set<number>()
   scores.fill(0, 0, feasible.length)
-  for (const active of dividing) addScores(softConstraintOf(cluster, active, feasible, ignored), scores, feasible)
+  for (const active of activeConstraints)
+    addScores(softConstraintOf(cluster, active, feasible, ignored), scores, feasible)
   normalizeScores(scores, feasible, ignored)
 }
 
 /** Fast path for the default constraints in a cluster without zone labels. */
-function byCount({ dividing, everyLabelNeeded }: PreScoreState): ByCount | undefined {
-  const [only] = dividing
-  if (!only || dividing.length > 1 || everyLabelNeeded) return undefined
+function byCount({ activeConstraints, everyLabelNeeded }: PreScoreState): ByCount | undefined {
+  const [only] = activeConstraints
+  if (!only || activeConstraints.length > 1 || everyLabelNeeded) return undefined
   const { constraint, domains } = only
   if (constraint.label !== HOSTNAME || domains.incomplete) return undefined
   return {
@@ -180,7 +181,7 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
 
   return {
     name: 'PodTopologySpread',
-    looksAt: 'cluster',
+    dependsOn: 'cluster',
     prepare({ pod }, cluster) {
       const constraints = constraintsOf(pod, 'DoNotSchedule', cluster)
       return constraints.length > 0
@@ -201,7 +202,7 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
       return {
         cluster,
         constraints,
-        dividing: activeConstraints(constraints, cluster.snapshot.facts),
+        activeConstraints: activeConstraints(constraints, cluster.snapshot.facts),
         everyLabelNeeded,
       }
     },

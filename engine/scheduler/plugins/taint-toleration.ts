@@ -22,7 +22,7 @@ function isSchedulableAfterNodeChange(event: NodeOrPodEvent, { spec }: Pod): boo
 
 export const taintToleration: Plugin<unknown, Pod['spec']['tolerations'] & object> = {
   name: 'TaintToleration',
-  looksAt: 'node',
+  dependsOn: 'node',
   filter: ({ pod }, { facts }) => (hasUntolerated(facts.taints, pod.spec.tolerations) ? UNTOLERATED : undefined),
   rate: ({ pod }) => (pod.spec.tolerations ?? []).filter(({ effect }) => !effect || effect === 'PreferNoSchedule'),
   score: (_, { facts }, tolerations) =>

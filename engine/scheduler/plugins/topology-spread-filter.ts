@@ -19,7 +19,7 @@ export interface SpreadFilterState {
   readonly totals: Totals
   readonly domainOf: Int32Array
   /** The global minimum: the number of matching Pods in the emptiest domain. */
-  readonly fewest: number
+  readonly minCount: number
 }
 
 function minMatchNum({ byDomain, domains }: Totals, minDomains: number): number {
@@ -29,14 +29,14 @@ function minMatchNum({ byDomain, domains }: Totals, minDomains: number): number 
   return minimum
 }
 
-export function spreadFilterStateOf({ tallies, snapshot }: Cluster, constraint: Constraint): SpreadFilterState {
-  const totals = tallies(constraint.counted).totals(constraint.label, constraint.choice)
+export function spreadFilterStateOf({ podCounter, snapshot }: Cluster, constraint: Constraint): SpreadFilterState {
+  const totals = podCounter(constraint.counted).totals(constraint.label, constraint.choice)
   const domainOf = domainsOf(snapshot.facts, constraint.label).bySlot
-  return { constraint, totals, domainOf, fewest: minMatchNum(totals, constraint.minDomains) }
+  return { constraint, totals, domainOf, minCount: minMatchNum(totals, constraint.minDomains) }
 }
 
 export function checkSkew(
-  { constraint, totals, domainOf, fewest: minimum }: SpreadFilterState,
+  { constraint, totals, domainOf, minCount: minimum }: SpreadFilterState,
   slot: number,
 ): FilterFailure | undefined {
   const domain = domainOf[slot]!
@@ -46,7 +46,7 @@ export function checkSkew(
 }
 
 const matchesConstraint = ({ counted }: Constraint, { metadata }: Pod): boolean =>
-  counted.fits({ namespace: metadata.namespace ?? '', labels: metadata.labels ?? {}, leaving: false }, '')
+  counted.matches({ namespace: metadata.namespace ?? '', labels: metadata.labels ?? {}, leaving: false }, '')
 
 const isAnother = (other: Pod | undefined, pod: Pod): boolean => other?.metadata.uid !== pod.metadata.uid
 

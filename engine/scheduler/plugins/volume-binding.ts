@@ -125,7 +125,7 @@ export interface PodVolumes {
   /** Static bindings. */
   readonly bound: readonly (readonly [PersistentVolumeClaim, PersistentVolume])[]
   /** Claims that need dynamic provisioning. */
-  readonly made: readonly PersistentVolumeClaim[]
+  readonly provisions: readonly PersistentVolumeClaim[]
 }
 
 function findPodVolumes(
@@ -135,7 +135,7 @@ function findPodVolumes(
   volumes: readonly PersistentVolume[],
 ): PodVolumes | string {
   const bound: [PersistentVolumeClaim, PersistentVolume][] = []
-  const made: PersistentVolumeClaim[] = []
+  const provisions: PersistentVolumeClaim[] = []
   for (const claim of [...unbound].sort(byRequestedSize)) {
     const selected = claim.metadata.annotations?.[SELECTED_NODE]
     if (selected !== undefined && selected !== node.name) return BIND_CONFLICT
@@ -144,9 +144,9 @@ function findPodVolumes(
     const reason = volume ? undefined : checkVolumeProvision(view, claim, node)
     if (reason) return reason
     if (volume) bound.push([claim, volume])
-    else made.push(claim)
+    else provisions.push(claim)
   }
-  return { bound, made }
+  return { bound, provisions }
 }
 
 function checkBoundClaims(view: View, claims: readonly PersistentVolumeClaim[], node: NodeInfo): string | undefined {
@@ -164,7 +164,7 @@ const claimsIn = (pod: KubeObject, view: View): readonly PersistentVolumeClaim[]
 export function podVolumesFor(pod: KubeObject, node: NodeInfo, view: View): PodVolumes {
   const unbound = claimsIn(pod, view).filter((claim) => !isBound(claim))
   const result = findPodVolumes(view, unbound, node, view.list<PersistentVolume>(VOLUMES))
-  return typeof result === 'string' ? { bound: [], made: [] } : result
+  return typeof result === 'string' ? { bound: [], provisions: [] } : result
 }
 
 const toStatus = (reasons: readonly (string | undefined)[]): FilterFailure | undefined => {

@@ -25,7 +25,7 @@ const volumePlugin = (
   name: keyof VolumePlugins,
 ): Plugin<ReturnType<VolumePlugins[typeof name]['prepare']> & object> => ({
   name,
-  looksAt: 'cluster',
+  dependsOn: 'cluster',
   prepare: (podInfo, cluster) => (hasVolumes(podInfo.pod) ? VOLUME_RULES[name].prepare(podInfo, cluster) : undefined),
   filter: (_, nodeState, check) => ('reasons' in check ? check : check(nodeState)),
   queueingHint: (event, pod) => VOLUME_RULES[name].queueingHint(event, pod),

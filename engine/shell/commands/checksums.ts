@@ -37,7 +37,7 @@ function verifyList(digest: Digest, list: string, host: CommandHost): CommandRes
 
 const checksumCommand = (name: string, digest: Digest): Command =>
   filter({
-    about: `Print checksums; -c verifies them against a list: ${name}.`,
+    description: `Print checksums; -c verifies them against a list: ${name}.`,
     grammar: { flags: 'cb', long: { check: 'c' } },
     run: (texts, { flags }, host) =>
       flags.has('c')

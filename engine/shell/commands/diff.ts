@@ -159,19 +159,19 @@ function diffOperands(ctx: DiffContext): CommandResult {
 }
 
 export const diff = filter({
-  about: 'Compare two files or directories; -u unified format, -q brief, -r recursive.',
+  description: 'Compare two files or directories; -u unified format, -q brief, -r recursive.',
   grammar: {
     flags: 'uqNrbwBc',
     values: 'UC',
     long: { unified: 'u', context: 'c', brief: 'q', 'new-file': 'N', recursive: 'r' },
   },
-  leading: ({ operands }) => operands.length,
+  leadingOperands: ({ operands }) => operands.length,
   findsFiles: ({ operands }) => !operands.includes('-'),
   run: ([stdin], args, host) => diffOperands({ args, host, input: stdin?.text ?? '' }),
 })
 
 export const cmp = filter({
-  about: 'Report the first byte at which two files differ.',
+  description: 'Report the first byte at which two files differ.',
   grammar: { flags: 's', long: { quiet: 's', silent: 's' } },
   run: ([first, other], { flags }) => {
     if (!first || !other) return { code: 2 }

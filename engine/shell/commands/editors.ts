@@ -11,7 +11,7 @@ export const editedPath = (argv: readonly string[]): string | undefined =>
   argv.slice(1).find((arg) => !arg.startsWith('-') && !arg.startsWith('+'))
 
 const editor: Command<null> = {
-  about: 'Open a file in the editor: vi FILE.',
+  description: 'Open a file in the editor: vi FILE.',
   run: (_state, input, { argv }) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     if (input.type === 'input') return [null, input.end ? { exit: 0 } : { reads: true }]

@@ -51,7 +51,7 @@ function runGzip(name: string, input: string, decompresses: boolean): CommandRes
 }
 
 /** `gunzip` and `zcat` are `gzip -d`. */
-const gzipCommand = (alwaysDecompresses: boolean, about: string): Command =>
+const gzipCommand = (alwaysDecompresses: boolean, description: string): Command =>
   bufferedCommand(
     () => true,
     (input, { argv }) => {
@@ -61,7 +61,7 @@ const gzipCommand = (alwaysDecompresses: boolean, about: string): Command =>
         return { err: `${argv[0]}: kubefold supports only standard input\n`, code: 1 }
       return runGzip(argv[0]!, input, alwaysDecompresses || args.flags.has('d'))
     },
-    about,
+    description,
   ) as Command
 
 export const gzip = gzipCommand(false, 'Compress standard input, or decompress it with -d.')

@@ -20,14 +20,14 @@ import { type Arguments, joinLines, type OptionSpec, parseArguments, usageError 
 import { strftime } from './time.ts'
 
 export const commandWithOptions = (
-  about: string,
+  description: string,
   grammar: OptionSpec,
   run: (args: Arguments, host: CommandHost) => CommandResult,
 ): Command =>
   simpleCommand((host) => {
     const args = parseArguments(host.argv, grammar)
     return typeof args === 'string' ? usageError(args) : run(args, host)
-  }, about)
+  }, description)
 
 export const pathIn = (host: CommandHost, path: string): string => absolutePath(host.directory, path)
 

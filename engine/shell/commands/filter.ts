@@ -6,10 +6,10 @@ import { bufferedCommand, type Command, type CommandHost, type CommandResult } f
 import { type Arguments, type NamedText, type OptionSpec, parseArguments, readFiles, usageError } from './arguments.ts'
 
 export interface Filter {
-  readonly about: string
+  readonly description: string
   readonly grammar: OptionSpec
   /** How many operands come before the files: 1 for `grep PATTERN`. */
-  readonly leading?: number | ((args: Arguments) => number)
+  readonly leadingOperands?: number | ((args: Arguments) => number)
   /** Whether the command opens its files itself and never reads stdin. */
   readonly findsFiles?: (args: Arguments) => boolean
   /** The exit code if a file cannot be read; 1 by default. */
@@ -19,8 +19,8 @@ export interface Filter {
   readonly run: (texts: readonly NamedText[], args: Arguments, host: CommandHost) => CommandResult
 }
 
-const leadingOf = ({ leading = 0 }: Filter, args: Arguments): number =>
-  typeof leading === 'number' ? leading : leading(args)
+const leadingOf = ({ leadingOperands = 0 }: Filter, args: Arguments): number =>
+  typeof leadingOperands === 'number' ? leadingOperands : leadingOperands(args)
 
 function needsInput(filter: Filter, host: CommandHost): boolean {
   const args = parseArguments(host.argv, filter.grammar)
@@ -38,16 +38,16 @@ function formatHelp(filter: Filter, host: CommandHost): string {
   const row = (letter: string, value: string) => `  -${letter}${value}${name(letter) ? `, --${name(letter)}` : ''}\n`
   const rows =
     [...flags].map((letter) => row(letter, '')).join('') + [...values].map((letter) => row(letter, ' VALUE')).join('')
-  return `Usage: ${host.argv[0]} [OPTION]... [FILE]...\n${filter.about}\n${rows ? `\nOptions:\n${rows}` : ''}`
+  return `Usage: ${host.argv[0]} [OPTION]... [FILE]...\n${filter.description}\n${rows ? `\nOptions:\n${rows}` : ''}`
 }
 
 function run(filter: Filter, input: string, host: CommandHost): CommandResult {
   if (isHelp(host)) return { out: formatHelp(filter, host) }
   const args = parseArguments(host.argv, filter.grammar)
   if (typeof args === 'string') return usageError(args)
-  const leading = leadingOf(filter, args)
-  if (args.operands.length < leading) return usageError(`${host.argv[0]}: missing operand`)
-  const { texts, err } = readFiles(host, args.operands.slice(leading), input)
+  const leadingOperands = leadingOf(filter, args)
+  if (args.operands.length < leadingOperands) return usageError(`${host.argv[0]}: missing operand`)
+  const { texts, err } = readFiles(host, args.operands.slice(leadingOperands), input)
   const result = filter.run(texts, args, host)
   if (err === '') return result
   const readErrors = filter.isSilent?.(args) ? '' : err
@@ -58,5 +58,5 @@ export const filter = (definition: Filter): Command =>
   bufferedCommand(
     (host) => needsInput(definition, host),
     (input, host) => run(definition, input, host),
-    definition.about,
+    definition.description,
   ) as Command

@@ -80,7 +80,7 @@ interface Parser {
   readonly words: string[]
   readonly host: CommandHost
   /** Whether the expression has an action, which disables the implicit -print. */
-  isActing: boolean
+  hasAction: boolean
 }
 
 function parseExec({ words }: Parser): Expression {
@@ -119,7 +119,7 @@ function parsePrimary(parser: Parser): Expression {
   }
   if (token === '-empty') return ({ path, stat }) => isEmpty(host, absolutePath(host.directory, path), stat)
   if (['-print', '-delete', '-exec'].includes(token)) {
-    parser.isActing = true
+    parser.hasAction = true
     return token === '-exec' ? parseExec(parser) : collectInto(token === '-print' ? 'printed' : 'deleted')
   }
   const test = TESTS[token]
@@ -163,7 +163,7 @@ function search(host: CommandHost) {
   const args = host.argv.slice(1)
   const first = args.findIndex((arg) => /^([-!(]|-.*)/.test(arg))
   const paths = args.slice(0, first < 0 ? args.length : first)
-  const parser: Parser = { words: first < 0 ? [] : args.slice(first), host, isActing: false }
+  const parser: Parser = { words: first < 0 ? [] : args.slice(first), host, hasAction: false }
   const expression = parser.words.length > 0 ? parseOr(parser) : () => true
   if (parser.words.length > 0) throw findError(`paths must precede expression: \`${parser.words[0]}'`)
   const actions: Actions = { printed: [], deleted: [], commands: [] }
@@ -171,13 +171,13 @@ function search(host: CommandHost) {
   for (const path of paths.length > 0 ? paths : ['.']) {
     const all = walk(host, path, 0)
     if (all.length === 0) missing.push(`find: ‘${path}’: No such file or directory`)
-    for (const entry of all) if (expression(entry, actions) && !parser.isActing) actions.printed.push(entry.path)
+    for (const entry of all) if (expression(entry, actions) && !parser.hasAction) actions.printed.push(entry.path)
   }
   return { ...actions, problems: [...missing, ...remove(host, actions.deleted)] }
 }
 
 export const find: Command<number> = {
-  about: 'Find files by -name, -type, -newer and others; -delete removes them, -exec runs a command on each.',
+  description: 'Find files by -name, -type, -newer and others; -delete removes them, -exec runs a command on each.',
   run: (state, input, host) => {
     if (input.type === 'signal') return [0, { exit: 130 }]
     if (input.type === 'ended') return [0, { exit: state ?? 0 }]

@@ -155,9 +155,9 @@ const GRAMMAR: OptionSpec = {
 }
 
 const GREP = filter({
-  about: 'Print lines that match PATTERN.',
+  description: 'Print lines that match PATTERN.',
   grammar: GRAMMAR,
-  leading: (args) => (isRecursive(args) ? args.operands.length : args.values.e === undefined ? 1 : 0),
+  leadingOperands: (args) => (isRecursive(args) ? args.operands.length : args.values.e === undefined ? 1 : 0),
   findsFiles: isRecursive,
   unreadable: 2,
   isSilent: ({ flags }) => flags.has('s'),

@@ -39,7 +39,7 @@ function formatDump(bytes: readonly number[]): readonly string[] {
 }
 
 export const hexdump = filter({
-  about: 'Show bytes in hexadecimal and ASCII: hexdump -C.',
+  description: 'Show bytes in hexadecimal and ASCII: hexdump -C.',
   grammar: { flags: 'Cv', values: 'n' },
   run: (texts, { flags, values }) => {
     if (!flags.has('C')) return { err: 'hexdump: kubefold supports only `hexdump -C`\n', code: 1 }

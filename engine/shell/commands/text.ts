@@ -44,7 +44,7 @@ const withCountShorthand = (command: Command): Command => ({
 const HEAD: OptionSpec = { flags: 'qv', values: 'nc', long: { lines: 'n', bytes: 'c', quiet: 'q' } }
 
 const firstLines = filter({
-  about: 'Print the first 10 lines of each FILE; -n sets the count.',
+  description: 'Print the first 10 lines of each FILE; -n sets the count.',
   grammar: HEAD,
   run: (texts, { values, flags }) => ({
     out: perFile(texts, flags.has('q'), (text) =>
@@ -74,7 +74,7 @@ const lastLines = (text: string, count: string): string =>
     .join('')
 
 const TAIL: Filter = {
-  about: 'Print the last 10 lines of each FILE; -n sets the count, -n +N starts at line N, -f follows.',
+  description: 'Print the last 10 lines of each FILE; -n sets the count, -n +N starts at line N, -f follows.',
   grammar: { flags: 'qvfF', values: 'nc', long: { lines: 'n', bytes: 'c', quiet: 'q', follow: 'f' } },
   run: (texts, { values, flags }) => ({
     out: perFile(texts, flags.has('q'), (text) =>
@@ -128,20 +128,20 @@ export const tail = withCountShorthand(tailFollow)
 
 /** `less` does not page, because the terminal has its own scrollback. */
 export const less = filter({
-  about: 'Show a file; the terminal itself scrolls.',
+  description: 'Show a file; the terminal itself scrolls.',
   grammar: { flags: 'RSNFXeiMr' },
   run: (texts) => ({ out: allText(texts) }),
 })
 
 export const tac = filter({
-  about: 'Print lines in reverse order.',
+  description: 'Print lines in reverse order.',
   grammar: {},
   run: (texts) => ({ out: joinLines(allLines(texts).reverse()) }),
 })
 
 export const rev = streaming(
   filter({
-    about: 'Reverse each line.',
+    description: 'Reverse each line.',
     grammar: {},
     run: (texts) => ({ out: joinLines(allLines(texts).map((line) => [...line].reverse().join(''))) }),
   }),
@@ -149,7 +149,7 @@ export const rev = streaming(
 )
 
 export const nl = filter({
-  about: 'Number lines that are not empty; -b a numbers all.',
+  description: 'Number lines that are not empty; -b a numbers all.',
   grammar: { values: 'b' },
   run: (texts, { values }) => {
     let number = 0
@@ -168,7 +168,7 @@ const COUNTS = {
 } as const
 
 export const wc = filter({
-  about: 'Count lines, words and bytes.',
+  description: 'Count lines, words and bytes.',
   grammar: { flags: 'lwcmL', long: { lines: 'l', words: 'w', bytes: 'c', chars: 'm', 'max-line-length': 'L' } },
   run: (texts, { flags, operands }) => {
     const selected = flags.size === 0 ? new Set(['l', 'w', 'c']) : flags
@@ -246,7 +246,7 @@ function checkSorted({ name, text }: NamedText, compare: (a: string, b: string) 
 }
 
 export const sort = filter({
-  about: 'Sort lines.',
+  description: 'Sort lines.',
   unreadable: 2,
   grammar: {
     flags: 'rnufhVsbc',
@@ -285,7 +285,7 @@ export const sort = filter({
 })
 
 export const uniq = filter({
-  about: 'Print each run of equal lines once.',
+  description: 'Print each run of equal lines once.',
   grammar: { flags: 'cdui', long: { count: 'c', repeated: 'd', unique: 'u', 'ignore-case': 'i' } },
   run: (texts, { flags }) => {
     const runs: { line: string; count: number }[] = []
@@ -318,7 +318,7 @@ function positions(list: string): (position: number) => boolean {
 
 export const cut = streaming(
   filter({
-    about: 'Print parts of lines: fields (-f, with -d DELIMITER) or characters (-c).',
+    description: 'Print parts of lines: fields (-f, with -d DELIMITER) or characters (-c).',
     grammar: {
       flags: 'sC',
       values: 'dfcbo',
@@ -405,9 +405,9 @@ const translate = (text: string, flags: ReadonlySet<string>, first: string, seco
 /** tr reads only stdin; its operands are sets. */
 export const tr = streaming(
   filter({
-    about: 'Translate (SET1 SET2), delete (-d SET1) or squeeze (-s) characters of standard input.',
+    description: 'Translate (SET1 SET2), delete (-d SET1) or squeeze (-s) characters of standard input.',
     grammar: { flags: 'dsc', long: { delete: 'd', 'squeeze-repeats': 's', complement: 'c' } },
-    leading: ({ operands }) => Math.max(operands.length, 1),
+    leadingOperands: ({ operands }) => Math.max(operands.length, 1),
     run: (texts, { flags, operands: [first = '', second] }) => ({
       out: translate(allText(texts), flags, first, second),
     }),
@@ -416,7 +416,7 @@ export const tr = streaming(
 )
 
 export const paste = filter({
-  about: 'Join lines of files side by side; -s one file after another, -d DELIMITER.',
+  description: 'Join lines of files side by side; -s one file after another, -d DELIMITER.',
   grammar: { flags: 's', values: 'd', long: { serial: 's', delimiters: 'd' } },
   run: (texts, { flags, values }) => {
     const delimiter = (values.d ?? '\t').replace('\\n', '\n').replace('\\t', '\t')
@@ -435,7 +435,7 @@ export const paste = filter({
 })
 
 export const column = filter({
-  about: 'Line up columns (-t), separated by blanks or by -s SEPARATOR.',
+  description: 'Line up columns (-t), separated by blanks or by -s SEPARATOR.',
   grammar: { flags: 't', values: 's' },
   run: (texts, { values }) => {
     const rows = allLines(texts).map((line) => fieldsOf(line, values.s))
@@ -454,7 +454,7 @@ const showInvisibles = (line: string, ends: boolean, tabs: boolean): string =>
   (tabs ? line.replaceAll('\t', '^I') : line) + (ends ? '$' : '')
 
 export const cat = filter({
-  about: 'Print files, or standard input.',
+  description: 'Print files, or standard input.',
   grammar: {
     flags: 'nAbeEstTuv',
     long: {

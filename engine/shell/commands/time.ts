@@ -17,7 +17,7 @@ function parseInterval(text: string): Millis | undefined {
 }
 
 export const sleep: Command<null> = {
-  about: 'Wait: sleep 5, sleep 0.5, sleep 2m.',
+  description: 'Wait: sleep 5, sleep 0.5, sleep 2m.',
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     if (input.type === 'woke') return [null, { exit: 0 }]
@@ -160,7 +160,7 @@ export const seq = simpleCommand((host) => {
 const YES_INTERVAL: Millis = 100
 
 export const yes: Command<null> = {
-  about: 'Print a string repeatedly.',
+  description: 'Print a string repeatedly.',
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     const line = host.argv.slice(1).join(' ') || 'y'
@@ -174,7 +174,7 @@ interface WatchState {
 
 /** Clears the screen and reruns a command at an interval, two seconds by default. */
 export const watch: Command<WatchState> = {
-  about: 'Rerun a command every 2 seconds; -n SECONDS.',
+  description: 'Rerun a command every 2 seconds; -n SECONDS.',
   run: (state, input, host) => {
     if (input.type === 'signal') return [state ?? { interval: 2000 }, { exit: 130 }]
     if (input.type === 'start') return startWatch(host)
@@ -216,7 +216,7 @@ interface XargsState {
 
 /** Runs a command with arguments from stdin. */
 export const xargs: Command<XargsState> = {
-  about: 'Run a command with arguments read from standard input; -n COUNT, -I NAME.',
+  description: 'Run a command with arguments read from standard input; -n COUNT, -I NAME.',
   run: (state, input, host) => {
     const { text, left, code } = state ?? { text: '', left: [], code: 0 }
     if (input.type === 'signal') return [{ text, left, code }, { exit: 130 }]
@@ -278,7 +278,7 @@ function commandsFor(text: string, read: Arguments): readonly (readonly string[]
 }
 
 export const timeCommand: Command<Millis> = {
-  about: 'Measure how long a command takes.',
+  description: 'Measure how long a command takes.',
   run: (started, input, host) => {
     if (input.type === 'signal') return [started ?? 0, { exit: 130 }]
     if (input.type !== 'ended') return [host.now(), { runs: { argv: host.argv.slice(1) } }]
@@ -290,7 +290,7 @@ export const timeCommand: Command<Millis> = {
 const TIMED_OUT_CODE = 124
 
 export const timeout: Command<null> = {
-  about: 'Run a command with a time limit: timeout 10 COMMAND.',
+  description: 'Run a command with a time limit: timeout 10 COMMAND.',
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     if (input.type === 'woke') return [null, { exit: TIMED_OUT_CODE }]

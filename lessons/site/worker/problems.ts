@@ -66,7 +66,7 @@ function checkProblems(yamlDocument: YamlPart, check: JsonObject): readonly File
 
 function kindProblems(yamlDocument: YamlPart, value: unknown): readonly FileProblem[] {
   const { apiVersion, kind } = (value ?? {}) as { apiVersion?: unknown; kind?: unknown }
-  const at = (path: string, message: string) => [{ line: lineOf(yamlDocument, path), message: message }]
+  const at = (path: string, message: string) => [{ line: lineOf(yamlDocument, path), message }]
   if (typeof apiVersion !== 'string') return at('apiVersion', 'apiVersion not set')
   if (typeof kind !== 'string') return at('kind', 'kind not set')
   if (kind === 'Check' && apiVersion.startsWith('kubefold/')) return checkProblems(yamlDocument, value as JsonObject)

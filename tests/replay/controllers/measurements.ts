@@ -38,7 +38,7 @@ function longestPrefixMatch<T>(table: Readonly<Record<string, T>> | undefined, n
 
 function podsIn(view: View, namespace: string, selector: string): readonly KubeObject[] {
   const parsed = parseSelector(selector)
-  if (isSelectorError(parsed)) throw new Error(parsed.mistake)
+  if (isSelectorError(parsed)) throw new Error(parsed.error)
   return view.list('pods', namespace).filter(({ metadata }) => matchesLabels(parsed, metadata.labels))
 }
 

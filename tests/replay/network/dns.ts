@@ -190,7 +190,7 @@ interface Search {
   readonly lookups: readonly RecordedLookup[]
 }
 
-const formatQuery = ({ query, answer }: DnsExchange): string => `${query.type} ${query.name} udp: ${answer.rcode}`
+const formatQuery = ({ query, response }: DnsExchange): string => `${query.type} ${query.name} udp: ${response.rcode}`
 
 /**
  * The A and AAAA queries for a name are sent in parallel and logged in either order. Different names are queried
@@ -252,8 +252,8 @@ function lookupDifference(server: DnsServer, conf: string, recorded: RecordedLoo
   const config = parseResolvConf(conf)
   const sendQuery = (query: Query) => resolve(server, query)
   if (recorded.tool === 'nslookup')
-    return nslookupDifference(config.nameservers[0]!, recorded, nslookup(recorded.name, config, sendQuery).asked)
-  const { asked: queried, addresses } = lookUp(recorded.name, config, sendQuery)
+    return nslookupDifference(config.nameservers[0]!, recorded, nslookup(recorded.name, config, sendQuery).exchanges)
+  const { exchanges: queried, addresses } = lookUp(recorded.name, config, sendQuery)
   return wgetDifference(recorded, queried, addresses)
 }
 

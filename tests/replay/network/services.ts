@@ -257,29 +257,36 @@ interface TrafficProbe {
 
 function possibleTexts(
   { key, machines, addresses }: TrafficProbe,
-  remembers?: NetworkTopology['remembers'],
+  hasAffinity?: NetworkTopology['hasAffinity'],
 ): readonly (readonly [Connection, readonly string[]])[] {
   const [, source, address, port] = KEY.exec(key)!
   const from = locationOf(source!, addresses)
   const options = from.of === 'outside' ? { fromAddress: OUTSIDE_ADDRESS } : {}
   return everyConnection((draw) =>
-    connect({ ...machines, draw, ...(remembers ? { remembers } : {}) }, from, address!, Number(port), 'tcp', options),
+    connect(
+      { ...machines, draw, ...(hasAffinity ? { hasAffinity } : {}) },
+      from,
+      address!,
+      Number(port),
+      'tcp',
+      options,
+    ),
   ).map((connection) => [connection, clientOutputs(connection, source!, address!, Number(port))])
 }
 
 /** With session affinity, later connections go to the endpoint of the first. */
 function outputsWithAffinity(probed: TrafficProbe, first: Connection): readonly string[] {
-  const remembers: NetworkTopology['remembers'] = (node, chain, source) =>
-    first.remembered.some(
+  const hasAffinity: NetworkTopology['hasAffinity'] = (node, chain, source) =>
+    first.affinityUpdates.some(
       (memory) => memory.node === node && memory.endpointChain === chain && memory.source === source,
     )
-  return possibleTexts(probed, remembers).flatMap(([, texts]) => texts)
+  return possibleTexts(probed, hasAffinity).flatMap(([, texts]) => texts)
 }
 
 function trafficDifference(probed: TrafficProbe): string | undefined {
   const recorded = Object.keys(probed.recorded).map(outcomeOf)
   const possible = possibleTexts(probed)
-  const sticky = possible.some(([first]) => first.remembered.length > 0)
+  const sticky = possible.some(([first]) => first.affinityUpdates.length > 0)
   const sets = sticky
     ? possible.map(([first, texts]) => [...texts, ...outputsWithAffinity(probed, first)])
     : [possible.flatMap(([, texts]) => texts)]
@@ -296,7 +303,7 @@ function missingResponders(probed: readonly TrafficProbe[]): string | undefined 
   const tries = probed.reduce((count, { recorded }) => count + Object.values(recorded).reduce((a, b) => a + b, 0), 0)
   if (tries < 20) return undefined
   const possible = probed.flatMap((probe) => possibleTexts(probe))
-  if (possible.some(([connection]) => connection.remembered.length > 0)) return undefined
+  if (possible.some(([connection]) => connection.affinityUpdates.length > 0)) return undefined
   const reachable = new Set(
     possible.flatMap(([, texts]) => texts.map(responderOf)).filter((responder) => responder !== undefined),
   )

@@ -169,7 +169,7 @@ function expectedHop(hop: InterfaceHop | ArpHop, named: (name: string) => string
   if (hop.hop === 'arp')
     return {
       at,
-      text: `${frame} ${hop.says.replace(/is at (.*)/, (_, name) => `is at ${named(name)}`)}`,
+      text: `${frame} ${hop.message.replace(/is at (.*)/, (_, name) => `is at ${named(name)}`)}`,
       ports: [],
       length: 0,
       note: '',
@@ -381,7 +381,9 @@ function addressesOf(hops: readonly Hop[], run: Run): ReadonlySet<string> {
   const packets = hops.flatMap((hop) =>
     hop.hop === 'interface' ? [hop.packet, ...(hop.vxlan ? [hop.vxlan.packet] : [])] : [],
   )
-  const arpAddresses = hops.flatMap((hop) => (hop.hop === 'arp' ? (hop.says.match(/\d+\.\d+\.\d+\.\d+/g) ?? []) : []))
+  const arpAddresses = hops.flatMap((hop) =>
+    hop.hop === 'arp' ? (hop.message.match(/\d+\.\d+\.\d+\.\d+/g) ?? []) : [],
+  )
   const pods = Object.values(run.pods).map(({ ip }) => ip!)
   const gateways = pods.map((ip) => ip.replace(/\d+$/, '1'))
   return new Set([

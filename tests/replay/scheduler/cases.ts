@@ -79,7 +79,7 @@ function scoresOf(
 ): Json {
   const { feasible } = outcome.found!
   const profile = profileOf(slice, podInfo.pod)!
-  const { seen, opinions: extenderScores = [] } = outcome as Partial<ExtendedResult>
+  const { seen, extenderScores = [] } = outcome as Partial<ExtendedResult>
   const world = seen ?? uncachedAlgorithm.cluster(cycleStateOf(slice, profile, viewOf(cluster)))
   const names = feasible.map((slot) => world.places[slot]!.facts.name)
   const sorted = [...names].sort()
@@ -175,7 +175,7 @@ function predictAttempt(cluster: Cluster): Attempted | undefined {
       key,
       decision: {
         outcome: 'unschedulable',
-        unschedulablePlugins: outcome.refusedBy,
+        unschedulablePlugins: outcome.rejectingPlugins,
         message: formatFitError(slice.snapshot.facts.size, outcome),
       },
     }
@@ -200,7 +200,7 @@ function feasibleNodes(cluster: Cluster, podInfo: PodInfo): readonly string[] {
   const cycleState = cycleStateOf(slice, profile, viewOf(cluster))
   const world = uncachedAlgorithm.cluster(cycleState)
   const filterRunner = uncachedEvaluator(profile, podInfo, world)
-  if ('refusal' in filterRunner) return []
+  if ('failure' in filterRunner) return []
   return [...world.order].flatMap((slot) => (filterRunner.verdict(slot) ? [] : [world.places[slot]!.facts.name]))
 }
 

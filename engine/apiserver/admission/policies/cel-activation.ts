@@ -112,8 +112,10 @@ export function activationFor(attrs: AdmissionAttributes, matched: ServedKind): 
 
 /** Evaluates a composited variable. An error surfaces in the expression that uses it. */
 function evaluateVariable({ name, program }: NamedExpression, activation: Activation): Value {
-  const value = program?.ask(activation) ?? errorValue('compilation failed')
-  return isErrorValue(value) ? errorValue(`composited variable "${name}" fails to evaluate: ${value.mistake}`) : value
+  const value = program?.evaluateWithCost(activation) ?? errorValue('compilation failed')
+  return isErrorValue(value)
+    ? errorValue(`composited variable "${name}" fails to evaluate: ${value.errorMessage}`)
+    : value
 }
 
 /** Adds `params` and `variables`. Variables may refer to each other. */
@@ -137,15 +139,17 @@ export function withVariables(
 
 /** Evaluates an expression and formats any error as upstream does. */
 export function evaluateExpression({ text, program }: Expression, activation: Activation): Value {
-  const result = program?.ask(activation) ?? errorValue('compilation failed')
-  return isErrorValue(result) ? errorValue(`expression '${text.trim()}' resulted in error: ${result.mistake}`) : result
+  const result = program?.evaluateWithCost(activation) ?? errorValue('compilation failed')
+  return isErrorValue(result)
+    ? errorValue(`expression '${text.trim()}' resulted in error: ${result.errorMessage}`)
+    : result
 }
 
 /** Evaluates match conditions. A false condition takes precedence over errors. */
 export function evaluateMatchConditions(conditions: readonly Expression[], activation: Activation): boolean | string {
   const results = conditions.map((condition) => evaluateExpression(condition, activation))
   if (results.includes(false)) return false
-  const errors = results.filter(isErrorValue).map(({ mistake }) => mistake)
+  const errors = results.filter(isErrorValue).map(({ errorMessage }) => errorMessage)
   if (errors.length === 0) return true
   return errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]`
 }

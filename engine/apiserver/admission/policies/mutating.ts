@@ -64,7 +64,7 @@ function runMutation(attrs: AdmissionAttributes, invocation: PolicyInvocation, i
   const { policy, names } = invocation
   const result = evaluateExpression(compiledPolicyOf(policy).mutations[index]!, names)
   const output = isErrorValue(result)
-    ? result.mistake
+    ? result.errorMessage
     : applyMutationResult(attrs, policy.spec.mutations![index]!.patchType, result)
   if (typeof output === 'string') return failsClosed(policy) ? deniedStatus(attrs, invocation, output) : attrs.exchange
   return withMutatedObject(attrs, output, 'Strict')

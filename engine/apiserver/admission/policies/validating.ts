@@ -26,7 +26,7 @@ interface PolicyViolation extends BoundPolicy {
   readonly message: string
   readonly reason?: string
   /** Set if the policy or binding is misconfigured. The request is then denied regardless of validationActions. */
-  readonly wrong?: 'policy' | 'binding'
+  readonly misconfigured?: 'policy' | 'binding'
 }
 
 const MAX_MESSAGE_LENGTH = 5 * 1024
@@ -48,7 +48,7 @@ function evaluateValidation(
   const { policy, binding, names } = invocation
   const result = evaluateExpression(compiled, names)
   if (result === true) return []
-  if (isErrorValue(result)) return failsClosed(policy) ? [{ policy, binding, message: result.mistake }] : []
+  if (isErrorValue(result)) return failsClosed(policy) ? [{ policy, binding, message: result.errorMessage }] : []
   const text =
     evaluateMessage(compiled.message, names) || message?.trim() || `failed expression: ${compiled.text.trim()}`
   return [{ policy, binding, message: text, ...(reason && { reason }) }]
@@ -70,17 +70,17 @@ function evaluatePolicy(attrs: AdmissionAttributes, bound: BoundPolicy): readonl
   return invocationsFor(bound, attrs).flatMap((invocation): readonly PolicyViolation[] => {
     if (!isMisconfigured(invocation)) return evaluateInvocation(invocation)
     if (!failsClosed(invocation.policy)) return []
-    return [{ ...bound, message: invocation.problem, wrong: invocation.isOfPolicy ? 'policy' : 'binding' }]
+    return [{ ...bound, message: invocation.problem, misconfigured: invocation.isOfPolicy ? 'policy' : 'binding' }]
   })
 }
 
-const hasAction = ({ binding, wrong }: PolicyViolation, action: 'Deny' | 'Warn'): boolean =>
-  wrong ? action === 'Deny' : binding.spec.validationActions?.includes(action) === true
+const hasAction = ({ binding, misconfigured }: PolicyViolation, action: 'Deny' | 'Warn'): boolean =>
+  misconfigured ? action === 'Deny' : binding.spec.validationActions?.includes(action) === true
 
 const CODES: Readonly<Record<string, number>> = { Forbidden: 403, RequestEntityTooLarge: 413, Unauthorized: 401 }
 
-const describePolicy = ({ policy, binding, wrong }: PolicyViolation): string =>
-  `ValidatingAdmissionPolicy '${policy.metadata.name}'${wrong === 'policy' ? '' : ` with binding '${binding.metadata.name}'`}`
+const describePolicy = ({ policy, binding, misconfigured }: PolicyViolation): string =>
+  `ValidatingAdmissionPolicy '${policy.metadata.name}'${misconfigured === 'policy' ? '' : ` with binding '${binding.metadata.name}'`}`
 
 function deniedStatus(attrs: AdmissionAttributes, violation: PolicyViolation): Status {
   const { message } = violation

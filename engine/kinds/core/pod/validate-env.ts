@@ -107,27 +107,27 @@ const BYTES = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1T
 interface Divisors {
   readonly of: RegExp
   readonly allowed: readonly string[]
-  readonly said: string
+  readonly description: string
   readonly resource: string
 }
 
 const DIVISORS: readonly Divisors[] = [
-  { of: /\.cpu$/, allowed: ['1m', '1'], said: '1m and 1', resource: 'cpu' },
-  { of: /\.memory$/, allowed: BYTES, said: BYTES.join(', '), resource: 'memory' },
+  { of: /\.cpu$/, allowed: ['1m', '1'], description: '1m and 1', resource: 'cpu' },
+  { of: /\.memory$/, allowed: BYTES, description: BYTES.join(', '), resource: 'memory' },
   {
     of: /\.ephemeral-storage$/,
     allowed: BYTES,
-    said: BYTES.join(', '),
+    description: BYTES.join(', '),
     resource: 'local ephemeral storage',
   },
-  { of: HUGE_PAGES, allowed: BYTES, said: BYTES.join(', '), resource: 'hugepages' },
+  { of: HUGE_PAGES, allowed: BYTES, description: BYTES.join(', '), resource: 'hugepages' },
 ]
 
 const divisor: Check<ResourceFieldSelector> = ({ resource, divisor: value }, path) => {
   if (value === undefined || value === '0') return NO_ERRORS
   const rule = DIVISORS.find(({ of }) => of.test(resource))
   if (!rule || rule.allowed.includes(value)) return NO_ERRORS
-  const message = `only divisor's values ${rule.said} are supported with the ${rule.resource} resource`
+  const message = `only divisor's values ${rule.description} are supported with the ${rule.resource} resource`
   return [invalid(`${path}.divisor`, resource, message)]
 }
 

@@ -36,7 +36,7 @@ export const deprecatedSourceWarnings = (source: Readonly<Record<string, unknown
 
 interface VolumeFile {
   readonly path: string
-  readonly said: string
+  readonly description: string
 }
 
 const named = (label: string, name: string | undefined): string => `${label} ${goQuote(name ?? '')}`
@@ -44,13 +44,13 @@ const named = (label: string, name: string | undefined): string => `${label} ${g
 /** The files of one projection source, in upstream's order. */
 function filesOf(source: VolumeProjection): readonly VolumeFile[] {
   const { secret, configMap, downwardAPI, serviceAccountToken } = source
-  const items = (list: readonly { readonly path: string }[] | undefined, said: string): readonly VolumeFile[] =>
-    (list ?? []).map(({ path }) => ({ path, said }))
+  const items = (list: readonly { readonly path: string }[] | undefined, description: string): readonly VolumeFile[] =>
+    (list ?? []).map(({ path }) => ({ path, description }))
   return [
     ...items(secret?.items, named('Secret', secret?.name)),
     ...items(configMap?.items, named('ConfigMap', configMap?.name)),
     ...items(downwardAPI?.items, 'DownwardAPI'),
-    ...(serviceAccountToken ? [{ path: serviceAccountToken.path, said: 'ServiceAccountToken' }] : []),
+    ...(serviceAccountToken ? [{ path: serviceAccountToken.path, description: 'ServiceAccountToken' }] : []),
   ]
 }
 
@@ -60,12 +60,12 @@ const overlaps = (a: string, b: string): boolean => a === b || a.startsWith(`${b
 function findOverlaps(volume: string, sources: readonly (readonly VolumeFile[])[], kind = ''): Warnings {
   const before: VolumeFile[] = []
   return sources.flatMap((files) => {
-    const warnings = files.flatMap(({ path, said }) =>
+    const warnings = files.flatMap(({ path, description }) =>
       before
         .filter((other) => overlaps(path, other.path))
         .map((other) => {
-          const [here, there] = kind ? [` (${said})`, ` (${other.said})`] : ['', '']
-          const label = kind || said
+          const [here, there] = kind ? [` (${description})`, ` (${other.description})`] : ['', '']
+          const label = kind || description
           return `${named('volume', volume)} (${label}): overlapping paths: ${goQuote(path)}${here} with ${goQuote(other.path)}${there}`
         }),
     )

@@ -33,7 +33,7 @@ export const serviceKind = defineKind<Service>({
   beginCreate: beginServiceCreate,
   prepareUpdate: prepareServiceUpdate,
   createsOnUpdate: true,
-  companions: ipAddressObjectsOf,
+  companionObjects: ipAddressObjectsOf,
   nameFormat: dnsLabel,
   withoutDisabled: withoutPolicy,
   validate: validateService,

@@ -17,7 +17,7 @@ const RESERVED_PORTS = 86
 
 /** `mine` holds the node ports that this request has allocated so far. */
 interface UsedPorts {
-  readonly mine: ReadonlySet<number>
+  readonly own: ReadonlySet<number>
   readonly isTaken: (port: number) => boolean
 }
 
@@ -41,20 +41,20 @@ const nextDryRunPort = (mine: ReadonlySet<number>): number => (mine.size > 0 ? M
 
 function freePort(used: UsedPorts, context: KindContext, purpose: string): number | undefined {
   const span = LAST_PORT - FIRST_PORT + 1 - RESERVED_PORTS
-  const start = Math.floor(context.draw('node-port', purpose, used.mine.size) * span)
+  const start = Math.floor(context.draw('node-port', purpose, used.own.size) * span)
   for (let i = 0; i < span; i++) {
     const port = FIRST_PORT + RESERVED_PORTS + ((start + i) % span)
-    if (!used.mine.has(port) && !used.isTaken(port)) return port
+    if (!used.own.has(port) && !used.isTaken(port)) return port
   }
   return undefined
 }
 
 const anyPort = (used: UsedPorts, context: KindContext, purpose: string): number | undefined =>
-  context.dryRun ? nextDryRunPort(used.mine) : freePort(used, context, purpose)
+  context.dryRun ? nextDryRunPort(used.own) : freePort(used, context, purpose)
 
 /** Why a requested port cannot be allocated. */
 function checkRequestedPort(port: number, used: UsedPorts, context: KindContext): string | undefined {
-  if (used.mine.has(port)) return 'provided port is already allocated'
+  if (used.own.has(port)) return 'provided port is already allocated'
   if (context.dryRun) return undefined
   if (port < FIRST_PORT || port > LAST_PORT) {
     return `provided port is not in the valid range. The range of valid ports is ${FIRST_PORT}-${LAST_PORT}`
@@ -87,7 +87,7 @@ function planPorts(
 ): PortPlan {
   const held = old ? nodePortSetOf(old) : new Set<number>()
   const others = portsOfOthers(service, old, context)
-  const used = { mine: new Set<number>(), isTaken: (port: number) => held.has(port) || others(port) }
+  const used = { own: new Set<number>(), isTaken: (port: number) => held.has(port) || others(port) }
   const byNumber = new Map<number, number>()
   const planned: ServicePort[] = []
   for (const [index, port] of ports.entries()) {
@@ -106,7 +106,7 @@ function planPorts(
     const allocatedPort =
       candidate || shared || anyPort(used, context, `${service.metadata.namespace}/${service.metadata.name}`)
     if (!allocatedPort) return { ports, problem: invalid(`spec.ports[${index}].nodePort`, 0, 'range is full') }
-    used.mine.add(allocatedPort)
+    used.own.add(allocatedPort)
     if (shared === 0) byNumber.set(port.port, allocatedPort)
     planned.push(withNodePort(port, allocatedPort))
   }
@@ -132,7 +132,7 @@ function withHealthCheckPort(
   context: KindContext,
 ): Allocated<ServiceSpec> {
   if (!needsHealthCheckPort(spec) || (old && needsHealthCheckPort(old))) return { value: spec }
-  const used = { mine: nodePortSetOf(spec), isTaken: portsOfOthers(service, old, context) }
+  const used = { own: nodePortSetOf(spec), isTaken: portsOfOthers(service, old, context) }
   const requested = spec.healthCheckNodePort ?? 0
   const error = requested !== 0 ? checkRequestedPort(requested, used, context) : undefined
   if (error) {

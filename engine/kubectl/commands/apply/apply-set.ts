@@ -55,7 +55,7 @@ function parentOf({ flags, session }: Invocation): Target | KubectlError {
     ? resourceFor(session, slash < 0 ? 'secrets' : text.slice(0, slash))
     : kubectlError('name cannot be blank')
   if (isKubectlError(resource)) return kubectlError(`invalid parent reference ${goQuote(text)}: ${messageOf(resource)}`)
-  const namespace = resource.namespaced && flags.given('namespace') ? flags.text('namespace') : ''
+  const namespace = resource.namespaced && flags.isSet('namespace') ? flags.text('namespace') : ''
   return { resource, name, namespace, source: '', object: {} }
 }
 
@@ -72,7 +72,7 @@ function isPermitted({ session }: Invocation, resource: Resource): boolean | Kub
 
 /** The parent reference, not yet fetched. Undefined without --applyset. */
 export function applySetOf(invocation: Invocation): Target | KubectlError | undefined {
-  return invocation.flags.given('applyset') ? parentOf(invocation) : undefined
+  return invocation.flags.isSet('applyset') ? parentOf(invocation) : undefined
 }
 
 export function validateApplySet(invocation: Invocation, { resource, namespace }: Target): KubectlError | undefined {
@@ -87,7 +87,7 @@ export function validateApplySet(invocation: Invocation, { resource, namespace }
 /** --applyset excludes the other flags that select objects to prune. */
 export function validateApplySetFlags({ flags }: Invocation): KubectlError | undefined {
   const other = flags.on('all') ? 'all' : flags.text('selector') ? 'selector' : 'prune-allowlist'
-  return flags.given(other) ? kubectlError(`--${other} is incompatible with --applyset`) : undefined
+  return flags.isSet(other) ? kubectlError(`--${other} is incompatible with --applyset`) : undefined
 }
 
 const splitList = (text: string): readonly string[] => text.split(',').filter(Boolean)

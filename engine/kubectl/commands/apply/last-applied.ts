@@ -46,7 +46,7 @@ function view(invocation: Invocation): CommandResult {
     // Upstream discards its error for a missing annotation.
     if (annotation !== undefined) texts.push(annotation)
   }
-  if (found.refusals.length > 0) return combineErrors(found.refusals)
+  if (found.errors.length > 0) return combineErrors(found.errors)
   for (const [index, text] of texts.entries()) {
     const value = JSON.parse(text) as JsonObject
     if (output === 'json') writeStdout(session, `${goJsonOf(value, { indent: '  ', keepOrder: true })}\n`)
@@ -117,7 +117,7 @@ function set(invocation: Invocation): CommandResult {
   const printer = printerFor(session, flags, { operation: `configured${dryRunSuffix(dryRun)}` })
   if (isKubectlError(printer)) return printer
   const errors = found.targets.map((target) => setAnnotation(invocation, target, printer.print)).filter(isKubectlError)
-  return combineErrors([...errors, ...found.refusals])
+  return combineErrors([...errors, ...found.errors])
 }
 
 export const setLastApplied: Command = {
@@ -144,7 +144,7 @@ function edit(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const found = findObjects(session, { args, filenames: flags.list('filename'), latest: true })
   if (isKubectlError(found)) return found
-  const error = combineErrors(found.refusals)
+  const error = combineErrors(found.errors)
   if (error) return error
   const annotated = found.targets.filter(({ object }) => annotationOf(object) !== undefined)
   if (!annotated[0]) return kubectlError(NO_ANNOTATION)
@@ -185,7 +185,7 @@ export const editLastApplied: Command = {
     validate: {
       kind: 'string',
       default: 'strict',
-      alone: 'strict',
+      noOptDefault: 'strict',
       help: 'How to treat unknown and duplicate fields.',
     },
     'windows-line-endings': { kind: 'bool', help: 'Use CRLF line endings.' },

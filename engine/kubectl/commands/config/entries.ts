@@ -26,7 +26,7 @@ const unexpectedArgsError = (invocation: Invocation, command: Command): KubectlE
 function withFields(entry: JsonObject, { flags }: Invocation, names: readonly string[]): JsonObject {
   const result: Record<string, JsonValue> = { ...entry }
   for (const name of names) {
-    if (!flags.given(name)) continue
+    if (!flags.isSet(name)) continue
     if (flags.text(name) === '') delete result[name]
     else result[name] = flags.text(name)
   }
@@ -178,7 +178,7 @@ export const deleteUser = buildDeleteCommand('users')
 
 /** Stores a file's absolute path in the entry, or its content with --embed-certs. */
 function withFile(entry: JsonObject, { flags, session }: Invocation, name: string): JsonObject | KubectlError {
-  if (!flags.given(name)) return entry
+  if (!flags.isSet(name)) return entry
   const path = flags.text(name)
   const { [name]: _path, [`${name}-data`]: _data, ...rest } = entry
   if (path === '') return rest
@@ -196,7 +196,7 @@ function modifyCluster(invocation: Invocation, old: JsonObject): JsonObject | Ku
     return kubectlError('you cannot specify a certificate authority and insecure mode at the same time')
   if (flags.on('embed-certs') && !authority) return kubectlError('you must specify a --certificate-authority to embed')
   // Changing the server resets tls-server-name. insecure-skip-tls-verify is kept only if the flag is passed again.
-  const base = flags.given('server') ? withoutKey(old, 'tls-server-name') : old
+  const base = flags.isSet('server') ? withoutKey(old, 'tls-server-name') : old
   const {
     'insecure-skip-tls-verify': _switch,
     'certificate-authority': file,
@@ -271,9 +271,9 @@ function withExec(entry: JsonObject, { flags }: Invocation): JsonObject | Kubect
     'exec-env',
     'exec-interactive-mode',
     'exec-provide-cluster-info',
-  ].filter((name) => flags.given(name))
+  ].filter((name) => flags.isSet(name))
   const old = isMap(entry.exec) ? entry.exec : undefined
-  if (execFlags.length === 0 || (!old && !flags.given('exec-command'))) return entry
+  if (execFlags.length === 0 || (!old && !flags.isSet('exec-command'))) return entry
   const env = execEnv(isList(old?.env) ? (old.env as readonly JsonObject[]) : [], flags.list('exec-env'))
   if (isKubectlError(env)) return env
   const oldArgs = isList(old?.args) ? old.args : null
@@ -282,11 +282,11 @@ function withExec(entry: JsonObject, { flags }: Invocation): JsonObject | Kubect
   const defaultMode = old?.interactiveMode ?? (/alpha|beta/.test(apiVersion) ? 'IfAvailable' : '')
   const mode = flags.text('exec-interactive-mode') || defaultMode
   const exec: JsonObject = {
-    command: flags.given('exec-command') ? flags.text('exec-command') : (old?.command ?? ''),
-    args: flags.given('exec-arg') ? flags.list('exec-arg') : oldArgs,
+    command: flags.isSet('exec-command') ? flags.text('exec-command') : (old?.command ?? ''),
+    args: flags.isSet('exec-arg') ? flags.list('exec-arg') : oldArgs,
     env: env.length > 0 || isList(old?.env) ? env : null,
     ...(apiVersion && { apiVersion }),
-    provideClusterInfo: flags.given('exec-provide-cluster-info')
+    provideClusterInfo: flags.isSet('exec-provide-cluster-info')
       ? flags.on('exec-provide-cluster-info')
       : (old?.provideClusterInfo ?? false),
     ...(mode && { interactiveMode: mode }),
@@ -295,7 +295,7 @@ function withExec(entry: JsonObject, { flags }: Invocation): JsonObject | Kubect
 }
 
 function withProvider(entry: JsonObject, { flags }: Invocation): JsonObject {
-  if (!flags.given('auth-provider') && !flags.given('auth-provider-arg')) return entry
+  if (!flags.isSet('auth-provider') && !flags.isSet('auth-provider-arg')) return entry
   const old = isMap(entry['auth-provider']) ? entry['auth-provider'] : undefined
   if (!old && !flags.text('auth-provider')) return entry
   const config: Record<string, JsonValue> = { ...(isMap(old?.config) ? old.config : {}) }

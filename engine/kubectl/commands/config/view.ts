@@ -104,7 +104,7 @@ export const viewConfig: Command = {
   flags: {
     ...PRINT_FLAGS,
     flatten: { kind: 'bool', help: 'Embed referenced files in the output.' },
-    merge: { kind: 'bool', default: 'true', alone: 'true', help: 'Merge all kubeconfig files.' },
+    merge: { kind: 'bool', default: 'true', noOptDefault: 'true', help: 'Merge all kubeconfig files.' },
     minify: { kind: 'bool', help: 'Show only the entries that the current context uses.' },
     output: { kind: 'string', short: 'o', default: 'yaml', help: 'Output format.' },
     raw: { kind: 'bool', help: 'Show credentials and certificate data unredacted.' },

@@ -21,7 +21,7 @@ export function runEditOnCreate(invocation: Invocation): CommandResult {
     labelSelector: flags.text('selector'),
   })
   if (isKubectlError(plan)) return plan
-  const error = plan.is === 'targets' ? combineErrors(plan.refusals) : undefined
+  const error = plan.is === 'targets' ? combineErrors(plan.errors) : undefined
   return error ?? editNext(invocation, plan.is === 'targets' ? plan.targets : [])
 }
 

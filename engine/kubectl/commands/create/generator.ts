@@ -21,7 +21,7 @@ export const VALIDATE_FLAG: Flags = {
   validate: {
     kind: 'string',
     default: 'strict',
-    alone: 'strict',
+    noOptDefault: 'strict',
     help: 'How to treat unknown and duplicate fields: "strict" (or true) rejects, "warn" warns, "ignore" (or false) drops them.',
   },
 }
@@ -149,7 +149,7 @@ function run(invocation: Invocation, generator: Generator): CommandResult {
   if (isKubectlError(generated)) return generated
   const connection = connectionOf(session.client, session.flags)
   const namespace = isKubectlError(connection) ? 'default' : connection.namespace
-  const named = withNamespace(generated, generator.namespaced && flags.given('namespace') ? namespace : undefined)
+  const named = withNamespace(generated, generator.namespaced && flags.isSet('namespace') ? namespace : undefined)
   const typed = typedObject({ apiVersion: generator.apiVersion, kind: generator.kind, ...named })
   const object = flags.on('save-config') ? withLastApplied(typed, true) : typed
   if (dryRun === 'client') return printer.print(typedObject(object))

@@ -24,7 +24,7 @@ function buildJob(invocation: Invocation, name: string): JsonObject | KubectlErr
 function jobFromCronJob({ session }: Invocation, name: string, from: string): JsonObject | KubectlError {
   const found = findObjects(session, { args: [from], latest: true })
   if (isKubectlError(found)) return found
-  const [error] = found.refusals
+  const [error] = found.errors
   if (error) return error
   const target = found.targets[0]
   if (found.targets.length !== 1 || !target) return kubectlError('from must be an existing cronjob')

@@ -106,7 +106,7 @@ const COUNT_OR_PERCENT = /^[0-9]+%?$/
 export function parseToLabelSelector(text: string): JsonObject | KubectlError {
   const parsed = parseSelector(text)
   if (isSelectorError(parsed))
-    return kubectlError(`couldn't parse the selector string ${goQuote(text)}: ${parsed.mistake}`)
+    return kubectlError(`couldn't parse the selector string ${goQuote(text)}: ${parsed.error}`)
   const matchLabels: Record<string, JsonValue> = {}
   const matchExpressions: JsonValue[] = []
   for (const { key, operator, values } of parsed as readonly {

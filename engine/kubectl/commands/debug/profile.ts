@@ -140,5 +140,5 @@ export const validateCustomProfile = (custom: JsonObject | undefined): KubectlEr
 
 export function applyCustomProfile(container: JsonObject, custom: JsonObject | undefined): JsonObject | KubectlError {
   const merged = custom ? strategicMerge(container, { ...custom, name: container.name! }, CONTAINER) : container
-  return isPatchError(merged) ? kubectlError(merged.mistake) : (merged as JsonObject)
+  return isPatchError(merged) ? kubectlError(merged.patchError) : (merged as JsonObject)
 }

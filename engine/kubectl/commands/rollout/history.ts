@@ -30,7 +30,7 @@ function showHistory({ flags, session }: Invocation, target: Target): KubectlErr
   const history = historyOf(session, target, 'history viewer')
   if (isKubectlError(history)) return history
   const number = flags.number('revision')
-  if (flags.given('output') || flags.given('template'))
+  if (flags.isSet('output') || flags.isSet('template'))
     return showObjects({ flags, session } as Invocation, history.revisions, number)
   const text = historyText(history.revisions, number)
   if (isKubectlError(text)) return text
@@ -58,7 +58,7 @@ function run(invocation: Invocation): CommandResult {
   const found = findRollouts(invocation)
   if (isKubectlError(found)) return found
   const errors = found.targets.map((target) => showHistory(invocation, target)).filter((error) => error !== undefined)
-  return combineErrors([...found.refusals, ...errors])
+  return combineErrors([...found.errors, ...errors])
 }
 
 export const rolloutHistory: Command = {

@@ -86,11 +86,11 @@ const runPatch =
     if (missing) return missing
     const found = findRollouts(invocation)
     if (isKubectlError(found)) return found
-    if (found.targets.length === 0 && found.refusals.length === 0) printNoResources(invocation)
+    if (found.targets.length === 0 && found.errors.length === 0) printNoResources(invocation)
     const errors = found.targets
       .map((target) => patchWorkload(invocation, target, buildPatch, operation))
       .filter((error) => error !== undefined)
-    return combineErrors([...found.refusals, ...errors])
+    return combineErrors([...found.errors, ...errors])
   }
 
 const FLAGS = { ...fieldManagerFlag('kubectl-rollout'), ...ROLLOUT_FLAGS, ...PRINT_FLAGS }

@@ -21,7 +21,7 @@ export interface Revision {
   readonly template: JsonObject
   readonly changeCause: string
   /** The ReplicaSet or ControllerRevision that stores the revision. */
-  readonly keeper: JsonObject
+  readonly source: JsonObject
   /** The object that -o prints: the ReplicaSet, or the workload with this revision's template. */
   readonly object: JsonObject
 }
@@ -44,7 +44,7 @@ function replicaSetRevision(set: JsonObject): Revision {
     number: Number(textAt(set, 'metadata', 'annotations', REVISION)),
     template: annotated,
     changeCause,
-    keeper: set,
+    source: set,
     object: { apiVersion: 'apps/v1', kind: 'ReplicaSet', ...set },
   }
 }
@@ -56,7 +56,7 @@ function controllerRevision(workload: JsonObject, revision: JsonObject): Revisio
     number: Number(revision.revision),
     template,
     changeCause: textAt(revision, 'metadata', 'annotations', CHANGE_CAUSE),
-    keeper: revision,
+    source: revision,
     object: withJsonAtPath(workload, ['spec', 'template'], template) as JsonObject,
   }
 }

@@ -125,15 +125,15 @@ function pollStatus({ flags, session }: Invocation, place: WatchedWorkload): Wat
   return { ...place, ...batch.place }
 }
 
-function continueWatch(invocation: Invocation, { places, until, refusals }: StatusWatch): CommandResult {
+function continueWatch(invocation: Invocation, { places, until, refusals: errors }: StatusWatch): CommandResult {
   const [place, ...rest] = places
-  if (!place) return combineErrors(refusals)
+  if (!place) return combineErrors(errors)
   const result = pollStatus(invocation, place)
-  if (result === true) return continueWatch(invocation, { places: rest, until, refusals })
-  if (isKubectlError(result)) return continueWatch(invocation, { places: rest, until, refusals: [...refusals, result] })
+  if (result === true) return continueWatch(invocation, { places: rest, until, refusals: errors })
+  if (isKubectlError(result)) return continueWatch(invocation, { places: rest, until, refusals: [...errors, result] })
   const { now } = invocation.session.client
   if (now >= until) return kubectlError('timed out waiting for the condition')
-  return continueWith({ following: { places: [result, ...rest], until, refusals } }, Math.min(200, until - now))
+  return continueWith({ following: { places: [result, ...rest], until, refusals: errors } }, Math.min(200, until - now))
 }
 
 function run(invocation: Invocation): CommandResult {
@@ -144,14 +144,14 @@ function run(invocation: Invocation): CommandResult {
   if (revision < 0) return kubectlError(`revision must be a positive integer: ${revision}`)
   const found = findRollouts(invocation)
   if (isKubectlError(found)) return found
-  if (found.targets.length === 0 && found.refusals.length === 0) printNoResources(invocation)
+  if (found.targets.length === 0 && found.errors.length === 0) printNoResources(invocation)
   const unsupported = found.targets.find(({ resource }) => !(groupKind(resource) in STATUS_VIEWERS))
   if (unsupported) return kubectlError(`no status viewer has been implemented for ${groupKind(unsupported.resource)}`)
   const timeout = flags.number('timeout')
   return continueWatch(invocation, {
     places: found.targets.map((target) => ({ ...objectCursorFor(target), groupKind: groupKind(target.resource) })),
     until: timeout > 0 ? session.client.now + timeout : Number.MAX_SAFE_INTEGER,
-    refusals: found.refusals,
+    refusals: found.errors,
   })
 }
 

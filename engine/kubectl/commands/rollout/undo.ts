@@ -59,10 +59,10 @@ function patchFor(
   revision: Revision,
 ): { readonly contentType: string; readonly body: JsonValue } {
   if (workload.kind !== 'Deployment')
-    return { contentType: 'application/strategic-merge-patch+json', body: mapAt(revision.keeper, 'data') }
+    return { contentType: 'application/strategic-merge-patch+json', body: mapAt(revision.source, 'data') }
   const operations = [
-    { op: 'replace', path: '/spec/template', value: withoutHash(mapAt(revision.keeper, 'spec', 'template')) },
-    { op: 'replace', path: '/metadata/annotations', value: rollbackAnnotations(workload, revision.keeper) },
+    { op: 'replace', path: '/spec/template', value: withoutHash(mapAt(revision.source, 'spec', 'template')) },
+    { op: 'replace', path: '/metadata/annotations', value: rollbackAnnotations(workload, revision.source) },
   ]
   return { contentType: 'application/json-patch+json', body: operations }
 }
@@ -77,7 +77,7 @@ function rollBack({ flags, session }: Invocation, target: Target, dryRun: DryRun
   const revision = findRevision(history, number)
   if (isKubectlError(revision)) return revision
   const isDeployment = workload.kind === 'Deployment'
-  const described = podTemplateText(isDeployment ? mapAt(revision.keeper, 'spec', 'template') : revision.template)
+  const described = podTemplateText(isDeployment ? mapAt(revision.source, 'spec', 'template') : revision.template)
   if (dryRun === 'client') return isDeployment ? described : `will roll back to ${described}`
   if (mapAt(workload, 'spec').paused === true)
     return kubectlError(
@@ -85,7 +85,7 @@ function rollBack({ flags, session }: Invocation, target: Target, dryRun: DryRun
     )
   const current = mapAt(workload, 'spec', 'template')
   const same = isDeployment
-    ? jsonEquals(withoutHash(mapAt(revision.keeper, 'spec', 'template')), withoutHash(current))
+    ? jsonEquals(withoutHash(mapAt(revision.source, 'spec', 'template')), withoutHash(current))
     : jsonEquals(revision.template, current)
   if (same) return `skipped rollback (current template already matches revision ${number})`
   const patched = requestObject(session, {
@@ -122,7 +122,7 @@ function run(invocation: Invocation): CommandResult {
   const found = findRollouts(invocation)
   if (isKubectlError(found)) return found
   const errors = found.targets.map((target) => undo(invocation, target, dryRun)).filter((error) => error !== undefined)
-  return combineErrors([...found.refusals, ...errors])
+  return combineErrors([...found.errors, ...errors])
 }
 
 export const rolloutUndo: Command = {

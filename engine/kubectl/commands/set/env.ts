@@ -84,7 +84,7 @@ function envFrom(invocation: Invocation): readonly JsonObject[] | KubectlError {
     latest: !local,
   })
   if (isKubectlError(found)) return found
-  if (found.refusals[0]) return found.refusals[0]
+  if (found.errors[0]) return found.errors[0]
   const env: JsonObject[] = []
   for (const { object, name } of found.targets) {
     const source = SOURCES[String(object.kind)]

@@ -86,7 +86,7 @@ export function withContainers(
 
 /** With --record, stores the command line in the change-cause annotation. */
 function recordChangeCause({ path, args, flags }: Invocation, object: JsonObject): JsonObject {
-  if (!flags.given('record') || !flags.on('record')) return object
+  if (!flags.isSet('record') || !flags.on('record')) return object
   const commandLine = [path, ...args, ...flags.names.map((name) => `--${name}=${flags.text(name)}`)].join(' ')
   const metadata = object.metadata as JsonObject
   const annotations = { ...(metadata.annotations as JsonObject | undefined), [CHANGE_CAUSE]: commandLine }
@@ -126,13 +126,13 @@ export function findTyped(invocation: Invocation, resources: readonly string[]):
   const found = findTypedObjects(session, {
     args: local ? [] : resources,
     ...filenameOptionsOf(flags),
-    labelSelector: local || !flags.given('selector') ? '' : flags.text('selector'),
+    labelSelector: local || !flags.isSet('selector') ? '' : flags.text('selector'),
     typeMeansAll: flags.on('all'),
     local,
     latest: !local,
   })
   if (isKubectlError(found)) return found
-  const [first] = [...found.refusals, ...found.targets.map(decodeError).filter(isKubectlError)]
+  const [first] = [...found.errors, ...found.targets.map(decodeError).filter(isKubectlError)]
   if (first) return first
   return { ...found, targets: found.targets.map((target) => ({ ...target, object: typedObject(target.object) })) }
 }
@@ -150,7 +150,7 @@ export function patchObjects(
     operation: `${options.operation}${dryRunSuffix(options.dryRun)}`,
   })
   if (isKubectlError(printer)) return printer
-  const refusals: KubectlError[] = []
+  const errors: KubectlError[] = []
   for (const target of targets) {
     const changed = change(target.object)
     if (changed === undefined) continue
@@ -159,9 +159,9 @@ export function patchObjects(
         ? changed
         : kubectlError(`error: ${objectName(target, flags.on('local'))} ${messageOf(changed)}\n`)
       : sendPatch(invocation, target, typedObject(recordChangeCause(invocation, changed)), options, printer)
-    if (error) refusals.push(error)
+    if (error) errors.push(error)
   }
-  return refusals
+  return errors
 }
 
 function sendPatch(

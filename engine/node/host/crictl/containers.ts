@@ -45,7 +45,7 @@ const forEach =
   (invocation: Invocation): CrictlOutput => {
     let stdout = ''
     for (const id of idsOf(invocation)) {
-      const entry = findContainer(invocation.turn, id)
+      const entry = findContainer(invocation.ctx, id)
       const output = typeof entry === 'string' ? fail(invocation, entry) : act(invocation, entry)
       if (output.exit !== 0) return { ...output, stdout }
       stdout += output.stdout
@@ -60,7 +60,7 @@ function sinceOf(text: string, now: Millis): Millis | undefined {
 }
 
 function logOf(invocation: Invocation, { record, container }: ContainerEntry): CrictlOutput {
-  const { flags, turn: ctx } = invocation
+  const { flags, ctx } = invocation
   const attempt = container.attempt - (flags.has('previous') ? 1 : 0)
   const instance = record.runtime.containers.find((one) => one.name === container.name && one.attempt === attempt)
   if (!instance) return fail(invocation, `previous terminated container ${container.name} not found`)
@@ -78,7 +78,7 @@ function logOf(invocation: Invocation, { record, container }: ContainerEntry): C
 
 export const logs: Subcommand = {
   flags: 'previous,p tail= since= timestamps,t',
-  answer: (invocation) =>
+  run: (invocation) =>
     invocation.operands.length > 1
       ? fail(invocation, 'logs takes one container ID; put flags before the ID')
       : forEach(logOf)(invocation),
@@ -105,7 +105,7 @@ function statusOf({ record, container, labels }: ContainerEntry): object {
   }
 }
 
-function buildInspection({ turn: ctx, flags }: Invocation, entry: ContainerEntry): object {
+function buildInspection({ ctx, flags }: Invocation, entry: ContainerEntry): object {
   const { record, container, sandbox } = entry
   const runtimeSpec = containerSpec(ctx.machine, record, container)
   const info = { runtimeSpec, runtimeType: runtimeTypeOf(ctx, record.pod), sandboxID: sandbox }
@@ -129,14 +129,14 @@ function print(invocation: Invocation, document: JsonValue): CrictlOutput {
 
 /** Prints one container as an object and several as a list. */
 function inspectAll(invocation: Invocation): CrictlOutput {
-  const found = idsOf(invocation).map((id) => findContainer(invocation.turn, id))
+  const found = idsOf(invocation).map((id) => findContainer(invocation.ctx, id))
   const problem = found.find((entry) => typeof entry === 'string')
   if (problem !== undefined) return fail(invocation, problem)
   const document = found.map((entry) => buildInspection(invocation, entry as ContainerEntry) as JsonValue)
   return print(invocation, withSortedKeys(document.length === 1 ? document[0]! : document))
 }
 
-export const inspect: Subcommand = { flags: 'output,o= template= quiet,q', answer: inspectAll }
+export const inspect: Subcommand = { flags: 'output,o= template= quiet,q', run: inspectAll }
 
 const MEBIBYTE = 2 ** 20
 
@@ -147,7 +147,7 @@ function usageOf({ flags }: Invocation, { record, id, name }: ContainerEntry): r
 }
 
 function listUsage(invocation: Invocation): CrictlOutput {
-  const { turn: ctx, flags, operands } = invocation
+  const { ctx, flags, operands } = invocation
   const [id = valueOf(flags, 'id') ?? ''] = operands
   const rows = containersOn(ctx)
     .filter((entry) => entry.container.state === 'running' && entry.id.startsWith(id))
@@ -156,10 +156,10 @@ function listUsage(invocation: Invocation): CrictlOutput {
   return printTable([['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK', 'INODES', 'SWAP'], ...rows])
 }
 
-export const stats: Subcommand = { flags: 'id= pod,p=', answer: listUsage }
+export const stats: Subcommand = { flags: 'id= pod,p=', run: listUsage }
 
 /** Kills the container asynchronously. The kubelet notices at its next PLEG relist. */
-function kill({ turn: ctx }: Invocation, { record, id }: ContainerEntry): CrictlOutput {
+function kill({ ctx }: Invocation, { record, id }: ContainerEntry): CrictlOutput {
   scheduleAfter(ctx, 0, { type: 'process/killed', pod: record.pod.metadata.uid, container: id })
   return printLines([id])
 }
@@ -171,10 +171,10 @@ function remove(invocation: Invocation, entry: ContainerEntry): CrictlOutput {
       ? kill(invocation, entry)
       : fail(invocation, `container ${goQuote(id)} is running, please stop it first`)
   const containers = record.runtime.containers.filter((other) => other !== container)
-  storeRecord(invocation.turn, { ...record, runtime: { ...record.runtime, containers } })
+  storeRecord(invocation.ctx, { ...record, runtime: { ...record.runtime, containers } })
   return printLines([id])
 }
 
-export const stop: Subcommand = { flags: '', answer: forEach(kill) }
+export const stop: Subcommand = { flags: '', run: forEach(kill) }
 
-export const rm: Subcommand = { flags: 'force,f', answer: forEach(remove) }
+export const rm: Subcommand = { flags: 'force,f', run: forEach(remove) }

@@ -23,8 +23,7 @@ import { fail, type Invocation, printText, type Subcommand } from './subcommand.
 
 const version: Subcommand = {
   flags: '',
-  answer: () =>
-    printText('Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.4.2\nRuntimeApiVersion:  v1\n'),
+  run: () => printText('Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.4.2\nRuntimeApiVersion:  v1\n'),
 }
 
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
@@ -46,7 +45,7 @@ const GLOBAL_FLAGS = 'runtime-endpoint,r= version,v'
 const EXEC_FLAGS = 'interactive,i tty,t'
 
 function exec(invocation: Invocation): AttachmentStep {
-  const { turn: ctx, flags, operands } = invocation
+  const { ctx, flags, operands } = invocation
   const entry = findContainer(ctx, operands[0])
   if (typeof entry === 'string') return [null, fail(invocation, entry)]
   const { record, container } = entry
@@ -67,8 +66,8 @@ function runSubcommand(host: NodeHost, [name = '', ...args]: readonly string[]):
     return usageError(`kubefold does not model "${name}", only ${Object.keys(SUBCOMMANDS).join(', ')}, exec`)
   const line = parseCommandLine(args, subcommand?.flags ?? EXEC_FLAGS)
   if (typeof line === 'string') return usageError(line)
-  const invocation = { ...line, turn: host.kernel().turn, host }
-  return subcommand ? [null, subcommand.answer(invocation)] : exec(invocation)
+  const invocation = { ...line, ctx: host.kernel().ctx, host }
+  return subcommand ? [null, subcommand.run(invocation)] : exec(invocation)
 }
 
 function start(host: NodeHost, argv: readonly string[]): AttachmentStep {
@@ -76,13 +75,13 @@ function start(host: NodeHost, argv: readonly string[]): AttachmentStep {
   if (typeof line === 'string') return usageError(line)
   if (line.flags.has('version')) return [null, printText('crictl version v1.36.0\n')]
   const endpoint = (valueOf(line.flags, 'runtime-endpoint') ?? CRI_SOCKET).replace(/^\//, 'unix:///')
-  const isReachable = CRI_SOCKETS.has(endpoint) && isUp(servicesOf(host.kernel().turn.machine).containerd)
+  const isReachable = CRI_SOCKETS.has(endpoint) && isUp(servicesOf(host.kernel().ctx.machine).containerd)
   return isReachable ? runSubcommand(host, line.operands) : [null, fail({ host }, runtimeConnectionError(endpoint))]
 }
 
 export const crictl = (host: NodeHost): Command<Attachment | null> => ({
   run: (attachment, input, { argv }: CommandHost): AttachmentStep => {
-    if (attachment) return continueAttachment(host.kernel().turn, attachment, input)
+    if (attachment) return continueAttachment(host.kernel().ctx, attachment, input)
     return input.type === 'signal' ? [null, { exit: 130 }] : start(host, argv)
   },
 })

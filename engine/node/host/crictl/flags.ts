@@ -14,19 +14,19 @@ export interface CommandLine {
 
 interface Flag {
   readonly name: string
-  readonly letter: string | undefined
+  readonly shorthand: string | undefined
   readonly takesValue: boolean
 }
 
 /** `state,s=` is --state or -s with a value. */
 function parseFlagSpec(text: string): Flag {
   const [name = '', shorthand] = text.replace('=', '').split(',')
-  return { name, letter: shorthand, takesValue: text.endsWith('=') }
+  return { name, shorthand: shorthand, takesValue: text.endsWith('=') }
 }
 
 /** Resolves one flag or a group of shorthands. Returns undefined if any is unknown. */
 function flagsIn(arg: string, supported: readonly Flag[]): readonly Flag[] | undefined {
-  const named = (text: string) => supported.find(({ name, letter: shorthand }) => name === text || shorthand === text)
+  const named = (text: string) => supported.find(({ name, shorthand }) => name === text || shorthand === text)
   const bare = arg.replace(/^--?/, '')
   const found = named(bare) || arg.startsWith('--') ? [named(bare)] : [...bare].map(named)
   return found.length > 0 && found.every((flag) => flag !== undefined) ? found : undefined

@@ -41,7 +41,7 @@ const rowOf = (flags: Flags, { digest, sizeBytes }: ImageOnDisk, name: string): 
   sizeText(sizeBytes, 3),
 ]
 
-function listImages({ turn: ctx, flags, operands: [filter] }: Invocation): CrictlOutput {
+function listImages({ ctx, flags, operands: [filter] }: Invocation): CrictlOutput {
   const namesOf = ({ names }: ImageOnDisk) => names.filter((name) => matchesFilter(name, filter))
   const found = sortedValues(ctx.machine.images)
     .filter((image) => namesOf(image).length > 0)
@@ -53,7 +53,7 @@ function listImages({ turn: ctx, flags, operands: [filter] }: Invocation): Crict
 
 /** Stores the image and sleeps for the pull time. The command then runs again and reports the image as up to date. */
 function pullImage(invocation: Invocation): CrictlOutput {
-  const { turn: ctx, operands } = invocation
+  const { ctx, operands } = invocation
   const [name] = operands
   if (!name) return fail(invocation, 'image name cannot be empty')
   const reference = parseImage(name)
@@ -68,6 +68,6 @@ function pullImage(invocation: Invocation): CrictlOutput {
   return { wakeAt: ctx.at.now + pullTime(fetched.image) }
 }
 
-export const images: Subcommand = { flags: 'quiet,q digests no-trunc', answer: listImages }
+export const images: Subcommand = { flags: 'quiet,q digests no-trunc', run: listImages }
 
-export const pull: Subcommand = { flags: '', answer: pullImage }
+export const pull: Subcommand = { flags: '', run: pullImage }

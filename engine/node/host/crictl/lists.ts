@@ -129,7 +129,7 @@ function list<T extends Entry>(
 
 /** Lists running containers by default. --last and --latest include every state. */
 function listContainers(invocation: Invocation): CrictlOutput {
-  const { turn: ctx, flags } = invocation
+  const { ctx, flags } = invocation
   const state = limitOf(flags) > 0 ? undefined : (valueOf(flags, 'state') ?? (flags.has('all') ? '' : 'running'))
   const found = containersOn(ctx).filter(
     (entry) => hasState(state, entry) && entry.sandbox.startsWith(valueOf(flags, 'pod') ?? ''),
@@ -155,7 +155,7 @@ function listContainers(invocation: Invocation): CrictlOutput {
 }
 
 function listSandboxes(invocation: Invocation): CrictlOutput {
-  const { turn: ctx, flags } = invocation
+  const { ctx, flags } = invocation
   const all = recordsIn(ctx.machine).flatMap((record) => sandboxesOf(ctx, record))
   return list(invocation, all.filter((entry) => hasState(valueOf(flags, 'state'), entry)).sort(byAge), {
     states: { names: ['ready', 'notready'], description: 'ready or notready' },
@@ -172,6 +172,6 @@ function listSandboxes(invocation: Invocation): CrictlOutput {
   })
 }
 
-export const ps: Subcommand = { flags: `all,a pod,p= ${FILTER_FLAGS}`, answer: listContainers }
+export const ps: Subcommand = { flags: `all,a pod,p= ${FILTER_FLAGS}`, run: listContainers }
 
-export const pods: Subcommand = { flags: FILTER_FLAGS, answer: listSandboxes }
+export const pods: Subcommand = { flags: FILTER_FLAGS, run: listSandboxes }

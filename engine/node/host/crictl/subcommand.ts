@@ -11,7 +11,7 @@ import type { NodeHost } from '../../programs/node-host.ts'
 import type { CommandLine, Flags } from './flags.ts'
 
 export interface Invocation extends CommandLine {
-  readonly turn: NodeContext
+  readonly ctx: NodeContext
   readonly host: NodeHost
 }
 
@@ -20,7 +20,7 @@ export type CrictlOutput = CommandOutput
 export interface Subcommand {
   /** The supported flags, in the grammar of `parseCommandLine`. */
   readonly flags: string
-  readonly answer: (question: Invocation) => CrictlOutput
+  readonly run: (question: Invocation) => CrictlOutput
 }
 
 export const printText = (stdout: string): CrictlOutput => ({ stdout, exit: 0 })

@@ -28,17 +28,17 @@ const validateTarget: Step = (ctx) => {
     return {
       fails: `error execution phase preflight: version "${arg}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
     }
-  const wanted = `v${arg.replace('v', '')}`
+  const target = `v${arg.replace('v', '')}`
   const [cluster, kubeadm] = [serverVersionOf(ctx), kubeadmVersionOf(ctx)]
   const chosen = [
-    `[upgrade/preflight] You have chosen to upgrade the cluster version to "${wanted}"`,
+    `[upgrade/preflight] You have chosen to upgrade the cluster version to "${target}"`,
     `[upgrade/versions] Cluster version: ${cluster}`,
     `[upgrade/versions] kubeadm version: ${kubeadm}`,
     '',
   ].join('\n')
-  const versions = { wanted, cluster, kubeadm, kubelets: kubeletsOf(ctx) }
+  const versions = { target, cluster, kubeadm, kubelets: kubeletsOf(ctx) }
   const { out = '', fails } = enforceVersionPolicies(versions, ctx.flags.on('force'))
-  return { out: chosen + out, keeps: { target: wanted }, ...(fails && { fails }) }
+  return { out: chosen + out, keeps: { target }, ...(fails && { fails }) }
 }
 
 const requireConfirmation: Step = ({ flags, words }) =>

@@ -9,7 +9,7 @@ import type { ComponentVersion } from './versions.ts'
 
 interface Versions {
   /** The target version. */
-  readonly wanted: string
+  readonly target: string
   readonly cluster: string
   readonly kubeadm: string
   readonly kubelets: readonly ComponentVersion[]
@@ -19,10 +19,10 @@ interface Versions {
 const KUBELET_SKEW = 3
 
 /** Errors that --force cannot bypass. */
-function fatalErrors({ wanted, cluster, kubeadm }: Versions): readonly string[] {
-  const [to, from, kubeadmMinor] = [minorOf(wanted), minorOf(cluster), minorOf(kubeadm)]
-  const chosen = `Specified version to upgrade to "${wanted}" is`
-  const down = `Specified version to downgrade to "${wanted}" is too low; kubeadm can downgrade only 1 minor version at a time`
+function fatalErrors({ target, cluster, kubeadm }: Versions): readonly string[] {
+  const [to, from, kubeadmMinor] = [minorOf(target), minorOf(cluster), minorOf(kubeadm)]
+  const chosen = `Specified version to upgrade to "${target}" is`
+  const down = `Specified version to downgrade to "${target}" is too low; kubeadm can downgrade only 1 minor version at a time`
   return [
     ...(to < kubeadmMinor - 1
       ? [
@@ -39,13 +39,13 @@ function fatalErrors({ wanted, cluster, kubeadm }: Versions): readonly string[] 
   ]
 }
 
-function skippableErrors({ wanted, kubeadm, kubelets }: Versions): readonly string[] {
-  const [to, kubeadmMinor] = [minorOf(wanted), minorOf(kubeadm)]
+function skippableErrors({ target, kubeadm, kubelets }: Versions): readonly string[] {
+  const [to, kubeadmMinor] = [minorOf(target), minorOf(kubeadm)]
   const old = [...new Set(kubelets.map(({ version }) => version))].filter((one) => to > minorOf(one) + KUBELET_SKEW)
   return [
-    ...(to === kubeadmMinor && compareVersions(wanted, kubeadm) > 0
+    ...(to === kubeadmMinor && compareVersions(target, kubeadm) > 0
       ? [
-          `Specified version to upgrade to "${wanted}" is higher than the kubeadm version "${kubeadm}". Upgrade kubeadm first using the tool you used to install kubeadm`,
+          `Specified version to upgrade to "${target}" is higher than the kubeadm version "${kubeadm}". Upgrade kubeadm first using the tool you used to install kubeadm`,
         ]
       : []),
     ...(kubeadmMinor > to

@@ -45,11 +45,11 @@ export function runExecProbe(
   if ('problem' in execution) {
     const id = hexId(ctx.at.draw, 'exec', running.id, now)
     const output = `rpc error: code = Unknown desc = failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${execution.problem}`
-    return { record, answer: unknownResult(output), steady: false }
+    return { record, result: unknownResult(output), steady: false }
   }
   const timeoutMessage = `command timed out: "${command.join(' ')}" timed out after ${formatDuration(timeoutOf(probe))}`
   scheduleProbeResult(ctx, record, running.name, kind, deadline, failureResult(timeoutMessage))
-  return { record: execution, answer: undefined, steady: false }
+  return { record: execution, result: undefined, steady: false }
 }
 
 export function runSocketProbe(
@@ -62,10 +62,10 @@ export function runSocketProbe(
   if (probe.grpc) return runGrpcProbe(ctx, record, container.name, kind, probe)
   const portRef = probe.tcpSocket?.port ?? 0
   const port = portNumber(container, portRef)
-  if (port === undefined) return { record, answer: invalidPortResult(portRef), steady: false }
-  if (listenerOn(record, port)) return { record, answer: SUCCESS, steady: true }
+  if (port === undefined) return { record, result: invalidPortResult(portRef), steady: false }
+  if (listenerOn(record, port)) return { record, result: SUCCESS, steady: true }
   const ip = probe.tcpSocket?.host || addressOf(ctx, record)
-  return { record, answer: failureResult(`dial tcp ${ip}:${port}: connect: connection refused`), steady: true }
+  return { record, result: failureResult(`dial tcp ${ip}:${port}: connect: connection refused`), steady: true }
 }
 
 /** A server that does not speak gRPC fails the probe by timing out. */
@@ -74,7 +74,7 @@ function runGrpcProbe(ctx: NodeContext, record: PodRecord, name: string, kind: P
   const address = `${addressOf(ctx, record)}:${port}`
   const {
     record: updated,
-    answer,
+    response,
     steady,
   } = askPod(ctx, record, port, {
     method: 'POST',
@@ -84,12 +84,12 @@ function runGrpcProbe(ctx: NodeContext, record: PodRecord, name: string, kind: P
     remote: `${ctx.machine.identity.address}:40000`,
     local: address,
   })
-  const health = isFetchFailure(answer) ? undefined : servingStatusOf(answer)
-  if (health === 'SERVING') return { record: updated, answer: SUCCESS, steady }
+  const health = isFetchFailure(response) ? undefined : servingStatusOf(response)
+  if (health === 'SERVING') return { record: updated, result: SUCCESS, steady }
   if (health)
-    return { record: updated, answer: failureResult(`service unhealthy (responded with "${health}")`), steady }
+    return { record: updated, result: failureResult(`service unhealthy (responded with "${health}")`), steady }
   const timeout = timeoutOf(probe)
   const timeoutMessage = `timeout: failed to connect service "${address}" within ${formatDuration(timeout)}: context deadline exceeded`
   scheduleProbeResult(ctx, record, name, kind, ctx.at.now + timeout, failureResult(timeoutMessage))
-  return { record: updated, answer: undefined, steady: false }
+  return { record: updated, result: undefined, steady: false }
 }

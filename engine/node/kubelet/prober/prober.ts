@@ -90,8 +90,8 @@ function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kin
     : probe.httpGet
       ? runHttpProbe(ctx, record, container, kind, probe)
       : runSocketProbe(ctx, record, container, kind, probe)
-  if (!attempt.answer) return markInFlight(ctx, attempt.record, container.name, kind)
-  return handleProbeResult(ctx, attempt.record, container, kind, attempt.answer, attempt.steady)
+  if (!attempt.result) return markInFlight(ctx, attempt.record, container.name, kind)
+  return handleProbeResult(ctx, attempt.record, container, kind, attempt.result, attempt.steady)
 }
 
 const runningContainer = (record: PodRecord, name: string): ContainerRecord | undefined =>
@@ -122,7 +122,7 @@ function runHttpProbe(
 ): ProbeAttempt {
   const { path = '/', port: portRef, scheme = 'HTTP', host } = probe.httpGet!
   const port = portNumber(container, portRef)
-  if (port === undefined) return { record, answer: invalidPortResult(portRef), steady: false }
+  if (port === undefined) return { record, result: invalidPortResult(portRef), steady: false }
   const ip = host || addressOf(ctx, record)
   const request = {
     method: 'GET',
@@ -132,23 +132,23 @@ function runHttpProbe(
     remote: `${ctx.machine.identity.address}:${40_000 + (ctx.at.now % 20_000)}`,
     local: `${ip}:${port}`,
   }
-  const { record: attempt, answer, steady } = askPod(ctx, record, port, request)
+  const { record: attempt, response, steady } = askPod(ctx, record, port, request)
   const url = `${scheme.toLowerCase()}://${ip}:${port}${path}`
-  if (isFetchFailure(answer))
+  if (isFetchFailure(response))
     return {
       record: attempt,
-      answer: failureResult(`Get "${url}": dial tcp ${ip}:${port}: connect: connection refused`),
+      result: failureResult(`Get "${url}": dial tcp ${ip}:${port}: connect: connection refused`),
       steady,
     }
-  const statusResult = resultForStatusCode(answer.code)
-  const delay = answer.after ?? 0
-  if (delay === 0) return { record: attempt, answer: statusResult, steady }
+  const statusResult = resultForStatusCode(response.code)
+  const delay = response.after ?? 0
+  if (delay === 0) return { record: attempt, result: statusResult, steady }
   const isTimedOut = delay > timeoutOf(probe)
   const reported = isTimedOut
     ? failureResult(`Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`)
     : statusResult
   scheduleProbeResult(ctx, record, container.name, kind, ctx.at.now + Math.min(delay, timeoutOf(probe)), reported)
-  return { record: attempt, answer: undefined, steady: false }
+  return { record: attempt, result: undefined, steady: false }
 }
 
 const resultForStatusCode = (code: number): ProbeResult =>
@@ -180,19 +180,19 @@ export function handleProbeResult(
   record: PodRecord,
   container: Container,
   kind: ProbeKind,
-  answer: ProbeResult,
+  response: ProbeResult,
   steady: boolean,
 ): PodRecord {
   const { name } = container
   const key = probeKey(kind, name)
   const before = record.probes[key]!
   const probe = probeOf(container, kind)!
-  if (answer.result !== 'success') recordUnhealthy(ctx, record, name, kind, answer)
+  if (response.result !== 'success') recordUnhealthy(ctx, record, name, kind, response)
   const worker =
-    answer.result === 'unknown'
+    response.result === 'unknown'
       ? { ...before, askedAt: null }
-      : recordResult(before, probe, kind, answer.result === 'success')
-  const canSuspend = steady && answer.result === 'success' && worker.result === 'success'
+      : recordResult(before, probe, kind, response.result === 'success')
+  const canSuspend = steady && response.result === 'success' && worker.result === 'success'
   const updated = withWorker(record, key, worker)
   const scheduled =
     canSuspend || worker.onHold ? updated : schedule(ctx, updated, kind, name, nextTick(worker, probe, ctx.at.now))
@@ -263,7 +263,7 @@ export function onProbeResult(
   name: string,
   kind: ProbeKind,
   askedAt: Millis,
-  answer: ProbeResult,
+  response: ProbeResult,
 ): PodRecord {
   const worker = record.probes[probeKey(kind, name)]
   const container = containerNamed(record.pod, name)
@@ -271,5 +271,5 @@ export function onProbeResult(
   const id = containerIdIn(record.pod, name, worker.containerId)
   const running = containerById(record.runtime, id)
   const given = running ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) } : record
-  return handleProbeResult(ctx, given, container, kind, answer, false)
+  return handleProbeResult(ctx, given, container, kind, response, false)
 }

@@ -44,7 +44,7 @@ const UNREADY = ['ContainersReady', 'ContainersNotReady'] as const
 
 /** Memoized by the space-separated names of the unready containers. */
 const unready = memoizeByString((names) =>
-  falseCondition(...UNREADY, formatMessage('unready', { unknown: [], lacking: [names] })),
+  falseCondition(...UNREADY, formatMessage('unready', { unknown: [], missingNames: [names] })),
 )
 
 const named = (statuses: readonly ContainerStatus[], name: string): ContainerStatus | undefined =>
@@ -53,17 +53,17 @@ const named = (statuses: readonly ContainerStatus[], name: string): ContainerSta
 /** Containers without a status, and containers that do not meet the condition. */
 interface Missing {
   readonly unknown: readonly string[]
-  readonly lacking: readonly string[]
+  readonly missingNames: readonly string[]
 }
 
-const NOTHING_MISSING: Missing = { unknown: [], lacking: [] }
+const NOTHING_MISSING: Missing = { unknown: [], missingNames: [] }
 
-const isMissing = ({ unknown, lacking }: Missing): boolean => unknown.length + lacking.length > 0
+const isMissing = ({ unknown, missingNames }: Missing): boolean => unknown.length + missingNames.length > 0
 
-function formatMessage(adjective: string, { unknown, lacking }: Missing): string {
+function formatMessage(adjective: string, { unknown, missingNames }: Missing): string {
   const parts: string[] = []
   if (unknown.length > 0) parts.push(`containers with unknown status: [${unknown.join(' ')}]`)
-  if (lacking.length > 0) parts.push(`containers with ${adjective} status: [${lacking.join(' ')}]`)
+  if (missingNames.length > 0) parts.push(`containers with ${adjective} status: [${missingNames.join(' ')}]`)
   return parts.join(', ')
 }
 
@@ -72,12 +72,12 @@ function missingOf(
   statuses: readonly ContainerStatus[],
   isGood: (status: ContainerStatus, container: Container) => boolean,
 ): Missing {
-  let missing: { readonly unknown: string[]; readonly lacking: string[] } | undefined
+  let missing: { readonly unknown: string[]; readonly missingNames: string[] } | undefined
   for (const container of containers) {
     const status = named(statuses, container.name)
     if (status && isGood(status, container)) continue
-    missing ??= { unknown: [], lacking: [] }
-    missing[status ? 'lacking' : 'unknown'].push(container.name)
+    missing ??= { unknown: [], missingNames: [] }
+    missing[status ? 'missingNames' : 'unknown'].push(container.name)
   }
   return missing ?? NOTHING_MISSING
 }
@@ -105,9 +105,9 @@ export function containersReadyCondition(
   if (phase === 'Succeeded' && missing.unknown.length === 0) return DONE
   if (phase === 'Failed') return FAILED
   if (missing.unknown.length > 0) return falseCondition(...UNREADY, formatMessage('unready', missing))
-  const { lacking } = missing
-  if (lacking.length === 0) return CONTAINERS_READY
-  return unready(lacking.length === 1 ? lacking[0]! : lacking.join(' '))
+  const { missingNames } = missing
+  if (missingNames.length === 0) return CONTAINERS_READY
+  return unready(missingNames.length === 1 ? missingNames[0]! : missingNames.join(' '))
 }
 
 /** Derives Ready from ContainersReady, with the same reason. */

@@ -37,7 +37,7 @@ function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.stat
     name,
     foreseen: { uid: mirror ?? uid, of: told, status },
   }
-  ctx.orders.push({ do: 'ask', ask, tag: uid })
+  ctx.effects.push({ do: 'ask', ask, tag: uid })
   return { ...record, status, told: status, telling: true }
 }
 
@@ -56,7 +56,7 @@ export function deleteIfTerminated(ctx: NodeContext, record: PodRecord): PodReco
   const { namespace, name, uid, deletionTimestamp } = record.pod.metadata
   if (!isFinished(record) || record.telling || record.removed || deletionTimestamp === undefined) return record
   const options = { gracePeriodSeconds: 0, preconditions: { uid } }
-  ctx.orders.push({
+  ctx.effects.push({
     do: 'ask',
     ask: { verb: 'delete', resource: 'pods', namespace: namespace!, name, options },
     tag: uid,

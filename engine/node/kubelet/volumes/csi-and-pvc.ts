@@ -71,7 +71,7 @@ function mountCsiDevice(ctx: NodeContext, name: string, csi: CsiSource): Volume 
   if (!attached.some((one) => one.name === uniqueVolumeName(csi))) return { problem: '' }
   const directory = directoryOf(csi)
   const id = attachmentName(csi.volumeHandle, csi.driver, node)
-  const attachment = ctx.at.outside?.().look().get('volumeattachments.storage.k8s.io', id)
+  const attachment = ctx.at.outside?.().view().get('volumeattachments.storage.k8s.io', id)
   stageVolume(ctx, directory, attachment?.metadata.uid ?? id)
   return { name, hostPath: { path: `${directory}/globalmount` } }
 }

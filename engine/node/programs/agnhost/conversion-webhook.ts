@@ -67,6 +67,6 @@ function handleConversionReview(request: HttpRequest): HttpResponse {
 
 export const conversionWebhook = httpServer({
   ports: (host) => [flagNumber(host, 'port', 443)],
-  answer: handleConversionReview,
+  handle: handleConversionReview,
   ends: { SIGTERM: 2, SIGINT: 2 },
 })

@@ -20,7 +20,7 @@ const GO_EXITS = { SIGTERM: 2, SIGINT: 2 } as const
 export const serveHostname = httpServer({
   ports: (host) => [flagNumber(host, 'port', 9376)],
   banner: () => 'Serving on port 9376.\n',
-  answer: (_request, host) => textResponse(host.hostname),
+  handle: (_request, host) => textResponse(host.hostname),
   ends: GO_EXITS,
 })
 
@@ -36,7 +36,7 @@ function serveFile(request: HttpRequest, { files }: ProgramHost): HttpResponse {
 /** Serves the container's file system. */
 export const testWebserver = httpServer({
   ports: (host) => [flagNumber(host, 'port', 80)],
-  answer: serveFile,
+  handle: serveFile,
   ends: GO_EXITS,
 })
 
@@ -108,13 +108,13 @@ function handlePorter(request: HttpRequest, host: ProgramHost): HttpResponse {
 /** Responds on each port with the value of its SERVE_PORT_<port> environment variable. */
 export const porter = httpServer({
   ports: (host) => host.environment.flatMap(([name]) => Number(PORT_VARIABLE.exec(name)?.[1] ?? []) || []),
-  answer: handlePorter,
+  handle: handlePorter,
   ends: GO_EXITS,
 })
 
 export const fakeGitServer = httpServer({
   ports: () => [8000],
-  answer: () => textResponse('I am a fake git server'),
+  handle: () => textResponse('I am a fake git server'),
   ends: GO_EXITS,
 })
 

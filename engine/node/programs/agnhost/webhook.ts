@@ -140,6 +140,6 @@ function handleAdmissionReview(request: HttpRequest, sidecar: string): HttpRespo
 
 export const admissionWebhook = httpServer({
   ports: (host) => [flagNumber(host, 'port', 443)],
-  answer: (request, host) => handleAdmissionReview(request, flagText(host, 'sidecar-image') ?? ''),
+  handle: (request, host) => handleAdmissionReview(request, flagText(host, 'sidecar-image') ?? ''),
   ends: { SIGTERM: 2, SIGINT: 2 },
 })

@@ -72,8 +72,8 @@ const SERVER_PORTS: Readonly<Record<string, number>> = {
 }
 
 /** The well-known port of the image's server, if kubefold knows one. */
-function defaultPortsOf({ turn, running }: Kernel): readonly number[] {
-  const content = imageOf(turn.machine.images, running.imageDigest)?.content
+function defaultPortsOf({ ctx, running }: Kernel): readonly number[] {
+  const content = imageOf(ctx.machine.images, running.imageDigest)?.content
   const [program = '', argument] = content?.executables?.[0]?.program.split(' ') ?? []
   const port = program === 'stand-in' ? Number(argument) : SERVER_PORTS[program]
   return port ? [port] : (content?.exposes ?? [])
@@ -81,14 +81,14 @@ function defaultPortsOf({ turn, running }: Kernel): readonly number[] {
 
 /** Ports that no container of the Pod names belong to its first regular container that is a stand-in. */
 function unclaimedPorts(kernel: Kernel): readonly number[] {
-  const { turn, container } = kernel
+  const { ctx, container } = kernel
   const { pod } = kernel.pod
   const { containers, initContainers = [], hostNetwork } = pod.spec
-  const settings = turn.machine.imageSettings!
+  const settings = ctx.machine.imageSettings!
   const first = containers.find((one) => one.name === container.name || standInFor(settings, pod, one))
   const claimed = [...containers, ...initContainers].flatMap(portsNamedBy)
   const isFirst = first?.name === container.name
-  const ports = [...(isFirst ? targetPortsOf(turn.at.view, pod) : []), ...defaultPortsOf(kernel)]
+  const ports = [...(isFirst ? targetPortsOf(ctx.at.view, pod) : []), ...defaultPortsOf(kernel)]
   if (isFirst && ports.length + claimed.length === 0 && !hostNetwork) return COMMON_PORTS
   return ports.filter((port) => !claimed.includes(port))
 }

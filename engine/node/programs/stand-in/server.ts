@@ -56,8 +56,8 @@ const CAUSES: Readonly<Record<FetchFailure['error'], string>> = {
 }
 
 /** The first dependency that cannot be reached, with the cause; '' if all can. */
-function unmetNeed({ turn, pod }: Kernel, needs: readonly string[]): string {
-  const from = { machine: turn.machine.name, pod: pod.pod.metadata.uid }
+function unmetNeed({ ctx, pod }: Kernel, needs: readonly string[]): string {
+  const from = { machine: ctx.machine.name, pod: pod.pod.metadata.uid }
   for (const address of needs) {
     const colon = address.lastIndexOf(':')
     const [host, port] = [address.slice(0, colon), Number(address.slice(colon + 1))]
@@ -65,7 +65,7 @@ function unmetNeed({ turn, pod }: Kernel, needs: readonly string[]): string {
       if (!pod.processes.some(({ ports }) => ports.includes(port))) return `cannot reach ${address}: ${CAUSES.refused}`
       continue
     }
-    const failure = turn.at.outside?.().connect(from, host, port)
+    const failure = ctx.at.outside?.().connect(from, host, port)
     if (!failure) continue
     const isDnsSilent = failure.error === 'no-such-host' && failure.after
     return `cannot reach ${address}: ${isDnsSilent ? 'the DNS lookup timed out' : CAUSES[failure.error]}`

@@ -48,7 +48,7 @@ const DEV_TMPFS_KIB = 65_536
 const hasSize = ({ at, fileSystem }: Mount): boolean => fileSystem !== 'cgroup2' && !at.startsWith('/proc')
 
 function disksOf(host: NodeHost): readonly Disk[] {
-  const disk = machineDisk(host.kernel().turn.machine)
+  const disk = machineDisk(host.kernel().ctx.machine)
   const [root, ...others] = visibleMounts(host)
     .filter(hasSize)
     .map((mount): Disk => {

@@ -42,8 +42,8 @@ const withFiles =
  * messages are left out.
  */
 function dmesg(program: NodeHost): CommandResult {
-  const { turn, pod } = program.kernel()
-  if (host().isInGvisor(turn, pod.pod)) return { out: '[   0.000000] Starting gVisor...\n' }
+  const { ctx, pod } = program.kernel()
+  if (host().isInGvisor(ctx, pod.pod)) return { out: '[   0.000000] Starting gVisor...\n' }
   if (hasCapability(program, 'SYSLOG'))
     return { err: 'dmesg: kubefold does not model the messages of the kernel\n', code: 1 }
   const syscall = isBusybox(program) ? 'klogctl' : 'read kernel buffer failed'

@@ -139,19 +139,19 @@ const CHANGES: ReadonlySet<string> = new Set(['add', 'append', 'change', 'delete
 
 /** `ip link set veth… up|down`, the only supported modification. */
 function setLinkState(host: NodeHost, { object, verb, rest }: IpCommand): CommandResult | undefined {
-  const { turn } = host.kernel()
+  const { ctx } = host.kernel()
   const [name, desiredState] = rest.filter((arg) => arg !== 'dev')
-  const link = sortedValues(turn.machine.network.pods).find((candidate) => vethOf(candidate) === name)
+  const link = sortedValues(ctx.machine.network.pods).find((candidate) => vethOf(candidate) === name)
   if (object !== 'link' || verb !== 'set' || !link || !isHostNetwork(host) || !hasCapability(host, 'NET_ADMIN'))
     return undefined
   if (desiredState !== 'up' && desiredState !== 'down') return undefined
   const { isDown: _isDown, ...up } = link
   const pods = setSorted(
-    turn.machine.network.pods,
+    ctx.machine.network.pods,
     link.uid,
     desiredState === 'up' ? up : { ...up, isDown: true as const },
   )
-  turn.machine = { ...turn.machine, network: { ...turn.machine.network, pods } }
+  ctx.machine = { ...ctx.machine, network: { ...ctx.machine.network, pods } }
   return {}
 }
 

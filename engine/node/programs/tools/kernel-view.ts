@@ -18,7 +18,7 @@ export const isBusybox = ({ files }: NodeHost): boolean => files().lstat(BUSYBOX
 export const hasIproute2 = ({ files }: NodeHost): boolean => files().lstat('/bin/ss') !== undefined
 
 export const networkOf = (host: NodeHost): MachineNetwork => {
-  const { machine, at } = host.kernel().turn
+  const { machine, at } = host.kernel().ctx
   const nodes = at.view.version?.('nodes')
   return nodes ? withFlannelLeases(machine.network, leasesOf(nodes as Parameters<typeof leasesOf>[0])) : machine.network
 }
@@ -30,7 +30,7 @@ const uidOf = (host: NodeHost): string => host.kernel().pod.pod.metadata.uid
 
 /** The rules that kube-proxy and other agents have programmed on this machine. */
 export const rulesOf = (host: NodeHost): KernelRules => {
-  const { machine, at } = host.kernel().turn
+  const { machine, at } = host.kernel().ctx
   return at.outside!().rules(machine.name)
 }
 
@@ -47,7 +47,7 @@ export const hostAddresses = (host: NodeHost): readonly string[] =>
 function linksOnMachine(host: NodeHost): readonly Link[] {
   const network = networkOf(host)
   const links = machineLinks(network)
-  if (!host.kernel().turn.machine.bare) return links
+  if (!host.kernel().ctx.machine.bare) return links
   const { mode, view } = rulesOf(host).proxy
   return mode === 'ipvs' ? [...links, ipvsLink(network, boundAddresses(view, hostAddresses(host)))] : links
 }

@@ -142,14 +142,14 @@ const socketsOf = ({ ports, program }: Process, owner: string): readonly Listene
 
 /** The containers of a Pod share a network namespace; hostNetwork Pods share the machine's. */
 function listenersIn(host: NodeHost): readonly Listener[] {
-  const { turn, pod } = host.kernel()
-  const pods = isHostNetwork(host) ? recordsIn(turn.machine).filter((record) => record.pod.spec.hostNetwork) : [pod]
+  const { ctx, pod } = host.kernel()
+  const pods = isHostNetwork(host) ? recordsIn(ctx.machine).filter((record) => record.pod.spec.hostNetwork) : [pod]
   const visible = processesIn(host)
   const ownerOf = (running: Process): string => {
     const row = visible.find(({ id }) => id === running.id)
     return row ? `${row.pid}/${row.name}` : '-'
   }
-  const daemons = isHostNetwork(host) ? daemonPortsOn(turn.machine).map((item) => ({ ...item, owner: '-' })) : []
+  const daemons = isHostNetwork(host) ? daemonPortsOn(ctx.machine).map((item) => ({ ...item, owner: '-' })) : []
   return [...pods.flatMap(({ processes }) => processes.flatMap((item) => socketsOf(item, ownerOf(item)))), ...daemons]
 }
 

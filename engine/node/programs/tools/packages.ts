@@ -61,10 +61,10 @@ const selectPackages = (packages: Packages, names: readonly string[]) => ({
 })
 
 /** Whether the nameserver responds to a query for the mirror. */
-function isOnline({ ask, files }: NodeHost, mirror: string): boolean {
+function isOnline({ queryDns, files }: NodeHost, mirror: string): boolean {
   const text = files().read('/etc/resolv.conf')
   const [, nameserver] = /^nameserver (\S+)/m.exec(typeof text === 'string' ? text : '') ?? []
-  return nameserver !== undefined && ask?.(nameserver, { name: `${mirror}.`, type: 'A' }) !== undefined
+  return nameserver !== undefined && queryDns?.(nameserver, { name: `${mirror}.`, type: 'A' }) !== undefined
 }
 
 /** Returns the error if /bin is not writable. */

@@ -29,9 +29,9 @@ type SendProbe = (name: string, protocol: 'icmp' | 'udp') => Echo | FetchFailure
 const probeFrom =
   (host: NodeHost): SendProbe =>
   (name, protocol) => {
-    const { turn, pod } = host.kernel()
-    const from = { machine: turn.machine.name, pod: pod.pod.metadata.uid }
-    return turn.at.outside?.().echo(from, lookupHosts(host, name) ?? name, protocol) ?? { error: 'unreachable' }
+    const { ctx, pod } = host.kernel()
+    const from = { machine: ctx.machine.name, pod: pod.pod.metadata.uid }
+    return ctx.at.outside?.().echo(from, lookupHosts(host, name) ?? name, protocol) ?? { error: 'unreachable' }
   }
 
 const isFailure = (reply: Echo | FetchFailure): reply is FetchFailure => 'error' in reply
@@ -58,7 +58,7 @@ interface PingState {
 
 interface PingFormat {
   readonly first: (name: string, address: string, size: number) => string
-  readonly answer: (size: number, address: string, sequence: number, ttl: number, time: number) => string
+  readonly reply: (size: number, address: string, sequence: number, ttl: number, time: number) => string
   readonly end: (name: string, pingState: PingState, now: Millis) => string
   readonly unknown: (name: string) => string
   readonly unknownCode: number
@@ -77,7 +77,7 @@ const deviation = (times: readonly number[]): number =>
 
 const BUSYBOX: PingFormat = {
   first: (name, address, size) => `PING ${name} (${address}): ${size} data bytes\n`,
-  answer: (size, address, sequence, ttl, time) =>
+  reply: (size, address, sequence, ttl, time) =>
     `${size + 8} bytes from ${address}: seq=${sequence} ttl=${ttl} time=${millis(time)} ms\n`,
   end: (name, pingState) => {
     const { sent, times } = pingState
@@ -91,7 +91,7 @@ const BUSYBOX: PingFormat = {
 
 const IPUTILS: PingFormat = {
   first: (name, address, size) => `PING ${name} (${address}) ${size}(${size + 28}) bytes of data.\n`,
-  answer: (size, address, sequence, ttl, time) => {
+  reply: (size, address, sequence, ttl, time) => {
     const shown = time < 1000 ? millis(time) : (time / 1000).toFixed(2)
     return `${size + 8} bytes from ${address}: icmp_seq=${sequence + 1} ttl=${ttl} time=${shown} ms\n`
   },
@@ -113,10 +113,10 @@ const numberOf = ({ values }: Arguments, letter: string, fallback: number): numb
   values[letter] === undefined ? fallback : Number(values[letter])
 
 interface Ping {
-  readonly ask: SendProbe
+  readonly sendProbe: SendProbe
   readonly words: PingFormat
   readonly name: string
-  readonly wanted: Arguments
+  readonly options: Arguments
 }
 
 type PingStep = readonly [PingState | null, CommandOutput]
@@ -128,12 +128,12 @@ const finish = ({ words: format, name }: Ping, pingState: PingState, now: Millis
 
 /** Sends one packet. A reply always arrives before the next packet is due. */
 function send(ping: Ping, before: PingState, { draw, now }: CommandHost, prefix = ''): PingStep {
-  const { ask, words: format, wanted: args } = ping
+  const { sendProbe, words: format, options: args } = ping
   const size = numberOf(args, 's', 56)
-  const reply = ask(before.address, 'icmp')
-  const isAnswered = !isFailure(reply) && reply.isAnswered
+  const reply = sendProbe(before.address, 'icmp')
+  const isAnswered = !isFailure(reply) && reply.hasReply
   const time = isAnswered ? roundTrip(draw, reply, before.sent, now()) : 0
-  const line = isAnswered ? format.answer(size, before.address, before.sent, reply.ttl, time) : ''
+  const line = isAnswered ? format.reply(size, before.address, before.sent, reply.ttl, time) : ''
   const isLast = before.sent + 1 === numberOf(args, 'c', Number.POSITIVE_INFINITY)
   const times = isAnswered ? [...before.times, time] : before.times
   const next: PingState = { ...before, sent: before.sent + 1, times, isOver: isLast }
@@ -152,8 +152,8 @@ const unknownHost = ({ words: format, name }: Ping): CommandOutput => ({
 })
 
 function start(ping: Ping, command: CommandHost): PingStep {
-  const { ask, words: format, name, wanted: args } = ping
-  const found = ask(name, 'icmp')
+  const { sendProbe, words: format, name, options: args } = ping
+  const found = sendProbe(name, 'icmp')
   if (isFailure(found))
     return found.after ? [UNKNOWN, { wakeAt: command.now() + found.after }] : [null, unknownHost(ping)]
   const { address } = found
@@ -163,7 +163,7 @@ function start(ping: Ping, command: CommandHost): PingStep {
 
 function resume(ping: Ping, pingState: PingState, command: CommandHost): PingStep {
   if (pingState.isUnknown) return [null, unknownHost(ping)]
-  const deadline = pingState.begun + seconds(numberOf(ping.wanted, 'w', Number.POSITIVE_INFINITY))
+  const deadline = pingState.begun + seconds(numberOf(ping.options, 'w', Number.POSITIVE_INFINITY))
   return pingState.isOver || command.now() >= deadline
     ? finish(ping, pingState, command.now())
     : send(ping, pingState, command)
@@ -178,7 +178,7 @@ function interrupted(ping: Ping, pingState: PingState | null | undefined, now: M
 
 const PING_GRAMMAR = { flags: '46Aqnv', values: 'cstiIWwp' }
 
-const pingState = (ask: SendProbe, format: PingFormat): Command<PingState | null> => ({
+const pingState = (sendProbe: SendProbe, format: PingFormat): Command<PingState | null> => ({
   run: (state, input, command) => {
     const args = parseArguments(command.argv, PING_GRAMMAR)
     if (typeof args === 'string' || args.operands[0] === undefined) {
@@ -186,7 +186,7 @@ const pingState = (ask: SendProbe, format: PingFormat): Command<PingState | null
       const { err, code = 1 } = busyboxUsage('ping', '[OPTIONS] HOST', problem)
       return [null, { stderr: err!, exit: code }]
     }
-    const context: Ping = { ask, words: format, name: args.operands[0], wanted: args }
+    const context: Ping = { sendProbe, words: format, name: args.operands[0], options: args }
     if (input.type === 'signal') return interrupted(context, state, command.now())
     return state ? resume(context, state, command) : start(context, command)
   },
@@ -196,8 +196,8 @@ export const ping = (host: NodeHost): Command<PingState | null> =>
   pingState(probeFrom(host), hasIproute2(host) ? IPUTILS : BUSYBOX)
 
 /** ping on the user's workstation. */
-export const workstationPing = (ask: SendProbe): Command<PingState | null> =>
-  pingState(ask, { ...IPUTILS, unknown: (name) => `ping: ${name}: Name or service not known\n` })
+export const workstationPing = (sendProbe: SendProbe): Command<PingState | null> =>
+  pingState(sendProbe, { ...IPUTILS, unknown: (name) => `ping: ${name}: Name or service not known\n` })
 
 interface TraceState {
   /** The TTL of the probe that is timing out. */
@@ -208,7 +208,7 @@ const TRACEROUTE_GRAMMAR = { flags: '46FIlnrv', values: 'fmpqstwgiz' }
 
 /** Formats one hop with three probes. Returns undefined if the hop does not reply. */
 function formatHop(ttl: number, reply: Echo, isNumeric: boolean, command: CommandHost): string | undefined {
-  const responder = reply.routers[ttl - 1] ?? (reply.isAnswered ? reply.address : undefined)
+  const responder = reply.routers[ttl - 1] ?? (reply.hasReply ? reply.address : undefined)
   if (responder === undefined) return undefined
   const times = [1, 2, 3].map((probe) => {
     const isNear = ttl === 1 && reply.routers.length > 0

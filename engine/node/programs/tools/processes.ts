@@ -79,8 +79,8 @@ const PAUSE: ProcessInfo = { user: '65535', name: 'pause', command: '/pause' }
 
 /** The processes in the PID namespace: the container's, the Pod's or the machine's. */
 function visibleProcesses(host: NodeHost): readonly ProcessInfo[] {
-  const { turn, pod: record, container } = host.kernel()
-  const { machine } = turn
+  const { ctx, pod: record, container } = host.kernel()
+  const { machine } = ctx
   const podProcesses = (item: PodRecord) => [PAUSE, ...processesOf(item, machine, () => true)]
   const { hostPID, shareProcessNamespace } = record.pod.spec
   if (hostPID)
@@ -101,10 +101,10 @@ export const processesIn = (host: NodeHost): readonly ProcessRow[] =>
 export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefined {
   const rows = processesIn(host)
   const id = rows.slice(0, rows.findIndex((row) => row.pid === pid) + 1).findLast((row) => row.id)?.id
-  const { turn, pod } = host.kernel()
-  const owner = [pod, ...recordsIn(turn.machine)].find((record) => id && processById(record.processes, id))
+  const { ctx, pod } = host.kernel()
+  const owner = [pod, ...recordsIn(ctx.machine)].find((record) => id && processById(record.processes, id))
   const running = owner && containerById(owner.runtime, processById(owner.processes, id!)!.container)
-  return running && treeOf(contextOf(turn, owner, containerNamed(owner.pod, running.name)!, running))
+  return running && treeOf(contextOf(ctx, owner, containerNamed(owner.pod, running.name)!, running))
 }
 
 const SHELLS: ReadonlySet<string> = new Set(['sh', 'ash', 'bash', 'dash', 'zsh', 'busybox'])
@@ -177,13 +177,13 @@ export function signalProcess(host: NodeHost, pid: number, signal: SignalName | 
   const found = processesIn(host).find((row) => row.pid === pid)
   if (!found) return false
   if (signal === 'SIG0') return true
-  const { turn, pod } = host.kernel()
+  const { ctx, pod } = host.kernel()
   const isOutside = pod.pod.spec.hostPID === true
-  const owner = (isOutside ? recordsIn(turn.machine) : [pod]).find(({ processes }) =>
+  const owner = (isOutside ? recordsIn(ctx.machine) : [pod]).find(({ processes }) =>
     processes.some(({ id, container }) => id === found.id && container === id),
   )
   if (owner && (isOutside || signal !== 'SIGKILL'))
-    scheduleAfter(turn, 0, { type: 'process/killed', pod: owner.pod.metadata.uid, container: found.id!, signal })
+    scheduleAfter(ctx, 0, { type: 'process/killed', pod: owner.pod.metadata.uid, container: found.id!, signal })
   return true
 }
 
@@ -196,7 +196,7 @@ export function pidof(host: NodeHost, argv: readonly string[]): CommandResult {
 const cpuCountOf = ({ milliCpu }: Machine['capacity']): number => Math.max(1, Math.floor(milliCpu / 1000))
 
 export const nproc = (host: NodeHost): CommandResult => ({
-  out: `${cpuCountOf(host.kernel().turn.machine.capacity)}\n`,
+  out: `${cpuCountOf(host.kernel().ctx.machine.capacity)}\n`,
 })
 
 interface Memory {
@@ -237,7 +237,7 @@ export function humanSize(kibibytes: number): string {
 export function free(host: NodeHost, argv: readonly string[]): CommandResult {
   const read = parseArguments(argv, { flags: 'bkmgh' })
   if (typeof read === 'string') return busyboxUsage('free', '[-bkmgh]')
-  const { total, used, cached, free: unused } = memoryOf(host.kernel().turn.machine)
+  const { total, used, cached, free: unused } = memoryOf(host.kernel().ctx.machine)
   const unit = [...read.flags].find((letter) => UNITS[letter]) ?? 'k'
   const shown = (size: number) => (read.flags.has('h') ? humanSize(size) : String(Math.floor(size / UNITS[unit]!)))
   const line = (title: string, sizes: readonly number[]) =>
@@ -248,7 +248,7 @@ export function free(host: NodeHost, argv: readonly string[]): CommandResult {
 
 /** The 1, 5 and 15 minute load averages. Each `stress` process adds 1. */
 function loadAverages(host: NodeHost): readonly string[] {
-  const { machine } = host.kernel().turn
+  const { machine } = host.kernel().ctx
   const busy = recordsIn(machine).flatMap(({ processes }) => processes.filter(({ program }) => program === 'stress'))
   return [1, 5, 15].map((span) => {
     const random = host.draw('load', machine.name, span, Math.floor(host.now() / minutes(span)))
@@ -264,7 +264,7 @@ function formatUptime(time: Millis): string {
 }
 
 export function uptime(host: NodeHost): CommandResult {
-  const { kubelet } = host.kernel().turn.machine
+  const { kubelet } = host.kernel().ctx.machine
   const clock = strftime(host.now(), '%H:%M:%S')
   const since = formatUptime(host.now() - kubelet.startedAt)
   return { out: ` ${clock} up ${since},  0 users,  load average: ${loadAverages(host).join(', ')}\n` }
@@ -273,7 +273,7 @@ export function uptime(host: NodeHost): CommandResult {
 const BUSYBOX_VSZ = 4400
 
 function topText(host: NodeHost, argv: readonly string[]): string {
-  const { used, cached, free: unused } = memoryOf(host.kernel().turn.machine)
+  const { used, cached, free: unused } = memoryOf(host.kernel().ctx.machine)
   const rows = withTool(host, argv)
   const lines = rows.map(({ pid, user, command }, i) => {
     const [state, parent] = i === rows.length - 1 ? ['R', 1] : ['S', 0]

@@ -164,7 +164,7 @@ function evaluate(interpreter: Interpreter, expression: Expression): Value {
     case 'choice':
       return evaluate(
         interpreter,
-        isTruthy(evaluate(interpreter, expression.condition)) ? expression.yes : expression.no,
+        isTruthy(evaluate(interpreter, expression.condition)) ? expression.whenTrue : expression.whenFalse,
       )
     case 'call':
       return call(interpreter, expression.name, expression.args)

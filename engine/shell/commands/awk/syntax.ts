@@ -11,7 +11,12 @@ export type Expression =
   | { readonly is: 'step'; readonly target: Expression; readonly by: 1 | -1; readonly before: boolean }
   | { readonly is: 'unary'; readonly operator: string; readonly of: Expression }
   | { readonly is: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
-  | { readonly is: 'choice'; readonly condition: Expression; readonly yes: Expression; readonly no: Expression }
+  | {
+      readonly is: 'choice'
+      readonly condition: Expression
+      readonly whenTrue: Expression
+      readonly whenFalse: Expression
+    }
   | { readonly is: 'in'; readonly index: readonly Expression[]; readonly name: string }
   | { readonly is: 'call'; readonly name: string; readonly args: readonly Expression[] }
 
@@ -222,9 +227,9 @@ export function parseExpression(cursor: Cursor): Expression {
 function parseTernary(cursor: Cursor): Expression {
   const condition = parseIn(cursor)
   if (!accept(cursor, '?')) return condition
-  const yes = parseExpression(cursor)
+  const whenTrue = parseExpression(cursor)
   expect(cursor, ':')
-  return { is: 'choice', condition, yes, no: parseExpression(cursor) }
+  return { is: 'choice', condition, whenTrue, whenFalse: parseExpression(cursor) }
 }
 
 function parseIn(cursor: Cursor): Expression {

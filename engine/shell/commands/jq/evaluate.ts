@@ -51,10 +51,11 @@ export interface Scope {
 const MAX_STEPS = 3_000_000
 
 interface Break {
-  readonly broke: object
+  readonly breakLabel: object
 }
 
-const isBreak = (thrown: unknown): thrown is Break => typeof thrown === 'object' && thrown !== null && 'broke' in thrown
+const isBreak = (thrown: unknown): thrown is Break =>
+  typeof thrown === 'object' && thrown !== null && 'breakLabel' in thrown
 
 /** Wraps a computed value, which has no path. */
 const computed = (value: Json, { path }: PathValue): PathValue =>
@@ -291,10 +292,10 @@ export function firstOf(filter: Filter, scope: Scope, value: Json): Json | undef
   try {
     evaluate(filter, scope, { value }, (found) => {
       first = found.value
-      throw { broke: label }
+      throw { breakLabel: label }
     })
   } catch (thrown) {
-    if (!isBreak(thrown) || thrown.broke !== label) throw thrown
+    if (!isBreak(thrown) || thrown.breakLabel !== label) throw thrown
   }
   return first
 }
@@ -373,10 +374,10 @@ const limit: Special = ([count, filter], scope, input, emit) =>
       evaluate(filter!, scope, input, (output) => {
         left--
         emit(output)
-        if (left <= 0) throw { broke: label }
+        if (left <= 0) throw { breakLabel: label }
       })
     } catch (thrown) {
-      if (!isBreak(thrown) || thrown.broke !== label) throw thrown
+      if (!isBreak(thrown) || thrown.breakLabel !== label) throw thrown
     }
   })
 
@@ -440,7 +441,7 @@ const label: Rule<'label'> = ({ name, body }, scope, input, emit) => {
   try {
     evaluate(body, inner, input, emit)
   } catch (thrown) {
-    if (!isBreak(thrown) || thrown.broke !== mark) throw thrown
+    if (!isBreak(thrown) || thrown.breakLabel !== mark) throw thrown
   }
 }
 
@@ -490,8 +491,8 @@ const RULES: Rules = {
     emit(computed(name === 'ENV' ? scope.session.environment : scope.variables[name]!, input)),
   label,
   break: ({ name }, scope) => {
-    const broke = scope.variables[`*${name}`] as object | undefined
-    throw broke ? { broke } : jqError(`$*label-${name} is not defined`)
+    const breakLabel = scope.variables[`*${name}`] as object | undefined
+    throw breakLabel ? { breakLabel } : jqError(`$*label-${name} is not defined`)
   },
 }
 

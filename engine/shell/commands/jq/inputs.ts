@@ -8,7 +8,7 @@ export interface Input {
 }
 
 export interface InputError {
-  readonly complaint: string
+  readonly parseError: string
 }
 
 const BLANK = /\s*/y
@@ -67,7 +67,7 @@ function parseOne(text: string, from: number, to: number): { readonly value: Jso
     return { value: JSON.parse(text.slice(from, to)) as Json }
   } catch {
     return {
-      complaint: `parse error: Invalid numeric literal at ${formatPosition(text, findInvalidLiteral(text, from))}`,
+      parseError: `parse error: Invalid numeric literal at ${formatPosition(text, findInvalidLiteral(text, from))}`,
     }
   }
 }
@@ -87,10 +87,10 @@ export function parseInputs(text: string): readonly (Input | InputError)[] {
     if (end === undefined)
       return [
         ...inputs,
-        { complaint: `parse error: Unfinished JSON term at EOF at ${formatPosition(text, text.length)}` },
+        { parseError: `parse error: Unfinished JSON term at EOF at ${formatPosition(text, text.length)}` },
       ]
     const parsed = parseOne(text, at, end)
-    if ('complaint' in parsed) return [...inputs, parsed]
+    if ('parseError' in parsed) return [...inputs, parsed]
     inputs.push({ ...parsed, line: linesUpTo(text, end) })
     at = end
   }

@@ -218,7 +218,7 @@ function queueOf({ flags }: Options, texts: readonly NamedText[]): Queue {
   if (flags.has('R')) return flags.has('s') ? [{ value: text, line: 0 }] : rawInputs(text)
   const inputs = parseInputs(text)
   if (!flags.has('s')) return inputs
-  const error = inputs.find((input) => 'complaint' in input)
+  const error = inputs.find((input) => 'parseError' in input)
   const all = inputs.flatMap((input) => ('value' in input ? [input.value] : []))
   return error ? [error] : [{ value: all, line: text.split('\n').length - 1 }]
 }
@@ -227,8 +227,8 @@ function runAll(run: Run, queue: (Input | InputError)[], from: string): void {
   if (run.options.flags.has('n')) runOn(run, null, '<unknown>')
   else
     for (let next = queue.shift(); next; next = queue.shift()) {
-      if ('complaint' in next) {
-        run.err += `${next.complaint}\n`
+      if ('parseError' in next) {
+        run.err += `${next.parseError}\n`
         run.code = 4
         return
       }

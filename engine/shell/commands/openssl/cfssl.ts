@@ -82,7 +82,7 @@ function subjectIn(spec: JsonValue): Subject {
 interface GeneratedCsr {
   readonly csr: string
   readonly key: string
-  readonly said: string
+  readonly log: string
 }
 
 /**
@@ -106,7 +106,7 @@ function generateCsr({ host }: CfsslContext, spec: JsonValue): GeneratedCsr {
     `generating key: ${kind}-${size}`,
     'encoded CSR',
   )
-  return { csr, key, said: logText }
+  return { csr, key, log: logText }
 }
 
 const ONE_YEAR: Millis = hours(8760)
@@ -152,14 +152,14 @@ const SIGNED = 'signed certificate with serial number 527311861394372219'
 function generate(ctx: CfsslContext): CommandResult {
   const { host } = ctx
   const isSelfSigned = flagValue(host, 'initca') !== undefined || host.argv[1] === 'selfsign'
-  const { csr, key, said: logText } = generateCsr(ctx, readJson(ctx, operandOf(host)))
+  const { csr, key, log: logText } = generateCsr(ctx, readJson(ctx, operandOf(host)))
   const first = isSelfSigned ? info(host, 'generating a new CA key and certificate from CSR') : ''
   return jsonResult({ cert: signCsr(ctx, csr, isSelfSigned), csr, key }, first + logText + info(host, SIGNED))
 }
 
 const COMMANDS: Readonly<Record<string, (ctx: CfsslContext) => CommandResult>> = {
   genkey: (ctx) => {
-    const { csr, key, said: logText } = generateCsr(ctx, readJson(ctx, operandOf(ctx.host)))
+    const { csr, key, log: logText } = generateCsr(ctx, readJson(ctx, operandOf(ctx.host)))
     return jsonResult({ csr, key }, logText)
   },
   gencert: generate,

@@ -144,7 +144,7 @@ type Handler = (state: SedState, command: SedCommand) => CycleResult | number | 
 const HANDLERS: Readonly<Record<string, Handler>> = {
   '=': (state) => void (state.out += `${state.number}\n`),
   a: (state, { text }) => void (state.after += text),
-  b: (_editing, { leadsTo }) => leadsTo,
+  b: (_editing, { jumpTarget }) => jumpTarget,
   c: (state, command) => {
     if (!state.open.has(command)) state.out += command.text
     return 'vanishes'
@@ -185,10 +185,10 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
     state.hasReplaced = true
     if (command.flags.includes('p')) state.out += `${state.line}\n`
   },
-  t: (state, { leadsTo }) => {
+  t: (state, { jumpTarget }) => {
     if (!state.hasReplaced) return
     state.hasReplaced = false
-    return leadsTo
+    return jumpTarget
   },
   x: (state) => {
     const { line } = state
@@ -206,7 +206,7 @@ function runCycle(state: SedState): CycleResult {
   for (let at = 0, left = MAX_STEPS; at < edits.length && left > 0; left--) {
     const command = edits[at++]!
     if (selects(state, command) === command.isNegated) {
-      if (command.verb === '{') at = command.leadsTo
+      if (command.verb === '{') at = command.jumpTarget
       continue
     }
     const next = HANDLERS[command.verb]?.(state, command)

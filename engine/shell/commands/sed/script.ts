@@ -27,7 +27,7 @@ export interface SedCommand {
   readonly pattern?: Pattern
   readonly flags: string
   /** The index to continue at when a block is skipped or a branch is taken. */
-  leadsTo: number
+  jumpTarget: number
 }
 
 /** Thrown on a syntax error. */
@@ -189,7 +189,7 @@ function parseCommand(cursor: Cursor): SedCommand {
     isNegated,
     verb,
     flags: '',
-    leadsTo: 0,
+    jumpTarget: 0,
     ...parseBody(cursor, verb),
   }
 }
@@ -214,9 +214,9 @@ export function compileScript(text: string, isExtended: boolean): readonly SedCo
     if (command.verb !== '}') continue
     const block = blocks.pop()
     if (!block) throw scriptError(cursor, "unexpected `}'")
-    block.leadsTo = commands.length
+    block.jumpTarget = commands.length
   }
   if (blocks.length > 0) throw scriptError({ ...cursor, at: 0 }, "unmatched `{'")
-  for (const command of commands) if (/[bt]/.test(command.verb)) command.leadsTo = branchTarget(commands, command)
+  for (const command of commands) if (/[bt]/.test(command.verb)) command.jumpTarget = branchTarget(commands, command)
   return commands
 }
