@@ -346,4 +346,4 @@ export function strategicMerge(original: JsonMap, patch: JsonMap, type: TypeName
 }
 
 export const isPatchError = (result: JsonMap | PatchError): result is PatchError =>
-  'error' in result && 'code' in result && !('metadata' in result)
+  'patchError' in result && 'code' in result && !('metadata' in result)

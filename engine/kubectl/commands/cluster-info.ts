@@ -93,10 +93,10 @@ function dumpList(invocation: Invocation, path: string, name: string): JsonObjec
   const { flags, session } = invocation
   const list = getTyped(session, path)
   if (isKubectlError(list)) return list
-  const captured = { ...session, said: emptyOutput() }
+  const captured = { ...session, output: emptyOutput() }
   const printer = printerFor(captured, flags, { keepOrder: true })
   const error = isKubectlError(printer) ? printer : printer.print(inServerFieldOrder(list))
-  if (!error) writeOutput(invocation, `${name}.${EXTENSIONS[flags.text('output')] ?? 'txt'}`, captured.said.out)
+  if (!error) writeOutput(invocation, `${name}.${EXTENSIONS[flags.text('output')] ?? 'txt'}`, captured.output.out)
   return error ?? list
 }
 

@@ -89,17 +89,17 @@ function FileEditorButtons({ path, strings, waits, close, save }: FileEditorProp
   }
   const buttons = waits
     ? [
-        { label: strings.closeEditor, act: () => finish(true) },
-        { label: strings.quitEditor, act: () => finish(false) },
+        { label: strings.closeEditor, onClick: () => finish(true) },
+        { label: strings.quitEditor, onClick: () => finish(false) },
       ]
     : [
-        { label: strings.applyIt, act: () => save() && suggestCommand(`kubectl apply -f ${path}`) },
-        { label: strings.save, act: save },
+        { label: strings.applyIt, onClick: () => save() && suggestCommand(`kubectl apply -f ${path}`) },
+        { label: strings.save, onClick: save },
       ]
   return (
     <>
-      {buttons.map(({ label, act }, at) => (
-        <button key={label} type="button" class={at === 0 ? 'main' : ''} onClick={act}>
+      {buttons.map(({ label, onClick }, at) => (
+        <button key={label} type="button" class={at === 0 ? 'main' : ''} onClick={onClick}>
           {label}
         </button>
       ))}
