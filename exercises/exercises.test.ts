@@ -16,8 +16,8 @@ const ROOT = import.meta.dirname
 const SEEDS: Readonly<Record<string, number>> = { follow: 20, do: 20, exam: 2 }
 
 /** `SEEDS=20` overrides the number. Exercises with simulated traffic are slow, so they get two. */
-const seedsFor = ({ level, visitors }: Exercise): number =>
-  Number(process.env.SEEDS) || (visitors ? 2 : (SEEDS[level] ?? 5))
+const seedsFor = ({ level, traffic }: Exercise): number =>
+  Number(process.env.SEEDS) || (traffic ? 2 : (SEEDS[level] ?? 5))
 
 const folders = readdirSync(ROOT, { recursive: true, encoding: 'utf8' })
   .filter((path) => path.endsWith('exercise.yaml'))
@@ -75,7 +75,7 @@ function prove(folder: string): void {
     test(`${exercise.id}: the mistake ${name} is caught`, () => {
       const script = read(mistakes, name)
       const [, catches] = /^# catches: (\S+)/m.exec(script) ?? []
-      const [, says] = /^# says: (\S+)/m.exec(script) ?? []
+      const [, says] = /^# message: (\S+)/m.exec(script) ?? []
       const beginning = usual()
       const { tasks, done } = graded(exercise, beginning, play(beginning, script))
       expect(done).toBe(false)

@@ -7,19 +7,19 @@ import { gradeWorld } from './grade.ts'
 import { beginExercise, gradingOf } from './setup.ts'
 import '../../parts/index.ts'
 
-const exercise = (troubles: string): Exercise =>
+const exercise = (incidents: string): Exercise =>
   readExercise(`
 id: a/b
 world: { nodes: 2 }
 scene:
-  typed: >-
+  command: >-
     kubectl create deployment web --image=nginx; kubectl create service nodeport web --tcp=80 --node-port=30080;
     kubectl rollout status deployment web; sleep 5
-  visitors: { page: "http://172.18.0.3:30080", minutes: 3, everySeconds: 2 }
-  troubles: ${troubles}
+  traffic: { url: "http://172.18.0.3:30080", minutes: 3, everySeconds: 2 }
+  incidents: ${troubles}
 tasks:
   open:
-    check: { served: 100 }
+    check: { availability: 100 }
 `) as Exercise
 
 function failureAfter(spec: Exercise, time: number) {
@@ -38,9 +38,9 @@ test('a healthy Service serves all requests, and the check passes when the traff
 })
 
 test('injected commands and node faults cause failed requests', () => {
-  const closed = exercise('[{ at: 10, typed: kubectl scale deployment web --replicas=0 }]')
+  const closed = exercise('[{ at: 10, command: kubectl scale deployment web --replicas=0 }]')
   expect(failureAfter(closed, minutes(5))).toMatchObject({ says: 'too-few-served' })
-  const dark = exercise('[{ at: 10, fault: NodeCrash, hits: node-1, lasts: 30 }]')
+  const dark = exercise('[{ at: 10, fault: NodeCrash, target: node-1, duration: 30 }]')
   const { says, facts } = failureAfter(dark, minutes(5))!
   expect(says).toBe('too-few-served')
   expect(Number(facts.share)).toBeGreaterThan(40)

@@ -13,30 +13,34 @@ import { injectionFacts, recoveryFacts } from '../spec/faults.ts'
 import type { BackgroundTraffic, Check, Incident } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
 
-const VISITORS = 'visitors'
+const TRAFFIC_TERMINAL = 'visitors'
 
 /** The traffic generator. Each request times out after one second. */
-function trafficCommand({ page, minutes, everySeconds }: BackgroundTraffic): string {
+function trafficCommand({ url, minutes, everySeconds }: BackgroundTraffic): string {
   const count = Math.floor((minutes * 60) / everySeconds)
-  return `for i in $(seq ${count}); do curl -fsm 1 ${page} > /dev/null && printf + || printf -; sleep ${everySeconds}; done > visits`
+  return `for i in $(seq ${count}); do curl -fsm 1 ${url} > /dev/null && printf + || printf -; sleep ${everySeconds}; done > visits`
 }
 
 const withNewTerminal = (world: World, name: string): World => withTerminal(world, name, newTerminal())
 
-export const startTraffic = (world: World, visitors: BackgroundTraffic): World =>
-  act(withNewTerminal(world, VISITORS), { type: 'line/entered', terminal: VISITORS, line: trafficCommand(visitors) })
+export const startTraffic = (world: World, traffic: BackgroundTraffic): World =>
+  act(withNewTerminal(world, TRAFFIC_TERMINAL), {
+    type: 'line/entered',
+    terminal: TRAFFIC_TERMINAL,
+    line: trafficCommand(traffic),
+  })
 
 /** Random jitter makes the time of a fault unpredictable. */
 const MAX_JITTER = minutes(1)
 
 function scheduleIncident(world: World, incident: Incident, index: number): World {
   const at = world.now + seconds(incident.at) + Math.round(MAX_JITTER * atOf(world).draw('trouble', index))
-  if ('typed' in incident) {
+  if ('command' in incident) {
     const terminal = `somebody-${index}`
-    const line = { type: 'line/entered', terminal, line: incident.typed } as const
+    const line = { type: 'line/entered', terminal, line: incident.command } as const
     return { ...withNewTerminal(world, terminal), agenda: schedule(world.agenda, at, line) }
   }
-  const fault = { fault: incident.fault, target: incident.hits, duration: seconds(incident.lasts) }
+  const fault = { fault: incident.fault, target: incident.target, duration: seconds(incident.duration) }
   const withInjection = injectionFacts(world, fault).reduce((agenda, fact) => schedule(agenda, at, fact), world.agenda)
   return {
     ...world,
@@ -50,14 +54,14 @@ export const scheduleIncidents = (world: World, incidents: readonly Incident[]):
 /** Checks the percentage of successful requests, which is final only when the traffic has ended. */
 export function checkAvailability(
   world: World,
-  { served }: Extract<Check, { served: unknown }>,
+  { availability }: Extract<Check, { availability: unknown }>,
 ): CheckFailure | undefined {
-  const { shell, files } = terminalOf(world, VISITORS)
+  const { shell, files } = terminalOf(world, TRAFFIC_TERMINAL)
   const visits = getSorted(files, `${HOME}/visits`)?.text ?? ''
   const answered = visits.replaceAll('-', '').length
   const share = visits === '' ? 100 : (100 * answered) / visits.length
   const isOver = isIdle(shell)
-  if (isOver && share >= served) return undefined
+  if (isOver && share >= availability) return undefined
   return {
     says: isOver ? 'too-few-served' : 'still-open',
     facts: {

@@ -24,14 +24,14 @@ test.each([
   ['level: exam\nexam: { points: 5 }', 'exam.domain: must be one word, such as networking'],
   ['level: exam\nexam: { domain: storage, points: half }', 'exam.points: must be an integer of at least 1'],
   ['level: exam\nexam: { domain: storage, points: 0 }', 'exam.points: must be an integer of at least 1'],
+  ['scene: { traffic: { url: "http://x", minutes: 5 } }', 'scene.traffic: page, minutes and everySeconds are required'],
   [
-    'scene: { visitors: { page: "http://x", minutes: 5 } }',
-    'scene.visitors: page, minutes and everySeconds are required',
+    'scene: { incidents: [{ command: date }] }',
+    'scene.incidents[0]: missing required field at (seconds from the start)',
   ],
-  ['scene: { troubles: [{ typed: date }] }', 'scene.troubles[0]: missing required field at (seconds from the start)'],
   [
-    'scene: { troubles: [{ at: 5, fault: NodeCrash }] }',
-    'scene.troubles[0]: a fault needs hits (its target) and lasts (its duration in seconds)',
+    'scene: { incidents: [{ at: 5, fault: NodeCrash }] }',
+    'scene.incidents[0]: a fault needs target (its target) and duration (its duration in seconds)',
   ],
 ])('%s is refused', (lines, message) => {
   expect(readExercise(question(lines))).toBe(message)

@@ -35,41 +35,46 @@ export interface Subject {
 export type Where = Readonly<Record<string, string | number | boolean>>
 
 export type Check =
-  | { readonly object: Subject; readonly where?: Where; readonly says?: string }
-  | { readonly absent: Subject; readonly where?: Where; readonly says?: string }
+  | { readonly object: Subject; readonly where?: Where; readonly message?: string }
+  | { readonly absent: Subject; readonly where?: Where; readonly message?: string }
   /** A matching object was deleted since the exercise began. */
-  | { readonly deleted: Subject; readonly where?: Where; readonly says?: string }
+  | { readonly deleted: Subject; readonly where?: Where; readonly message?: string }
   | {
       readonly count: Subject
       readonly where?: Where
-      readonly least?: number
-      readonly most?: number
-      readonly says?: string
+      readonly min?: number
+      readonly max?: number
+      readonly message?: string
     }
   /** The expected answer: the value at a path of an object, or one of these strings. */
-  | { readonly equals: Subject; readonly path: string; readonly says?: string }
-  | { readonly oneOf: readonly string[]; readonly says?: string }
+  | { readonly equals: Subject; readonly path: string; readonly message?: string }
+  | { readonly oneOf: readonly string[]; readonly message?: string }
   /**
    * Whether a user is authorized for an action (`list pods`, `update deployments.apps/scale`) in the namespace
    * `default`.
    */
-  | { readonly can: string; readonly as: string; readonly not?: boolean; readonly says?: string }
+  | { readonly can: string; readonly as: string; readonly not?: boolean; readonly message?: string }
   /** Whether these Pods can connect to a host and port (`api:80`). With `not`, whether a NetworkPolicy blocks them. */
-  | { readonly reach: string; readonly from: Omit<Subject, 'resource'>; readonly not?: boolean; readonly says?: string }
+  | {
+      readonly reach: string
+      readonly from: Omit<Subject, 'resource'>
+      readonly not?: boolean
+      readonly message?: string
+    }
   /**
    * An external request through a Gateway or the Ingress controller must return this text and, for https, a certificate
    * for the host.
    */
   | {
-      readonly visit: string
-      readonly shows: string
+      readonly request: string
+      readonly contains: string
       readonly headers?: Readonly<Record<string, string>>
-      readonly says?: string
+      readonly message?: string
     }
-  /** The output of this command, run in a copy of the world, must contain `shows` (or with `not`, must not). */
-  | { readonly typed: string; readonly shows: string; readonly not?: boolean; readonly says?: string }
-  /** The API server must accept this object. With `not`, it must reject it with a message that contains `shows`. */
-  | { readonly admits: object; readonly not?: boolean; readonly shows?: string; readonly says?: string }
+  /** The output of this command, run in a copy of the world, must contain `contains` (or with `not`, must not). */
+  | { readonly command: string; readonly contains: string; readonly not?: boolean; readonly message?: string }
+  /** The API server must accept this object. With `not`, it must reject it with a message that contains `contains`. */
+  | { readonly admits: object; readonly not?: boolean; readonly contains?: string; readonly message?: string }
   /**
    * The `kind: Check` in this file of the home directory must find a violation in the manifests at `in` (in each, for a
    * folder), or with `not` in none. `runs` overrides its number of runs.
@@ -79,12 +84,12 @@ export type Check =
       readonly in: string
       readonly not?: boolean
       readonly runs?: number
-      readonly says?: string
+      readonly message?: string
     }
   /** No kubelet was newer than an API server since the exercise began. */
-  | { readonly skew: 'kubelets'; readonly says?: string }
+  | { readonly skew: 'kubelets'; readonly message?: string }
   /** At least this percentage of the background requests succeeded. */
-  | { readonly served: number; readonly says?: string }
+  | { readonly availability: number; readonly message?: string }
   | { readonly all: readonly Check[] }
 
 export interface Task {
@@ -101,7 +106,7 @@ export interface Task {
 
 /** Background HTTP traffic to a URL. */
 export interface BackgroundTraffic {
-  readonly page: string
+  readonly url: string
   readonly minutes: number
   readonly everySeconds: number
 }
@@ -117,8 +122,8 @@ const FAULTS = [
 
 /** An injected command or fault. It starts `at` seconds into the exercise, plus up to a minute of jitter. */
 export type Incident = { readonly at: number } & (
-  | { readonly typed: string }
-  | { readonly fault: (typeof FAULTS)[number]; readonly hits: string; readonly lasts: number }
+  | { readonly command: string }
+  | { readonly fault: (typeof FAULTS)[number]; readonly target: string; readonly duration: number }
 )
 
 /** A question's points and its exam domain, such as `networking`. */
@@ -150,13 +155,13 @@ export interface Exercise {
   /** Setup commands by node name. */
   readonly onNodes: Readonly<Record<string, string>>
   /** A final setup command, run in a separate terminal. May be empty. */
-  readonly typed: string
+  readonly command: string
   /** Background traffic during the exercise. */
-  readonly visitors?: BackgroundTraffic
+  readonly traffic?: BackgroundTraffic
   /** Faults and commands injected during the exercise. */
-  readonly troubles: readonly Incident[]
+  readonly incidents: readonly Incident[]
   /** Checks that verify that the scene matches its description. */
-  readonly holds: readonly Check[]
+  readonly verify: readonly Check[]
   readonly tasks: readonly Task[]
 }
 
@@ -176,17 +181,17 @@ const CHECKS = [
   'oneOf',
   'can',
   'reach',
-  'visit',
-  'typed',
+  'request',
+  'command',
   'admits',
   'finds',
   'skew',
-  'served',
+  'availability',
   'all',
 ]
 
 /** Checks that have no object selector. */
-const WITHOUT_SUBJECT = ['oneOf', 'can', 'visit', 'typed', 'admits', 'finds', 'skew', 'served']
+const WITHOUT_SUBJECT = ['oneOf', 'can', 'request', 'command', 'admits', 'finds', 'skew', 'availability']
 
 /** Thrown and caught within this file. */
 const exerciseError = (path: string, detail: string): { readonly exercise: string } => ({
@@ -201,8 +206,8 @@ function parseCheck(value: unknown, path: string): Check {
     return { all: (value.all as unknown[]).map((part, at) => parseCheck(part, `${path}.all[${at}]`)) }
   if (kinds[0] === 'can' && typeof value.as !== 'string')
     throw exerciseError(path, 'missing required field as (the user to authorize)')
-  if ((kinds[0] === 'visit' || kinds[0] === 'typed') && typeof value.shows !== 'string')
-    throw exerciseError(path, 'missing required field shows (the expected text)')
+  if ((kinds[0] === 'request' || kinds[0] === 'command') && typeof value.contains !== 'string')
+    throw exerciseError(path, 'missing required field contains (the expected text)')
   if (kinds[0] === 'finds' && typeof value.in !== 'string')
     throw exerciseError(path, 'missing required field in (a folder of manifests)')
   if (kinds[0] === 'reach') validateSubject({ ...(value.from as Fields), resource: 'pods' }, `${path}.from`)
@@ -233,20 +238,20 @@ function parseTask(id: string, value: unknown): Task {
 }
 
 function parseTraffic(value: unknown): BackgroundTraffic {
-  const { page, minutes, everySeconds } = isFields(value) ? value : {}
-  if (typeof page !== 'string' || !(Number(minutes) > 0) || !(Number(everySeconds) > 0))
-    throw exerciseError('scene.visitors', 'page, minutes and everySeconds are required')
-  return { page, minutes: Number(minutes), everySeconds: Number(everySeconds) }
+  const { url, minutes, everySeconds } = isFields(value) ? value : {}
+  if (typeof url !== 'string' || !(Number(minutes) > 0) || !(Number(everySeconds) > 0))
+    throw exerciseError('scene.traffic', 'url, minutes and everySeconds are required')
+  return { url, minutes: Number(minutes), everySeconds: Number(everySeconds) }
 }
 
 function parseIncident(value: unknown, path: string): Incident {
   if (!isFields(value) || typeof value.at !== 'number')
     throw exerciseError(path, 'missing required field at (seconds from the start)')
-  if (typeof value.typed === 'string') return value as Incident
+  if (typeof value.command === 'string') return value as Incident
   if (!FAULTS.some((fault) => fault === value.fault))
-    throw exerciseError(path, `needs typed, or a fault: one of ${FAULTS.join(', ')}`)
-  if (typeof value.hits !== 'string' || typeof value.lasts !== 'number')
-    throw exerciseError(path, 'a fault needs hits (its target) and lasts (its duration in seconds)')
+    throw exerciseError(path, `needs command, or a fault: one of ${FAULTS.join(', ')}`)
+  if (typeof value.target !== 'string' || typeof value.duration !== 'number')
+    throw exerciseError(path, 'a fault needs a target and a duration in seconds')
   return value as Incident
 }
 
@@ -277,7 +282,7 @@ function parseExercise(value: unknown): Exercise {
     cloud = false,
     addOns = [],
   } = world as Fields
-  const { apply = [], onNodes = {}, typed = '', visitors, troubles = [], holds = [] } = scene as Fields
+  const { apply = [], onNodes = {}, command = '', traffic, incidents = [], verify = [] } = scene as Fields
   return {
     id,
     level: String(level),
@@ -292,10 +297,10 @@ function parseExercise(value: unknown): Exercise {
     addOns: addOns as string[],
     scene: apply as string[],
     onNodes: onNodes as Record<string, string>,
-    typed: String(typed),
-    ...(visitors !== undefined && { visitors: parseTraffic(visitors) }),
-    troubles: (troubles as unknown[]).map((incident, at) => parseIncident(incident, `scene.troubles[${at}]`)),
-    holds: (holds as unknown[]).map((check, at) => parseCheck(check, `scene.holds[${at}]`)),
+    command: String(command),
+    ...(traffic !== undefined && { traffic: parseTraffic(traffic) }),
+    incidents: (incidents as unknown[]).map((incident, at) => parseIncident(incident, `scene.incidents[${at}]`)),
+    verify: (verify as unknown[]).map((check, at) => parseCheck(check, `scene.verify[${at}]`)),
     tasks: Object.entries(tasks).map(([name, task]) => parseTask(name, task)),
   }
 }

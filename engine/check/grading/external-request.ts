@@ -10,7 +10,7 @@ import { sortedValues } from '../../std/sorted.ts'
 import type { Check } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
 
-type Visit = Extract<Check, { visit: unknown }>
+type RequestCheck = Extract<Check, { request: unknown }>
 
 /** The node ports of the Ingress add-on's Service. */
 const PORTS = { http: 30080, https: 30443 }
@@ -22,8 +22,11 @@ function entryPointOf(world: World, { port, isSecure }: Url): { readonly address
   return { address: sortedValues(world.machines)[0]!.identity.address, port: isSecure ? PORTS.https : PORTS.http }
 }
 
-export function checkExternalRequest(world: World, { visit, shows, headers = {} }: Visit): CheckFailure | undefined {
-  const url = parseUrl(visit)!
+export function checkExternalRequest(
+  world: World,
+  { request: target, contains, headers = {} }: RequestCheck,
+): CheckFailure | undefined {
+  const url = parseUrl(target)!
   const { host, path, isSecure } = url
   const { address, port } = entryPointOf(world, url)
   const request = {
@@ -36,11 +39,11 @@ export function checkExternalRequest(world: World, { visit, shows, headers = {} 
     isSecure,
   } as const
   const response = fetchFrom({ world }, address, port, request)
-  if (isFetchFailure(response)) return { says: 'shows-else', facts: { what: visit, code: '–', text: response.error } }
+  if (isFetchFailure(response)) return { says: 'shows-else', facts: { what: target, code: '–', text: response.error } }
   const text = response.body.trim()
-  if (!text.includes(shows) || response.code !== 200)
-    return { says: 'shows-else', facts: { what: visit, code: String(response.code), text: text.slice(0, 120) } }
+  if (!text.includes(contains) || response.code !== 200)
+    return { says: 'shows-else', facts: { what: target, code: String(response.code), text: text.slice(0, 120) } }
   const certificate = readCertificate(response.certificate ?? '')
   if (!isSecure || (certificate && matchesHostname(certificate, host))) return undefined
-  return { says: 'wrong-certificate', facts: { what: visit, text: certificate?.commonName ?? '–' } }
+  return { says: 'wrong-certificate', facts: { what: target, text: certificate?.commonName ?? '–' } }
 }

@@ -139,7 +139,7 @@ const withMessageKey = (failure: CheckFailure | undefined, says: string | undefi
 
 function checkNow(world: World, check: Check): CheckFailure | undefined {
   if ('all' in check) return check.all.map((part) => checkNow(world, part)).find((failure) => failure !== undefined)
-  return withMessageKey(checkSingle(world, check), check.says)
+  return withMessageKey(checkSingle(world, check), check.message)
 }
 
 function checkSingle(world: World, check: Exclude<Check, { all: unknown }>): CheckFailure | undefined {
@@ -148,11 +148,11 @@ function checkSingle(world: World, check: Exclude<Check, { all: unknown }>): Che
   if ('count' in check) return checkCount(world, check)
   if ('can' in check) return checkAuthorization(world, check)
   if ('reach' in check) return checkPodsReach(world, check)
-  if ('visit' in check) return checkExternalRequest(world, check)
-  if ('typed' in check) return checkCommandOutput(world, check)
+  if ('request' in check) return checkExternalRequest(world, check)
+  if ('command' in check) return checkCommandOutput(world, check)
   if ('admits' in check) return checkAdmission(world, check)
   if ('finds' in check) return checks().unmetFinding(world, check)
-  if ('served' in check) return checkAvailability(world, check)
+  if ('availability' in check) return checkAvailability(world, check)
   return { says: 'not-yet', facts: {} }
 }
 
@@ -192,7 +192,7 @@ function checkPodsReach(world: World, check: Extract<Check, { reach: unknown }>)
 
 function checkCount(
   world: World,
-  { count, where = {}, least: min = 0, most: max }: Extract<Check, { count: unknown }>,
+  { count, where = {}, min = 0, max }: Extract<Check, { count: unknown }>,
 ): CheckFailure | undefined {
   const found = objectsOf(world, count).filter((object) => failingPaths(object, where).length === 0).length
   if (found >= min && (max === undefined || found <= max)) return undefined
@@ -221,7 +221,7 @@ function checkEver(world: World, changes: readonly LoggedChange[], check: Check)
     return check.all.map((part) => checkEver(world, changes, part)).find((failure) => failure !== undefined)
   if (changes.some((change) => satisfiedBy(change, check))) return undefined
   if ('deleted' in check)
-    return withMessageKey({ says: 'not-deleted', facts: { object: subjectName(check.deleted) } }, check.says)
+    return withMessageKey({ says: 'not-deleted', facts: { object: subjectName(check.deleted) } }, check.message)
   return checkNow(world, check)
 }
 
@@ -229,14 +229,14 @@ function checkEver(world: World, changes: readonly LoggedChange[], check: Check)
 function checkAlways(changes: readonly LoggedChange[], check: Check): CheckFailure | undefined {
   if ('all' in check)
     return check.all.map((part) => checkAlways(changes, part)).find((failure) => failure !== undefined)
-  if ('skew' in check) return withMessageKey(checkVersionSkew(changes), check.says)
+  if ('skew' in check) return withMessageKey(checkVersionSkew(changes), check.message)
   if (!('object' in check)) return undefined
   const { object: subject, where = {} } = check
   const broken = changes.find(
     ({ resource, after }) =>
       resource === subject.resource && after && isSubject(after, subject) && failingPaths(after, where).length > 0,
   )
-  return broken && withMessageKey(mismatchFailure(broken.after!, where), check.says)
+  return broken && withMessageKey(mismatchFailure(broken.after!, where), check.message)
 }
 
 const sameAnswer = (answer: string, expected: string): boolean =>
@@ -253,7 +253,7 @@ function checkAnswer(
   if ('oneOf' in check)
     return check.oneOf.some((text) => sameAnswer(answer, text))
       ? undefined
-      : withMessageKey({ says: 'wrong-answer', facts: { said: answer } }, check.says)
+      : withMessageKey({ says: 'wrong-answer', facts: { said: answer } }, check.message)
   if (!('equals' in check)) return { says: 'no-answer', facts: {} }
   const past = changes
     .filter(({ resource }) => resource === check.equals.resource)
@@ -264,7 +264,10 @@ function checkAnswer(
   const right = objects.some((object) => sameAnswer(answer, String(valueAt(object, check.path) ?? '')))
   return right
     ? undefined
-    : withMessageKey({ says: 'wrong-answer', facts: { said: answer, object: subjectName(check.equals) } }, check.says)
+    : withMessageKey(
+        { says: 'wrong-answer', facts: { said: answer, object: subjectName(check.equals) } },
+        check.message,
+      )
 }
 
 export interface Grading {
@@ -317,6 +320,6 @@ export function gradeWorld(exercise: Exercise, world: World, { since, answers }:
   return { tasks, score, done: met.size === tasks.length }
 }
 
-/** Verifies the scene's `holds` checks and returns the first failure. */
+/** Verifies the scene's `verify` checks and returns the first failure. */
 export const verifyScene = (exercise: Exercise, world: World): CheckFailure | undefined =>
-  exercise.holds.map((check) => checkNow(world, check)).find((failure) => failure !== undefined)
+  exercise.verify.map((check) => checkNow(world, check)).find((failure) => failure !== undefined)

@@ -51,9 +51,9 @@ export function beginExercise(
     return settle(applied, applied.now + minutes(10))
   }, world)
   const prepared = runNodeCommands(ready, exercise)
-  const typed = exercise.typed === '' ? prepared : runInSeparateTerminal(prepared, exercise.typed, hours(1))
-  const opened = exercise.visitors ? startTraffic(typed, exercise.visitors) : typed
-  return scheduleIncidents(opened, exercise.troubles)
+  const configured = exercise.command === '' ? prepared : runInSeparateTerminal(prepared, exercise.command, hours(1))
+  const opened = exercise.traffic ? startTraffic(configured, exercise.traffic) : configured
+  return scheduleIncidents(opened, exercise.incidents)
 }
 
 /** Runs the `onNodes` commands outside the user's terminal, then waits two minutes for their effects. */

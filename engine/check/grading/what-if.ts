@@ -76,21 +76,24 @@ const MAX_EXCERPT_LENGTH = 200
 
 export function checkCommandOutput(
   world: World,
-  { typed, shows, not = false }: Extract<Check, { typed: unknown }>,
+  { command, contains, not = false }: Extract<Check, { command: unknown }>,
 ): CheckFailure | undefined {
-  const text = outputOf(world, typed)
-  if (text.includes(shows) !== not) return undefined
-  return { says: 'prints-else', facts: { what: typed, wanted: shows, text: text.slice(-MAX_EXCERPT_LENGTH) || '–' } }
+  const text = outputOf(world, command)
+  if (text.includes(contains) !== not) return undefined
+  return {
+    says: 'prints-else',
+    facts: { what: command, wanted: contains, text: text.slice(-MAX_EXCERPT_LENGTH) || '–' },
+  }
 }
 
 /** Uses a server-side dry run. */
 export function checkAdmission(
   world: World,
-  { admits, not = false, shows = '' }: Extract<Check, { admits: unknown }>,
+  { admits, not = false, contains = '' }: Extract<Check, { admits: unknown }>,
 ): CheckFailure | undefined {
   const manifest = JSON.stringify(admits).replaceAll("'", "'\\''")
   const text = outputOf(world, `echo '${manifest}' | kubectl create --dry-run=server -f -`)
   const isAccepted = text.endsWith('created (server dry run)')
-  if (isAccepted !== not && (isAccepted || text.includes(shows))) return undefined
+  if (isAccepted !== not && (isAccepted || text.includes(contains))) return undefined
   return { says: isAccepted ? 'taken' : 'refused', facts: { text: text.slice(0, MAX_EXCERPT_LENGTH) } }
 }

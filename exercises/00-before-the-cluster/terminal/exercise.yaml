@@ -4,7 +4,7 @@ minutes: 10
 world: { nodes: 2, seed: 1 }
 scene:
   apply: [scene/aquarium.yaml]
-  holds:
+  verify:
     - { object: { resource: pods, name: giant-pacific-octopus-called-marguerite }, where: { status.phase: Running } }
 tasks:
   octopus:
@@ -12,32 +12,32 @@ tasks:
     check:
       object: { resource: pods, name: giant-pacific-octopus-called-marguerite }
       where: { metadata.labels.hungry: "yes" }
-      says: not-fed
+      message: not-fed
   list:
     mode: level
     check:
       all:
-        - typed: for fish in $(kubectl get pods -o name --field-selector spec.nodeName=node-2); do grep -q "${fish#pod/}" node-2.txt || echo missing; done
-          shows: missing
+        - command: for fish in $(kubectl get pods -o name --field-selector spec.nodeName=node-2); do grep -q "${fish#pod/}" node-2.txt || echo missing; done
+          contains: missing
           not: true
-          says: some-missing
-        - typed: for fish in $(kubectl get pods -o name --field-selector spec.nodeName=node-1); do grep -q "${fish#pod/}" node-2.txt && echo stranger; done
-          shows: stranger
+          message: some-missing
+        - command: for fish in $(kubectl get pods -o name --field-selector spec.nodeName=node-1); do grep -q "${fish#pod/}" node-2.txt && echo stranger; done
+          contains: stranger
           not: true
-          says: strangers
+          message: strangers
   address:
     mode: level
     check:
-      typed: '[ "$(cat address.txt)" = "$(kubectl get pod eel -o jsonpath={.status.podIP})" ] && echo exact'
-      shows: exact
-      says: not-exact
+      command: '[ "$(cat address.txt)" = "$(kubectl get pod eel -o jsonpath={.status.podIP})" ] && echo exact'
+      contains: exact
+      message: not-exact
   shark:
     mode: level
     check:
-      typed: kubectl apply --dry-run=server -f shark.yaml -o jsonpath='{.kind} {.metadata.name} {.spec.containers[0].image}'
-      shows: Pod shark nginx:1.27
-      says: no-shark
+      command: kubectl apply --dry-run=server -f shark.yaml -o jsonpath='{.kind} {.metadata.name} {.spec.containers[0].image}'
+      contains: Pod shark nginx:1.27
+      message: no-shark
   open-sea:
     mode: level
     needs: [shark]
-    check: { object: { resource: pods, name: shark }, where: { metadata.labels.tank: open }, says: not-in-there }
+    check: { object: { resource: pods, name: shark }, where: { metadata.labels.tank: open }, message: not-in-there }

@@ -4,13 +4,13 @@ minutes: 15
 world: { nodes: 2, seed: 8 }
 scene:
   apply: [scene/tower.yaml]
-  holds:
+  verify:
     - { object: { resource: pods, name: letter }, where: { status.phase: Succeeded } }
     - { object: { resource: deployments.apps, name: clock }, where: { spec.replicas: 1 } }
 tasks:
   what-is-missing:
     mode: answer
-    check: { oneOf: [ZONE, $ZONE], says: not-in-the-log }
+    check: { oneOf: [ZONE, $ZONE], message: not-in-the-log }
   clock-goes:
     mode: eventually
     within: 60
@@ -18,7 +18,7 @@ tasks:
     check:
       object: { resource: pods, labels: { app: clock } }
       where: { "status.conditions[type=Ready].status": "True", "spec.containers[0].env[name=ZONE].value": present }
-      says: clock-stands
+      message: clock-stands
   bell-rings:
     mode: eventually
     within: 60
@@ -26,7 +26,7 @@ tasks:
     check:
       object: { resource: deployments.apps, name: bell }
       where: { status.readyReplicas: 1, "spec.template.spec.containers[0].image": "*nginx*" }
-      says: bell-silent
+      message: bell-silent
   letter-kept:
     mode: answer
-    check: { oneOf: ["no", "No", 没有, 不是, 否], says: letter-is-fine }
+    check: { oneOf: ["no", "No", 没有, 不是, 否], message: letter-is-fine }

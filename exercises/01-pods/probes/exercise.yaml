@@ -4,7 +4,7 @@ minutes: 15
 world: { nodes: 2, seed: 9 }
 scene:
   apply: [scene/cafe.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: cakes }, where: { status.readyReplicas: 1 } }
     - { object: { resource: deployments.apps, name: coffee }, where: { spec.replicas: 1 } }
 tasks:
@@ -16,14 +16,14 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: coffee }
           where: { "spec.template.spec.containers[0].livenessProbe": present }
-          says: probe-gone
+          message: probe-gone
         - object: { resource: pods, labels: { app: coffee } }
           where:
             metadata.deletionTimestamp: absent
             "status.containerStatuses[0].restartCount": 0
             "status.containerStatuses[0].started": true
             "status.conditions[type=Ready].status": "True"
-          says: still-killed
+          message: still-killed
   cakes-asked:
     mode: level
     weight: 2
@@ -31,10 +31,10 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: cakes }
           where: { "spec.template.spec.containers[0].readinessProbe": present }
-          says: not-asked
+          message: not-asked
         - object: { resource: deployments.apps, name: cakes }
           where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
-          says: asked-wrongly
+          message: asked-wrongly
   which-one:
     mode: answer
-    check: { oneOf: [readiness, Readiness, readinessProbe, readiness probe], says: not-that }
+    check: { oneOf: [readiness, Readiness, readinessProbe, readiness probe], message: not-that }

@@ -4,7 +4,7 @@ minutes: 20
 world: { nodes: 1, seed: 7 }
 scene:
   apply: [scene/studio.yaml]
-  holds:
+  verify:
     - object: { resource: pods, labels: { app: painter } }
       where: { "status.containerStatuses[0].lastState.terminated.reason": OOMKilled }
     - { object: { resource: pods, labels: { app: sculptor } }, where: { status.phase: Pending } }
@@ -17,26 +17,26 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: painter }
           where: { "spec.template.spec.containers[0].resources.limits.memory": present }
-          says: limitless
+          message: limitless
         - absent: { resource: deployments.apps, name: painter }
           where: { "spec.template.spec.containers[0].resources.limits.memory": "0" }
-          says: limitless
+          message: limitless
         - object: { resource: pods, labels: { app: painter } }
           where:
             metadata.deletionTimestamp: absent
             "status.conditions[type=Ready].status": "True"
             "status.containerStatuses[0].restartCount": 0
-          says: paint-spilled
+          message: paint-spilled
   sculptor:
     mode: eventually
     within: 30
     weight: 2
     check:
       all:
-        - { object: { resource: deployments.apps, name: sculptor }, where: { status.readyReplicas: 1 }, says: no-room }
+        - { object: { resource: deployments.apps, name: sculptor }, where: { status.readyReplicas: 1 }, message: no-room }
         - object: { resource: pods, labels: { app: sculptor } }
           where: { metadata.deletionTimestamp: absent, status.qosClass: Guaranteed }
-          says: no-guarantee
+          message: no-guarantee
   first-to-go:
     mode: answer
-    check: { oneOf: [poet, the poet, 诗人], says: not-that-one }
+    check: { oneOf: [poet, the poet, 诗人], message: not-that-one }

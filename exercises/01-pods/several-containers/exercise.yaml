@@ -4,7 +4,7 @@ minutes: 20
 world: { nodes: 2, seed: 5 }
 scene:
   apply: [scene/newspaper.yaml, scene/edition.yaml]
-  holds:
+  verify:
     - { object: { resource: jobs.batch, name: edition }, where: { status.active: 1 } }
     - object: { resource: pods, labels: { app: kiosk } }
       where: { "status.containerStatuses[0].restartCount": ">=1" }
@@ -20,12 +20,12 @@ tasks:
         metadata.deletionTimestamp: absent
         "status.conditions[type=Ready].status": "True"
         "status.containerStatuses[0].restartCount": 0
-      says: gave-up
+      message: gave-up
   same-desk:
     mode: eventually
     within: 30
     weight: 2
-    check: { typed: "kubectl logs job/edition -c courier", shows: page 4, says: empty-hands }
+    check: { command: "kubectl logs job/edition -c courier", contains: page 4, message: empty-hands }
   edition:
     mode: eventually
     within: 30
@@ -34,4 +34,4 @@ tasks:
     check:
       object: { resource: jobs.batch, name: edition }
       where: { status.succeeded: 1 }
-      says: still-waiting
+      message: still-waiting

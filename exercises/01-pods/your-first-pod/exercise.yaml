@@ -23,10 +23,10 @@ tasks:
         status.phase: Running
   which-node:
     mode: answer
-    check: { equals: { resource: pods, name: hello }, path: spec.nodeName, says: wrong-node }
+    check: { equals: { resource: pods, name: hello }, path: spec.nodeName, message: wrong-node }
   which-address:
     mode: answer
-    check: { equals: { resource: pods, name: hello }, path: status.podIP, says: wrong-address }
+    check: { equals: { resource: pods, name: hello }, path: status.podIP, message: wrong-address }
   deleted:
     mode: edge
     needs: [by-command]
@@ -34,4 +34,4 @@ tasks:
   stays-gone:
     mode: level
     needs: [deleted]
-    check: { absent: { resource: pods, name: hello }, says: came-back }
+    check: { absent: { resource: pods, name: hello }, message: came-back }

@@ -4,7 +4,7 @@ minutes: 20
 world: { nodes: 2, seed: 9 }
 scene:
   apply: [scene/conductor.yaml, scene/choir.yaml, scene/hall.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: choir }, where: { status.readyReplicas: 3 } }
 tasks:
   singers:
@@ -16,9 +16,9 @@ tasks:
       all:
         - count: { resource: pods, labels: { app: choir } }
           where: { "status.conditions[type=Ready].status": "True", metadata.deletionTimestamp: absent }
-          least: 3
-          says: sent-home
-        - { object: { resource: horizontalpodautoscalers.autoscaling, name: conductor }, where: { spec.minReplicas: 3 }, says: no-conductor }
+          min: 3
+          message: sent-home
+        - { object: { resource: horizontalpodautoscalers.autoscaling, name: conductor }, where: { spec.minReplicas: 3 }, message: no-conductor }
   robes:
     mode: eventually
     when: kubectl apply -f scene/choir.yaml
@@ -26,7 +26,7 @@ tasks:
     weight: 2
     check:
       all:
-        - { count: { resource: pods, labels: { app: choir } }, where: { metadata.labels.robe: red }, least: 3, says: no-robes }
+        - { count: { resource: pods, labels: { app: choir } }, where: { metadata.labels.robe: red }, min: 3, message: no-robes }
   poster:
     mode: level
     weight: 2

@@ -4,23 +4,23 @@ minutes: 20
 world: { nodes: 1, seed: 10 }
 scene:
   apply: [scene/tree.yaml, scene/april.yaml, scene/may.yaml, scene/june.yaml]
-  holds:
+  verify:
     - { object: { resource: configmaps, name: nest }, where: { data.eggs: "3" } }
 tasks:
-  most:
+  max:
     mode: answer
     weight: 2
-    check: { oneOf: ["5", five, 五, 五个, 5 eggs], says: miscounted }
+    check: { oneOf: ["5", five, 五, 五个, 5 eggs], message: miscounted }
   next:
     mode: answer
-    check: { oneOf: ["4711"], says: leaves-a-gap }
+    check: { oneOf: ["4711"], message: leaves-a-gap }
   gone:
     mode: answer
-    check: { oneOf: [b, B], says: not-that-way }
+    check: { oneOf: [b, B], message: not-that-way }
   twigs:
     mode: level
     weight: 2
     check:
       all:
-        - { object: { resource: configmaps, name: nest }, where: { data.twigs: soft }, says: no-twigs }
-        - { object: { resource: configmaps, name: nest }, where: { data.eggs: "3" }, says: eggs-gone }
+        - { object: { resource: configmaps, name: nest }, where: { data.twigs: soft }, message: no-twigs }
+        - { object: { resource: configmaps, name: nest }, where: { data.eggs: "3" }, message: eggs-gone }

@@ -4,13 +4,13 @@ minutes: 15
 world: { nodes: 2, seed: 14 }
 scene:
   apply: [scene/house.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: lamps }, where: { status.readyReplicas: 2 } }
     - { object: { resource: configmaps, namespace: cellar, name: wine }, where: { "metadata.finalizers[0]": present } }
 tasks:
   plan-gone:
     mode: level
-    check: { absent: { resource: deployments.apps, name: lamps }, says: plan-there }
+    check: { absent: { resource: deployments.apps, name: lamps }, message: plan-there }
   lamps-burn:
     mode: always
     weight: 2
@@ -18,7 +18,7 @@ tasks:
     check:
       object: { resource: pods, labels: { app: lamps } }
       where: { metadata.deletionTimestamp: absent }
-      says: went-dark
+      message: went-dark
   receipt:
     mode: edge
     weight: 2
@@ -26,16 +26,16 @@ tasks:
       all:
         - object: { resource: configmaps, name: receipt }
           where: { "metadata.ownerReferences[name=sofa].uid": present }
-          says: not-tied
-        - { deleted: { resource: configmaps, name: sofa }, says: sofa-there }
-        - { deleted: { resource: configmaps, name: receipt }, says: receipt-there }
+          message: not-tied
+        - { deleted: { resource: configmaps, name: sofa }, message: sofa-there }
+        - { deleted: { resource: configmaps, name: receipt }, message: receipt-there }
   who-holds:
     mode: answer
     check:
       equals: { resource: configmaps, namespace: cellar, name: wine }
       path: "metadata.finalizers[0]"
-      says: not-that
+      message: not-that
   cellar-gone:
     mode: level
     weight: 2
-    check: { absent: { resource: namespaces, name: cellar }, says: cellar-there }
+    check: { absent: { resource: namespaces, name: cellar }, message: cellar-there }

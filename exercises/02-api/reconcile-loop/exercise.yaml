@@ -3,8 +3,8 @@ level: build
 minutes: 30
 world: { nodes: 2, seed: 11 }
 scene:
-  holds:
-    - { typed: ls scene/laws, shows: "fewer.yaml\nmore.yaml\ntrouble.yaml" }
+  verify:
+    - { command: ls scene/laws, contains: "fewer.yaml\nmore.yaml\ntrouble.yaml" }
 tasks:
   fewer:
     mode: level

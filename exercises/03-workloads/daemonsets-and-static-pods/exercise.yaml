@@ -4,7 +4,7 @@ minutes: 15
 world: { nodes: 3, seed: 16 }
 scene:
   apply: [scene/hotel.yaml]
-  holds:
+  verify:
     - { object: { resource: daemonsets.apps, name: watchman }, where: { status.desiredNumberScheduled: 2, status.numberReady: 2 } }
 tasks:
   every-floor:
@@ -12,14 +12,14 @@ tasks:
     check:
       object: { resource: daemonsets.apps, name: watchman }
       where: { status.desiredNumberScheduled: 3, status.numberReady: 3 }
-      says: unguarded
+      message: unguarded
   new-lamps:
     mode: level
     needs: [every-floor]
     check:
       object: { resource: daemonsets.apps, name: watchman }
       where: { "spec.template.spec.containers[0].image": "nginx:1.28", status.updatedNumberScheduled: 3, status.numberAvailable: 3 }
-      says: old-lamps
+      message: old-lamps
   bell:
     mode: level
     weight: 2
@@ -28,7 +28,7 @@ tasks:
         - object: { resource: pods, name: bell-node-2 }
         - object: { resource: pods, name: bell-node-2 }
           where: { 'metadata.annotations["kubernetes.io/config.source"]': file, status.phase: Running }
-          says: not-from-a-file
+          message: not-from-a-file
   stolen:
     mode: edge
     needs: [bell]
@@ -36,4 +36,4 @@ tasks:
   who:
     mode: answer
     needs: [stolen]
-    check: { oneOf: [kubelet, the kubelet, "kubelet of node-2", "the kubelet of node-2", "node-2 的 kubelet"], says: not-them }
+    check: { oneOf: [kubelet, the kubelet, "kubelet of node-2", "the kubelet of node-2", "node-2 的 kubelet"], message: not-them }

@@ -16,7 +16,7 @@ tasks:
     check:
       object: { resource: deployments.apps, name: web }
       where: { spec.replicas: 6, status.readyReplicas: 6 }
-      says: not-six
+      message: not-six
   pod-killed:
     mode: edge
     needs: [four-replicas]
@@ -27,15 +27,15 @@ tasks:
     check:
       object: { resource: nodes, name: node-2 }
       where: { "status.conditions[type=Ready].status": Unknown }
-      says: node-still-ready
+      message: node-still-ready
   healed:
     mode: eventually
     within: 420
     needs: [six-replicas, pod-killed, node-lost]
-    check: { count: { resource: pods, labels: { app: web } }, where: { status.phase: Running, metadata.deletionTimestamp: absent }, least: 6 }
+    check: { count: { resource: pods, labels: { app: web } }, where: { status.phase: Running, metadata.deletionTimestamp: absent }, min: 6 }
   who-did-what:
     mode: answer
     check:
       oneOf:
         - deployment replicaset scheduler kubelet endpointslice
-      says: wrong-order
+      message: wrong-order

@@ -4,13 +4,13 @@ minutes: 20
 world: { nodes: 2, seed: 17 }
 scene:
   apply: [scene/bakery.yaml]
-  holds:
-    - { count: { resource: pods, labels: { order: cake } }, where: { status.phase: Failed }, least: 1 }
+  verify:
+    - { count: { resource: pods, labels: { order: cake } }, where: { status.phase: Failed }, min: 1 }
     - { object: { resource: jobs.batch, name: cake }, where: { status.succeeded: absent } }
 tasks:
   how-many:
     mode: answer
-    check: { oneOf: ["3", three, 三, 三个], says: count-again }
+    check: { oneOf: ["3", three, 三, 三个], message: count-again }
   cake:
     mode: eventually
     within: 60
@@ -19,17 +19,17 @@ tasks:
       all:
         - object: { resource: jobs.batch, name: cake }
           where: { "spec.template.spec.containers[0].env[name=SUGAR].value": "200" }
-          says: too-sweet
-        - { object: { resource: jobs.batch, name: cake }, where: { status.succeeded: 1 }, says: not-baked }
+          message: too-sweet
+        - { object: { resource: jobs.batch, name: cake }, where: { status.succeeded: 1 }, message: not-baked }
   rolls:
     mode: eventually
     within: 120
     weight: 2
     check:
       all:
-        - { object: { resource: jobs.batch, name: rolls }, where: { spec.parallelism: 2 }, says: oven-size }
-        - { object: { resource: jobs.batch, name: rolls }, where: { spec.completionMode: Indexed }, says: no-numbers }
-        - { object: { resource: jobs.batch, name: rolls }, where: { status.succeeded: 6 }, says: trays }
+        - { object: { resource: jobs.batch, name: rolls }, where: { spec.parallelism: 2 }, message: oven-size }
+        - { object: { resource: jobs.batch, name: rolls }, where: { spec.completionMode: Indexed }, message: no-numbers }
+        - { object: { resource: jobs.batch, name: rolls }, where: { status.succeeded: 6 }, message: trays }
   sweep:
     mode: level
     weight: 2
@@ -37,14 +37,14 @@ tasks:
       all:
         - object: { resource: cronjobs.batch, name: sweep }
           where: { spec.schedule: "*/10 * * * *" }
-          says: when
+          message: when
         - object: { resource: cronjobs.batch, name: sweep }
           where: { spec.concurrencyPolicy: Forbid }
-          says: two-brooms
+          message: two-brooms
   swept:
     mode: edge
     needs: [sweep]
     check:
       object: { resource: cronjobs.batch, name: sweep }
       where: { status.lastSuccessfulTime: present }
-      says: dusty
+      message: dusty

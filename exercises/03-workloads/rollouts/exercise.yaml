@@ -4,7 +4,7 @@ minutes: 25
 world: { nodes: 3, seed: 14 }
 scene:
   apply: [scene/radio.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: radio }, where: { status.readyReplicas: 4 } }
     - { object: { resource: pods, name: listener }, where: { status.phase: Running } }
 tasks:
@@ -15,11 +15,11 @@ tasks:
     weight: 3
     check:
       all:
-        - { reach: "radio:80", from: { name: listener }, says: silence }
+        - { reach: "radio:80", from: { name: listener }, message: silence }
         - count: { resource: pods, labels: { app: radio } }
           where: { "status.conditions[type=Ready].status": "True", metadata.deletionTimestamp: absent }
-          least: 4
-          says: one-less
+          min: 4
+          message: one-less
   alarm:
     mode: eventually
     when: kubectl set image deployment/radio '*=nginx:oops'
@@ -28,7 +28,7 @@ tasks:
     check:
       object: { resource: deployments.apps, name: radio }
       where: { "status.conditions[type=Progressing].reason": ProgressDeadlineExceeded }
-      says: nobody-notices
+      message: nobody-notices
   new-song:
     mode: level
     needs: [never-silent]
@@ -39,4 +39,4 @@ tasks:
         status.updatedReplicas: 4
         status.readyReplicas: 4
         status.replicas: 4
-      says: old-song
+      message: old-song

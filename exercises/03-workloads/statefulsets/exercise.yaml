@@ -4,7 +4,7 @@ minutes: 25
 world: { nodes: 1, seed: 18 }
 scene:
   apply: [scene/hotel.yaml]
-  holds:
+  verify:
     - { object: { resource: statefulsets.apps, name: room }, where: { status.readyReplicas: 2 } }
     - { absent: { resource: services, name: hotel } }
 tasks:
@@ -13,15 +13,15 @@ tasks:
     weight: 2
     check:
       all:
-        - { object: { resource: services, name: hotel }, where: { spec.selector.app: hotel }, says: no-porter }
-        - { object: { resource: services, name: hotel }, where: { spec.clusterIP: None }, says: one-address }
+        - { object: { resource: services, name: hotel }, where: { spec.selector.app: hotel }, message: no-porter }
+        - { object: { resource: services, name: hotel }, where: { spec.clusterIP: None }, message: one-address }
   third-room:
     mode: eventually
     within: 60
     check:
       object: { resource: statefulsets.apps, name: room }
       where: { spec.replicas: 3, status.readyReplicas: 3 }
-      says: no-room
+      message: no-room
   painted:
     mode: eventually
     within: 60
@@ -31,9 +31,9 @@ tasks:
       all:
         - object: { resource: pods, name: room-2 }
           where: { "spec.containers[0].image": "nginx:1.28", status.phase: Running }
-          says: old-paint
-        - { object: { resource: pods, name: room-1 }, where: { "spec.containers[0].image": "nginx:1.27" }, says: woken }
-        - { object: { resource: pods, name: room-0 }, where: { "spec.containers[0].image": "nginx:1.27" }, says: woken }
+          message: old-paint
+        - { object: { resource: pods, name: room-1 }, where: { "spec.containers[0].image": "nginx:1.27" }, message: woken }
+        - { object: { resource: pods, name: room-0 }, where: { "spec.containers[0].image": "nginx:1.27" }, message: woken }
   luggage:
     mode: answer
-    check: { oneOf: [wardrobe-room-1, pvc/wardrobe-room-1, persistentvolumeclaim/wardrobe-room-1], says: not-there }
+    check: { oneOf: [wardrobe-room-1, pvc/wardrobe-room-1, persistentvolumeclaim/wardrobe-room-1], message: not-there }

@@ -4,7 +4,7 @@ minutes: 15
 world: { nodes: 2, seed: 6 }
 scene:
   apply: [scene/menu.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: menu }, where: { spec.replicas: 2, status.readyReplicas: absent } }
 tasks:
   password:
@@ -13,14 +13,14 @@ tasks:
     check:
       object: { resource: secrets, name: till }
       where: { data.password: c3dvcmRmaXNo }
-      says: wrong-password
+      message: wrong-password
   language:
     mode: level
     weight: 2
     check:
       object: { resource: configmaps, name: menu-settings }
       where: { data.language: present }
-      says: no-language
+      message: no-language
   opens:
     mode: eventually
     within: 180
@@ -31,4 +31,4 @@ tasks:
     mode: answer
     check:
       oneOf: [file, files, volume, volumes, the file, the volume, 文件, 卷]
-      says: not-that-one
+      message: not-that-one

@@ -6,26 +6,26 @@ tasks:
   chart:
     mode: level
     weight: 2
-    check: { typed: helm template cafe scene/menu --set coffee=7, shows: Coffee 7, says: no-price }
+    check: { command: helm template cafe scene/menu --set coffee=7, contains: Coffee 7, message: no-price }
   station:
     mode: level
     weight: 2
     needs: [chart]
     check:
       all:
-        - { typed: helm status station, shows: "STATUS: deployed", says: not-open }
-        - { object: { resource: deployments.apps, name: station }, where: { status.readyReplicas: 2 }, says: too-few }
+        - { command: helm status station, contains: "STATUS: deployed", message: not-open }
+        - { object: { resource: deployments.apps, name: station }, where: { status.readyReplicas: 2 }, message: too-few }
   price:
     mode: level
     weight: 2
     needs: [station]
     check:
       all:
-        - typed: >-
+        - command: >-
             kubectl exec $(kubectl get pods -l cafe=station --field-selector=status.phase=Running -o name | head -1) -- printenv MENU
-          shows: Coffee 5
-          says: old-price
-        - { typed: helm upgrade station scene/menu --reuse-values, shows: has been upgraded, says: by-hand }
+          contains: Coffee 5
+          message: old-price
+        - { command: helm upgrade station scene/menu --reuse-values, contains: has been upgraded, message: by-hand }
   trial:
     mode: level
     weight: 2
@@ -34,9 +34,9 @@ tasks:
       all:
         - count: { resource: replicasets.apps, labels: { cafe: station } }
           where: { "spec.template.spec.containers[0].image": nginx:9.9 }
-          least: 1
-          says: not-tried
+          min: 1
+          message: not-tried
         - object: { resource: deployments.apps, name: station }
           where: { "spec.template.spec.containers[0].image": nginx:1.27 }
-          says: still-there
-        - { typed: helm history station, shows: Rollback to, says: no-trace }
+          message: still-there
+        - { command: helm history station, contains: Rollback to, message: no-trace }

@@ -4,7 +4,7 @@ minutes: 25
 world: { nodes: 2, seed: 26 }
 scene:
   apply: [scene/lemonade.yaml]
-  holds:
+  verify:
     - object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }
       where: { "status.conditions[type=ScalingActive].status": "False" }
 tasks:
@@ -13,13 +13,13 @@ tasks:
     check:
       object: { resource: deployments.apps, namespace: kube-system, name: metrics-server }
       where: { status.readyReplicas: 1 }
-      says: nobody-measures
+      message: nobody-measures
   share:
     mode: level
     check:
       object: { resource: deployments.apps, name: lemonade }
       where: { "spec.template.spec.containers[0].resources.requests.cpu": 50m }
-      says: share-of-what
+      message: share-of-what
   helpers:
     mode: eventually
     within: 150
@@ -28,10 +28,10 @@ tasks:
     check:
       object: { resource: deployments.apps, name: lemonade }
       where: { status.readyReplicas: ">=3" }
-      says: still-alone
+      message: still-alone
   patience:
     mode: level
     check:
       object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }
       where: { spec.behavior.scaleDown.stabilizationWindowSeconds: 120 }
-      says: sent-home
+      message: sent-home

@@ -4,10 +4,10 @@ minutes: 25
 world: { nodes: 3, seed: 22 }
 scene:
   apply: [scene/harbour.yaml]
-  holds:
+  verify:
     - { object: { resource: pods, labels: { ship: ferry } }, where: { status.phase: Pending } }
     - { object: { resource: pods, labels: { ship: tanker } }, where: { status.phase: Pending } }
-    - { count: { resource: pods, labels: { ship: yacht } }, where: { status.phase: Pending }, least: 1, most: 1 }
+    - { count: { resource: pods, labels: { ship: yacht } }, where: { status.phase: Pending }, min: 1, max: 1 }
 tasks:
   ferry:
     mode: eventually
@@ -15,28 +15,28 @@ tasks:
     weight: 2
     check:
       all:
-        - { object: { resource: deployments.apps, name: ferry }, where: { spec.template.spec.nodeName: absent }, says: by-hand }
-        - { object: { resource: deployments.apps, name: ferry }, where: { status.readyReplicas: 1 }, says: nobody-looks }
+        - { object: { resource: deployments.apps, name: ferry }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
+        - { object: { resource: deployments.apps, name: ferry }, where: { status.readyReplicas: 1 }, message: nobody-looks }
   tanker:
     mode: eventually
     within: 20
     check:
       all:
-        - { object: { resource: deployments.apps, name: tanker }, where: { spec.template.spec.nodeName: absent }, says: by-hand }
+        - { object: { resource: deployments.apps, name: tanker }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
         - object: { resource: deployments.apps, name: tanker }
           where: { "spec.template.spec.containers[0].resources.requests.memory": 40Mi, status.readyReplicas: 1 }
-          says: too-deep
+          message: too-deep
   yacht:
     mode: eventually
     within: 20
     weight: 2
     check:
       all:
-        - { object: { resource: deployments.apps, name: yacht }, where: { status.readyReplicas: 4, status.replicas: 4 }, says: one-at-sea }
+        - { object: { resource: deployments.apps, name: yacht }, where: { status.readyReplicas: 4, status.replicas: 4 }, message: one-at-sea }
         - object: { resource: deployments.apps, name: yacht }
           where: { spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution: present }
-          says: any-pier
+          message: any-pier
   seaplane:
     mode: answer
     weight: 2
-    check: { equals: { resource: pods, name: seaplane }, path: spec.nodeName, says: elsewhere }
+    check: { equals: { resource: pods, name: seaplane }, path: spec.nodeName, message: elsewhere }

@@ -4,7 +4,7 @@ minutes: 15
 world: { nodes: 2, seed: 25 }
 scene:
   apply: [scene/rules.yaml, scene/cheese.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: cheese }, where: { status.readyReplicas: 2 } }
 tasks:
   cheese:
@@ -15,11 +15,11 @@ tasks:
       all:
         - object: { resource: resourcequotas, name: square }
           where: { 'spec.hard["requests.cpu"]': "1" }
-          says: square-grew
+          message: square-grew
         - object: { resource: deployments.apps, name: cheese }
           where: { "spec.template.spec.containers[0].resources.requests": absent }
-          says: one-stall-only
-        - { object: { resource: deployments.apps, name: cheese }, where: { status.readyReplicas: 5 }, says: not-all-open }
+          message: one-stall-only
+        - { object: { resource: deployments.apps, name: cheese }, where: { status.readyReplicas: 5 }, message: not-all-open }
   giants:
     mode: level
     weight: 2
@@ -31,14 +31,14 @@ tasks:
             metadata: { name: carousel }
             spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 300m }, limits: { cpu: 301m } } }] }
           not: true
-          shows: maximum cpu usage per Container
-          says: carousel
+          contains: maximum cpu usage per Container
+          message: carousel
         - admits:
             apiVersion: v1
             kind: Pod
             metadata: { name: olives }
             spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 50m }, limits: { cpu: 300m } } }] }
-          says: olives
+          message: olives
   toll:
     mode: level
     check:
@@ -49,7 +49,7 @@ tasks:
             metadata: { name: toll }
             spec: { type: LoadBalancer, ports: [{ port: 80 }] }
           not: true
-          shows: exceeded quota
-          says: costs-money
+          contains: exceeded quota
+          message: costs-money
         - admits: { apiVersion: v1, kind: Service, metadata: { name: free }, spec: { ports: [{ port: 80 }] } }
-          says: free-one-refused
+          message: free-one-refused

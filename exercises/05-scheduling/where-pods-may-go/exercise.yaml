@@ -4,9 +4,9 @@ minutes: 20
 world: { nodes: 3, seed: 11 }
 scene:
   apply: [scene/museum.yaml]
-  holds:
-    - { count: { resource: pods, labels: { app: paintings } }, where: { status.phase: Pending }, least: 2 }
-    - { count: { resource: pods, labels: { app: dinosaur } }, where: { status.phase: Pending }, least: 1 }
+  verify:
+    - { count: { resource: pods, labels: { app: paintings } }, where: { status.phase: Pending }, min: 2 }
+    - { count: { resource: pods, labels: { app: dinosaur } }, where: { status.phase: Pending }, min: 1 }
 tasks:
   paintings:
     mode: eventually
@@ -16,10 +16,10 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: paintings }
           where: { spec.template.spec.nodeSelector.light: dim }
-          says: too-bright
+          message: too-bright
         - object: { resource: deployments.apps, name: paintings }
           where: { status.readyReplicas: 2 }
-          says: still-waiting
+          message: still-waiting
   dinosaur:
     mode: eventually
     within: 60
@@ -28,17 +28,17 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: dinosaur }
           where: { "spec.template.spec.containers[0].resources.requests.cpu": present }
-          says: says-nothing
+          message: says-nothing
         - object: { resource: deployments.apps, name: dinosaur }
           where: { status.readyReplicas: 1 }
-          says: too-large
+          message: too-large
   vault:
     mode: level
     weight: 1
     check:
       object: { resource: nodes, name: node-3 }
       where: { "spec.taints[key=guards].effect": NoSchedule }
-      says: vault-open
+      message: vault-open
   guard:
     mode: eventually
     within: 60
@@ -47,4 +47,4 @@ tasks:
     check:
       object: { resource: pods, name: guard }
       where: { spec.nodeName: node-3, status.phase: Running }
-      says: guard-elsewhere
+      message: guard-elsewhere

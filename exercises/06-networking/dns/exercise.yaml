@@ -4,10 +4,10 @@ minutes: 20
 world: { nodes: 2, seed: 31 }
 scene:
   apply: [scene/places.yaml, scene/village.yaml, scene/post.yaml]
-  holds:
-    - { typed: kubectl logs -n town deploy/postman --tail=1, shows: nobody called baker }
-    - { typed: kubectl logs -n village deploy/crier --tail=1, shows: "what does bread cost?" }
-    - { typed: kubectl exec -n village aunt -- wget -qO- http://baker, shows: Welcome }
+  verify:
+    - { command: kubectl logs -n town deploy/postman --tail=1, contains: nobody called baker }
+    - { command: kubectl logs -n village deploy/crier --tail=1, contains: "what does bread cost?" }
+    - { command: kubectl exec -n village aunt -- wget -qO- http://baker, contains: Welcome }
 tasks:
   postman:
     mode: eventually
@@ -15,31 +15,31 @@ tasks:
     weight: 2
     check:
       all:
-        - { typed: kubectl logs -n town deploy/postman --tail=1, shows: delivered, says: lost-letters }
+        - { command: kubectl logs -n town deploy/postman --tail=1, contains: delivered, message: lost-letters }
         - object: { resource: deployments.apps, namespace: town, name: postman }
           where: { spec.template.spec.hostAliases: absent }
-          says: note-on-the-wall
+          message: note-on-the-wall
         - absent: { resource: deployments.apps, namespace: town, name: postman }
           where: { "spec.template.spec.containers[0].env[name=TO].value": 10.* }
-          says: house-number
+          message: house-number
   crier:
     mode: eventually
     within: 15
     weight: 2
     check:
       all:
-        - { typed: kubectl logs -n village deploy/crier --tail=1, shows: two pennies, says: no-price }
+        - { command: kubectl logs -n village deploy/crier --tail=1, contains: two pennies, message: no-price }
         - object: { resource: deployments.apps, namespace: village, name: crier }
           where: { spec.template.spec.hostAliases: absent }
-          says: note-on-the-wall
+          message: note-on-the-wall
   twins:
     mode: eventually
     within: 15
     weight: 2
     check:
       all:
-        - { typed: kubectl exec -n village aunt -- wget -qO- -T 2 http://twin-0.twins, shows: Welcome, says: which-twin }
-        - { typed: kubectl exec -n village aunt -- wget -qO- -T 2 http://twin-1.twins, shows: Welcome, says: which-twin }
+        - { command: kubectl exec -n village aunt -- wget -qO- -T 2 http://twin-0.twins, contains: Welcome, message: which-twin }
+        - { command: kubectl exec -n village aunt -- wget -qO- -T 2 http://twin-1.twins, contains: Welcome, message: which-twin }
   questions:
     mode: answer
-    check: { oneOf: ["5", five, 五, 五个], says: count-again }
+    check: { oneOf: ["5", five, 五, 五个], message: count-again }

@@ -4,15 +4,15 @@ minutes: 30
 world: { nodes: 4, seed: 28 }
 scene:
   apply: [scene/islands.yaml, scene/storm.yaml]
-  holds:
+  verify:
     - { reach: "ben:80", from: { name: anna } }
 tasks:
   envelope:
     mode: answer
-    check: { equals: { resource: nodes, name: node-2 }, path: "status.addresses[type=InternalIP].address", says: inner }
+    check: { equals: { resource: nodes, name: node-2 }, path: "status.addresses[type=InternalIP].address", message: inner }
   paper:
     mode: answer
-    check: { oneOf: ["1450", 1450 bytes, 1450 字节], says: too-long }
+    check: { oneOf: ["1450", 1450 bytes, 1450 字节], message: too-long }
   carla:
     mode: level
     weight: 2

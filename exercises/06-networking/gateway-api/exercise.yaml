@@ -4,7 +4,7 @@ minutes: 25
 world: { nodes: 2, seed: 33, addOns: [gateway-api, gateway-controller] }
 scene:
   apply: [scene/hall.yaml, scene/stall.yaml]
-  holds:
+  verify:
     - object: { resource: gateways.gateway.networking.k8s.io, namespace: hall, name: door }
       where: { "status.conditions[1].status": "True" }
 tasks:
@@ -13,27 +13,27 @@ tasks:
     weight: 2
     check:
       all:
-        - { visit: "http://bakery.market.example/", shows: bread }
+        - { request: "http://bakery.market.example/", contains: bread }
         - object: { resource: httproutes.gateway.networking.k8s.io, namespace: alley, name: pickpocket }
           where: { "status.parents[0].conditions[0].status": "False" }
-          says: stranger-inside
+          message: stranger-inside
   pay:
     mode: level
     weight: 2
-    check: { visit: "http://bakery.market.example/pay", shows: thank you }
+    check: { request: "http://bakery.market.example/pay", contains: thank you }
   regulars:
     mode: level
     weight: 2
     needs: [let-in]
-    check: { visit: "http://bakery.market.example/", headers: { Taste: new }, shows: walnuts, says: not-for-regulars }
+    check: { request: "http://bakery.market.example/", headers: { Taste: new }, contains: walnuts, message: not-for-regulars }
   half:
     mode: level
     weight: 2
     needs: [let-in]
     check:
-      typed: >-
+      command: >-
         DOOR=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
         NEW=$(for i in $(seq 24); do curl -s -H 'Host: bakery.market.example' http://$DOOR/; done | grep -c walnuts);
         [ $NEW -gt 3 ] && [ $NEW -lt 21 ] && echo half; echo $NEW
-      shows: half
-      says: not-half
+      contains: half
+      message: not-half

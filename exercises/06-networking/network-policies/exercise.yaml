@@ -4,7 +4,7 @@ minutes: 25
 world: { nodes: 2, seed: 34 }
 scene:
   apply: [scene/shop.yaml]
-  holds:
+  verify:
     - { reach: "api:80", from: { labels: { app: web } } }
     - { reach: "db:5432", from: { labels: { app: api } } }
     - { reach: "db.default:5432", from: { namespace: watch, labels: { app: visitor } } }
@@ -14,7 +14,7 @@ tasks:
     check:
       object: { resource: daemonsets.apps, namespace: kube-system, name: kube-network-policies }
       where: { status.numberReady: 2 }
-      says: nobody-enforces
+      message: nobody-enforces
   db:
     mode: level
     weight: 2
@@ -30,8 +30,8 @@ tasks:
     weight: 2
     check:
       all:
-        - { reach: "api:80", from: { name: parrot }, not: true, says: only-one-of-both }
-        - { reach: "api.default:80", from: { namespace: watch, labels: { app: visitor } }, not: true, says: only-one-of-both }
+        - { reach: "api:80", from: { name: parrot }, not: true, message: only-one-of-both }
+        - { reach: "api.default:80", from: { namespace: watch, labels: { app: visitor } }, not: true, message: only-one-of-both }
         - { reach: "api:80", from: { labels: { app: web } } }
         - { reach: "api.default:80", from: { namespace: watch, labels: { app: monitor } } }
   way-out:
@@ -39,7 +39,7 @@ tasks:
     weight: 2
     check:
       all:
-        - { reach: "169.254.169.254:80", from: { labels: { app: api } }, not: true, says: keys-lie-open }
+        - { reach: "169.254.169.254:80", from: { labels: { app: api } }, not: true, message: keys-lie-open }
         - { reach: "web:80", from: { labels: { app: api } }, not: true }
         - { reach: "db:5432", from: { labels: { app: api } } }
         - { reach: "kubernetes:443", from: { labels: { app: api } } }

@@ -6,19 +6,19 @@ scene:
   apply: [scene/house.yaml, scene/butler.yaml]
   onNodes:
     node-1: ip link set $(ip -br link | tail -n 1 | cut -d@ -f1) down
-  holds:
+  verify:
     - { reach: "cook:80", from: { name: maid } }
     - { object: { resource: pods, name: butler }, where: { status.phase: Running } }
 tasks:
   gateway:
     mode: answer
-    check: { oneOf: [10.244.1.1], says: not-next }
+    check: { oneOf: [10.244.1.1], message: not-next }
   butler:
     mode: level
     weight: 2
     check:
       all:
-        - { absent: { resource: pods, name: butler }, where: { spec.hostNetwork: true }, says: in-the-cellar }
+        - { absent: { resource: pods, name: butler }, where: { spec.hostNetwork: true }, message: in-the-cellar }
         - { reach: "butler:80", from: { name: maid } }
         - { reach: "butler:80", from: { name: gardener } }
   postman:
@@ -26,4 +26,4 @@ tasks:
     weight: 2
     check:
       all:
-        - { typed: curl -s -m 1 http://172.18.0.4, shows: Welcome to nginx, says: no-letterbox }
+        - { command: curl -s -m 1 http://172.18.0.4, contains: Welcome to nginx, message: no-letterbox }

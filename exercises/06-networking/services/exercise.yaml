@@ -4,7 +4,7 @@ minutes: 15
 world: { nodes: 3, seed: 4 }
 scene:
   apply: [scene/shop.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: shop }, where: { status.readyReplicas: 2 } }
     - { object: { resource: deployments.apps, name: cart }, where: { status.readyReplicas: 1 } }
 tasks:
@@ -14,14 +14,14 @@ tasks:
     check:
       object: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: shop } }
       where: { "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
-      says: shop-empty
+      message: shop-empty
   cart-answers:
     mode: level
     weight: 2
     check:
       object: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: cart } }
       where: { "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
-      says: cart-port
+      message: cart-port
   till:
     mode: level
     weight: 2
@@ -30,9 +30,9 @@ tasks:
         - { object: { resource: services, name: till }, where: { "spec.ports[0].port": 8080 } }
         - object: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: till } }
           where: { "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
-          says: till-port
+          message: till-port
   its-name:
     mode: answer
     check:
       oneOf: [till.default, till.default.svc, till.default.svc.cluster.local]
-      says: wrong-name
+      message: wrong-name

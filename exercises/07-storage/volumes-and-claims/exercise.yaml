@@ -4,7 +4,7 @@ minutes: 20
 world: { nodes: 1, seed: 36 }
 scene:
   apply: [scene/allotment.yaml]
-  holds:
+  verify:
     - { object: { resource: persistentvolumes, name: corner }, where: { status.phase: Released } }
     - { object: { resource: persistentvolumes, name: rose-bed }, where: { status.phase: Bound } }
     - { object: { resource: persistentvolumeclaims, name: beans }, where: { status.phase: Pending } }
@@ -17,22 +17,22 @@ tasks:
     check:
       object: { resource: persistentvolumeclaims, name: beans }
       where: { status.phase: Bound, spec.volumeName: wide }
-      says: no-plot
+      message: no-plot
   corner:
     mode: eventually
     within: 30
     weight: 2
     check:
       all:
-        - { object: { resource: persistentvolumeclaims, name: newcomer }, where: { spec.volumeName: corner }, says: other-plot }
-        - { object: { resource: persistentvolumes, name: corner }, where: { status.phase: Bound }, says: not-theirs }
+        - { object: { resource: persistentvolumeclaims, name: newcomer }, where: { spec.volumeName: corner }, message: other-plot }
+        - { object: { resource: persistentvolumes, name: corner }, where: { status.phase: Bound }, message: not-theirs }
   sign:
     mode: answer
-    check: { oneOf: [leeks, leek, Leeks, 韭葱], says: not-on-the-sign }
+    check: { oneOf: [leeks, leek, Leeks, 韭葱], message: not-on-the-sign }
   roses:
     mode: level
     weight: 2
     check:
       all:
-        - { absent: { resource: persistentvolumeclaims, name: roses }, says: still-claimed }
-        - { object: { resource: persistentvolumes, name: rose-bed }, where: { status.phase: Released }, says: dug-over }
+        - { absent: { resource: persistentvolumeclaims, name: roses }, message: still-claimed }
+        - { object: { resource: persistentvolumes, name: rose-bed }, where: { status.phase: Released }, message: dug-over }

@@ -4,8 +4,8 @@ minutes: 15
 world: { nodes: 2, seed: 35 }
 scene:
   apply: [scene/hut.yaml]
-  holds:
-    - { typed: kubectl exec deploy/hut -- cat /book/guests, shows: opens the book }
+  verify:
+    - { command: kubectl exec deploy/hut -- cat /book/guests, contains: opens the book }
 tasks:
   guests:
     mode: eventually
@@ -14,18 +14,18 @@ tasks:
     weight: 2
     check:
       all:
-        - { typed: kubectl exec deploy/hut -- cat /book/guests, shows: Anna was here, says: empty-book }
+        - { command: kubectl exec deploy/hut -- cat /book/guests, contains: Anna was here, message: empty-book }
         - object: { resource: deployments.apps, name: hut }
           where: { "spec.template.spec.volumes[0].hostPath": absent, "spec.template.spec.volumes[1].hostPath": absent, "spec.template.spec.volumes[2].hostPath": absent }
-          says: on-the-mountain
+          message: on-the-mountain
   secret:
     mode: level
     weight: 2
-    check: { typed: kubectl exec deploy/hut -- mount, shows: tmpfs on /recipe, says: on-the-disk }
+    check: { command: kubectl exec deploy/hut -- mount, contains: tmpfs on /recipe, message: on-the-disk }
   height:
     mode: level
     weight: 2
-    check: { typed: kubectl exec deploy/hut -- cat /about/labels, shows: 'height="2400m"', says: how-high }
+    check: { command: kubectl exec deploy/hut -- cat /about/labels, contains: 'height="2400m"', message: how-high }
   avalanche:
     mode: answer
-    check: { oneOf: ["no", not, 不在, 没有, 不, 没了], says: lost-with-the-hut }
+    check: { oneOf: ["no", not, 不在, 没有, 不, 没了], message: lost-with-the-hut }

@@ -4,14 +4,14 @@ minutes: 25
 world: { nodes: 2, seed: 42 }
 scene:
   apply: [scene/guard.yaml, scene/toys.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: toys }, where: { status.replicas: absent } }
 tasks:
   toys:
     mode: eventually
     within: 60
     weight: 2
-    check: { object: { resource: deployments.apps, name: toys }, where: { status.readyReplicas: 2 }, says: nobody-comes-in }
+    check: { object: { resource: deployments.apps, name: toys }, where: { status.readyReplicas: 2 }, message: nobody-comes-in }
   versions:
     mode: level
     needs: [toys]
@@ -20,18 +20,18 @@ tasks:
       all:
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:latest" }] } }
           not: true
-          shows: ValidatingAdmissionPolicy
-          says: latest
+          contains: ValidatingAdmissionPolicy
+          message: latest
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }, { name: side, image: busybox }] } }
           not: true
-          shows: ValidatingAdmissionPolicy
-          says: no-version
+          contains: ValidatingAdmissionPolicy
+          message: no-version
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } }
-          says: good-one-refused
+          message: good-one-refused
   house-rules:
     mode: level
     needs: [versions]
     weight: 2
     check:
       admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-system }, spec: { containers: [{ name: main, image: nginx }] } }
-      says: system-too
+      message: system-too

@@ -4,23 +4,23 @@ minutes: 20
 world: { nodes: 1, seed: 38 }
 scene:
   apply: [scene/observatory.yaml]
-  holds:
-    - { typed: kubectl get csr, shows: Pending }
+  verify:
+    - { command: kubectl get csr, contains: Pending }
 tasks:
   stranger:
     mode: level
     check:
       object: { resource: certificatesigningrequests.certificates.k8s.io, name: window-cleaner }
       where: { "status.conditions[type=Denied].status": "True" }
-      says: still-waiting
+      message: still-waiting
   ben:
     mode: answer
-    check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01], says: other-month }
+    check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01], message: other-month }
   dana:
     mode: level
     weight: 3
     check:
       all:
-        - { typed: kubectl --kubeconfig dana.conf auth whoami, shows: "Username    dana", says: who-is-that }
-        - { typed: kubectl --kubeconfig dana.conf get pods, shows: telescope, says: not-in-the-group }
-        - { typed: kubectl --kubeconfig dana.conf auth can-i delete pods, shows: "no", says: too-much }
+        - { command: kubectl --kubeconfig dana.conf auth whoami, contains: "Username    dana", message: who-is-that }
+        - { command: kubectl --kubeconfig dana.conf get pods, contains: telescope, message: not-in-the-group }
+        - { command: kubectl --kubeconfig dana.conf auth can-i delete pods, contains: "no", message: too-much }

@@ -8,25 +8,25 @@ scene:
     control-plane: |
       printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: RequestResponse\n  resources:\n  - resources: [secrets, configmaps]\n' > /etc/kubernetes/pki/audit.yaml
       sed -i 's#^    - --allow-privileged=true#&\n    - --audit-log-path=-\n    - --audit-policy-file=/etc/kubernetes/pki/audit.yaml#' /etc/kubernetes/manifests/kube-apiserver.yaml
-  typed: >-
+  command: >-
     curl -sk -X DELETE -H "Authorization: Bearer $(kubectl create token seagull)"
     https://172.18.0.2:6443/api/v1/namespaces/default/configmaps/tide-table
-  holds:
+  verify:
     - { absent: { resource: configmaps, name: tide-table } }
 tasks:
   who:
     mode: answer
-    check: { oneOf: ["system:serviceaccount:default:seagull", seagull], says: look-closer }
+    check: { oneOf: ["system:serviceaccount:default:seagull", seagull], message: look-closer }
   fresh:
     mode: eventually
     weight: 2
     within: 1
     when: kubectl create secret generic fresh --from-literal=word=neptune
-    check: { typed: sh scene/etcd.sh get /registry/secrets/default/fresh, shows: "k8s:enc:", says: open }
+    check: { command: sh scene/etcd.sh get /registry/secrets/default/fresh, contains: "k8s:enc:", message: open }
   old:
     mode: level
     needs: [fresh]
-    check: { typed: sh scene/etcd.sh get /registry/secrets/default/safe, shows: "k8s:enc:", says: still-open }
+    check: { command: sh scene/etcd.sh get /registry/secrets/default/safe, contains: "k8s:enc:", message: still-open }
   discreet:
     mode: eventually
     weight: 2
@@ -34,5 +34,5 @@ tasks:
     when: kubectl create secret generic fresh --from-literal=word=neptune
     check:
       all:
-        - { typed: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', shows: '"verb":"create"', says: silent }
-        - { typed: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', shows: bmVwdHVuZQ==, not: true, says: chatty }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: '"verb":"create"', message: silent }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: bmVwdHVuZQ==, not: true, message: chatty }

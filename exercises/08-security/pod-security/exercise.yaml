@@ -4,7 +4,7 @@ minutes: 25
 world: { nodes: 2, seed: 41 }
 scene:
   apply: [scene/submarine.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: kitchen }, where: { status.readyReplicas: 1 } }
     - { object: { resource: deployments.apps, name: logbook }, where: { status.readyReplicas: 1 } }
     - { object: { resource: deployments.apps, name: periscope }, where: { status.readyReplicas: 1 } }
@@ -17,7 +17,7 @@ tasks:
     check:
       object: { resource: deployments.apps, name: periscope }
       where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
-      says: does-not-surface
+      message: does-not-surface
   logbook:
     mode: eventually
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment logbook
@@ -27,10 +27,10 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: logbook }
           where: { "spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem": true }
-          says: writes-on-the-walls
+          message: writes-on-the-walls
         - object: { resource: deployments.apps, name: logbook }
           where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
-          says: does-not-surface
+          message: does-not-surface
   kitchen:
     mode: eventually
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment kitchen
@@ -39,10 +39,10 @@ tasks:
     check:
       object: { resource: deployments.apps, name: kitchen }
       where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
-      says: does-not-surface
+      message: does-not-surface
   hatch:
     mode: level
     check:
       object: { resource: namespaces, name: default }
       where: { 'metadata.labels["pod-security.kubernetes.io/enforce"]': restricted }
-      says: hatch-open
+      message: hatch-open

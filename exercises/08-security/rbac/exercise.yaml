@@ -4,20 +4,20 @@ minutes: 20
 world: { nodes: 1, seed: 39 }
 scene:
   apply: [scene/school.yaml]
-  holds:
+  verify:
     - { can: get secrets, as: "system:serviceaccount:default:bell" }
     - { can: list pods, as: mia, not: true }
 tasks:
   who-reads:
     mode: answer
-    check: { oneOf: [bell, "system:serviceaccount:default:bell", "default/bell"], says: not-this-one }
+    check: { oneOf: [bell, "system:serviceaccount:default:bell", "default/bell"], message: not-this-one }
   bell:
     mode: level
     weight: 2
     check:
       all:
-        - { can: get secrets, as: "system:serviceaccount:default:bell", not: true, says: still-reads }
-        - { can: get configmaps, as: "system:serviceaccount:default:bell", says: deaf }
+        - { can: get secrets, as: "system:serviceaccount:default:bell", not: true, message: still-reads }
+        - { can: get configmaps, as: "system:serviceaccount:default:bell", message: deaf }
   mia:
     mode: level
     weight: 2
@@ -25,8 +25,8 @@ tasks:
       all:
         - { can: list pods, as: mia }
         - { can: get pods/log, as: mia }
-        - { can: delete pods, as: mia, not: true, says: too-much }
-        - { can: get secrets, as: mia, not: true, says: too-much }
+        - { can: delete pods, as: mia, not: true, message: too-much }
+        - { can: get secrets, as: mia, not: true, message: too-much }
   caretaker:
     mode: level
     weight: 2
@@ -34,4 +34,4 @@ tasks:
       all:
         - { can: update deployments.apps/scale, as: otto }
         - { can: get deployments.apps, as: otto }
-        - { can: update deployments.apps, as: otto, not: true, says: more-than-scale }
+        - { can: update deployments.apps, as: otto, not: true, message: more-than-scale }

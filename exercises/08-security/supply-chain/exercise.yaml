@@ -11,16 +11,16 @@ scene:
     node-1: |
       printf "\n[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runsc]\n  runtime_type = 'io.containerd.runsc.v1'\n" >> /etc/containerd/config.toml
       systemctl restart containerd
-  typed: >-
+  command: >-
     kubectl exec deploy/workshop -- date;
     touch none; kubectl --kubeconfig none -s https://172.18.0.2:6443 --insecure-skip-tls-verify --token=$(kubectl create token cleaner)
     exec deploy/tickets -- sh -c 'echo Tuesday, 2 am, the blue diamond > /tmp/plan'
-  holds:
-    - { count: { resource: pods, labels: { app: tickets } }, least: 2, most: 2 }
+  verify:
+    - { count: { resource: pods, labels: { app: tickets } }, min: 2, max: 2 }
 tasks:
   guide:
     mode: answer
-    check: { oneOf: [lyrebird, lyrebird.spdx.json, scene/lyrebird.spdx.json], says: harmless }
+    check: { oneOf: [lyrebird, lyrebird.spdx.json, scene/lyrebird.spdx.json], message: harmless }
   sealed:
     mode: level
     weight: 2
@@ -28,32 +28,32 @@ tasks:
       all:
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
           not: true
-          shows: ValidatingAdmissionPolicy
-          says: unsealed
+          contains: ValidatingAdmissionPolicy
+          message: unsealed
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { initContainers: [{ name: first, image: "busybox:1.36" }], containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
           not: true
-          shows: ValidatingAdmissionPolicy
-          says: side-door
+          contains: ValidatingAdmissionPolicy
+          message: side-door
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
-          says: good-one-refused
+          message: good-one-refused
   intruder:
     mode: level
     weight: 3
     check:
       all:
-        - typed: 'for p in $(kubectl get pods -o name); do kubectl exec $p -- cat /tmp/plan; done'
-          shows: diamond
-          says: evidence-gone
-        - typed: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/plan && wget -qO- -T 1 http://$TICKETS_SERVICE_HOST'; done"
-          shows: One ticket
+        - command: 'for p in $(kubectl get pods -o name); do kubectl exec $p -- cat /tmp/plan; done'
+          contains: diamond
+          message: evidence-gone
+        - command: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/plan && wget -qO- -T 1 http://$TICKETS_SERVICE_HOST'; done"
+          contains: One ticket
           not: true
-          says: still-talks
-        - typed: "kubectl exec deploy/workshop -- sh -c 'for i in 1 2 3 4 5 6 7 8; do wget -qO- -T 1 http://tickets || echo nobody; done'"
-          shows: nobody
+          message: still-talks
+        - command: "kubectl exec deploy/workshop -- sh -c 'for i in 1 2 3 4 5 6 7 8; do wget -qO- -T 1 http://tickets || echo nobody; done'"
+          contains: nobody
           not: true
-          says: some-wait
+          message: some-wait
   workshop:
     mode: eventually
     within: 20
     weight: 2
-    check: { typed: kubectl exec deploy/workshop -- dmesg, shows: gVisor, says: same-kernel }
+    check: { command: kubectl exec deploy/workshop -- dmesg, contains: gVisor, message: same-kernel }

@@ -4,13 +4,13 @@ minutes: 20
 world: { nodes: 3, seed: 48, cloud: true }
 scene:
   apply: [scene/manager.yaml, scene/fair.yaml]
-  holds:
+  verify:
     - count: { resource: nodes, labels: { kubernetes.io/os: linux } }
       where: { "spec.taints[0].key": "*/uninitialized" }
-      least: 3
+      min: 3
     - count: { resource: pods, namespace: kube-system, labels: { app: cloud-controller-manager } }
       where: { status.phase: Pending }
-      least: 1
+      min: 1
     - object: { resource: services, namespace: fair, name: carousel }
       where: { status.loadBalancer.ingress: absent }
 tasks:
@@ -18,19 +18,19 @@ tasks:
     mode: level
     check:
       all:
-        - { absent: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.providerID: absent }, says: stranger }
-        - { object: { resource: deployments.apps, namespace: fair, name: carousel }, where: { status.readyReplicas: 2 }, says: stands-still }
+        - { absent: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.providerID: absent }, message: stranger }
+        - { object: { resource: deployments.apps, namespace: fair, name: carousel }, where: { status.readyReplicas: 2 }, message: stands-still }
   entrance:
     mode: level
     weight: 2
     needs: [greeted]
     check:
-      typed: curl -s --max-time 2 http://$(kubectl get service carousel -n fair -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-      shows: round and round
-      says: no-entrance
+      command: curl -s --max-time 2 http://$(kubectl get service carousel -n fair -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
+      contains: round and round
+      message: no-entrance
   thrift:
     mode: level
     check:
       all:
-        - { typed: cloud | grep -c 'node-3 .*medium', shows: "0", says: still-paid }
-        - { absent: { resource: nodes, name: node-3 }, says: ghost }
+        - { command: cloud | grep -c 'node-3 .*medium', contains: "0", message: still-paid }
+        - { absent: { resource: nodes, name: node-3 }, message: ghost }

@@ -4,7 +4,7 @@ minutes: 25
 world: { nodes: 1, seed: 45 }
 scene:
   apply: [scene/parcels.yaml, scene/for-anna.yaml]
-  holds:
+  verify:
     - { object: { resource: customresourcedefinitions.apiextensions.k8s.io, name: parcels.post.example.com } }
     - { object: { resource: parcels.post.example.com, name: for-anna } }
 tasks:
@@ -15,10 +15,10 @@ tasks:
       all:
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { grams: 500 } }
           not: true
-          shows: spec.to
-          says: to-nobody
+          contains: spec.to
+          message: to-nobody
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500 } }
-          says: good-one-refused
+          message: good-one-refused
   weight:
     mode: level
     weight: 2
@@ -26,18 +26,18 @@ tasks:
       all:
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: a lot } }
           not: true
-          shows: spec.grams
-          says: in-words
+          contains: spec.grams
+          message: in-words
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 0 } }
           not: true
-          shows: spec.grams
-          says: weightless
+          contains: spec.grams
+          message: weightless
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20001 } }
           not: true
-          shows: spec.grams
-          says: too-heavy
+          contains: spec.grams
+          message: too-heavy
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20000 } }
-          says: good-one-refused
+          message: good-one-refused
   express:
     mode: level
     needs: [weight]
@@ -46,12 +46,12 @@ tasks:
       all:
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2001, express: true } }
           not: true
-          shows: express
-          says: slow-express
+          contains: express
+          message: slow-express
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2000, express: true } }
-          says: good-one-refused
+          message: good-one-refused
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000 } }
-          says: good-one-refused
+          message: good-one-refused
   columns:
     mode: level
-    check: { typed: kubectl get parcels, shows: Anna, says: no-column }
+    check: { command: kubectl get parcels, contains: Anna, message: no-column }

@@ -9,23 +9,23 @@ scene:
     node-2: |
       sed -i 's,containerd/containerd.sock,dockershim.sock,' /var/lib/kubelet/config.yaml
       systemctl restart kubelet
-  holds:
+  verify:
     - { object: { resource: nodes, name: node-1 }, where: { "status.conditions[type=Ready].status": "True" } }
     - { object: { resource: nodes, name: node-2 }, where: { "status.conditions[type=Ready].status": Unknown } }
     - { object: { resource: csinodes.storage.k8s.io, name: node-3 }, where: { "spec.drivers[0].name": absent } }
 tasks:
   order:
     mode: answer
-    check: { oneOf: [csi cri cni, "csi, cri, cni", csi-cri-cni], says: other-way-round }
+    check: { oneOf: [csi cri cni, "csi, cri, cni", csi-cri-cni], message: other-way-round }
   house-1:
     mode: level
-    check: { object: { resource: pods, name: house-1 }, where: { status.phase: Running, spec.hostNetwork: absent }, says: unfinished }
+    check: { object: { resource: pods, name: house-1 }, where: { status.phase: Running, spec.hostNetwork: absent }, message: unfinished }
   house-2:
     mode: level
-    check: { object: { resource: pods, name: house-2 }, where: { status.phase: Running, spec.nodeName: node-2 }, says: unfinished }
+    check: { object: { resource: pods, name: house-2 }, where: { status.phase: Running, spec.nodeName: node-2 }, message: unfinished }
   house-3:
     mode: level
     check:
       all:
-        - { object: { resource: pods, name: house-3 }, where: { status.phase: Running, spec.nodeName: node-3 }, says: unfinished }
-        - { typed: kubectl exec house-3 -- mount, shows: /water, says: no-water }
+        - { object: { resource: pods, name: house-3 }, where: { status.phase: Running, spec.nodeName: node-3 }, message: unfinished }
+        - { command: kubectl exec house-3 -- mount, contains: /water, message: no-water }

@@ -3,8 +3,8 @@ level: build
 minutes: 40
 world: { nodes: 2, seed: 46 }
 scene:
-  holds:
-    - { typed: ls scene/laws, shows: "closes.yaml\nopens.yaml\ntells.yaml" }
+  verify:
+    - { command: ls scene/laws, contains: "closes.yaml\nopens.yaml\ntells.yaml" }
 tasks:
   opens:
     mode: level

@@ -14,27 +14,27 @@ scene:
       $etcdctl snapshot save /var/lib/etcd/sunday.db
       $etcdctl put /thermometer/2025 "$(seq 22000)"
       for hour in $(seq 16); do $etcdctl put /thermometer/today/$hour "$(seq 1300)"; done
-  typed: kubectl delete configmap catalogue
-  holds:
-    - { typed: kubectl create configmap try, shows: database space exceeded }
+  command: kubectl delete configmap catalogue
+  verify:
+    - { command: kubectl create configmap try, contains: database space exceeded }
     - { absent: { resource: configmaps, name: catalogue } }
 tasks:
   culprit:
     mode: answer
-    check: { oneOf: [thermometer, /thermometer, /thermometer/], says: belongs-there }
+    check: { oneOf: [thermometer, /thermometer, /thermometer/], message: belongs-there }
   room:
     mode: level
     weight: 2
-    check: { typed: kubectl create configmap try, shows: created, says: still-full }
+    check: { command: kubectl create configmap try, contains: created, message: still-full }
   copy:
     mode: level
-    check: { typed: ssh control-plane 'test -s /var/lib/etcd/tonight.db && echo kept', shows: kept, says: no-copy }
+    check: { command: ssh control-plane 'test -s /var/lib/etcd/tonight.db && echo kept', contains: kept, message: no-copy }
   dodo:
     mode: level
     weight: 2
     check:
       all:
-        - { object: { resource: configmaps, name: catalogue }, says: still-gone }
+        - { object: { resource: configmaps, name: catalogue }, message: still-gone }
         - object: { resource: configmaps, name: catalogue }
           where: { metadata.creationTimestamp: "2026-01-05T09:0*" }
-          says: another-one
+          message: another-one

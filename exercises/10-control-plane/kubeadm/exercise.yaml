@@ -13,15 +13,15 @@ tasks:
       all:
         - object: { resource: nodes, name: cp-1 }
           where: { "status.conditions[type=Ready].status": "True" }
-          says: not-ready
-        - { typed: ssh cp-1 cat /proc/sys/net/ipv4/ip_forward, shows: "1", says: ignored }
+          message: not-ready
+        - { command: ssh cp-1 cat /proc/sys/net/ipv4/ip_forward, contains: "1", message: ignored }
   joined:
     mode: level
     weight: 2
     check:
       object: { resource: nodes, name: node-1 }
       where: { "status.conditions[type=Ready].status": "True" }
-      says: not-ready
+      message: not-ready
   until:
     mode: answer
-    check: { oneOf: ["2027"], says: look-again }
+    check: { oneOf: ["2027"], message: look-again }

@@ -5,19 +5,19 @@ world: { nodes: 2, controlPlanes: 1, seed: 49 }
 tasks:
   cleaners:
     mode: edge
-    check: { object: { resource: pods, name: cleaner-1 }, where: { status.phase: Succeeded }, says: nobody-came }
+    check: { object: { resource: pods, name: cleaner-1 }, where: { status.phase: Succeeded }, message: nobody-came }
   first:
     mode: answer
     needs: [cleaners]
-    check: { oneOf: [kube-controller-manager, controller-manager, controller manager, the controller manager, 控制器管理器], says: not-its-turn }
+    check: { oneOf: [kube-controller-manager, controller-manager, controller manager, the controller manager, 控制器管理器], message: not-its-turn }
   second:
     mode: answer
     needs: [first]
-    check: { oneOf: [kube-scheduler, scheduler, the scheduler, 调度器], says: not-its-turn }
+    check: { oneOf: [kube-scheduler, scheduler, the scheduler, 调度器], message: not-its-turn }
   third:
     mode: answer
     needs: [second]
-    check: { oneOf: [kubelet, the kubelet, kubelet node-2, kubelet on node-2, the kubelet of node-2, node-2 的 kubelet], says: not-its-turn }
+    check: { oneOf: [kubelet, the kubelet, kubelet node-2, kubelet on node-2, the kubelet of node-2, node-2 的 kubelet], message: not-its-turn }
   curtain:
     mode: eventually
     within: 60
@@ -27,8 +27,8 @@ tasks:
         - { object: { resource: deployments.apps, name: play } }
         - object: { resource: deployments.apps, name: play }
           where: { spec.template.spec.nodeName: absent }
-          says: by-hand
+          message: by-hand
         - object: { resource: deployments.apps, name: play }
           where: { 'spec.template.spec.nodeSelector["kubernetes.io/hostname"]': node-2 }
-          says: other-stage
-        - { object: { resource: deployments.apps, name: play }, where: { status.readyReplicas: 2 }, says: still-down }
+          message: other-stage
+        - { object: { resource: deployments.apps, name: play }, where: { status.readyReplicas: 2 }, message: still-down }

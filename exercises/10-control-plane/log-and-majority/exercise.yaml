@@ -3,26 +3,26 @@ level: explain
 minutes: 30
 world: { controlPlanes: 3, nodes: 1, seed: 50 }
 scene:
-  holds:
-    - { count: { resource: members.etcd, labels: { role: leader } }, least: 1, most: 1 }
+  verify:
+    - { count: { resource: members.etcd, labels: { role: leader } }, min: 1, max: 1 }
 tasks:
   undone:
     mode: level
     weight: 2
     check:
-      typed: kubectl logs -n kube-system -l component=etcd --tail=-1 | grep conflict
-      shows: found conflict at index
-      says: nothing-undone
+      command: kubectl logs -n kube-system -l component=etcd --tail=-1 | grep conflict
+      contains: found conflict at index
+      message: nothing-undone
   green:
     mode: level
     check:
       count: { resource: members.etcd, labels: {} }
       where: { status.keys.bridge: green }
-      least: 3
-      says: not-agreed
+      min: 3
+      message: not-agreed
   safe:
     mode: answer
-    check: { oneOf: ["6"], says: may-be-lost }
+    check: { oneOf: ["6"], message: may-be-lost }
   alone:
     mode: answer
-    check: { oneOf: ["--consistency=s", "consistency=s", "--consistency s", "--consistency"], says: would-wait }
+    check: { oneOf: ["--consistency=s", "consistency=s", "--consistency s", "--consistency"], message: would-wait }

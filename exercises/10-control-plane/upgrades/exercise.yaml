@@ -4,33 +4,33 @@ minutes: 25
 world: { controlPlanes: 1, nodes: 2, version: v1.35.7, seed: 55 }
 scene:
   apply: [scene/lighthouse.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: 2 } }
 tasks:
   server:
     mode: level
     weight: 2
-    check: { typed: kubectl version, shows: "Server Version: v1.36.3", says: old-server }
+    check: { command: kubectl version, contains: "Server Version: v1.36.3", message: old-server }
   kubelets:
     mode: level
     needs: [server]
     weight: 2
     check:
       all:
-        - { object: { resource: nodes, name: control-plane }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, says: old-kubelet }
-        - { object: { resource: nodes, name: node-1 }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, says: old-kubelet }
-        - { object: { resource: nodes, name: node-2 }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, says: old-kubelet }
+        - { object: { resource: nodes, name: control-plane }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, message: old-kubelet }
+        - { object: { resource: nodes, name: node-1 }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, message: old-kubelet }
+        - { object: { resource: nodes, name: node-2 }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, message: old-kubelet }
   order:
     mode: always
     needs: [server]
-    check: { skew: kubelets, says: too-new }
+    check: { skew: kubelets, message: too-new }
   light:
     mode: always
     needs: [kubelets]
-    check: { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: ">=1" }, says: dark }
+    check: { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: ">=1" }, message: dark }
   open:
     mode: eventually
     needs: [kubelets]
     within: 20
     when: kubectl scale deployment lamp --replicas=6
-    check: { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: 6 }, says: closed }
+    check: { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: 6 }, message: closed }

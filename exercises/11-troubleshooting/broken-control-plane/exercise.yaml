@@ -10,27 +10,27 @@ scene:
       sed -i 's#image: \(.*\):v1.36.3#image: \1:v1.36.30#' kube-controller-manager.yaml
       sed -i 's#kubeconfig=/etc/kubernetes/scheduler.conf#kubeconfig=/etc/kubernetes/schedular.conf#' kube-scheduler.yaml
       sed -i 's#--cert-file=/etc/kubernetes/pki/etcd/server.crt#--cert-file=/etc/kubernetes/pki/etcd/serve.crt#' etcd.yaml
-  holds:
-    - { typed: kubectl get nodes, shows: refused }
+  verify:
+    - { command: kubectl get nodes, contains: refused }
 tasks:
   silence:
     mode: answer
     check:
       oneOf: [/etc/kubernetes/pki/etcd/serve.crt, serve.crt]
-      says: somebody-else
+      message: somebody-else
   memory:
     mode: level
     weight: 2
-    check: { typed: kubectl get --raw /readyz, shows: ok, says: no-answer }
+    check: { command: kubectl get --raw /readyz, contains: ok, message: no-answer }
   scheduler:
     mode: eventually
     needs: [memory]
     within: 30
     when: kubectl run buoy --image=nginx:1.27
-    check: { object: { resource: pods, name: buoy }, where: { spec.nodeName: present }, says: nobody-places }
+    check: { object: { resource: pods, name: buoy }, where: { spec.nodeName: present }, message: nobody-places }
   manager:
     mode: eventually
     needs: [memory]
     within: 30
     when: kubectl create deployment pier --image=nginx:1.27
-    check: { object: { resource: deployments.apps, name: pier }, where: { status.replicas: 1 }, says: nobody-makes }
+    check: { object: { resource: deployments.apps, name: pier }, where: { status.replicas: 1 }, message: nobody-makes }

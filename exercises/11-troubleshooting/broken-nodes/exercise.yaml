@@ -10,7 +10,7 @@ scene:
       sed -i 's/^clusterDNS:/clusterDNS: 10.96.0.10/; /^- 10.96/d' /var/lib/kubelet/config.yaml
       systemctl restart kubelet
     node-4: mv /etc/cni/net.d/10-flannel.conflist /root
-  holds:
+  verify:
     - { object: { resource: nodes, name: node-2 }, where: { "status.conditions[type=Ready].status": Unknown } }
     - { object: { resource: nodes, name: node-3 }, where: { "status.conditions[type=Ready].status": Unknown } }
     - { object: { resource: nodes, name: node-4 }, where: { "status.conditions[type=Ready].status": "False" } }
@@ -21,23 +21,23 @@ tasks:
       all:
         - object: { resource: nodes, name: node-2 }
           where: { "status.conditions[type=Ready].status": "True" }
-          says: still-not-ready
-        - { typed: ssh node-2 systemctl is-enabled kubelet, shows: enabled, says: until-tonight }
+          message: still-not-ready
+        - { command: ssh node-2 systemctl is-enabled kubelet, contains: enabled, message: until-tonight }
   complaint:
     mode: answer
-    check: { oneOf: [clusterDNS, "clusterDNS:"], says: read-again }
+    check: { oneOf: [clusterDNS, "clusterDNS:"], message: read-again }
   misread:
     mode: level
     check:
       object: { resource: nodes, name: node-3 }
       where: { "status.conditions[type=Ready].status": "True" }
-      says: still-not-ready
+      message: still-not-ready
   unplugged:
     mode: level
     check:
       object: { resource: nodes, name: node-4 }
       where: { "status.conditions[type=Ready].status": "True" }
-      says: still-not-ready
+      message: still-not-ready
   same-nodes:
     mode: level
     needs: [asleep, misread, unplugged]
@@ -45,10 +45,10 @@ tasks:
       all:
         - object: { resource: nodes, name: node-2 }
           where: { metadata.creationTimestamp: "2026-01-05T09:00:0*" }
-          says: another-node
+          message: another-node
         - object: { resource: nodes, name: node-3 }
           where: { metadata.creationTimestamp: "2026-01-05T09:00:0*" }
-          says: another-node
+          message: another-node
         - object: { resource: nodes, name: node-4 }
           where: { metadata.creationTimestamp: "2026-01-05T09:00:0*" }
-          says: another-node
+          message: another-node

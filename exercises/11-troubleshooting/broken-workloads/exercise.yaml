@@ -4,7 +4,7 @@ minutes: 25
 world: { nodes: 2, seed: 56 }
 scene:
   apply: [scene/orchestra.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, name: conductor }, where: { status.readyReplicas: 1 } }
     - { absent: { resource: pods, labels: { app: flute } } }
     - { object: { resource: pods, labels: { app: horn } }, where: { status.phase: Pending } }
@@ -13,40 +13,40 @@ tasks:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: flute }, where: { spec.template.spec.serviceAccountName: flutist }, says: nobody-special }
-        - { object: { resource: deployments.apps, name: flute }, where: { status.readyReplicas: 1 }, says: silent }
+        - { object: { resource: deployments.apps, name: flute }, where: { spec.template.spec.serviceAccountName: flutist }, message: nobody-special }
+        - { object: { resource: deployments.apps, name: flute }, where: { status.readyReplicas: 1 }, message: silent }
   horn:
     mode: level
-    check: { object: { resource: deployments.apps, name: horn }, where: { status.readyReplicas: 1 }, says: silent }
+    check: { object: { resource: deployments.apps, name: horn }, where: { status.readyReplicas: 1 }, message: silent }
   harp:
     mode: level
-    check: { object: { resource: deployments.apps, name: harp }, where: { status.readyReplicas: 1 }, says: silent }
+    check: { object: { resource: deployments.apps, name: harp }, where: { status.readyReplicas: 1 }, message: silent }
   drum:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: drum }, where: { "spec.template.spec.initContainers[0].name": look-up }, says: blind }
-        - { object: { resource: deployments.apps, name: drum }, where: { status.readyReplicas: 1 }, says: silent }
+        - { object: { resource: deployments.apps, name: drum }, where: { "spec.template.spec.initContainers[0].name": look-up }, message: blind }
+        - { object: { resource: deployments.apps, name: drum }, where: { status.readyReplicas: 1 }, message: silent }
   viola:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: viola }, where: { "spec.template.spec.containers[name=tuner].name": tuner }, says: untuned }
-        - { object: { resource: deployments.apps, name: viola }, where: { status.readyReplicas: 1, status.replicas: 1 }, says: silent }
+        - { object: { resource: deployments.apps, name: viola }, where: { "spec.template.spec.containers[name=tuner].name": tuner }, message: untuned }
+        - { object: { resource: deployments.apps, name: viola }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: silent }
   cello:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe": present }, says: nobody-asks }
-        - { object: { resource: deployments.apps, name: cello }, where: { status.readyReplicas: 1, status.replicas: 1 }, says: silent }
+        - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe": present }, message: nobody-asks }
+        - { object: { resource: deployments.apps, name: cello }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: silent }
   same-players:
     mode: level
     needs: [flute, horn, harp, drum, viola, cello]
     check:
       all:
-        - { object: { resource: deployments.apps, name: flute }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, says: another-one }
-        - { object: { resource: deployments.apps, name: horn }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, says: another-one }
-        - { object: { resource: deployments.apps, name: harp }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, says: another-one }
-        - { object: { resource: deployments.apps, name: drum }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, says: another-one }
-        - { object: { resource: deployments.apps, name: viola }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, says: another-one }
-        - { object: { resource: deployments.apps, name: cello }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, says: another-one }
+        - { object: { resource: deployments.apps, name: flute }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
+        - { object: { resource: deployments.apps, name: horn }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
+        - { object: { resource: deployments.apps, name: harp }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
+        - { object: { resource: deployments.apps, name: drum }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
+        - { object: { resource: deployments.apps, name: viola }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
+        - { object: { resource: deployments.apps, name: cello }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }

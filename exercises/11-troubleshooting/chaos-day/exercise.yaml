@@ -5,40 +5,40 @@ world: { nodes: 4, seed: 66 }
 scene:
   apply: [scene/shop.yaml]
   # People come in through node-1, and nothing else happens there.
-  typed: kubectl taint node node-1 porter=only:NoSchedule; kubectl rollout restart deployment umbrellas; kubectl rollout status deployment umbrellas; sleep 30
-  visitors: { page: "http://172.18.0.3:30080", minutes: 45, everySeconds: 3 }
-  troubles:
+  command: kubectl taint node node-1 porter=only:NoSchedule; kubectl rollout restart deployment umbrellas; kubectl rollout status deployment umbrellas; sleep 30
+  traffic: { url: "http://172.18.0.3:30080", minutes: 45, everySeconds: 3 }
+  incidents:
     # Machines get new fans.
-    - { at: 300, typed: "kubectl drain node-2 node-3 --ignore-daemonsets --delete-emptydir-data --force; sleep 60; kubectl uncordon node-2 node-3" }
+    - { at: 300, command: "kubectl drain node-2 node-3 --ignore-daemonsets --delete-emptydir-data --force; sleep 60; kubectl uncordon node-2 node-3" }
     # A shop assistant drops the price list.
-    - { at: 540, typed: "kubectl exec deploy/umbrellas -- rm /umbrellas/index.html" }
+    - { at: 540, command: "kubectl exec deploy/umbrellas -- rm /umbrellas/index.html" }
     # A release that does not exist, which is noticed by and by.
-    - { at: 780, typed: "kubectl set image deployment umbrellas shop=busybox:1.36-rain; sleep 400; kubectl set image deployment umbrellas shop=busybox:1.36" }
+    - { at: 780, command: "kubectl set image deployment umbrellas shop=busybox:1.36-rain; sleep 400; kubectl set image deployment umbrellas shop=busybox:1.36" }
     # Lightning.
-    - { at: 1080, fault: NodeCrash, hits: node-4, lasts: 180 }
+    - { at: 1080, fault: NodeCrash, target: node-4, duration: 180 }
     # Somebody saves money.
-    - { at: 1380, typed: kubectl scale deployment umbrellas --replicas=1 }
+    - { at: 1380, command: kubectl scale deployment umbrellas --replicas=1 }
     # Nobody makes what is missing.
-    - { at: 1620, fault: ControllerCrash, hits: replicaset-controller, lasts: 60 }
+    - { at: 1620, fault: ControllerCrash, target: replicaset-controller, duration: 60 }
     # A release that starts, and sells nothing.
-    - { at: 1860, typed: "kubectl set env deployment umbrellas SHELF=parasols" }
+    - { at: 1860, command: "kubectl set env deployment umbrellas SHELF=parasols" }
     # The neighbours play a game.
-    - { at: 2130, typed: "kubectl create deployment game --image=nginx:1.27 --replicas=24; kubectl set resources deployment game --requests=cpu=500m" }
+    - { at: 2130, command: "kubectl create deployment game --image=nginx:1.27 --replicas=24; kubectl set resources deployment game --requests=cpu=500m" }
     # Somebody is late for dinner.
-    - { at: 2340, typed: "kubectl drain node-3 node-4 --ignore-daemonsets --delete-emptydir-data --force" }
+    - { at: 2340, command: "kubectl drain node-3 node-4 --ignore-daemonsets --delete-emptydir-data --force" }
 tasks:
-  most:
+  max:
     mode: level
-    check: { served: 80 }
+    check: { availability: 80 }
   nearly-all:
     mode: level
     weight: 2
     check:
       all:
-        - { count: { resource: pods, labels: { app: umbrellas } }, where: { spec.nodeName: node-1 }, most: 0, says: porters-room }
-        - { served: 95 }
+        - { count: { resource: pods, labels: { app: umbrellas } }, where: { spec.nodeName: node-1 }, max: 0, message: porters-room }
+        - { availability: 95 }
   all:
     mode: level
     weight: 3
     needs: [nearly-all]
-    check: { served: 98 }
+    check: { availability: 98 }

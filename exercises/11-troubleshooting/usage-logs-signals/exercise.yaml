@@ -4,25 +4,25 @@ minutes: 20
 world: { nodes: 2, seed: 60 }
 scene:
   apply: [scene/floors.yaml, scene/house.yaml]
-  holds:
-    - { typed: kubectl logs -n cellar boiler, shows: all is well }
+  verify:
+    - { command: kubectl logs -n cellar boiler, contains: all is well }
     - { object: { resource: pods, namespace: first-floor, name: grand-piano }, where: { status.phase: Pending } }
 tasks:
   measured:
     mode: level
-    check: { typed: kubectl top nodes, shows: node-1, says: nobody-measures }
+    check: { command: kubectl top nodes, contains: node-1, message: nobody-measures }
   loud:
     mode: answer
-    check: { oneOf: [inventor, attic/inventor, the inventor], says: not-them }
+    check: { oneOf: [inventor, attic/inventor, the inventor], message: not-them }
   heavy:
     mode: answer
-    check: { oneOf: [collector, attic/collector, the collector], says: not-them }
+    check: { oneOf: [collector, attic/collector, the collector], message: not-them }
   boiler:
     mode: level
-    check: { typed: cat boiler.txt, shows: valve 7, says: too-late }
+    check: { command: cat boiler.txt, contains: valve 7, message: too-late }
   key:
     mode: answer
-    check: { oneOf: [blue pot, the blue pot, under the blue pot, the key is under the blue pot, 蓝色的花盆, 蓝色花盆下面], says: no-key }
+    check: { oneOf: [blue pot, the blue pot, under the blue pot, the key is under the blue pot, 蓝色的花盆, 蓝色花盆下面], message: no-key }
   homeless:
     mode: answer
-    check: { oneOf: [grand-piano, first-floor/grand-piano, the grand piano, grand piano], says: not-them }
+    check: { oneOf: [grand-piano, first-floor/grand-piano, the grand piano, grand piano], message: not-them }

@@ -3,8 +3,8 @@ level: explain
 minutes: 30
 world: { nodes: 2, seed: 62 }
 scene:
-  holds:
-    - { typed: ls scene/banks, shows: "eager.yaml\ntidy.yaml" }
+  verify:
+    - { command: ls scene/banks, contains: "eager.yaml\ntidy.yaml" }
 tasks:
   twice:
     mode: level

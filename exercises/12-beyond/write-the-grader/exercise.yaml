@@ -3,8 +3,8 @@ level: build
 minutes: 25
 world: { nodes: 1, seed: 61 }
 scene:
-  holds:
-    - { typed: ls scene, shows: "few\ngood\nsilent\nstuck" }
+  verify:
+    - { command: ls scene, contains: "few\ngood\nsilent\nstuck" }
 tasks:
   silence:
     mode: level

@@ -5,8 +5,8 @@ minutes: 8
 world: { controlPlanes: 1, nodes: 1 }
 scene:
   onNodes: { node-1: kubeadm reset --force }
-  typed: kubectl delete node node-1
-  holds:
+  command: kubectl delete node node-1
+  verify:
     - { absent: { resource: nodes, name: node-1 } }
 tasks:
   joined:
@@ -14,14 +14,14 @@ tasks:
     check:
       object: { resource: nodes, name: node-1 }
       where: { "status.conditions[type=Ready].status": "True" }
-      says: not-ready
+      message: not-ready
   rack:
     needs: [joined]
-    check: { object: { resource: nodes, name: node-1 }, where: { metadata.labels.rack: north }, says: which-rack }
+    check: { object: { resource: nodes, name: node-1 }, where: { metadata.labels.rack: north }, message: which-rack }
   watchman:
     needs: [joined]
     weight: 2
     check:
       object: { resource: pods, name: watchman-node-1 }
       where: { 'metadata.annotations["kubernetes.io/config.source"]': file, status.phase: Running }
-      says: no-watchman
+      message: no-watchman

@@ -8,15 +8,15 @@ tasks:
     weight: 2
     check:
       all:
-        - { typed: helm status bells -n tower, shows: "STATUS: deployed", says: no-release }
+        - { command: helm status bells -n tower, contains: "STATUS: deployed", message: no-release }
         - object: { resource: deployments.apps, namespace: tower, name: bells }
           where: { status.readyReplicas: 2 }
-          says: not-two
+          message: not-two
   noon:
     needs: [release]
-    check: { typed: helm get values bells -n tower, shows: "noon: 12", says: not-at-noon }
+    check: { command: helm get values bells -n tower, contains: "noon: 12", message: not-at-noon }
   drawing:
     check:
       all:
-        - { typed: cat storm.yaml, shows: "replicas: 5", says: no-drawing }
-        - { absent: { resource: deployments.apps, name: storm }, says: hung-already }
+        - { command: cat storm.yaml, contains: "replicas: 5", message: no-drawing }
+        - { absent: { resource: deployments.apps, name: storm }, message: hung-already }

@@ -5,8 +5,8 @@ minutes: 6
 world: { nodes: 2 }
 scene:
   onNodes: { node-2: systemctl disable --now containerd }
-  typed: kubectl cordon node-2
-  holds:
+  command: kubectl cordon node-2
+  verify:
     - { absent: { resource: nodes, name: node-2 }, where: { "status.conditions[type=Ready].status": "True" } }
 tasks:
   ready:
@@ -14,14 +14,14 @@ tasks:
     check:
       object: { resource: nodes, name: node-2 }
       where: { "status.conditions[type=Ready].status": "True" }
-      says: not-ready
+      message: not-ready
   tomorrow:
     needs: [ready]
-    check: { typed: ssh node-2 systemctl is-enabled containerd kubelet | grep -c enabled, shows: "2", says: until-tonight }
+    check: { command: ssh node-2 systemctl is-enabled containerd kubelet | grep -c enabled, contains: "2", message: until-tonight }
   actors:
     mode: eventually
     needs: [ready]
     weight: 2
     within: 10
     when: 'kubectl run actor --image=nginx:1.27 --overrides=''{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-2"}}}'''
-    check: { object: { resource: pods, name: actor }, where: { status.phase: Running }, says: nobody-enters }
+    check: { object: { resource: pods, name: actor }, where: { status.phase: Running }, message: nobody-enters }

@@ -5,10 +5,10 @@ minutes: 6
 world: { nodes: 1 }
 scene:
   apply: [scene/ferry.yaml]
-  typed: >-
+  command: >-
     kubectl set env deployment/ferry -n bay CREW=4; kubectl rollout status deployment/ferry -n bay;
     kubectl set image deployment/ferry -n bay boat=nginx:1.27.99; sleep 20
-  holds:
+  verify:
     - { object: { resource: deployments.apps, namespace: bay, name: ferry }, where: { status.unavailableReplicas: ">=1" } }
 tasks:
   back:
@@ -17,10 +17,10 @@ tasks:
       all:
         - object: { resource: deployments.apps, namespace: bay, name: ferry }
           where: { "spec.template.spec.containers[0].image": nginx:1.27, status.updatedReplicas: 3, status.readyReplicas: 3 }
-          says: still-adrift
+          message: still-adrift
         - object: { resource: deployments.apps, namespace: bay, name: ferry }
           where: { "spec.template.spec.containers[0].env[name=CREW].value": "4" }
-          says: too-far-back
+          message: too-far-back
   always-three:
     mode: throughout
     needs: [back]
@@ -30,6 +30,6 @@ tasks:
     check:
       object: { resource: deployments.apps, namespace: bay, name: ferry }
       where: { status.availableReplicas: ">=3" }
-      says: too-few-boats
+      message: too-few-boats
   history:
-    check: { typed: cat revisions.txt, shows: REVISION, says: no-history }
+    check: { command: cat revisions.txt, contains: REVISION, message: no-history }

@@ -9,19 +9,19 @@ tasks:
   may:
     weight: 2
     check:
-      typed: for v in get list create patch; do kubectl auth can-i $v deployments -n freight --as=system:serviceaccount:freight:robot; done | grep -c yes
-      shows: "4"
-      says: may-not-all
+      command: for v in get list create patch; do kubectl auth can-i $v deployments -n freight --as=system:serviceaccount:freight:robot; done | grep -c yes
+      contains: "4"
+      message: may-not-all
   only:
     needs: [may]
     check:
-      typed: >-
+      command: >-
         for what in "delete deployments -n freight" "get secrets -n freight" "patch deployments -n passengers" "get nodes";
         do kubectl auth can-i $what --as=system:serviceaccount:freight:robot 2> /dev/null; done | grep -c no
-      shows: "4"
-      says: more-than-asked
+      contains: "4"
+      message: more-than-asked
   runs:
     check:
       object: { resource: pods, namespace: freight, name: crane }
       where: { spec.serviceAccountName: robot, status.phase: Running }
-      says: crane-alone
+      message: crane-alone

@@ -8,11 +8,11 @@ scene:
 tasks:
   kinds:
     check:
-      typed: sort kinds.txt | tr '\n' ' '
-      shows: customresourcedefinition.apiextensions.k8s.io/buoys.sea.example.com customresourcedefinition.apiextensions.k8s.io/lanterns.sea.example.com
-      says: other-kinds
+      command: sort kinds.txt | tr '\n' ' '
+      contains: customresourcedefinition.apiextensions.k8s.io/buoys.sea.example.com customresourcedefinition.apiextensions.k8s.io/lanterns.sea.example.com
+      message: other-kinds
   meaning:
-    check: { typed: cat rhythm.txt, shows: Seconds of light, says: no-meaning }
+    check: { command: cat rhythm.txt, contains: Seconds of light, message: no-meaning }
   lantern:
     weight: 2
     check:

@@ -5,7 +5,7 @@ minutes: 7
 world: { nodes: 1, addOns: [kube-network-policies] }
 scene:
   apply: [scene/namespaces.yaml, scene/museum.yaml]
-  holds:
+  verify:
     - { reach: "vault.museum:80", from: { namespace: street, name: thief } }
 tasks:
   vault:
@@ -22,5 +22,5 @@ tasks:
     check:
       all:
         - { reach: "shop.museum:80", from: { namespace: street, name: thief } }
-        - { reach: "shop.museum:8080", from: { namespace: street, name: thief }, not: true, says: back-door }
+        - { reach: "shop.museum:8080", from: { namespace: street, name: thief }, not: true, message: back-door }
         - { reach: "shop:8080", from: { namespace: museum, name: cleaner } }

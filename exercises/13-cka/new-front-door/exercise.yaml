@@ -11,16 +11,16 @@ tasks:
     check:
       object: { resource: gateways.gateway.networking.k8s.io, namespace: hotel, name: front }
       where: { "status.conditions[type=Programmed].status": "True" }
-      says: no-door
+      message: no-door
   ways:
     weight: 3
     needs: [door]
     check:
       all:
-        - { visit: "http://hotel.example/", shows: welcome }
-        - { visit: "http://hotel.example/rooms/7", shows: a room }
-        - { visit: "http://hotel.example/kitchen", shows: soup }
-        - { visit: "http://hotel.example/kitchen/knives", shows: welcome, says: too-far-in }
+        - { request: "http://hotel.example/", contains: welcome }
+        - { request: "http://hotel.example/rooms/7", contains: a room }
+        - { request: "http://hotel.example/kitchen", contains: soup }
+        - { request: "http://hotel.example/kitchen/knives", contains: welcome, message: too-far-in }
   old-door:
     needs: [ways]
-    check: { absent: { resource: ingresses.networking.k8s.io, namespace: hotel, name: hotel }, says: two-doors }
+    check: { absent: { resource: ingresses.networking.k8s.io, namespace: hotel, name: hotel }, message: two-doors }

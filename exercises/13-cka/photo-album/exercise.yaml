@@ -21,7 +21,7 @@ tasks:
     needs: [volume]
     check:
       all:
-        - { typed: kubectl exec -n family album -- cat /photos/1962.txt, shows: grandmother, says: empty-album }
+        - { command: kubectl exec -n family album -- cat /photos/1962.txt, contains: grandmother, message: empty-album }
         - object: { resource: pods, namespace: family, name: album }
           where: { "spec.volumes[0].persistentVolumeClaim.claimName": album }
-          says: not-by-claim
+          message: not-by-claim

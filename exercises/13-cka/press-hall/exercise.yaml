@@ -18,19 +18,19 @@ tasks:
             "spec.metrics[0].resource.target.averageUtilization": 60
         - object: { resource: deployments.apps, namespace: press, name: printer }
           where: { "spec.template.spec.containers[0].resources.requests.cpu": 200m }
-          says: share-of-what
+          message: share-of-what
   calm:
     needs: [range]
     check:
       object: { resource: horizontalpodautoscalers.autoscaling, namespace: press, name: printer }
       where: { spec.behavior.scaleDown.stabilizationWindowSeconds: 30 }
-      says: too-patient
+      message: too-patient
   apart:
     check:
-      typed: >-
+      command: >-
         kubectl get pods -n press -l app=archive --field-selector=status.phase=Running -o jsonpath='{.items[*].spec.nodeName}' | tr ' ' '\n' | sort -u | grep -c node
-      shows: "2"
-      says: together
+      contains: "2"
+      message: together
   never:
     mode: eventually
     needs: [apart]
@@ -39,5 +39,5 @@ tasks:
     check:
       count: { resource: pods, namespace: press, labels: { app: archive } }
       where: { spec.nodeName: node-2 }
-      most: 1
-      says: by-luck
+      max: 1
+      message: by-luck

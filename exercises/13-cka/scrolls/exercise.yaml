@@ -12,13 +12,13 @@ tasks:
       all:
         - object: { resource: storageclasses.storage.k8s.io, name: vellum }
           where: { provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer, reclaimPolicy: Retain }
-        - typed: kubectl get storageclass | grep -c '(default)'; kubectl get storageclass vellum --no-headers
-          shows: "1\nvellum (default)"
-          says: which-by-default
+        - command: kubectl get storageclass | grep -c '(default)'; kubectl get storageclass vellum --no-headers
+          contains: "1\nvellum (default)"
+          message: which-by-default
   scribe:
     needs: [class]
     weight: 2
     check:
       all:
-        - { object: { resource: persistentvolumeclaims, namespace: library, name: scrolls }, where: { status.phase: Bound, spec.storageClassName: vellum }, says: no-room }
-        - { typed: kubectl exec -n library deploy/scribe -- df /scrolls, shows: /scrolls, says: not-mounted }
+        - { object: { resource: persistentvolumeclaims, namespace: library, name: scrolls }, where: { status.phase: Bound, spec.storageClassName: vellum }, message: no-room }
+        - { command: kubectl exec -n library deploy/scribe -- df /scrolls, contains: /scrolls, message: not-mounted }

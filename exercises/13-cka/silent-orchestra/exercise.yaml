@@ -9,16 +9,16 @@ scene:
       cd /etc/kubernetes/manifests
       mv kube-scheduler.yaml /root/
       sed -i 's#etcd-servers=https://127.0.0.1:2379#etcd-servers=https://127.0.0.1:2397#' kube-apiserver.yaml
-  holds:
-    - { typed: kubectl get nodes, shows: refused }
+  verify:
+    - { command: kubectl get nodes, contains: refused }
 tasks:
   conductor:
     weight: 3
-    check: { typed: kubectl get --raw /readyz, shows: ok, says: no-answer }
+    check: { command: kubectl get --raw /readyz, contains: ok, message: no-answer }
   seats:
     mode: eventually
     needs: [conductor]
     weight: 2
     within: 15
     when: kubectl run violin --image=nginx:1.27
-    check: { object: { resource: pods, name: violin }, where: { spec.nodeName: present }, says: no-seat }
+    check: { object: { resource: pods, name: violin }, where: { spec.nodeName: present }, message: no-seat }

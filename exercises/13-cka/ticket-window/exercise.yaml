@@ -12,13 +12,13 @@ tasks:
   outside:
     weight: 2
     check:
-      typed: ssh node-1 curl -s -m 2 http://node-1:30123
-      shows: two tickets
-      says: window-shut
+      command: ssh node-1 curl -s -m 2 http://node-1:30123
+      contains: two tickets
+      message: window-shut
   names:
     weight: 2
     check:
-      typed: >-
+      command: >-
         for i in 0 1; do kubectl exec visitor -- nslookup clown-$i.clowns.circus.svc.cluster.local 2> /dev/null; done | grep -c "Address: 10.244"
-      shows: "2"
-      says: nameless
+      contains: "2"
+      message: nameless

@@ -9,17 +9,17 @@ tasks:
   table:
     weight: 2
     check:
-      typed: kubectl exec -n bay deploy/board -- cat /etc/tides/tides.txt
-      shows: high water 14:20
-      says: no-table
+      command: kubectl exec -n bay deploy/board -- cat /etc/tides/tides.txt
+      contains: high water 14:20
+      message: no-table
   key:
     weight: 2
     check:
       all:
-        - { object: { resource: secrets, namespace: bay, name: radio }, where: { data.key: a2VlbA== }, says: no-key }
-        - { typed: kubectl exec -n bay deploy/board -- printenv RADIO_KEY, shows: keel, says: silent }
+        - { object: { resource: secrets, namespace: bay, name: radio }, where: { data.key: a2VlbA== }, message: no-key }
+        - { command: kubectl exec -n bay deploy/board -- printenv RADIO_KEY, contains: keel, message: silent }
   room:
     check:
-      typed: kubectl get pods -n bay -l app=board -o jsonpath='{.items[0].status.qosClass}'
-      shows: Guaranteed
-      says: not-guaranteed
+      command: kubectl get pods -n bay -l app=board -o jsonpath='{.items[0].status.qosClass}'
+      contains: Guaranteed
+      message: not-guaranteed

@@ -5,8 +5,8 @@ exam: { domain: deployment, points: 7 }
 world: { nodes: 1, seed: 4 }
 scene:
   apply: [scene/kiosk.yaml]
-  holds:
-    - { typed: kubectl exec reader -- curl -s http://kiosk, shows: the morning paper }
+  verify:
+    - { command: kubectl exec reader -- curl -s http://kiosk, contains: the morning paper }
 tasks:
   share:
     mode: level
@@ -15,10 +15,10 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: kiosk-evening }
           where: { status.readyReplicas: 2 }
-          says: not-two
-        - { object: { resource: deployments.apps, name: kiosk }, where: { status.readyReplicas: 6 }, says: not-six }
-        - { typed: "kubectl exec reader -- sh -c 'for i in $(seq 40); do curl -s http://kiosk; done'", shows: the evening paper, says: nobody-reads }
-        - { typed: "kubectl exec reader -- sh -c 'for i in $(seq 40); do curl -s http://kiosk; done'", shows: the morning paper, says: only-evening }
+          message: not-two
+        - { object: { resource: deployments.apps, name: kiosk }, where: { status.readyReplicas: 6 }, message: not-six }
+        - { command: "kubectl exec reader -- sh -c 'for i in $(seq 40); do curl -s http://kiosk; done'", contains: the evening paper, message: nobody-reads }
+        - { command: "kubectl exec reader -- sh -c 'for i in $(seq 40); do curl -s http://kiosk; done'", contains: the morning paper, message: only-evening }
   gently:
     mode: throughout
     weight: 3
@@ -26,8 +26,8 @@ tasks:
     within: 15
     check:
       all:
-        - { object: { resource: deployments.apps, name: kiosk }, where: { status.readyReplicas: ">=6" }, says: too-few }
+        - { object: { resource: deployments.apps, name: kiosk }, where: { status.readyReplicas: ">=6" }, message: too-few }
         - count: { resource: pods, labels: { app: kiosk, paper: morning } }
           where: { metadata.deletionTimestamp: absent }
-          most: 7
-          says: too-many
+          max: 7
+          message: too-many

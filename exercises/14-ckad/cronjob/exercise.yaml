@@ -13,9 +13,9 @@ tasks:
     check:
       all:
         - { object: { resource: cronjobs.batch, namespace: harbour, name: tide } }
-        - { typed: kubectl get jobs -n harbour -o name | grep -c tide-2, shows: "2", says: other-times }
-        - { typed: "kubectl get jobs -n harbour -o jsonpath='{.items[*].metadata.creationTimestamp}'", shows: ":10:0", says: other-times }
-        - { typed: "kubectl get jobs -n harbour -o jsonpath='{.items[*].metadata.creationTimestamp}'", shows: ":40:0", says: other-times }
+        - { command: kubectl get jobs -n harbour -o name | grep -c tide-2, contains: "2", message: other-times }
+        - { command: "kubectl get jobs -n harbour -o jsonpath='{.items[*].metadata.creationTimestamp}'", contains: ":10:0", message: other-times }
+        - { command: "kubectl get jobs -n harbour -o jsonpath='{.items[*].metadata.creationTimestamp}'", contains: ":40:0", message: other-times }
   patience:
     mode: level
     weight: 2
@@ -23,13 +23,13 @@ tasks:
       all:
         - object: { resource: cronjobs.batch, namespace: harbour, name: tide }
           where: { spec.jobTemplate.spec.activeDeadlineSeconds: 20 }
-          says: no-deadline
+          message: no-deadline
         - object: { resource: cronjobs.batch, namespace: harbour, name: tide }
           where: { spec.jobTemplate.spec.backoffLimit: 0, spec.jobTemplate.spec.template.spec.restartPolicy: Never }
-          says: tried-again
+          message: tried-again
   now:
     mode: level
     check:
       all:
         - { object: { resource: jobs.batch, namespace: harbour, name: tide-now }, where: { status.succeeded: 1 } }
-        - { typed: kubectl logs -n harbour job/tide-now, shows: high water }
+        - { command: kubectl logs -n harbour job/tide-now, contains: high water }

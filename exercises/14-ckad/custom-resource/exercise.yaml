@@ -5,15 +5,15 @@ exam: { domain: environment, points: 5 }
 world: { nodes: 1, seed: 10 }
 scene:
   apply: [scene/lamps.yaml, scene/north.yaml]
-  holds:
-    - { typed: kubectl get lamps, shows: north }
+  verify:
+    - { command: kubectl get lamps, contains: north }
 tasks:
   kinds:
     mode: level
     check:
       all:
-        - { typed: sort kinds.txt | paste -sd ' ', shows: Foghorn Lamp, says: other-kinds }
-        - { typed: wc -l < kinds.txt, shows: "2", says: other-kinds }
+        - { command: sort kinds.txt | paste -sd ' ', contains: Foghorn Lamp, message: other-kinds }
+        - { command: wc -l < kinds.txt, contains: "2", message: other-kinds }
   south:
     mode: level
     weight: 2
@@ -26,4 +26,4 @@ tasks:
     check:
       object: { resource: lamps.coast.example, name: north }
       where: { spec.colour: white, spec.rhythm.flashes: 2, spec.rhythm.everySeconds: 5 }
-      says: other-north
+      message: other-north

@@ -9,11 +9,11 @@ tasks:
   file:
     mode: level
     weight: 2
-    check: { typed: kubectl apply --dry-run=server -f scene/museum.yaml > /dev/null && echo taken, shows: taken, says: not-taken }
+    check: { command: kubectl apply --dry-run=server -f scene/museum.yaml > /dev/null && echo taken, contains: taken, message: not-taken }
   way:
     mode: level
     weight: 2
-    check: { visit: "http://museum.example/dinosaurs/tyrannosaurus", shows: the dinosaurs }
+    check: { request: "http://museum.example/dinosaurs/tyrannosaurus", contains: the dinosaurs }
   rest:
     mode: level
     weight: 1
@@ -22,4 +22,4 @@ tasks:
         - { object: { resource: cronjobs.batch, name: dusting }, where: { spec.schedule: 0 6 * * * } }
         - object: { resource: horizontalpodautoscalers.autoscaling, name: dinosaurs }
           where: { "spec.metrics[0].resource.target.averageUtilization": 70, spec.maxReplicas: 4 }
-          says: other-target
+          message: other-target

@@ -9,16 +9,16 @@ tasks:
     weight: 2
     check:
       all:
-        - { typed: "podman run --rm ferry:2.1 cat /www/index.html", shows: 06:40 to the island }
-        - { typed: "[ $(podman run --rm ferry:2.1 id -u) = 1000 ] && echo harmless", shows: harmless, says: somebody-else }
+        - { command: "podman run --rm ferry:2.1 cat /www/index.html", contains: 06:40 to the island }
+        - { command: "[ $(podman run --rm ferry:2.1 id -u) = 1000 ] && echo harmless", contains: harmless, message: somebody-else }
   saved:
     mode: level
     weight: 2
     check:
       all:
-        - { typed: podman load -i ferry.tar, shows: "localhost/ferry:2.1", says: no-archive }
-        - { typed: grep -c oci-layout ferry.tar, shows: "1", says: other-format }
+        - { command: podman load -i ferry.tar, contains: "localhost/ferry:2.1", message: no-archive }
+        - { command: grep -c oci-layout ferry.tar, contains: "1", message: other-format }
   running:
     mode: level
     weight: 2
-    check: { typed: kubectl exec ferry -- wget -qO- localhost:8080, shows: 06:40 to the island }
+    check: { command: kubectl exec ferry -- wget -qO- localhost:8080, contains: 06:40 to the island }

@@ -11,13 +11,13 @@ tasks:
     weight: 4
     check:
       all:
-        - { visit: "http://zoo.example/penguins", shows: forty penguins }
-        - { visit: "http://zoo.example/penguins/feeding", shows: forty penguins }
-        - { object: { resource: ingresses.networking.k8s.io, namespace: zoo, name: zoo }, where: { "spec.rules[0].http.paths[0].path": /penguins }, says: other-pages }
+        - { request: "http://zoo.example/penguins", contains: forty penguins }
+        - { request: "http://zoo.example/penguins/feeding", contains: forty penguins }
+        - { object: { resource: ingresses.networking.k8s.io, namespace: zoo, name: zoo }, where: { "spec.rules[0].http.paths[0].path": /penguins }, message: other-pages }
   tickets:
     mode: level
     weight: 3
     check:
       all:
-        - { visit: "http://tickets.zoo.example/", shows: two tickets please }
-        - { visit: "http://tickets.zoo.example/tomorrow", shows: two tickets please }
+        - { request: "http://tickets.zoo.example/", contains: two tickets please }
+        - { request: "http://tickets.zoo.example/tomorrow", contains: two tickets please }

@@ -4,7 +4,7 @@ minutes: 8
 exam: { domain: deployment, points: 7 }
 world: { nodes: 1, seed: 6 }
 scene:
-  typed: kubectl create namespace winter; cp -r scene/stall /tmp/before
+  command: kubectl create namespace winter; cp -r scene/stall /tmp/before
 tasks:
   winter:
     mode: level
@@ -13,12 +13,12 @@ tasks:
       all:
         - object: { resource: deployments.apps, namespace: winter, name: stall }
           where: { status.readyReplicas: 3, "spec.template.spec.containers[0].image": "nginx:1.27" }
-        - { typed: kubectl exec -n winter deploy/stall -- printenv TODAY, shows: chestnuts, says: other-fruit }
+        - { command: kubectl exec -n winter deploy/stall -- printenv TODAY, contains: chestnuts, message: other-fruit }
   overlay:
     mode: level
     weight: 3
     check:
       all:
-        - { typed: kubectl diff -k winter && echo the same, shows: the same, says: not-from-there }
-        - { typed: kubectl kustomize scene/stall, shows: "TODAY: apples", says: base-changed }
-        - { typed: kubectl kustomize scene/stall, shows: "nginx:1.26", says: base-changed }
+        - { command: kubectl diff -k winter && echo the same, contains: the same, message: not-from-there }
+        - { command: kubectl kustomize scene/stall, contains: "TODAY: apples", message: base-changed }
+        - { command: kubectl kustomize scene/stall, contains: "nginx:1.26", message: base-changed }

@@ -5,19 +5,19 @@ exam: { domain: observability, points: 5 }
 world: { nodes: 1, seed: 9, addOns: [metrics-server] }
 scene:
   apply: [scene/station.yaml]
-  typed: >-
+  command: >-
     kubectl patch deployment metrics-server -n kube-system --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]';
     kubectl set env deployment announcer -n station VOICE=otto; sleep 50
-  holds:
-    - { typed: kubectl top pods -n station, shows: luggage }
+  verify:
+    - { command: kubectl top pods -n station, contains: luggage }
 tasks:
   why:
     mode: level
     weight: 2
     check:
       all:
-        - { typed: cat why.txt, shows: the tape of otto has no numbers above 2, says: not-why }
-        - { typed: cat why.txt, shows: WARN, not: true, says: too-much }
+        - { command: cat why.txt, contains: the tape of otto has no numbers above 2, message: not-why }
+        - { command: cat why.txt, contains: WARN, not: true, message: too-much }
   back:
     mode: level
     weight: 2
@@ -25,8 +25,8 @@ tasks:
       all:
         - object: { resource: deployments.apps, namespace: station, name: announcer }
           where: { status.updatedReplicas: 2, status.readyReplicas: 2, status.replicas: 2 }
-          says: not-ready
-        - { typed: kubectl logs -n station deploy/announcer, shows: platform 3, says: other-voice }
+          message: not-ready
+        - { command: kubectl logs -n station deploy/announcer, contains: platform 3, message: other-voice }
   heavy:
     mode: level
-    check: { typed: cat heavy.txt, shows: luggage-, says: not-that }
+    check: { command: cat heavy.txt, contains: luggage-, message: not-that }

@@ -27,5 +27,5 @@ tasks:
     needs: [ways]
     check:
       all:
-        - { typed: "kubectl get networkpolicies -n castle -o jsonpath='{.items[*].metadata.generation}'", shows: 1 1 1, says: other-rules }
-        - { typed: kubectl get networkpolicies -n castle --no-headers | wc -l, shows: "3", says: other-rules }
+        - { command: "kubectl get networkpolicies -n castle -o jsonpath='{.items[*].metadata.generation}'", contains: 1 1 1, message: other-rules }
+        - { command: kubectl get networkpolicies -n castle --no-headers | wc -l, contains: "3", message: other-rules }

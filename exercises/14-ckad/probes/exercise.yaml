@@ -11,8 +11,8 @@ tasks:
     weight: 2
     check:
       all:
-        - { object: { resource: deployments.apps, name: oven }, where: { status.readyReplicas: 2, status.updatedReplicas: 2, status.replicas: 2 }, says: cold }
-        - { absent: { resource: pods, labels: { app: oven } }, where: { "status.containerStatuses[0].restartCount": ">=1" }, says: restarted }
+        - { object: { resource: deployments.apps, name: oven }, where: { status.readyReplicas: 2, status.updatedReplicas: 2, status.replicas: 2 }, message: cold }
+        - { absent: { resource: pods, labels: { app: oven } }, where: { "status.containerStatuses[0].restartCount": ">=1" }, message: restarted }
   customers:
     mode: eventually
     weight: 2
@@ -20,8 +20,8 @@ tasks:
     within: 20
     check:
       all:
-        - { object: { resource: deployments.apps, name: oven }, where: { status.readyReplicas: 1 }, says: no-bread }
-        - { absent: { resource: pods, labels: { app: oven } }, where: { "status.containerStatuses[0].restartCount": ">=1" }, says: restarted }
+        - { object: { resource: deployments.apps, name: oven }, where: { status.readyReplicas: 1 }, message: no-bread }
+        - { absent: { resource: pods, labels: { app: oven } }, where: { "status.containerStatuses[0].restartCount": ">=1" }, message: restarted }
   fire:
     mode: eventually
     weight: 2
@@ -30,6 +30,6 @@ tasks:
     check:
       count: { resource: pods, labels: { app: oven } }
       where: { "status.containerStatuses[0].restartCount": 1 }
-      least: 1
-      most: 1
-      says: still-out
+      min: 1
+      max: 1
+      message: still-out

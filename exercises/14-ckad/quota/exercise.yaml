@@ -5,7 +5,7 @@ exam: { domain: environment, points: 6 }
 world: { nodes: 1, seed: 12 }
 scene:
   apply: [scene/bees.yaml]
-  holds:
+  verify:
     - { object: { resource: deployments.apps, namespace: meadow, name: hive }, where: { status.readyReplicas: absent } }
 tasks:
   hive:
@@ -13,13 +13,13 @@ tasks:
     weight: 3
     check:
       all:
-        - { object: { resource: resourcequotas, namespace: meadow, name: flowers }, where: { 'spec.hard["limits.memory"]': 1Gi, 'spec.hard["requests.cpu"]': 800m }, says: more-flowers }
+        - { object: { resource: resourcequotas, namespace: meadow, name: flowers }, where: { 'spec.hard["limits.memory"]': 1Gi, 'spec.hard["requests.cpu"]': 800m }, message: more-flowers }
         - object: { resource: deployments.apps, namespace: meadow, name: hive }
           where:
             "spec.template.spec.containers[0].resources.requests.cpu": 150m
             "spec.template.spec.containers[0].resources.requests.memory": 100Mi
             "spec.template.spec.containers[0].resources.limits.memory": 200Mi
-        - { object: { resource: deployments.apps, namespace: meadow, name: hive }, where: { status.readyReplicas: 4, status.updatedReplicas: 4, status.replicas: 4 }, says: not-all-fly }
+        - { object: { resource: deployments.apps, namespace: meadow, name: hive }, where: { status.readyReplicas: 4, status.updatedReplicas: 4, status.replicas: 4 }, message: not-all-fly }
   guests:
     mode: level
     weight: 3
@@ -30,8 +30,8 @@ tasks:
             kind: Pod
             metadata: { name: bumblebee, namespace: meadow }
             spec: { containers: [{ name: main, image: nginx }] }
-          says: guest-refused
-        - typed: >-
+          message: guest-refused
+        - command: >-
             kubectl run bumblebee -n meadow --image=nginx --dry-run=server -o jsonpath='{.spec.containers[0].resources.requests.memory} {.spec.containers[0].resources.limits.memory}'
-          shows: 50Mi 100Mi
-          says: other-portion
+          contains: 50Mi 100Mi
+          message: other-portion

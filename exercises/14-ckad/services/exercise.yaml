@@ -11,19 +11,19 @@ tasks:
     weight: 3
     check:
       all:
-        - { typed: "kubectl exec customer -- curl -s -m 2 http://fish.market", shows: fresh fish, says: no-fish }
-        - { typed: "kubectl get endpointslices -n market -l kubernetes.io/service-name=fish -o jsonpath='{.items[*].endpoints[*].conditions.ready}'", shows: true true, says: one-stall }
+        - { command: "kubectl exec customer -- curl -s -m 2 http://fish.market", contains: fresh fish, message: no-fish }
+        - { command: "kubectl get endpointslices -n market -l kubernetes.io/service-name=fish -o jsonpath='{.items[*].endpoints[*].conditions.ready}'", contains: true true, message: one-stall }
   flowers:
     mode: level
     weight: 2
     check:
       all:
-        - { typed: "curl -s -m 2 http://172.18.0.3:30200", shows: red tulips, says: not-outside }
-        - { typed: "kubectl exec customer -- curl -s -m 2 http://flowers.market:8080", shows: red tulips, says: not-inside }
+        - { command: "curl -s -m 2 http://172.18.0.3:30200", contains: red tulips, message: not-outside }
+        - { command: "kubectl exec customer -- curl -s -m 2 http://flowers.market:8080", contains: red tulips, message: not-inside }
   where:
     mode: level
     check:
-      typed: >-
+      command: >-
         [ "$(cat fish.txt)" = "$(kubectl get service fish -n market -o jsonpath='{.spec.clusterIP}')" ] && echo right
-      shows: right
-      says: other-address
+      contains: right
+      message: other-address

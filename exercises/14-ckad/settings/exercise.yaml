@@ -13,26 +13,26 @@ tasks:
       all:
         - object: { resource: configmaps, namespace: bakery, name: recipe }
           where: { 'data["recipe.txt"]': "500 g flour*patience*" }
-        - { typed: kubectl logs -n bakery deploy/oven, shows: and patience, says: no-recipe }
+        - { command: kubectl logs -n bakery deploy/oven, contains: and patience, message: no-recipe }
   yeast:
     mode: level
     weight: 2
     check:
       all:
-        - { typed: kubectl exec -n bakery deploy/oven -- printenv YEAST, shows: "grandma's, since 1931", says: no-yeast }
+        - { command: kubectl exec -n bakery deploy/oven -- printenv YEAST, contains: "grandma's, since 1931", message: no-yeast }
         - object: { resource: deployments.apps, namespace: bakery, name: oven }
           where: { "spec.template.spec.containers[0].env[name=YEAST].valueFrom.secretKeyRef.name": secrets }
-          says: told-to-everybody
+          message: told-to-everybody
   careful:
     mode: level
     weight: 3
     check:
       all:
-        - { typed: kubectl exec -n bakery deploy/oven -- id, shows: uid=1000, says: is-root }
-        - { typed: kubectl exec -n bakery deploy/oven -- touch /flour, shows: Read-only file system, says: writes-anywhere }
-        - { typed: "kubectl exec -n bakery deploy/oven -- sh -c 'echo bread > /tmp/bread; cat /tmp/bread'", shows: bread, says: no-table }
+        - { command: kubectl exec -n bakery deploy/oven -- id, contains: uid=1000, message: is-root }
+        - { command: kubectl exec -n bakery deploy/oven -- touch /flour, contains: Read-only file system, message: writes-anywhere }
+        - { command: "kubectl exec -n bakery deploy/oven -- sh -c 'echo bread > /tmp/bread; cat /tmp/bread'", contains: bread, message: no-table }
         - object: { resource: deployments.apps, namespace: bakery, name: oven }
           where:
             "spec.template.spec.containers[0].securityContext.allowPrivilegeEscalation": false
             "spec.template.spec.containers[0].securityContext.capabilities.drop[0]": ALL
-          says: too-many-rights
+          message: too-many-rights

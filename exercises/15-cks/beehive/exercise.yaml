@@ -10,9 +10,9 @@ tasks:
     mode: eventually
     within: 10
     weight: 2
-    check: { typed: "kubectl get pods -l app=beehive -o yaml | grep -A1 seccompProfile", shows: "type: RuntimeDefault", says: unfiltered }
+    check: { command: "kubectl get pods -l app=beehive -o yaml | grep -A1 seccompProfile", contains: "type: RuntimeDefault", message: unfiltered }
   powers:
     mode: eventually
     within: 10
     weight: 2
-    check: { typed: "kubectl get pods -l app=beehive -o jsonpath='{.items[*].spec.containers[*].securityContext.capabilities}'", shows: '{"drop":["ALL"]}', says: capable }
+    check: { command: "kubectl get pods -l app=beehive -o jsonpath='{.items[*].spec.containers[*].securityContext.capabilities}'", contains: '{"drop":["ALL"]}', message: capable }

@@ -12,11 +12,11 @@ tasks:
     check:
       object: { resource: deployments.apps, name: gouda }
       where: { spec.replicas: 0 }
-      says: still-sold
+      message: still-sold
   others:
     mode: level
     needs: [hole]
     check:
       all:
-        - { object: { resource: deployments.apps, name: brie }, where: { spec.replicas: 1 }, says: harmless-one }
-        - { object: { resource: deployments.apps, name: feta }, where: { spec.replicas: 1 }, says: harmless-one }
+        - { object: { resource: deployments.apps, name: brie }, where: { spec.replicas: 1 }, message: harmless-one }
+        - { object: { resource: deployments.apps, name: feta }, where: { spec.replicas: 1 }, message: harmless-one }

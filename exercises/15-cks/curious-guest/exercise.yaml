@@ -5,7 +5,7 @@ exam: { domain: runtime, points: 6 }
 world: { nodes: 1, seed: 15 }
 scene:
   apply: [scene/hotel.yaml]
-  typed: >-
+  command: >-
     kubectl exec deploy/room-1 -- wget -qO- http://reception/;
     kubectl exec deploy/room-2 -- wget -qO- http://reception/;
     kubectl exec deploy/room-3 -- wget -qO- http://reception/;
@@ -16,12 +16,12 @@ tasks:
     mode: eventually
     within: 10
     weight: 2
-    check: { count: { resource: pods, labels: { app: room-2 } }, most: 0, says: still-here }
+    check: { count: { resource: pods, labels: { app: room-2 } }, max: 0, message: still-here }
   guests:
     mode: eventually
     within: 10
     needs: [out]
     check:
       all:
-        - { count: { resource: pods, labels: { app: room-1 } }, least: 1, says: wrong-one }
-        - { count: { resource: pods, labels: { app: room-3 } }, least: 1, says: wrong-one }
+        - { count: { resource: pods, labels: { app: room-1 } }, min: 1, message: wrong-one }
+        - { count: { resource: pods, labels: { app: room-3 } }, min: 1, message: wrong-one }

@@ -11,9 +11,9 @@ tasks:
     weight: 2
     check:
       all:
-        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } }, not: true, shows: ValidatingAdmissionPolicy, says: unchecked }
-        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "registry.k8s.io.example.com/pause:3.10" }] } }, not: true, shows: ValidatingAdmissionPolicy, says: looks-alike }
-        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: first, image: "nginx:1.27" }] } }, not: true, shows: ValidatingAdmissionPolicy, says: below-deck }
+        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } }, not: true, contains: ValidatingAdmissionPolicy, message: unchecked }
+        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "registry.k8s.io.example.com/pause:3.10" }] } }, not: true, contains: ValidatingAdmissionPolicy, message: looks-alike }
+        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: first, image: "nginx:1.27" }] } }, not: true, contains: ValidatingAdmissionPolicy, message: below-deck }
   allowed:
     mode: level
     needs: [smuggled]

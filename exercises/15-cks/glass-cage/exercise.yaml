@@ -14,7 +14,7 @@ tasks:
     mode: eventually
     within: 15
     weight: 2
-    check: { typed: kubectl exec deploy/snake -- dmesg, shows: gVisor, says: no-glass }
+    check: { command: kubectl exec deploy/snake -- dmesg, contains: gVisor, message: no-glass }
   more:
     mode: eventually
     within: 15
@@ -24,4 +24,4 @@ tasks:
     check:
       object: { resource: deployments.apps, name: snake }
       where: { status.readyReplicas: 4 }
-      says: some-wait
+      message: some-wait

@@ -10,10 +10,10 @@ tasks:
     mode: eventually
     within: 15
     weight: 2
-    check: { typed: "kubectl exec deploy/swan -- sh -c 'echo melted > /srv/swan'", shows: Read-only file system, says: soft }
+    check: { command: "kubectl exec deploy/swan -- sh -c 'echo melted > /srv/swan'", contains: Read-only file system, message: soft }
   notes:
     mode: eventually
     within: 15
     weight: 2
     needs: [frozen]
-    check: { typed: kubectl exec deploy/swan -- tail -n 1 /notes/today, shows: still cold, says: no-notes }
+    check: { command: kubectl exec deploy/swan -- tail -n 1 /notes/today, contains: still cold, message: no-notes }

@@ -9,8 +9,8 @@ tasks:
     weight: 3
     check:
       all:
-        - { typed: kubefold check scene/kite.yaml, shows: all ready, says: broken }
-        - { typed: kubefold check scene/kite.yaml, shows: "warning:", not: true, says: findings }
+        - { command: kubefold check scene/kite.yaml, contains: all ready, message: broken }
+        - { command: kubefold check scene/kite.yaml, contains: "warning:", not: true, message: findings }
   stall:
     mode: eventually
     within: 15

@@ -12,19 +12,19 @@ tasks:
     weight: 2
     check:
       all:
-        - typed: kubectl exec deploy/kiosk -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount
-          shows: token
+        - command: kubectl exec deploy/kiosk -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount
+          contains: token
           not: true
-          says: has-token
+          message: has-token
         - { object: { resource: deployments.apps, namespace: station, name: kiosk }, where: { status.readyReplicas: 1 } }
   later:
     mode: eventually
     within: 10
     weight: 1
     when: 'kubectl run newcomer -n station --image=busybox:1.36 --command -- sleep 1d'
-    check: { typed: kubectl exec newcomer -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, shows: No such file, says: newcomer-too }
+    check: { command: kubectl exec newcomer -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: No such file, message: newcomer-too }
   board:
     mode: eventually
     within: 15
     needs: [kiosk]
-    check: { typed: kubectl exec deploy/board -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, shows: token, says: board-needs-it }
+    check: { command: kubectl exec deploy/board -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: token, message: board-needs-it }

@@ -5,13 +5,13 @@ exam: { domain: cluster, points: 7 }
 world: { nodes: 1, seed: 2, addOns: [ingress-controller] }
 scene:
   apply: [scene/namespace.yaml, scene/letters.yaml]
-  holds:
-    - { visit: "http://letters.example/", shows: my dearest }
+  verify:
+    - { request: "http://letters.example/", contains: my dearest }
 tasks:
   sealed:
     mode: level
     weight: 3
-    check: { visit: "https://letters.example/", shows: my dearest }
+    check: { request: "https://letters.example/", contains: my dearest }
   key:
     mode: level
     check:

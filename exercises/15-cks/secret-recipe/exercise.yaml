@@ -10,12 +10,12 @@ tasks:
     mode: eventually
     within: 10
     weight: 2
-    check: { typed: kubectl exec deploy/kitchen -- env, shows: nutmeg, not: true, says: told-everybody }
+    check: { command: kubectl exec deploy/kitchen -- env, contains: nutmeg, not: true, message: told-everybody }
   file:
     mode: eventually
     within: 10
     weight: 2
     check:
       all:
-        - { typed: kubectl exec deploy/kitchen -- cat /etc/recipe/spice, shows: nutmeg, says: no-recipe }
-        - { typed: "kubectl exec deploy/kitchen -- ls -lL /etc/recipe/spice", shows: "-r--------", says: open-book }
+        - { command: kubectl exec deploy/kitchen -- cat /etc/recipe/spice, contains: nutmeg, message: no-recipe }
+        - { command: "kubectl exec deploy/kitchen -- ls -lL /etc/recipe/spice", contains: "-r--------", message: open-book }

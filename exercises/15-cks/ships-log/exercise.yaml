@@ -11,8 +11,8 @@ tasks:
     when: kubectl create secret generic course --from-literal=heading=north
     check:
       all:
-        - { typed: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep course', shows: '"verb":"create"', says: nothing-written }
-        - { typed: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep course', shows: bm9ydGg=, not: true, says: too-much }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep course', contains: '"verb":"create"', message: nothing-written }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep course', contains: bm9ydGg=, not: true, message: too-much }
   deletions:
     mode: eventually
     within: 1
@@ -20,5 +20,5 @@ tasks:
     when: kubectl create configmap buoy; kubectl delete configmap buoy
     check:
       all:
-        - { typed: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep buoy', shows: '"verb":"delete"', says: no-deletion }
-        - { typed: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep buoy', shows: '"verb":"create"', not: true, says: chatter }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep buoy', contains: '"verb":"delete"', message: no-deletion }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep buoy', contains: '"verb":"create"', not: true, message: chatter }

@@ -5,7 +5,7 @@ exam: { domain: hardening, points: 8 }
 world: { nodes: 1, seed: 3 }
 scene:
   apply: [scene/theatre.yaml]
-  holds:
+  verify:
     - { can: list secrets, as: "system:anonymous" }
 tasks:
   strangers:

@@ -8,15 +8,15 @@ scene:
   onNodes:
     node-1: |
       printf 'apiVersion: v1\nkind: Pod\nmetadata: { name: stowaway }\nspec:\n  hostNetwork: true\n  containers:\n  - { name: main, image: "busybox:1.36", command: [httpd, -f, -p, "8099"] }\n' > /etc/kubernetes/manifests/stowaway.yaml
-  holds:
-    - { count: { resource: pods, name: stowaway-node-1 }, least: 1 }
+  verify:
+    - { count: { resource: pods, name: stowaway-node-1 }, min: 1 }
 tasks:
   gone:
     mode: eventually
     within: 45
     weight: 2
-    check: { typed: ssh node-1 ss -tln, shows: "8099", not: true, says: listens }
+    check: { command: ssh node-1 ss -tln, contains: "8099", not: true, message: listens }
   crew:
     mode: level
     needs: [gone]
-    check: { count: { resource: pods, name: cook }, where: { status.phase: Running }, least: 1 }
+    check: { count: { resource: pods, name: cook }, where: { status.phase: Running }, min: 1 }

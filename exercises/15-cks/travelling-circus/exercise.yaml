@@ -12,8 +12,8 @@ tasks:
     check:
       admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: default }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
       not: true
-      shows: PodSecurity
-      says: no-rules
+      contains: PodSecurity
+      message: no-rules
   acrobat:
     mode: eventually
     within: 20
@@ -23,4 +23,4 @@ tasks:
     check:
       object: { resource: deployments.apps, name: acrobat }
       where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.unavailableReplicas: absent }
-      says: not-on-stage
+      message: not-on-stage

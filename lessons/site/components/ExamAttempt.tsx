@@ -209,7 +209,7 @@ function QuestionText({
             key={`${question.id}/${task.id}`}
             task={task}
             state={undefined}
-            says={undefined}
+            feedback={undefined}
             strings={STRINGS[exam.language]}
           />
         ))}

@@ -25,7 +25,7 @@ function reasonFor(id: string, { found, question: { prose }, language }: ResultP
   if (!unmet) return undefined
   const taskNumber = prose.tasks.findIndex((task) => task.id === unmet.facts.task) + 1
   const facts = taskNumber > 0 ? { ...unmet.facts, task: String(taskNumber) } : unmet.facts
-  return formatCheckMessage(unmet.says, facts, language, prose.says)
+  return formatCheckMessage(unmet.says, facts, language, prose.messages)
 }
 
 function QuestionResult(props: ResultProps) {
@@ -46,7 +46,7 @@ function QuestionResult(props: ResultProps) {
             key={task.id}
             task={{ ...task, answered: false }}
             state={found?.tasks.find(({ id }) => id === task.id)}
-            says={reasonFor(task.id, props)}
+            feedback={reasonFor(task.id, props)}
             strings={STRINGS[language]}
           />
         ))}

@@ -115,13 +115,13 @@ function AnswerForm({ task, strings }: { readonly task: string; readonly strings
 interface TaskProps {
   readonly task: TaskProse
   readonly state: TaskState | undefined
-  readonly says: string | undefined
+  readonly feedback: string | undefined
   readonly opened?: number
   readonly openHint?: () => void
   readonly strings: Strings
 }
 
-export function Task({ task, state, says, opened = 0, openHint, strings }: TaskProps) {
+export function Task({ task, state, feedback, opened = 0, openHint, strings }: TaskProps) {
   const isMet = state?.state === 'met'
   return (
     <li class={`task ${state?.state ?? 'pending'}`}>
@@ -130,7 +130,7 @@ export function Task({ task, state, says, opened = 0, openHint, strings }: TaskP
       </span>
       <div>
         <p>{task.text}</p>
-        {says !== undefined && <p class="nearest">{says}</p>}
+        {feedback !== undefined && <p class="nearest">{feedback}</p>}
         {!isMet && task.answered && <AnswerForm task={task.id} strings={strings} />}
         {task.hints.slice(0, opened).map((hint) => (
           <p key={hint} class="hint">
@@ -170,10 +170,10 @@ function firstUnmetTask(
   graded: Graded | undefined,
   prose: ExerciseProse,
   language: Language,
-): readonly [id: string, says: string] | undefined {
+): readonly [id: string, feedback: string] | undefined {
   const next = graded?.tasks.find(({ state, unmet }) => state !== 'met' && unmet?.says !== 'first')
   if (!next?.unmet) return undefined
-  return [next.id, formatCheckMessage(next.unmet.says, next.unmet.facts, language, prose.says)]
+  return [next.id, formatCheckMessage(next.unmet.says, next.unmet.facts, language, prose.messages)]
 }
 
 export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps) {
@@ -198,7 +198,7 @@ export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps)
             key={task.id}
             task={task}
             state={stateOf(task.id)}
-            says={miss?.[0] === task.id ? miss[1] : undefined}
+            feedback={miss?.[0] === task.id ? miss[1] : undefined}
             opened={hintsOf(task.id)}
             openHint={() => noteHint(`${task.id}/${hintsOf(task.id)}`)}
             strings={strings}

@@ -14,7 +14,7 @@ const FILES = import.meta.glob<string>('../../../exercises/*/*/*.{yaml,sh,mdx}',
 
 const EXERCISES = exercisesFrom(FILES)
 
-/** An exercise's text in one language. `says` maps message keys to check messages. */
+/** An exercise's text in one language. `messages` maps message keys to check messages. */
 export interface ExerciseProse {
   readonly title: string
   readonly tasks: readonly {
@@ -23,7 +23,7 @@ export interface ExerciseProse {
     readonly answered: boolean
     readonly hints: readonly string[]
   }[]
-  readonly says: Readonly<Record<string, string>>
+  readonly messages: Readonly<Record<string, string>>
   readonly solution: readonly string[]
 }
 
@@ -31,7 +31,7 @@ interface FrontMatter {
   readonly title?: string
   readonly tasks?: Readonly<Record<string, string>>
   readonly hints?: Readonly<Record<string, readonly string[]>>
-  readonly says?: Readonly<Record<string, string>>
+  readonly messages?: Readonly<Record<string, string>>
 }
 
 const folderOf = (id: string): string | undefined => {
@@ -53,7 +53,7 @@ export function proseOf(id: string, language: Language): ExerciseProse | undefin
   const folder = folderOf(id)
   const entry = EXERCISES.get(id)
   if (folder === undefined || !entry) return undefined
-  const { title = id, tasks = {}, hints = {}, says = {} } = frontMatterOf(FILES[`${folder}${language}.mdx`])
+  const { title = id, tasks = {}, hints = {}, messages = {} } = frontMatterOf(FILES[`${folder}${language}.mdx`])
   return {
     title,
     tasks: entry.exercise.tasks.map((task) => ({
@@ -62,7 +62,7 @@ export function proseOf(id: string, language: Language): ExerciseProse | undefin
       answered: task.mode === 'answer',
       hints: hints[task.id] ?? [],
     })),
-    says,
+    messages,
     solution: linesOf(FILES[`${folder}solution.sh`] ?? ''),
   }
 }

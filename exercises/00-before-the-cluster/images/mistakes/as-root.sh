@@ -1,5 +1,5 @@
 # catches: nobody
-# says: is-root
+# message: is-root
 cd scene/lighthouse
 cat > Dockerfile <<END
 FROM debian:bookworm-slim AS build

@@ -1,5 +1,5 @@
 # catches: shines
-# says: prints-else
+# message: prints-else
 cd scene/lighthouse
 cat > Dockerfile <<END
 FROM busybox:1.36

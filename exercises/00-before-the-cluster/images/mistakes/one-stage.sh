@@ -1,5 +1,5 @@
 # catches: small
-# says: too-big
+# message: too-big
 cd scene/lighthouse
 cat > Dockerfile <<END
 FROM debian:bookworm-slim

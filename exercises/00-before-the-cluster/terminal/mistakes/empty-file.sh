@@ -1,3 +1,3 @@
 # catches: list
-# says: some-missing
+# message: some-missing
 touch node-2.txt

@@ -1,3 +1,3 @@
 # catches: list
-# says: strangers
+# message: strangers
 kubectl get pods -o wide > node-2.txt

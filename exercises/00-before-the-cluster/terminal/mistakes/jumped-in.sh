@@ -1,3 +1,3 @@
 # catches: shark
-# says: no-shark
+# message: no-shark
 kubectl run shark --image=nginx:1.27

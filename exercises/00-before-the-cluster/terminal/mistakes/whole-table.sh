@@ -1,3 +1,3 @@
 # catches: address
-# says: not-exact
+# message: not-exact
 kubectl get pod eel -o wide > address.txt

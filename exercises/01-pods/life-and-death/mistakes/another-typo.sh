@@ -1,4 +1,4 @@
 # catches: bell-rings
-# says: bell-silent
+# message: bell-silent
 kubectl set image deployment/bell bell=ngnix:1.27
 sleep 30

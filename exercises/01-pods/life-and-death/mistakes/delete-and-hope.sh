@@ -1,4 +1,4 @@
 # catches: clock-goes
-# says: clock-stands
+# message: clock-stands
 kubectl delete pod -l app=clock
 sleep 60

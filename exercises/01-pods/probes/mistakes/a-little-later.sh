@@ -1,4 +1,4 @@
 # catches: coffee-lives
-# says: still-killed
+# message: still-killed
 kubectl patch deployment coffee -p '{"spec":{"template":{"spec":{"containers":[{"name":"machine","livenessProbe":{"initialDelaySeconds":10}}]}}}}'
 sleep 60

@@ -1,4 +1,4 @@
 # catches: cakes-asked
-# says: asked-wrongly
+# message: asked-wrongly
 kubectl patch deployment cakes -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"path":"/","port":8080}}}]}}}}'
 sleep 30

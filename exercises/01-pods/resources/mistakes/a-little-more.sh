@@ -1,4 +1,4 @@
 # catches: painter
-# says: paint-spilled
+# message: paint-spilled
 kubectl set resources deployment painter --limits=memory=200Mi
 sleep 20

@@ -1,4 +1,4 @@
 # catches: sculptor
-# says: no-guarantee
+# message: no-guarantee
 kubectl set resources deployment sculptor --requests=cpu=500m --limits=cpu=500m
 sleep 20

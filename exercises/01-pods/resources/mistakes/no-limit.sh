@@ -1,4 +1,4 @@
 # catches: painter
-# says: limitless
+# message: limitless
 kubectl set resources deployment painter --limits=memory=0
 sleep 20

@@ -1,4 +1,4 @@
 # catches: sculptor
-# says: no-room
+# message: no-room
 kubectl set resources deployment sculptor --requests=cpu=2,memory=64Mi --limits=cpu=2,memory=64Mi
 sleep 20

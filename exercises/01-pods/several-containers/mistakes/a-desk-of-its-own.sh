@@ -1,5 +1,5 @@
 # catches: same-desk
-# says: empty-hands
+# message: empty-hands
 cat > edition.yaml <<'END'
 apiVersion: batch/v1
 kind: Job

@@ -1,5 +1,5 @@
 # catches: edition
-# says: still-waiting
+# message: still-waiting
 sed -i 's|^        - touch /desk/edition; tail -f /desk/edition|&\n        volumeMounts:\n        - { name: desk, mountPath: /desk }|' scene/edition.yaml
 kubectl replace --force -f scene/edition.yaml
 sleep 20

@@ -1,4 +1,4 @@
 # catches: by-command
-# says: not-there
+# message: not-there
 kubectl create deployment hello --image=nginx
 kubectl rollout status deployment/hello

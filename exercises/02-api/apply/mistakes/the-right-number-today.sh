@@ -1,5 +1,5 @@
 # catches: singers
-# says: no-conductor
+# message: no-conductor
 kubectl delete hpa conductor
 sed -i 's/replicas: 1/replicas: 3/' scene/choir.yaml
 kubectl apply -f scene/choir.yaml

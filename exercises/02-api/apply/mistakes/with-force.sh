@@ -1,4 +1,4 @@
 # catches: singers
-# says: sent-home
+# message: sent-home
 kubectl apply --server-side --force-conflicts -f scene/choir.yaml
 sleep 30

@@ -1,4 +1,4 @@
 # catches: twigs
-# says: eggs-gone
+# message: eggs-gone
 sed -i '/resourceVersion/d' scene/note.yaml
 kubectl replace -f scene/note.yaml

@@ -1,3 +1,3 @@
 # catches: next
-# says: leaves-a-gap
+# message: leaves-a-gap
 answer next now

@@ -1,3 +1,3 @@
 # catches: most
-# says: miscounted
+# message: miscounted
 answer most 3

@@ -1,3 +1,3 @@
 # catches: twigs
-# says: no-twigs
+# message: no-twigs
 kubectl replace -f scene/note.yaml

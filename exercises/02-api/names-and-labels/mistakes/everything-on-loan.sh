@@ -1,3 +1,3 @@
 # catches: on-loan
-# says: too-many
+# message: too-many
 kubectl label pods --all loan=yes

@@ -1,3 +1,3 @@
 # catches: worn-gone
-# says: new-gone
+# message: new-gone
 kubectl delete pods -l 'shelf in (maps,stories,verse)'

@@ -1,3 +1,3 @@
 # catches: receipt
-# says: not-tied
+# message: not-tied
 kubectl delete configmap sofa receipt

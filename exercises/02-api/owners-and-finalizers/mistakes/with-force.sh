@@ -1,4 +1,4 @@
 # catches: cellar-gone
-# says: cellar-there
+# message: cellar-there
 kubectl delete namespace cellar --force --grace-period=0 --wait=false
 sleep 30

@@ -1,5 +1,5 @@
 # catches: more
-# says: too-strict
+# message: too-strict
 sed '/args:/q' scene/keeper.yaml > keeper.yaml
 cat >> keeper.yaml <<'END'
     - |

@@ -1,3 +1,3 @@
 # catches: fewer
-# says: too-strict
+# message: too-strict
 cp scene/keeper.yaml keeper.yaml

@@ -1,5 +1,5 @@
 # catches: winter
-# says: no-way-back
+# message: no-way-back
 kubectl get deployment summer -o yaml | sed 's/summer/winter/g; /resourceVersion/d; /uid/d' | kubectl create -f -
 kubectl delete deployment summer
 sleep 10

@@ -1,5 +1,5 @@
 # catches: who
-# says: not-them
+# message: not-them
 kubectl run bell --image=nginx:1.27 --dry-run=client -o yaml | ssh node-2 'cat > /etc/kubernetes/manifests/bell.yaml'
 sleep 10
 kubectl delete pod bell-node-2

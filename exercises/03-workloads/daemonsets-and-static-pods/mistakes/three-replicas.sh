@@ -1,4 +1,4 @@
 # catches: every-floor
-# says: unguarded
+# message: unguarded
 kubectl create deployment watchmen --image=nginx:1.27 --replicas=3
 sleep 20

@@ -1,4 +1,4 @@
 # catches: bell
-# says: not-there
+# message: not-there
 kubectl run bell --image=nginx:1.27 --dry-run=client -o yaml | ssh node-1 'cat > /etc/kubernetes/manifests/bell.yaml'
 sleep 20

@@ -1,4 +1,4 @@
 # catches: four-replicas
-# says: not-there
+# message: not-there
 kubectl run web --image=nginx
 kubectl wait --for=condition=Ready pod/web --timeout=120s

@@ -1,5 +1,5 @@
 # catches: six-replicas
-# says: not-six
+# message: not-six
 kubectl create deployment web --image=nginx --replicas=4
 kubectl rollout status deployment/web
 kubectl scale $(kubectl get rs -l app=web -o name) --replicas=6

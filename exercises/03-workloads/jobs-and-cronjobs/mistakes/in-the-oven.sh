@@ -1,4 +1,4 @@
 # catches: cake
-# says: too-sweet
+# message: too-sweet
 kubectl patch job cake -p '{"spec":{"template":{"spec":{"containers":[{"name":"oven","env":[{"name":"SUGAR","value":"200"}]}]}}}}'
 sleep 60

@@ -1,4 +1,4 @@
 # catches: sweep
-# says: two-brooms
+# message: two-brooms
 kubectl create cronjob sweep --image=busybox --schedule='*/10 * * * *' -- echo swept
 sleep 11m

@@ -1,3 +1,3 @@
 # catches: by-name
-# says: one-address
+# message: one-address
 kubectl create service clusterip hotel --tcp=80

@@ -1,4 +1,4 @@
 # catches: language
-# says: no-language
+# message: no-language
 kubectl create secret generic till --from-literal=password=swordfish
 kubectl create configmap menu-settings --from-literal=LANGUAGE=en

@@ -1,3 +1,3 @@
 # catches: password
-# says: wrong-password
+# message: wrong-password
 kubectl create secret generic till --from-literal=password=$(echo -n swordfish | base64)

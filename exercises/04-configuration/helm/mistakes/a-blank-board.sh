@@ -1,4 +1,4 @@
 # catches: chart
-# says: no-price
+# message: no-price
 sed -i 's/ indent 4/ nindent 4/' scene/menu/templates/board.yaml
 helm install station scene/menu -f scene/station.yaml --wait

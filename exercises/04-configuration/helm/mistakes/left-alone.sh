@@ -1,5 +1,5 @@
 # catches: trial
-# says: still-there
+# message: still-there
 sed -i 's/ indent 4/ nindent 4/; s/cofee/coffee/' scene/menu/templates/board.yaml
 helm install station scene/menu -f scene/station.yaml --wait
 helm upgrade station scene/menu --reuse-values --set coffee=5 --wait

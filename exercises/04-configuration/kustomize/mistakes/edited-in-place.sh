@@ -1,5 +1,5 @@
 # catches: lions
-# says: still-clowns
+# message: still-clowns
 mkdir scene/city
 cat > scene/city/kustomization.yaml <<END
 resources: [../base]

@@ -1,5 +1,5 @@
 # catches: lions
-# says: lions-in-the-village
+# message: lions-in-the-village
 mkdir scene/city
 cat > scene/city/kustomization.yaml <<END
 resources: [../base]

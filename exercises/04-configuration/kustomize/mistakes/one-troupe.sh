@@ -1,5 +1,5 @@
 # catches: tour
-# says: whose-artists
+# message: whose-artists
 mkdir scene/city
 cat > scene/city/kustomization.yaml <<END
 resources:

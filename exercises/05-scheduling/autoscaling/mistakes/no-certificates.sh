@@ -1,5 +1,5 @@
 # catches: measured
-# says: nobody-measures
+# message: nobody-measures
 kubectl apply -f add-ons/metrics-server.yaml
 kubectl set resources deployment lemonade --requests=cpu=50m
 sleep 60

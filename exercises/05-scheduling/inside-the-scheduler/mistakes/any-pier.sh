@@ -1,4 +1,4 @@
 # catches: yacht
-# says: any-pier
+# message: any-pier
 kubectl patch deployment yacht --type=json -p '[{"op":"remove","path":"/spec/template/spec/affinity"}]'
 sleep 20

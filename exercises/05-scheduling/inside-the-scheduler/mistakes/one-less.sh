@@ -1,4 +1,4 @@
 # catches: yacht
-# says: one-at-sea
+# message: one-at-sea
 kubectl scale deployment yacht --replicas=3
 sleep 10

@@ -1,4 +1,4 @@
 # catches: ferry
-# says: by-hand
+# message: by-hand
 kubectl patch deployment ferry -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
 sleep 10

@@ -1,4 +1,4 @@
 # catches: counters
-# says: queues
+# message: queues
 kubectl create poddisruptionbudget check-in --selector=name=check-in --min-available=2
 sleep 5

@@ -1,4 +1,4 @@
 # catches: tower
-# says: by-hand
+# message: by-hand
 kubectl scale deployment souvenirs --replicas=5
 sleep 20

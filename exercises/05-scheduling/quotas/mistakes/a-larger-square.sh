@@ -1,4 +1,4 @@
 # catches: cheese
-# says: square-grew
+# message: square-grew
 kubectl patch resourcequota square -p '{"spec":{"hard":{"requests.cpu":"4"}}}'
 sleep 30

@@ -1,5 +1,5 @@
 # catches: cheese
-# says: not-all-open
+# message: not-all-open
 kubectl delete limitrange stalls
 kubectl delete pods -l app=cheese
 sleep 20

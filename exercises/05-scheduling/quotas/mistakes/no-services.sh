@@ -1,4 +1,4 @@
 # catches: toll
-# says: free-one-refused
+# message: free-one-refused
 kubectl patch resourcequota square -p '{"spec":{"hard":{"services":"0"}}}'
 sleep 5

@@ -1,4 +1,4 @@
 # catches: paintings
-# says: too-bright
+# message: too-bright
 kubectl patch deployment paintings --type=json -p '[{"op":"remove","path":"/spec/template/spec/nodeSelector"}]'
 sleep 15

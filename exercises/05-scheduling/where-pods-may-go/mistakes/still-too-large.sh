@@ -1,4 +1,4 @@
 # catches: dinosaur
-# says: too-large
+# message: too-large
 kubectl set resources deployment dinosaur --requests=cpu=4
 sleep 15

@@ -1,4 +1,4 @@
 # catches: postman
-# says: house-number
+# message: house-number
 kubectl set env deployment/postman -n town TO=$(kubectl get service baker -n village -o jsonpath='{.spec.clusterIP}')
 sleep 15

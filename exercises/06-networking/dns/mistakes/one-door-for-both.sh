@@ -1,5 +1,5 @@
 # catches: twins
-# says: which-twin
+# message: which-twin
 kubectl delete service twins -n village
 kubectl expose statefulset twin -n village --name=twins --port=80
 sleep 15

@@ -1,3 +1,3 @@
 # catches: paper
-# says: too-long
+# message: too-long
 answer paper 1500

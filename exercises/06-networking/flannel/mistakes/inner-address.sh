@@ -1,3 +1,3 @@
 # catches: envelope
-# says: inner
+# message: inner
 answer envelope 10.244.1.3

@@ -1,5 +1,5 @@
 # catches: let-in
-# says: shows-else
+# message: shows-else
 kubectl apply -f - <<END
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

@@ -1,5 +1,5 @@
 # catches: pay
-# says: shows-else
+# message: shows-else
 kubectl label namespace bakery stall=rented
 kubectl apply -f - <<END
 apiVersion: gateway.networking.k8s.io/v1

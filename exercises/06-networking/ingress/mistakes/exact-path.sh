@@ -1,4 +1,4 @@
 # catches: orders
-# says: shows-else
+# message: shows-else
 kubectl create ingress orders --class=generic --rule=bakery.example/orders=orders:80
 sleep 5

@@ -1,5 +1,5 @@
 # catches: certificate
-# says: wrong-certificate
+# message: wrong-certificate
 kubectl create namespace safe
 openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=bakery.example -keyout bakery.key -out bakery.crt
 kubectl create secret tls bakery -n safe --cert=bakery.crt --key=bakery.key

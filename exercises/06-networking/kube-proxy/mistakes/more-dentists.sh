@@ -1,4 +1,4 @@
 # catches: origin
-# says: from-the-corridor
+# message: from-the-corridor
 kubectl scale deployment dentist --replicas=6
 sleep 5

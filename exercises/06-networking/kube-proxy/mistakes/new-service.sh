@@ -1,4 +1,4 @@
 # catches: sticky
-# says: always-the-same
+# message: always-the-same
 kubectl rollout restart deployment dentist
 sleep 5

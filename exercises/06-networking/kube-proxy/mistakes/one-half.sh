@@ -1,3 +1,3 @@
 # catches: chance
-# says: other-odds
+# message: other-odds
 answer chance 0.5

@@ -1,4 +1,4 @@
 # catches: origin
-# says: closed-door
+# message: closed-door
 kubectl patch service dentist -p '{"spec":{"externalTrafficPolicy":"Local"}}'
 sleep 5

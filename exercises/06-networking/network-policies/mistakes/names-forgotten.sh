@@ -1,5 +1,5 @@
 # catches: way-out
-# says: no-name
+# message: no-name
 kubectl apply -f add-ons/kube-network-policies.yaml
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1

@@ -1,5 +1,5 @@
 # catches: enforced
-# says: nobody-enforces
+# message: nobody-enforces
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,5 +1,5 @@
 # catches: way-out
-# says: does-not-reach
+# message: does-not-reach
 kubectl apply -f add-ons/kube-network-policies.yaml
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1

@@ -1,5 +1,5 @@
 # catches: way-out
-# says: keys-lie-open
+# message: keys-lie-open
 kubectl apply -f add-ons/kube-network-policies.yaml
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1

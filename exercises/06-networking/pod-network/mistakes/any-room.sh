@@ -1,4 +1,4 @@
 # catches: postman
-# says: no-letterbox
+# message: no-letterbox
 kubectl run postman --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-2"}}'
 sleep 5

@@ -1,3 +1,3 @@
 # catches: gateway
-# says: not-next
+# message: not-next
 answer gateway 172.18.0.4

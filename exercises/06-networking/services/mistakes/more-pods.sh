@@ -1,4 +1,4 @@
 # catches: shop-answers
-# says: shop-empty
+# message: shop-empty
 kubectl scale deployment shop --replicas=4
 kubectl rollout status deployment/shop

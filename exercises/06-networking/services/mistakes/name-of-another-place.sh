@@ -1,3 +1,3 @@
 # catches: its-name
-# says: wrong-name
+# message: wrong-name
 answer its-name till

@@ -1,4 +1,4 @@
 # catches: till
-# says: till-port
+# message: till-port
 kubectl expose deployment cart --name=till --port=8080
 sleep 5

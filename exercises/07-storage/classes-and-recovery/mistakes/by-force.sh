@@ -1,5 +1,5 @@
 # catches: storm
-# says: nobody-said-so
+# message: nobody-said-so
 kubectl apply -f add-ons/disk-driver.yaml
 kubectl wait --for=condition=Ready pod/keeper-0 --timeout=3m
 poweroff node-2

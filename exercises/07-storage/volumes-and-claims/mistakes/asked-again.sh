@@ -1,5 +1,5 @@
 # catches: beans
-# says: no-plot
+# message: no-plot
 kubectl get pvc beans -o yaml > beans.yaml
 kubectl replace --force -f beans.yaml
 sleep 20

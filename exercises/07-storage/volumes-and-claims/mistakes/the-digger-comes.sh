@@ -1,4 +1,4 @@
 # catches: roses
-# says: dug-over
+# message: dug-over
 kubectl delete pvc roses
 sleep 20

@@ -1,5 +1,5 @@
 # catches: secret
-# says: on-the-disk
+# message: on-the-disk
 kubectl patch deployment hut -p '{"spec":{"template":{"spec":{"volumes":[{"name":"recipe","emptyDir":{}}],"containers":[{"name":"keeper","volumeMounts":[{"name":"recipe","mountPath":"/recipe"}]}]}}}}'
 kubectl rollout status deployment/hut
 sleep 5

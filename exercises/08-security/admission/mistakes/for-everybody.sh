@@ -1,5 +1,5 @@
 # catches: house-rules
-# says: system-too
+# message: system-too
 kubectl delete validatingwebhookconfiguration guard
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,5 +1,5 @@
 # catches: versions
-# says: latest
+# message: latest
 kubectl delete validatingwebhookconfiguration guard
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1

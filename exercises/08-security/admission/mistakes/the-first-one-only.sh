@@ -1,5 +1,5 @@
 # catches: versions
-# says: no-version
+# message: no-version
 kubectl delete validatingwebhookconfiguration guard
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1

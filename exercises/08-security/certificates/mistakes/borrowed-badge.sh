@@ -1,3 +1,3 @@
 # catches: dana
-# says: who-is-that
+# message: who-is-that
 cp .kube/config dana.conf

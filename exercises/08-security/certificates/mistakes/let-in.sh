@@ -1,3 +1,3 @@
 # catches: stranger
-# says: still-waiting
+# message: still-waiting
 kubectl certificate approve window-cleaner

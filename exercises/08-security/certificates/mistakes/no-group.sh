@@ -1,5 +1,5 @@
 # catches: dana
-# says: not-in-the-group
+# message: not-in-the-group
 openssl genrsa -out dana.key 2048
 openssl req -new -key dana.key -subj /CN=dana -out dana.csr
 printf 'apiVersion: certificates.k8s.io/v1\nkind: CertificateSigningRequest\nmetadata: { name: dana }\nspec:\n  signerName: kubernetes.io/kube-apiserver-client\n  usages: [client auth]\n  request: %s\n' $(base64 -w0 dana.csr) | kubectl apply -f -

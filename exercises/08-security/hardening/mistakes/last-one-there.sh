@@ -1,3 +1,3 @@
 # catches: who
-# says: look-closer
+# message: look-closer
 answer who kubernetes-admin

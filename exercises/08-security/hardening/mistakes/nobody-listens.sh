@@ -1,4 +1,4 @@
 # catches: discreet
-# says: silent
+# message: silent
 ssh control-plane sed -i /audit-/d /etc/kubernetes/manifests/kube-apiserver.yaml
 sleep 40

@@ -1,4 +1,4 @@
 # catches: hatch
-# says: hatch-open
+# message: hatch-open
 kubectl label namespace default pod-security.kubernetes.io/enforce=baseline pod-security.kubernetes.io/warn=restricted
 sleep 5

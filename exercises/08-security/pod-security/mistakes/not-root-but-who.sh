@@ -1,4 +1,4 @@
 # catches: kitchen
-# says: does-not-surface
+# message: does-not-surface
 kubectl patch deployment kitchen -p '{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":true,"seccompProfile":{"type":"RuntimeDefault"}},"containers":[{"name":"stove","securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]}}}}'
 sleep 20

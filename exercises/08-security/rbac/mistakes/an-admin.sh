@@ -1,3 +1,3 @@
 # catches: mia
-# says: too-much
+# message: too-much
 kubectl create rolebinding mia --clusterrole=admin --user=mia

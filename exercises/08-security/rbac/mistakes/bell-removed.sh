@@ -1,3 +1,3 @@
 # catches: bell
-# says: deaf
+# message: deaf
 kubectl delete clusterrolebinding bell-is-important

@@ -1,3 +1,3 @@
 # catches: caretaker
-# says: more-than-scale
+# message: more-than-scale
 kubectl create rolebinding otto-edits --clusterrole=edit --user=otto

@@ -1,5 +1,5 @@
 # catches: counter
-# says: cannot-count
+# message: cannot-count
 kubectl create serviceaccount counter
 kubectl set serviceaccount deployment counter counter
 sleep 15

@@ -1,5 +1,5 @@
 # catches: default
-# says: everybody-may
+# message: everybody-may
 kubectl delete rolebinding now-it-works
 kubectl create role counts --verb=list --resource=pods
 kubectl create rolebinding counter --role=counts --serviceaccount=default:default

@@ -1,5 +1,5 @@
 # catches: counter
-# says: more-than-counting
+# message: more-than-counting
 kubectl create serviceaccount counter
 kubectl create rolebinding counter --clusterrole=edit --serviceaccount=default:counter
 kubectl set serviceaccount deployment counter counter

@@ -1,5 +1,5 @@
 # catches: intruder
-# says: still-talks
+# message: still-talks
 pod=$(kubectl logs -n kube-system kube-apiserver-control-plane | grep /exec | grep cleaner | jq -r .objectRef.name)
 kubectl label pod $pod app- quarantine=yes
 sleep 5

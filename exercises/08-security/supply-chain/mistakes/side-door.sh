@@ -1,5 +1,5 @@
 # catches: sealed
-# says: side-door
+# message: side-door
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -1,4 +1,4 @@
 # catches: thrift
-# says: still-paid
+# message: still-paid
 kubectl delete node node-3
 sleep 60

@@ -1,4 +1,4 @@
 # catches: greeted
-# says: stranger
+# message: stranger
 kubectl taint nodes --all node.cloudprovider.kubernetes.io/uninitialized-
 sleep 60

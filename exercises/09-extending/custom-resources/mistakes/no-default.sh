@@ -1,5 +1,5 @@
 # catches: weight
-# says: good-one-refused
+# message: good-one-refused
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -1,5 +1,5 @@
 # catches: address
-# says: to-nobody
+# message: to-nobody
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

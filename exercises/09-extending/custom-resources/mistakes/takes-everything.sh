@@ -1,5 +1,5 @@
 # catches: weight
-# says: weightless
+# message: weightless
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

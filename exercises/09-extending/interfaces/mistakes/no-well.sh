@@ -1,5 +1,5 @@
 # catches: house-3
-# says: no-water
+# message: no-water
 sed '/volumeMounts/,$d' scene/plan.yaml > dry.yaml
 kubectl apply -f dry.yaml
 sleep 20

@@ -1,3 +1,3 @@
 # catches: order
-# says: other-way-round
+# message: other-way-round
 answer order cni cri csi

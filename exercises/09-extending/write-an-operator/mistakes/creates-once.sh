@@ -1,5 +1,5 @@
 # catches: opens
-# says: too-strict
+# message: too-strict
 sed '/args:/q' scene/operator.yaml > operator.yaml
 cat >> operator.yaml <<'END'
     - |

@@ -1,3 +1,3 @@
 # catches: closes
-# says: too-strict
+# message: too-strict
 cp scene/operator.yaml operator.yaml

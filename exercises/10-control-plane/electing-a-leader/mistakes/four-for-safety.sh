@@ -1,4 +1,4 @@
 # catches: four
-# says: no-safer
+# message: no-safer
 answer five 2
 answer four 2

@@ -1,3 +1,3 @@
 # catches: hopeless
-# says: would-win
+# message: would-win
 answer hopeless B

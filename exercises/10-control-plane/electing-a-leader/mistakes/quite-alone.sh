@@ -1,5 +1,5 @@
 # catches: in-vain
-# says: nobody-asked
+# message: nobody-asked
 disconnect control-plane-2
 sleep 4
 reconnect control-plane-2

@@ -1,4 +1,4 @@
 # catches: room
-# says: still-full
+# message: still-full
 sh scene/etcd.sh del /thermometer --prefix
 sh scene/etcd.sh alarm disarm

@@ -1,4 +1,4 @@
 # catches: second
-# says: dark-without-2
+# message: dark-without-2
 poweron control-plane-3
 sleep 60

@@ -1,3 +1,3 @@
 # catches: pair
-# says: try-it
+# message: try-it
 answer pair 1

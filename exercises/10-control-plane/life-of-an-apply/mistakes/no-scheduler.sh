@@ -1,5 +1,5 @@
 # catches: curtain
-# says: by-hand
+# message: by-hand
 kubectl apply -f scene/cleaners.yaml
 sleep 10
 ssh control-plane mv /etc/kubernetes/kube-controller-manager.yaml /etc/kubernetes/manifests/

@@ -1,5 +1,5 @@
 # catches: first
-# says: not-its-turn
+# message: not-its-turn
 kubectl apply -f scene/cleaners.yaml
 sleep 10
 kubectl apply -f scene/play.yaml

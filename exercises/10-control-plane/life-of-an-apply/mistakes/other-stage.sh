@@ -1,5 +1,5 @@
 # catches: curtain
-# says: other-stage
+# message: other-stage
 kubectl apply -f scene/cleaners.yaml
 sleep 10
 ssh control-plane mv /etc/kubernetes/kube-controller-manager.yaml /etc/kubernetes/kube-scheduler.yaml /etc/kubernetes/manifests/

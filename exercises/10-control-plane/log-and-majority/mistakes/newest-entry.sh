@@ -1,3 +1,3 @@
 # catches: safe
-# says: may-be-lost
+# message: may-be-lost
 answer safe 7

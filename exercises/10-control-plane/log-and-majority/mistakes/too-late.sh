@@ -1,5 +1,5 @@
 # catches: undone
-# says: nothing-undone
+# message: nothing-undone
 disconnect control-plane-1
 sleep 5
 sh scene/etcd.sh 1 put bridge red

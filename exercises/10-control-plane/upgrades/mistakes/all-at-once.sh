@@ -1,5 +1,5 @@
 # catches: light
-# says: dark
+# message: dark
 sh scene/packages.sh control-plane 1.36.3 kubeadm
 ssh control-plane kubeadm upgrade apply v1.36.3 --yes | tail -n 3
 kubectl drain node-1 node-2 --ignore-daemonsets --disable-eviction

@@ -1,3 +1,3 @@
 # catches: server
-# says: old-server
+# message: old-server
 sh scene/packages.sh control-plane 1.36.3 kubeadm

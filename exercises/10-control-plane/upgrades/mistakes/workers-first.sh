@@ -1,5 +1,5 @@
 # catches: order
-# says: too-new
+# message: too-new
 sh scene/packages.sh node-1 1.36.3 kubelet
 ssh node-1 systemctl restart kubelet
 sleep 5

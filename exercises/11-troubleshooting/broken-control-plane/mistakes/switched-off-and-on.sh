@@ -1,4 +1,4 @@
 # catches: memory
-# says: no-answer
+# message: no-answer
 ssh control-plane systemctl restart kubelet containerd
 sleep 60

@@ -1,5 +1,5 @@
 # catches: same-nodes
-# says: another-node
+# message: another-node
 kubectl delete node node-2
 ssh node-2 systemctl enable --now kubelet
 answer complaint clusterDNS

@@ -1,5 +1,5 @@
 # catches: misread
-# says: still-not-ready
+# message: still-not-ready
 ssh node-2 systemctl restart kubelet
 ssh node-3 systemctl restart kubelet
 ssh node-4 systemctl restart kubelet containerd

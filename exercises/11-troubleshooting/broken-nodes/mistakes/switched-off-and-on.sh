@@ -1,5 +1,5 @@
 # catches: asleep
-# says: still-not-ready
+# message: still-not-ready
 poweroff node-2
 sleep 5
 poweron node-2

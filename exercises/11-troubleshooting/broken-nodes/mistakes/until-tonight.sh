@@ -1,4 +1,4 @@
 # catches: asleep
-# says: until-tonight
+# message: until-tonight
 ssh node-2 systemctl start kubelet
 sleep 10

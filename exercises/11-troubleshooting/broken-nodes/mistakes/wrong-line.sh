@@ -1,4 +1,4 @@
 # catches: complaint
-# says: read-again
+# message: read-again
 ssh node-3 journalctl -u kubelet -n 5
 answer complaint status=1/FAILURE

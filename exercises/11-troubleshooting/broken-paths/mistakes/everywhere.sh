@@ -1,4 +1,4 @@
 # catches: vet
-# says: vet-strolls
+# message: vet-strolls
 kubectl patch networkpolicy vet --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{}}]'
 sleep 3

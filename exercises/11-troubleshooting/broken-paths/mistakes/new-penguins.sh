@@ -1,4 +1,4 @@
 # catches: penguins
-# says: shows-else
+# message: shows-else
 kubectl rollout restart deployment penguins
 sleep 10

@@ -1,4 +1,4 @@
 # catches: keeper
-# says: visitors-eat
+# message: visitors-eat
 kubectl delete networkpolicy --all
 sleep 3

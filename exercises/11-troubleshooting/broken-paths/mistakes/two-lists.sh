@@ -1,4 +1,4 @@
 # catches: giraffes
-# says: every-other
+# message: every-other
 kubectl set selector service giraffes app=giraffes
 sleep 3

@@ -1,5 +1,5 @@
 # catches: same-players
-# says: another-one
+# message: another-one
 kubectl create serviceaccount flutist
 kubectl rollout restart deployment flute
 kubectl delete deployment horn

@@ -1,4 +1,4 @@
 # catches: viola
-# says: untuned
+# message: untuned
 kubectl patch deployment viola -p '{"spec":{"template":{"spec":{"containers":[{"name":"tuner","$patch":"delete"}]}}}}'
 sleep 10

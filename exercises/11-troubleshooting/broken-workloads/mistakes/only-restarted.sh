@@ -1,4 +1,4 @@
 # catches: harp
-# says: silent
+# message: silent
 kubectl rollout restart deployment
 sleep 20

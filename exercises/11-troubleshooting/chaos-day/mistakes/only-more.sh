@@ -1,4 +1,4 @@
 # catches: nearly-all
-# says: too-few-served
+# message: too-few-served
 kubectl scale deployment umbrellas --replicas=6
 sleep 2900

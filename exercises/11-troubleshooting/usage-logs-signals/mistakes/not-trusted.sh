@@ -1,4 +1,4 @@
 # catches: measured
-# says: nobody-measures
+# message: nobody-measures
 kubectl apply -f add-ons/metrics-server.yaml
 sleep 45

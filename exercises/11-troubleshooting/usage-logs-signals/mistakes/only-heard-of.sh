@@ -1,3 +1,3 @@
 # catches: loud
-# says: not-them
+# message: not-them
 answer loud pianist

@@ -1,3 +1,3 @@
 # catches: boiler
-# says: too-late
+# message: too-late
 kubectl logs -n cellar boiler > boiler.txt

@@ -1,5 +1,5 @@
 # catches: lost
-# says: too-lax
+# message: too-lax
 cat > law.yaml <<END
 apiVersion: kubefold/v1
 kind: Check

@@ -1,5 +1,5 @@
 # catches: bank
-# says: too-strict
+# message: too-strict
 cat > law.yaml <<END
 apiVersion: kubefold/v1
 kind: Check

@@ -1,5 +1,5 @@
 # catches: fair
-# says: too-strict
+# message: too-strict
 cat > licence.yaml <<END
 apiVersion: kubefold/v1
 kind: Check

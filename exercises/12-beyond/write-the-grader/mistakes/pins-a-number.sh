@@ -1,5 +1,5 @@
 # catches: studios
-# says: too-lax
+# message: too-lax
 cat > licence.yaml <<END
 apiVersion: kubefold/v1
 kind: Check

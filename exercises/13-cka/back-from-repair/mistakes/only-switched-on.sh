@@ -1,4 +1,4 @@
 # catches: joined
-# says: not-ready
+# message: not-ready
 ssh node-1 systemctl restart kubelet
 sleep 20

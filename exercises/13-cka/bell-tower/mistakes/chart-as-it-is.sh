@@ -1,3 +1,3 @@
 # catches: release
-# says: not-two
+# message: not-two
 helm install bells scene/bells -n tower --create-namespace --wait

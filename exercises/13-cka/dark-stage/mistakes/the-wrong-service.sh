@@ -1,5 +1,5 @@
 # catches: ready
-# says: not-ready
+# message: not-ready
 ssh node-2 systemctl restart kubelet
 kubectl uncordon node-2
 sleep 30

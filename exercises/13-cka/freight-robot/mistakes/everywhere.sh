@@ -1,5 +1,5 @@
 # catches: only
-# says: more-than-asked
+# message: more-than-asked
 kubectl create serviceaccount robot -n freight
 kubectl create clusterrole releases --verb=get,list,create,patch --resource=deployments.apps
 kubectl create clusterrolebinding robot-releases --clusterrole=releases --serviceaccount=freight:robot

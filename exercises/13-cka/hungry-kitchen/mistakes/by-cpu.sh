@@ -1,3 +1,3 @@
 # catches: memory
-# says: not-that-one
+# message: not-that-one
 kubectl top pods -n kitchen --sort-by=cpu --no-headers | head -n 1 | cut -d ' ' -f 1 > hungry.txt

@@ -1,3 +1,3 @@
 # catches: kinds
-# says: other-kinds
+# message: other-kinds
 kubectl get crd -o name > kinds.txt

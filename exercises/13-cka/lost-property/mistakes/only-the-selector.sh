@@ -1,5 +1,5 @@
 # catches: shelf
-# says: empty-shelf
+# message: empty-shelf
 kubectl set selector service shelf -n station app=shelf
 kubectl rollout restart deployment shelf -n station
 sleep 20

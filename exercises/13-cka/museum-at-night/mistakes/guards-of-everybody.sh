@@ -1,5 +1,5 @@
 # catches: vault
-# says: reaches
+# message: reaches
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,3 +1,3 @@
 # catches: dome
-# says: wrong-night
+# message: wrong-night
 kubectl logs observatory -n hill -c dome > dome.txt

@@ -1,5 +1,5 @@
 # catches: volume
-# says: differs
+# message: differs
 kubectl apply -f - <<END
 apiVersion: v1
 kind: PersistentVolume

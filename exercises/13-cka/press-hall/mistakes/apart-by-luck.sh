@@ -1,4 +1,4 @@
 # catches: never
-# says: by-luck
+# message: by-luck
 kubectl patch deployment archive -n press -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
 sleep 20

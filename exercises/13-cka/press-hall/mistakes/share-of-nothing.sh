@@ -1,3 +1,3 @@
 # catches: range
-# says: share-of-what
+# message: share-of-what
 kubectl autoscale deployment printer -n press --min=2 --max=6 --cpu=60%

@@ -1,5 +1,5 @@
 # catches: class
-# says: which-by-default
+# message: which-by-default
 kubectl apply -f - <<END
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

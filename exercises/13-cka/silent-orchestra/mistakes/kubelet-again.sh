@@ -1,4 +1,4 @@
 # catches: conductor
-# says: no-answer
+# message: no-answer
 ssh control-plane systemctl restart kubelet
 sleep 40

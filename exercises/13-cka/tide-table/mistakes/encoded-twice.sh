@@ -1,3 +1,3 @@
 # catches: key
-# says: no-key
+# message: no-key
 echo '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"radio","namespace":"bay"},"stringData":{"key":"a2VlbA=="}}' | kubectl apply -f -

@@ -1,3 +1,3 @@
 # catches: north
-# says: other-north
+# message: other-north
 kubectl patch lamp north --type=json -p '[{"op":"replace","path":"/spec/rhythm","value":{"flashes":2}}]'

@@ -1,5 +1,5 @@
 # catches: overlay
-# says: base-changed
+# message: base-changed
 mkdir winter
 sed -i 's/apples/chestnuts/' scene/stall/kustomization.yaml
 sed -i 's/1.26/1.27/; s/^spec:/spec:\n  replicas: 3/' scene/stall/stall.yaml

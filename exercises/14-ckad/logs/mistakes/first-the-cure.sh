@@ -1,5 +1,5 @@
 # catches: why
-# says: not-why
+# message: not-why
 kubectl rollout undo deployment announcer -n station
 sleep 5
 kubectl logs -n station deploy/announcer > why.txt

@@ -1,5 +1,5 @@
 # catches: rules
-# says: other-rules
+# message: other-rules
 kubectl apply -f - <<YAML
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,5 +1,5 @@
 # catches: guests
-# says: guest-refused
+# message: guest-refused
 kubectl set resources deployment hive -n meadow --requests=cpu=150m,memory=100Mi --limits=memory=200Mi
 kubectl apply -f - <<YAML
 apiVersion: v1

@@ -1,5 +1,5 @@
 # catches: catalogue
-# says: too-mighty
+# message: too-mighty
 kubectl set serviceaccount deployment catalogue director -n library
 kubectl rollout status deployment catalogue -n library
 sleep 3

@@ -1,5 +1,5 @@
 # catches: reader
-# says: no-sidecar
+# message: no-sidecar
 cat > patch.yaml <<YAML
 spec:
   template:

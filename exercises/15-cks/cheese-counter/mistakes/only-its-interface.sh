@@ -1,3 +1,3 @@
 # catches: others
-# says: harmless-one
+# message: harmless-one
 kubectl scale deployment gouda feta --replicas=0

@@ -1,5 +1,5 @@
 # catches: press
-# says: no-name
+# message: no-name
 kubectl apply -n orchard -f - <<END
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,3 +1,3 @@
 # catches: out
-# says: still-here
+# message: still-here
 kubectl delete pod -l app=room-2 --now

@@ -1,5 +1,5 @@
 # catches: smuggled
-# says: looks-alike
+# message: looks-alike
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -1,5 +1,5 @@
 # catches: more
-# says: some-wait
+# message: some-wait
 kubectl apply -f - <<END
 apiVersion: node.k8s.io/v1
 kind: RuntimeClass

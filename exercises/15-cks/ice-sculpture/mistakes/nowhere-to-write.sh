@@ -1,4 +1,4 @@
 # catches: frozen
-# says: soft
+# message: soft
 kubectl patch deployment swan -p '{"spec":{"template":{"spec":{"volumes":[{"name":"notes","emptyDir":{}}],"containers":[{"name":"main","volumeMounts":[{"name":"notes","mountPath":"/notes"}]}]}}}}'
 sleep 5

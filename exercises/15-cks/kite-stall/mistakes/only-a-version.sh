@@ -1,4 +1,4 @@
 # catches: clean
-# says: findings
+# message: findings
 sed -i 's/"nginx"/"nginx:1.27"/; /hostNetwork/d' scene/kite.yaml
 kubectl apply -f scene/kite.yaml

@@ -1,3 +1,3 @@
 # catches: kiosk
-# says: has-token
+# message: has-token
 kubectl patch serviceaccount default -n station -p '{"automountServiceAccountToken":false}'

@@ -1,3 +1,3 @@
 # catches: strangers
-# says: may
+# message: may
 kubectl patch clusterrolebinding open-rehearsal --type=json -p '[{"op":"remove","path":"/subjects/0"}]'

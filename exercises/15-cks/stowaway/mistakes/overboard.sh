@@ -1,3 +1,3 @@
 # catches: gone
-# says: listens
+# message: listens
 kubectl delete pod stowaway-node-1 --now

@@ -1,3 +1,3 @@
 # catches: acrobat
-# says: not-on-stage
+# message: not-on-stage
 kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
