@@ -70,6 +70,13 @@ function prove(folder: string): void {
     }
   })
 
+  const alternatives = join(folder, 'alternatives')
+  for (const name of existsSync(alternatives) ? readdirSync(alternatives) : [])
+    test(`${exercise.id}: the alternative solution ${name} meets every task`, () => {
+      const { tasks } = graded(exercise, usual(), play(usual(), read(alternatives, name)))
+      expect(tasks.filter(({ state }) => state !== 'met')).toEqual([])
+    })
+
   const mistakes = join(folder, 'mistakes')
   for (const name of existsSync(mistakes) ? readdirSync(mistakes) : [])
     test(`${exercise.id}: the mistake ${name} is caught`, () => {

@@ -16,7 +16,7 @@ scene:
     kubectl create deployment web --image=nginx; kubectl create service nodeport web --tcp=80 --node-port=30080;
     kubectl rollout status deployment web; sleep 5
   traffic: { url: "http://172.18.0.3:30080", minutes: 3, everySeconds: 2 }
-  incidents: ${troubles}
+  incidents: ${incidents}
 tasks:
   open:
     check: { availability: 100 }

@@ -24,14 +24,14 @@ test.each([
   ['level: exam\nexam: { points: 5 }', 'exam.domain: must be one word, such as networking'],
   ['level: exam\nexam: { domain: storage, points: half }', 'exam.points: must be an integer of at least 1'],
   ['level: exam\nexam: { domain: storage, points: 0 }', 'exam.points: must be an integer of at least 1'],
-  ['scene: { traffic: { url: "http://x", minutes: 5 } }', 'scene.traffic: page, minutes and everySeconds are required'],
+  ['scene: { traffic: { url: "http://x", minutes: 5 } }', 'scene.traffic: url, minutes and everySeconds are required'],
   [
     'scene: { incidents: [{ command: date }] }',
     'scene.incidents[0]: missing required field at (seconds from the start)',
   ],
   [
     'scene: { incidents: [{ at: 5, fault: NodeCrash }] }',
-    'scene.incidents[0]: a fault needs target (its target) and duration (its duration in seconds)',
+    'scene.incidents[0]: a fault needs a target and a duration in seconds',
   ],
 ])('%s is refused', (lines, message) => {
   expect(readExercise(question(lines))).toBe(message)

@@ -91,6 +91,17 @@ export type Check =
   /** At least this percentage of the background requests succeeded. */
   | { readonly availability: number; readonly message?: string }
   | { readonly all: readonly Check[] }
+  /** At least one of the checks holds. The failure of the first one is reported. */
+  | { readonly any: readonly Check[]; readonly message?: string }
+
+/** Objects of the initial world that the user must not delete, and fields of them that the user must not change. */
+export interface Kept {
+  readonly object: Subject
+  readonly paths?: readonly string[]
+  /** The objects may be deleted or recreated, as Pods are. Only the fields of those that exist are compared. */
+  readonly replaceable?: boolean
+  readonly message?: string
+}
 
 export interface Task {
   readonly id: string
@@ -99,6 +110,7 @@ export interface Task {
   /** Tasks that must be met first. */
   readonly needs: readonly string[]
   readonly check: Check
+  readonly keep: readonly Kept[]
   /** For `eventually` and `throughout`: the seconds to simulate, and a command to run first. */
   readonly within?: number
   readonly when?: string
@@ -188,6 +200,7 @@ const CHECKS = [
   'skew',
   'availability',
   'all',
+  'any',
 ]
 
 /** Checks that have no object selector. */
@@ -198,12 +211,32 @@ const exerciseError = (path: string, detail: string): { readonly exercise: strin
   exercise: `${path}: ${detail}`,
 })
 
+function listAt(value: unknown, path: string): readonly unknown[] {
+  if (!Array.isArray(value)) throw exerciseError(path, 'must be a list')
+  return value
+}
+
+function parseKept(value: unknown, path: string): Kept {
+  if (!isFields(value)) throw exerciseError(path, 'must be a map with the field object')
+  validateSubject(value.object, `${path}.object`)
+  const { object, paths = [], replaceable, message } = value
+  return {
+    object: object as Subject,
+    paths: listAt(paths, `${path}.paths`).map(String),
+    replaceable: replaceable === true,
+    ...(message !== undefined && { message: String(message) }),
+  }
+}
+
 function parseCheck(value: unknown, path: string): Check {
   if (!isFields(value)) throw exerciseError(path, 'a check must be a map')
   const kinds = CHECKS.filter((kind) => kind in value)
   if (kinds.length !== 1) throw exerciseError(path, `a check must have exactly one of ${CHECKS.join(', ')}`)
-  if (kinds[0] === 'all')
-    return { all: (value.all as unknown[]).map((part, at) => parseCheck(part, `${path}.all[${at}]`)) }
+  if (kinds[0] === 'all' || kinds[0] === 'any') {
+    const list = `${path}.${kinds[0]}`
+    for (const [at, part] of listAt(value[kinds[0]], list).entries()) parseCheck(part, `${list}[${at}]`)
+    return value as Check
+  }
   if (kinds[0] === 'can' && typeof value.as !== 'string')
     throw exerciseError(path, 'missing required field as (the user to authorize)')
   if ((kinds[0] === 'request' || kinds[0] === 'command') && typeof value.contains !== 'string')
@@ -224,7 +257,7 @@ function validateSubject(value: unknown, path: string): void {
 function parseTask(id: string, value: unknown): Task {
   const path = `tasks.${id}`
   if (!isFields(value)) throw exerciseError(path, 'a task must be a map')
-  const { mode = 'level', weight = 1, needs = [], check, within, when } = value
+  const { mode = 'level', weight = 1, needs = [], keep = [], check, within, when } = value
   if (!MODES.includes(String(mode))) throw exerciseError(`${path}.mode`, `one of ${MODES.join(', ')}`)
   return {
     id,
@@ -232,6 +265,7 @@ function parseTask(id: string, value: unknown): Task {
     weight: Number(weight),
     needs: needs as string[],
     check: parseCheck(check, `${path}.check`),
+    keep: listAt(keep, `${path}.keep`).map((kept, at) => parseKept(kept, `${path}.keep[${at}]`)),
     ...(within !== undefined && { within: Number(within) }),
     ...(when !== undefined && { when: String(when) }),
   }

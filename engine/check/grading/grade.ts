@@ -9,27 +9,21 @@ import type { Pod } from '../../api/types.generated.ts'
 import { isAllowed } from '../../apiserver/authorizer.ts'
 import { groupsOf } from '../../apiserver/implicit-groups.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import {
-  changesSince,
-  compactedTo,
-  getObject,
-  type LoggedChange,
-  listObjects,
-  objectsByIndex,
-} from '../../etcd/store.ts'
-import { jsonAtPath } from '../../std/json-value.ts'
+import { changesSince, compactedTo, type LoggedChange, listObjects } from '../../etcd/store.ts'
 import { part } from '../../std/part.ts'
+import { isSameAnswer } from './answers.ts'
 import { checkAvailability } from './background-activity.ts'
-import { MEMBERS, membersOf } from './etcd-members.ts'
 import type { Check, Exercise, Subject, Task, Where } from './exercise.ts'
 import { checkExternalRequest } from './external-request.ts'
+import { checkKept } from './kept.ts'
 import { checkReachability } from './reach.ts'
+import { failingPaths, isSubject, objectsOf, subjectName, valueAt, valueText } from './selection.ts'
 import { checkVersionSkew } from './skew.ts'
 import { checkAdmission, checkCommandOutput, checkEventually, checkThroughout } from './what-if.ts'
 
 const checks = part<typeof import('../spec/command.ts')>('checks')
 
-/** A failed check: `says` is a message key and `facts` holds its arguments. */
+/** A failed check: `says` is a message key and `facts` holds its arguments. Stored exam results contain these keys. */
 export interface CheckFailure {
   readonly says: string
   readonly facts: Readonly<Record<string, string>>
@@ -47,73 +41,6 @@ export interface GradeResult {
   readonly done: boolean
 }
 
-/** A key, an index, or the element of a list in which a field has a value. */
-type Step = string | number | { readonly field: string; readonly value: string }
-
-const STEP = /\["([^"]+)"\]|\[(\d+)\]|\[(\w+)=([^\]]+)\]|([^.[\]]+)/g
-
-/** `spec.containers[0].image`, `metadata.labels["app"]` and `status.conditions[type=Ready].status` as steps. */
-const stepsOf = (path: string): readonly Step[] =>
-  [...path.matchAll(STEP)].map(([, quoted, index, field, value, name]) => {
-    if (field !== undefined) return { field, value: value! }
-    return index === undefined ? (quoted ?? name)! : Number(index)
-  })
-
-function valueAt(object: KubeObject, path: string): unknown {
-  let here: unknown = object
-  for (const step of stepsOf(path)) {
-    if (typeof step !== 'object') here = jsonAtPath(here, step)
-    else
-      here = Array.isArray(here) ? here.find((item) => String(jsonAtPath(item, step.field)) === step.value) : undefined
-  }
-  return here
-}
-
-const GLOB = /[.+?^${}()|[\]\\]/g
-
-const matchesGlob = (text: string, pattern: string): boolean =>
-  new RegExp(`^${pattern.replace(GLOB, '\\$&').replaceAll('*', '.*')}$`, 's').test(text)
-
-function holdsAt(object: KubeObject, path: string, expected: string | number | boolean): boolean {
-  const value = valueAt(object, path)
-  if (expected === 'absent' || expected === 'present') return (value === undefined) === (expected === 'absent')
-  if (typeof expected !== 'string') return value === expected
-  const min = /^>=(\d+)$/.exec(expected)
-  if (min) return typeof value === 'number' && value >= Number(min[1])
-  return value !== undefined && value !== null && matchesGlob(String(value), expected)
-}
-
-const failingPaths = (object: KubeObject, where: Where = {}): readonly string[] =>
-  Object.keys(where).filter((path) => !holdsAt(object, path, where[path]!))
-
-const hasLabels = (object: KubeObject, labels: Readonly<Record<string, string>>): boolean =>
-  Object.entries(labels).every(([name, value]) => object.metadata.labels?.[name] === value)
-
-const isSubject = (object: KubeObject, { namespace = 'default', name, labels = {} }: Subject): boolean =>
-  (name === undefined || object.metadata.name === name) &&
-  (object.metadata.namespace === undefined || object.metadata.namespace === namespace) &&
-  hasLabels(object, labels)
-
-function objectsOf(world: World, subject: Subject): readonly KubeObject[] {
-  const { resource, namespace = 'default', name, labels } = subject
-  const store = storeOf(world)
-  if (resource === MEMBERS) return membersOf(world).filter((member) => isSubject(member, subject))
-  if (name !== undefined) {
-    const object = getObject(store, resource, `${namespace}/${name}`) ?? getObject(store, resource, name)
-    return object ? [object] : []
-  }
-  const [label] = Object.entries(labels ?? {})
-  const narrowed = label && objectsByIndex(store, resource, 'label', `${namespace}/${label[0]}=${label[1]}`)
-  const candidates = narrowed && narrowed.length > 0 ? narrowed : listObjects(store, resource)
-  return candidates.filter((object) => isSubject(object, subject))
-}
-
-const subjectName = ({ resource, name, labels }: Subject): string =>
-  name ??
-  `${resource} ${Object.entries(labels ?? {})
-    .map(([key, value]) => `${key}=${value}`)
-    .join(',')}`
-
 function notFoundFailure(world: World, subject: Subject): CheckFailure {
   const { namespace = 'default' } = subject
   const nearest = listObjects(storeOf(world), subject.resource)
@@ -122,16 +49,34 @@ function notFoundFailure(world: World, subject: Subject): CheckFailure {
     .slice(0, 3)
     .join(', ')
   return {
-    says: 'not-there',
-    facts: { object: subjectName(subject), resource: subject.resource, nearest: nearest || '–' },
+    says: nearest === '' ? 'none-there' : 'not-there',
+    facts: { object: subjectName(subject), resource: subject.resource, nearest, namespace },
   }
+}
+
+/** Chooses the message by what was expected and by whether the field is set. */
+function mismatchKey(expected: string, isSet: boolean): string {
+  if (expected === 'absent') return 'must-be-unset'
+  if (expected === 'present') return 'must-be-set'
+  if (expected.startsWith('>=')) return 'too-small'
+  if (expected.includes('*')) return isSet ? 'does-not-match' : 'must-be-set'
+  return isSet ? 'differs' : 'unset'
 }
 
 function mismatchFailure(object: KubeObject, where: Where): CheckFailure {
   const [path = ''] = failingPaths(object, where)
   const found = valueAt(object, path)
-  const text = found === undefined ? '–' : typeof found === 'object' ? JSON.stringify(found) : String(found)
-  return { says: 'differs', facts: { object: object.metadata.name, path, wanted: String(where[path]), found: text } }
+  const expected = String(where[path])
+  return {
+    says: mismatchKey(expected, found !== undefined),
+    facts: {
+      kind: object.kind,
+      object: object.metadata.name,
+      path,
+      wanted: expected.replace(/^>=/, ''),
+      found: valueText(found),
+    },
+  }
 }
 
 const withMessageKey = (failure: CheckFailure | undefined, says: string | undefined): CheckFailure | undefined =>
@@ -139,10 +84,17 @@ const withMessageKey = (failure: CheckFailure | undefined, says: string | undefi
 
 function checkNow(world: World, check: Check): CheckFailure | undefined {
   if ('all' in check) return check.all.map((part) => checkNow(world, part)).find((failure) => failure !== undefined)
+  if ('any' in check) {
+    const failures = check.any.map((part) => checkNow(world, part))
+    return failures.includes(undefined) ? undefined : withMessageKey(failures[0], check.message)
+  }
   return withMessageKey(checkSingle(world, check), check.message)
 }
 
-function checkSingle(world: World, check: Exclude<Check, { all: unknown }>): CheckFailure | undefined {
+function checkSingle(
+  world: World,
+  check: Exclude<Check, { all: unknown } | { any: unknown }>,
+): CheckFailure | undefined {
   if ('object' in check) return checkObject(world, check.object, check.where ?? {})
   if ('absent' in check) return checkAbsence(world, check.absent, check.where ?? {})
   if ('count' in check) return checkCount(world, check)
@@ -203,6 +155,7 @@ function checkCount(
 /** Whether one change satisfies a check about one object. */
 function satisfiedBy(change: LoggedChange, check: Check): boolean {
   if ('all' in check) return check.all.every((part) => satisfiedBy(change, part))
+  if ('any' in check) return check.any.some((part) => satisfiedBy(change, part))
   if ('object' in check)
     return change.resource === check.object.resource && matches(change.after, check.object, check.where)
   if ('deleted' in check)
@@ -239,9 +192,6 @@ function checkAlways(changes: readonly LoggedChange[], check: Check): CheckFailu
   return broken && withMessageKey(mismatchFailure(broken.after!, where), check.message)
 }
 
-const sameAnswer = (answer: string, expected: string): boolean =>
-  answer.trim().toLowerCase() === expected.trim().toLowerCase()
-
 /** An answer about an object counts if it was true at any time, because the object may have been deleted. */
 function checkAnswer(
   world: World,
@@ -251,7 +201,7 @@ function checkAnswer(
 ): CheckFailure | undefined {
   if (answer === undefined || answer.trim() === '') return { says: 'no-answer', facts: {} }
   if ('oneOf' in check)
-    return check.oneOf.some((text) => sameAnswer(answer, text))
+    return check.oneOf.some((text) => isSameAnswer(answer, text))
       ? undefined
       : withMessageKey({ says: 'wrong-answer', facts: { said: answer } }, check.message)
   if (!('equals' in check)) return { says: 'no-answer', facts: {} }
@@ -261,7 +211,7 @@ function checkAnswer(
     .filter((object) => object && isSubject(object, check.equals))
   const objects = [...objectsOf(world, check.equals), ...(past as readonly KubeObject[])]
   if (objects.length === 0) return notFoundFailure(world, check.equals)
-  const right = objects.some((object) => sameAnswer(answer, String(valueAt(object, check.path) ?? '')))
+  const right = objects.some((object) => isSameAnswer(answer, String(valueAt(object, check.path) ?? '')))
   return right
     ? undefined
     : withMessageKey(
@@ -271,8 +221,8 @@ function checkAnswer(
 }
 
 export interface Grading {
-  /** The revision at which the user started. */
-  readonly since: number
+  /** The world in which the user started. */
+  readonly initial: World
   readonly answers: Readonly<Record<string, string>>
 }
 
@@ -298,11 +248,13 @@ function checkTask(
   }
 }
 
-export function gradeWorld(exercise: Exercise, world: World, { since, answers }: Grading): GradeResult {
+export function gradeWorld(exercise: Exercise, world: World, { initial, answers }: Grading): GradeResult {
   const store = storeOf(world)
-  const changes = changesSince(store, Math.max(since, compactedTo(store))) ?? []
+  const changes = changesSince(store, Math.max(storeOf(initial).revision, compactedTo(store))) ?? []
   const met = new Set<string>()
   const tasks = exercise.tasks.map((task): TaskResult => {
+    const broken = checkKept(initial, world, task.keep)
+    if (broken) return { id: task.id, state: broken.isFinal ? 'missed' : 'pending', unmet: broken.failure }
     const isBlocked = task.needs.some((id) => !met.has(id))
     const failure = isBlocked
       ? { says: 'first', facts: { task: task.needs.find((id) => !met.has(id))! } }

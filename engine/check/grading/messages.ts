@@ -3,10 +3,19 @@ export type Locale = 'en' | 'zh-cn'
 
 export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, string>>>> = {
   en: {
-    'not-there': '{object} was not found in {resource}. Found: {nearest}.',
-    differs: '{object} has {found} at {path}, and should have {wanted}.',
+    'not-there': '{object} was not found among the {resource}. These exist: {nearest}.',
+    'none-there': '{object} was not found: there are no {resource} yet.',
+    differs: '{object}: {path} is “{found}”, but must be “{expected}”.',
+    unset: '{object}: {path} is not set. Set it to “{expected}”.',
+    'must-be-set': '{object}: {path} is not set.',
+    'must-be-unset': '{object}: {path} is “{found}”, but must not be set.',
+    'too-small': '{object}: {path} is {found}, but must be at least {expected}.',
+    'does-not-match': '{object}: {path} is “{found}”, but must match the pattern “{expected}”.',
+    destroyed: '{kind} {object} had to be kept, but was deleted. Undo the deletion or start over.',
+    changed: '{kind} {object}: {path} must stay as it was. Change it back to {expected}.',
+    'too-new': 'The kubelet on {object} ({kubelet}) was newer than the API server ({server}).',
     'still-there': '{object} still exists.',
-    count: 'Found {found} of {object}; expected {wanted}.',
+    count: 'Found {found} of {object}; expected {expected}.',
     'not-deleted': 'No {object} has been deleted yet.',
     may: '{who} is still allowed to {what}.',
     'may-not': '{who} is not allowed to {what}.',
@@ -16,7 +25,7 @@ export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, str
     'wrong-certificate': '{what} presents a certificate for {text}.',
     taken: 'The API server accepts an object that it should reject.',
     refused: 'The API server rejected the object: {text}',
-    'prints-else': '“{what}” does not print “{wanted}”, but: {text}',
+    'prints-else': 'The output of “{what}” is not as expected: {text}',
     'no-file': 'There is no file {file} in your home directory yet.',
     'no-check': 'The file contains no object of kind Check.',
     'not-tried': 'The check was inconclusive for {file}: {text}',
@@ -25,16 +34,25 @@ export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, str
     'no-name': '{who} cannot resolve {what}: the DNS lookup failed.',
     'still-open': 'So far {answered} of {asked} requests succeeded: {share}%.',
     'too-few-served': '{answered} of {asked} requests succeeded: {share}%.',
-    'not-yet': 'Not yet.',
+    'not-yet': 'This task is not complete yet.',
     'no-answer': 'No answer has been submitted yet.',
-    'wrong-answer': '“{said}” is not right.',
+    'wrong-answer': '“{answer}” is not correct.',
     first: 'Complete the task “{task}” first.',
   },
   'zh-cn': {
     'not-there': '{resource} 中没有 {object}。现有：{nearest}。',
-    differs: '{object} 的 {path} 是 {found}，应为 {wanted}。',
-    'still-there': '{object} 还在。',
-    count: '{object} 有 {found} 个，应有 {wanted} 个。',
+    'none-there': '没有找到 {object}：还没有任何 {resource}。',
+    differs: '{object} 的 {path} 是“{found}”，应为“{expected}”。',
+    unset: '{object} 没有设置 {path}，请设为“{expected}”。',
+    'must-be-set': '{object} 没有设置 {path}。',
+    'must-be-unset': '{object} 的 {path} 是“{found}”，但不应设置该字段。',
+    'too-small': '{object} 的 {path} 是 {found}，至少应为 {expected}。',
+    'does-not-match': '{object} 的 {path} 是“{found}”，应匹配“{expected}”。',
+    destroyed: '{kind} {object} 必须保留，但已被删除。请撤销删除操作，或重新开始。',
+    changed: '{kind} {object} 的 {path} 不能修改，请改回 {expected}。',
+    'too-new': '{object} 上的 kubelet（{kubelet}）版本高于 API 服务器（{server}）。',
+    'still-there': '{object} 仍然存在。',
+    count: '{object} 有 {found} 个，应有 {expected} 个。',
     'not-deleted': '还没有删除过 {object}。',
     may: '{who} 仍然可以 {what}。',
     'may-not': '{who} 不可以 {what}。',
@@ -44,7 +62,7 @@ export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, str
     'wrong-certificate': '{what} 出示的证书是给 {text} 的。',
     taken: 'API 服务器接受了本应拒绝的对象。',
     refused: 'API 服务器拒绝了该对象：{text}',
-    'prints-else': '“{what}”打印的不是“{wanted}”，而是：{text}',
+    'prints-else': '“{what}”的输出不符合预期：{text}',
     'no-file': '你的主目录里还没有 {file} 这个文件。',
     'no-check': '里面没有 kind: Check 的内容。',
     'not-tried': '对 {file} 的检查没有结论：{text}',
@@ -53,15 +71,18 @@ export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, str
     'no-name': '{who} 无法解析 {what}：DNS 查询失败。',
     'still-open': '到现在，{asked} 个请求中有 {answered} 个成功：{share}%。',
     'too-few-served': '{asked} 个请求中有 {answered} 个成功：{share}%。',
-    'not-yet': '还没有。',
+    'not-yet': '此任务尚未完成。',
     'no-answer': '还没有回答。',
-    'wrong-answer': '“{said}”不对。',
+    'wrong-answer': '“{answer}”不正确。',
     first: '请先完成任务“{task}”。',
   },
 }
 
+/** Placeholders whose arguments have other names in stored exam results. */
+const STORED_NAMES: Readonly<Record<string, string>> = { answer: 'said', expected: 'wanted' }
+
 const interpolate = (text: string, args: Readonly<Record<string, string>>): string =>
-  text.replace(/\{(\w+)\}/g, (whole, name) => args[name] ?? whole)
+  text.replace(/\{(\w+)\}/g, (whole, name) => args[STORED_NAMES[name] ?? name] ?? whole)
 
 /**
  * Formats a message, preferring the exercise's own. If the object is missing and placeholders remain, the not-found
@@ -75,5 +96,7 @@ export function formatCheckMessage(
 ): string {
   const common = CHECK_MESSAGES[locale]
   const text = interpolate(overrides[key] ?? common[key] ?? key, args)
-  return 'nearest' in args && /\{\w+\}/.test(text) ? interpolate(common['not-there']!, args) : text
+  return 'nearest' in args && /\{\w+\}/.test(text)
+    ? interpolate(common[args.nearest === '' ? 'none-there' : 'not-there']!, args)
+    : text
 }

@@ -6,7 +6,7 @@ import { type ClusterOptions, newCluster, nodes } from '../../cluster/presets/cl
 import { act, run, runUntil, settle } from '../../cluster/run.ts'
 import { answerPath } from '../../cluster/terminal/teaching-commands.ts'
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
-import { storeOf, terminalOf, type World } from '../../cluster/world.ts'
+import { terminalOf, type World } from '../../cluster/world.ts'
 import { part } from '../../std/part.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { hours, minutes } from '../../std/time.ts'
@@ -79,5 +79,5 @@ export function gradingOf(
     const text = getSorted(files, answerPath(id))?.text
     return text === undefined ? [] : [[id, text] as const]
   })
-  return { since: storeOf(initial).revision, answers: { ...Object.fromEntries(typed), ...answers } }
+  return { initial, answers: { ...Object.fromEntries(typed), ...answers } }
 }

@@ -82,7 +82,7 @@ export function checkCommandOutput(
   if (text.includes(contains) !== not) return undefined
   return {
     says: 'prints-else',
-    facts: { what: command, wanted: contains, text: text.slice(-MAX_EXCERPT_LENGTH) || '–' },
+    facts: { what: command, wanted: contains, text: text.slice(-MAX_EXCERPT_LENGTH) || '<empty>' },
   }
 }
 

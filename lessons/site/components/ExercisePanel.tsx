@@ -10,6 +10,7 @@ import { type Language, STRINGS, type Strings } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import type { Graded } from '../worker/exercise.ts'
 import type { ExerciseProse } from './exercise-texts.ts'
+import { InlineCode } from './InlineCode.tsx'
 import { ICONS } from './icons.tsx'
 import { ProgressMenu } from './ProgressMenu.tsx'
 
@@ -129,12 +130,18 @@ export function Task({ task, state, feedback, opened = 0, openHint, strings }: T
         {isMet ? ICONS.check : null}
       </span>
       <div>
-        <p>{task.text}</p>
-        {feedback !== undefined && <p class="nearest">{feedback}</p>}
+        <p>
+          <InlineCode text={task.text} />
+        </p>
+        {feedback !== undefined && (
+          <p class="nearest">
+            <InlineCode text={feedback} />
+          </p>
+        )}
         {!isMet && task.answered && <AnswerForm task={task.id} strings={strings} />}
         {task.hints.slice(0, opened).map((hint) => (
           <p key={hint} class="hint">
-            {hint}
+            <InlineCode text={hint} />
           </p>
         ))}
         {!isMet && opened < task.hints.length && (
@@ -165,15 +172,12 @@ function Solution({ lines, strings }: { readonly lines: readonly string[]; reado
   )
 }
 
-/** The explanation for the first unmet task that is not blocked by another. */
-function firstUnmetTask(
-  graded: Graded | undefined,
-  prose: ExerciseProse,
-  language: Language,
-): readonly [id: string, feedback: string] | undefined {
-  const next = graded?.tasks.find(({ state, unmet }) => state !== 'met' && unmet?.says !== 'first')
-  if (!next?.unmet) return undefined
-  return [next.id, formatCheckMessage(next.unmet.says, next.unmet.facts, language, prose.messages)]
+/** Explains the first unmet task that is not blocked by another, and every task that can no longer be met. */
+function feedbackFor(id: string, { tasks }: Graded, prose: ExerciseProse, language: Language): string | undefined {
+  const next = tasks.find(({ state, unmet }) => state === 'pending' && unmet?.says !== 'first')
+  const task = tasks.find((candidate) => candidate.id === id)
+  if (!task?.unmet || (task !== next && task.state !== 'missed')) return undefined
+  return formatCheckMessage(task.unmet.says, task.unmet.facts, language, prose.messages)
 }
 
 export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps) {
@@ -182,7 +186,6 @@ export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps)
   const [progress, noteHint] = useProgress(exercise, graded)
   const touched = useUiState((state) => state.frame?.undoable ?? false) || dependsOnTraffic(graded)
   if (!prose) return <p class="quiet">{strings.notLoaded}</p>
-  const miss = touched ? firstUnmetTask(graded, prose, language) : undefined
   const stateOf = (id: string) => graded?.tasks.find((task) => task.id === id)
   const hintsOf = (id: string) => progress.hints.filter((hint) => hint.startsWith(`${id}/`)).length
   return (
@@ -198,7 +201,7 @@ export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps)
             key={task.id}
             task={task}
             state={stateOf(task.id)}
-            feedback={miss?.[0] === task.id ? miss[1] : undefined}
+            feedback={touched && graded ? feedbackFor(task.id, graded, prose, language) : undefined}
             opened={hintsOf(task.id)}
             openHint={() => noteHint(`${task.id}/${hintsOf(task.id)}`)}
             strings={strings}
