@@ -15,6 +15,8 @@ const STYLES = [
   'text',
   'landing',
   'lesson',
+  'diagram',
+  'quiz',
   'exercise',
   'stage',
   'map',

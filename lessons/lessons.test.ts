@@ -31,7 +31,7 @@ const EXERCISES = exercisesFrom(
 )
 
 interface FrontMatter {
-  readonly title: string
+  readonly description: string
   readonly stage: { readonly exercise: string }
 }
 
@@ -44,8 +44,6 @@ const replay = memoizeByString((cacheKey: string): readonly string[] => {
   const [id, steps] = JSON.parse(cacheKey) as readonly [string, ReturnType<typeof parseSteps>]
   return runSteps(steps, exerciseWorld(EXERCISES, id, EXERCISES.get(id)!.exercise.seed)!)
 })
-
-const commandsIn = (text: string): readonly string[] => text.match(/^\$ .*$/gm) ?? []
 
 describe('a lesson', () => {
   it('is found by the glob', () => expect(files.length).toBeGreaterThanOrEqual(4))
@@ -63,8 +61,8 @@ describe('a lesson', () => {
 
   it.each([...new Set(files.map(dirname))])('%s is the same in both languages', (lesson) => {
     const [english, chinese] = [read(`${lesson}/en.mdx`), read(`${lesson}/zh-cn.mdx`)]
-    expect(commandsIn(chinese)).toEqual(commandsIn(english))
+    expect(parseSteps(chinese)).toEqual(parseSteps(english))
     expect(frontMatter(chinese).stage).toEqual(frontMatter(english).stage)
-    expect(frontMatter(chinese).title).not.toBe(frontMatter(english).title)
+    expect(frontMatter(chinese).description).not.toBe(frontMatter(english).description)
   })
 })

@@ -1,9 +1,10 @@
 /**
  * Replays the `console` blocks of a lesson, in order, in the lesson's cluster. `$ command` is run, `> more` continues
- * it, `+30s` advances simulated time, and `# comments` are kept unchanged.
+ * it, `+30s` advances simulated time, and `# comments` are kept unchanged. A block with `title="FILE"` is saved as that
+ * file in the home directory, as its button on the page does.
  */
 import { act, run, runUntil } from '../engine/cluster/run.ts'
-import { isAtPrompt } from '../engine/cluster/terminal/terminal.ts'
+import { HOME, isAtPrompt } from '../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../engine/cluster/world.ts'
 import { parseDuration } from '../engine/std/duration.ts'
 import { lastKey, sortedValues } from '../engine/std/sorted.ts'
@@ -11,10 +12,13 @@ import { hours } from '../engine/std/time.ts'
 
 const TERMINAL = 'main'
 const BLOCK = /^```console\n([\s\S]*?)^```$/gm
+const FILE_OR_CONSOLE_BLOCK = /^```(?:console|\w+ title="([^"]+)".*)\n([\s\S]*?)^```$/gm
 
 interface Step {
   /** The source lines of the step, without output. */
   readonly lines: readonly string[]
+  /** Set if the step saves its lines as this file. */
+  readonly file?: string
 }
 
 /** Any other line is command output. */
@@ -50,7 +54,9 @@ function type(world: World, lines: readonly string[]): World {
   return runUntil(typed, isIdle, typed.now + hours(1))
 }
 
-function runStep(world: World, { lines }: Step): World {
+function runStep(world: World, { lines, file }: Step): World {
+  if (file !== undefined)
+    return act(world, { type: 'file/saved', terminal: TERMINAL, path: `${HOME}/${file}`, text: lines.join('\n') })
   const [first = ''] = lines
   if (first.startsWith('$ ')) return type(world, lines)
   const pause = first.startsWith('+') ? parseDuration(first.slice(1)) : 0
@@ -63,19 +69,19 @@ const blocksOf = (text: string): readonly (readonly Step[])[] =>
 
 const isComment = ({ lines }: Step): boolean => lines[0]!.startsWith('#')
 
-/** The commands and pauses of a lesson, in order. */
+/** The files, commands and pauses of a lesson, in order. */
 export const parseSteps = (text: string): readonly Step[] =>
-  blocksOf(text)
-    .flat()
-    .filter((step) => !isComment(step))
+  [...text.matchAll(FILE_OR_CONSOLE_BLOCK)].flatMap(([, file, block = '']) =>
+    file === undefined ? stepsOf(block).filter((step) => !isComment(step)) : [{ file, lines: block.split('\n') }],
+  )
 
-/** Runs the steps and returns the output of each. */
+/** Runs the steps and returns the output of each command and pause. */
 export function runSteps(steps: readonly Step[], initialWorld: World): readonly string[] {
   let world = initialWorld
-  return steps.map((step) => {
+  return steps.flatMap((step) => {
     const before = world
     world = runStep(world, step)
-    return outputBetween(before, world)
+    return step.file === undefined ? [outputBetween(before, world)] : []
   })
 }
 

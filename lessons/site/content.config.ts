@@ -4,6 +4,7 @@ import { defineCollection } from 'astro:content'
 import { docsSchema } from '@astrojs/starlight/schema'
 import { glob } from 'astro/loaders'
 import { z } from 'astro/zod'
+import { PICTURE_NAMES } from './pictures/names.ts'
 
 /**
  * `01-pods/03-your-first-pod/zh-cn.mdx` → `zh-cn/pods/your-first-pod`. English pages are at the root, and a locale's
@@ -20,6 +21,8 @@ function pageId(entry: string): string {
 const stage = z.object({
   preset: z.string().optional(),
   exercise: z.string().optional(),
+  /** The picture that the stage opens with. */
+  picture: z.enum(PICTURE_NAMES).optional(),
   /** A playground, in which the user selects the preset. */
   free: z.boolean().default(false),
 })
@@ -29,6 +32,8 @@ const frontMatter = z.object({
   /** The lesson's number in the curriculum. */
   lesson: z.number().optional(),
   minutes: z.number().optional(),
+  /** Search terms for which this lesson is the best result. */
+  keywords: z.array(z.string()).default([]),
   /** Marks an exam page. `id` is the prefix of its questions, and `pass` the passing score out of 100. */
   exam: z.object({ id: z.string(), pass: z.number() }).optional(),
   /** The page renders its own heading. */
