@@ -11,9 +11,12 @@ tasks:
   shop-answers:
     mode: level
     weight: 2
+    keep:
+      - { object: { resource: deployments.apps, name: shop }, paths: [spec.template.metadata.labels], message: relabelled }
+      - { object: { resource: pods, labels: { app: shop } }, paths: [metadata.labels], replaceable: true, message: relabelled }
     check:
       object: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: shop } }
-      where: { "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
+      where: { "endpoints[0].targetRef.name": "shop-*", "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
       message: shop-empty
   cart-answers:
     mode: level
@@ -29,7 +32,7 @@ tasks:
       all:
         - { object: { resource: services, name: till }, where: { "spec.ports[0].port": 8080 } }
         - object: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: till } }
-          where: { "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
+          where: { "endpoints[0].targetRef.name": "cart-*", "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
           message: till-port
   its-name:
     mode: answer

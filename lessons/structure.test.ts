@@ -1,0 +1,38 @@
+/** Every lesson has the same parts, in both languages, and its links to other pages resolve. */
+import { globSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+
+const ROOT = import.meta.dirname
+
+const HEADINGS: Record<string, string[]> = {
+  'en.mdx': ['Objectives', 'Common mistakes', 'Recap', 'Check your understanding', 'Further reading'],
+  'zh-cn.mdx': ['学习目标', '常见错误', '小结', '自测', '延伸阅读'],
+}
+
+const lessons = globSync('[0-9]*/*/*.mdx', { cwd: ROOT }).sort()
+
+const paths = new Set(
+  globSync(['[0-9]*/*', 'exams/*', 'pages/*'], { cwd: ROOT }).map(
+    (folder) => `/${folder.replace(/^pages\//, '').replace(/(^|\/)\d+-/g, '$1')}/`,
+  ),
+)
+
+test.each(lessons)('%s has every part of a lesson', (file) => {
+  const text = readFileSync(join(ROOT, file), 'utf8')
+  const prose = text.replace(/^```[\s\S]*?^```$/gm, '')
+  const required = HEADINGS[basename(file)]!
+  const headings = [...prose.matchAll(/^## (.*)$/gm)].map(([, heading]) => heading!)
+  expect(headings.filter((heading) => required.includes(heading))).toEqual(required)
+  expect(prose).toMatch(/<(Picture|Diagram)\s/)
+  expect(prose).toContain('<Exercise />')
+  expect([2, 3]).toContain(prose.match(/<Question\s/g)?.length)
+  expect(prose).toMatch(/\]\(https:\/\/kubernetes\.io\//)
+  expect(text).toMatch(/^```\w+ title="/m)
+  expect(parse(/^---\n([\s\S]*?)\n---/.exec(text)![1]!).keywords?.length).toBeGreaterThan(1)
+
+  const prefix = basename(file) === 'en.mdx' ? '' : '/zh-cn'
+  const links = [...prose.matchAll(/\]\((\/[^)#]*)/g)].map(([, link]) => link!)
+  expect(links.filter((link) => !link.startsWith(prefix) || !paths.has(link.slice(prefix.length)))).toEqual([])
+})
