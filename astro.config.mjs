@@ -1,9 +1,11 @@
 import { fileURLToPath } from 'node:url'
 // @ts-check
+import { satteri } from '@astrojs/markdown-satteri'
 import mdx from '@astrojs/mdx'
 import preact from '@astrojs/preact'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
+import { linkPlugin } from './lessons/site/markdown/links.ts'
 
 /** Parts of Starlight's pages that are ours. */
 const COMPONENTS = ['Header', 'PageTitle', 'TwoColumnContent']
@@ -56,6 +58,7 @@ export default defineConfig({
   outDir: './dist/site',
   output: 'static',
   ...(process.env.SITE_BASE && { base: process.env.SITE_BASE }),
+  markdown: { processor: satteri({ hastPlugins: [linkPlugin(process.env.SITE_BASE ?? '')] }) },
   integrations: [
     starlight({
       title: 'kubefold',
