@@ -8,10 +8,13 @@ it('takes the whole paragraph and nothing else', () => {
   expect(leftOutIn('/** What for. */')).toBeUndefined()
 })
 
-it('groups files by engine module', () => {
-  const modules = leftOut({
-    '../engine/b/x.ts': '/** A.\n * Left out: c.\n */',
-    '../engine/a/y.ts': '/** B.\n * Left out: d. */',
+it('groups files by the first topic that matches', () => {
+  const topics = leftOut({
+    '../engine/node/proxy/x.ts': '/** A.\n * Left out: c.\n */',
+    '../engine/node/kubelet/y.ts': '/** B.\n * Left out: d. */',
   })
-  expect(modules.map(({ module }) => module)).toEqual(['engine/a', 'engine/b'])
+  expect(topics.flatMap(({ topic, files }) => files.map(({ path }) => [topic.text.en[0], path]))).toEqual([
+    ['Networking', 'node/proxy/x.ts'],
+    ['Nodes and the control plane', 'node/kubelet/y.ts'],
+  ])
 })

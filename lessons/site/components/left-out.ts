@@ -1,12 +1,13 @@
 /** Collects the `Left out:` paragraph from the header comment of each engine file. */
+import { TOPICS, type Topic } from './left-out-topics.ts'
 
 export interface LeftOutFile {
   readonly path: string
   readonly text: string
 }
 
-export interface ModuleOmissions {
-  readonly module: string
+export interface TopicOmissions {
+  readonly topic: Topic
   readonly files: readonly LeftOutFile[]
 }
 
@@ -24,15 +25,14 @@ export function leftOutIn(text: string): string | undefined {
     .trim()
 }
 
-/** Groups the paragraphs by engine module, sorted by path. */
-export function leftOut(texts: Readonly<Record<string, string>>): readonly ModuleOmissions[] {
-  const modules = new Map<string, LeftOutFile[]>()
-  for (const path of Object.keys(texts).sort()) {
-    const text = leftOutIn(texts[path]!)
-    if (text === undefined) continue
-    const relativePath = path.slice(path.indexOf('engine/'))
-    const module = relativePath.split('/').slice(0, 2).join('/')
-    modules.set(module, [...(modules.get(module) ?? []), { path: relativePath, text }])
-  }
-  return [...modules].map(([module, files]) => ({ module, files }))
+/** Groups the paragraphs by topic, sorted by path. */
+export function leftOut(texts: Readonly<Record<string, string>>): readonly TopicOmissions[] {
+  const files = Object.keys(texts)
+    .sort()
+    .flatMap((path) => {
+      const text = leftOutIn(texts[path]!)
+      return text === undefined ? [] : [{ path: path.replace(/^.*?engine\//, ''), text }]
+    })
+  const topicOf = ({ path }: LeftOutFile): Topic | undefined => TOPICS.find(({ paths }) => paths.test(path))
+  return TOPICS.map((topic) => ({ topic, files: files.filter((file) => topicOf(file) === topic) }))
 }
