@@ -5,6 +5,8 @@ import { languageOf, plainId } from './paths.ts'
 
 export interface LessonEntry {
   readonly id: string
+  /** Absent for exams. */
+  readonly number: number | undefined
   readonly exercise: string | undefined
   readonly title: string
   readonly description: string
@@ -18,20 +20,20 @@ export interface Module {
 
 /** By folder name. */
 const TITLES: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
-  'before-the-cluster': { en: 'Before the cluster', 'zh-cn': '预备' },
+  'before-the-cluster': { en: 'Getting started', 'zh-cn': '入门' },
   pods: { en: 'Pods', 'zh-cn': 'Pod' },
-  api: { en: 'Objects', 'zh-cn': '对象' },
+  api: { en: 'The Kubernetes API', 'zh-cn': 'Kubernetes API' },
   workloads: { en: 'Workloads', 'zh-cn': '工作负载' },
   configuration: { en: 'Configuration', 'zh-cn': '配置' },
   scheduling: { en: 'Scheduling', 'zh-cn': '调度' },
   networking: { en: 'Networking', 'zh-cn': '网络' },
   storage: { en: 'Storage', 'zh-cn': '存储' },
-  extending: { en: 'Extending', 'zh-cn': '扩展' },
+  extending: { en: 'Extending Kubernetes', 'zh-cn': '扩展 Kubernetes' },
   'control-plane': { en: 'Control plane', 'zh-cn': '控制平面' },
   security: { en: 'Security', 'zh-cn': '安全' },
   troubleshooting: { en: 'Troubleshooting', 'zh-cn': '故障排查' },
-  exams: { en: 'Exams', 'zh-cn': '模拟考试' },
-  beyond: { en: 'What must be true', 'zh-cn': '必须成立的事' },
+  exams: { en: 'Practice exams', 'zh-cn': '模拟考试' },
+  beyond: { en: 'Testing manifests', 'zh-cn': '测试清单' },
 }
 
 const languageOfId = (id: string): Language => languageOf(id.split('/')[0])
@@ -62,8 +64,9 @@ export async function lessonsIn(language: Language): Promise<readonly LessonEntr
   return pages
     .filter(({ id, data }) => data.lesson !== undefined && languageOfId(id) === language)
     .toSorted((a, b) => a.data.lesson! - b.data.lesson!)
-    .map(({ id, data: { title, description = '', minutes = 0, stage, exam } }) => ({
+    .map(({ id, data: { title, description = '', minutes = 0, stage, exam, lesson } }) => ({
       id: plainId(id),
+      number: plainId(id).startsWith('exams/') ? undefined : lesson,
       exercise: stage?.exercise ?? exam?.id,
       title,
       description,
