@@ -142,6 +142,8 @@ export type Incident = { readonly at: number } & (
 export interface ExamQuestion {
   readonly domain: string
   readonly points: number
+  /** The page id of the lesson that teaches it, such as `networking/services`. The exam review links to it. */
+  readonly lesson?: string
 }
 
 export interface Exercise {
@@ -293,12 +295,15 @@ function parseExam(level: unknown, value: unknown): ExamQuestion | undefined {
   if (level !== 'exam' && value === undefined) return undefined
   if (level !== 'exam') throw exerciseError('exam', 'allowed only with level: exam')
   if (!isFields(value)) throw exerciseError('exam', 'an exam question needs a domain and points')
-  const { domain, points } = value
+  const { domain, points, lesson } = value
   if (typeof domain !== 'string' || !/^[a-z-]+$/.test(domain))
     throw exerciseError('exam.domain', 'must be one word, such as networking')
   if (!Number.isInteger(points) || Number(points) < 1)
     throw exerciseError('exam.points', 'must be an integer of at least 1')
-  return { domain, points: Number(points) }
+  if (lesson === undefined) return { domain, points: Number(points) }
+  if (typeof lesson !== 'string' || !/^[a-z0-9-]+\/[a-z0-9-]+$/.test(lesson))
+    throw exerciseError('exam.lesson', 'must be the page id of a lesson, such as networking/services')
+  return { domain, points: Number(points), lesson }
 }
 
 function parseExercise(value: unknown): Exercise {

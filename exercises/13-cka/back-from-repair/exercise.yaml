@@ -1,6 +1,6 @@
 id: cka/back-from-repair
 level: exam
-exam: { domain: architecture, points: 7 }
+exam: { domain: architecture, points: 7, lesson: control-plane/kubeadm }
 minutes: 8
 world: { controlPlanes: 1, nodes: 1 }
 scene:

@@ -1,6 +1,6 @@
 id: cka/bell-tower
 level: exam
-exam: { domain: architecture, points: 6 }
+exam: { domain: architecture, points: 6, lesson: configuration/helm }
 minutes: 7
 world: { nodes: 1 }
 tasks:

@@ -1,6 +1,6 @@
 id: cka/dark-stage
 level: exam
-exam: { domain: troubleshooting, points: 6 }
+exam: { domain: troubleshooting, points: 6, lesson: troubleshooting/broken-nodes }
 minutes: 6
 world: { nodes: 2 }
 scene:

@@ -1,6 +1,6 @@
 id: cka/ferry
 level: exam
-exam: { domain: workloads, points: 5 }
+exam: { domain: workloads, points: 5, lesson: workloads/rollouts }
 minutes: 6
 world: { nodes: 1 }
 scene:

@@ -1,6 +1,6 @@
 id: cka/freight-robot
 level: exam
-exam: { domain: architecture, points: 6 }
+exam: { domain: architecture, points: 6, lesson: security/rbac }
 minutes: 5
 world: { nodes: 1 }
 scene:

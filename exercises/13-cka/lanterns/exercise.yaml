@@ -1,6 +1,6 @@
 id: cka/lanterns
 level: exam
-exam: { domain: architecture, points: 6 }
+exam: { domain: architecture, points: 6, lesson: extending/custom-resources }
 minutes: 6
 world: { nodes: 1 }
 scene:

@@ -1,6 +1,6 @@
 id: cka/lost-property
 level: exam
-exam: { domain: troubleshooting, points: 7 }
+exam: { domain: troubleshooting, points: 7, lesson: troubleshooting/broken-paths }
 minutes: 8
 world: { nodes: 1 }
 scene:

@@ -1,6 +1,6 @@
 id: cka/museum-at-night
 level: exam
-exam: { domain: networking, points: 7 }
+exam: { domain: networking, points: 7, lesson: networking/network-policies }
 minutes: 7
 world: { nodes: 1, addOns: [kube-network-policies] }
 scene:

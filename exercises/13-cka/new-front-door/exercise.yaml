@@ -1,6 +1,6 @@
 id: cka/new-front-door
 level: exam
-exam: { domain: networking, points: 7 }
+exam: { domain: networking, points: 7, lesson: networking/gateway-api }
 minutes: 8
 world: { nodes: 1, addOns: [gateway-api, gateway-controller] }
 scene:

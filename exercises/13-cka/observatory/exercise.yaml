@@ -1,6 +1,6 @@
 id: cka/observatory
 level: exam
-exam: { domain: troubleshooting, points: 5 }
+exam: { domain: troubleshooting, points: 5, lesson: troubleshooting/usage-logs-signals }
 minutes: 5
 world: { nodes: 1 }
 scene:

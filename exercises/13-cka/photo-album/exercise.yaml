@@ -1,6 +1,6 @@
 id: cka/photo-album
 level: exam
-exam: { domain: storage, points: 5 }
+exam: { domain: storage, points: 5, lesson: storage/volumes-and-claims }
 minutes: 6
 world: { nodes: 1 }
 scene:

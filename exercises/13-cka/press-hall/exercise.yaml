@@ -1,6 +1,6 @@
 id: cka/press-hall
 level: exam
-exam: { domain: workloads, points: 5 }
+exam: { domain: workloads, points: 5, lesson: scheduling/autoscaling }
 minutes: 6
 world: { nodes: 2 }
 scene:

@@ -1,6 +1,6 @@
 id: cka/scrolls
 level: exam
-exam: { domain: storage, points: 5 }
+exam: { domain: storage, points: 5, lesson: storage/classes-and-recovery }
 minutes: 6
 world: { nodes: 1, addOns: [local-path-storage] }
 scene:

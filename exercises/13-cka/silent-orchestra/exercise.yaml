@@ -1,6 +1,6 @@
 id: cka/silent-orchestra
 level: exam
-exam: { domain: troubleshooting, points: 7 }
+exam: { domain: troubleshooting, points: 7, lesson: troubleshooting/broken-control-plane }
 minutes: 9
 world: { controlPlanes: 1, nodes: 1 }
 scene:

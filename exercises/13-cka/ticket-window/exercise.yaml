@@ -1,6 +1,6 @@
 id: cka/ticket-window
 level: exam
-exam: { domain: networking, points: 6 }
+exam: { domain: networking, points: 6, lesson: networking/services }
 minutes: 6
 world: { nodes: 1 }
 scene:

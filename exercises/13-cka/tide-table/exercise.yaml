@@ -1,6 +1,6 @@
 id: cka/tide-table
 level: exam
-exam: { domain: workloads, points: 5 }
+exam: { domain: workloads, points: 5, lesson: configuration/configmaps-and-secrets }
 minutes: 6
 world: { nodes: 1 }
 scene:

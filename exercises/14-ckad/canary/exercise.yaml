@@ -1,7 +1,7 @@
 id: ckad/canary
 level: exam
 minutes: 7
-exam: { domain: deployment, points: 7 }
+exam: { domain: deployment, points: 7, lesson: workloads/canary }
 world: { nodes: 1, seed: 4 }
 scene:
   apply: [scene/kiosk.yaml]

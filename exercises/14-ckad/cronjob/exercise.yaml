@@ -1,7 +1,7 @@
 id: ckad/cronjob
 level: exam
 minutes: 8
-exam: { domain: build, points: 7 }
+exam: { domain: build, points: 7, lesson: workloads/jobs-and-cronjobs }
 world: { nodes: 1, seed: 2 }
 scene:
   apply: [scene/harbour.yaml]

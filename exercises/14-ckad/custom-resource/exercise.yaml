@@ -1,7 +1,7 @@
 id: ckad/custom-resource
 level: exam
 minutes: 5
-exam: { domain: environment, points: 5 }
+exam: { domain: environment, points: 5, lesson: extending/custom-resources }
 world: { nodes: 1, seed: 10 }
 scene:
   apply: [scene/lamps.yaml, scene/north.yaml]

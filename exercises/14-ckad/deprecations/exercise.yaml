@@ -1,7 +1,7 @@
 id: ckad/deprecations
 level: exam
 minutes: 6
-exam: { domain: observability, points: 5 }
+exam: { domain: observability, points: 5, lesson: api/apply }
 world: { nodes: 1, seed: 7, addOns: [ingress-controller] }
 scene:
   apply: [scene/dinosaurs.yaml]

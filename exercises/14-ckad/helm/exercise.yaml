@@ -1,7 +1,7 @@
 id: ckad/helm
 level: exam
 minutes: 7
-exam: { domain: deployment, points: 6 }
+exam: { domain: deployment, points: 6, lesson: configuration/helm }
 world: { nodes: 1, seed: 5 }
 scene:
   command: >-

@@ -1,7 +1,7 @@
 id: ckad/image
 level: exam
 minutes: 8
-exam: { domain: build, points: 7 }
+exam: { domain: build, points: 7, lesson: before-the-cluster/images }
 world: { nodes: 1, seed: 1 }
 tasks:
   built:

@@ -1,7 +1,7 @@
 id: ckad/ingress
 level: exam
 minutes: 6
-exam: { domain: networking, points: 7 }
+exam: { domain: networking, points: 7, lesson: networking/ingress }
 world: { nodes: 1, seed: 16, addOns: [ingress-controller] }
 scene:
   apply: [scene/zoo.yaml]

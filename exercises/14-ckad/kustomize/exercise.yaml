@@ -1,7 +1,7 @@
 id: ckad/kustomize
 level: exam
 minutes: 8
-exam: { domain: deployment, points: 7 }
+exam: { domain: deployment, points: 7, lesson: configuration/kustomize }
 world: { nodes: 1, seed: 6 }
 scene:
   command: kubectl create namespace winter; cp -r scene/stall /tmp/before

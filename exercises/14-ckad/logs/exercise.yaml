@@ -1,7 +1,7 @@
 id: ckad/logs
 level: exam
 minutes: 6
-exam: { domain: observability, points: 5 }
+exam: { domain: observability, points: 5, lesson: troubleshooting/broken-workloads }
 world: { nodes: 1, seed: 9, addOns: [metrics-server] }
 scene:
   apply: [scene/station.yaml]

@@ -1,7 +1,7 @@
 id: ckad/network-policy
 level: exam
 minutes: 6
-exam: { domain: networking, points: 7 }
+exam: { domain: networking, points: 7, lesson: networking/network-policies }
 world: { nodes: 1, seed: 14, addOns: [kube-network-policies] }
 scene:
   apply: [scene/castle.yaml, scene/people.yaml]

@@ -1,7 +1,7 @@
 id: ckad/probes
 level: exam
 minutes: 6
-exam: { domain: observability, points: 5 }
+exam: { domain: observability, points: 5, lesson: pods/probes }
 world: { nodes: 1, seed: 8 }
 scene:
   apply: [scene/oven.yaml]

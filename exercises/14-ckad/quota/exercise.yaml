@@ -1,7 +1,7 @@
 id: ckad/quota
 level: exam
 minutes: 6
-exam: { domain: environment, points: 6 }
+exam: { domain: environment, points: 6, lesson: scheduling/quotas }
 world: { nodes: 1, seed: 12 }
 scene:
   apply: [scene/bees.yaml]

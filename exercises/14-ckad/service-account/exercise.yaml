@@ -1,7 +1,7 @@
 id: ckad/service-account
 level: exam
 minutes: 7
-exam: { domain: environment, points: 7 }
+exam: { domain: environment, points: 7, lesson: security/service-accounts }
 world: { nodes: 1, seed: 11 }
 scene:
   apply: [scene/library.yaml]

@@ -1,7 +1,7 @@
 id: ckad/services
 level: exam
 minutes: 6
-exam: { domain: networking, points: 6 }
+exam: { domain: networking, points: 6, lesson: networking/services }
 world: { nodes: 1, seed: 15 }
 scene:
   apply: [scene/market.yaml]

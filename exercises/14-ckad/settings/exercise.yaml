@@ -1,7 +1,7 @@
 id: ckad/settings
 level: exam
 minutes: 8
-exam: { domain: environment, points: 7 }
+exam: { domain: environment, points: 7, lesson: configuration/configmaps-and-secrets }
 world: { nodes: 1, seed: 13 }
 scene:
   apply: [scene/bakery.yaml]

@@ -1,7 +1,7 @@
 id: ckad/sidecar
 level: exam
 minutes: 8
-exam: { domain: build, points: 6 }
+exam: { domain: build, points: 6, lesson: pods/several-containers }
 world: { nodes: 1, seed: 3 }
 scene:
   apply: [scene/shelf.yaml, scene/lighthouse.yaml]

@@ -1,7 +1,7 @@
 id: cks/beehive
 level: exam
 minutes: 5
-exam: { domain: system, points: 5 }
+exam: { domain: system, points: 5, lesson: security/pod-security }
 world: { nodes: 1, seed: 6 }
 scene:
   apply: [scene/beehive.yaml]

@@ -1,7 +1,7 @@
 id: cks/cheese-counter
 level: exam
 minutes: 5
-exam: { domain: supply-chain, points: 5 }
+exam: { domain: supply-chain, points: 5, lesson: security/supply-chain }
 world: { nodes: 1, seed: 10 }
 scene:
   apply: [scene/cheese.yaml]

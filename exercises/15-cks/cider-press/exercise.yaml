@@ -1,7 +1,7 @@
 id: cks/cider-press
 level: exam
 minutes: 8
-exam: { domain: cluster, points: 8 }
+exam: { domain: cluster, points: 8, lesson: networking/network-policies }
 world: { nodes: 1, seed: 1, addOns: [kube-network-policies] }
 scene:
   apply: [scene/namespace.yaml, scene/orchard.yaml]

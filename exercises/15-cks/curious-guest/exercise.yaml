@@ -1,7 +1,7 @@
 id: cks/curious-guest
 level: exam
 minutes: 6
-exam: { domain: runtime, points: 6 }
+exam: { domain: runtime, points: 6, lesson: troubleshooting/usage-logs-signals }
 world: { nodes: 1, seed: 15 }
 scene:
   apply: [scene/hotel.yaml]

@@ -1,7 +1,7 @@
 id: cks/customs
 level: exam
 minutes: 8
-exam: { domain: supply-chain, points: 8 }
+exam: { domain: supply-chain, points: 8, lesson: security/admission }
 world: { nodes: 1, seed: 11 }
 scene:
   apply: [scene/harbour.yaml]

@@ -1,7 +1,7 @@
 id: cks/glass-cage
 level: exam
 minutes: 7
-exam: { domain: microservices, points: 7 }
+exam: { domain: microservices, points: 7, lesson: extending/interfaces }
 world: { nodes: 2, seed: 9 }
 scene:
   apply: [scene/terrarium.yaml]

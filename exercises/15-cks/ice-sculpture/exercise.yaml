@@ -1,7 +1,7 @@
 id: cks/ice-sculpture
 level: exam
 minutes: 6
-exam: { domain: runtime, points: 6 }
+exam: { domain: runtime, points: 6, lesson: security/pod-security }
 world: { nodes: 1, seed: 14 }
 scene:
   apply: [scene/ice.yaml]

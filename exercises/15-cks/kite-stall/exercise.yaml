@@ -1,7 +1,7 @@
 id: cks/kite-stall
 level: exam
 minutes: 7
-exam: { domain: supply-chain, points: 7 }
+exam: { domain: supply-chain, points: 7, lesson: security/supply-chain }
 world: { nodes: 1, seed: 12 }
 tasks:
   clean:

@@ -1,7 +1,7 @@
 id: cks/lost-umbrella
 level: exam
 minutes: 5
-exam: { domain: hardening, points: 7 }
+exam: { domain: hardening, points: 7, lesson: security/service-accounts }
 world: { nodes: 1, seed: 4 }
 scene:
   apply: [scene/station.yaml]

@@ -1,7 +1,7 @@
 id: cks/love-letters
 level: exam
 minutes: 6
-exam: { domain: cluster, points: 7 }
+exam: { domain: cluster, points: 7, lesson: networking/ingress }
 world: { nodes: 1, seed: 2, addOns: [ingress-controller] }
 scene:
   apply: [scene/namespace.yaml, scene/letters.yaml]

@@ -1,7 +1,7 @@
 id: cks/secret-recipe
 level: exam
 minutes: 6
-exam: { domain: microservices, points: 6 }
+exam: { domain: microservices, points: 6, lesson: configuration/configmaps-and-secrets }
 world: { nodes: 1, seed: 8 }
 scene:
   apply: [scene/kitchen.yaml]

@@ -1,7 +1,7 @@
 id: cks/ships-log
 level: exam
 minutes: 8
-exam: { domain: runtime, points: 8 }
+exam: { domain: runtime, points: 8, lesson: security/secrets-at-rest }
 world: { controlPlanes: 1, nodes: 1, seed: 13 }
 tasks:
   secrets:

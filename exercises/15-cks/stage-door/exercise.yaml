@@ -1,7 +1,7 @@
 id: cks/stage-door
 level: exam
 minutes: 6
-exam: { domain: hardening, points: 8 }
+exam: { domain: hardening, points: 8, lesson: security/rbac }
 world: { nodes: 1, seed: 3 }
 scene:
   apply: [scene/theatre.yaml]

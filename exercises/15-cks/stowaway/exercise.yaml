@@ -1,7 +1,7 @@
 id: cks/stowaway
 level: exam
 minutes: 6
-exam: { domain: system, points: 5 }
+exam: { domain: system, points: 5, lesson: troubleshooting/broken-nodes }
 world: { nodes: 1, seed: 5 }
 scene:
   apply: [scene/ship.yaml]

@@ -1,7 +1,7 @@
 id: cks/travelling-circus
 level: exam
 minutes: 7
-exam: { domain: microservices, points: 7 }
+exam: { domain: microservices, points: 7, lesson: security/pod-security }
 world: { nodes: 1, seed: 7 }
 scene:
   apply: [scene/circus.yaml]
