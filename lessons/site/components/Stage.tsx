@@ -13,12 +13,15 @@ import {
   reopenWithoutLast,
   sendCommand,
   showPane,
+  showPicture,
   showSystem,
   startOver,
 } from '../page/connection.ts'
 import { sessionInUrl } from '../page/link.ts'
 import { type Language, STRINGS, type StringKey, type Strings } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
+import { LazyPicturesPane } from '../pictures/LazyPicturesPane.tsx'
+import type { PictureName } from '../pictures/names.ts'
 import type { LoadError, StageOrigin } from '../worker/messages.ts'
 import { ClusterMap } from './ClusterMap.tsx'
 import { ClusterTables } from './ClusterTables.tsx'
@@ -40,9 +43,11 @@ interface StageProps {
   readonly free?: boolean
   /** Exam mode hides the invariants and disables share links. */
   readonly exam?: boolean
+  /** The picture that the stage opens with. */
+  readonly picture?: PictureName | undefined
 }
 
-const UPPER_PANES: readonly Pane[] = ['map', 'members', 'table', 'files', 'log', 'invariants']
+const UPPER_PANES: readonly Pane[] = ['map', 'pictures', 'members', 'table', 'files', 'log', 'invariants']
 const NARROW_PANES: readonly Pane[] = ['lesson', 'map', 'terminal', 'files', 'log']
 
 function UpperPane({ pane, strings }: { readonly pane: Pane; readonly strings: Strings }) {
@@ -154,10 +159,11 @@ function useShortcuts(help: () => void): void {
   }, [])
 }
 
-async function openForPage({ name, origin, exam }: StageProps): Promise<void> {
+async function openForPage({ name, origin, exam, picture }: StageProps): Promise<void> {
   Object.assign(globalThis, { kubefoldHash: () => queryWorker({ type: 'hash' }) })
   openStage({ name, origin }, exam ? undefined : await sessionInUrl(location.href))
   if (exam) dismissNotice()
+  if (picture) showPicture({ name: picture }, true)
 }
 
 const PRESETS = [
@@ -214,19 +220,19 @@ export function Stage(props: StageProps) {
       <Notices strings={strings} />
       <section class="upper" aria-label={strings[upper as 'map']}>
         <div class="tabs">
-          {UPPER_PANES.filter((tab) => (tab !== 'members' || hasMembers) && (tab !== 'invariants' || !props.exam)).map(
-            (tab) => (
-              <button
-                key={tab}
-                type="button"
-                class={NARROW_PANES.includes(tab) && tab !== 'map' ? 'below-too' : ''}
-                aria-pressed={tab === upper}
-                onClick={() => showPane(tab)}
-              >
-                {strings[tab]}
-              </button>
-            ),
-          )}
+          {UPPER_PANES.filter(
+            (tab) => (tab !== 'members' || hasMembers) && !(props.exam && (tab === 'invariants' || tab === 'pictures')),
+          ).map((tab) => (
+            <button
+              key={tab}
+              type="button"
+              class={NARROW_PANES.includes(tab) && tab !== 'map' ? 'below-too' : ''}
+              aria-pressed={tab === upper}
+              onClick={() => showPane(tab)}
+            >
+              {strings[tab]}
+            </button>
+          ))}
           <label class="system">
             <input
               type="checkbox"
@@ -238,7 +244,11 @@ export function Stage(props: StageProps) {
           {props.free && <PresetSelect strings={strings} preset={props.origin.preset} />}
         </div>
         <div class="upper-body">
-          <UpperPane pane={upper} strings={strings} />
+          {upper === 'pictures' ? (
+            <LazyPicturesPane language={props.language} />
+          ) : (
+            <UpperPane pane={upper} strings={strings} />
+          )}
           {upper !== 'files' && <Inspector strings={strings} />}
         </div>
       </section>

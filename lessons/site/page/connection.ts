@@ -3,6 +3,8 @@
  * components subscribe to. The user's actions are saved in sessionStorage, so they survive a reload or an engine crash.
  */
 import type { Shared } from '../../../engine/cluster/history.ts'
+import type { PictureName } from '../pictures/names.ts'
+import type { PictureOptions } from '../pictures/picture.ts'
 import type {
   Frame,
   LoadError,
@@ -42,6 +44,8 @@ export interface UiState {
   readonly upper: Pane
   /** Whether system objects are shown. */
   readonly system: boolean
+  /** The picture in the Pictures tab. Without options, it uses those of the lesson's first inline picture. */
+  readonly picture?: { readonly name: PictureName; readonly options?: PictureOptions }
 }
 
 export interface Stage {
@@ -118,11 +122,11 @@ export function suggestCommand(command: string): void {
 }
 
 /** A narrow screen shows one pane at a time. */
-export type Pane = 'lesson' | 'terminal' | 'map' | 'table' | 'files' | 'log' | 'invariants' | 'members'
+export type Pane = 'lesson' | 'terminal' | 'map' | 'table' | 'files' | 'log' | 'invariants' | 'members' | 'pictures'
 
 export const showPane = (pane: Pane): void => setState({ pane, upper: UPPER_PANES.has(pane) ? pane : state.upper })
 
-const UPPER_PANES: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'invariants', 'members'])
+const UPPER_PANES: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'invariants', 'members', 'pictures'])
 
 export const sessionName = (name: string): string => `session.${name}`
 
@@ -229,6 +233,10 @@ export function reopenWithoutLast(): void {
   setState({ ...INITIAL_STATE, pane: state.pane })
   restart({ type: 'open', text, origin: stage.origin })
 }
+
+/** Shows a picture on the stage. With `keepPane`, a narrow screen stays on its current pane. */
+export const showPicture = (picture: NonNullable<UiState['picture']>, keepPane = false): void =>
+  setState({ picture, upper: 'pictures', pane: keepPane ? state.pane : 'pictures' })
 
 export const showSystem = (system: boolean): void => setState({ system })
 

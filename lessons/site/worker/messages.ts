@@ -4,6 +4,8 @@
  */
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import type { Shared, Unreadable } from '../../../engine/cluster/history.ts'
+import type { PictureName } from '../pictures/names.ts'
+import type { PictureOptions, PictureResult } from '../pictures/picture.ts'
 import type { Graded } from './exercise.ts'
 import type { Invariant } from './invariants.ts'
 import type { FileProblem } from './problems.ts'
@@ -27,6 +29,7 @@ export type Query =
   | { readonly type: 'file'; readonly path: string }
   | { readonly type: 'problems'; readonly text: string }
   | { readonly type: 'invariants' }
+  | { readonly type: 'picture'; readonly name: PictureName; readonly options: PictureOptions }
   | { readonly type: 'grade'; readonly exercise: string }
 
 export interface Completions {
@@ -46,6 +49,7 @@ export interface QueryResults {
   readonly file: string | undefined
   readonly problems: readonly FileProblem[]
   readonly invariants: readonly Invariant[]
+  readonly picture: PictureResult<unknown>
   readonly grade: Graded
 }
 

@@ -14,6 +14,7 @@ import { fetchPage } from './internet.ts'
 import { fetchDescriptions } from './late-texts.ts'
 import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from './messages.ts'
 import { loadPart, withParts } from './parts.ts'
+import { isPicturePart, loadPicturePart, pictureDataOf } from './picture.ts'
 import {
   advance,
   advanceUntilIdle,
@@ -116,6 +117,7 @@ const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Quer
     file: ({ viewedWorld: seen }, { path }) => fileIn(seen, path),
     problems: (_now, { text }) => queries().problemsOf(text),
     invariants: ({ viewedWorld: seen }) => queries().evaluateInvariants(seen),
+    picture: ({ viewedWorld, history }, { name, options }) => pictureDataOf(name)(viewedWorld, history, options),
     grade: ({ history }, { exercise }) => queries().gradeExercise(exercise, initialWorld!, history.world),
   }
 
@@ -155,6 +157,7 @@ async function recordFetchedPage(url: string): Promise<void> {
 async function load(part: string): Promise<void> {
   const url = urlOfMissingPage(part)
   if (url !== undefined) await recordFetchedPage(url)
+  else if (isPicturePart(part)) await loadPicturePart(part)
   else if (part !== DESCRIPTIONS) await loadPart(part)
   else if (!(await fetchDescriptions())) post({ type: 'refused', reason: 'no-texts' })
 }

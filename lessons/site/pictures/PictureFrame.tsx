@@ -1,0 +1,125 @@
+/** The frame that all pictures share: title, picture and text toggle, subject selector, empty state and caption. */
+import type { ComponentChildren } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { showPicture, suggestCommand } from '../page/connection.ts'
+import type { Language } from '../page/strings.ts'
+import { useUiState } from '../page/use-ui-state.ts'
+import type { PictureName } from './names.ts'
+import type { PictureOptions, PictureResult, PictureView, ViewProps } from './picture.ts'
+import { PICTURE_STRINGS } from './strings.ts'
+import { usePictureData, useViewport } from './use-picture.ts'
+import { loadView } from './views.ts'
+import './picture.css'
+
+interface FrameProps {
+  readonly name: PictureName
+  readonly language: Language
+  readonly options: PictureOptions
+  readonly caption?: string
+  /** On the stage, the control that replaces the title. */
+  readonly chooser?: ComponentChildren
+}
+
+function useView(name: PictureName, isWanted: boolean): PictureView<unknown> | 'failed' | undefined {
+  const [view, setView] = useState<PictureView<unknown> | 'failed'>()
+  useEffect(() => {
+    if (isWanted) loadView(name).then(setView, () => setView('failed'))
+  }, [name, isWanted])
+  return view
+}
+
+interface ContentProps extends Omit<ViewProps<unknown>, 'data'> {
+  readonly view: PictureView<unknown>
+  readonly result: PictureResult<unknown>
+  readonly asText: boolean
+}
+
+function SubjectSelect({ view, result: { subjects = [], subject }, language, setOptions }: ContentProps) {
+  if (subjects.length === 0) return null
+  return (
+    <label>
+      <span>{view.subjectLabel?.[language] ?? PICTURE_STRINGS[language].subject}</span>
+      <select value={subject} onChange={({ currentTarget }) => setOptions({ subject: currentTarget.value })}>
+        {subjects.map(({ value, label }) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
+function Empty({ view: { empty, emptyCommand }, language }: ContentProps) {
+  return (
+    <div class="picture-empty">
+      <p>{empty[language]}</p>
+      {emptyCommand && (
+        <button
+          type="button"
+          title={PICTURE_STRINGS[language].typeCommand}
+          onClick={() => suggestCommand(emptyCommand)}
+        >
+          <span aria-hidden="true">▸ </span>
+          <code>{emptyCommand}</code>
+        </button>
+      )}
+    </div>
+  )
+}
+
+function Content(props: ContentProps) {
+  const { view, result, asText, ...shared } = props
+  const Body = asText ? view.Text : view.Graphic
+  return (
+    <>
+      <div class="picture-controls">
+        <SubjectSelect {...props} />
+        {view.Controls && <view.Controls {...shared} data={result.data} />}
+      </div>
+      {result.data === undefined ? <Empty {...props} /> : <Body {...shared} data={result.data} />}
+    </>
+  )
+}
+
+export function PictureFrame({ name, language, options: initial, caption, chooser }: FrameProps) {
+  const strings = PICTURE_STRINGS[language]
+  const body = useRef<HTMLDivElement>(null)
+  const { width, isVisible } = useViewport(body)
+  const [chosen, setChosen] = useState(initial)
+  const [asText, setAsText] = useState(false)
+  const options = { ...chosen, system: useUiState((state) => state.system) }
+  const isPast = useUiState((state) => state.frame?.isViewingPast ?? false)
+  const view = useView(name, isVisible)
+  const { result, error } = usePictureData(name, options, isVisible && view !== 'failed')
+  const setOptions = (change: PictureOptions) => setChosen((before) => ({ ...before, ...change }))
+  const problem = view === 'failed' ? strings.notLoaded : error && `${strings.failed} ${error}`
+  return (
+    <figure class="picture not-content" data-picture={name} aria-label={strings.titles[name]}>
+      <div class="picture-head">
+        {chooser ?? <strong>{strings.titles[name]}</strong>}
+        <span class={isPast ? 'picture-time is-past' : 'picture-time'}>{isPast ? strings.past : strings.live}</span>
+        <fieldset class="picture-toggle" aria-label={strings.showAs}>
+          {[false, true].map((isText) => (
+            <button key={isText} type="button" aria-pressed={asText === isText} onClick={() => setAsText(isText)}>
+              {isText ? strings.text : strings.graphic}
+            </button>
+          ))}
+        </fieldset>
+        {!chooser && (
+          <button type="button" class="picture-open" onClick={() => showPicture({ name, options: chosen })}>
+            {strings.openOnStage}
+          </button>
+        )}
+      </div>
+      <div class="picture-body" ref={body}>
+        {view && view !== 'failed' && result ? (
+          <Content {...{ view, result, asText, language, options, setOptions, width }} />
+        ) : (
+          <p class="picture-empty">{problem || strings.loading}</p>
+        )}
+      </div>
+      {caption && <figcaption>{caption}</figcaption>}
+    </figure>
+  )
+}

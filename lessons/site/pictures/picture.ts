@@ -1,0 +1,64 @@
+/**
+ * What a picture consists of. Each has a folder named after it, with two modules that are found by their file names and
+ * loaded on demand: `data.ts` exports `pictureData` and runs in the worker, and `view.tsx` exports `view` and runs in
+ * the page. The view imports only types from the data module.
+ */
+import type { ComponentType } from 'preact'
+import type { History } from '../../../engine/cluster/history.ts'
+import type { World } from '../../../engine/cluster/world.ts'
+import type { Language } from '../page/strings.ts'
+
+/** The attributes of `<Picture>`, as changed by the picture's controls. */
+export interface PictureOptions {
+  readonly subject?: string
+  readonly namespace?: string
+  readonly from?: string
+  readonly to?: string
+  readonly port?: string
+  readonly verb?: string
+  readonly resource?: string
+  /** Whether the stage shows system objects. */
+  readonly system?: boolean
+}
+
+export interface Subject {
+  /** The value of the option `subject` that selects it. */
+  readonly value: string
+  readonly label: string
+}
+
+export interface PictureResult<Data> {
+  /** Undefined if there is nothing to draw. Must survive `postMessage`. */
+  readonly data: Data | undefined
+  /** The choices of the subject selector. Without them, there is no selector. */
+  readonly subjects?: readonly Subject[]
+  /** The value of the subject that is drawn. */
+  readonly subject?: string
+}
+
+/** `world` is the one being viewed, which may be earlier than `history.world`. */
+export type PictureData<Data> = (world: World, history: History, options: PictureOptions) => PictureResult<Data>
+
+export interface ViewProps<Data> {
+  readonly data: Data
+  readonly language: Language
+  readonly options: PictureOptions
+  /** Merges the change into the options, and computes the data again. */
+  readonly setOptions: (change: PictureOptions) => void
+  /** The available width in CSS pixels, so that an SVG can be drawn without scaling its text. */
+  readonly width: number
+}
+
+export interface PictureView<Data> {
+  readonly Graphic: ComponentType<ViewProps<Data>>
+  /** The same information as a table or a list. */
+  readonly Text: ComponentType<ViewProps<Data>>
+  /** Further controls, placed next to the subject selector, also while there is no data. */
+  readonly Controls?: ComponentType<ViewProps<Data | undefined>>
+  /** Shown while there is no data. */
+  readonly empty: Readonly<Record<Language, string>>
+  /** A command that creates something to draw. */
+  readonly emptyCommand?: string
+  /** The label of the subject selector. */
+  readonly subjectLabel?: Readonly<Record<Language, string>>
+}

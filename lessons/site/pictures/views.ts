@@ -1,0 +1,10 @@
+/** Loads the view of a picture on demand. */
+import { PICTURE_NAMES, type PictureName } from './names.ts'
+import type { PictureView } from './picture.ts'
+
+const MODULES = import.meta.glob<{ readonly view: PictureView<unknown> }>('./*/view.tsx')
+
+export const AVAILABLE_PICTURES = PICTURE_NAMES.filter((name) => `./${name}/view.tsx` in MODULES)
+
+export const loadView = async (name: PictureName): Promise<PictureView<unknown>> =>
+  (await MODULES[`./${name}/view.tsx`]!()).view
