@@ -8,33 +8,34 @@ import { StatusIcon } from './StatusIcon.tsx'
 type Shortcuts = readonly (readonly [keys: string, en: string, zh: string])[]
 
 const SHORTCUTS: Shortcuts = [
-  ['Tab', 'complete; twice lists what is possible', '补全；按两次列出候选'],
-  ['↑ ↓', 'older and newer commands', '上一条、下一条命令'],
-  ['Ctrl R', 'search older commands', '搜索历史命令'],
-  ['Ctrl A / E', 'begin and end of the line', '行首、行尾'],
-  ['Alt B / F', 'a word back, a word forward', '后退、前进一个词'],
-  ['Ctrl W / U / K', 'cut a word, to the begin, to the end', '剪切一个词、到行首、到行尾'],
-  ['Ctrl Y', 'put back what was cut', '粘贴剪切的内容'],
-  ['Ctrl C', 'interrupt; with a selection: copy', '中断；有选中内容时为复制'],
-  ['Ctrl D', 'end of input', '输入结束'],
-  ['Ctrl L', 'clear the screen', '清屏'],
-  ['Esc, Tab', 'leave the terminal', '离开终端'],
-  ['Alt 1 … 4', 'lesson, map, terminal, files', '课文、地图、终端、文件'],
-  ['Alt P', 'pause and play', '暂停、继续'],
-  ['Alt S', 'one step', '单步'],
-  ['?', 'this help', '本帮助'],
+  ['Tab', 'Complete the word; press twice to list candidates', '自动补全；按两次列出候选项'],
+  ['↑ ↓', 'Previous or next command', '上一条或下一条命令'],
+  ['Ctrl R', 'Search the command history', '搜索历史命令'],
+  ['Ctrl A / E', 'Move to the start or end of the line', '移到行首或行尾'],
+  ['Alt B / F', 'Move back or forward one word', '向左或向右移动一个单词'],
+  ['Ctrl W / U / K', 'Cut a word, to the start, or to the end of the line', '剪切一个单词、剪切到行首或行尾'],
+  ['Ctrl Y', 'Paste the text that was cut', '粘贴剪切的内容'],
+  ['Ctrl C', 'Interrupt the command, or copy the selection', '中断命令；有选中内容时为复制'],
+  ['Ctrl D', 'Send end of input (EOF)', '结束输入（EOF）'],
+  ['Ctrl L', 'Clear the screen', '清屏'],
+  ['Esc, Tab', 'Move the focus out of the terminal', '将焦点移出终端'],
+  ['Alt 1 … 4', 'Go to the lesson, map, terminal or files', '切换到课程、地图、终端或文件'],
+  ['Alt P', 'Pause or resume the simulation', '暂停或继续模拟'],
+  ['Alt S', 'Advance the simulation by one step', '单步执行模拟'],
+  ['← → ↑ ↓', 'Move the focused divider; Enter resets it', '移动获得焦点的分隔条；按 Enter 复位'],
+  ['?', 'Show this help', '显示本帮助'],
 ]
 
 const POD_STATES = ['waiting', 'starting', 'unready', 'ready', 'failing', 'leaving', 'done'] as const
 
 const Legend = ({ strings }: { readonly strings: Strings }) => (
   <ul class="legend" aria-label={strings.legend}>
-    {POD_STATES.map((look) => (
-      <li key={look}>
+    {POD_STATES.map((health) => (
+      <li key={health}>
         <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-          <StatusIcon health={look} x={0} y={0} size={6} />
+          <StatusIcon health={health} x={0} y={0} size={6} />
         </svg>
-        {strings[POD_STATE_LABELS[look]]}
+        {strings[POD_STATE_LABELS[health]]}
       </li>
     ))}
   </ul>
