@@ -1,6 +1,6 @@
 /**
  * The page's connection to the engine worker. It starts the worker, sends it commands, and holds the UI state that
- * components subscribe to. The user's actions are saved in sessionStorage, so they survive a reload or an engine crash.
+ * components subscribe to. The user's actions are saved, so they survive a closed tab or an engine crash.
  */
 import type { Shared } from '../../../engine/cluster/history.ts'
 import type { PictureName } from '../pictures/names.ts'
@@ -16,7 +16,8 @@ import type {
   WorkerMessage,
 } from '../worker/messages.ts'
 import type { Scene } from '../worker/scene.ts'
-import { loadText, store } from './storage.ts'
+import { openSlot, type SessionSlot, sessionName } from './saved-session.ts'
+import { watchOtherTabs } from './storage.ts'
 
 export interface Selection {
   readonly resource: string
@@ -38,6 +39,10 @@ export interface UiState {
   readonly loadError: LoadError | undefined
   /** The session was restored from storage. */
   readonly restored: boolean
+  /** A different session is saved for this page, so this one is saved only for the lifetime of the tab. */
+  readonly hasConflict: boolean
+  /** The preset of the running cluster. */
+  readonly preset: string | undefined
   readonly opening: boolean
   /** `pane` is the only pane on a narrow screen. `upper` is the one above the terminal on a wide screen. */
   readonly pane: Pane
@@ -65,6 +70,8 @@ export const INITIAL_STATE: UiState = {
   notice: undefined,
   loadError: undefined,
   restored: false,
+  hasConflict: false,
+  preset: undefined,
   opening: true,
   pane: 'lesson',
   upper: 'map',
@@ -76,6 +83,8 @@ let worker: Worker | undefined
 let stage: Stage | undefined
 let nextId = 1
 let savedSession: Shared | undefined
+let slot: SessionSlot | undefined
+let stopWatchingTabs: (() => void) | undefined
 const listeners = new Set<Listener>()
 const printListeners = new Set<PrintListener>()
 const commandListeners = new Set<(command: string) => void>()
@@ -95,6 +104,18 @@ export function subscribe(listener: Listener): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
 }
+
+/** Resolves when the cluster has loaded or failed to load. */
+export const whenOpened = (): Promise<void> =>
+  new Promise((resolve) => {
+    const check = () => {
+      if (state.opening) return
+      stop()
+      resolve()
+    }
+    const stop = subscribe(check)
+    check()
+  })
 
 /** The output so far, for a terminal that mounts later. */
 let printed: readonly OutputChunk[] = []
@@ -128,19 +149,20 @@ export const showPane = (pane: Pane): void => setState({ pane, upper: UPPER_PANE
 
 const UPPER_PANES: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'invariants', 'members', 'pictures'])
 
-export const sessionName = (name: string): string => `session.${name}`
+const checkConflict = (): void => setState({ hasConflict: slot?.hasConflict() ?? false })
 
 function onFrame(frame: Frame): void {
   if (frame.shared && stage) {
     savedSession = frame.shared
-    store('sessionStorage', sessionName(stage.name), frame.shared.deeds.length > 0 ? frame.shared : undefined)
+    slot?.save(frame.shared)
+    checkConflict()
   }
   if (frame.printed) print(frame.printed.pieces, frame.printed.replacesOutput)
   setState({
     frame,
     opening: false,
     ...(frame.scene && { scene: frame.scene }),
-    ...(frame.shared && { actionCount: frame.shared.deeds.length }),
+    ...(frame.shared && { actionCount: frame.shared.deeds.length, preset: frame.shared.preset }),
   })
 }
 
@@ -198,10 +220,12 @@ function restart(first: WorkerCommand): void {
 /** Opens a stage from a share link, the saved session, or its preset, in that order. */
 export function openStage(opened: Stage, linked: string | undefined): void {
   stage = opened
-  const before = loadText('sessionStorage', sessionName(opened.name))
-  const text = linked ?? before
+  slot = openSlot(opened.name, linked)
+  stopWatchingTabs?.()
+  stopWatchingTabs = watchOtherTabs(sessionName(opened.name), checkConflict)
+  const { text } = slot
   const { origin } = opened
-  setState({ ...INITIAL_STATE, pane: state.pane, restored: linked === undefined && before !== undefined })
+  setState({ ...INITIAL_STATE, pane: state.pane, restored: linked === undefined && text !== undefined })
   restart(text === undefined ? { type: 'start', origin } : { type: 'open', text, origin })
 }
 
@@ -209,15 +233,38 @@ export function openStage(opened: Stage, linked: string | undefined): void {
 export function closeStage(): void {
   saveTime()
   worker?.terminate()
-  worker = stage = savedSession = undefined
+  stopWatchingTabs?.()
+  worker = stage = savedSession = slot = undefined
   setState({ ...INITIAL_STATE, pane: state.pane })
+}
+
+/** Otherwise a reload would open the share link again. */
+function removeLinkFromUrl(): void {
+  if (location.hash.startsWith('#s=')) history.replaceState(undefined, '', location.pathname + location.search)
+}
+
+/** Resolves a conflict by opening the saved session. */
+export function loadSavedSession(): void {
+  slot?.discardOwn()
+  removeLinkFromUrl()
+  savedSession = undefined
+  if (stage) openStage(stage, undefined)
+}
+
+/** Resolves a conflict by replacing the saved session. */
+export function keepThisSession(): void {
+  slot?.overwrite(savedSession)
+  removeLinkFromUrl()
+  checkConflict()
 }
 
 /** Discards the session and restarts the cluster. */
 export function startOver(origin = stage?.origin): void {
   if (!stage || !origin) return
   stage = { ...stage, origin }
-  store('sessionStorage', sessionName(stage.name), undefined)
+  savedSession = undefined
+  slot?.save(undefined)
+  removeLinkFromUrl()
   setState({ ...INITIAL_STATE, pane: state.pane })
   restart({ type: 'start', origin })
 }
@@ -252,14 +299,21 @@ export const commandHistory = (): readonly string[] =>
     fact.type === 'line/entered' && fact.line.trim() !== '' ? [fact.line] : [],
   )
 
+/** The texts that were saved under a name in the home directory, oldest first. */
+export const savedVersions = (name: string): readonly string[] =>
+  (savedSession?.deeds ?? []).flatMap(({ fact }) =>
+    fact.type === 'file/saved' && fact.path.replace(/^\/home\/[^/]+\//, '') === name ? [fact.text] : [],
+  )
+
 /** Saves the simulated time when the tab is hidden, because browsers give no reliable event on close. */
 function saveTime(): void {
-  if (!stage || !savedSession || savedSession.deeds.length === 0 || !state.frame) return
-  store('sessionStorage', sessionName(stage.name), { ...savedSession, until: state.frame.end })
+  if (!savedSession || savedSession.deeds.length === 0 || !state.frame) return
+  slot?.save({ ...savedSession, until: state.frame.end })
 }
 
 if (typeof document !== 'undefined')
   document.addEventListener('visibilitychange', () => {
     sendCommand({ type: 'suspend', isSuspended: document.hidden })
     if (document.hidden) saveTime()
+    else checkConflict()
   })

@@ -1,0 +1,68 @@
+/**
+ * The saved terminal session of a page. All tabs share it, and a tab replaces it only if the tab has seen its latest
+ * actions. Otherwise the tab is in conflict: it saves to its own sessionStorage until the user chooses a version.
+ */
+import type { Shared } from '../../../engine/cluster/history.ts'
+import { loadText, migrateTabStorage, namesIn, readArea, retryUnsaved, store } from './storage.ts'
+
+export const sessionName = (name: string): string => `session.${name}`
+
+export interface SessionSlot {
+  /** The session to open, if there is one. */
+  readonly text: string | undefined
+  readonly hasConflict: () => boolean
+  /** Saves the session, or removes it if it is undefined or has no actions. */
+  readonly save: (session: Shared | undefined) => void
+  /** Resolves a conflict in favour of this tab. */
+  readonly overwrite: (session: Shared | undefined) => void
+  /** Resolves a conflict in favour of the shared version. The slot must then be opened again. */
+  readonly discardOwn: () => void
+}
+
+/** The actions of a session, one per line. The elapsed time is left out, because it changes in any open tab. */
+function actionsOf(session: Shared | undefined): string {
+  const line = ({ at, fact }: Shared['deeds'][number]) => JSON.stringify([session?.preset, session?.seed, at, fact])
+  return session?.deeds.map((action) => `${line(action)}\n`).join('') ?? ''
+}
+
+function actionsIn(text: string | undefined): string {
+  try {
+    return text === undefined ? '' : actionsOf(JSON.parse(text) as Shared)
+  } catch {
+    return ''
+  }
+}
+
+/** `linked` is the session of a share link, which takes precedence but does not replace other saved work. */
+export function openSlot(page: string, linked?: string): SessionSlot {
+  migrateTabStorage()
+  const name = sessionName(page)
+  const sharedActions = () => actionsIn(readArea('localStorage', name))
+  const discardOwn = () => void store('sessionStorage', name, undefined)
+  const own = actionsIn(loadText('sessionStorage', name))
+  if (own !== sharedActions() && sharedActions().startsWith(own)) discardOwn()
+  const text = linked ?? loadText('localStorage', name)
+  /** The shared version that this tab's session continues. */
+  let base = actionsIn(text).startsWith(sharedActions()) ? sharedActions() : undefined
+  const hasConflict = () => sharedActions() !== base && sharedActions() !== ''
+  const write = (area: 'localStorage' | 'sessionStorage', session: Shared | undefined) =>
+    store(area, name, session?.deeds.length ? session : undefined)
+  const overwrite = (session: Shared | undefined) => {
+    write('localStorage', session)
+    base = sharedActions()
+  }
+  const save = (session: Shared | undefined) => {
+    // A session that another tab has deleted is saved again only after a new action.
+    if (sharedActions() === '' && base !== '' && actionsOf(session) === base) return
+    if (hasConflict()) write('sessionStorage', session)
+    else overwrite(session)
+  }
+  return { text, hasConflict, save, overwrite, discardOwn }
+}
+
+/** Frees storage by deleting the sessions of all lessons but one. Exams and progress are kept. */
+export function deleteOtherSessions(page: string | undefined): void {
+  const isOther = (name: string) => /^session\.(?!exams\/)/.test(name) && name !== sessionName(page ?? '')
+  for (const name of namesIn('localStorage').filter(isOther)) store('localStorage', name, undefined)
+  retryUnsaved()
+}
