@@ -1,35 +1,114 @@
-/** Adds a button to each command in a lesson that puts it at the prompt without running it. */
-import { suggestCommand } from './connection.ts'
-import { STRINGS } from './strings.ts'
+/**
+ * Makes the code blocks of a lesson interactive. A command gets a button that puts it at the prompt, a block with a
+ * title gets one that saves it as a file, and a `+5s` line gets one that advances the cluster's clock.
+ */
+import { parseDuration } from '../../../engine/std/duration.ts'
+import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand, whenOpened } from './connection.ts'
+import { filesToSave, type LessonFile } from './lesson-files.ts'
+import { STRINGS, type Strings } from './strings.ts'
 
-const isChinese = (): boolean => document.documentElement.lang === 'zh-CN'
+const pageStrings = (): Strings => STRINGS[document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en']
+
+const textOf = (line: Element): string => (line.querySelector('.code')?.textContent ?? '').replace(/\n$/, '')
 
 /** The command, including its continuation lines. */
 function commandAt(line: Element): string {
-  const lines = [line.textContent!.trim().slice(2)]
-  for (let next = line.nextElementSibling; next?.textContent?.startsWith('> '); next = next.nextElementSibling)
-    lines.push(next.textContent.replace(/\n$/, '').slice(2))
+  const lines = [textOf(line).slice(2)]
+  for (let next = line.nextElementSibling; next && /^>( |$)/.test(textOf(next)); next = next.nextElementSibling)
+    lines.push(textOf(next).slice(2))
   return lines.join('\n')
 }
 
-function typeButton(command: string): HTMLButtonElement {
-  const button = document.createElement('button')
-  button.type = 'button'
-  button.className = 'type-button'
-  button.textContent = '▸'
-  button.title = STRINGS[isChinese() ? 'zh-cn' : 'en'].run
-  button.setAttribute('aria-label', `${button.title}: ${command}`)
-  button.addEventListener('click', () => suggestCommand(command))
+/** A click takes effect once the cluster has started, and not while an earlier state is being viewed. */
+function newButton(className: string, text: string, title: string, action: () => void): HTMLButtonElement {
+  const button = Object.assign(document.createElement('button'), { type: 'button', className, title })
+  button.textContent = text
+  button.addEventListener('click', async () => {
+    await whenOpened()
+    if (getState().frame?.isViewingPast) notify(pageStrings().pastReadOnly)
+    else action()
+  })
   return button
+}
+
+const saveFile = ({ name, text }: LessonFile): void => sendCommand({ type: 'save', path: name, text })
+
+function fileOf(frame: Element): LessonFile {
+  const lines = [...frame.querySelectorAll('.ec-line')].map((line) => `${textOf(line)}\n`)
+  return { name: frame.querySelector('.title')!.textContent!, text: lines.join('') }
+}
+
+function addSaveButton(frame: Element, file: LessonFile): void {
+  const strings = pageStrings()
+  const hint = strings.saveFileHint.replace('{name}', file.name)
+  const button = newButton('save-file', strings.saveFile, hint, () => saveFile(file))
+  const status = Object.assign(document.createElement('span'), { className: 'file-status', role: 'status' })
+  let actionCount = 0
+  subscribe(() => {
+    if (getState().actionCount === actionCount) return
+    actionCount = getState().actionCount
+    const text = savedVersions(file.name).at(-1) === file.text ? strings.fileSaved : ''
+    if (status.textContent !== text) status.textContent = text
+  })
+  frame.querySelector('.header')!.append(status, button)
+}
+
+function addTypeButton(line: Element, files: readonly LessonFile[], earlier: number): void {
+  const command = commandAt(line)
+  const button = newButton('type-button', '▸', pageStrings().run, () => {
+    for (const file of filesToSave(command, files, earlier, savedVersions)) saveFile(file)
+    suggestCommand(command)
+  })
+  button.ariaLabel = `${button.title}: ${command}`
+  line.classList.add('command')
+  line.prepend(button)
+}
+
+const UNITS = [
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+  ['second', 1000],
+] as const
+
+function formatDuration(millis: number): string {
+  const [unit, length] = UNITS.find(([, length]) => millis % length === 0) ?? UNITS[2]
+  const format = new Intl.NumberFormat(document.documentElement.lang, { style: 'unit', unit, unitDisplay: 'long' })
+  return format.format(millis / length)
+}
+
+function addWaitButton(line: Element): void {
+  const millis = parseDuration(textOf(line).slice(1))
+  if (typeof millis === 'string') return
+  const { wait, waitHint } = pageStrings()
+  const [label, hint] = [wait, waitHint].map((text) => text.replace('{time}', formatDuration(millis)))
+  const button = newButton('wait-button', '»', hint!, () => sendCommand({ type: 'wait', millis }))
+  button.ariaLabel = hint!
+  line.classList.add('pause')
+  line.querySelector('.code')!.textContent = label!
+  line.prepend(button)
+}
+
+/** Output with aligned columns is unreadable when wrapped. Its font shrinks a little to fit instead. */
+function markTables(block: HTMLElement): void {
+  const lines = [...block.querySelectorAll('.ec-line:not(.command, .pause)')]
+  const rows = lines.filter((line) => /^[^>].*?\S {2,}\S.*? {2,}\S/.test(textOf(line)))
+  for (const row of rows) row.classList.add('table-row')
+  block.style.setProperty('--columns', String(Math.max(1, ...rows.map((row) => textOf(row).length))))
 }
 
 export function addTypeButtons(): void {
   if (!document.querySelector('.stage')) return
-  for (const line of document.querySelectorAll('.prose pre[data-language="console"] .ec-line')) {
-    const text = line.textContent ?? ''
-    if (/^\+\d/.test(text)) line.classList.add('pause')
-    if (!text.startsWith('$ ')) continue
-    line.classList.add('command')
-    line.prepend(typeButton(commandAt(line)))
+  const files: LessonFile[] = []
+  for (const frame of document.querySelectorAll<HTMLElement>('.prose .expressive-code .frame')) {
+    if (frame.classList.contains('has-title')) {
+      files.push(fileOf(frame))
+      addSaveButton(frame, files.at(-1)!)
+    } else if (frame.querySelector('pre[data-language="console"]')) {
+      for (const line of frame.querySelectorAll('.ec-line')) {
+        if (textOf(line).startsWith('$ ')) addTypeButton(line, files, files.length)
+        else if (/^\+\d/.test(textOf(line))) addWaitButton(line)
+      }
+      markTables(frame)
+    }
   }
 }

@@ -38,15 +38,15 @@ export const initialSentState = (from: number): SentState => ({
   from,
 })
 
-/** The file that a terminal editor command has open. */
-function editedFile(shell: Shell): string | undefined {
+/** The editor command that is running, and its file. */
+function openEditor(shell: Shell): Pick<Frame, 'editing' | 'editor'> {
   for (const task of Object.values(shell.tasks)) {
     const top = task.frames.at(-1)
     if (task.code !== null || top?.is !== 'program' || !Object.hasOwn(EDITORS, top.name)) continue
     const path = editedPath(top.argv)
-    if (path !== undefined) return absolutePath(task.scope.directory, path)
+    if (path !== undefined) return { editing: absolutePath(task.scope.directory, path), editor: top.name }
   }
-  return undefined
+  return { editing: undefined }
 }
 
 const isSameOutput = (one: PrintedText | undefined, other: PrintedText | undefined): boolean =>
@@ -79,7 +79,7 @@ function baseFrame(
     factCount: seen.happened,
     prompt: promptFor(terminal),
     busy: !isIdle(terminal.shell),
-    editing: looking === undefined ? editedFile(terminal.shell) : undefined,
+    ...(looking === undefined ? openEditor(terminal.shell) : { editing: undefined }),
     undoable: history.deeds.length > 0,
     redoable: undone.length > 0,
   }

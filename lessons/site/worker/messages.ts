@@ -55,7 +55,7 @@ export interface QueryResults {
 
 export type WorkerCommand =
   | { readonly type: 'start'; readonly origin: StageOrigin }
-  /** Opens a session from a share link or storage. Falls back to `beginning` if it is unreadable. */
+  /** Opens a session from a share link or storage. Falls back to `origin` if it is unreadable. */
   | { readonly type: 'open'; readonly text: string; readonly origin: StageOrigin }
   | { readonly type: 'enter'; readonly lines: readonly string[] }
   | { readonly type: 'press'; readonly press: 'interrupt' | 'endOfInput' }
@@ -64,6 +64,8 @@ export type WorkerCommand =
   | { readonly type: 'setSpeed'; readonly speed: number }
   | { readonly type: 'step' }
   | { readonly type: 'settle' }
+  /** Advances the cluster's clock as fast as possible. */
+  | { readonly type: 'wait'; readonly millis: number }
   | { readonly type: 'seek'; readonly at: number | undefined }
   | { readonly type: 'branch' }
   | { readonly type: 'undo' }
@@ -78,7 +80,7 @@ export interface OutputChunk {
 
 export interface Frame {
   readonly now: number
-  /** The earliest time in the history. `ends` is the present. */
+  /** The earliest time in the history. `end` is the present. */
   readonly start: number
   readonly end: number
   readonly isViewingPast: boolean
@@ -91,6 +93,8 @@ export interface Frame {
   readonly busy: boolean
   /** The file that a terminal editor command has open. */
   readonly editing: string | undefined
+  /** The name of that command: `vi`, `vim` or `nano`. */
+  readonly editor?: string | undefined
   readonly undoable: boolean
   readonly redoable: boolean
   /** Absent if unchanged since the last frame. */

@@ -8,10 +8,12 @@ import { frameOf, initialSentState } from './frames.ts'
 import { problemsOf } from './problems.ts'
 import {
   advance,
+  advanceUntilIdle,
   applyAction,
   beginSession,
   branch,
   enter,
+  fastForward,
   redo,
   type Session,
   seek,
@@ -38,6 +40,11 @@ function passInSlices(session: Session, millis: number, maxFacts: number): Sessi
 const hashOf = ({ history }: Session): string => hashWorld(history.world)
 
 describe('a session', () => {
+  it('fast-forwards by the whole duration, even when the cluster is idle', () => {
+    const { history, settling } = advanceUntilIdle(fastForward(begin(), 45_000), never)
+    expect([history.world.now - INITIAL_WORLD.now, settling]).toEqual([45_000, undefined])
+  })
+
   it('reaches the same world with any slice size, and through a share link', () => {
     const play = (maxFacts: number) =>
       passInSlices(

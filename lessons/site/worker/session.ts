@@ -25,6 +25,8 @@ interface IdleWait {
   readonly revision: number
   readonly since: Millis
   readonly limit: Millis
+  /** The run ends early after this long without a write. */
+  readonly idlePeriod: Millis
 }
 
 export interface Session {
@@ -118,7 +120,7 @@ export const press = (session: Session, key: 'interrupt' | 'endOfInput'): Sessio
 function updateIdleWait(settling: IdleWait, { server, now }: World): IdleWait | undefined {
   const { revision } = server.store
   const since = revision === settling.revision ? settling.since : now
-  const isIdleNow = now >= since + IDLE_PERIOD || now >= settling.limit
+  const isIdleNow = now >= since + settling.idlePeriod || now >= settling.limit
   return isIdleNow ? undefined : { ...settling, revision, since }
 }
 
@@ -144,15 +146,20 @@ export function advance(session: Session, until: Millis, shouldYield: () => bool
 export function advanceUntilIdle(session: Session, shouldYield: () => boolean): Session {
   let next = session
   while (next.settling && !shouldYield())
-    next = advanceOne(next, Math.min(next.settling.since + IDLE_PERIOD, next.settling.limit))
+    next = advanceOne(next, Math.min(next.settling.since + next.settling.idlePeriod, next.settling.limit))
   return next
 }
 
-export const runUntilIdle = (session: Session): Session => {
+function runAhead(session: Session, duration: Millis, idlePeriod: Millis): Session {
   const { world } = session.history
-  const settling = { revision: world.server.store.revision, since: world.now, limit: world.now + MAX_IDLE_WAIT }
+  const settling = { revision: world.server.store.revision, since: world.now, limit: world.now + duration, idlePeriod }
   return { ...session, settling, viewedTime: undefined, viewedWorld: world }
 }
+
+export const runUntilIdle = (session: Session): Session => runAhead(session, MAX_IDLE_WAIT, IDLE_PERIOD)
+
+/** Runs for the whole duration, even if the cluster is idle. */
+export const fastForward = (session: Session, duration: Millis): Session => runAhead(session, duration, duration)
 
 /** Processes the next fact, whenever it is due, and records its description. */
 export function stepOnce(session: Session): Session {
