@@ -2,7 +2,7 @@
  * The shell side of `vi` and `nano`: a command that blocks until stdin is closed. The terminal's front end opens its
  * own editor on the file, saves it and then sends EOF.
  *
- * Left out: editing inside the terminal; the keys, modes and commands of either program.
+ * Left out: editing inside the terminal; the keys of nano. The course's editor has a Vim mode.
  */
 import type { Command } from '../command.ts'
 

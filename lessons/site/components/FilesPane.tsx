@@ -1,18 +1,22 @@
 /** The file editor. Saving writes the same files that `cat` and `kubectl apply -f` read in the terminal. */
-import { useEffect, useRef, useState } from 'preact/hooks'
-import { notify, queryWorker, sendCommand, showPane, suggestCommand } from '../page/connection.ts'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { notify, queryWorker, sendCommand, suggestCommand } from '../page/connection.ts'
 import { rejectLargePastes } from '../page/large-paste.ts'
+import { load, store } from '../page/storage.ts'
 import type { Strings } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
+import type { VimHost } from '../page/vim-mode.ts'
 import type { YamlEditor } from '../page/yaml-editor.ts'
 import type { FileProblem } from '../worker/problems.ts'
+import { InlineCode } from './InlineCode.tsx'
 
 interface FileEditorProps {
   readonly path: string
   readonly strings: Strings
   /** A terminal command, such as `kubectl edit`, is waiting for the editor to close. */
   readonly waits: boolean
-  readonly close: () => void
+  /** That command is `vi` or `vim`. */
+  readonly isVi: boolean
 }
 
 function Problems({ problems, strings }: { readonly problems: readonly FileProblem[]; readonly strings: Strings }) {
@@ -39,14 +43,23 @@ interface EditorState {
   readonly save: () => boolean
 }
 
+/** Lets the waiting terminal command continue. */
+const closeEditor = (): void => sendCommand({ type: 'press', press: 'endOfInput' })
+
+/** Changes when a command or a button may have written files. */
+const useFileActivity = (): string => useUiState(({ actionCount, frame }) => `${actionCount} ${frame?.busy}`)
+
 /** Opens an editor for the file while the component is mounted. */
-function useEditor({ path, strings, waits }: FileEditorProps): EditorState {
+function useEditor({ path, strings, waits }: FileEditorProps, usesVim: boolean): EditorState {
   const element = useRef<HTMLDivElement>(null)
   const editor = useRef<YamlEditor | undefined>(undefined)
+  const savedText = useRef('')
+  const [isOpen, setOpen] = useState(false)
   const [problems, setProblems] = useState<readonly FileProblem[]>([])
   const [isDirty, setDirty] = useState(false)
+  const hasChanges = () => editor.current?.text() !== savedText.current
   const check = async (text: string) => {
-    const isManifest = /\.ya?ml$|^\/tmp\//.test(path) || waits
+    const isManifest = /\.ya?ml$|^\/tmp\/kubectl-edit/.test(path)
     const found = isManifest && text.length <= MAX_FILE_SIZE ? await queryWorker({ type: 'problems', text }) : []
     setProblems(found)
     return found
@@ -55,37 +68,81 @@ function useEditor({ path, strings, waits }: FileEditorProps): EditorState {
   const save = () => {
     const text = editor.current?.text() ?? ''
     if (text.length > MAX_FILE_SIZE) warnTooLarge(text.length)
-    else if (editor.current) sendCommand({ type: 'save', path, text })
-    setDirty(text.length > MAX_FILE_SIZE)
+    else if (editor.current) {
+      sendCommand({ type: 'save', path, text })
+      savedText.current = text
+      setDirty(false)
+    }
     return text.length <= MAX_FILE_SIZE
   }
   useEffect(() => {
     let isUnmounted = false
     rejectLargePastes(element.current!, MAX_FILE_SIZE, warnTooLarge)
-    void Promise.all([import('../page/yaml-editor.ts'), queryWorker({ type: 'file', path })]).then(
-      ([{ openYamlEditor }, text]) => {
-        if (isUnmounted) return
-        const host = { label: path, save: () => void save(), changed: () => setDirty(true), problems: check }
-        editor.current = openYamlEditor(element.current!, text ?? '', host)
-        if (waits) editor.current.focus()
-      },
-    )
+    const loading = [
+      import('../page/yaml-editor.ts'),
+      queryWorker({ type: 'file', path }),
+      usesVim && loadVim(),
+    ] as const
+    void Promise.all(loading).then(([{ openYamlEditor }, text]) => {
+      if (isUnmounted) return
+      const host = { label: path, save: () => void save(), changed: () => setDirty(hasChanges()), problems: check }
+      editor.current = openYamlEditor(element.current!, text ?? '', host)
+      savedText.current = editor.current.text()
+      setOpen(true)
+    })
     return () => {
       isUnmounted = true
       editor.current?.dispose()
     }
   }, [path])
+  useLayoutEffect(() => {
+    const messages = { unsaved: strings.vimUnsaved, noArguments: strings.vimNoArguments }
+    const host = { save, quit: closeEditor, isDirty: hasChanges, messages }
+    if (isOpen && waits) void switchKeys(editor.current!, usesVim ? host : undefined, strings)
+  }, [isOpen, usesVim])
+  useEffect(() => {
+    if (!isOpen || waits) return
+    void queryWorker({ type: 'file', path }).then((text) => {
+      if (text === undefined || hasChanges() || text === savedText.current) return
+      editor.current!.setText(text)
+      savedText.current = editor.current!.text()
+      setDirty(false)
+    })
+  }, [useFileActivity()])
   return { element, problems, isDirty, save }
+}
+
+const loadVim = () => import('../page/vim-mode.ts').catch(() => undefined)
+
+/** Focuses the editor only after its keys are in place, so that a Vim command is never inserted as text. */
+async function switchKeys(editor: YamlEditor, host: VimHost | undefined, strings: Strings): Promise<void> {
+  const keys = host && (await loadVim())?.vimMode(host)
+  if (host && !keys) notify(strings.vimNotLoaded)
+  editor.setKeys(keys ?? [])
+  editor.focus()
+}
+
+const VIM_PREFERENCE = 'editor.vim'
+
+/** On by default, except on touch devices, whose keyboards have no Escape key. */
+function useVimPreference(): readonly [isOn: boolean, setOn: (isOn: boolean) => void] {
+  const [isOn, setOn] = useState(
+    () => load<boolean>('localStorage', VIM_PREFERENCE) ?? !matchMedia('(pointer: coarse)').matches,
+  )
+  const remember = (next: boolean) => {
+    store('localStorage', VIM_PREFERENCE, next)
+    setOn(next)
+  }
+  return [isOn, remember]
 }
 
 const megabytes = (characters: number): string => (characters / 1024 / 1024).toFixed(1)
 
 /** Save and apply buttons, or buttons that return to the waiting terminal command. */
-function FileEditorButtons({ path, strings, waits, close, save }: FileEditorProps & Pick<EditorState, 'save'>) {
+function FileEditorButtons({ path, strings, waits, save }: FileEditorProps & Pick<EditorState, 'save'>) {
   const finish = (shouldSave: boolean) => {
     if (shouldSave && !save()) return
-    sendCommand({ type: 'press', press: 'endOfInput' })
-    close()
+    closeEditor()
   }
   const buttons = waits
     ? [
@@ -108,8 +165,10 @@ function FileEditorButtons({ path, strings, waits, close, save }: FileEditorProp
 }
 
 function FileEditor(props: FileEditorProps) {
-  const { element, problems, isDirty, save } = useEditor(props)
-  const { path, strings } = props
+  const { path, strings, isVi } = props
+  const [prefersVim, setPrefersVim] = useVimPreference()
+  const usesVim = isVi && prefersVim
+  const { element, problems, isDirty, save } = useEditor(props, usesVim)
   return (
     <div class="editing">
       <div class="editing-bar">
@@ -117,7 +176,22 @@ function FileEditor(props: FileEditorProps) {
         <span class="quiet" aria-live="polite">
           {isDirty ? strings.unsaved : ''}
         </span>
+        {isVi && (
+          <label class="vim-switch">
+            <input
+              type="checkbox"
+              checked={usesVim}
+              onChange={({ currentTarget }) => setPrefersVim(currentTarget.checked)}
+            />
+            {strings.vimMode}
+          </label>
+        )}
         <FileEditorButtons {...props} save={save} />
+        {usesVim && (
+          <p class="vim-hint">
+            <InlineCode text={strings.vimHint} />
+          </p>
+        )}
       </div>
       <div class="editor" ref={element} />
       <Problems problems={problems} strings={strings} />
@@ -131,7 +205,7 @@ function useFiles(): readonly [files: readonly string[], refresh: () => void] {
   )
   const [files, setFiles] = useState<readonly string[]>([])
   const refresh = () => void queryWorker({ type: 'files' }).then(setFiles)
-  useEffect(refresh, [refreshKey])
+  useEffect(refresh, [refreshKey, useFileActivity()])
   return [files, refresh]
 }
 
@@ -139,6 +213,7 @@ export function FilesPane({ strings }: { readonly strings: Strings }) {
   const [files, refresh] = useFiles()
   const [selectedPath, setSelectedPath] = useState<string | undefined>(undefined)
   const terminalEditPath = useUiState((state) => state.frame?.editing)
+  const editorCommand = useUiState((state) => state.frame?.editor)
   const path = terminalEditPath ?? selectedPath ?? files[0]
   const add = (event: Event) => {
     event.preventDefault()
@@ -151,7 +226,7 @@ export function FilesPane({ strings }: { readonly strings: Strings }) {
     refresh()
   }
   return (
-    <div class="files">
+    <div class={`files${terminalEditPath === undefined ? '' : ' single-file'}`}>
       <nav class="file-list" aria-label={strings.files}>
         {files.length === 0 && <p class="quiet">{strings.noFiles}</p>}
         <ul>
@@ -180,11 +255,11 @@ export function FilesPane({ strings }: { readonly strings: Strings }) {
       </nav>
       {path !== undefined && (
         <FileEditor
-          key={path}
+          key={`${editorCommand} ${path}`}
           path={path}
           strings={strings}
           waits={terminalEditPath !== undefined}
-          close={() => showPane('terminal')}
+          isVi={editorCommand === 'vi' || editorCommand === 'vim'}
         />
       )}
     </div>

@@ -9,7 +9,7 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language'
 import { type Diagnostic, linter, lintGutter, lintKeymap } from '@codemirror/lint'
-import { Compartment, EditorState } from '@codemirror/state'
+import { Compartment, EditorState, type Extension } from '@codemirror/state'
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import type { FileProblem } from '../worker/problems.ts'
@@ -25,6 +25,8 @@ export interface YamlEditorHost {
 export interface YamlEditor {
   readonly text: () => string
   readonly setText: (text: string) => void
+  /** Replaces the key bindings that take precedence over the default ones. */
+  readonly setKeys: (keys: Extension) => void
   readonly focus: () => void
   readonly dispose: () => void
 }
@@ -63,6 +65,7 @@ function diagnosticsOf(state: EditorState, problems: readonly FileProblem[]): Di
 
 export function openYamlEditor(parent: HTMLElement, text: string, host: YamlEditorHost): YamlEditor {
   const style = new Compartment()
+  const keys = new Compartment()
   const save = {
     key: 'Mod-s',
     preventDefault: true,
@@ -79,6 +82,7 @@ export function openYamlEditor(parent: HTMLElement, text: string, host: YamlEdit
     state: EditorState.create({
       doc: text,
       extensions: [
+        keys.of([]),
         lineNumbers(),
         lintGutter(),
         history(),
@@ -100,6 +104,7 @@ export function openYamlEditor(parent: HTMLElement, text: string, host: YamlEdit
   return {
     text: () => view.state.doc.toString(),
     setText: (next) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } }),
+    setKeys: (next) => view.dispatch({ effects: keys.reconfigure(next) }),
     focus: () => view.focus(),
     dispose: () => {
       stop()
