@@ -2,11 +2,13 @@
  * The interactive panel next to a lesson: cluster map, terminal, files and time controls. All of them show one
  * simulated world, which runs in the web worker.
  */
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import {
   closeStage,
   dismissNotice,
   getState,
+  keepThisSession,
+  loadSavedSession,
   openStage,
   type Pane,
   queryWorker,
@@ -31,6 +33,8 @@ import { Inspector } from './Inspector.tsx'
 import { InvariantsPane } from './InvariantsPane.tsx'
 import { KeyboardHelp } from './KeyboardHelp.tsx'
 import { LogPane } from './LogPane.tsx'
+import { Splitter } from './Splitter.tsx'
+import { StorageNotice } from './StorageNotice.tsx'
 import { TerminalPane } from './TerminalPane.tsx'
 import { TimeBar } from './TimeBar.tsx'
 
@@ -43,12 +47,15 @@ interface StageProps {
   readonly free?: boolean
   /** Exam mode hides the invariants and disables share links. */
   readonly exam?: boolean
+  /** A strict exam has only the terminal and the editor, and its time only runs forwards. */
+  readonly strict?: boolean
   /** The picture that the stage opens with. */
   readonly picture?: PictureName | undefined
 }
 
 const UPPER_PANES: readonly Pane[] = ['map', 'pictures', 'members', 'table', 'files', 'log', 'invariants']
 const NARROW_PANES: readonly Pane[] = ['lesson', 'map', 'terminal', 'files', 'log']
+const STRICT_PANES: readonly Pane[] = ['lesson', 'terminal', 'files']
 
 function UpperPane({ pane, strings }: { readonly pane: Pane; readonly strings: Strings }) {
   switch (pane) {
@@ -112,46 +119,75 @@ function Notices({ strings }: { readonly strings: Strings }) {
   )
 }
 
-/** Shows the files pane when a terminal command opens an editor. */
+function ConflictNotice({ strings }: { readonly strings: Strings }) {
+  if (!useUiState((state) => state.hasConflict)) return null
+  return (
+    <div class="notice warning conflict" role="alert">
+      <p>{strings.conflict}</p>
+      <button type="button" onClick={loadSavedSession}>
+        {strings.loadSaved}
+      </button>
+      <button type="button" onClick={keepThisSession}>
+        {strings.keepThis}
+      </button>
+    </div>
+  )
+}
+
+/** Shows the files pane while a terminal command has an editor open, and then returns to the terminal. */
 function useShowEditor(): void {
-  const editing = useUiState((state) => state.frame?.editing)
+  const isEditing = useUiState((state) => state.frame?.editing !== undefined)
   useEffect(() => {
-    if (editing !== undefined) showPane('files')
-  }, [editing])
+    if (!isEditing) return
+    const { upper } = getState()
+    showPane('files')
+    return () => {
+      if (!getState().frame || getState().frame?.isViewingPast) return
+      showPane(upper)
+      focusTerminal()
+    }
+  }, [isEditing])
 }
 
 /** Exposes the active pane to the page's CSS, for the narrow layout. */
 function usePaneAttribute(): void {
   const pane = useUiState((state) => state.pane)
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.documentElement.dataset.pane = pane
   }, [pane])
 }
 
 /** Shows a pane and focuses its main control. */
 const focusPane = (pane: Pane, selector: string) => (): void => {
+  const focus = () => document.querySelector<HTMLElement>(selector)?.focus()
   showPane(pane)
-  requestAnimationFrame(() => document.querySelector<HTMLElement>(selector)?.focus())
+  focus()
+  // On a narrow screen, the pane is hidden until the next frame.
+  requestAnimationFrame(focus)
 }
+
+const focusTerminal = focusPane('terminal', '.xterm-helper-textarea')
 
 const ALT_KEYS: Readonly<Record<string, () => void>> = {
   Digit1: focusPane('lesson', '.lesson-page :is(h1, h2)'),
   Digit2: focusPane('map', '.stage .clickable'),
-  Digit3: focusPane('terminal', '.xterm-helper-textarea'),
+  Digit3: focusTerminal,
   Digit4: focusPane('files', '.file-list button'),
   KeyP: () => sendCommand({ type: 'setSpeed', speed: getState().frame?.speed === 0 ? 1 : 0 }),
   KeyS: () => sendCommand({ type: 'step' }),
 }
 
+const STRICT_ALT_KEYS: readonly string[] = ['Digit1', 'Digit3', 'Digit4']
+
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
 
-function useShortcuts(help: () => void): void {
+function useShortcuts(help: () => void, strict: boolean): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const handler = event.altKey && !event.ctrlKey && !event.metaKey ? ALT_KEYS[event.code] : undefined
       if (handler) event.preventDefault()
-      handler?.()
+      if (!strict || STRICT_ALT_KEYS.includes(event.code)) handler?.()
       if (event.key === '?' && !isTyping(event.target)) help()
     }
     addEventListener('keydown', onKey, { capture: true })
@@ -177,6 +213,10 @@ const PRESETS = [
 
 function PresetSelect({ strings, preset }: { readonly strings: Strings; readonly preset: string }) {
   const [selected, setSelected] = useState(preset)
+  const running = useUiState((state) => state.preset)
+  useEffect(() => {
+    if (PRESETS.some(([name]) => name === running)) setSelected(running!)
+  }, [running])
   return (
     <label class="preset">
       <span>{strings.preset}</span>
@@ -197,75 +237,114 @@ function PresetSelect({ strings, preset }: { readonly strings: Strings; readonly
   )
 }
 
-export function Stage(props: StageProps) {
-  const strings = STRINGS[props.language]
-  const [isHelpOpen, setHelpOpen] = useState(false)
+type SectionProps = StageProps & { readonly strings: Strings }
+
+function UpperSection({ strings, ...props }: SectionProps) {
   const upper = useUiState((state) => state.upper)
-  const pane = useUiState((state) => state.pane)
   const system = useUiState((state) => state.system)
   const hasMembers = useUiState((state) => state.scene?.members !== undefined)
+  return (
+    <section class="upper" aria-label={strings[upper as 'map']}>
+      <div class="tabs">
+        {UPPER_PANES.filter(
+          (tab) => (tab !== 'members' || hasMembers) && !(props.exam && (tab === 'invariants' || tab === 'pictures')),
+        ).map((tab) => (
+          <button
+            key={tab}
+            type="button"
+            class={NARROW_PANES.includes(tab) && tab !== 'map' ? 'below-too' : ''}
+            aria-pressed={tab === upper}
+            onClick={() => showPane(tab)}
+          >
+            {strings[tab]}
+          </button>
+        ))}
+        <label class="system">
+          <input type="checkbox" checked={system} onChange={({ currentTarget }) => showSystem(currentTarget.checked)} />
+          {strings.system}
+        </label>
+        {props.free && <PresetSelect strings={strings} preset={props.origin.preset} />}
+      </div>
+      <div class="upper-body">
+        {upper === 'pictures' ? (
+          <LazyPicturesPane language={props.language} />
+        ) : (
+          <UpperPane pane={upper} strings={strings} />
+        )}
+        {upper !== 'files' && <Inspector strings={strings} />}
+      </div>
+    </section>
+  )
+}
+
+/** The only upper pane of a strict exam. Its tab opens and closes it. */
+function StrictSection({ strings, isOpen }: { readonly strings: Strings; readonly isOpen: boolean }) {
+  return (
+    <section class="upper" aria-label={strings.files}>
+      <div class="tabs">
+        <button
+          type="button"
+          class="below-too"
+          aria-pressed={isOpen}
+          onClick={() => showPane(isOpen ? 'terminal' : 'files')}
+        >
+          {strings.files}
+        </button>
+      </div>
+      <div class="upper-body">{isOpen && <FilesPane strings={strings} />}</div>
+    </section>
+  )
+}
+
+/** The tabs of the narrow layout. */
+function PaneBar({ strings, free, exam, strict }: SectionProps) {
+  const pane = useUiState((state) => state.pane)
+  const tabs = strict ? STRICT_PANES : free ? NARROW_PANES.slice(1) : NARROW_PANES
+  return (
+    <nav class="pane-bar" aria-label={strings.lesson}>
+      {tabs.map((tab) => (
+        <button
+          key={tab}
+          type="button"
+          aria-pressed={tab === pane || (tab === 'map' && !NARROW_PANES.includes(pane))}
+          onClick={() => showPane(tab)}
+        >
+          {strings[tab === 'log' ? 'logShort' : tab === 'lesson' && exam ? 'question' : tab]}
+        </button>
+      ))}
+    </nav>
+  )
+}
+
+export function Stage(props: StageProps) {
+  const { free = false, exam = false, strict = false } = props
+  const strings = STRINGS[props.language]
+  const [isHelpOpen, setHelpOpen] = useState(false)
+  const showsFiles = useUiState(({ pane, frame }) => pane === 'files' || frame?.editing !== undefined)
+  const isTerminalOnly = strict && !showsFiles
   useEffect(() => {
     void openForPage(props)
     return closeStage
   }, [])
   useEffect(() => {
-    if (props.free && getState().pane === 'lesson') showPane('terminal')
+    if (free && getState().pane === 'lesson') showPane('terminal')
   }, [])
   useShowEditor()
   usePaneAttribute()
-  useShortcuts(() => setHelpOpen(true))
-  const narrow = props.free ? NARROW_PANES.slice(1) : NARROW_PANES
+  useShortcuts(() => setHelpOpen(true), strict)
   return (
-    <div class="stage not-content">
-      <Notices strings={strings} />
-      <section class="upper" aria-label={strings[upper as 'map']}>
-        <div class="tabs">
-          {UPPER_PANES.filter(
-            (tab) => (tab !== 'members' || hasMembers) && !(props.exam && (tab === 'invariants' || tab === 'pictures')),
-          ).map((tab) => (
-            <button
-              key={tab}
-              type="button"
-              class={NARROW_PANES.includes(tab) && tab !== 'map' ? 'below-too' : ''}
-              aria-pressed={tab === upper}
-              onClick={() => showPane(tab)}
-            >
-              {strings[tab]}
-            </button>
-          ))}
-          <label class="system">
-            <input
-              type="checkbox"
-              checked={system}
-              onChange={({ currentTarget }) => showSystem(currentTarget.checked)}
-            />
-            {strings.system}
-          </label>
-          {props.free && <PresetSelect strings={strings} preset={props.origin.preset} />}
-        </div>
-        <div class="upper-body">
-          {upper === 'pictures' ? (
-            <LazyPicturesPane language={props.language} />
-          ) : (
-            <UpperPane pane={upper} strings={strings} />
-          )}
-          {upper !== 'files' && <Inspector strings={strings} />}
-        </div>
-      </section>
-      <TerminalPane strings={strings} free={props.free ?? false} />
-      <TimeBar strings={strings} help={() => setHelpOpen(true)} exam={props.exam ?? false} />
-      <nav class="pane-bar" aria-label={strings.lesson}>
-        {narrow.map((tab) => (
-          <button
-            key={tab}
-            type="button"
-            aria-pressed={tab === pane || (tab === 'map' && !NARROW_PANES.includes(pane))}
-            onClick={() => showPane(tab)}
-          >
-            {strings[tab === 'log' ? 'logShort' : tab === 'lesson' && props.exam ? 'question' : tab]}
-          </button>
-        ))}
-      </nav>
+    <div class={`stage not-content${isTerminalOnly ? ' terminal-only' : ''}`}>
+      <Splitter name="prose" label={strings.resizeProse} />
+      <div class="notices">
+        <Notices strings={strings} />
+        {!exam && <ConflictNotice strings={strings} />}
+        <StorageNotice strings={strings} page={props.name} />
+      </div>
+      {strict ? <StrictSection strings={strings} isOpen={showsFiles} /> : <UpperSection {...props} strings={strings} />}
+      {!isTerminalOnly && <Splitter name="upper" label={strings.resizeUpper} />}
+      <TerminalPane strings={strings} free={free} />
+      <TimeBar strings={strings} help={() => setHelpOpen(true)} exam={exam} strict={strict} />
+      <PaneBar {...props} strings={strings} />
       <KeyboardHelp strings={strings} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
     </div>
   )

@@ -38,7 +38,7 @@ function selectionFor(scene: Scene | undefined, word: string): { resource: strin
 function enter(lines: readonly string[], strings: Strings): boolean {
   const { frame } = getState()
   if (!frame) return false
-  if (frame.isViewingPast) notify(strings.past)
+  if (frame.isViewingPast) notify(strings.pastReadOnly)
   else sendCommand({ type: 'enter', lines })
   return !frame.isViewingPast
 }
@@ -134,10 +134,10 @@ function TouchLine({
 }
 
 async function completeTouch(text: string, setText: (text: string) => void): Promise<void> {
-  const { from, candidates: strings, open: isPartial } = await queryWorker({ type: 'completion', line: text })
-  const { commonPrefix: commonBeginning } = await import('../page/line-editor.ts')
-  if (strings.length > 0)
-    setText(text.slice(0, from) + commonBeginning(strings) + (strings.length === 1 && !isPartial ? ' ' : ''))
+  const { from, candidates, open: isPartial } = await queryWorker({ type: 'completion', line: text })
+  const { commonPrefix } = await import('../page/line-editor.ts')
+  if (candidates.length > 0)
+    setText(text.slice(0, from) + commonPrefix(candidates) + (candidates.length === 1 && !isPartial ? ' ' : ''))
 }
 
 const STARTER_COMMANDS = [

@@ -31,12 +31,12 @@ interface ButtonProps {
   readonly showsLabel?: boolean
 }
 
-export function BarButton({ icon, label, hint, onClick: act, pressed, disabled, showsLabel }: ButtonProps) {
+export function BarButton({ icon, label, hint, onClick, pressed, disabled, showsLabel }: ButtonProps) {
   return (
     <button
       type="button"
       class={`bar-button${showsLabel ? ' worded' : ''}`}
-      onClick={act}
+      onClick={onClick}
       title={hint ?? label}
       aria-label={label}
       aria-pressed={pressed}
@@ -132,10 +132,11 @@ interface ControlsProps {
   readonly frame: Frame
   readonly isReady: boolean
   readonly exam: boolean
+  readonly strict: boolean
 }
 
 /** Play, pause, step, speed and run until idle. */
-function PlaybackControls({ strings, frame, isReady }: ControlsProps) {
+function PlaybackControls({ strings, frame, isReady, strict }: ControlsProps) {
   const [isPlaying, toggle] = usePlayback(frame.speed)
   const step = () => {
     if (getState().frame?.speed !== 0) sendCommand({ type: 'setSpeed', speed: 0 })
@@ -143,13 +144,17 @@ function PlaybackControls({ strings, frame, isReady }: ControlsProps) {
   }
   return (
     <>
-      <BarButton
-        icon={isPlaying ? 'pause' : 'play'}
-        label={isPlaying ? strings.pause : strings.play}
-        onClick={toggle}
-        disabled={!isReady}
-      />
-      <BarButton icon="step" label={strings.step} hint={strings.stepHint} onClick={step} disabled={!isReady} />
+      {!strict && (
+        <BarButton
+          icon={isPlaying ? 'pause' : 'play'}
+          label={isPlaying ? strings.pause : strings.play}
+          onClick={toggle}
+          disabled={!isReady}
+        />
+      )}
+      {!strict && (
+        <BarButton icon="step" label={strings.step} hint={strings.stepHint} onClick={step} disabled={!isReady} />
+      )}
       <fieldset class="speeds" aria-label={strings.speed}>
         {SPEEDS.map((speed) => (
           <button
@@ -210,12 +215,14 @@ interface TimeBarProps {
   readonly strings: Strings
   readonly help: () => void
   readonly exam: boolean
+  /** Time can only run forwards, and nothing can be undone. */
+  readonly strict?: boolean
 }
 
-export function TimeBar({ strings, help, exam }: TimeBarProps) {
+export function TimeBar({ strings, help, exam, strict = false }: TimeBarProps) {
   const shown = useUiState((state) => state.frame)
   const frame = shown ?? EMPTY_FRAME
-  const controlsProps = { strings, frame, exam, isReady: shown !== undefined }
+  const controlsProps = { strings, frame, exam, strict, isReady: shown !== undefined }
   const [stepped, setStepped] = useState('')
   useEffect(() => setStepped((previous) => frame.stepped ?? (frame.speed > 0 ? '' : previous)), [frame])
   return (
@@ -223,11 +230,11 @@ export function TimeBar({ strings, help, exam }: TimeBarProps) {
       {frame.isViewingPast && <PastBanner strings={strings} />}
       <div class="time-row">
         <PlaybackControls {...controlsProps} />
-        <Scrubber frame={frame} strings={strings} />
+        {!strict && <Scrubber frame={frame} strings={strings} />}
         <output class="clock" aria-label={strings.timeLabel} aria-live="off">
           {clockText(frame.now - frame.start)}
         </output>
-        <HistoryControls {...controlsProps} />
+        {!strict && <HistoryControls {...controlsProps} />}
         <BarButton icon="keys" label={strings.keysHelp} hint={`${strings.keysHelp} (?)`} onClick={help} />
       </div>
       {stepped !== '' && (

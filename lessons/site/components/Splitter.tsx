@@ -1,0 +1,71 @@
+/** A handle that resizes two neighbouring panes, by pointer or keyboard. Its position is remembered. */
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { load, store } from '../page/storage.ts'
+
+/** Sizes are percentages of the container. The style sheets repeat the initial ones. */
+const SPLITS = {
+  prose: { container: '.lesson-page', isVertical: true, initial: 46, min: 25, max: 70 },
+  upper: { container: '.stage', isVertical: false, initial: 54, min: 15, max: 78 },
+} as const
+
+const KEY_STEP = 2
+
+interface SplitterProps {
+  /** The pane before the handle. Its size is the CSS variable `--NAME-size` of the container. */
+  readonly name: keyof typeof SPLITS
+  readonly label: string
+}
+
+export function Splitter({ name, label }: SplitterProps) {
+  const { container, isVertical, initial, min, max } = SPLITS[name]
+  const handle = useRef<HTMLDivElement>(null)
+  const grabOffset = useRef(0)
+  const [size, setSize] = useState<number>(initial)
+  const parent = () => handle.current?.closest<HTMLElement>(container)
+  const show = (wanted: number) => {
+    const next = Math.min(max, Math.max(min, Math.round(wanted * 10) / 10))
+    parent()?.style.setProperty(`--${name}-size`, `${next}%`)
+    setSize(next)
+    return next
+  }
+  const resize = (wanted: number) => void store('localStorage', `split.${name}`, show(wanted))
+  useLayoutEffect(() => {
+    const saved = load<unknown>('localStorage', `split.${name}`)
+    if (typeof saved === 'number') show(saved)
+  }, [])
+  const positionOf = ({ clientX, clientY }: PointerEvent) => {
+    const { width, height } = parent()!.getBoundingClientRect()
+    return 100 * (isVertical ? clientX / width : clientY / height)
+  }
+  const onKeyDown = (event: KeyboardEvent) => {
+    const [less, more] = isVertical ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown']
+    const sizes = { [less]: size - KEY_STEP, [more]: size + KEY_STEP, Home: min, End: max, Enter: initial }
+    if (!Object.hasOwn(sizes, event.key) || event.altKey) return
+    event.preventDefault()
+    resize(sizes[event.key]!)
+  }
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a focusable separator is a widget, which <hr> is not
+    <div
+      ref={handle}
+      class={`splitter splitter-${name}`}
+      role="separator"
+      tabIndex={0}
+      title={label}
+      aria-label={label}
+      aria-orientation={isVertical ? 'vertical' : 'horizontal'}
+      aria-valuenow={Math.round(size)}
+      aria-valuemin={min}
+      aria-valuemax={max}
+      onKeyDown={onKeyDown}
+      onDblClick={() => resize(initial)}
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId)
+        grabOffset.current = positionOf(event) - size
+      }}
+      onPointerMove={(event) => {
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) resize(positionOf(event) - grabOffset.current)
+      }}
+    />
+  )
+}
