@@ -1,17 +1,23 @@
-/** What commit 88b3592c stored in a browser keeps opening. */
+/** The data that each release stored in a browser keeps opening. */
 import { readFileSync } from 'node:fs'
-import { afterAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { readShared } from '../../engine/cluster/history.ts'
 import { loadRun } from '../../lessons/site/page/exam.ts'
 import { progressIn } from '../../lessons/site/page/progress.ts'
+import { openSlot } from '../../lessons/site/page/saved-session.ts'
+import { memoryStorage } from '../memory-storage.ts'
 
-const stored: Record<string, Record<string, string>> = JSON.parse(
-  readFileSync(new URL('./testdata/browser-storage-1.json', import.meta.url), 'utf8'),
-)
+function restore(version: number): Record<string, Record<string, string>> {
+  const stored = JSON.parse(
+    readFileSync(new URL(`./testdata/browser-storage-${version}.json`, import.meta.url), 'utf8'),
+  )
+  for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage(stored[area]))
+  return stored
+}
 
-for (const [name, items] of Object.entries(stored))
-  vi.stubGlobal(name, { getItem: (key: string) => items[key] ?? null })
-vi.stubGlobal('window', globalThis)
+const QUESTIONS = [{ id: 'cka/tide-table', points: 4, domain: 'workloads' }]
+
+beforeEach(() => void restore(1))
 
 afterAll(() => void vi.unstubAllGlobals())
 
@@ -19,12 +25,21 @@ test('course progress', () => {
   expect(progressIn('pods/your-first-pod').done).toBe(true)
 })
 
-test('an exam in progress', () => {
-  const questions = [{ id: 'cka/tide-table', points: 4, domain: 'workloads' }]
-  expect(loadRun('cka', questions)).toMatchObject({ seed: 1, open: 'cka/tide-table', over: false })
+test('an exam of version 1 continues without strict mode, and outlives its tab', () => {
+  const expected = { version: 2, strict: false, seed: 1, open: 'cka/tide-table', over: false }
+  expect(loadRun('cka', QUESTIONS)).toMatchObject(expected)
+  vi.stubGlobal('sessionStorage', memoryStorage())
+  expect(loadRun('cka', QUESTIONS)).toMatchObject(expected)
+  expect(openSlot('exams/cka/tide-table').text).toContain('echo work > mine.txt')
+})
+
+test('an exam of version 2', () => {
+  restore(2)
+  expect(loadRun('cka', QUESTIONS)).toMatchObject({ strict: true, flagged: ['cka/tide-table'] })
 })
 
 test('a terminal session', () => {
-  const text = stored.sessionStorage!['kubefold.session.pods/your-first-pod']!
-  expect(readShared(text)).toEqual({ ...JSON.parse(text), version: 2 })
+  const text = restore(1).sessionStorage!['kubefold.session.pods/your-first-pod']!
+  expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({ ...JSON.parse(text), version: 2 })
+  expect(sessionStorage.length).toBe(0)
 })

@@ -21,6 +21,10 @@ test('a question of an exam has a domain and points', () => {
 test.each([
   ['level: exam', 'exam: an exam question needs a domain and points'],
   ['level: fix\nexam: { domain: storage, points: 5 }', 'exam: allowed only with level: exam'],
+  [
+    'level: exam\nexam: { domain: storage, points: 5, lesson: 36 }',
+    'exam.lesson: must be the page id of a lesson, such as networking/services',
+  ],
   ['level: exam\nexam: { points: 5 }', 'exam.domain: must be one word, such as networking'],
   ['level: exam\nexam: { domain: storage, points: half }', 'exam.points: must be an integer of at least 1'],
   ['level: exam\nexam: { domain: storage, points: 0 }', 'exam.points: must be an integer of at least 1'],

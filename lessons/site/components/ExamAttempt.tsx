@@ -3,7 +3,7 @@
  * until the end.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { getState, queryWorker, showPane, subscribe } from '../page/connection.ts'
+import { getState, queryWorker, showPane, whenOpened } from '../page/connection.ts'
 import {
   type ExamRun,
   formatTime,
@@ -25,22 +25,11 @@ import type { Graded } from '../worker/exercise.ts'
 import { type Exam, type ExamProps, QuestionStage } from './ExamRoom.tsx'
 import { Task } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
-
-/** Resolves when the cluster has loaded or failed to load. */
-const whenClusterLoaded = (): Promise<void> =>
-  new Promise((resolve) => {
-    const check = () => {
-      if (getState().opening) return
-      stop()
-      resolve()
-    }
-    const stop = subscribe(check)
-    check()
-  })
+import { StorageNotice } from './StorageNotice.tsx'
 
 /** Grades the open question. Keeps the previous result if the cluster crashed or never loaded. */
-async function gradeOpenQuestion({ open, found }: ExamRun, isReloaded: boolean): Promise<Graded | undefined> {
-  if (isReloaded) await whenClusterLoaded()
+async function gradeOpenQuestion({ open, found }: ExamRun): Promise<Graded | undefined> {
+  if (isTouched(open)) await whenOpened()
   const { frame, crashed } = getState()
   if (!frame || crashed !== undefined) return found[open]
   return frame.undoable ? queryWorker({ type: 'grade', exercise: open }).catch(() => found[open]) : undefined
@@ -60,11 +49,9 @@ function saveResult({ id, pass, questions }: Exam, run: ExamRun): void {
 /** Grades the open question before leaving it. The controls are disabled meanwhile. */
 function useLeaveQuestion({ exam, run, change }: ExamProps) {
   const [isLeaving, setLeaving] = useState(false)
-  const isReloaded = useRef(!isPaused(run) && isTouched(run.open))
   const leave = async (next: (run: ExamRun) => ExamRun) => {
     setLeaving(true)
-    const found = isPaused(run) ? run.found[run.open] : await gradeOpenQuestion(run, isReloaded.current)
-    isReloaded.current = false
+    const found = isPaused(run) ? run.found[run.open] : await gradeOpenQuestion(run)
     change((now) => {
       const after = next({ ...now, found: { ...now.found, [run.open]: found } })
       if (after.over) saveResult(exam, after)
@@ -94,7 +81,7 @@ function useClock(run: ExamRun, isLeaving: boolean, end: () => void): number {
 const ANNOUNCED_MINUTES: readonly number[] = [60, 30, 10, 5, 1]
 
 /** Screen readers announce the time only at certain minutes. */
-function Clock({ left: remaining, strings }: { readonly left: number; readonly strings: Translate }) {
+function Clock({ remaining, strings }: { readonly remaining: number; readonly strings: Translate }) {
   const minutes = Math.ceil(remaining / 60_000)
   return (
     <>
@@ -116,13 +103,13 @@ function Clock({ left: remaining, strings }: { readonly left: number; readonly s
 interface EndProps {
   readonly run: ExamRun
   readonly questions: number
-  readonly left: number
+  readonly remaining: number
   readonly end: () => void
   readonly disabled: boolean
   readonly strings: Translate
 }
 
-function EndExamButton({ run, questions, left: remaining, end, disabled, strings }: EndProps) {
+function EndExamButton({ run, questions, remaining, end, disabled, strings }: EndProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const facts = { time: formatTime(remaining), unseen: questions - run.seen.length, flagged: run.flagged.length }
   return (
@@ -130,8 +117,8 @@ function EndExamButton({ run, questions, left: remaining, end, disabled, strings
       <button type="button" disabled={disabled} onClick={() => dialog.current?.showModal()}>
         {strings('end')}
       </button>
-      <dialog ref={dialog} class="help exam-end" aria-label={strings('endAsked')}>
-        <strong>{strings('endAsked')}</strong>
+      <dialog ref={dialog} class="help exam-end" aria-label={strings('endConfirm')}>
+        <strong>{strings('endConfirm')}</strong>
         <p>{strings('endHelp', facts)}</p>
         <form method="dialog">
           <button type="submit">{strings('stay')}</button>
@@ -218,12 +205,13 @@ function QuestionText({
   )
 }
 
-const Paused = ({ change, strings }: Pick<ExamProps, 'change' | 'strings'>) => (
+const Paused = ({ exam, change, strings }: ExamProps) => (
   <div class="exam-pause">
+    <StorageNotice strings={STRINGS[exam.language]} />
     <h2>{strings('paused')}</h2>
     <p>{strings('pausedHelp')}</p>
     <button type="button" class="main" onClick={() => change(resume)}>
-      {strings('goOn')}
+      {strings('resume')}
     </button>
   </div>
 )
@@ -278,7 +266,8 @@ export function ExamAttempt(props: ExamProps) {
   return (
     <div class={`exam-room not-content${isPaused(run) ? '' : ' lesson-page'}`} aria-busy={isLeaving}>
       <header class="exam-bar">
-        <Clock left={remaining} strings={strings} />
+        <Clock remaining={remaining} strings={strings} />
+        {run.strict && <span class="quiet">{strings('strict')}</span>}
         {!isPaused(run) && (
           <button type="button" disabled={isLeaving} onClick={() => void leave(stop)}>
             {strings('pause')}
@@ -287,7 +276,7 @@ export function ExamAttempt(props: ExamProps) {
         <EndExamButton
           run={run}
           questions={questions.length}
-          left={remaining}
+          remaining={remaining}
           end={end}
           disabled={isLeaving}
           strings={strings}

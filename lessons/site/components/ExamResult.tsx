@@ -5,9 +5,11 @@ import { pointsFor, scoresByDomain, shuffleQuestions, totalOf } from '../page/ex
 import type { ExamStringKey, Translate } from '../page/exam-strings.ts'
 import { type Language, STRINGS } from '../page/strings.ts'
 import type { Graded } from '../worker/exercise.ts'
-import type { ExamProps } from './ExamRoom.tsx'
+import type { ExamProps, LessonLink } from './ExamRoom.tsx'
+import { ExamStart } from './ExamStart.tsx'
 import { Task } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
+import { StorageNotice } from './StorageNotice.tsx'
 
 const formatPoints = (points: number): string => String(Number(points.toFixed(1)))
 
@@ -15,6 +17,7 @@ interface ResultProps {
   readonly question: Question
   readonly found: Graded | undefined
   readonly language: Language
+  readonly lesson: LessonLink | undefined
   readonly practise: () => void
   readonly strings: Translate
 }
@@ -29,7 +32,7 @@ function reasonFor(id: string, { found, question: { prose }, language }: ResultP
 }
 
 function QuestionResult(props: ResultProps) {
-  const { question, found, language, practise, strings } = props
+  const { question, found, language, lesson, practise, strings } = props
   const { prose, points } = question
   return (
     <details class="question-result">
@@ -51,7 +54,12 @@ function QuestionResult(props: ResultProps) {
           />
         ))}
       </ol>
-      <details>
+      {lesson && (
+        <p class="review-lesson">
+          {strings('reviewLesson')} <a href={lesson.href}>{lesson.title}</a>
+        </p>
+      )}
+      <details open={!found?.done}>
         <summary>{strings('solution')}</summary>
         <pre>{prose.solution.join('\n')}</pre>
       </details>
@@ -70,10 +78,11 @@ export function ExamResult({ exam, run, change, begin, strings }: ExamProps) {
   useEffect(() => heading.current?.focus({ preventScroll: true }), [])
   return (
     <div class="exam-result exercise not-content">
+      <StorageNotice strings={STRINGS[exam.language]} />
       <h2 ref={heading} tabIndex={-1} class={hasPassed ? 'met' : ''}>
         {strings(hasPassed ? 'passed' : 'failed', { points })}
       </h2>
-      <p class="quiet">{strings('needed', { pass: exam.pass })}</p>
+      <p class="quiet">{strings('passMark', { pass: exam.pass })}</p>
       <table>
         <thead>
           <tr>
@@ -96,16 +105,13 @@ export function ExamResult({ exam, run, change, begin, strings }: ExamProps) {
           question={question}
           found={run.found[question.id]}
           language={exam.language}
+          lesson={exam.lessons[question.lesson ?? '']}
           practise={() => change((now) => ({ ...now, practised: question.id }))}
           strings={strings}
         />
       ))}
-      <p>
-        <button type="button" class="main" onClick={begin}>
-          {strings('retake')}
-        </button>{' '}
-        <span class="quiet">{strings('retakeHelp')}</span>
-      </p>
+      <ExamStart label={strings('retake')} begin={begin} strings={strings} />
+      <p class="quiet">{strings('retakeHelp')}</p>
     </div>
   )
 }

@@ -3,23 +3,34 @@
  * regular exercise.
  */
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect, useState } from 'preact/hooks'
-import { type ExamRun, loadRun, newRun, saveRun, stageName } from '../page/exam.ts'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { getState, subscribe } from '../page/connection.ts'
+import { type ExamRun, loadRun, newRun, runName, saveRun, stageName } from '../page/exam.ts'
 import { examTranslator, type Translate } from '../page/exam-strings.ts'
 import { progressIn } from '../page/progress.ts'
+import { sessionName } from '../page/saved-session.ts'
+import { readArea, store, watchOtherTabs } from '../page/storage.ts'
 import type { Language } from '../page/strings.ts'
 import { ExamAttempt } from './ExamAttempt.tsx'
 import { ExamResult } from './ExamResult.tsx'
+import { ExamStart } from './ExamStart.tsx'
 import { ExercisePanel } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
 import { Stage } from './Stage.tsx'
 import '../styles/exam.css'
+
+export interface LessonLink {
+  readonly title: string
+  readonly href: string
+}
 
 export interface Exam {
   readonly id: string
   readonly pass: number
   readonly minutes: number
   readonly questions: readonly Question[]
+  /** The lessons that the questions refer to, by page id. */
+  readonly lessons: Readonly<Record<string, LessonLink>>
   readonly language: Language
 }
 
@@ -28,32 +39,62 @@ export interface ExamProps {
   readonly exam: Exam
   readonly run: ExamRun
   readonly change: (next: (run: ExamRun) => ExamRun) => void
-  readonly begin: () => void
+  readonly begin: (strict: boolean) => void
   readonly strings: Translate
 }
 
+/** The attempt. A tab stops taking part as soon as another one changes the attempt or the open question's cluster. */
 function useRun({ id, questions, minutes }: Exam) {
   const [run, setRun] = useState<ExamRun | undefined>(undefined)
-  useLayoutEffect(() => setRun(loadRun(id, questions)), [])
-  const change = (next: (run: ExamRun) => ExamRun) =>
-    setRun((before) => {
-      const after = next(before!)
-      saveRun(id, after)
-      return after
-    })
-  return { run, change, begin: () => change((before) => newRun(questions, (before?.seed ?? 0) + 1, minutes)) }
+  const [isElsewhere, setElsewhere] = useState(false)
+  const latest = useRef<{ readonly run: ExamRun | undefined; readonly stored: string | undefined }>()
+  const stored = () => readArea('localStorage', runName(id))
+  const show = (next: ExamRun | undefined) => {
+    latest.current = { run: next, stored: stored() }
+    setRun(next)
+    setElsewhere(false)
+  }
+  const reload = () => show(loadRun(id, questions))
+  useLayoutEffect(reload, [])
+  useLayoutEffect(() => watchOtherTabs(runName(id), () => setElsewhere(true)), [])
+  useLayoutEffect(
+    () => subscribe(() => getState().hasConflict && isRunning(latest.current?.run) && setElsewhere(true)),
+    [],
+  )
+  const change = (next: (run: ExamRun) => ExamRun) => {
+    if (stored() !== latest.current?.stored) return setElsewhere(true)
+    const after = next(latest.current!.run!)
+    saveRun(id, after)
+    show(after)
+  }
+  const continueHere = () => {
+    const names = [runName(id), ...questions.map((question) => sessionName(stageName(question.id, false)))]
+    for (const name of names) if (readArea('localStorage', name) !== undefined) store('sessionStorage', name, undefined)
+    reload()
+  }
+  const begin = (strict: boolean) => change((before) => newRun(questions, (before?.seed ?? 0) + 1, minutes, strict))
+  return { run, isElsewhere, continueHere, change, begin }
 }
+
+const isRunning = (run: ExamRun | undefined): boolean => run !== undefined && !run.over
+
+const Elsewhere = ({ continueHere, strings }: { readonly continueHere: () => void; readonly strings: Translate }) => (
+  <div class="exam-intro not-content" role="status">
+    <p>{strings('elsewhere')}</p>
+    <button type="button" class="main" onClick={continueHere}>
+      {strings('continueHere')}
+    </button>
+  </div>
+)
 
 function ExamIntro({ exam, begin, strings }: Omit<ExamProps, 'run' | 'change'>) {
   const [points, setPoints] = useState(0)
   useLayoutEffect(() => setPoints(progressIn(exam.id).points ?? 0), [])
   return (
     <div class="exam-intro not-content">
-      <p>{strings('awaits', { questions: exam.questions.length, minutes: exam.minutes, pass: exam.pass })}</p>
-      <button type="button" class="main" onClick={begin}>
-        {strings('start')}
-      </button>
-      {points > 0 && <p class="quiet">{strings('reached', { points })}</p>}
+      <p>{strings('overview', { questions: exam.questions.length, minutes: exam.minutes, pass: exam.pass })}</p>
+      <ExamStart label={strings('start')} begin={begin} strings={strings} />
+      {points > 0 && <p class="quiet">{strings('bestScore', { points })}</p>}
     </div>
   )
 }
@@ -63,7 +104,14 @@ export const QuestionStage = ({
   run,
   exam,
 }: { readonly question: Question } & Pick<ExamProps, 'run' | 'exam'>) => (
-  <Stage key={id} name={stageName(id, run.over)} language={exam.language} origin={{ preset, seed: run.seed }} exam />
+  <Stage
+    key={id}
+    name={stageName(id, run.over)}
+    language={exam.language}
+    origin={{ preset, seed: run.seed }}
+    exam
+    strict={run.strict && !run.over}
+  />
 )
 
 function Practice({ exam, run, change, strings }: ExamProps) {
@@ -84,8 +132,9 @@ function Practice({ exam, run, change, strings }: ExamProps) {
 }
 
 export function ExamRoom({ exam, children }: { readonly exam: Exam; readonly children?: ComponentChildren }) {
-  const { run, change, begin } = useRun(exam)
+  const { run, isElsewhere, continueHere, change, begin } = useRun(exam)
   const strings = examTranslator(exam.language)
+  if (isElsewhere) return <Elsewhere continueHere={continueHere} strings={strings} />
   if (!run)
     return (
       <>

@@ -24,7 +24,17 @@ const questionsIn = (folder: string): readonly ScoredQuestion[] =>
     return { id: exercise.id, ...exercise.exam! }
   })
 
-const RUN: ExamRun = { seed: 1, leftMillis: 0, open: '', seen: [], flagged: [], found: {}, over: true }
+const RUN: ExamRun = {
+  version: 2,
+  strict: true,
+  seed: 1,
+  leftMillis: 0,
+  open: '',
+  seen: [],
+  flagged: [],
+  found: {},
+  over: true,
+}
 
 /** From cncf/curriculum. */
 const WEIGHTS: Readonly<Record<string, Readonly<Record<string, number>>>> = {

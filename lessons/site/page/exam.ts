@@ -1,13 +1,17 @@
 /**
  * The state of an exam attempt: visited and flagged questions, remaining time, and grades. It is saved in
- * sessionStorage with the questions' clusters, so it survives a reload.
+ * localStorage with the questions' clusters, so it survives a closed tab.
  */
 import { draw } from '../../../engine/std/draw.ts'
 import type { Graded } from '../worker/exercise.ts'
-import { sessionName } from './connection.ts'
-import { load, loadText, store } from './storage.ts'
+import { sessionName } from './saved-session.ts'
+import { load, loadText, migrateTabStorage, store } from './storage.ts'
 
 export interface ExamRun {
+  /** Version 1 has no `version` and no `strict`. */
+  readonly version: 2
+  /** Hides everything that the real exam does not offer, such as the map and undo. */
+  readonly strict: boolean
   /** Seeds the clusters and the question order. */
   readonly seed: number
   /** The wall-clock deadline. Absent while paused. */
@@ -33,35 +37,47 @@ export interface ScoredQuestion {
 
 const MINUTE_MILLIS = 60_000
 
-const runName = (exam: string): string => `exam.${exam}`
+export const runName = (exam: string): string => `exam.${exam}`
 
 /** The storage key of a question's session. */
 export const stageName = (id: string, practised: boolean): string => `exams/${practised ? 'practice/' : ''}${id}`
 
 /** Whether the user has done anything in the question's cluster during this attempt. */
 export const isTouched = (id: string): boolean =>
-  loadText('sessionStorage', sessionName(stageName(id, false))) !== undefined
+  loadText('localStorage', sessionName(stageName(id, false))) !== undefined
 
 export const shuffleQuestions = <T extends { readonly id: string }>(
   questions: readonly T[],
   seed: number,
 ): readonly T[] => questions.toSorted((a, b) => draw(seed, 'question', a.id) - draw(seed, 'question', b.id))
 
-/** The saved attempt. Undefined if there is none, or if it belongs to other questions. */
+/** An attempt that began before strict mode existed continues without it. */
+const migrate = (run: Partial<ExamRun>): Partial<ExamRun> =>
+  run.version === undefined ? { ...run, version: 2, strict: false } : run
+
+const isRun = (run: Partial<ExamRun>): run is ExamRun =>
+  run.version === 2 &&
+  [run.seed, run.leftMillis].every(Number.isFinite) &&
+  [run.seen, run.flagged].every(Array.isArray) &&
+  run.found instanceof Object
+
+/** The saved attempt. Undefined if there is none, if it is unreadable, or if it belongs to other questions. */
 export function loadRun(exam: string, questions: readonly ScoredQuestion[]): ExamRun | undefined {
-  const run = load<ExamRun>('sessionStorage', runName(exam))
-  return run?.found && questions.some(({ id }) => id === run.open) ? run : undefined
+  migrateTabStorage()
+  const run = migrate(load<Partial<ExamRun>>('localStorage', runName(exam)) ?? {})
+  return isRun(run) && questions.some(({ id }) => id === run.open) ? run : undefined
 }
 
-export const saveRun = (exam: string, run: ExamRun): boolean => store('sessionStorage', runName(exam), run)
+export const saveRun = (exam: string, run: ExamRun): boolean => store('localStorage', runName(exam), run)
 
 /** Starts an attempt, discarding the clusters of the previous one. */
-export function newRun(questions: readonly ScoredQuestion[], seed: number, minutes: number): ExamRun {
+export function newRun(questions: readonly ScoredQuestion[], seed: number, minutes: number, strict: boolean): ExamRun {
   for (const { id } of questions)
-    for (const practised of [true, false]) store('sessionStorage', sessionName(stageName(id, practised)), undefined)
+    for (const practised of [true, false]) store('localStorage', sessionName(stageName(id, practised)), undefined)
   const { id } = shuffleQuestions(questions, seed)[0]!
   const leftMillis = minutes * MINUTE_MILLIS
-  return { seed, until: Date.now() + leftMillis, leftMillis, open: id, seen: [id], flagged: [], found: {}, over: false }
+  const until = Date.now() + leftMillis
+  return { version: 2, strict, seed, until, leftMillis, open: id, seen: [id], flagged: [], found: {}, over: false }
 }
 
 export const remainingTime = ({ until, leftMillis }: ExamRun): number =>

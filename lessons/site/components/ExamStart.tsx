@@ -1,0 +1,26 @@
+/** The button that starts an attempt, with the choice of strict mode. */
+import { useState } from 'preact/hooks'
+import type { Translate } from '../page/exam-strings.ts'
+
+interface ExamStartProps {
+  readonly label: string
+  readonly begin: (strict: boolean) => void
+  readonly strings: Translate
+}
+
+export function ExamStart({ label, begin, strings }: ExamStartProps) {
+  const [strict, setStrict] = useState(true)
+  return (
+    <div class="exam-start">
+      <label>
+        <input type="checkbox" checked={strict} onChange={({ currentTarget }) => setStrict(currentTarget.checked)} />
+        <span>
+          <strong>{strings('strict')}</strong> <span class="quiet">{strings('strictHelp')}</span>
+        </span>
+      </label>
+      <button type="button" class="main" onClick={() => begin(strict)}>
+        {label}
+      </button>
+    </div>
+  )
+}
