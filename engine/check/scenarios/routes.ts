@@ -35,12 +35,12 @@ export interface Backend {
 /** Prometheus scrapes Pods directly, so these ports carry no traffic through the Service. */
 const METRICS = /metrics|prometheus|telemetry|exporter/
 
-const selects = ({ spec }: Service, { labels }: Workload): boolean =>
+const selects = ({ spec }: Service, { labels }: Pick<Workload, 'labels'>): boolean =>
   Object.keys(spec?.selector ?? {}).length > 0 &&
   !spec?.publishNotReadyAddresses &&
   matchesSelector({ matchLabels: spec!.selector! }, labels)
 
-export function routesOf(world: World, workload: Workload): readonly Route[] {
+export function routesOf(world: World, workload: Pick<Workload, 'namespace' | 'labels'>): readonly Route[] {
   const services = listObjects(storeOf(world), 'services', workload.namespace) as readonly Service[]
   return (services.filter((service) => selects(service, workload)) as readonly ProxiedService[]).flatMap((service) =>
     servicePorts(service)

@@ -94,7 +94,7 @@ interface MetricsRecommendation {
 const toleranceOf = (amount: string | undefined): number =>
   amount === undefined ? DEFAULT_TOLERANCE : milliValueOfQuantity(quantityOf(amount)) / 1000
 
-function tolerancesOf({ behavior }: HorizontalPodAutoscaler['spec']): Tolerances {
+export function tolerancesOf({ behavior }: HorizontalPodAutoscaler['spec']): Tolerances {
   return { up: toleranceOf(behavior?.scaleUp?.tolerance), down: toleranceOf(behavior?.scaleDown?.tolerance) }
 }
 

@@ -1,0 +1,146 @@
+/** The Pods of a Deployment during one rollout, its limits, and the share of requests to its Service that fail. */
+import { isDeleting, type KubeObject, keyOf } from '../../../../engine/api/object.ts'
+import { accepts, backendsOf, routesOf } from '../../../../engine/check/scenarios/routes.ts'
+import { sharedInformerOf, storeOf, type World } from '../../../../engine/cluster/world.ts'
+import {
+  type Deployment,
+  maxSurge,
+  maxUnavailable,
+  REVISION,
+  usesRecreate,
+} from '../../../../engine/controllers/deployment/deployment.ts'
+import { findNewReplicaSet } from '../../../../engine/controllers/deployment/revision.ts'
+import type { ReplicaSet } from '../../../../engine/controllers/replicaset/replicaset.ts'
+import { getObject } from '../../../../engine/etcd/store.ts'
+import { type Millis, seconds } from '../../../../engine/std/time.ts'
+import type { PictureData } from '../picture.ts'
+import { type Sample, seriesOf } from '../series.ts'
+import { candidatesIn, chooseCandidate, hasReadyCondition, ownedBy, podsOf, subjectsOf } from '../workloads.ts'
+
+export interface RolloutState {
+  readonly revision: number
+  readonly replicas: number
+  readonly maxSurge: number
+  readonly maxUnavailable: number
+  readonly isRecreate: boolean
+  readonly oldReady: number
+  readonly oldUnready: number
+  readonly newReady: number
+  readonly newUnready: number
+  readonly terminating: number
+  /** Absent if no Service selects the Pods. */
+  readonly traffic?: Traffic
+}
+
+export interface Traffic {
+  readonly service: string
+  /** The endpoints in kube-proxy's rules, and how many of them accept no connection. */
+  readonly endpoints: number
+  readonly refusing: number
+  /** The share of new connections that fail, from 0 to 1. */
+  readonly failing: number
+}
+
+export interface RolloutData {
+  readonly revision: number
+  readonly revisions: readonly number[]
+  /** Times are relative to the start of the rollout. */
+  readonly samples: readonly Sample<RolloutState>[]
+  readonly end: Millis
+  /** When the last old Pod was gone and every new one was ready. */
+  readonly completedAt: Millis | undefined
+  /** How long some requests failed. */
+  readonly failingFor: Millis
+  /** The requests that a client loses if it sends 100 per second. */
+  readonly lostRequests: number
+}
+
+const DEPLOYMENTS = 'deployments.apps'
+const REQUEST_INTERVAL: Millis = 10
+
+function trafficOf(world: World, { metadata, spec }: Deployment): Traffic | undefined {
+  const [route] = routesOf(world, { namespace: metadata.namespace!, labels: spec.template.metadata?.labels ?? {} })
+  if (!route) return undefined
+  const backends = backendsOf(sharedInformerOf(world, 'kube-proxies').seen, route)
+  const refusing = backends.filter((backend) => !accepts(world, backend)).length
+  const failing = backends.length === 0 ? 1 : refusing / backends.length
+  return { service: route.service.metadata.name, endpoints: backends.length, refusing, failing }
+}
+
+const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[REVISION] ?? 0)
+
+function stateOf(world: World, key: string): RolloutState | undefined {
+  const store = storeOf(world)
+  const deployment = getObject(store, DEPLOYMENTS, key) as Deployment | undefined
+  if (!deployment) return undefined
+  const sets = ownedBy(store, 'replicasets.apps', deployment) as readonly ReplicaSet[]
+  const newSet = findNewReplicaSet(deployment, sets)
+  const oldSets = sets.filter((set) => set !== newSet)
+  const [oldPods, newPods] = [oldSets.flatMap((set) => podsOf(store, set)), newSet ? podsOf(store, newSet) : []]
+  const count = (pods: typeof newPods, isReady: boolean) =>
+    pods.filter((pod) => !isDeleting(pod) && hasReadyCondition(pod) === isReady).length
+  const traffic = trafficOf(world, deployment)
+  return {
+    // The rollout starts with the change of the template, before the controller has numbered it.
+    revision: Math.max(newSet ? revisionOf(newSet) : 0, Math.max(0, ...oldSets.map(revisionOf)) + 1),
+    replicas: deployment.spec.replicas,
+    maxSurge: maxSurge(deployment),
+    maxUnavailable: maxUnavailable(deployment),
+    isRecreate: usesRecreate(deployment),
+    oldReady: count(oldPods, true),
+    oldUnready: count(oldPods, false),
+    newReady: count(newPods, true),
+    newUnready: count(newPods, false),
+    terminating: [...oldPods, ...newPods].filter(isDeleting).length,
+    ...(traffic && { traffic }),
+  }
+}
+
+const isComplete = (state: RolloutState): boolean =>
+  state.newReady === state.replicas && state.oldReady + state.oldUnready + state.newUnready + state.terminating === 0
+
+/** Once kube-proxy has caught up with a complete rollout, later changes are no longer part of it. */
+const isSettled = ({ value }: Sample<RolloutState>): boolean =>
+  isComplete(value) && (!value.traffic || (value.traffic.failing === 0 && value.traffic.endpoints >= value.replicas))
+
+/** A stalled rollout is drawn for this long after its last change. */
+const STALL_MARGIN: Millis = seconds(20)
+
+function rolloutOf(series: readonly Sample<RolloutState>[], revision: number, now: Millis) {
+  const all = series.filter(({ value }) => value.revision === revision)
+  const settled = all.findIndex(isSettled)
+  const shown = settled < 0 ? all : all.slice(0, settled + 1)
+  const start = shown[0]!.at
+  const samples = shown.map((sample) => ({ ...sample, at: sample.at - start }))
+  const last = samples.at(-1)!.at
+  const limit = series[series.indexOf(shown.at(-1)!) + 1]?.at ?? now
+  const end = Math.min(limit - start, last + (settled < 0 ? STALL_MARGIN : Math.max(last / 8, 500)))
+  const failures = samples.map(({ at, value }, index) => ({
+    share: value.traffic?.failing ?? 0,
+    length: (samples[index + 1]?.at ?? end) - at,
+  }))
+  return {
+    samples,
+    end,
+    completedAt: samples.find(({ value }) => isComplete(value))?.at,
+    failingFor: failures.reduce((sum, { share, length }) => sum + (share > 0 ? length : 0), 0),
+    lostRequests: Math.round(failures.reduce((sum, { share, length }) => sum + share * length, 0) / REQUEST_INTERVAL),
+  }
+}
+
+/** The option `to` selects the revision; the default is the latest. */
+export const pictureData: PictureData<RolloutData> = (world, history, options) => {
+  const candidates = candidatesIn(storeOf(world), [DEPLOYMENTS], options)
+  const chosen = chooseCandidate(candidates, options)
+  if (!chosen) return { data: undefined }
+  const key = keyOf(chosen.object)
+  const series = seriesOf(world, history, {
+    name: `rollout ${key}`,
+    measure: (at) => stateOf(at, key),
+    resources: ['pods', DEPLOYMENTS],
+  })
+  const revisions = [...new Set(series.map(({ value }) => value.revision))]
+  const revision = revisions.find((one) => String(one) === options.to) ?? revisions.at(-1)!
+  const data = { revision, revisions, ...rolloutOf(series, revision, world.now) }
+  return { data, subjects: subjectsOf(candidates), subject: chosen.value }
+}

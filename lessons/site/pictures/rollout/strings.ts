@@ -1,0 +1,80 @@
+/** The text of the rollout chart. */
+import { durationText } from '../format.ts'
+import type { RolloutData, RolloutState, Traffic } from './data.ts'
+
+export const percent = (share: number): string => `${Math.round(share * 100)}%`
+
+export const totalOf = (state: RolloutState): number =>
+  state.oldReady + state.oldUnready + state.newReady + state.newUnready
+
+const en = {
+  title: 'Pods during the rollout',
+  revision: 'Revision',
+  time: 'Time',
+  oldReady: 'Old, ready',
+  oldUnready: 'Old, not ready',
+  newReady: 'New, ready',
+  newUnready: 'New, not ready',
+  terminating: 'Terminating',
+  failing: 'Failing requests',
+  requests: (service: string) => `Requests to Service ${service}`,
+  most: (pods: number, surge: number) => `at most ${pods} Pods (maxSurge ${surge})`,
+  least: (pods: number, unavailable: number) => `at least ${pods} available (maxUnavailable ${unavailable})`,
+  recreate: 'The strategy Recreate stops all old Pods before it creates new ones.',
+  noService: 'No Service selects these Pods, so no requests are shown.',
+  state: (state: RolloutState) =>
+    `Ready Pods: ${state.oldReady + state.newReady} of ${totalOf(state)}, with ${state.replicas} desired.`,
+  traffic: ({ endpoints, refusing, failing }: Traffic) =>
+    endpoints === 0
+      ? 'The Service has no endpoints, so every request fails.'
+      : refusing === 0
+        ? 'Every endpoint accepts connections.'
+        : `kube-proxy sends ${percent(failing)} of the requests to a Pod that does not accept connections: it has not started listening, or has already stopped.`,
+  progress: ({ revision, completedAt }: RolloutData) =>
+    completedAt === undefined
+      ? `Revision ${revision} is not complete.`
+      : completedAt === 0
+        ? `Revision ${revision} is complete. Change the Pod template to start a rollout.`
+        : `Revision ${revision} took ${durationText(completedAt)}.`,
+  losses: ({ failingFor, lostRequests }: RolloutData) =>
+    failingFor === 0
+      ? 'No request fails.'
+      : `Requests fail for ${durationText(failingFor)}: at 100 per second, about ${Math.max(1, lostRequests)} would be lost.`,
+}
+
+const zh: typeof en = {
+  title: '滚动更新期间的 Pod',
+  revision: '修订版本',
+  time: '时间',
+  oldReady: '旧，就绪',
+  oldUnready: '旧，未就绪',
+  newReady: '新，就绪',
+  newUnready: '新，未就绪',
+  terminating: '正在终止',
+  failing: '失败的请求',
+  requests: (service) => `发往 Service ${service} 的请求`,
+  most: (pods, surge) => `最多 ${pods} 个 Pod（maxSurge ${surge}）`,
+  least: (pods, unavailable) => `至少 ${pods} 个可用（maxUnavailable ${unavailable}）`,
+  recreate: 'Recreate 策略先停止所有旧 Pod，再创建新 Pod。',
+  noService: '没有 Service 选中这些 Pod，因此不显示请求。',
+  state: (state) =>
+    `${totalOf(state)} 个 Pod 中有 ${state.oldReady + state.newReady} 个就绪，期望副本数为 ${state.replicas}。`,
+  traffic: ({ endpoints, refusing, failing }) =>
+    endpoints === 0
+      ? 'Service 没有端点，所有请求都会失败。'
+      : refusing === 0
+        ? '所有端点都能接受连接。'
+        : `kube-proxy 将 ${percent(failing)} 的请求转发给不接受连接的 Pod：它尚未开始监听，或者已经停止。`,
+  progress: ({ revision, completedAt }) =>
+    completedAt === undefined
+      ? `修订版本 ${revision} 尚未完成。`
+      : completedAt === 0
+        ? `修订版本 ${revision} 已完成。修改 Pod 模板即可触发滚动更新。`
+        : `修订版本 ${revision} 用时 ${durationText(completedAt)}。`,
+  losses: ({ failingFor, lostRequests }) =>
+    failingFor === 0
+      ? '没有请求失败。'
+      : `有 ${durationText(failingFor)} 出现请求失败：按每秒 100 个请求计算，约 ${Math.max(1, lostRequests)} 个会失败。`,
+}
+
+export const ROLLOUT_STRINGS = { en, 'zh-cn': zh } as const

@@ -1,0 +1,129 @@
+/**
+ * The chain of steps that followed each of the user's commands. A step belongs to the command that its cause belongs to,
+ * so the effects of commands that overlap in time are kept apart.
+ */
+import { storeOf } from '../../../../engine/cluster/world.ts'
+import { getSorted } from '../../../../engine/std/sorted.ts'
+import type { Millis } from '../../../../engine/std/time.ts'
+import type { PictureData } from '../picture.ts'
+import { type Fold, foldHistory, type Transition } from '../replay.ts'
+import { effectsOf, slicesSeenByProxy } from './effects.ts'
+import type { Effect, Step } from './step.ts'
+
+export interface TimelineData {
+  readonly command: Command
+  readonly steps: readonly Step[]
+  /** The number of later steps that are not shown. */
+  readonly omitted: number
+}
+
+interface Command {
+  readonly id: number
+  readonly text: string
+  readonly at: Millis
+}
+
+interface Entry {
+  readonly id: number
+  readonly at: Millis
+  readonly effect: Effect
+  readonly cause: number | undefined
+  readonly command: Command
+}
+
+interface Log {
+  readonly entries: readonly Entry[]
+  /** The user's latest input, which may not have had an effect yet. */
+  readonly input: Command | undefined
+}
+
+const MAX_ENTRIES = 3000
+const MAX_STEPS = 150
+
+/** A controller ignores its own writes, so it reacts to another component, or continues with the same cause. */
+function causeOf(entries: readonly Entry[], { actor, reactsTo, action }: Effect): Entry | undefined {
+  const isController = actor.role === 'controller'
+  const isOwn = ({ effect }: Entry) => effect.actor.name === actor.name
+  // Creating and deleting Pods does not depend on their readiness, except in a StatefulSet.
+  const isIrrelevant = ({ effect }: Entry) =>
+    actor.name === 'replicaset-controller' &&
+    (action === 'readyReplicas' ? effect.action === 'bind' : /^(bind|pod[A-Z])/.test(effect.action))
+  return entries.findLast((entry) => {
+    const { concerns, revision } = entry.effect
+    if (
+      isController &&
+      (isOwn(entry) || revision === undefined || isIrrelevant(entry)) &&
+      entry.effect.action !== 'fault'
+    )
+      return false
+    if (!isController && revision === undefined && !isOwn(entry)) return false
+    return concerns.some((id) => reactsTo.includes(id))
+  })
+}
+
+function withEffect(log: Log, effect: Effect, at: Millis): Log {
+  const { entries, input } = log
+  const cause = causeOf(entries, effect)
+  const isDirect = effect.actor.role === 'user' || (effect.action === 'fault' && input?.at === at)
+  const command = cause?.command ?? (isDirect ? input : entries.findLast((one) => one.cause === undefined)?.command)
+  if (!command) return log
+  const entry = { id: (entries.at(-1)?.id ?? 0) + 1, at, effect, cause: cause?.id, command }
+  return { input, entries: [...entries.slice(1 - MAX_ENTRIES), entry] }
+}
+
+function inputOf({ fact, before, after, isAction }: Transition, previous: Command | undefined): Command | undefined {
+  if (!isAction || ('terminal' in fact && fact.type !== 'line/entered') || fact.type === 'page/fetched') return previous
+  const command = { id: before.happened, at: after.now }
+  if (fact.type !== 'line/entered')
+    return { ...command, text: `${fact.type} ${'machine' in fact ? fact.machine : ''}`.trim() }
+  const terminal = getSorted(before.terminals, fact.terminal)
+  const isContinuation = previous && terminal?.pending
+  return { ...command, text: isContinuation ? previous.text : fact.line.trim() }
+}
+
+const LOG: Fold<Log> = {
+  name: 'timeline',
+  initial: () => ({ entries: [], input: undefined }),
+  next: (log, transition) =>
+    effectsOf(transition).reduce((state, effect) => withEffect(state, effect, transition.after.now), {
+      ...log,
+      input: inputOf(transition, log.input),
+    }),
+  isQuiet: (from, to) =>
+    storeOf(from).revision === storeOf(to).revision &&
+    from.faults === to.faults &&
+    slicesSeenByProxy(from) === slicesSeenByProxy(to),
+}
+
+const isSystem = ({ effect }: Entry): boolean => /^kube-[^/]*\//.test(effect.key)
+
+function stepsOf(entries: readonly Entry[]): readonly Step[] {
+  return entries.map(({ at, cause, effect: { reactsTo: _reactsTo, concerns: _concerns, ...effect } }) => {
+    const index = entries.findIndex(({ id }) => id === cause)
+    return { ...effect, at: at - entries[0]!.at, cause: index < 0 ? undefined : index }
+  })
+}
+
+/** `subject` is a command's id, or a word in it or in the name of an object that it wrote. */
+export const pictureData: PictureData<TimelineData> = (world, history, { subject, system }) => {
+  const { entries } = foldHistory(world, history, LOG)
+  const commands = [...new Set(entries.map(({ command }) => command))].sort((one, other) => one.id - other.id)
+  const isAbout = ({ command, effect }: Entry) =>
+    subject !== undefined &&
+    effect.actor.role === 'user' &&
+    (command.text.includes(subject) || effect.key.endsWith(`/${subject}`))
+  const command =
+    commands.find(({ id }) => `#${id}` === subject) ?? entries.findLast(isAbout)?.command ?? commands.at(-1)
+  if (!command) return { data: undefined }
+  const all = entries.filter((entry) => entry.command === command)
+  const shown =
+    system || isSystem(all[0]!) ? all : all.filter((entry) => entry.effect.actor.role === 'user' || !isSystem(entry))
+  return {
+    data: { command, steps: stepsOf(shown.slice(0, MAX_STEPS)), omitted: Math.max(0, shown.length - MAX_STEPS) },
+    subjects: commands.map(({ id, text }) => ({
+      value: `#${id}`,
+      label: text.length > 70 ? `${text.slice(0, 69)}…` : text,
+    })),
+    subject: `#${command.id}`,
+  }
+}

@@ -1,0 +1,82 @@
+/** Places the lanes and steps of the causal timeline. */
+import type { Actor, Role, Step } from './step.ts'
+
+export type Group = 'client' | 'control' | 'nodes'
+
+export interface Lane {
+  /** Undefined for the API server. */
+  readonly actor: Actor | undefined
+  readonly group: Group
+  readonly y: number
+}
+
+const ROLES: readonly Role[] = ['user', 'client', 'controller', 'scheduler', 'kubelet', 'proxy']
+const GROUPS: Readonly<Record<Role, Group>> = {
+  user: 'client',
+  client: 'client',
+  controller: 'control',
+  scheduler: 'control',
+  kubelet: 'nodes',
+  proxy: 'nodes',
+}
+
+export const LANE_HEIGHT = 26
+export const API_HEIGHT = 36
+const GROUP_GAP = 6
+
+export const isSameActor = (one: Actor | undefined, other: Actor | undefined): boolean =>
+  one?.role === other?.role && one?.name === other?.name
+
+export const heightOf = ({ actor }: Pick<Lane, 'actor'>): number => (actor ? LANE_HEIGHT : API_HEIGHT)
+
+/** Clients, the API server, controllers in order of appearance, the scheduler, and the components on the nodes. */
+export function lanesOf(steps: readonly Step[]): readonly Lane[] {
+  const actors = steps
+    .map(({ actor }) => actor)
+    .filter((actor, index, all) => all.findIndex((one) => isSameActor(one, actor)) === index)
+    .sort(
+      (one, other) =>
+        ROLES.indexOf(one.role) - ROLES.indexOf(other.role) ||
+        (one.role === 'kubelet' && one.name < other.name ? -1 : 0),
+    )
+  const clients = actors.filter(({ role }) => GROUPS[role] === 'client').length
+  const lanes: Lane[] = []
+  let top = 0
+  for (const actor of [...actors.slice(0, clients), undefined, ...actors.slice(clients)]) {
+    const group = actor ? GROUPS[actor.role] : 'control'
+    if (lanes.length > 0 && lanes.at(-1)!.group !== group) top += GROUP_GAP
+    lanes.push({ actor, group, y: top + heightOf({ actor }) / 2 })
+    top += heightOf({ actor })
+  }
+  return lanes
+}
+
+/** The indexes of a step and of everything that led to it. */
+export function chainOf(steps: readonly Step[], index: number): ReadonlySet<number> {
+  const chain = new Set<number>()
+  for (let at: number | undefined = index; at !== undefined; at = steps[at]?.cause) chain.add(at)
+  return chain
+}
+
+/** Whether the step's component learned of its cause through a watch. */
+export const isWatched = (steps: readonly Step[], { cause, actor }: Step): boolean =>
+  cause !== undefined && steps[cause]!.revision !== undefined && !isSameActor(steps[cause]!.actor, actor)
+
+const SHORT_NAMES: Readonly<Record<string, string>> = {
+  Deployment: 'deploy',
+  ReplicaSet: 'rs',
+  StatefulSet: 'sts',
+  DaemonSet: 'ds',
+  Service: 'svc',
+  EndpointSlice: 'slice',
+  ConfigMap: 'cm',
+  CronJob: 'cj',
+  Namespace: 'ns',
+  ServiceAccount: 'sa',
+  PersistentVolume: 'pv',
+  PersistentVolumeClaim: 'pvc',
+  HorizontalPodAutoscaler: 'hpa',
+}
+
+export const shortKind = (kind: string): string =>
+  SHORT_NAMES[kind] ?? (kind.length <= 6 ? kind : kind.replace(/(?<=[A-Z])[a-z]+/g, '').slice(0, 6)).toLowerCase()

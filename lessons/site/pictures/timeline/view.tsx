@@ -1,0 +1,258 @@
+/** The causal timeline: one lane per component. Every arrow starts or ends at the API server. */
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { Language } from '../../page/strings.ts'
+import { Legend, Table } from '../chart.tsx'
+import { durationText } from '../format.ts'
+import type { PictureView, ViewProps } from '../picture.ts'
+import { Sentence, Stepper } from '../Stepper.tsx'
+import type { TimelineData } from './data.ts'
+import { API_HEIGHT, chainOf, heightOf, isSameActor, isWatched, type Lane, lanesOf, shortKind } from './layout.ts'
+import type { Actor, Step } from './step.ts'
+import { controllerName, sentenceOf, TIMELINE_STRINGS } from './strings.ts'
+import './timeline.css'
+
+const MIN_COLUMN = 44
+const MAX_COLUMN = 72
+const AXIS_HEIGHT = 18
+const RADIUS = 9
+const CHIP = { width: 40, height: 18 }
+
+function laneLabel(actor: Actor | undefined, language: Language): readonly [string, string] {
+  const strings = TIMELINE_STRINGS[language]
+  if (!actor) return ['kube-apiserver', strings.stores]
+  if (actor.role === 'controller') return [controllerName(actor.name), strings.controller]
+  return actor.role === 'kubelet' ? ['kubelet', actor.name] : [actor.name, '']
+}
+
+interface LabelProps {
+  readonly lanes: readonly Lane[]
+  readonly current: Step
+  readonly language: Language
+}
+
+const LaneLabels = ({ lanes, current, language }: LabelProps) => (
+  <div class="timeline-labels" aria-hidden="true">
+    {lanes.map((lane) => {
+      const [name, note] = laneLabel(lane.actor, language)
+      const classes = [lane.group, !lane.actor && 'api', isSameActor(lane.actor, current.actor) && 'current']
+      const style = { top: `${lane.y - heightOf(lane) / 2}px`, height: `${heightOf(lane)}px` }
+      return (
+        <div key={name + note} class={classes.filter(Boolean).join(' ')} style={style} title={`${name} ${note}`}>
+          <b>{name}</b> <span>{note}</span>
+        </div>
+      )
+    })}
+  </div>
+)
+
+interface Geometry {
+  readonly steps: readonly Step[]
+  readonly column: number
+  readonly apiY: number
+  readonly bottom: number
+  readonly x: (index: number) => number
+  readonly y: (index: number) => number
+}
+
+interface StepProps {
+  readonly geometry: Geometry
+  readonly index: number
+}
+
+/** The watch event that triggered a step, or the line from the component's previous step. */
+function CauseArrow({ geometry: { steps, x, y, apiY }, index }: StepProps) {
+  const { cause } = steps[index]!
+  if (cause === undefined) return null
+  const [from, to, level] = [x(cause), x(index) - RADIUS - 1, y(index)]
+  if (!isWatched(steps, steps[index]!))
+    return y(cause) === level ? <path class="local-line" d={`M${from + RADIUS} ${level}H${to}`} /> : null
+  const side = Math.sign(level - apiY)
+  const start = `M${from + 14} ${apiY + (side * CHIP.height) / 2}`
+  return (
+    <>
+      <path class="watch-line" d={`${start}V${level - side * 8}q0 ${side * 8} 8 ${side * 8}H${to - 4}`} />
+      <path class="watch-head" d={`M${to} ${level}l-6 -3.5v7z`} />
+    </>
+  )
+}
+
+function WriteArrow({ geometry: { steps, x, y, apiY }, index }: StepProps) {
+  const { revision, kind } = steps[index]!
+  if (revision === undefined) return null
+  const side = Math.sign(y(index) - apiY)
+  const tip = apiY + side * (CHIP.height / 2 + 1)
+  return (
+    <>
+      <path class="write-line" d={`M${x(index)} ${y(index)}V${tip + side * 4}`} />
+      <path class="write-head" d={`M${x(index)} ${tip}l-3.5 ${side * 6}h7z`} />
+      <rect class="chip" x={x(index) - CHIP.width / 2} y={apiY - CHIP.height / 2} {...CHIP} rx="4" />
+      <text class="chip-text" x={x(index)} y={apiY} dy="0.33em">
+        {shortKind(kind)}
+      </text>
+    </>
+  )
+}
+
+function Marker({ geometry: { steps, x, y, bottom }, index }: StepProps) {
+  const { action, at } = steps[index]!
+  const time = durationText(at)
+  const isProblem = action === 'warning' || action === 'fault'
+  return (
+    <>
+      <rect
+        class={isProblem ? 'marker problem' : 'marker'}
+        x={x(index) - RADIUS}
+        y={y(index) - RADIUS}
+        width={2 * RADIUS}
+        height={2 * RADIUS}
+        rx={isProblem ? 2 : RADIUS}
+      />
+      <text class="marker-text" x={x(index)} y={y(index)} dy="0.35em">
+        {index + 1}
+      </text>
+      {(index === 0 || time !== durationText(steps[index - 1]!.at)) && (
+        <text class="time" x={x(index)} y={bottom + 13}>
+          {time}
+        </text>
+      )}
+    </>
+  )
+}
+
+interface LanesProps extends StepProps {
+  readonly lanes: readonly Lane[]
+  readonly width: number
+  readonly label: string
+  readonly select: (index: number) => void
+}
+
+function Lanes({ geometry, index: current, lanes, width, label, select }: LanesProps) {
+  const { steps, column, bottom, apiY, x } = geometry
+  const chain = chainOf(steps, current)
+  const stateOf = (index: number) =>
+    index === current ? 'current' : chain.has(index) ? 'chain' : index < current ? 'past' : 'future'
+  const layer = (Part: typeof CauseArrow, isDrawn: (index: number) => boolean = () => true) =>
+    steps.map(
+      (_step, index) =>
+        isDrawn(index) && (
+          <g key={index} class={stateOf(index)}>
+            <Part geometry={geometry} index={index} />
+          </g>
+        ),
+    )
+  const choose = ({ clientX, currentTarget }: MouseEvent) =>
+    select(
+      Math.min(
+        steps.length - 1,
+        Math.floor((clientX - (currentTarget as Element).getBoundingClientRect().left) / column),
+      ),
+    )
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the buttons below select the same steps
+    <svg width={width} height={bottom + AXIS_HEIGHT} role="img" aria-label={label} onClick={choose}>
+      <rect class="api-band" y={apiY - API_HEIGHT / 2} width={width} height={API_HEIGHT} />
+      {lanes.map(({ actor, y }) => actor && <path key={y} class="chart-grid" d={`M0 ${y}H${width}`} />)}
+      <rect class="current-column" x={x(current) - column / 2} width={column} height={bottom + AXIS_HEIGHT} rx="6" />
+      {layer(CauseArrow, (index) => !chain.has(index))}
+      {layer(WriteArrow)}
+      {layer(CauseArrow, (index) => chain.has(index))}
+      {layer(Marker)}
+    </svg>
+  )
+}
+
+function Explanation({
+  steps,
+  index,
+  language,
+}: {
+  readonly steps: readonly Step[]
+  readonly index: number
+  readonly language: Language
+}) {
+  const strings = TIMELINE_STRINGS[language]
+  const step = steps[index]!
+  return (
+    <>
+      {isWatched(steps, step) && <span class="aside">{strings.saw(step.cause! + 1)} </span>}
+      <Sentence text={sentenceOf(step, language)} />
+      {step.revision !== undefined && <span class="aside"> {strings.stored(step.revision)}</span>}
+    </>
+  )
+}
+
+function Timeline({ data: { steps, omitted }, language, width }: ViewProps<TimelineData>) {
+  const strings = TIMELINE_STRINGS[language]
+  const [chosen, select] = useState(0)
+  const index = Math.min(chosen, steps.length - 1)
+  const scroller = useRef<HTMLElement>(null)
+  const lanes = lanesOf(steps)
+  const isNarrow = width < 480
+  const labelWidth = isNarrow ? 104 : 158
+  const column = Math.max(MIN_COLUMN, Math.min(MAX_COLUMN, Math.floor((width - labelWidth) / steps.length)))
+  const geometry: Geometry = {
+    steps,
+    column,
+    apiY: lanes.find(({ actor }) => !actor)!.y,
+    bottom: lanes.at(-1)!.y + heightOf(lanes.at(-1)!) / 2,
+    x: (at) => (at + 0.5) * column,
+    y: (at) => lanes.find(({ actor }) => isSameActor(actor, steps[at]!.actor))!.y,
+  }
+  useEffect(() => scroller.current?.scrollTo({ left: geometry.x(index) - (width - labelWidth) * 0.62 }), [index])
+  return (
+    <>
+      <div
+        class={isNarrow ? 'timeline chart narrow' : 'timeline chart'}
+        style={{ gridTemplateColumns: `${labelWidth}px minmax(0, 1fr)` }}
+      >
+        <LaneLabels lanes={lanes} current={steps[index]!} language={language} />
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
+        <section class="timeline-lanes" ref={scroller} tabIndex={0} aria-label={strings.title}>
+          <Lanes
+            {...{ geometry, index, lanes, select }}
+            label={strings.title}
+            width={Math.max(width - labelWidth, column * steps.length)}
+          />
+        </section>
+      </div>
+      <Stepper {...{ language, index, select }} count={steps.length}>
+        <Explanation {...{ steps, index, language }} />
+      </Stepper>
+      <Legend
+        entries={[
+          ['write-line', strings.write],
+          ['watch-line', strings.watch],
+          ...Object.entries(strings.groups).map(([group, label]) => [`group-${group}`, label] as const),
+        ]}
+      />
+      {omitted > 0 && <p class="chart-note">{strings.omitted(omitted)}</p>}
+    </>
+  )
+}
+
+function Text({ data: { steps, omitted }, language }: ViewProps<TimelineData>) {
+  const strings = TIMELINE_STRINGS[language]
+  const rows = steps.map((step, index) => [
+    index + 1,
+    durationText(step.at).replace(' ', '\u00a0'),
+    <Sentence key="sentence" text={sentenceOf(step, language)} />,
+    step.cause === undefined ? '' : step.cause + 1,
+  ])
+  return (
+    <>
+      <Table label={strings.title} columns={['#', strings.time, strings.step, strings.cause]} rows={rows} />
+      {omitted > 0 && <p class="chart-note">{strings.omitted(omitted)}</p>}
+    </>
+  )
+}
+
+export const view: PictureView<TimelineData> = {
+  Graphic: (props) => <Timeline key={props.data.command.id} {...props} />,
+  Text,
+  subjectLabel: { en: 'Command', 'zh-cn': '命令' },
+  empty: {
+    en: 'Run a command that changes the cluster. Each step that follows appears here, in the lane of the component that takes it.',
+    'zh-cn': '运行一条会改变集群的命令。随后的每个步骤都会显示在执行它的组件所在的泳道中。',
+  },
+  emptyCommand: 'kubectl create deployment demo --image=nginx:1.27',
+}
