@@ -1,6 +1,15 @@
 /** The lower half of the cluster map: nodes, their Pods, and the lines from Services to Pods. */
 import type { ComponentChildren } from 'preact'
-import { GUTTER, type NodeBox, type PodChip, truncateEnd, truncateMiddle } from '../page/map-layout.ts'
+import {
+  CHIP_HEIGHT,
+  CLAIM_HEIGHT,
+  GUTTER,
+  MAX_CLAIMS,
+  type NodeBox,
+  type PodChip,
+  truncateEnd,
+  truncateMiddle,
+} from '../page/map-layout.ts'
 import type { Wire } from '../page/map-wires.ts'
 import type { StringKey, Strings } from '../page/strings.ts'
 import type { PodDisplayState, PodView } from '../worker/scene.ts'
@@ -36,13 +45,57 @@ type ChipProps = MapElementProps & {
   readonly fresh: boolean
 }
 
+/** A cylinder, which is dashed while the claim is not bound. */
+const ClaimIcon = ({ x, y, isBound }: { readonly x: number; readonly y: number; readonly isBound: boolean }) => (
+  <path
+    d={`M${x - 4} ${y - 3}a4 1.7 0 0 1 8 0v6a4 1.7 0 0 1-8 0zm0 0a4 1.7 0 0 0 8 0`}
+    class={isBound ? 'claim' : 'claim unbound'}
+  />
+)
+
+function Claims({ chip: { pod, x, y, width } }: { readonly chip: PodChip }) {
+  const more = pod.claims.length > MAX_CLAIMS ? ` +${pod.claims.length - MAX_CLAIMS}` : ''
+  return (
+    <>
+      {pod.claims.slice(0, MAX_CLAIMS).map(({ name, isBound }, at) => {
+        const middle = y + CHIP_HEIGHT + at * CLAIM_HEIGHT + 3
+        const suffix = at === MAX_CLAIMS - 1 ? more : ''
+        return (
+          <g key={at}>
+            <ClaimIcon x={x + 15} y={middle} isBound={isBound} />
+            <text x={x + 27} y={middle + 3.5} class="status">
+              {truncateMiddle(name, Math.floor((width - 32) / SMALL_CHAR_WIDTH) - suffix.length) + suffix}
+            </text>
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+function ChipLine({ chip: { pod, x, y, width, height } }: { readonly chip: PodChip }) {
+  const hasClaims = pod.claims.length > 0
+  return (
+    <g>
+      <StatusIcon health={pod.health} x={x + 11} y={y + height / 2} size={5} />
+      <text x={x + 21} y={y + 14} class="name small">
+        {truncateMiddle(pod.name, Math.floor((width - (hasClaims ? 38 : 24)) / CHAR_WIDTH))}
+      </text>
+      {hasClaims && (
+        <ClaimIcon x={x + width - 10} y={y + height / 2} isBound={pod.claims.every(({ isBound }) => isBound)} />
+      )}
+    </g>
+  )
+}
+
 function ChipText({ chip }: { readonly chip: PodChip }) {
   const { pod, x, y, width } = chip
   const restarted = pod.restarts > 0 ? `↻${pod.restarts}` : ''
   const textWidth = width - 32
   return (
     <g>
-      <StatusIcon health={pod.health} x={x + 15} y={y + chip.height / 2} size={6} />
+      <StatusIcon health={pod.health} x={x + 15} y={y + CHIP_HEIGHT / 2} size={6} />
+      <Claims chip={chip} />
       <text x={x + 27} y={y + 14.5} class="name small">
         {truncateMiddle(pod.name, Math.floor((textWidth - (restarted ? 24 : 0)) / CHAR_WIDTH))}
       </text>
@@ -59,7 +112,8 @@ function ChipText({ chip }: { readonly chip: PodChip }) {
 }
 
 export function Chip({ chip, strings, selected, related, fresh }: ChipProps) {
-  const { pod, small } = chip
+  const { pod, size } = chip
+  const claims = pod.claims.map(({ name }) => `, PVC ${name}`).join('')
   const restarts = pod.restarts > 0 ? `, ${strings.restarts} ${pod.restarts}` : ''
   const recentChange = pod.recentChange === '' ? '' : `. ${pod.recentChange}`
   return (
@@ -68,14 +122,14 @@ export function Chip({ chip, strings, selected, related, fresh }: ChipProps) {
       key_={pod.key}
       selected={selected}
       className={`pod ${pod.health}${related ? ' related' : ''}${fresh ? ' fresh' : ''}`}
-      label={`Pod ${pod.key}: ${pod.status}, ${pod.ready} ${strings.ready}${restarts}${recentChange}`}
+      label={`Pod ${pod.key}: ${pod.status}, ${pod.ready} ${strings.ready}${restarts}${claims}${recentChange}`}
     >
       <Frame box={chip} radius={5} className="chip" />
-      {small ? (
+      {size === 'icon' && (
         <StatusIcon health={pod.health} x={chip.x + chip.width / 2} y={chip.y + chip.height / 2} size={6} />
-      ) : (
-        <ChipText chip={chip} />
       )}
+      {size === 'line' && <ChipLine chip={chip} />}
+      {size === 'full' && <ChipText chip={chip} />}
     </Clickable>
   )
 }
@@ -90,6 +144,8 @@ export function NodeFrame({ box, strings, selected }: MapElementProps & { readon
   const { node } = box
   const state = nodeState(box, strings)
   const hasRoom = node.name.length * CHAR_WIDTH + node.address.length * SMALL_CHAR_WIDTH < box.width - 40
+  // A state that does not fit next to the name goes on the top edge of the frame.
+  const isCrowded = state !== '' && (node.name.length + state.length) * 7 > box.width - 28
   const kind = node.powered && node.ready ? (node.cordoned ? 'cordoned' : 'up') : 'down'
   return (
     <Clickable
@@ -101,13 +157,18 @@ export function NodeFrame({ box, strings, selected }: MapElementProps & { readon
     >
       <Frame box={box} radius={9} className="frame" />
       <text x={box.x + GUTTER} y={box.y + 20} class="name strong">
-        {node.name}
+        {truncateMiddle(node.name, Math.floor((box.width - GUTTER - 4) / 7.3))}
       </text>
-      <text x={box.x + box.width - 10} y={box.y + 20} class={state ? 'state' : 'count small'} text-anchor="end">
+      <text
+        x={box.x + box.width - 10}
+        y={box.y + (isCrowded ? 3 : 20)}
+        class={state ? 'state' : 'count small'}
+        text-anchor="end"
+      >
         {state || (hasRoom ? node.address : '')}
       </text>
       {box.pods.length === 0 && (
-        <text x={box.x + box.width / 2} y={box.y + 62} class="empty" text-anchor="middle">
+        <text x={box.x + box.width / 2} y={box.y + Math.min(62, box.height - 16)} class="empty" text-anchor="middle">
           {strings.emptyNode}
         </text>
       )}

@@ -47,10 +47,12 @@ export interface IngressCard extends Box {
   readonly ingress: IngressView
 }
 
+/** `full` has the name, the status and the claims, `line` only the name, and `icon` only the state icon. */
+export type ChipSize = 'full' | 'line' | 'icon'
+
 export interface PodChip extends Box {
   readonly pod: PodView
-  /** Only the state icon fits. */
-  readonly small: boolean
+  readonly size: ChipSize
 }
 
 export interface NodeBox extends Box {
@@ -69,19 +71,49 @@ export interface Layout {
   readonly nodes: readonly NodeBox[]
 }
 
+/** How much detail the map shows. It gives up detail before it makes the user scroll to a node. */
+interface Density {
+  readonly chips: ChipSize
+  /** Which ReplicaSets a Deployment's card lists. */
+  readonly sets: 'recent' | 'active' | 'none'
+  readonly minNodeWidth: number
+  /** Below 1, the map is laid out on a larger area and scaled down. */
+  readonly zoom: number
+}
+
+/** From the most detailed to the most compact. */
+const DENSITIES: readonly Density[] = [
+  { chips: 'full', sets: 'recent', minNodeWidth: 142, zoom: 1 },
+  { chips: 'full', sets: 'recent', minNodeWidth: 142, zoom: 0.9 },
+  { chips: 'line', sets: 'recent', minNodeWidth: 142, zoom: 1 },
+  { chips: 'line', sets: 'active', minNodeWidth: 112, zoom: 1 },
+  { chips: 'line', sets: 'active', minNodeWidth: 112, zoom: 0.85 },
+  { chips: 'line', sets: 'none', minNodeWidth: 112, zoom: 0.85 },
+  { chips: 'icon', sets: 'none', minNodeWidth: 96, zoom: 0.85 },
+  { chips: 'icon', sets: 'none', minNodeWidth: 96, zoom: 0.7 },
+]
+
+/** A narrower map is on a phone, where scrolling is better than small text. */
+const MIN_FITTED_WIDTH = 480
+
 const GAP = 12
 const CONTROL_HEIGHT = 42
 const TITLE_HEIGHT = 42
 const ROW_HEIGHT = 38
 const DOT_SIZE = 15
 const CARD_WIDTH = 196
+const TITLE_CARD_WIDTH = 150
 const SERVICE_WIDTH = 136
 const SERVICE_HEIGHT = 58
-const NODE_MIN_WIDTH = 142
+const MIN_NODE_HEIGHT = 60
 const NODE_HEADER = 30
 /** Keeps a node with few Pods from filling a tall screen. */
 const MAX_NODE_HEIGHT = 240
-const CHIP_HEIGHT = 34
+export const CHIP_HEIGHT = 34
+const LINE_CHIP_HEIGHT = 20
+export const CLAIM_HEIGHT = 14
+/** A chip lists this many PersistentVolumeClaims. */
+export const MAX_CLAIMS = 2
 const CHIP_GAP = 6
 /** Minimum chip widths. An unscheduled Pod needs more space for its reason. */
 const MIN_CHIP_WIDTH = 170
@@ -94,10 +126,12 @@ const MAX_CHIPS = 8
 /** The gap below the cards, where the lines run. */
 const BUS = 24
 
-/** The two newest ReplicaSets and any that have or need Pods, up to three. */
-function shownSets(sets: readonly ReplicaSetView[]): readonly ReplicaSetView[] {
+/** The newest ReplicaSets and any that have or need Pods, up to three. */
+function shownSets(sets: readonly ReplicaSetView[], density: Density): readonly ReplicaSetView[] {
+  if (density.sets === 'none') return []
+  const recent = density.sets === 'recent' ? 2 : 1
   const newestFirst = sets.toSorted((a, b) => Number(b.revision) - Number(a.revision))
-  return newestFirst.filter((set, index) => set.desired > 0 || set.current > 0 || index < 2).slice(0, 3)
+  return newestFirst.filter((set, index) => set.desired > 0 || set.current > 0 || index < recent).slice(0, 3)
 }
 
 function replicaDots(
@@ -145,10 +179,19 @@ function workloadCard(
   podsBySet: ReadonlyMap<string, readonly PodView[]>,
   cursor: Cursor,
   total: number,
+  density: Density,
 ): WorkloadCard {
-  const shown = deployment ? shownSets(sets) : sets
-  const width = Math.min(CARD_WIDTH, (total - 3 * GAP) / 2)
-  const box = placeBox(cursor, width, TITLE_HEIGHT + Math.max(1, shown.length) * ROW_HEIGHT + 4, total)
+  const shown = deployment ? shownSets(sets, density) : sets
+  const width = Math.min(
+    shown.length > 0 || density.sets !== 'none' ? CARD_WIDTH : TITLE_CARD_WIDTH,
+    (total - 3 * GAP) / 2,
+  )
+  const box = placeBox(
+    cursor,
+    width,
+    TITLE_HEIGHT + Math.max(density.sets === 'none' ? 0 : 1, shown.length) * ROW_HEIGHT + 4,
+    total,
+  )
   const rows = shown.map((set, at): SetRow => {
     const y = box.y + TITLE_HEIGHT + at * ROW_HEIGHT
     return { set, y, ...replicaDots(set, podsBySet.get(set.key) ?? [], box.x + 14, y + 26, box.width - 28) }
@@ -168,15 +211,15 @@ function groupPods(pods: readonly PodView[]): ReadonlyMap<string, readonly PodVi
   return bySet
 }
 
-function workloadCards(scene: Scene, cursor: Cursor, total: number): readonly WorkloadCard[] {
+function workloadCards(scene: Scene, cursor: Cursor, total: number, density: Density): readonly WorkloadCard[] {
   const podsBySet = groupPods(scene.pods)
   const owned = (deployment: DeploymentView) => (set: ReplicaSetView) =>
     set.owner === deployment.name && namespaceOf(set.key) === namespaceOf(deployment.key)
   const cards = scene.deployments.map((deployment) =>
-    workloadCard(deployment, scene.replicaSets.filter(owned(deployment)), podsBySet, cursor, total),
+    workloadCard(deployment, scene.replicaSets.filter(owned(deployment)), podsBySet, cursor, total, density),
   )
   const orphans = scene.replicaSets.filter(({ owner }) => owner === '')
-  return [...cards, ...orphans.map((set) => workloadCard(undefined, [set], podsBySet, cursor, total))]
+  return [...cards, ...orphans.map((set) => workloadCard(undefined, [set], podsBySet, cursor, total, density))]
 }
 
 interface Chips {
@@ -190,7 +233,7 @@ function layOutIcons(pods: readonly PodView[], box: Box): Chips {
   const perRow = Math.max(1, Math.floor((box.width - GUTTER) / step))
   const chips = pods.map((pod, at) => ({
     pod,
-    small: true,
+    size: 'icon' as const,
     x: box.x + GUTTER + (at % perRow) * step,
     y: box.y + Math.floor(at / perRow) * step,
     width: ICON_SIZE,
@@ -199,28 +242,37 @@ function layOutIcons(pods: readonly PodView[], box: Box): Chips {
   return { chips, bottom: box.y + Math.ceil(pods.length / perRow) * step }
 }
 
+const chipHeight = ({ claims }: PodView, size: ChipSize): number =>
+  size === 'full' ? CHIP_HEIGHT + Math.min(claims.length, MAX_CLAIMS) * CLAIM_HEIGHT : LINE_CHIP_HEIGHT
+
 /** Lays out Pods in columns of at least `minWidth`. */
-function layOutChips(pods: readonly PodView[], box: Box, minWidth: number): Chips {
-  if (pods.length > MAX_CHIPS) return layOutIcons(pods, box)
+function layOutChips(pods: readonly PodView[], box: Box, minWidth: number, size: ChipSize): Chips {
+  if (size === 'icon' || pods.length > MAX_CHIPS) return layOutIcons(pods, box)
   const inner = box.width - CHIP_GAP
   const perRow = Math.max(1, Math.floor(inner / (minWidth + GUTTER)))
   const column = inner / perRow
-  const step = CHIP_HEIGHT + CHIP_GAP
-  const chips = pods.map((pod, at) => ({
-    pod,
-    small: false,
-    x: box.x + GUTTER + (at % perRow) * column,
-    y: box.y + Math.floor(at / perRow) * step,
-    width: column - GUTTER,
-    height: CHIP_HEIGHT,
-  }))
-  return { chips, bottom: box.y + Math.ceil(pods.length / perRow) * step }
+  const chips: PodChip[] = []
+  let y = box.y
+  for (let first = 0; first < pods.length; first += perRow) {
+    const row = pods.slice(first, first + perRow).map((pod, at) => ({
+      pod,
+      size,
+      x: box.x + GUTTER + at * column,
+      y,
+      width: column - GUTTER,
+      height: chipHeight(pod, size),
+    }))
+    chips.push(...row)
+    y += Math.max(...row.map(({ height }) => height)) + (size === 'full' ? CHIP_GAP : CHIP_GAP / 2)
+  }
+  return { chips, bottom: y }
 }
 
-function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number): readonly NodeBox[] {
+function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number, density: Density): readonly NodeBox[] {
   const count = scene.nodes.length
   if (count === 0) return []
-  const perRow = Math.max(1, Math.min(count, Math.floor((total - GAP) / (NODE_MIN_WIDTH + GAP))))
+  const rows = Math.ceil(count / Math.max(1, Math.floor((total - GAP) / (density.minNodeWidth + GAP))))
+  const perRow = Math.ceil(count / rows)
   const width = (total - GAP * (perRow + 1)) / perRow
   const boxes: NodeBox[] = []
   let y = top
@@ -228,12 +280,15 @@ function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number):
     const row = scene.nodes.slice(first, first + perRow).map((node, at) => {
       const x = GAP + at * (width + GAP)
       const pods = scene.pods.filter((pod) => pod.node === node.name)
-      return { node, x, ...layOutChips(pods, { x, y: y + NODE_HEADER, width, height: 0 }, MIN_CHIP_WIDTH) }
+      return {
+        node,
+        x,
+        ...layOutChips(pods, { x, y: y + NODE_HEADER, width, height: 0 }, MIN_CHIP_WIDTH, density.chips),
+      }
     })
-    const rows = Math.ceil(count / perRow)
     const height = Math.max(
       rows === 1 ? Math.min(minHeight, MAX_NODE_HEIGHT) : 0,
-      104,
+      MIN_NODE_HEIGHT,
       ...row.map(({ bottom }) => bottom - y + 2),
     )
     boxes.push(...row.map(({ node, x, chips }) => ({ node, x, y, width, height, pods: chips })))
@@ -242,31 +297,42 @@ function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number):
   return boxes
 }
 
-function trayFor(scene: Scene, y: number, total: number): Layout['tray'] {
+function trayFor(scene: Scene, y: number, total: number, density: Density): Layout['tray'] {
   const pods = scene.pods.filter(({ node, health: look }) => node === '' && look !== 'done')
   if (pods.length === 0) return undefined
   const { chips, bottom } = layOutChips(
     pods,
     { x: GAP, y: y + 24, width: total - 2 * GAP, height: 0 },
-    MIN_UNSCHEDULED_CHIP_WIDTH,
+    density.chips === 'full' ? MIN_UNSCHEDULED_CHIP_WIDTH : MIN_CHIP_WIDTH,
+    density.chips,
   )
   return { x: GAP, y, width: total - 2 * GAP, height: bottom - y + 2, pods: chips }
 }
 
-/** `height` is the available height. The map grows beyond it if necessary. */
-export function layoutOf(scene: Scene, width: number, height: number): Layout {
+function layoutAt(scene: Scene, width: number, height: number, density: Density): Layout {
   const control = { x: GAP, y: GAP, width: width - 2 * GAP, height: CONTROL_HEIGHT }
   const cursor: Cursor = { x: GAP, y: control.y + control.height + GAP, rowHeight: 0 }
-  const workloads = workloadCards(scene, cursor, width)
+  const workloads = workloadCards(scene, cursor, width, density)
   const nextCard = (): Box => placeBox(cursor, SERVICE_WIDTH, SERVICE_HEIGHT, width)
   const ingresses = scene.ingresses.map((ingress) => ({ ingress, ...nextCard() }))
   const services = scene.services.map((service) => ({ service, ...nextCard() }))
   const belowCards = cursor.rowHeight > 0 ? cursor.y + cursor.rowHeight + BUS : cursor.y + 26
-  const tray = trayFor(scene, belowCards, width)
+  const tray = trayFor(scene, belowCards, width, density)
   const top = tray ? tray.y + tray.height + BUS : belowCards
-  const nodes = nodeBoxes(scene, top, width, Math.max(0, height - top - GAP))
+  const nodes = nodeBoxes(scene, top, width, Math.max(0, height - top - GAP), density)
   const bottom = Math.max(...nodes.map((box) => box.y + box.height), top) + GAP
   return { width, height: Math.max(bottom, height), control, workloads, ingresses, services, tray, nodes }
+}
+
+/** The most detailed layout that fits the available size. If none does, the map grows beyond the height. */
+export function layoutOf(scene: Scene, width: number, height: number): Layout {
+  let layout: Layout | undefined
+  for (const density of width < MIN_FITTED_WIDTH ? DENSITIES.slice(0, 1) : DENSITIES) {
+    const available = Math.floor(height / density.zoom)
+    layout = layoutAt(scene, Math.ceil(width / density.zoom), available, density)
+    if (layout.height <= available) break
+  }
+  return layout!
 }
 
 /** The chips of all Pods, scheduled or not. */

@@ -56,7 +56,7 @@ function endpointChips({ service }: ServiceCard, layout: Layout): readonly (read
   const isEndpoint = ({ pod }: PodChip) => ready.has(pod.key)
   const inNodes = layout.nodes.flatMap(({ pods }) => {
     const endpoints = pods.filter(isEndpoint)
-    return endpoints[0]?.small ? endpoints.slice(0, 1) : endpoints
+    return endpoints[0]?.size === 'icon' ? endpoints.slice(0, 1) : endpoints
   })
   return inNodes.map((chip) => [chip, ready.get(chip.pod.key)!])
 }

@@ -8,6 +8,7 @@ import type {
   Ingress,
   IngressBackend,
   Node,
+  PersistentVolumeClaim,
   Pod,
   ReplicaSet,
   Service,
@@ -20,6 +21,7 @@ import { memoize } from '../../../engine/std/cache.ts'
 import { hasSorted, sortedKeys } from '../../../engine/std/sorted.ts'
 import { instantOf } from '../../../engine/std/time.ts'
 import { type MemberView, membersOf } from './etcd-members.ts'
+import { claimNamesOf } from './pod-claims.ts'
 import { latestEventSummary } from './recent-changes.ts'
 
 /** A Pod's display state. Each has its own shape and colour. */
@@ -49,6 +51,8 @@ export interface PodView {
   readonly owner: string
   readonly created: number
   readonly containers: readonly ContainerView[]
+  /** Its PersistentVolumeClaims. */
+  readonly claims: readonly { readonly name: string; readonly isBound: boolean }[]
 }
 
 export interface NodeView {
@@ -181,6 +185,7 @@ function makePodView(pod: Pod): PodView {
     owner: ownerName(pod, 'ReplicaSet'),
     created: instantOf(pod.metadata.creationTimestamp ?? '') ?? 0,
     containers: statuses.map(containerView),
+    claims: claimNamesOf(pod).map((name) => ({ name, isBound: false })),
   }
 }
 
@@ -211,8 +216,18 @@ const makeDeploymentView = (deployment: Deployment): DeploymentView => ({
 export const podView = memoize(makePodView)
 const SETTLED: ReadonlySet<PodDisplayState> = new Set(['ready', 'done', 'leaving'])
 
+function withClaimPhases(store: Store, view: PodView): PodView {
+  if (view.claims.length === 0) return view
+  const claimNamed = (name: string) =>
+    getObject(store, 'persistentvolumeclaims', `${view.namespace}/${name}`) as PersistentVolumeClaim | undefined
+  return {
+    ...view,
+    claims: view.claims.map(({ name }) => ({ name, isBound: claimNamed(name)?.status?.phase === 'Bound' })),
+  }
+}
+
 function podAt(store: Store, pod: Pod): PodView {
-  const view = podView(pod)
+  const view = withClaimPhases(store, podView(pod))
   return SETTLED.has(view.health) ? view : { ...view, recentChange: latestEventSummary(store, pod) }
 }
 
