@@ -101,6 +101,10 @@ function allowingRule(policy: NetworkPolicy, { rules }: Direction, connection: N
   })
 }
 
+/** The index of the policy's first ingress or egress rule that allows the connection, or -1. */
+export const allowingRuleIndex = (policy: NetworkPolicy, type: PolicyType, connection: NewConnection): number =>
+  allowingRule(policy, type === 'Ingress' ? INGRESS : EGRESS, connection)
+
 const nameOf = ({ metadata }: Pod | NetworkPolicy): string => `${metadata.namespace}/${metadata.name}`
 
 /** Evaluates one direction for one Pod. Returns undefined if the Pod is not isolated in that direction. */

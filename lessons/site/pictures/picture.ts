@@ -17,6 +17,8 @@ export interface PictureOptions {
   readonly port?: string
   readonly verb?: string
   readonly resource?: string
+  /** Distinguishes the connections of a packet trace. */
+  readonly attempt?: number
   /** Whether the stage shows system objects. */
   readonly system?: boolean
 }

@@ -1,0 +1,111 @@
+/** The requests, limits and usage of the Pods on each node. CPU is in millicores and memory in bytes. */
+import { effectivePodResources } from '../../../../engine/api/pod-resources.ts'
+import { amountOf, milliOf } from '../../../../engine/api/quantity-units.ts'
+import type { Node, Pod } from '../../../../engine/api/types.generated.ts'
+import { storeOf, type World } from '../../../../engine/cluster/world.ts'
+import { listObjects } from '../../../../engine/etcd/store.ts'
+import { METRICS_PERIOD, metricsPeriodStart } from '../../../../engine/images/request-period.ts'
+import { uidOnMachine } from '../../../../engine/kinds/core/pod/pod-state.ts'
+import { SYSTEM_USAGE } from '../../../../engine/metrics/samples.ts'
+import { containerUsage, sumUsage } from '../../../../engine/metrics/usage.ts'
+import { recordIn } from '../../../../engine/node/kubelet/compact-pod.ts'
+import { containerNamed } from '../../../../engine/node/kubelet/container-kind.ts'
+import { getSorted, hasSorted } from '../../../../engine/std/sorted.ts'
+import type { PictureData } from '../picture.ts'
+import { activePods, isSystem, labelOf, workloadOf } from '../pod-choice.ts'
+
+export interface Amounts {
+  readonly cpu: number
+  readonly memory: number
+}
+
+export type Measure = 'requests' | 'limits' | 'usage'
+
+/** The Pods of one workload on one node. The workload is empty for system Pods and the node's own processes. */
+export interface Share extends Readonly<Record<Measure, Amounts>> {
+  readonly workload: string
+  readonly pods: number
+}
+
+export interface NodeLoad {
+  readonly name: string
+  readonly allocatable: Amounts
+  /** The pressure conditions that are true. */
+  readonly pressure: readonly string[]
+  readonly shares: readonly Share[]
+}
+
+export interface NodeResources {
+  readonly nodes: readonly NodeLoad[]
+  readonly workloads: readonly { readonly name: string; readonly qos: string }[]
+  readonly pending: readonly { readonly name: string; readonly requests: Amounts }[]
+}
+
+const NOTHING: Amounts = { cpu: 0, memory: 0 }
+
+const amountsOf = ({ cpu, memory }: Readonly<Record<string, string | number | undefined>> = {}): Amounts => ({
+  cpu: Math.max(0, milliOf(cpu)),
+  memory: amountOf(memory),
+})
+
+const sum = (all: readonly Amounts[]): Amounts =>
+  all.reduce((a, b) => ({ cpu: a.cpu + b.cpu, memory: a.memory + b.memory }), NOTHING)
+
+const runningMachine = (world: World, node: string) =>
+  hasSorted(world.faults.down, node) ? undefined : getSorted(world.machines, node)
+
+/** What the kubelet measured in the last complete period. It does not need metrics-server. */
+function usageOf(world: World, pod: Pod): Amounts {
+  const machine = runningMachine(world, pod.spec.nodeName ?? '')
+  const record = machine && recordIn(machine, uidOnMachine(pod))
+  if (!record) return NOTHING
+  const since = metricsPeriodStart(world.now) - METRICS_PERIOD
+  const usages = record.runtime.containers.flatMap(({ state, name, id }) => {
+    const spec = state === 'running' && containerNamed(record.pod, name)
+    const processes = record.processes.filter(({ container }) => container === id)
+    return spec ? containerUsage(spec, processes, since, machine.capacity.milliCpu) : []
+  })
+  const { milliCpu, bytes } = sumUsage(usages)
+  return { cpu: milliCpu, memory: bytes }
+}
+
+const HOST_USAGE: Amounts = { cpu: SYSTEM_USAGE.milliCpu, memory: SYSTEM_USAGE.bytes }
+
+function shareOf(world: World, workload: string, pods: readonly Pod[], overhead: Amounts): Share {
+  const total = (kind: 'requests' | 'limits') => sum(pods.map((pod) => amountsOf(effectivePodResources(pod, kind))))
+  const usage = sum([overhead, ...pods.map((pod) => usageOf(world, pod))])
+  return { workload, pods: pods.length, requests: total('requests'), limits: total('limits'), usage }
+}
+
+export const pictureData: PictureData<NodeResources> = (world, _history, { system }) => {
+  const all = activePods(world, true)
+  const groupOf = (pod: Pod): string =>
+    isSystem(pod) && !system ? '' : labelOf({ metadata: { ...pod.metadata, name: workloadOf(pod) } })
+  const bound = all.filter(({ spec }) => spec.nodeName)
+  const qos = new Map(bound.map((pod) => [groupOf(pod), pod.status?.qosClass ?? '']))
+  const workloads = [...qos].filter(([name]) => name !== '').map(([name, qosClass]) => ({ name, qos: qosClass }))
+  const nodes = (listObjects(storeOf(world), 'nodes') as readonly Node[]).map(({ metadata: { name }, status }) => {
+    const pods = bound.filter(({ spec }) => spec.nodeName === name)
+    const overhead = runningMachine(world, name) ? HOST_USAGE : NOTHING
+    const share = (workload: string) =>
+      shareOf(
+        world,
+        workload,
+        pods.filter((pod) => groupOf(pod) === workload),
+        workload ? NOTHING : overhead,
+      )
+    const conditions = (status?.conditions ?? []).filter(
+      (one) => one.type.endsWith('Pressure') && one.status === 'True',
+    )
+    return {
+      name,
+      allocatable: amountsOf(status?.allocatable),
+      pressure: conditions.map(({ type }) => type),
+      shares: [...new Set(['', ...pods.map(groupOf)])].map(share),
+    }
+  })
+  const pending = all
+    .filter((pod) => !pod.spec.nodeName && groupOf(pod) !== '')
+    .map((pod) => ({ name: labelOf(pod), requests: amountsOf(effectivePodResources(pod, 'requests')) }))
+  return { data: nodes.length > 0 ? { nodes, workloads, pending } : undefined }
+}

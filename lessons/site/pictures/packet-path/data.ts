@@ -1,0 +1,158 @@
+/** The path of one TCP connection, from the engine's packet trace. */
+import type { Node, Pod, Service } from '../../../../engine/api/types.generated.ts'
+import { isAddress, machinesOf, placeOfPod, resolveHost } from '../../../../engine/cluster/network.ts'
+import { storeOf, type World } from '../../../../engine/cluster/world.ts'
+import { listObjects } from '../../../../engine/etcd/store.ts'
+import { uidOnMachine } from '../../../../engine/kinds/core/pod/pod-state.ts'
+import { NODE_NETWORK } from '../../../../engine/node/network/machine-network.ts'
+import { OUTSIDE, type Outcome } from '../../../../engine/node/network/packet.ts'
+import { type Trace, trace } from '../../../../engine/node/network/trace.ts'
+import { getSorted } from '../../../../engine/std/sorted.ts'
+import type { PictureData, PictureOptions, Subject } from '../picture.ts'
+import { activePods, findPod, isSystem, keyOf, labelOf, workloadOf } from '../pod-choice.ts'
+import { headerOf, type Step, stepsOf } from './steps.ts'
+
+export interface PacketPath {
+  readonly from: string
+  readonly to: string
+  /** The value `outside` stands for a client outside the cluster. */
+  readonly sources: readonly Subject[]
+  readonly targets: readonly Subject[]
+  readonly outcome: Outcome | 'unresolved'
+  /** The engine's one-sentence explanation. */
+  readonly explanation: string
+  readonly request: readonly Step[]
+  readonly reply: readonly Step[]
+  /** Whether the request got to a receiver. */
+  readonly hasArrived: boolean
+}
+
+const EXTERNAL = 'outside'
+const MAX_CHOICES = 60
+
+const portOf = ({ spec }: Pod): number => spec.containers.flatMap(({ ports = [] }) => ports)[0]?.containerPort ?? 80
+
+const isTcp = ({ protocol = 'TCP' }: { readonly protocol?: string }): boolean => protocol === 'TCP'
+
+function serviceTargets(services: readonly Service[], source: Pod): readonly Subject[] {
+  return services.flatMap(({ metadata: { name, namespace }, spec }) => {
+    const host = namespace === source.metadata.namespace ? name : `${name}.${namespace}`
+    return (spec?.ports ?? [])
+      .filter(isTcp)
+      .map(({ port }) => ({ value: `${host}:${port}`, label: `Service ${host}:${port}` }))
+  })
+}
+
+function externalTargets(services: readonly Service[], nodes: readonly Node[]): readonly Subject[] {
+  return services.flatMap(({ metadata: { name }, spec, status }) =>
+    (spec?.ports ?? []).filter(isTcp).flatMap(({ port, nodePort }) => [
+      ...(status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) =>
+        ip ? { value: `${ip}:${port}`, label: `LoadBalancer ${ip}:${port} (${name})` } : [],
+      ),
+      ...(nodePort ? nodes : []).map(({ metadata }) => ({
+        value: `${metadata.name}:${nodePort}`,
+        label: `NodePort ${metadata.name}:${nodePort} (${name})`,
+      })),
+    ]),
+  )
+}
+
+/** Pods on other nodes come first, because their path shows more. */
+function podTargets(pods: readonly Pod[], source: Pod): readonly Subject[] {
+  const isLocal = (pod: Pod): number => Number(pod.spec.nodeName === source.spec.nodeName)
+  return pods
+    .filter((pod) => pod !== source)
+    .sort((a, b) => isLocal(a) - isLocal(b))
+    .map((pod) => ({ value: `${labelOf(pod)}:${portOf(pod)}`, label: `Pod ${labelOf(pod)}:${portOf(pod)}` }))
+}
+
+interface Peers {
+  readonly pods: readonly Pod[]
+  readonly services: readonly Service[]
+  readonly nodes: readonly Node[]
+}
+
+function peersOf(world: World, { system }: PictureOptions): Peers {
+  const store = storeOf(world)
+  const isAttached = ({ spec, status }: Pod) => status?.podIP && getSorted(world.machines, spec.nodeName ?? '')
+  const services = listObjects(store, 'services') as readonly Service[]
+  return {
+    pods: activePods(world, system).filter(isAttached),
+    services: services.filter((one) => system || !(isSystem(one) || keyOf(one) === 'default/kubernetes')),
+    nodes: listObjects(store, 'nodes') as readonly Node[],
+  }
+}
+
+const senderOf = (pod: Pod) => ({ machine: pod.spec.nodeName!, pod: uidOnMachine(pod) })
+
+/** A host is an IP address, a Service's DNS name, or the name of a node or a Pod. */
+function addressOf(world: World, { pods, services, nodes }: Peers, source: Pod | undefined, host: string) {
+  if (isAddress(host)) return host
+  const node = nodes.find(({ metadata }) => metadata.name === host)
+  if (node) return node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address
+  const isService = host.includes('.') || services.some(({ metadata }) => metadata.name === host)
+  const others = pods.filter((pod) => pod !== source)
+  if (!isService) return findPod(others, host)?.status?.podIP
+  const found = source && resolveHost(world, senderOf(source), host)
+  return found && 'address' in found && !('error' in found) ? found.address : undefined
+}
+
+/** Prefers a Pod that looks like a client: one without a controller, or one that declares no port. */
+const defaultSource = (pods: readonly Pod[]): Pod | undefined =>
+  findPod(pods, 'client') ??
+  pods.find((pod) => workloadOf(pod) === pod.metadata.name && !pod.spec.containers.some(({ ports }) => ports)) ??
+  pods[0]
+
+function pathOf({ hops, turn, reached, verdict }: Trace, sent: Step['header']) {
+  const arrived = reached && headerOf(reached.packet)
+  const answer = arrived && { ...arrived, source: arrived.destination, destination: arrived.source }
+  return {
+    outcome: verdict.outcome,
+    explanation: verdict.words,
+    request: stepsOf(hops.slice(0, turn), sent, arrived),
+    reply: answer ? stepsOf(hops.slice(turn), answer) : [],
+    hasArrived: arrived !== undefined,
+  }
+}
+
+export const pictureData: PictureData<PacketPath> = (world, _history, options) => {
+  const peers = peersOf(world, options)
+  const { pods, services, nodes } = peers
+  const external = externalTargets(services, nodes)
+  const isExternal = options.from === EXTERNAL && (external.length > 0 || Boolean(options.to))
+  const source = isExternal ? undefined : (findPod(pods, options.from, options.namespace) ?? defaultSource(pods))
+  if (!source && !isExternal) return { data: undefined }
+  const offered = source ? [...serviceTargets(services, source), ...podTargets(pods, source), ...external] : external
+  const wanted = options.to && (/:\d+$/.test(options.to) ? options.to : `${options.to}:${options.port ?? 80}`)
+  const to = wanted || offered[0]?.value
+  if (!to) return { data: undefined }
+  const targets = offered.slice(0, MAX_CHOICES)
+  const sources = pods.filter((pod, index) => index < MAX_CHOICES || pod === source)
+  const choices = {
+    from: source ? keyOf(source) : EXTERNAL,
+    to,
+    sources: [
+      ...sources.map((pod) => ({ value: keyOf(pod), label: labelOf(pod) })),
+      ...(isExternal || external.length > 0 ? [{ value: EXTERNAL, label: EXTERNAL }] : []),
+    ],
+    targets: targets.some(({ value }) => value === to) ? targets : [{ value: to, label: to }, ...targets],
+  }
+  const [host = '', port = ''] = to.split(':')
+  const address = addressOf(world, peers, source, host)
+  if (!address)
+    return { data: { ...choices, outcome: 'unresolved', explanation: host, request: [], reply: [], hasArrived: false } }
+  const traced = trace(machinesOf(world), {
+    from: source ? placeOfPod(world, senderOf(source)) : OUTSIDE,
+    fromAddress: NODE_NETWORK.gateway,
+    protocol: 'tcp',
+    address,
+    port: Number(port),
+    attempt: options.attempt ?? 0,
+  })
+  const sent = {
+    protocol: 'TCP',
+    source: source?.status?.podIP ?? NODE_NETWORK.gateway,
+    destination: `${address}:${port}`,
+  }
+  return { data: { ...choices, ...pathOf(traced, sent) } }
+}

@@ -1,0 +1,247 @@
+/** The packet path: a box for each machine, with the steps on a rail that runs down one box and up the next. */
+import { useEffect, useState } from 'preact/hooks'
+import { Choice } from '../Choice.tsx'
+import { Banner } from '../ObjectCard.tsx'
+import type { PictureView, ViewProps } from '../picture.ts'
+import { TextTable } from '../TextTable.tsx'
+import type { PacketPath } from './data.ts'
+import { changesOf, StepDetail } from './StepDetail.tsx'
+import type { Header, Step } from './steps.ts'
+import { type PacketStrings, STRINGS } from './strings.ts'
+import './packet-path.css'
+
+const STEP_MILLIS = 1100
+
+function Controls({ data, language, options, setOptions }: ViewProps<PacketPath | undefined>) {
+  if (!data) return null
+  const strings = STRINGS[language]
+  const sources = data.sources.map((one) => (one.value === 'outside' ? { ...one, label: strings.outside } : one))
+  // The other side of the cluster's edge has other targets, and a Pod cannot be its own target.
+  const keepsTarget = (from: string) =>
+    from !== 'outside' && data.from !== 'outside' && !`/${from}`.endsWith(`/${data.to.split(':')[0]}`)
+  const chooseSource = (from: string) => setOptions({ from, to: keepsTarget(from) ? data.to : '' })
+  return (
+    <>
+      <Choice label={strings.from} value={data.from} choices={sources} onChange={chooseSource} />
+      <Choice label={strings.to} value={data.to} choices={data.targets} onChange={(to) => setOptions({ to })} />
+      <button
+        type="button"
+        title={strings.againHint}
+        onClick={() => setOptions({ attempt: (options.attempt ?? 0) + 1 })}
+      >
+        {strings.again}
+      </button>
+    </>
+  )
+}
+
+const Verdict = ({ data, strings }: { readonly data: PacketPath; readonly strings: PacketStrings }) => (
+  <Banner tone={data.outcome === 'answered' ? 'good' : 'bad'}>
+    <b>{strings.outcomes[data.outcome]}</b>
+    {' · '}
+    {data.outcome === 'unresolved' ? strings.unresolved(data.explanation) : <span lang="en">{data.explanation}</span>}
+  </Banner>
+)
+
+/** The indexes of the steps, in one group for each visit to a machine. */
+function visitsOf(steps: readonly Step[]): readonly (readonly number[])[] {
+  const visits: number[][] = []
+  steps.forEach((step, index) => {
+    if (steps[index - 1]?.node === step.node) visits.at(-1)!.push(index)
+    else visits.push([index])
+  })
+  return visits
+}
+
+interface RailProps {
+  readonly steps: readonly Step[]
+  readonly current: number
+  readonly isReply: boolean
+  /** The packet does not get beyond the last step. */
+  readonly isStopped: boolean
+  readonly strings: PacketStrings
+  readonly select: (index: number) => void
+}
+
+function StepButton({
+  index,
+  steps,
+  current,
+  isReply,
+  isStopped,
+  strings,
+  select,
+}: RailProps & { readonly index: number }) {
+  const step = steps[index]!
+  const isEnd = isStopped && index === steps.length - 1
+  const classes = [
+    'packet-step',
+    `is-${step.kind}`,
+    index <= current && 'is-passed',
+    step.tunnel && 'is-tunnel',
+    isEnd && 'is-end',
+  ]
+  return (
+    <li class={classes.filter(Boolean).join(' ')}>
+      <button type="button" aria-current={index === current ? 'step' : undefined} onClick={() => select(index)}>
+        <span class="packet-step-title">{step.title}</span>
+        {changesOf(step, isReply).map((change) => (
+          <span key={change} class={`packet-tag is-${change}`}>
+            {strings.tags[change]}
+          </span>
+        ))}
+        {isEnd && <span class="packet-tag is-stop">{strings.stop}</span>}
+      </button>
+    </li>
+  )
+}
+
+/** A reply runs from right to left, so that each machine stays where it was for the request. */
+function Rail(props: RailProps) {
+  const { steps, current, isReply, strings } = props
+  const visits = visitsOf(steps)
+  const crossing = visits.length > 1 ? steps[visits.at(-1)![0]!] : undefined
+  return (
+    <div
+      class={`packet-rail${isReply ? ' is-reply' : ''}${crossing ? ' is-crossing' : ''}`}
+      style={{ '--visits': visits.length }}
+    >
+      <div class="packet-machines">
+        {visits.map((visit, at) => (
+          <div
+            key={at}
+            class={`packet-machine${steps[visit[0]!]!.node ? '' : ' is-outside'}${at > 0 ? ' is-upward' : ''}`}
+          >
+            <b>{steps[visit[0]!]!.node || strings.outside}</b>
+            <ol>
+              {visit.map((index) => (
+                <StepButton key={index} index={index} {...props} />
+              ))}
+            </ol>
+          </div>
+        ))}
+      </div>
+      {crossing && (
+        <div
+          class={`packet-wire${current >= visits[1]![0]! ? ' is-passed' : ''}${crossing.tunnel ? ' is-tunnel' : ''}`}
+        >
+          <span>
+            {[isReply && '←', strings.network, crossing.tunnel && `· ${crossing.tunnel.name}`, !isReply && '→']
+              .filter(Boolean)
+              .join(' ')}
+          </span>
+        </div>
+      )}
+    </div>
+  )
+}
+
+/** The step that explains the most: the one that stops the packet, or else the first that changes it. */
+const keyStep = (steps: readonly Step[], isStopped: boolean): number =>
+  isStopped
+    ? steps.length - 1
+    : Math.max(
+        0,
+        steps.findIndex(({ changes }) => changes.length > 0),
+      )
+
+function Walkthrough({ data, strings }: { readonly data: PacketPath; readonly strings: PacketStrings }) {
+  const [wantsReply, setReply] = useState(false)
+  const [chosen, setChosen] = useState<number>()
+  const [isPlaying, setPlaying] = useState(false)
+  const isReply = wantsReply && data.reply.length > 0
+  const steps = isReply ? data.reply : data.request
+  const isStopped = isReply ? !['answered', 'closed'].includes(data.outcome) : !data.hasArrived
+  const last = steps.length - 1
+  const current = Math.min(chosen ?? keyStep(steps, isStopped), last)
+  useEffect(() => {
+    if (!isPlaying) return
+    if (current >= last) return setPlaying(false)
+    const timer = setTimeout(() => setChosen(current + 1), STEP_MILLIS)
+    return () => clearTimeout(timer)
+  }, [isPlaying, current, last])
+  const select = (index: number | undefined) => {
+    setPlaying(false)
+    setChosen(index === undefined ? index : Math.max(0, Math.min(index, last)))
+  }
+  const togglePlaying = () => {
+    if (!isPlaying && (chosen === undefined || current === last)) setChosen(0)
+    setPlaying(!isPlaying)
+  }
+  const turn = (toReply: boolean) => {
+    setReply(toReply)
+    select(undefined)
+  }
+  return (
+    <div class="packet-path">
+      <Rail {...{ steps, current, isReply, isStopped, strings, select }} />
+      <div class="packet-side">
+        <div class="packet-player">
+          <fieldset class="picture-toggle" aria-label={strings.direction}>
+            <button type="button" aria-pressed={!isReply} onClick={() => turn(false)}>
+              {strings.request}
+            </button>
+            <button type="button" aria-pressed={isReply} disabled={data.reply.length === 0} onClick={() => turn(true)}>
+              {strings.reply}
+            </button>
+          </fieldset>
+          <button type="button" aria-label={strings.previous} onClick={() => select(current - 1)}>
+            ‹
+          </button>
+          <span>{`${current + 1}/${steps.length}`}</span>
+          <button type="button" aria-label={strings.next} onClick={() => select(current + 1)}>
+            ›
+          </button>
+          <button type="button" onClick={togglePlaying}>
+            {isPlaying ? strings.pause : strings.play}
+          </button>
+        </div>
+        <StepDetail step={steps[current]!} isReply={isReply} strings={strings} />
+      </div>
+    </div>
+  )
+}
+
+const Graphic = ({ data, language }: ViewProps<PacketPath>) => (
+  <div class="packet-picture">
+    <Verdict data={data} strings={STRINGS[language]} />
+    {data.request.length > 0 && (
+      <Walkthrough key={`${data.from} ${data.to} ${data.outcome}`} data={data} strings={STRINGS[language]} />
+    )}
+  </div>
+)
+
+const headerText = ({ source, destination }: Header): string => `${source} → ${destination}`
+
+const packetText = ({ header, tunnel }: Step): string =>
+  tunnel ? `${tunnel.name} ${headerText(tunnel.outer)} [${headerText(header)}]` : headerText(header)
+
+function Text({ data, language }: ViewProps<PacketPath>) {
+  const strings = STRINGS[language]
+  const rowsOf = (steps: readonly Step[], isReply: boolean) =>
+    steps.map((step) => [
+      isReply ? strings.reply : strings.request,
+      step.node || strings.outside,
+      [step.title, ...changesOf(step, isReply).map((change) => `(${strings.tags[change]})`)].join(' '),
+      packetText(step),
+      step.lines.join('; '),
+    ])
+  const rows = [...rowsOf(data.request, false), ...rowsOf(data.reply, true)]
+  return (
+    <>
+      <Verdict data={data} strings={strings} />
+      {rows.length > 0 && <TextTable label={strings.packet} columns={strings.columns} rows={rows} />}
+    </>
+  )
+}
+
+export const view: PictureView<PacketPath> = {
+  Graphic,
+  Text,
+  Controls,
+  empty: {
+    en: 'A trace needs a running Pod, and a Service or a second Pod to connect to.',
+    'zh-cn': '追踪数据包需要一个正在运行的 Pod，以及作为连接目标的 Service 或另一个 Pod。',
+  },
+  emptyCommand: 'kubectl apply -f web.yaml',
+}

@@ -1,0 +1,221 @@
+/** The scheduler matrix: a column for each node, and a row for each Filter and Score plugin. */
+import { Banner } from '../ObjectCard.tsx'
+import type { PictureView, ViewProps } from '../picture.ts'
+import { Scroll } from '../Scroll.tsx'
+import { TextTable } from '../TextTable.tsx'
+import type { SchedulerMatrix } from './data.ts'
+import { type SchedulerStrings, STRINGS } from './strings.ts'
+import './scheduler-matrix.css'
+
+interface Props {
+  readonly data: SchedulerMatrix
+  readonly strings: SchedulerStrings
+}
+
+type NodeResult = SchedulerMatrix['nodes'][number]
+
+function ranking({ data: { best, nodes, boundTo, unknownScheduler }, strings }: Props): string {
+  if (unknownScheduler) return strings.unknown(unknownScheduler)
+  if (best.length === 0) return boundTo ? strings.noNodeNow : strings.noNode(nodes.length)
+  if (best.length > 1) return strings.tie(best)
+  return nodes.filter(({ rejection }) => !rejection).length === 1 ? strings.only(best[0]!) : strings.wins(best[0]!)
+}
+
+function Result({ data, strings }: Props) {
+  const { best, boundTo, gates, nominated } = data
+  const binding = boundTo && (best.includes(boundTo) ? strings.boundTo(boundTo) : strings.staysOn(boundTo))
+  const others = [
+    binding,
+    !boundTo && nominated && strings.nominated(nominated),
+    gates.length > 0 && strings.gated(gates),
+  ]
+  return (
+    <Banner tone={best.length > 0 ? 'good' : boundTo ? 'warning' : 'bad'}>
+      <b>{ranking({ data, strings })}</b> {others.filter(Boolean).join(' ')}
+    </Banner>
+  )
+}
+
+/** Ties go to the node that the scheduler chose, if it is among them. */
+const isWinner = ({ best, boundTo }: SchedulerMatrix, { name }: NodeResult): boolean =>
+  boundTo && best.includes(boundTo) ? name === boundTo : best.includes(name)
+
+const columnClass = (data: SchedulerMatrix, node: NodeResult): string =>
+  node.rejection ? 'is-out' : isWinner(data, node) ? 'is-winner' : ''
+
+/** Allows line breaks between the words of a plugin's name. */
+const breakable = (name: string) => name.split(/(?=[A-Z])/).flatMap((word, at) => [word, <wbr key={at} />])
+
+const Mark = ({ sign, label, tone }: { readonly sign: string; readonly label: string; readonly tone: string }) => (
+  <span class={`matrix-mark ${tone}`} role="img" aria-label={label}>
+    {sign}
+  </span>
+)
+
+/** The names of the nodes that a plugin rejected, by reason. */
+function reasonsOf(nodes: readonly NodeResult[], plugin: string): readonly (readonly [string, readonly string[]])[] {
+  const rejected = nodes.filter(({ rejection }) => rejection?.plugin === plugin)
+  const reasonOf = ({ rejection }: NodeResult): string => rejection!.reasons.join(', ')
+  return [...new Set(rejected.map(reasonOf))].map((reason) => [
+    reason,
+    rejected.filter((node) => reasonOf(node) === reason).map(({ name }) => name),
+  ])
+}
+
+function FilterRows({ data, strings, index }: Props & { readonly index: number }) {
+  const plugin = data.filters[index]!
+  const cell = (node: NodeResult) => {
+    const failedAt = node.rejection ? data.filters.indexOf(node.rejection.plugin) : Number.POSITIVE_INFINITY
+    if (index < failedAt)
+      return (
+        <td class={node.rejection ? '' : columnClass(data, node)}>
+          <Mark sign="✓" label={strings.passed} tone="is-passed" />
+        </td>
+      )
+    if (index === failedAt)
+      return (
+        <td>
+          <Mark sign="✕" label={strings.rejected} tone="is-rejected" />
+        </td>
+      )
+    return (
+      <td class="is-out">
+        <span class="visually-hidden">{strings.notRun}</span>
+      </td>
+    )
+  }
+  return (
+    <>
+      <tr>
+        <th scope="row">{breakable(plugin)}</th>
+        {data.nodes.map(cell)}
+      </tr>
+      {reasonsOf(data.nodes, plugin).map(([reason, names]) => (
+        <tr key={reason} class="matrix-reason">
+          <td colSpan={data.nodes.length + 1}>
+            <b>{names.join(', ')}</b> <span lang="en">{reason}</span>
+          </td>
+        </tr>
+      ))}
+    </>
+  )
+}
+
+interface ScoreProps {
+  readonly data: SchedulerMatrix
+  readonly scoreOf: (node: NodeResult) => number
+  readonly max: number
+}
+
+const ScoreCells = ({ data, scoreOf, max }: ScoreProps) => (
+  <>
+    {data.nodes.map((node) => (
+      <td key={node.name} class={columnClass(data, node)}>
+        {!node.rejection && (
+          <span class="matrix-score" style={{ '--fill': `${(100 * scoreOf(node)) / max}%` }}>
+            {scoreOf(node)}
+          </span>
+        )}
+      </td>
+    ))}
+  </>
+)
+
+const Phase = ({ title, data }: { readonly title: string; readonly data: SchedulerMatrix }) => (
+  <tr class="matrix-phase">
+    <th scope="row">{title}</th>
+    {data.nodes.map((node) => (
+      <td key={node.name} class={node.rejection ? '' : columnClass(data, node)} />
+    ))}
+  </tr>
+)
+
+const Scores = ({ data, strings }: Props) => (
+  <tbody>
+    <Phase title={strings.score} data={data} />
+    {data.scorers.map(({ name, weight }, index) => (
+      <tr key={name}>
+        <th scope="row">
+          {breakable(name)} <small>{`×${weight}`}</small>
+        </th>
+        <ScoreCells data={data} scoreOf={({ scores }) => scores[index]!} max={100 * weight} />
+      </tr>
+    ))}
+    <tr class="matrix-total">
+      <th scope="row">{strings.total}</th>
+      <ScoreCells
+        data={data}
+        scoreOf={({ total }) => total}
+        max={Math.max(1, ...data.nodes.map(({ total }) => total))}
+      />
+    </tr>
+  </tbody>
+)
+
+const Matrix = ({ data, strings }: Props) => (
+  <table class="scheduler-matrix">
+    <thead>
+      <tr>
+        <th scope="col">{strings.filter}</th>
+        {data.nodes.map((node) => (
+          <th key={node.name} scope="col" class={columnClass(data, node)}>
+            <span>{node.name}</span>
+            {(node.name === data.boundTo || isWinner(data, node)) && (
+              <small>{node.name === data.boundTo ? strings.bound : strings.best}</small>
+            )}
+          </th>
+        ))}
+      </tr>
+    </thead>
+    <tbody>
+      {data.filters.map((plugin, index) => (
+        <FilterRows key={plugin} data={data} strings={strings} index={index} />
+      ))}
+    </tbody>
+    {data.best.length > 0 && <Scores data={data} strings={strings} />}
+  </table>
+)
+
+function Graphic({ data, language }: ViewProps<SchedulerMatrix>) {
+  const strings = STRINGS[language]
+  return (
+    <div class="scheduler-picture">
+      <Result data={data} strings={strings} />
+      {data.nodes.length > 0 && (
+        <>
+          <Scroll label={strings.matrix}>
+            <Matrix data={data} strings={strings} />
+          </Scroll>
+          <p class="picture-note">{strings.note}</p>
+        </>
+      )}
+    </div>
+  )
+}
+
+function Text({ data, language }: ViewProps<SchedulerMatrix>) {
+  const strings = STRINGS[language]
+  const rows = data.nodes.map(({ name, rejection, scores, total }) => [
+    name,
+    rejection ? `${rejection.plugin}: ${rejection.reasons.join(', ')}` : strings.passed,
+    scores.map((score, index) => `${data.scorers[index]!.name} ${score}`).join(', '),
+    rejection ? '' : total,
+  ])
+  return (
+    <>
+      <Result data={data} strings={strings} />
+      <TextTable label={strings.matrix} columns={strings.columns} rows={rows} />
+    </>
+  )
+}
+
+export const view: PictureView<SchedulerMatrix> = {
+  Graphic,
+  Text,
+  subjectLabel: { en: 'Pod', 'zh-cn': 'Pod' },
+  empty: {
+    en: 'Create a Pod to see how the scheduler filters and scores the nodes for it.',
+    'zh-cn': '创建一个 Pod，即可查看调度器如何为它过滤节点并打分。',
+  },
+  emptyCommand: 'kubectl apply -f web.yaml',
+}

@@ -1,0 +1,190 @@
+/** The chain from Pods through PersistentVolumeClaims and PersistentVolumes to the storage, and Pods' other volumes. */
+import type {
+  Event,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  Volume,
+} from '../../../../engine/api/types.generated.ts'
+import { storeOf } from '../../../../engine/cluster/world.ts'
+import { listObjects, type Store } from '../../../../engine/etcd/store.ts'
+import { claimNameOf } from '../../worker/pod-claims.ts'
+import { type PodDisplayState, podView } from '../../worker/scene.ts'
+import type { PictureData } from '../picture.ts'
+import { activePods, isSystem, keyOf, labelOf, workloadOf } from '../pod-choice.ts'
+
+export interface Consumer {
+  readonly name: string
+  readonly node: string
+  readonly status: string
+  readonly health: PodDisplayState
+  readonly mounts: readonly string[]
+}
+
+export interface Claim {
+  readonly name: string
+  /** Undefined if a Pod refers to a claim that does not exist. */
+  readonly phase: string | undefined
+  readonly details: string
+  readonly storageClass: string
+  /** The message of its latest Event, while it is not bound. */
+  readonly reason: string
+}
+
+export interface Backing {
+  readonly name: string
+  readonly phase: string
+  readonly details: string
+  readonly reclaimPolicy: string
+  /** The volume source, such as `hostPath` or `csi`. */
+  readonly type: string
+  readonly location: string
+  /** The nodes or zones of its node affinity. */
+  readonly reachableFrom: readonly string[]
+  readonly attachedTo: readonly string[]
+}
+
+export interface Chain {
+  readonly pods: readonly Consumer[]
+  readonly claim: Claim | undefined
+  readonly volume: Backing | undefined
+}
+
+/** A volume that is defined in the Pod itself. */
+export interface InlineVolume {
+  readonly pods: readonly Consumer[]
+  readonly name: string
+  readonly type: string
+  readonly location: string
+}
+
+export interface Volumes {
+  readonly chains: readonly Chain[]
+  readonly inline: readonly InlineVolume[]
+}
+
+const MODES: Readonly<Record<string, string>> = {
+  ReadWriteOnce: 'RWO',
+  ReadOnlyMany: 'ROX',
+  ReadWriteMany: 'RWX',
+  ReadWriteOncePod: 'RWOP',
+}
+
+const detailsOf = (size: unknown, modes: readonly string[] = []): string =>
+  [size, modes.map((mode) => MODES[mode] ?? mode).join(', ')].filter(Boolean).join(' · ')
+
+function consumerOf(pod: Pod, volume: Volume): Consumer {
+  const { node, status, health } = podView(pod)
+  const mounts = [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
+    .flatMap(({ volumeMounts = [] }) => volumeMounts)
+    .filter(({ name }) => name === volume.name)
+  return { name: labelOf(pod), node, status, health, mounts: [...new Set(mounts.map(({ mountPath }) => mountPath))] }
+}
+
+const NOT_SOURCES = new Set(['capacity', 'claimRef', 'nodeAffinity', 'accessModes', 'mountOptions'])
+
+/** The one field of a volume that says where its data is. */
+function sourceOf(volume: object): Pick<Backing, 'type' | 'location'> {
+  const [type = '', source = {}] =
+    Object.entries(volume).find(([field, value]) => typeof value === 'object' && !NOT_SOURCES.has(field)) ?? []
+  const { server, path, driver, name, secretName, medium } = source as Readonly<Record<string, string | undefined>>
+  return { type, location: server ? `${server}:${path}` : (path ?? driver ?? name ?? secretName ?? medium ?? '') }
+}
+
+function latestMessage(store: Store, { metadata }: PersistentVolumeClaim): string {
+  const events = listObjects(store, 'events', metadata.namespace) as readonly unknown[] as readonly Event[]
+  const revisionOf = (event: Event): number => Number(event.metadata.resourceVersion)
+  const own = events.filter(({ involvedObject }) => involvedObject.uid === metadata.uid)
+  return own.sort((a, b) => revisionOf(a) - revisionOf(b)).at(-1)?.message ?? ''
+}
+
+const claimOf = (store: Store, claim: PersistentVolumeClaim): Claim => ({
+  name: labelOf(claim),
+  phase: claim.metadata.deletionTimestamp ? 'Terminating' : (claim.status?.phase ?? 'Pending'),
+  details: detailsOf(claim.spec?.resources?.requests?.storage, claim.spec?.accessModes),
+  storageClass: claim.spec?.storageClassName ?? '',
+  reason: claim.status?.phase === 'Bound' ? '' : latestMessage(store, claim),
+})
+
+interface Attachment {
+  readonly spec: { readonly nodeName: string; readonly source: { readonly persistentVolumeName?: string } }
+  readonly status?: { readonly attached: boolean }
+}
+
+function backingOf(store: Store, { metadata, spec, status }: PersistentVolume): Backing {
+  const attachments = listObjects(
+    store,
+    'volumeattachments.storage.k8s.io',
+  ) as readonly unknown[] as readonly Attachment[]
+  const terms = spec?.nodeAffinity?.required?.nodeSelectorTerms ?? []
+  return {
+    name: metadata.name,
+    phase: metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
+    details: detailsOf(spec?.capacity?.storage, spec?.accessModes),
+    reclaimPolicy: spec?.persistentVolumeReclaimPolicy ?? '',
+    ...sourceOf(spec ?? {}),
+    reachableFrom: terms
+      .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
+      .flatMap(({ operator, values = [] }) => (operator === 'In' ? values : [])),
+    attachedTo: attachments
+      .filter((one) => one.status?.attached && one.spec.source.persistentVolumeName === metadata.name)
+      .map((one) => one.spec.nodeName),
+  }
+}
+
+function append<T>(groups: Map<string, T[]>, key: string, item: T): void {
+  groups.set(key, [...(groups.get(key) ?? []), item])
+}
+
+/** Groups the volumes of Pods by claim. The other volumes are grouped by workload, without ServiceAccount tokens. */
+function usesOf(pods: readonly Pod[]) {
+  const byClaim = new Map<string, Consumer[]>()
+  const byWorkload = new Map<string, (readonly [Pod, Volume])[]>()
+  for (const pod of pods)
+    for (const volume of pod.spec.volumes ?? []) {
+      const claim = claimNameOf(pod, volume)
+      const { namespace } = pod.metadata
+      if (claim) append(byClaim, `${namespace}/${claim}`, consumerOf(pod, volume))
+      else if (!volume.name.startsWith('kube-api-access-'))
+        append(byWorkload, JSON.stringify([namespace, workloadOf(pod), volume]), [pod, volume] as const)
+    }
+  const inline = [...byWorkload.values()].map((uses) => ({
+    pods: uses.map(([pod, volume]) => consumerOf(pod, volume)),
+    name: uses[0]![1].name,
+    ...sourceOf(uses[0]![1]),
+  }))
+  return { byClaim, inline }
+}
+
+export const pictureData: PictureData<Volumes> = (world, _history, { system }) => {
+  const store = storeOf(world)
+  const { byClaim, inline } = usesOf(activePods(world, system))
+  const claims = listObjects(store, 'persistentvolumeclaims') as readonly PersistentVolumeClaim[]
+  const volumes = listObjects(store, 'persistentvolumes') as readonly PersistentVolume[]
+  const volumeOf = ({ spec, metadata }: PersistentVolumeClaim) =>
+    volumes.find((one) => one.metadata.name === spec?.volumeName && one.spec?.claimRef?.uid === metadata.uid)
+  const claimed = new Set(claims.map(volumeOf))
+  const chains: readonly Chain[] = [
+    ...claims
+      .filter((claim) => system || !isSystem(claim))
+      .map((claim) => {
+        const volume = volumeOf(claim)
+        return {
+          pods: byClaim.get(keyOf(claim)) ?? [],
+          claim: claimOf(store, claim),
+          volume: volume && backingOf(store, volume),
+        }
+      }),
+    ...[...byClaim]
+      .filter(([key]) => !claims.some((claim) => keyOf(claim) === key))
+      .map(([key, pods]) => ({
+        pods,
+        claim: { name: key.replace(/^default\//, ''), phase: undefined, details: '', storageClass: '', reason: '' },
+        volume: undefined,
+      })),
+    ...volumes
+      .filter((volume) => !claimed.has(volume))
+      .map((volume) => ({ pods: [], claim: undefined, volume: backingOf(store, volume) })),
+  ]
+  return { data: chains.length + inline.length > 0 ? { chains, inline } : undefined }
+}
