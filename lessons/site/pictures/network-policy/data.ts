@@ -120,7 +120,7 @@ function sideOf(type: PolicyType, { pod, isEnforced }: Endpoint, connection: New
     if (rule)
       return {
         policies,
-        allowedBy: { policy: policy.metadata.name, index, yaml: formatYaml([rule] as JsonValue) },
+        allowedBy: { policy: policy.metadata.name, index, yaml: formatYaml([rule] as unknown as JsonValue) },
         isAllowed: true,
         isEnforced,
       }
