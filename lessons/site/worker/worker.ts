@@ -199,7 +199,9 @@ function runSlice(): void {
     const passed = session.history.world.now - before.history.world.now
     const waits = passed === 0 && session.speed > 0 && !session.settling
     if (!waits || realNow - lastCatchUp > MAX_CATCH_UP_MILLIS) lastCatchUp = realNow
-    if (session !== before && realNow - lastFrame >= FRAME_MILLIS) sendFrame(realNow - lastScene >= SCENE_MILLIS)
+    // A paused cluster sends no further frames, so the end of a fast run must not be skipped.
+    if (before.settling && !session.settling) sendFrame()
+    else if (session !== before && realNow - lastFrame >= FRAME_MILLIS) sendFrame(realNow - lastScene >= SCENE_MILLIS)
   }
   setTimeout(() => guarded(runSlice), session?.settling ? 0 : 16)
 }
