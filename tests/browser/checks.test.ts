@@ -10,21 +10,24 @@ beforeAll(async () => {
 
 afterAll(() => site.close())
 
-test('a check that is broken leads to the run that broke it', async () => {
+test('a violated check links to a replay of the failing run', async () => {
   const { page, complaints } = await site.open('/checks/', { theme: 'light' })
   await page.locator('.cm-content').waitFor()
   await page.locator('.checker .main').click()
   await page.locator('.see-it').waitFor()
   expect(await page.locator('.results').textContent()).toContain('Deployment web is not rolled out')
-  await page.goto((await page.locator('.see-it').getAttribute('href'))!)
-  await page.locator('.map .unscheduled, .map .pod.waiting').first().waitFor()
+  const opened = page.context().waitForEvent('page')
+  await page.locator('.see-it').click()
+  await (await opened).locator('.map .unscheduled, .map .pod.waiting').first().waitFor()
   expect(complaints).toEqual([])
 })
 
 test('a fixed example holds', async () => {
   const { page } = await site.open('/checks/', { theme: 'dark' })
   await page.locator('.cm-content').waitFor()
-  await page.locator('.checker select').selectOption('rollout-with-room')
+  await page.locator('.checker select').click()
+  await page.keyboard.type('rollout-with-room')
+  await page.keyboard.press('Enter')
   await page.locator('.checker .main').click()
   await page.locator('.results h3').waitFor()
   expect(await page.locator('.results').textContent()).toBe('Check rollout-with-room: 1 held; 4 runs')

@@ -1,10 +1,18 @@
-/** Tests an exam from start to result: switching between questions, persistence across a reload, and scoring. */
-import { readdirSync } from 'node:fs'
+/** Tests an exam from start to result: switching between questions, persistence across tabs, and scoring. */
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { shuffleQuestions } from '../../lessons/site/page/exam.ts'
-import { runCommand, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import {
+  runCommand,
+  SCREENSHOT_DIR,
+  type Site,
+  seriousViolations,
+  startSite,
+  waitForOutput,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 
@@ -14,45 +22,64 @@ beforeAll(async () => {
 
 afterAll(() => site.close())
 
-const QUESTIONS = readdirSync(join(import.meta.dirname, '../../exercises/13-cka')).map((name) => ({
-  id: `cka/${name}`,
-}))
+const EXERCISES = join(import.meta.dirname, '../../exercises/13-cka')
+const QUESTIONS = readdirSync(EXERCISES).map((name) => ({ id: `cka/${name}` }))
 
-/** The navigation button of a question in the first attempt. */
-const questionButton = (page: Page, name: string) =>
-  page.locator('.question-list button').nth(shuffleQuestions(QUESTIONS, 1).findIndex(({ id }) => id === `cka/${name}`))
+/** The position of a question in the first attempt. */
+const placeOf = (name: string): number => shuffleQuestions(QUESTIONS, 1).findIndex(({ id }) => id === `cka/${name}`)
 
-test('an exam can be started, resumed after a reload, and graded', async () => {
-  const { page, complaints: browserErrors } = await site.open('/exams/cka/')
-  await page.getByRole('button', { name: 'Start the exam' }).click()
-  await questionButton(page, 'observatory').click()
-  await page.getByRole('heading', { name: 'The observatory' }).waitFor()
+const questionButton = (page: Page, name: string) => page.locator('.question-list button').nth(placeOf(name))
+
+async function openQuestion(page: Page, name: string): Promise<void> {
+  await questionButton(page, name).click()
+  await questionButton(page, name).and(page.locator('[aria-current]')).waitFor()
   await waitForPrompt(page)
-  await runCommand(page, 'kubectl logs observatory -n hill -c notes | grep comet > comets.txt')
-  await page.getByRole('button', { name: 'Flag' }).click()
-  expect(await seriousViolations(page)).toEqual([])
-  expect(await page.locator('.exam-room .nearest, .exam-room .met').count()).toBe(0)
+}
 
-  await questionButton(page, 'scrolls').click()
-  await page.getByRole('heading', { name: 'Room for scrolls' }).waitFor()
-  await waitForPrompt(page)
-  await page.reload()
-  await page.getByRole('heading', { name: 'Room for scrolls' }).waitFor()
+/** The commands of the reference solution. */
+const SOLUTION = readFileSync(join(EXERCISES, 'observatory/solution.sh'), 'utf8')
+  .split('\n')
+  .filter((line) => line !== '' && !line.startsWith('#'))
+
+test('a strict exam can be started, continued in another tab, and reviewed', async () => {
+  const { page: first, context, complaints } = await site.open('/exams/cka/')
+  await first.getByRole('button', { name: 'Start the exam' }).click()
+  await openQuestion(first, 'observatory')
+  await runCommand(first, SOLUTION[0]!)
+  await first.getByRole('button', { name: 'Flag' }).click()
+  await first.keyboard.press('Alt+2')
+  expect(await first.locator('.map, .scrubber, .exam-room .nearest, .exam-room .met').count()).toBe(0)
+  expect(await first.getByRole('button', { name: /^(Map|Table|Pictures|Activity|Undo)$/ }).count()).toBe(0)
+  expect(await seriousViolations(first)).toEqual([])
+  await first.screenshot({ path: join(SCREENSHOT_DIR, 'exam-strict.png') })
+  await openQuestion(first, 'scrolls')
+
+  const page = await context.newPage()
+  await page.goto(first.url())
   expect(await page.getByRole('timer').textContent()).toMatch(/^1:5\d:\d\d$/)
   await page.locator('.question-list .flagged').click()
+  await first.getByRole('button', { name: 'Continue in this tab' }).waitFor()
+  await first.close()
+  await waitForOutput(page, /\$ kubectl/)
   await waitForPrompt(page)
-  await runCommand(page, 'kubectl logs observatory -n hill -c dome --previous > dome.txt; wc -l comets.txt')
+  for (const line of SOLUTION.slice(1)) await runCommand(page, line)
 
   await page.getByRole('button', { name: 'End', exact: true }).click()
   await page.getByRole('button', { name: 'End the exam and see the result' }).click()
-  await page.getByRole('heading', { name: 'Not passed: 5 of 100 points' }).waitFor()
-  await page.getByText('The observatory').click()
-  expect(await page.locator('.question-result[open] .task.met').count()).toBe(2)
+  await page.getByRole('heading', { name: /^Not passed: [1-9] of 100 points/ }).waitFor()
+  expect(await page.locator('.question-result > summary .met').count()).toBe(1)
+  const missed = page.locator('.question-result').nth(placeOf('ticket-window'))
+  await missed.locator('> summary').click()
+  expect(await missed.getByRole('link').getAttribute('href')).toBe('/networking/services/')
+  expect(await missed.locator('pre:visible').textContent()).toContain('kubectl')
   expect(await seriousViolations(page)).toEqual([])
-  await page.locator('.question-result[open]').getByRole('button', { name: 'Practise this question' }).click()
-  await waitForPrompt(page)
+  await page.screenshot({ path: join(SCREENSHOT_DIR, 'exam-review.png'), fullPage: true })
+  await missed.getByRole('button', { name: 'Practise this question' }).click()
+  await page.locator('.map').waitFor()
   await page.getByRole('button', { name: 'Back to the result' }).click()
+  await page.getByRole('checkbox', { name: 'Strict mode' }).click()
   await page.getByRole('button', { name: 'Retake the exam' }).click()
-  await page.getByText('1 of 17').waitFor()
-  expect(browserErrors).toEqual([])
+  await page.getByText(`1 of ${QUESTIONS.length}`).waitFor()
+  await page.locator('.map').waitFor()
+  expect(complaints).toEqual([])
 })

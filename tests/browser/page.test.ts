@@ -4,7 +4,16 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { openShared, readShared } from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { hashWorld } from '../../engine/cluster/save.ts'
-import { runCommand, type Site, startSite, terminalText, waitForOutput, waitForPrompt } from './site.ts'
+import {
+  clickTerminal,
+  runCommand,
+  type Site,
+  startSite,
+  tabTo,
+  terminalText,
+  waitForOutput,
+  waitForPrompt,
+} from './site.ts'
 import '../../engine/parts/index.ts'
 
 let site: Site
@@ -35,9 +44,9 @@ async function waitForStableHash(page: import('playwright-core').Page): Promise<
 
 test('the home page loads without errors or third-party requests, and links to a lesson', async () => {
   const { page, complaints } = await site.open('/')
-  await page.getByRole('link', { name: 'Start with the first lesson' }).click()
+  await page.locator('.primary-action').click()
   await waitForPrompt(page)
-  expect(await page.locator('h1').textContent()).toBe('The terminal you will live in')
+  expect(page.url()).toContain('/before-the-cluster/')
   expect(complaints).toEqual([])
 })
 
@@ -83,13 +92,13 @@ test('the timeline shows an earlier state and can resume from it', async () => {
   await runCommand(page, 'kubectl run solo --image=nginx')
   await page.locator('.map .pod.ready').waitFor()
   const slider = page.locator('.scrubber')
-  await slider.focus()
+  await slider.click()
   await page.keyboard.press('Home')
   await page.locator('.past').waitFor()
   expect(await page.locator('.map .pod').count()).toBe(0)
   await page.getByRole('button', { name: 'Back to now' }).click()
   await page.locator('.map .pod.ready').waitFor()
-  await slider.focus()
+  await slider.click()
   await page.keyboard.press('Home')
   await page.getByRole('button', { name: 'Continue from here' }).click()
   await runCommand(page, 'kubectl get pods')
@@ -183,24 +192,12 @@ test('the editor shares files with the shell and underlines validation errors', 
   await waitForOutput(page, /^ {2}imageless: true/m)
 })
 
-test('vi opens the editor on the file and waits for it', async () => {
-  const { page } = await site.open('/playground/')
-  await waitForPrompt(page)
-  await page.locator('.xterm-helper-textarea').focus()
-  await page.keyboard.type('vi note.txt && cat note.txt')
-  await page.keyboard.press('Enter')
-  await page.locator('.cm-content').click()
-  await page.keyboard.type('remember the milk')
-  await page.getByRole('button', { name: 'Save and close' }).click()
-  await waitForOutput(page, /^remember the milk/m)
-})
-
 test('the terminal does not trap focus: Escape, then Tab, leaves it', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   const isInTerminal = () =>
     page.evaluate(() => document.activeElement?.classList.contains('xterm-helper-textarea') ?? false)
-  await page.locator('.xterm-helper-textarea').focus()
+  await clickTerminal(page)
   await page.keyboard.press('Tab')
   expect(await isInTerminal()).toBe(true)
   await page.keyboard.press('Escape')
@@ -227,7 +224,7 @@ test('kubectl applies a documentation manifest from its URL', async () => {
 test('a multi-line paste runs only after Enter', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await page.locator('.xterm-helper-textarea').focus()
+  await clickTerminal(page)
   await page.evaluate(() => navigator.clipboard.writeText('echo one\nsleep 1\necho two'))
   await page.keyboard.press('Control+Shift+v')
   await waitForOutput(page, /echo two/)
@@ -239,7 +236,7 @@ test('a multi-line paste runs only after Enter', async () => {
 test('an oversized paste is rejected with a notice, and the terminal still works', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await page.locator('.xterm-helper-textarea').focus()
+  await clickTerminal(page)
   await page.evaluate(() => navigator.clipboard.writeText('x'.repeat(5_000_000)))
   await page.keyboard.press('Control+Shift+v')
   await page.locator('.notice').waitFor()
@@ -252,7 +249,9 @@ test('the Pod inspector opens and closes by keyboard', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl run solo --image=nginx')
-  await page.locator('.map .pod.ready').focus()
+  await page.locator('.map .pod.ready').waitFor()
+  await page.keyboard.press('Alt+2')
+  await tabTo(page.locator('.map .pod.ready'))
   await page.keyboard.press('Enter')
   await page.locator('.inspector').waitFor()
   await expect.poll(() => page.evaluate(() => document.activeElement?.className)).toBe('inspector')

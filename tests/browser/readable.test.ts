@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { runCommand, SCREENSHOT_DIR, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import { runCommand, SCREENSHOT_DIR, type Site, seriousViolations, startSite, typeInto, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -40,6 +40,7 @@ test.each(CASES)('$name in $theme at 1280 pixels', async ({ path, locale, theme,
   const { page, complaints } = await site.open(`/${locale}${path}`, { theme })
   await waitForPrompt(page)
   await runCommand(page, run)
+  await page.locator('.tabs > button').first().click()
   await page
     .locator('.map .pod.ready')
     .nth(pods - 1)
@@ -62,12 +63,13 @@ test.each(CASES)('$name in $theme at 390 pixels', async ({ path, locale, theme, 
   expect(await overflowsHorizontally()).toBe(false)
   await panes.nth(2).click()
   await waitForPrompt(page)
-  await page.locator('.touch-line input').fill(run)
+  await typeInto(page.locator('.touch-line input'), run)
   await page.locator('.touch-line button[type=submit]').click()
   await waitForPrompt(page)
   await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '-terminal') })
   expect(await overflowsHorizontally()).toBe(false)
   await panes.nth(1).click()
+  await page.locator('.tabs > button').first().click()
   await page.locator('.map .pod.ready').first().waitFor()
   await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '-map') })
   expect(await overflowsHorizontally()).toBe(false)

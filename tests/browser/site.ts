@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
-import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
+import { type Browser, type BrowserContext, chromium, type Locator, type Page } from 'playwright-core'
 import { type Serving, serveSite } from '../../cli/course/site-server.ts'
 
 const SITE = fileURLToPath(new URL('../../dist/site', import.meta.url))
@@ -107,11 +107,35 @@ export async function waitForPrompt(page: Page): Promise<void> {
   })
 }
 
-/** Runs a command and waits for the next prompt. */
-export async function runCommand(page: Page, line: string): Promise<void> {
-  await page.locator('.xterm-helper-textarea').focus()
+/** Clicks the terminal's first column, where the text is never a link to an object. */
+export const clickTerminal = (page: Page): Promise<void> =>
+  page.locator('.terminal-pane .screen').click({ position: { x: 3, y: 12 } })
+
+/** Clicks a text field and types into it. */
+export async function typeInto(field: Locator, text: string): Promise<void> {
+  await field.click()
+  await field.page().keyboard.type(text)
+}
+
+/** Presses Tab until the element has the focus. */
+export async function tabTo(target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
+  for (let presses = 0; presses < 60; presses++) {
+    if (await target.evaluate((element) => element.matches(':focus'))) return
+    await target.page().keyboard.press(key)
+  }
+  throw new Error(`${key} never reached ${target}`)
+}
+
+/** Types a command and presses Enter. */
+export async function startCommand(page: Page, line: string): Promise<void> {
+  await clickTerminal(page)
   await page.keyboard.type(line)
   await page.keyboard.press('Enter')
+}
+
+/** Runs a command and waits for the next prompt. */
+export async function runCommand(page: Page, line: string): Promise<void> {
+  await startCommand(page, line)
   await page.waitForTimeout(150)
   await waitForPrompt(page)
 }

@@ -1,7 +1,7 @@
-/** The button beside each lesson command, driven by real pointer events so that an element covering it fails the test. */
+/** The buttons in a lesson's code blocks, driven by real pointer events so that an element covering one fails the test. */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { SCREENSHOT_DIR, type Site, startSite, terminalText, waitForOutput, waitForPrompt } from './site.ts'
+import { runCommand, SCREENSHOT_DIR, type Site, startSite, terminalText, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -20,12 +20,45 @@ test.each([
   const { page, complaints } = await site.open('/pods/your-first-pod/', { width })
   await waitForPrompt(page)
   const button = page.locator('.ec-line.command', { hasText: 'kubectl run' }).first().locator('.type-button')
-  await button.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }))
   expect(await terminalText(page)).not.toContain('kubectl run')
-  const box = (await button.boundingBox())!
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
-  await (pointer === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y))
+  await (pointer === 'mouse' ? button.click() : button.tap())
   await waitForOutput(page, /\$ kubectl run/)
   await page.screenshot({ path: join(SCREENSHOT_DIR, `type-button-${pointer}.png`) })
   expect(complaints).toEqual([])
+})
+
+test('a file block is saved by its button, or by the button of a command that needs it', async () => {
+  const { page, complaints } = await site.open('/networking/services/', { width: 1440 })
+  await waitForPrompt(page)
+  const block = page.locator('.frame.has-title').first()
+  const name = (await block.locator('.title').textContent())!
+  await block.getByRole('button', { name: 'Save file' }).click()
+  await block.getByText('Saved').waitFor()
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await block.getByText('Saved').waitFor({ state: 'hidden' })
+  await page
+    .locator('.ec-line.command', { hasText: `apply -f ${name}` })
+    .first()
+    .getByRole('button')
+    .click()
+  await waitForOutput(page, /\$ kubectl apply/)
+  await page.keyboard.press('Enter')
+  await waitForOutput(page, /service\/\S+ created/)
+  expect(complaints).toEqual([])
+})
+
+test('the button of a wait advances the clock of a paused cluster', async () => {
+  const { page } = await site.open('/networking/services/')
+  await waitForPrompt(page)
+  await page.getByRole('button', { name: 'Pause', exact: true }).click()
+  await runCommand(page, 'echo paused')
+  const seconds = async () => {
+    const [minutes, rest] = (await page.locator('.time-bar .clock').textContent())!.split(':').map(Number)
+    return minutes! * 60 + rest!
+  }
+  const before = await seconds()
+  const line = page.locator('.ec-line.pause', { hasText: /Wait \d+ seconds/ }).first()
+  const duration = Number(/\d+/.exec((await line.textContent())!)![0])
+  await line.getByRole('button').click()
+  await expect.poll(seconds).toBeCloseTo(before + duration, 0)
 })
