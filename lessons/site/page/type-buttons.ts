@@ -88,7 +88,7 @@ function addWaitButton(line: Element): void {
   line.prepend(button)
 }
 
-/** Output with aligned columns is unreadable when wrapped. Its font shrinks a little to fit instead. */
+/** Output with aligned columns is hard to read when wrapped, so its font first shrinks a little. */
 function markTables(block: HTMLElement): void {
   const lines = [...block.querySelectorAll('.ec-line:not(.command, .pause)')]
   const rows = lines.filter((line) => /^[^>].*?\S {2,}\S.*? {2,}\S/.test(textOf(line)))
