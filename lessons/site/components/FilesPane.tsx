@@ -50,7 +50,7 @@ const closeEditor = (): void => sendCommand({ type: 'press', press: 'endOfInput'
 const useFileActivity = (): string => useUiState(({ actionCount, frame }) => `${actionCount} ${frame?.busy}`)
 
 /** Opens an editor for the file while the component is mounted. */
-function useEditor({ path, strings, waits }: FileEditorProps, usesVim: boolean): EditorState {
+function useEditor({ path, strings, waits, isVi }: FileEditorProps, usesVim: boolean): EditorState {
   const element = useRef<HTMLDivElement>(null)
   const editor = useRef<YamlEditor | undefined>(undefined)
   const savedText = useRef('')
@@ -69,7 +69,7 @@ function useEditor({ path, strings, waits }: FileEditorProps, usesVim: boolean):
     const text = editor.current?.text() ?? ''
     if (text.length > MAX_FILE_SIZE) warnTooLarge(text.length)
     else if (editor.current) {
-      sendCommand({ type: 'save', path, text })
+      sendCommand({ type: 'save', path, text: isVi && text !== '' ? `${text}\n` : text })
       savedText.current = text
       setDirty(false)
     }
@@ -86,7 +86,8 @@ function useEditor({ path, strings, waits }: FileEditorProps, usesVim: boolean):
     void Promise.all(loading).then(([{ openYamlEditor }, text]) => {
       if (isUnmounted) return
       const host = { label: path, save: () => void save(), changed: () => setDirty(hasChanges()), problems: check }
-      editor.current = openYamlEditor(element.current!, text ?? '', host)
+      // For vi, the final newline ends the last line and does not start another.
+      editor.current = openYamlEditor(element.current!, (isVi ? text?.replace(/\n$/, '') : text) ?? '', host)
       savedText.current = editor.current.text()
       setOpen(true)
     })

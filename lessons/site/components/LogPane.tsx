@@ -20,16 +20,16 @@ export function LogPane({ strings }: { readonly strings: Strings }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reachable by keyboard
     <ol class="log" tabIndex={0} aria-label={strings.log}>
-      {entries.toReversed().map(({ revision, at, actor: who, change: what, resource, key }) => (
+      {entries.toReversed().map(({ revision, at, actor, change, resource, key }) => (
         <li key={revision}>
           <time>{clockText(Math.max(0, at - startTime)).slice(0, -2)}</time>
-          <span class="who">{who}</span>
+          <span class="actor">{actor}</span>
           {SELECTABLE_RESOURCES.has(resource) ? (
             <button type="button" class="plain" onClick={() => select({ resource, key })}>
-              {what}
+              {change}
             </button>
           ) : (
-            <span>{what}</span>
+            <span>{change}</span>
           )}
         </li>
       ))}

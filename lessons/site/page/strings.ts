@@ -22,7 +22,7 @@ const EN = {
   uncommitted: 'uncommitted',
   membersLegend:
     'Each column is a log entry, labelled with the term in which it was written. Entries with a dashed border are not committed yet.',
-  because: 'caused by',
+  because: 'because',
   lesson: 'Lesson',
   opening: 'Starting a cluster…',
   needsScript: 'The cluster runs in your browser, so this part needs JavaScript.',
@@ -208,7 +208,7 @@ const ZH_CN: Strings = {
   term: '任期',
   uncommitted: '未提交',
   membersLegend: '每一列是一个日志条目，数字表示写入该条目时的任期（term）。虚线边框的条目尚未提交。',
-  because: '起因',
+  because: '原因：',
   lesson: '课程',
   opening: '正在启动集群……',
   needsScript: '集群在浏览器中运行，请启用 JavaScript。',

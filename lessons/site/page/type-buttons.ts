@@ -53,6 +53,14 @@ function addSaveButton(frame: Element, file: LessonFile): void {
   frame.querySelector('.header')!.append(status, button)
 }
 
+/** Browsers break lines after a hyphen, which would split `--image` in two. */
+function keepFlagsWhole(code: Element): void {
+  const parts = code.textContent!.split(/(?<= )(--?[\w-]+)/)
+  const flag = (textContent: string) =>
+    Object.assign(document.createElement('span'), { className: 'flag', textContent })
+  code.replaceChildren(...parts.map((part, at) => (at % 2 === 1 ? flag(part) : part)))
+}
+
 function addTypeButton(line: Element, files: readonly LessonFile[], earlier: number): void {
   const command = commandAt(line)
   const button = newButton('type-button', '▸', pageStrings().run, () => {
@@ -60,6 +68,7 @@ function addTypeButton(line: Element, files: readonly LessonFile[], earlier: num
     suggestCommand(command)
   })
   button.ariaLabel = `${button.title}: ${command}`
+  keepFlagsWhole(line.querySelector('.code')!)
   line.classList.add('command')
   line.prepend(button)
 }

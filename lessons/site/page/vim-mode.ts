@@ -41,7 +41,7 @@ for (const [name, abbreviation, command] of COMMANDS)
     if (error === undefined) return
     const message = Object.assign(document.createElement('div'), { className: 'cm-vim-message', role: 'alert' })
     message.textContent = error
-    editor.openNotification(message, { bottom: true, duration: 8000 })
+    editor.openNotification(message, { bottom: true, duration: 5000 })
   })
 
 Vim.map('ZZ', ':x<CR>', 'normal')
