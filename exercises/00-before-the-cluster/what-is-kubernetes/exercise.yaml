@@ -1,0 +1,29 @@
+id: before-the-cluster/what-is-kubernetes
+level: follow
+minutes: 5
+world: { nodes: 2, controlPlanes: 1, seed: 1 }
+scene:
+  apply: [scene/shop.yaml]
+  verify:
+    - { object: { resource: deployments.apps, name: shop }, where: { status.readyReplicas: 1 } }
+tasks:
+  three-replicas:
+    mode: level
+    weight: 2
+    check:
+      all:
+        - { object: { resource: deployments.apps, name: shop } }
+        - { object: { resource: deployments.apps, name: shop }, where: { spec.replicas: 3 }, message: wrong-replicas }
+        - { object: { resource: deployments.apps, name: shop }, where: { status.readyReplicas: 3 }, message: not-ready }
+  replaced:
+    mode: edge
+    needs: [three-replicas]
+    check: { deleted: { resource: pods, labels: { app: shop } }, message: none-deleted }
+  chooses-node:
+    mode: answer
+    check:
+      oneOf: [kube-scheduler, scheduler, the scheduler, default-scheduler, kube-scheduler-control-plane, 调度器]
+      message: not-the-scheduler
+  starts-containers:
+    mode: answer
+    check: { oneOf: [kubelet, the kubelet], message: not-the-agent }

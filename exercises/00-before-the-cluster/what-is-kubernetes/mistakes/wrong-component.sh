@@ -1,0 +1,3 @@
+# catches: chooses-node
+# message: not-the-scheduler
+answer chooses-node kubelet
