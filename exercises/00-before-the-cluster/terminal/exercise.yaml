@@ -12,21 +12,23 @@ tasks:
     check:
       object: { resource: pods, name: giant-pacific-octopus-called-marguerite }
       where: { metadata.labels.hungry: "yes" }
-      message: not-fed
+      message: label-missing
   list:
     mode: level
     check:
       all:
-        - command: for fish in $(kubectl get pods -o name --field-selector spec.nodeName=node-2); do grep -q "${fish#pod/}" node-2.txt || echo missing; done
+        - command: for pod in $(kubectl get pods -o name -l tank --field-selector spec.nodeName=node-2,metadata.name!=shark); do grep -q "${pod#pod/}" node-2.txt || echo missing; done
           contains: missing
           not: true
           message: some-missing
-        - command: for fish in $(kubectl get pods -o name --field-selector spec.nodeName=node-1); do grep -q "${fish#pod/}" node-2.txt && echo stranger; done
-          contains: stranger
+        - command: for pod in $(kubectl get pods -o name --field-selector spec.nodeName=node-1); do grep -q "${pod#pod/}" node-2.txt && echo unexpected; done
+          contains: unexpected
           not: true
-          message: strangers
+          message: other-pods
   address:
     mode: level
+    keep:
+      - { object: { resource: pods, name: eel } }
     check:
       command: '[ "$(cat address.txt)" = "$(kubectl get pod eel -o jsonpath={.status.podIP})" ] && echo exact'
       contains: exact
@@ -36,8 +38,13 @@ tasks:
     check:
       command: kubectl apply --dry-run=server -f shark.yaml -o jsonpath='{.kind} {.metadata.name} {.spec.containers[0].image}'
       contains: Pod shark nginx:1.27
-      message: no-shark
+      message: invalid-manifest
   open-sea:
     mode: level
     needs: [shark]
-    check: { object: { resource: pods, name: shark }, where: { metadata.labels.tank: open }, message: not-in-there }
+    check:
+      all:
+        - { object: { resource: pods, name: shark }, where: { metadata.labels.tank: open }, message: pod-missing }
+        - command: kubectl create --dry-run=client -f shark.yaml -o jsonpath='tank={.metadata.labels.tank}'
+          contains: tank=open
+          message: not-in-file

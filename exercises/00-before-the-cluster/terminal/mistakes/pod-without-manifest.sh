@@ -1,3 +1,3 @@
 # catches: shark
-# message: no-shark
+# message: invalid-manifest
 kubectl run shark --image=nginx:1.27

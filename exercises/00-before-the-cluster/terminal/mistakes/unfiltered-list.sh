@@ -1,3 +1,3 @@
 # catches: list
-# message: strangers
+# message: other-pods
 kubectl get pods -o wide > node-2.txt
