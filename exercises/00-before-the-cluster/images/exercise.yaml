@@ -17,7 +17,8 @@ tasks:
     needs: [shines]
     check:
       command: >-
-        kubectl get nodes -o json | jq '[.items[].status.images[] | select(.names[] | contains("learner/lighthouse")) | .sizeBytes] | max | . < 10000000'
+        id=$(kubectl get pods -l app=lighthouse -o json | jq -r '[.items[] | select(.metadata.deletionTimestamp == null) | .status.containerStatuses[0] | select(.ready) | .imageID][0]');
+        kubectl get nodes -o json | jq --arg id "$id" '[.items[].status.images[] | select(.names[] | (. == $id and contains("learner/lighthouse"))) | .sizeBytes] | length > 0 and max < 10000000'
       contains: "true"
       message: too-big
   nobody:
@@ -25,6 +26,6 @@ tasks:
     weight: 2
     needs: [shines]
     check:
-      command: "[ $(kubectl exec deploy/lighthouse -- id -u) -gt 0 ] && echo harmless"
-      contains: harmless
+      command: "[ $(kubectl exec deploy/lighthouse -- id -u) -gt 0 ] && echo non-root"
+      contains: non-root
       message: is-root
