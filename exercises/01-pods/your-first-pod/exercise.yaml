@@ -16,11 +16,16 @@ tasks:
     mode: edge
     weight: 2
     check:
-      object: { resource: pods, name: hello-too }
-      where:
-        metadata.ownerReferences: absent
-        'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': present
-        status.phase: Running
+      all:
+        - any:
+            - object: { resource: pods, name: hello-too }
+              where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': present }
+            - { object: { resource: pods, name: hello-too }, where: { "metadata.managedFields[operation=Apply].manager": present } }
+            - { object: { resource: pods, name: hello-too }, where: { "metadata.managedFields[manager=kubectl-create].manager": present } }
+          message: not-applied
+        - object: { resource: pods, name: hello-too }
+          where: { metadata.ownerReferences: absent, "spec.containers[0].image": "*nginx*", status.phase: Running }
+          message: not-running
   which-node:
     mode: answer
     check: { equals: { resource: pods, name: hello }, path: spec.nodeName, message: wrong-node }
@@ -34,4 +39,4 @@ tasks:
   stays-gone:
     mode: level
     needs: [deleted]
-    check: { absent: { resource: pods, name: hello }, message: came-back }
+    check: { absent: { resource: pods, name: hello }, message: recreated }

@@ -1,5 +1,5 @@
 # catches: stays-gone
-# message: came-back
+# message: recreated
 kubectl run hello --image=nginx
 kubectl wait --for=condition=Ready pod/hello --timeout=120s
 kubectl delete pod hello
