@@ -15,18 +15,24 @@ tasks:
     mode: eventually
     within: 60
     weight: 2
+    keep:
+      - { object: { resource: deployments.apps, name: clock }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
     check:
-      object: { resource: pods, labels: { app: clock } }
-      where: { "status.conditions[type=Ready].status": "True", "spec.containers[0].env[name=ZONE].value": present }
-      message: clock-stands
+      all:
+        - { object: { resource: deployments.apps, name: clock }, where: { status.readyReplicas: ">=1" }, message: variable-missing }
+        - { command: 'kubectl exec deployment/clock -- sh -c ''echo "${ZONE:+zone-is-set}"''', contains: zone-is-set, message: variable-missing }
   bell-rings:
     mode: eventually
     within: 60
     weight: 2
     check:
-      object: { resource: deployments.apps, name: bell }
-      where: { status.readyReplicas: 1, "spec.template.spec.containers[0].image": "*nginx*" }
-      message: bell-silent
+      all:
+        - object: { resource: deployments.apps, name: bell }
+          where: { status.readyReplicas: ">=1", "spec.template.spec.containers[0].image": "*nginx*" }
+          message: image-invalid
+        - absent: { resource: deployments.apps, name: bell }
+          where: { "spec.template.spec.containers[0].image": "*:1.72" }
+          message: image-invalid
   letter-kept:
     mode: answer
-    check: { oneOf: ["no", "No", 没有, 不是, 否], message: letter-is-fine }
+    check: { oneOf: ["no", "n", "false", 没有, 不是, 否, 没有失败], message: pod-succeeded }

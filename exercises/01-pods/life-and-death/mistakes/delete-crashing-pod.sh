@@ -1,4 +1,4 @@
 # catches: clock-goes
-# message: clock-stands
+# message: variable-missing
 kubectl delete pod -l app=clock
 sleep 60

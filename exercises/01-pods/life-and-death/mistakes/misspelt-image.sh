@@ -1,4 +1,4 @@
 # catches: bell-rings
-# message: bell-silent
+# message: image-invalid
 kubectl set image deployment/bell bell=ngnix:1.27
 sleep 30
