@@ -14,24 +14,29 @@ tasks:
     when: kubectl rollout restart deployment/archive deployment/kiosk
     within: 60
     weight: 2
+    keep:
+      - { object: { resource: deployments.apps, name: kiosk }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
+      - { object: { resource: deployments.apps, name: archive }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
     check:
       object: { resource: pods, labels: { app: kiosk } }
       where:
         metadata.deletionTimestamp: absent
         "status.conditions[type=Ready].status": "True"
         "status.containerStatuses[0].restartCount": 0
-      message: gave-up
+      message: restarted
   same-desk:
     mode: eventually
     within: 30
     weight: 2
-    check: { command: "kubectl logs job/edition -c courier", contains: page 4, message: empty-hands }
+    check: { command: "kubectl logs job/edition -c courier", contains: page 4, message: file-not-shared }
   edition:
     mode: eventually
     within: 30
     weight: 2
     needs: [same-desk]
     check:
-      object: { resource: jobs.batch, name: edition }
-      where: { status.succeeded: 1 }
-      message: still-waiting
+      all:
+        - { object: { resource: jobs.batch, name: edition }, where: { status.succeeded: 1 }, message: job-incomplete }
+        - object: { resource: jobs.batch, name: edition }
+          where: { "spec.template.spec.initContainers[name=courier].restartPolicy": Always }
+          message: no-sidecar

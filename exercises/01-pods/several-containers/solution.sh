@@ -1,4 +1,4 @@
-kubectl patch deployment kiosk -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"patience","image":"busybox:1.36","command":["sh","-c","until wget -q -T 2 -O /dev/null http://archive; do sleep 1; done"]}]}}}}'
+kubectl patch deployment kiosk -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-archive","image":"busybox:1.36","command":["sh","-c","until wget -q -T 2 -O /dev/null http://archive; do sleep 1; done"]}]}}}}'
 cat > edition.yaml <<'END'
 apiVersion: batch/v1
 kind: Job

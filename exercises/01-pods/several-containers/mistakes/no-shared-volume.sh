@@ -1,5 +1,5 @@
 # catches: same-desk
-# message: empty-hands
+# message: file-not-shared
 cat > edition.yaml <<'END'
 apiVersion: batch/v1
 kind: Job
