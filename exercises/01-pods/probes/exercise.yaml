@@ -12,6 +12,9 @@ tasks:
     mode: eventually
     within: 150
     weight: 3
+    keep:
+      - { object: { resource: deployments.apps, name: coffee }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
+      - { object: { resource: deployments.apps, name: coffee }, paths: ["spec.template.spec.containers[0].livenessProbe.exec"], replaceable: true, message: probe-gone }
     check:
       all:
         - object: { resource: deployments.apps, name: coffee }
@@ -31,10 +34,10 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: cakes }
           where: { "spec.template.spec.containers[0].readinessProbe": present }
-          message: not-asked
+          message: no-readiness-probe
         - object: { resource: deployments.apps, name: cakes }
           where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
-          message: asked-wrongly
+          message: probe-fails
   which-one:
     mode: answer
-    check: { oneOf: [readiness, Readiness, readinessProbe, readiness probe], message: not-that }
+    check: { oneOf: [readiness, readinessProbe, readiness probe, the readiness probe, 就绪, 就绪探针], message: not-that }

@@ -1,4 +1,4 @@
 # catches: cakes-asked
-# message: asked-wrongly
+# message: probe-fails
 kubectl patch deployment cakes -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"path":"/","port":8080}}}]}}}}'
 sleep 30
