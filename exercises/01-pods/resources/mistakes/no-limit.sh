@@ -1,4 +1,4 @@
 # catches: painter
-# message: limitless
+# message: no-limit
 kubectl set resources deployment painter --limits=memory=0
 sleep 20

@@ -1,4 +1,4 @@
 # catches: sculptor
-# message: no-room
+# message: not-scheduled
 kubectl set resources deployment sculptor --requests=cpu=2,memory=64Mi --limits=cpu=2,memory=64Mi
 sleep 20

@@ -1,4 +1,4 @@
 # catches: painter
-# message: paint-spilled
+# message: still-killed
 kubectl set resources deployment painter --limits=memory=200Mi
 sleep 20
