@@ -12,7 +12,7 @@ tasks:
     mode: answer
     check: { oneOf: ["3", three, 三], message: count-again }
   on-loan:
-    mode: edge
+    mode: level
     weight: 2
     check:
       all:
@@ -24,12 +24,16 @@ tasks:
     weight: 2
     check:
       all:
-        - { absent: { resource: pods, labels: { state: worn } }, message: some-worn }
+        - { absent: { resource: pods, name: fables }, message: some-worn }
+        - { absent: { resource: pods, name: globe }, message: some-worn }
+        - { absent: { resource: pods, name: songs }, message: some-worn }
         - { count: { resource: pods, labels: { state: new } }, min: 4, message: new-gone }
   two-atlases:
     mode: level
     weight: 2
+    keep:
+      - { object: { resource: pods, name: atlas } }
     check:
       all:
-        - { object: { resource: pods, namespace: archive, name: atlas }, where: { status.phase: Running } }
+        - { object: { resource: pods, namespace: archive, name: atlas }, where: { status.phase: Running }, message: no-second-atlas }
         - { object: { resource: pods, name: atlas } }
