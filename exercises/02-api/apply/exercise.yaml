@@ -17,8 +17,11 @@ tasks:
         - count: { resource: pods, labels: { app: choir } }
           where: { "status.conditions[type=Ready].status": "True", metadata.deletionTimestamp: absent }
           min: 3
-          message: sent-home
-        - { object: { resource: horizontalpodautoscalers.autoscaling, name: conductor }, where: { spec.minReplicas: 3 }, message: no-conductor }
+          message: scaled-down
+        - { object: { resource: horizontalpodautoscalers.autoscaling, name: conductor }, where: { spec.minReplicas: 3 }, message: no-autoscaler }
+        - command: grep -Ec '^[^#]*replicas:' scene/choir.yaml | sed 's/^/count=/'
+          contains: count=0
+          message: fixed-replicas
   robes:
     mode: eventually
     when: kubectl apply -f scene/choir.yaml
@@ -26,7 +29,10 @@ tasks:
     weight: 2
     check:
       all:
-        - { count: { resource: pods, labels: { app: choir } }, where: { metadata.labels.robe: red }, min: 3, message: no-robes }
+        - { count: { resource: pods, labels: { app: choir } }, where: { metadata.labels.robe: red }, min: 3, message: label-missing }
+        - command: kubectl create --dry-run=client -f scene/choir.yaml -o jsonpath='robe={.spec.template.metadata.labels.robe}'
+          contains: robe=red
+          message: not-in-template
   poster:
     mode: level
     weight: 2

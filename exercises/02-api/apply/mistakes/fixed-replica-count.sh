@@ -1,6 +1,5 @@
 # catches: singers
-# message: no-conductor
-kubectl delete hpa conductor
+# message: fixed-replicas
 sed -i 's/replicas: 1/replicas: 3/' scene/choir.yaml
 kubectl apply -f scene/choir.yaml
 sleep 10

@@ -1,4 +1,4 @@
 # catches: singers
-# message: sent-home
+# message: fixed-replicas
 kubectl apply --server-side --force-conflicts -f scene/choir.yaml
 sleep 30
