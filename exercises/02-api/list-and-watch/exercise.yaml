@@ -7,7 +7,7 @@ scene:
   verify:
     - { object: { resource: configmaps, name: nest }, where: { data.eggs: "3" } }
 tasks:
-  max:
+  most:
     mode: answer
     weight: 2
     check: { oneOf: ["5", five, 五, 五个, 5 eggs], message: miscounted }
@@ -16,7 +16,7 @@ tasks:
     check: { oneOf: ["4711"], message: leaves-a-gap }
   gone:
     mode: answer
-    check: { oneOf: [b, B], message: not-that-way }
+    check: { oneOf: [b, (b), b)], message: not-that-way }
   twigs:
     mode: level
     weight: 2
