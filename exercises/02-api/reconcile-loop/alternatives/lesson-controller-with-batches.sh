@@ -1,0 +1,33 @@
+cat > keeper.yaml <<'END'
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: controller }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: controller }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit }
+subjects: [{ kind: ServiceAccount, name: controller }]
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: controller }
+spec:
+  serviceAccountName: controller
+  containers:
+    - name: controller
+      image: alpine/k8s:1.36.3
+      command: [sh, -c]
+      args:
+        - |
+          while sleep 3; do
+            desired=$(kubectl get configmap lighthouse -o jsonpath='{.data.lamps}') || continue
+            actual=$(kubectl get pods -l app=lamp -o name | wc -l)
+            for n in $(seq $((desired - actual))); do
+              kubectl run lamp-$RANDOM --labels=app=lamp --image=nginx:1.27
+            done
+            for pod in $(kubectl get pods -l app=lamp -o name | tail -n +$((desired + 1))); do
+              kubectl delete $pod
+            done
+          done
+END
