@@ -10,7 +10,7 @@ scene:
 tasks:
   plan-gone:
     mode: level
-    check: { absent: { resource: deployments.apps, name: lamps }, message: plan-there }
+    check: { absent: { resource: deployments.apps, name: lamps }, message: deployment-exists }
   lamps-burn:
     mode: always
     weight: 2
@@ -18,7 +18,7 @@ tasks:
     check:
       object: { resource: pods, labels: { app: lamps } }
       where: { metadata.deletionTimestamp: absent }
-      message: went-dark
+      message: pod-deleted
   receipt:
     mode: edge
     weight: 2
@@ -26,7 +26,7 @@ tasks:
       all:
         - object: { resource: configmaps, name: receipt }
           where: { "metadata.ownerReferences[name=sofa].uid": present }
-          message: not-tied
+          message: no-owner
         - { deleted: { resource: configmaps, name: sofa }, message: sofa-there }
         - { deleted: { resource: configmaps, name: receipt }, message: receipt-there }
   who-holds:
@@ -38,4 +38,7 @@ tasks:
   cellar-gone:
     mode: level
     weight: 2
-    check: { absent: { resource: namespaces, name: cellar }, message: cellar-there }
+    check:
+      all:
+        - { absent: { resource: namespaces, name: cellar }, message: cellar-there }
+        - { absent: { resource: configmaps, namespace: cellar, name: wine }, message: wine-left }

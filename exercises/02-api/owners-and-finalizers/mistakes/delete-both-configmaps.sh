@@ -1,3 +1,3 @@
 # catches: receipt
-# message: not-tied
+# message: no-owner
 kubectl delete configmap sofa receipt

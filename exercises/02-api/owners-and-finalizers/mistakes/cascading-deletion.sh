@@ -1,5 +1,5 @@
 # catches: lamps-burn
-# message: went-dark
+# message: pod-deleted
 kubectl delete deployment lamps
 kubectl run lamps --image=nginx:1.27 --labels=app=lamps
 sleep 10
