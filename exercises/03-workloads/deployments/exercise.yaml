@@ -8,19 +8,19 @@ tasks:
     weight: 2
     check:
       object: { resource: deployments.apps, name: web }
-      where: { spec.replicas: 4, status.readyReplicas: 4 }
+      where: { spec.replicas: 4, status.readyReplicas: 4, "spec.template.spec.containers[0].image": "*nginx*" }
   six-replicas:
     mode: level
     weight: 2
     needs: [four-replicas]
     check:
       object: { resource: deployments.apps, name: web }
-      where: { spec.replicas: 6, status.readyReplicas: 6 }
+      where: { spec.replicas: 6 }
       message: not-six
   pod-killed:
     mode: edge
     needs: [four-replicas]
-    check: { deleted: { resource: pods, labels: { app: web } } }
+    check: { deleted: { resource: pods, labels: { app: web } }, message: none-deleted }
   node-lost:
     mode: edge
     needs: [four-replicas]
@@ -29,13 +29,19 @@ tasks:
       where: { "status.conditions[type=Ready].status": Unknown }
       message: node-still-ready
   healed:
-    mode: eventually
-    within: 420
+    mode: level
     needs: [six-replicas, pod-killed, node-lost]
-    check: { count: { resource: pods, labels: { app: web } }, where: { status.phase: Running, metadata.deletionTimestamp: absent }, min: 6 }
+    check:
+      count: { resource: pods, labels: { app: web } }
+      where: { "status.conditions[type=Ready].status": "True", metadata.deletionTimestamp: absent }
+      min: 6
+      message: not-healed
   who-did-what:
     mode: answer
     check:
       oneOf:
         - deployment replicaset scheduler kubelet endpointslice
+        - deployment, replicaset, scheduler, kubelet, endpointslice
+        - deployment,replicaset,scheduler,kubelet,endpointslice
+        - deployment、replicaset、scheduler、kubelet、endpointslice
       message: wrong-order

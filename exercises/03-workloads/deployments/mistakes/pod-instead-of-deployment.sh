@@ -1,4 +1,4 @@
 # catches: four-replicas
-# message: not-there
+# message: none-there
 kubectl run web --image=nginx
 kubectl wait --for=condition=Ready pod/web --timeout=120s

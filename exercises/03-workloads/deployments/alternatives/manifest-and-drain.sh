@@ -1,0 +1,9 @@
+kubectl create deployment web --image=nginx:1.27 --replicas=4 --dry-run=client -o yaml > web.yaml
+kubectl apply -f web.yaml
+kubectl rollout status deployment/web
+sed -i 's/replicas: 4/replicas: 6/' web.yaml
+kubectl apply -f web.yaml
+kubectl drain node-2 --ignore-daemonsets
+poweroff node-2
+sleep 60
+answer who-did-what Deployment, ReplicaSet, scheduler, kubelet, EndpointSlice
