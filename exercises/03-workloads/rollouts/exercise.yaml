@@ -13,13 +13,16 @@ tasks:
     when: kubectl rollout restart deployment/radio
     within: 75
     weight: 3
+    keep:
+      - { object: { resource: deployments.apps, name: radio }, paths: [spec.replicas, "spec.template.spec.containers[0].command"], replaceable: true }
     check:
       all:
-        - { reach: "radio:80", from: { name: listener }, message: silence }
+        - { absent: { resource: deployments.apps, name: radio }, where: { spec.paused: true }, message: paused }
+        - { reach: "radio:80", from: { name: listener }, message: request-failed }
         - count: { resource: pods, labels: { app: radio } }
           where: { "status.conditions[type=Ready].status": "True", metadata.deletionTimestamp: absent }
           min: 4
-          message: one-less
+          message: too-few-ready
   alarm:
     mode: eventually
     when: kubectl set image deployment/radio '*=nginx:oops'
@@ -28,15 +31,15 @@ tasks:
     check:
       object: { resource: deployments.apps, name: radio }
       where: { "status.conditions[type=Progressing].reason": ProgressDeadlineExceeded }
-      message: nobody-notices
+      message: no-deadline
   new-song:
     mode: level
     needs: [never-silent]
     check:
       object: { resource: deployments.apps, name: radio }
       where:
-        "spec.template.spec.containers[0].image": nginx:1.28
+        "spec.template.spec.containers[0].image": "*nginx:1.28*"
         status.updatedReplicas: 4
         status.readyReplicas: 4
         status.replicas: 4
-      message: old-song
+      message: not-updated

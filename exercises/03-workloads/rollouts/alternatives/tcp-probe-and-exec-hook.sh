@@ -1,0 +1,16 @@
+cat > probe-and-hook.yaml <<'END'
+spec:
+  progressDeadlineSeconds: 60
+  strategy:
+    rollingUpdate: { maxSurge: 100%, maxUnavailable: 0 }
+  template:
+    spec:
+      containers:
+        - name: studio
+          image: nginx:1.28
+          readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 2 }
+          lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }
+END
+kubectl patch deployment radio --patch-file probe-and-hook.yaml
+kubectl rollout status deployment/radio
+sleep 10

@@ -1,0 +1,3 @@
+# catches: never-silent
+# message: changed
+kubectl scale deployment radio --replicas=8

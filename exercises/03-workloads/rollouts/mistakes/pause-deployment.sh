@@ -1,0 +1,3 @@
+# catches: never-silent
+# message: paused
+kubectl rollout pause deployment/radio
