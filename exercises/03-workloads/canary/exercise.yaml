@@ -14,20 +14,27 @@ tasks:
     weight: 3
     check:
       all:
-        - { count: { resource: pods, labels: { app: cone, taste: mint } }, where: { status.phase: Running }, min: 1, max: 1, message: mint-cones }
-        - { count: { resource: pods, labels: { app: cone, taste: vanilla } }, where: { status.phase: Running }, min: 9, max: 9, message: vanilla-cones }
-        - command: kubectl exec child -- sh -c 'for i in $(seq 60); do curl -s http://cone; done'
+        - { count: { resource: pods, labels: { app: cone, taste: mint } }, where: { status.phase: Running }, min: 1, max: 1, message: canary-count }
+        - { count: { resource: pods, labels: { app: cone, taste: vanilla } }, where: { status.phase: Running }, min: 9, max: 9, message: stable-count }
+        - { object: { resource: deployments.apps, name: mint } }
+        - command: kubectl exec child -- sh -c 'for i in $(seq 150); do curl -s http://cone | grep mint && break; done'
           contains: mint
-          message: nobody-tastes
+          message: no-canary-traffic
+        - command: kubectl exec child -- sh -c 'for i in $(seq 10); do curl -s http://cone | grep vanilla && break; done'
+          contains: vanilla
+          message: only-canary
   winter:
     mode: eventually
     within: 10
     weight: 3
+    keep:
+      - { object: { resource: deployments.apps, name: summer }, paths: ["spec.template.spec.containers[0].args"], replaceable: true, message: old-version-changed }
     check:
       all:
         - { command: kubectl exec child -- sh -c 'for i in $(seq 20); do curl -s http://menu; done', contains: winter menu, message: still-summer }
-        - { command: kubectl exec child -- sh -c 'for i in $(seq 20); do curl -s http://menu; done', contains: summer menu, not: true, message: two-menus }
-        - { object: { resource: deployments.apps, name: summer }, where: { status.readyReplicas: 2 }, message: no-way-back }
+        - { command: kubectl exec child -- sh -c 'for i in $(seq 20); do curl -s http://menu; done', contains: summer menu, not: true, message: mixed-versions }
+        - { object: { resource: deployments.apps, name: summer }, where: { status.readyReplicas: 2 }, message: old-version-changed }
+        - { object: { resource: deployments.apps, name: winter }, where: { status.readyReplicas: 2 } }
   back:
     mode: answer
-    check: { oneOf: [selector, the selector, spec.selector, 选择器], message: not-that }
+    check: { oneOf: [selector, the selector, spec.selector, .spec.selector, label selector, spec.selector.season, 选择器, 选择算符, 标签选择算符], message: not-that }

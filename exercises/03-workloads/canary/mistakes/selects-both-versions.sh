@@ -1,4 +1,4 @@
 # catches: winter
-# message: two-menus
+# message: mixed-versions
 kubectl get deployment summer -o yaml | sed 's/summer/winter/g; /resourceVersion/d; /uid/d' | kubectl create -f -
 sleep 10
