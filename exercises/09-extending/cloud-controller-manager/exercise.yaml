@@ -19,16 +19,25 @@ tasks:
     check:
       all:
         - { absent: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.providerID: absent }, message: stranger }
+        - command: |-
+            kubectl get deployment cloud-controller-manager -n kube-system -o jsonpath='{.spec.template.spec.tolerations}' | grep -qE 'uninitialized|[{]("effect":"NoSchedule",)?"operator":"Exists"' && echo tolerated
+          contains: tolerated
+          message: no-toleration
         - { object: { resource: deployments.apps, namespace: fair, name: carousel }, where: { status.readyReplicas: 2 }, message: stands-still }
   entrance:
     mode: level
     weight: 2
     needs: [greeted]
     check:
-      command: curl -s --max-time 2 http://$(kubectl get service carousel -n fair -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-      contains: round and round
-      message: no-entrance
+      all:
+        - command: curl -s --max-time 2 http://$(kubectl get service carousel -n fair -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
+          contains: round and round
+          message: no-entrance
+        - { can: delete secrets, as: "system:serviceaccount:kube-system:cloud-controller-manager", not: true, message: too-powerful }
   thrift:
+    keep:
+      - { object: { resource: nodes, name: node-1 } }
+      - { object: { resource: nodes, name: node-2 } }
     mode: level
     check:
       all:
