@@ -9,15 +9,15 @@ tasks:
   first:
     mode: answer
     needs: [cleaners]
-    check: { oneOf: [kube-controller-manager, controller-manager, controller manager, the controller manager, 控制器管理器], message: not-its-turn }
+    check: { oneOf: [kube-controller-manager, controller-manager, controller manager, the controller manager, kube controller manager, kube-controller-manager-control-plane, deployment controller, the deployment controller, deployment-controller, 控制器管理器], message: not-its-turn }
   second:
     mode: answer
     needs: [first]
-    check: { oneOf: [kube-scheduler, scheduler, the scheduler, 调度器], message: not-its-turn }
+    check: { oneOf: [kube-scheduler, scheduler, the scheduler, kube scheduler, default-scheduler, kube-scheduler-control-plane, 调度器], message: not-its-turn }
   third:
     mode: answer
     needs: [second]
-    check: { oneOf: [kubelet, the kubelet, kubelet node-2, kubelet on node-2, the kubelet of node-2, node-2 的 kubelet], message: not-its-turn }
+    check: { oneOf: [kubelet, the kubelet, kubelet node-2, kubelet.service, kubelet on node-2, the kubelet on node-2, the kubelet of node-2, node-2 的 kubelet], message: not-its-turn }
   curtain:
     mode: eventually
     within: 60
