@@ -26,10 +26,10 @@ tasks:
           message: not-all-follow
   hopeless:
     mode: answer
-    check: { oneOf: [A], message: would-win }
+    check: { oneOf: [A, member A], message: would-win }
   five:
     mode: answer
-    check: { oneOf: ["2", two, 两, 二], message: count-again }
+    check: { oneOf: ["2", two, 两, 二, 两个, 2 个], message: count-again }
   four:
     mode: answer
-    check: { oneOf: ["1", one, 一], message: no-safer }
+    check: { oneOf: ["1", one, 一, 一个, 1 个], message: no-safer }
