@@ -25,4 +25,4 @@ tasks:
     check: { oneOf: ["6"], message: may-be-lost }
   alone:
     mode: answer
-    check: { oneOf: ["--consistency=s", "consistency=s", "--consistency s", "--consistency"], message: would-wait }
+    check: { oneOf: ["--consistency=s", "consistency=s", "--consistency s", "--consistency", "--consistency='s'", '--consistency="s"'], message: would-wait }
