@@ -25,10 +25,13 @@ tasks:
   room:
     mode: level
     weight: 2
-    check: { command: kubectl create configmap try, contains: created, message: still-full }
+    check:
+      all:
+        - { command: ssh control-plane grep -cw quota-backend-bytes=524288 /etc/kubernetes/manifests/etcd.yaml, contains: "1", message: quota-raised }
+        - { command: kubectl create configmap try, contains: created, message: still-full }
   copy:
     mode: level
-    check: { command: ssh control-plane 'test -s /var/lib/etcd/tonight.db && echo kept', contains: kept, message: no-copy }
+    check: { command: ssh control-plane 'etcdutl snapshot status /var/lib/etcd/tonight.db -w table', contains: TOTAL KEYS, message: no-copy }
   dodo:
     mode: level
     weight: 2
@@ -36,5 +39,5 @@ tasks:
       all:
         - { object: { resource: configmaps, name: catalogue }, message: still-gone }
         - object: { resource: configmaps, name: catalogue }
-          where: { metadata.creationTimestamp: "2026-01-05T09:0*" }
+          where: { metadata.creationTimestamp: "2026-01-05T09:01:*" }
           message: another-one
