@@ -24,4 +24,4 @@ tasks:
       message: not-ready
   until:
     mode: answer
-    check: { oneOf: ["2027"], message: look-again }
+    check: { oneOf: ["2027", 2027 年, 2027年], message: look-again }
