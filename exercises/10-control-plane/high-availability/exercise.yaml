@@ -9,7 +9,7 @@ scene:
 tasks:
   pair:
     mode: answer
-    check: { oneOf: ["0", none, zero, 零], message: try-it }
+    check: { oneOf: ["0", none, zero, 零, 零个, 0 个], message: try-it }
   first:
     mode: eventually
     weight: 2
