@@ -33,4 +33,9 @@ tasks:
     needs: [kubelets]
     within: 20
     when: kubectl scale deployment lamp --replicas=6
-    check: { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: 6 }, message: closed }
+    keep:
+      - { object: { resource: poddisruptionbudgets.policy, name: lamp }, paths: [spec] }
+    check:
+      all:
+        - { absent: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.unschedulable: true }, message: cordoned }
+        - { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: 6 }, message: closed }
