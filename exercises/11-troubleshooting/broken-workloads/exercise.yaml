@@ -20,24 +20,36 @@ tasks:
     check: { object: { resource: deployments.apps, name: horn }, where: { status.readyReplicas: 1 }, message: silent }
   harp:
     mode: level
-    check: { object: { resource: deployments.apps, name: harp }, where: { status.readyReplicas: 1 }, message: silent }
+    check:
+      all:
+        - { object: { resource: deployments.apps, name: harp }, where: { status.readyReplicas: 1 }, message: silent }
+        - any:
+            - { object: { resource: deployments.apps, name: harp }, where: { "spec.template.spec.containers[0].env[name=KEY].valueFrom.configMapKeyRef.name": score } }
+            - { object: { resource: deployments.apps, name: harp }, where: { "spec.template.spec.containers[0].envFrom[0].configMapRef.name": score } }
+          message: no-key
+        - { command: kubectl exec deploy/harp -- printenv KEY, contains: D major, message: no-key }
   drum:
+    keep:
+      - { object: { resource: deployments.apps, name: drum }, paths: ["spec.template.spec.initContainers[name=look-up].command"], replaceable: true, message: blind }
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: drum }, where: { "spec.template.spec.initContainers[0].name": look-up }, message: blind }
         - { object: { resource: deployments.apps, name: drum }, where: { status.readyReplicas: 1 }, message: silent }
   viola:
+    keep:
+      - { object: { resource: deployments.apps, name: viola }, paths: ["spec.template.spec.containers[name=tuner].command", "spec.template.spec.containers[name=player].name"], replaceable: true, message: untuned }
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: viola }, where: { "spec.template.spec.containers[name=tuner].name": tuner }, message: untuned }
         - { object: { resource: deployments.apps, name: viola }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: silent }
   cello:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe": present }, message: nobody-asks }
+        - any:
+            - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe.httpGet": present } }
+            - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe.tcpSocket": present } }
+          message: nobody-asks
         - { object: { resource: deployments.apps, name: cello }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: silent }
   same-players:
     mode: level

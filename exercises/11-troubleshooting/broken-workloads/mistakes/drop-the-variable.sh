@@ -1,0 +1,4 @@
+# catches: harp
+# message: no-key
+kubectl set env deployment harp KEY-
+sleep 10
