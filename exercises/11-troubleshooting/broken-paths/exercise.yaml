@@ -22,6 +22,7 @@ tasks:
         - absent: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: giraffes } }
           where: { "endpoints[0].addresses[0]": 10.244.1.99 }
           message: every-other
+        - { object: { resource: services, name: giraffes }, where: { spec.selector: present }, message: no-selector }
         - { request: "http://zoo.example/giraffes", contains: giraffes chew }
   keeper:
     mode: level
