@@ -25,13 +25,15 @@ tasks:
         - { command: ssh node-2 systemctl is-enabled kubelet, contains: enabled, message: until-tonight }
   complaint:
     mode: answer
-    check: { oneOf: [clusterDNS, "clusterDNS:"], message: read-again }
+    check: { oneOf: [clusterDNS, "clusterDNS:", KubeletConfiguration.clusterDNS, .clusterDNS], message: read-again }
   misread:
     mode: level
     check:
-      object: { resource: nodes, name: node-3 }
-      where: { "status.conditions[type=Ready].status": "True" }
-      message: still-not-ready
+      all:
+        - object: { resource: nodes, name: node-3 }
+          where: { "status.conditions[type=Ready].status": "True" }
+          message: still-not-ready
+        - { command: ssh node-3 grep -A 1 ^clusterDNS /var/lib/kubelet/config.yaml, contains: 10.96.0.10, message: no-dns }
   unplugged:
     mode: level
     check:
