@@ -16,9 +16,11 @@ tasks:
   silence:
     mode: answer
     check:
-      oneOf: [/etc/kubernetes/pki/etcd/serve.crt, serve.crt]
+      oneOf: [/etc/kubernetes/pki/etcd/serve.crt, etcd/serve.crt, pki/etcd/serve.crt, serve.crt]
       message: somebody-else
   memory:
+    keep:
+      - { object: { resource: deployments.apps, name: lighthouse } }
     mode: level
     weight: 2
     check: { command: kubectl get --raw /readyz, contains: ok, message: no-answer }
