@@ -13,10 +13,10 @@ tasks:
     check: { command: kubectl top nodes, contains: node-1, message: nobody-measures }
   loud:
     mode: answer
-    check: { oneOf: [inventor, attic/inventor, the inventor], message: not-them }
+    check: { oneOf: [inventor, pod/inventor, attic/inventor, the inventor], message: not-them }
   heavy:
     mode: answer
-    check: { oneOf: [collector, attic/collector, the collector], message: not-them }
+    check: { oneOf: [collector, pod/collector, attic/collector, the collector], message: not-them }
   boiler:
     mode: level
     check: { command: cat boiler.txt, contains: valve 7, message: too-late }
@@ -25,4 +25,4 @@ tasks:
     check: { oneOf: [blue pot, the blue pot, under the blue pot, the key is under the blue pot, 蓝色的花盆, 蓝色花盆下面], message: no-key }
   homeless:
     mode: answer
-    check: { oneOf: [grand-piano, first-floor/grand-piano, the grand piano, grand piano], message: not-them }
+    check: { oneOf: [grand-piano, pod/grand-piano, first-floor/grand-piano, the grand piano, grand piano], message: not-them }
