@@ -8,11 +8,11 @@ spec:
   - run: kubectl set image deployments --all '*=nginx:1.28'
   expect:
   - always: answers('radio:80')
-    because: listeners never meet silence
+    because: a rollout must not drop connections
   - always: pods.labelled('app=radio').ready().size() >= 3
-    because: three studios are on air at any time
+    because: three replicas are needed for the load
   - eventually: pods.labelled('app=radio').all(p, p.spec.containers[0].image == 'nginx:1.28')
     within: 1m
-    because: a new version arrives everywhere
+    because: the rollout must complete
 END
 kubefold check licence.yaml --runs 1 --each scene

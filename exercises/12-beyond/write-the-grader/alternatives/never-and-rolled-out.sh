@@ -1,0 +1,14 @@
+cat > licence.yaml <<END
+apiVersion: kubefold/v1
+kind: Check
+metadata: { name: rollout }
+spec:
+  duration: 40s
+  steps:
+  - run: kubectl set image deployments --all '*=nginx:1.28'
+  expect:
+  - never: "!answers('radio:80')"
+  - never: pods.labelled('app=radio').ready().size() < 3
+  - eventually: rolledOut()
+    within: 1m
+END
