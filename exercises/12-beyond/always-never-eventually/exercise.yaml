@@ -18,4 +18,15 @@ tasks:
     mode: level
     weight: 3
     needs: [twice, lost]
-    check: { finds: law.yaml, in: bank.yaml, not: true, runs: 12 }
+    check:
+      all:
+        - { finds: law.yaml, in: bank.yaml, not: true, runs: 12 }
+        # The user's Check may create only one order, which a payment with a fixed name would satisfy.
+        - command: >-
+            before=$(kubectl get configmaps -o name | grep -c /payment-);
+            kubectl apply -f bank.yaml > /dev/null;
+            for order in graded-a graded-b; do kubectl create configmap $order; kubectl label configmap $order order=open; done > /dev/null;
+            sleep 20;
+            [ $(kubectl get configmaps -o name | grep -c /payment-) -ge $((before + 2)) ] && echo both-paid
+          contains: both-paid
+          message: unpaid

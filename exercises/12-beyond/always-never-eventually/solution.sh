@@ -9,10 +9,10 @@ spec:
   faults: { kinds: [ContainerCrash] }
   expect:
   - never: configmaps.filter(c, c.metadata.name.startsWith('payment-')).size() > 1
-    because: nobody pays twice
+    because: no order is paid twice
   - eventually: configmaps.exists(c, c.metadata.name.startsWith('payment-'))
     within: 30s
-    because: everybody gets their money
+    because: every order is paid
 END
 sed 's/payment-$RANDOM/payment-$order/' scene/banks/eager.yaml > bank.yaml
 kubefold check law.yaml --runs 12 --each scene/banks,bank.yaml
