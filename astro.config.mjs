@@ -19,6 +19,7 @@ const STYLES = [
   'lesson',
   'diagram',
   'quiz',
+  'picture',
   'exercise',
   'stage',
   'map',

@@ -9,7 +9,6 @@ import type { PictureOptions, PictureResult, PictureView, ViewProps } from './pi
 import { PICTURE_STRINGS } from './strings.ts'
 import { usePictureData, useViewport } from './use-picture.ts'
 import { loadView } from './views.ts'
-import './picture.css'
 
 interface FrameProps {
   readonly name: PictureName
