@@ -1,0 +1,377 @@
+# The competencies of the CNCF's curricula (CKA and CKAD v1.35, CKS v1.34), summarised by topic. `lessons` are the page ids that
+# teach one, and `tasks` the ids of the exercises and exam questions that test it.
+cka:
+  - en: Cluster architecture, installation and configuration
+    zh-cn: 集群架构、安装与配置
+    weight: 25
+    competencies:
+      - en: RBAC
+        zh-cn: 基于角色的访问控制（RBAC）
+        lessons: [security/certificates, security/rbac]
+        tasks: [security/rbac, cka/freight-robot]
+      - en: Preparing machines for a cluster
+        zh-cn: 为集群准备机器
+        lessons: [extending/interfaces, control-plane/kubeadm]
+        tasks: [control-plane/kubeadm]
+      - en: Creating and managing clusters with kubeadm
+        zh-cn: 使用 kubeadm 创建和管理集群
+        lessons: [control-plane/kubeadm, control-plane/high-availability]
+        tasks: [control-plane/kubeadm, cka/back-from-repair]
+      - en: 'Cluster lifecycle: upgrades, maintenance and backups'
+        zh-cn: 集群生命周期：升级、维护与备份
+        lessons: [scheduling/priority-and-disruption, control-plane/etcd-in-operation, control-plane/upgrades]
+        tasks: [control-plane/etcd-in-operation, control-plane/upgrades]
+      - en: A highly available control plane
+        zh-cn: 高可用控制平面
+        lessons: [control-plane/electing-a-leader, control-plane/log-and-majority, control-plane/high-availability]
+        tasks: [control-plane/high-availability]
+      - en: Installing components with Helm and Kustomize
+        zh-cn: 使用 Helm 和 Kustomize 安装组件
+        lessons: [configuration/kustomize, configuration/helm]
+        tasks: [configuration/kustomize, cka/bell-tower]
+      - en: 'Extension interfaces: CRI, CNI and CSI'
+        zh-cn: 扩展接口：CRI、CNI 和 CSI
+        lessons: [networking/pod-network, extending/interfaces]
+        tasks: [extending/interfaces]
+      - en: CRDs and operators
+        zh-cn: CRD 与 Operator
+        lessons: [extending/custom-resources, extending/write-an-operator]
+        tasks: [extending/write-an-operator, cka/lanterns]
+  - en: Workloads and scheduling
+    zh-cn: 工作负载与调度
+    weight: 15
+    competencies:
+      - en: Deployments, rolling updates and rollbacks
+        zh-cn: Deployment、滚动更新与回滚
+        lessons: [workloads/deployments, workloads/rollouts]
+        tasks: [workloads/rollouts, cka/ferry]
+      - en: ConfigMaps and Secrets
+        zh-cn: ConfigMap 与 Secret
+        lessons: [configuration/configmaps-and-secrets]
+        tasks: [configuration/configmaps-and-secrets, cka/tide-table]
+      - en: Workload autoscaling
+        zh-cn: 工作负载自动扩缩
+        lessons: [scheduling/autoscaling]
+        tasks: [scheduling/autoscaling, cka/press-hall]
+      - en: Self-healing workloads
+        zh-cn: 可自愈的工作负载
+        lessons: [pods/life-and-death, pods/probes, api/reconcile-loop, workloads/deployments, workloads/daemonsets-and-static-pods]
+        tasks: [pods/probes, workloads/deployments]
+      - en: Pod admission and scheduling
+        zh-cn: Pod 准入与调度
+        lessons: [pods/resources, scheduling/inside-the-scheduler, scheduling/where-pods-may-go, scheduling/quotas]
+        tasks: [scheduling/where-pods-may-go, cka/press-hall]
+  - en: Services and networking
+    zh-cn: 服务与网络
+    weight: 20
+    competencies:
+      - en: Connectivity between Pods
+        zh-cn: Pod 之间的连通性
+        lessons: [networking/pod-network, networking/flannel]
+        tasks: [networking/pod-network]
+      - en: NetworkPolicies
+        zh-cn: 网络策略
+        lessons: [networking/network-policies]
+        tasks: [networking/network-policies, cka/museum-at-night]
+      - en: Service types and endpoints
+        zh-cn: Service 类型与端点
+        lessons: [networking/services, networking/kube-proxy, extending/cloud-controller-manager]
+        tasks: [networking/services, cka/ticket-window]
+      - en: Gateway API
+        zh-cn: Gateway API
+        lessons: [networking/gateway-api]
+        tasks: [networking/gateway-api, cka/new-front-door]
+      - en: Ingress resources and controllers
+        zh-cn: Ingress 资源与控制器
+        lessons: [networking/ingress]
+        tasks: [networking/ingress]
+      - en: CoreDNS
+        zh-cn: CoreDNS
+        lessons: [networking/dns]
+        tasks: [networking/dns, cka/lost-property]
+  - en: Storage
+    zh-cn: 存储
+    weight: 10
+    competencies:
+      - en: StorageClasses and dynamic provisioning
+        zh-cn: StorageClass 与动态制备
+        lessons: [storage/classes-and-recovery]
+        tasks: [storage/classes-and-recovery, cka/scrolls]
+      - en: Volume types, access modes and reclaim policies
+        zh-cn: 卷类型、访问模式与回收策略
+        lessons: [storage/volumes, storage/volumes-and-claims]
+        tasks: [storage/volumes, cka/photo-album]
+      - en: PersistentVolumes and claims
+        zh-cn: PersistentVolume 与 PVC
+        lessons: [storage/volumes-and-claims, storage/classes-and-recovery]
+        tasks: [storage/volumes-and-claims, cka/photo-album]
+  - en: Troubleshooting
+    zh-cn: 故障排查
+    weight: 30
+    competencies:
+      - en: Clusters and nodes
+        zh-cn: 集群与节点
+        lessons: [troubleshooting/broken-nodes]
+        tasks: [troubleshooting/broken-nodes, cka/dark-stage]
+      - en: Control plane components
+        zh-cn: 控制平面组件
+        lessons: [control-plane/life-of-an-apply, control-plane/etcd-in-operation, troubleshooting/broken-control-plane]
+        tasks: [troubleshooting/broken-control-plane, cka/silent-orchestra]
+      - en: Resource usage
+        zh-cn: 资源用量
+        lessons: [pods/resources, troubleshooting/usage-logs-signals]
+        tasks: [troubleshooting/usage-logs-signals, cka/hungry-kitchen]
+      - en: Container output and logs
+        zh-cn: 容器输出与日志
+        lessons: [pods/life-and-death, troubleshooting/broken-workloads, troubleshooting/usage-logs-signals]
+        tasks: [troubleshooting/broken-workloads, cka/observatory]
+      - en: Services and networking
+        zh-cn: 服务与网络
+        lessons: [networking/services, networking/dns, troubleshooting/broken-paths]
+        tasks: [troubleshooting/broken-paths, cka/lost-property]
+ckad:
+  - en: Application design and build
+    zh-cn: 应用设计与构建
+    weight: 20
+    competencies:
+      - en: Building and changing container images
+        zh-cn: 构建和修改容器镜像
+        lessons: [before-the-cluster/images]
+        tasks: [before-the-cluster/images, ckad/image]
+      - en: Choosing a workload resource
+        zh-cn: 选择工作负载资源
+        lessons: [pods/your-first-pod, workloads/deployments, workloads/daemonsets-and-static-pods, workloads/jobs-and-cronjobs, workloads/statefulsets]
+        tasks: [workloads/jobs-and-cronjobs, ckad/cronjob]
+      - en: Multi-container Pods
+        zh-cn: 多容器 Pod
+        lessons: [pods/several-containers]
+        tasks: [pods/several-containers, ckad/sidecar]
+      - en: Persistent and ephemeral volumes
+        zh-cn: 持久卷与临时卷
+        lessons: [storage/volumes, storage/volumes-and-claims]
+        tasks: [storage/volumes, storage/volumes-and-claims]
+  - en: Application deployment
+    zh-cn: 应用部署
+    weight: 20
+    competencies:
+      - en: Blue-green and canary releases
+        zh-cn: 蓝绿发布与金丝雀发布
+        lessons: [workloads/canary]
+        tasks: [workloads/canary, ckad/canary]
+      - en: Deployments and rolling updates
+        zh-cn: Deployment 与滚动更新
+        lessons: [workloads/deployments, workloads/rollouts]
+        tasks: [workloads/rollouts]
+      - en: Helm
+        zh-cn: Helm
+        lessons: [configuration/helm]
+        tasks: [configuration/helm, ckad/helm]
+      - en: Kustomize
+        zh-cn: Kustomize
+        lessons: [configuration/kustomize]
+        tasks: [configuration/kustomize, ckad/kustomize]
+  - en: Application observability and maintenance
+    zh-cn: 应用可观测性与维护
+    weight: 15
+    competencies:
+      - en: API deprecations
+        zh-cn: API 弃用
+        lessons: [api/apply]
+        tasks: [ckad/deprecations]
+      - en: Probes and health checks
+        zh-cn: 探针与健康检查
+        lessons: [pods/probes]
+        tasks: [pods/probes, ckad/probes]
+      - en: Monitoring with the command-line tools
+        zh-cn: 使用命令行工具监控应用
+        lessons: [before-the-cluster/terminal, api/names-and-labels, troubleshooting/usage-logs-signals]
+        tasks: [troubleshooting/usage-logs-signals]
+      - en: Container logs
+        zh-cn: 容器日志
+        lessons: [pods/life-and-death, troubleshooting/usage-logs-signals]
+        tasks: [ckad/logs]
+      - en: Debugging
+        zh-cn: 调试
+        lessons: [pods/life-and-death, troubleshooting/broken-workloads]
+        tasks: [troubleshooting/broken-workloads]
+  - en: Application environment, configuration and security
+    zh-cn: 应用环境、配置与安全
+    weight: 25
+    competencies:
+      - en: CRDs and operators
+        zh-cn: CRD 与 Operator
+        lessons: [extending/custom-resources, extending/write-an-operator]
+        tasks: [extending/custom-resources, ckad/custom-resource]
+      - en: Authentication, authorization and admission control
+        zh-cn: 身份认证、鉴权与准入控制
+        lessons: [security/certificates, security/rbac, security/admission]
+        tasks: [security/certificates, security/admission]
+      - en: Requests, limits and quotas
+        zh-cn: 资源请求、限制与配额
+        lessons: [pods/resources, scheduling/quotas]
+        tasks: [scheduling/quotas, ckad/quota]
+      - en: Resource requirements of containers
+        zh-cn: 容器的资源需求
+        lessons: [pods/resources]
+        tasks: [pods/resources]
+      - en: ConfigMaps
+        zh-cn: ConfigMap
+        lessons: [configuration/configmaps-and-secrets]
+        tasks: [configuration/configmaps-and-secrets, ckad/settings]
+      - en: Secrets
+        zh-cn: Secret
+        lessons: [configuration/configmaps-and-secrets]
+        tasks: [configuration/configmaps-and-secrets, ckad/settings]
+      - en: ServiceAccounts
+        zh-cn: ServiceAccount
+        lessons: [security/service-accounts]
+        tasks: [security/service-accounts, ckad/service-account]
+      - en: Security contexts and capabilities
+        zh-cn: 安全上下文与权能
+        lessons: [security/pod-security]
+        tasks: [security/pod-security]
+  - en: Services and networking
+    zh-cn: 服务与网络
+    weight: 20
+    competencies:
+      - en: NetworkPolicies
+        zh-cn: 网络策略
+        lessons: [networking/network-policies]
+        tasks: [networking/network-policies, ckad/network-policy]
+      - en: Exposing and troubleshooting Services
+        zh-cn: 暴露 Service 并排查故障
+        lessons: [networking/services, networking/dns, troubleshooting/broken-paths]
+        tasks: [networking/services, ckad/services]
+      - en: Ingress rules
+        zh-cn: Ingress 规则
+        lessons: [networking/ingress]
+        tasks: [networking/ingress, ckad/ingress]
+cks:
+  - en: Cluster setup
+    zh-cn: 集群设置
+    weight: 15
+    competencies:
+      - en: Restricting traffic with NetworkPolicies
+        zh-cn: 使用网络策略限制流量
+        lessons: [networking/network-policies]
+        tasks: [cks/cider-press]
+      - en: Reviewing components against the CIS benchmark
+        zh-cn: 对照 CIS 基准检查组件配置
+        lessons: [security/secrets-at-rest]
+        tasks: [security/secrets-at-rest]
+      - en: Ingress with TLS
+        zh-cn: 为 Ingress 配置 TLS
+        lessons: [networking/ingress]
+        tasks: [cks/love-letters]
+      - en: Protecting node metadata and endpoints
+        zh-cn: 保护节点元数据和端点
+        lessons: [networking/network-policies]
+        tasks: [cks/cider-press]
+      - en: Verifying platform binaries
+        zh-cn: 校验平台二进制文件
+        lessons: [security/secrets-at-rest, security/supply-chain]
+        tasks: [security/supply-chain]
+  - en: Cluster hardening
+    zh-cn: 集群加固
+    weight: 15
+    competencies:
+      - en: Least privilege with RBAC
+        zh-cn: 通过 RBAC 实现最小权限
+        lessons: [security/rbac]
+        tasks: [security/rbac, cks/stage-door]
+      - en: Safe use of ServiceAccounts
+        zh-cn: 安全地使用 ServiceAccount
+        lessons: [security/service-accounts]
+        tasks: [security/service-accounts, cks/lost-umbrella]
+      - en: Restricting access to the API
+        zh-cn: 限制对 API 的访问
+        lessons: [security/certificates, security/secrets-at-rest]
+        tasks: [cks/stage-door]
+      - en: Upgrading to avoid vulnerabilities
+        zh-cn: 通过升级消除漏洞
+        lessons: [control-plane/upgrades]
+        tasks: [control-plane/upgrades]
+  - en: System hardening
+    zh-cn: 系统加固
+    weight: 10
+    competencies:
+      - en: A minimal host
+        zh-cn: 精简主机系统
+        lessons: [security/secrets-at-rest, troubleshooting/broken-nodes]
+        tasks: [cks/stowaway]
+      - en: Least-privilege identities
+        zh-cn: 最小权限的身份管理
+        lessons: [security/certificates, security/rbac]
+        tasks: [security/certificates]
+      - en: Minimal network exposure
+        zh-cn: 减少对外的网络暴露
+        lessons: [networking/network-policies, security/supply-chain]
+        tasks: [cks/stowaway]
+      - en: AppArmor and seccomp
+        zh-cn: AppArmor 与 seccomp
+        lessons: [security/pod-security]
+        tasks: [cks/beehive]
+  - en: Microservice vulnerabilities
+    zh-cn: 微服务漏洞防护
+    weight: 20
+    competencies:
+      - en: Pod Security Standards
+        zh-cn: Pod 安全性标准
+        lessons: [security/pod-security]
+        tasks: [security/pod-security, cks/travelling-circus]
+      - en: Managing Secrets
+        zh-cn: 管理 Secret
+        lessons: [configuration/configmaps-and-secrets, security/secrets-at-rest]
+        tasks: [security/secrets-at-rest, cks/secret-recipe]
+      - en: 'Isolation: tenants and sandboxed containers'
+        zh-cn: 隔离：多租户与沙箱容器
+        lessons: [scheduling/quotas, security/supply-chain, extending/interfaces]
+        tasks: [cks/glass-cage]
+      - en: Pod-to-Pod encryption
+        zh-cn: Pod 间通信加密
+        lessons: [security/supply-chain]
+        tasks: [security/supply-chain]
+  - en: Supply chain security
+    zh-cn: 供应链安全
+    weight: 20
+    competencies:
+      - en: Minimal base images
+        zh-cn: 精简基础镜像
+        lessons: [before-the-cluster/images, security/supply-chain]
+        tasks: [before-the-cluster/images]
+      - en: SBOMs and the supply chain
+        zh-cn: SBOM 与供应链
+        lessons: [security/supply-chain]
+        tasks: [cks/cheese-counter]
+      - en: Permitted registries and signed artifacts
+        zh-cn: 限定镜像仓库与制品签名
+        lessons: [security/admission, security/supply-chain]
+        tasks: [cks/customs]
+      - en: Static analysis of workloads
+        zh-cn: 工作负载的静态分析
+        lessons: [security/supply-chain, beyond/write-the-grader]
+        tasks: [cks/kite-stall]
+  - en: Monitoring, logging and runtime security
+    zh-cn: 监控、日志与运行时安全
+    weight: 20
+    competencies:
+      - en: Detecting malicious behaviour
+        zh-cn: 检测恶意行为
+        lessons: [security/supply-chain]
+        tasks: [cks/curious-guest]
+      - en: Detecting threats in hosts, networks and workloads
+        zh-cn: 检测主机、网络和工作负载中的威胁
+        lessons: [security/supply-chain, troubleshooting/usage-logs-signals]
+        tasks: [cks/stowaway]
+      - en: Investigating an attack
+        zh-cn: 调查攻击
+        lessons: [security/supply-chain, troubleshooting/usage-logs-signals]
+        tasks: [cks/curious-guest]
+      - en: Immutable containers
+        zh-cn: 不可变容器
+        lessons: [security/pod-security]
+        tasks: [cks/ice-sculpture]
+      - en: Audit logs
+        zh-cn: 审计日志
+        lessons: [security/secrets-at-rest]
+        tasks: [cks/ships-log]
