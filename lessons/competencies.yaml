@@ -188,7 +188,7 @@ ckad:
         tasks: [troubleshooting/usage-logs-signals]
       - en: Container logs
         zh-cn: 容器日志
-        lessons: [pods/life-and-death, troubleshooting/usage-logs-signals]
+        lessons: [pods/life-and-death, troubleshooting/broken-workloads, troubleshooting/usage-logs-signals]
         tasks: [ckad/logs]
       - en: Debugging
         zh-cn: 调试
@@ -258,7 +258,7 @@ cks:
       - en: Reviewing components against the CIS benchmark
         zh-cn: 对照 CIS 基准检查组件配置
         lessons: [security/secrets-at-rest]
-        tasks: [security/secrets-at-rest]
+        tasks: [security/hardening]
       - en: Ingress with TLS
         zh-cn: 为 Ingress 配置 TLS
         lessons: [networking/ingress]
@@ -322,7 +322,7 @@ cks:
       - en: Managing Secrets
         zh-cn: 管理 Secret
         lessons: [configuration/configmaps-and-secrets, security/secrets-at-rest]
-        tasks: [security/secrets-at-rest, cks/secret-recipe]
+        tasks: [security/hardening, cks/secret-recipe]
       - en: 'Isolation: tenants and sandboxed containers'
         zh-cn: 隔离：多租户与沙箱容器
         lessons: [scheduling/quotas, security/supply-chain, extending/interfaces]
