@@ -28,6 +28,8 @@ import { bundledContentAt } from './presets/bundled-urls.ts'
 import { sendToLocalPort } from './terminal/port-forward.ts'
 import type { World } from './world.ts'
 
+export type ExternalCommand = 'curl' | 'wget' | 'nslookup' | 'ping' | 'nc'
+
 const ADDRESS = '172.18.0.1'
 
 interface ClientContext {
@@ -91,7 +93,7 @@ const resolver = {
   queryDns: (nameserver: string) => (nameserver === ADDRESS ? NXDOMAIN : undefined),
 }
 
-export function externalCommands(ctx: ClientContext): Readonly<Record<string, Command>> {
+export function externalCommands(ctx: ClientContext): Readonly<Record<ExternalCommand, Command>> {
   const host = {
     fetch: (name: string, port: number, request: HttpRequest) => fetchFrom(ctx, name, port, request),
   }

@@ -5,9 +5,10 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/cmd.go, github.com/spf13/cobra
  */
 import { goQuote } from '../std/go-text.ts'
+import { part } from '../std/part.ts'
 import type { Client } from './client.ts'
 import { type Command, type CommandResult, type Invocation, isContinuation, type ProgramResult } from './command.ts'
-import { COMMANDS } from './commands/index.ts'
+import { BASIC_COMMANDS } from './commands/basic.ts'
 import { completeLine } from './complete.ts'
 import { finishPluginCompletion } from './complete-plugin.ts'
 import {
@@ -18,7 +19,7 @@ import {
   kubectlError,
   usageError,
 } from './errors.ts'
-import { type FoundCommand, findCommand, firstPositionalIndex } from './find-command.ts'
+import { commandNamed, type FoundCommand, findCommand, firstPositionalIndex } from './find-command.ts'
 import { enabledFlags, type Flags, type FlagValues, type ParsedLine, parseFlags } from './flags.ts'
 import { GLOBAL_FLAGS, isProfile } from './global-flags.ts'
 import { helpText, rootHelpText } from './help.ts'
@@ -30,18 +31,33 @@ import { suggestions } from './suggest.ts'
 
 export type { Outcome, RunningCommand } from './outcome.ts'
 
-export const ROOT: Command = {
+const all = part<typeof import('./commands/index.ts')>('extras')
+
+const BASIC_ROOT: Command = {
   name: 'kubectl',
   usage: '[flags]',
   short: 'kubectl controls the Kubernetes cluster manager',
   flags: {},
-  commands: COMMANDS,
+  commands: BASIC_COMMANDS,
 }
+
+export const ROOT: Command = {
+  ...BASIC_ROOT,
+  get commands() {
+    return all().COMMANDS
+  },
+}
+
+/** Finds a basic command without loading the others. */
+const resolveCommand = (argv: readonly string[]): FoundCommand =>
+  findCommand(argv, commandNamed(BASIC_COMMANDS, argv[0] ?? '') ? BASIC_ROOT : ROOT)
 
 function unknownCommand(word: string): KubectlError {
   const similar = suggestions(
     word,
-    COMMANDS.filter((command) => !command.hidden).map((command) => command.name),
+    all()
+      .COMMANDS.filter((command) => !command.hidden)
+      .map((command) => command.name),
   )
   const hint = similar.length > 0 ? `\n\nDid you mean this?\n${similar.map((name) => `\t${name}`).join('\n')}` : ''
   return kubectlError(`unknown command ${goQuote(word)} for "kubectl"${hint}`)
@@ -108,7 +124,7 @@ interface Prepared {
 const finished = (out: string, err: string, code: number): Outcome => ({ out, err, code })
 
 function prepare(argv: readonly string[], client: Client, isConnected = false): Prepared | Outcome {
-  const found = findCommand(argv, ROOT)
+  const found = resolveCommand(argv)
   const { command, path, words } = found
   const flags = enabledFlags(found.flags, client.env)
   const unknown = command === ROOT ? words[firstPositionalIndex(flags, words)] : undefined
@@ -119,7 +135,7 @@ function prepare(argv: readonly string[], client: Client, isConnected = false): 
     const help = command.name === 'diff' ? `'${path} -h' for help and examples` : `'${path} --help' for usage.`
     return finished('', `error: ${line.problem}\nSee ${help}\n`, exit)
   }
-  if (line.help) return finished(command === ROOT ? rootHelpText(COMMANDS) : helpText(path, command), '', 0)
+  if (line.help) return finished(command === ROOT ? rootHelpText(all().COMMANDS) : helpText(path, command), '', 0)
   const session: Session = {
     client,
     commandPath: path,
@@ -161,7 +177,7 @@ const isOutcome = (value: Prepared | Outcome): value is Outcome => 'out' in valu
 function runGroup({ found, invocation }: Prepared): Outcome {
   const { command, path } = found
   const { args } = invocation
-  if (command === ROOT) return finished(rootHelpText(COMMANDS), '', 0)
+  if (command === ROOT) return finished(rootHelpText(all().COMMANDS), '', 0)
   const text = helpText(path, command)
   if (command.succeedsWithoutSubcommand) return finished(text, '', 0)
   if (args.length > 0)
@@ -187,7 +203,7 @@ const acceptsPlugin = ({ command, words }: FoundCommand): boolean =>
   command === ROOT || (command.name === 'create' && words.length > 0 && !words[0]!.startsWith('-'))
 
 function runPlugin(argv: readonly string[], client: Client): Outcome | undefined {
-  const found = findCommand(argv, ROOT)
+  const found = resolveCommand(argv)
   const isRoot = found.command === ROOT
   if (!acceptsPlugin(found) || firstPositionalIndex(found.flags, found.words) < 0) return undefined
   if (isRoot && argv[0]!.startsWith('-'))
@@ -220,7 +236,7 @@ export function kubectl(argv: readonly string[], client: Client): Outcome {
 function helpForTopic(topic: readonly string[]): readonly [out: string, err: string] {
   const { command, path } = findCommand(topic, ROOT)
   if (command !== ROOT) return [helpText(path, command), '']
-  const text = rootHelpText(COMMANDS)
+  const text = rootHelpText(all().COMMANDS)
   if (topic.length === 0) return [text, '']
   const usage = text.slice(text.indexOf('\n\nBasic'))
   return ['', `Unknown help topic [${topic.map((word) => `\`${word}\``).join(' ')}]\n${usage}`]

@@ -248,15 +248,16 @@ export function applyPreferences(
   const { preferences, warnings } = loaded
   const error = validatePreferences(preferences)
   if (error) return failed(error)
-  const alias = commandNamed(root.commands!, argv[0]!)
-    ? undefined
-    : preferences.aliases.find(({ name }) => name === argv[0])
+  const alias =
+    preferences.aliases.length === 0 || commandNamed(root.commands!, argv[0]!)
+      ? undefined
+      : preferences.aliases.find(({ name }) => name === argv[0])
   const isUnknownCommand = ({ command }: PreferredDefaults): boolean =>
     findCommand(command.split(' '), root).command === root
   const unknownCommands = preferences.defaults.filter(isUnknownCommand)
   const line = alias
     ? expandAlias(root, argv, alias, isCompleting)
-    : isCompleting
+    : isCompleting || preferences.defaults.length === 0
       ? argv
       : withDefaults(root, argv, preferences.defaults)
   if ('problem' in line) return failed(line.problem)

@@ -9,6 +9,7 @@ import { isSelectorError, parseSelector } from '../api/selector-parser.ts'
 import { isBuiltIn } from '../api/typed.ts'
 import { goQuote } from '../std/go-text.ts'
 import { type JsonObject, jsonAtPath, withJsonAtPath } from '../std/json-value.ts'
+import { part } from '../std/part.ts'
 import { expandCategory, pathOf, type Resource, resourceFor, resourceForKind } from './discovery.ts'
 import {
   combineErrors,
@@ -21,7 +22,6 @@ import {
 } from './errors.ts'
 import type { Flags, FlagValues } from './flags.ts'
 import { connectionOf } from './kubeconfig.ts'
-import { buildKustomization } from './kustomize/build.ts'
 import {
   type DocumentValidator,
   type Manifest,
@@ -31,6 +31,8 @@ import {
   validateTypeMeta,
 } from './manifests.ts'
 import { type RestRequest, requestObject, type Session } from './session.ts'
+
+const kustomize = part<typeof import('./kustomize/build.ts')>('extras')
 
 /**
  * One object that a command operates on, like upstream's resource.Info. With --local, `resource` is guessed from the
@@ -249,7 +251,7 @@ function readKustomized(
   directory: string,
   check: DocumentValidator = () => undefined,
 ): Manifests | KubectlError {
-  const text = buildKustomization(session, directory)
+  const text = kustomize().buildKustomization(session, directory)
   return isKubectlError(text) ? text : readStream(text, directory, check)
 }
 

@@ -6,7 +6,7 @@ import './host.ts'
 import './control-plane.ts'
 import './checks.ts'
 import './helm.ts'
-import './kubectl.ts'
+import './extras.ts'
 import { loadEmptyDescriptionsIfMissing } from '../api/descriptions.ts'
 
 loadEmptyDescriptionsIfMissing()

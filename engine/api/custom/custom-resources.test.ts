@@ -8,6 +8,7 @@ import type { Schema } from './structural.ts'
 import { validateDefaults } from './validate-defaults.ts'
 import { validateAgainstSchema } from './validate-schema.ts'
 import { byPreference } from './versions.ts'
+import '../../parts/extras.ts'
 
 const object = (properties: Record<string, Schema>, more: Schema = {}): Schema => ({
   type: 'object',

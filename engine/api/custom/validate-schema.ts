@@ -6,7 +6,7 @@
  * apiextensions-apiserver/pkg/apiserver/validation/{validation,ratcheting}.go
  */
 
-import { compileRe2 } from '../../lang/regexp/re2.ts'
+import { compileRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { isGoInteger } from '../../std/go-value.ts'
 import { equalJson } from '../equal.ts'
 import type { FieldError } from '../field-error.ts'

@@ -1,14 +1,16 @@
 /** Checks an external HTTP request to the first Gateway or to the Ingress controller. */
-import { fetchFrom } from '../../cluster/external-client.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { GATEWAYS, type Gateway } from '../../controllers/gateway/objects.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { parseUrl, type Url } from '../../images/http-clients.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { matchesHostname, readCertificate } from '../../std/certificate.ts'
+import { part } from '../../std/part.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Check } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
+
+const externalClient = part<typeof import('../../cluster/external-client.ts')>('extras')
 
 type RequestCheck = Extract<Check, { request: unknown }>
 
@@ -38,7 +40,7 @@ export function checkExternalRequest(
     local: `${host}:${port}`,
     isSecure,
   } as const
-  const response = fetchFrom({ world }, address, port, request)
+  const response = externalClient().fetchFrom({ world }, address, port, request)
   if (isFetchFailure(response)) return { says: 'shows-else', facts: { what: target, code: '–', text: response.error } }
   const text = response.body.trim()
   if (!text.includes(contains) || response.code !== 200)

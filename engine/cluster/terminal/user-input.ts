@@ -21,6 +21,7 @@ import type { LastStart, Send } from '../../kubectl/shell-command.ts'
 import type { Command } from '../../shell/command.ts'
 import { EDITORS } from '../../shell/commands/editors.ts'
 import { COMMANDS } from '../../shell/commands/index.ts'
+import { lazyCommand } from '../../shell/commands/lazy-tools.ts'
 import { readDevice } from '../../shell/devices.ts'
 import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
 import { parseScript } from '../../shell/parse.ts'
@@ -28,7 +29,7 @@ import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
 import { isIdle, takeTypeAhead, withScript } from '../../shell/state.ts'
 import { part } from '../../std/part.ts'
 import { isEgressCall, performEgressCall } from '../apiserver-egress.ts'
-import { externalCommands, fetchFrom } from '../external-client.ts'
+import type { ExternalCommand } from '../external-client.ts'
 import type { UserFact } from '../fact.ts'
 import { serverHooksOf } from '../heartbeats.ts'
 import { ADMINISTRATOR, TOKENS } from '../identities.ts'
@@ -38,13 +39,16 @@ import { LAZY_ROUTES } from '../lazy-routes.ts'
 import { atOf, scheduleFact, terminalOf, type World, withTerminal } from '../world.ts'
 import { helmCommand, kubectlCommand } from './api-clients.ts'
 import { attachToContainer, execInContainer } from './exec-attach.ts'
-import { podmanCommand } from './podman-command.ts'
 import { sshCommand } from './ssh-command.ts'
 import { teachingCommands } from './teaching-commands.ts'
 import { borrowFiles, type PrintedText, promptOf, type Terminal, withPrinted } from './terminal.ts'
 import { hintForMissingCommand, workstationCommands } from './workstation.ts'
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
+const externalClient = part<typeof import('../external-client.ts')>('extras')
+const podman = part<typeof import('./podman-command.ts')>('extras')
+
+const EXTERNAL_COMMANDS: readonly ExternalCommand[] = ['curl', 'wget', 'nslookup', 'ping', 'nc']
 
 /** Holds the current world while the shell runs commands. */
 interface TerminalContext extends LastStart {
@@ -99,7 +103,7 @@ const withoutProtobuf = (accept = JSON_FORMAT.mediaType): string =>
 function sendExternal(ctx: TerminalContext, { method, server, path }: HttpRequest): HttpResponse {
   const { host, port, isSecure } = parseUrl(server)!
   const request = { method, path, headers: [], body: '', remote: '127.0.0.1:50000', local: `${host}:${port}`, isSecure }
-  const response = fetchFrom(ctx, host, port, request)
+  const response = externalClient().fetchFrom(ctx, host, port, request)
   if (!isFetchFailure(response)) return { code: response.code, body: response.body }
   const address = host === 'localhost' ? '127.0.0.1' : host
   const target = response.error === 'no-such-host' ? `: lookup ${host}` : ` ${address}:${port}`
@@ -145,10 +149,12 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
   const known: Readonly<Record<string, Command>> = {
     ...COMMANDS,
     ...EDITORS,
-    ...externalCommands(ctx),
+    ...Object.fromEntries(
+      EXTERNAL_COMMANDS.map((name) => [name, lazyCommand(() => externalClient().externalCommands(ctx)[name])]),
+    ),
     ...teachingCommands(ctx),
-    docker: podmanCommand(ctx),
-    podman: podmanCommand(ctx),
+    docker: lazyCommand(() => podman().podmanCommand(ctx)),
+    podman: lazyCommand(() => podman().podmanCommand(ctx)),
     ssh: sshCommand(ctx) as Command,
     tar: { ...tar({ files: () => tree }), description: 'Create or extract an archive.' },
     helm: helmCommand(send, person),

@@ -6,8 +6,7 @@
  */
 import { hostname, type Identity, type IdentityCommand, id, uname, whoami } from '../../images/identity.ts'
 import { type Command, simpleCommand, wrapperCommand } from '../../shell/command.ts'
-import { cfssl, cfssljson } from '../../shell/commands/openssl/cfssl.ts'
-import { openssl } from '../../shell/commands/openssl/openssl.ts'
+import { lazyTool } from '../../shell/commands/lazy-tools.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -63,12 +62,12 @@ export function workstationCommands(
   others: Readonly<Record<string, Command>>,
 ): Readonly<Record<string, Command>> {
   const own: Record<string, Command> = {
-    cfssl,
-    cfssljson,
+    cfssl: lazyTool('cfssl'),
+    cfssljson: lazyTool('cfssljson'),
     clear: simpleCommand(() => ({ out: CLEAR }), 'Clear the screen.'),
     history: simpleCommand(() => ({ out: historyOf(terminal) }), 'Show the command history.'),
     kustomize,
-    openssl,
+    openssl: lazyTool('openssl'),
     hostname: identityCommand('Print the host name.', hostname),
     id: identityCommand('Print the user and group IDs.', id),
     uname: identityCommand('Print system information.', uname),

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/print_flags.go, printers
  */
 
-import { executeTemplate, parseTemplate, type Template } from '../../lang/go-template/template.ts'
+import type { Template } from '../../lang/go-template/template.ts'
 import {
   type FindOptions,
   isJsonPathError,
@@ -16,6 +16,7 @@ import {
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf, goSyntax, goValue } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, jsonAtPath, withoutKey } from '../../std/json-value.ts'
+import { part } from '../../std/part.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { klog, splitGroupVersion } from '../discovery.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
@@ -23,6 +24,8 @@ import type { Flags, FlagValues } from '../flags.ts'
 import { readFile } from '../paths.ts'
 import { type Session, writeStdout } from '../session.ts'
 import { formatKyaml } from './kyaml.ts'
+
+const templates = part<typeof import('../../lang/go-template/template.ts')>('extras')
 
 export const OUTPUT_FORMATS = [
   'go-template',
@@ -134,7 +137,7 @@ function jsonPathPrinter(session: Session, path: JsonPath, options: FindOptions,
 function templatePrinter(session: Session, template: Template, missingIsError: boolean, keepOrder: boolean): Printer {
   return {
     print: (object) => {
-      const { out, problem } = executeTemplate(template, object, missingIsError)
+      const { out, problem } = templates().executeTemplate(template, object, missingIsError)
       writeStdout(session, out)
       if (problem === undefined) return undefined
       writeStdout(
@@ -184,7 +187,7 @@ function templatePrinterFor(
   const allowMissingKeys = flags.on('allow-missing-template-keys')
   const language = TEMPLATE_FORMATS[format]!
   if (language === 'go') {
-    const template = parseTemplate(source)
+    const template = templates().parseTemplate(source)
     return 'problem' in template
       ? kubectlError(`error parsing template ${source}, ${template.problem}`)
       : templatePrinter(session, template, !allowMissingKeys, keepOrder)

@@ -3,6 +3,7 @@ import { compile, isCompileFailure, LANGUAGE } from './cel.ts'
 import { functionsOf } from './functions.ts'
 import { DYN, typeOf, typeText } from './types.ts'
 import { isErrorValue, jsonOfValue, valueOfJson } from './values.ts'
+import '../../parts/extras.ts'
 
 const FUNCTIONS = functionsOf(...LANGUAGE)
 

@@ -1,5 +1,6 @@
 /** Regular expressions in CEL, which have RE2 syntax. */
-import { compileRe2, type Re2 } from '../regexp/re2.ts'
+import { compileRe2 } from '../regexp/lazy-re2.ts'
+import type { Re2 } from '../regexp/re2.ts'
 import { errorValue, type Value } from './values.ts'
 
 /** Calls `use` with the compiled pattern. An invalid pattern is an evaluation error. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CommandHost, CommandOutput } from '../command.ts'
 import { COMMANDS } from './index.ts'
+import '../../parts/extras.ts'
 
 /** Runs a command to completion, passing all input at once. */
 function runCommand(

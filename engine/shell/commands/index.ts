@@ -1,40 +1,36 @@
 /** The commands available in every shell, both in containers and in the user's terminal. */
 import type { Command } from '../command.ts'
-import { awk } from './awk/awk.ts'
 import { CHECKSUM_COMMANDS } from './checksums.ts'
 import { chown } from './chown.ts'
-import { cmp, diff } from './diff.ts'
 import { base64, gunzip, gzip } from './encode.ts'
 import { expr } from './expr.ts'
 import { basename, chmod, cp, dirname, ls, mkdir, mv, rm, rmdir, tee, touch } from './files.ts'
-import { find } from './find.ts'
 import { egrep, fgrep, grep } from './grep.ts'
 import { hexdump } from './hexdump.ts'
-import { jq } from './jq/jq.ts'
+import { lazyTool } from './lazy-tools.ts'
 import { ln, mktemp, readlink, realpath, stat } from './paths.ts'
-import { sed } from './sed/sed.ts'
 import { sudo } from './sudo.ts'
 import { cat, column, cut, head, less, nl, paste, rev, sort, tac, tail, tr, uniq, wc } from './text.ts'
 import { date, env, printenv, seq, sleep, timeCommand, timeout, watch, xargs, yes } from './time.ts'
 
 export const COMMANDS: Readonly<Record<string, Command>> = {
   ...CHECKSUM_COMMANDS,
-  awk,
+  awk: lazyTool('awk'),
   base64,
   basename,
   cat,
   chmod,
   chown,
-  cmp,
+  cmp: lazyTool('cmp'),
   column,
   cp,
   cut,
   date,
-  diff,
+  diff: lazyTool('diff'),
   dirname,
   env,
   expr,
-  find,
+  find: lazyTool('find'),
   grep,
   gunzip,
   gzip,
@@ -42,7 +38,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   fgrep,
   head,
   hexdump,
-  jq,
+  jq: lazyTool('jq'),
   less,
   ln,
   ls,
@@ -58,7 +54,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   rev,
   rm,
   rmdir,
-  sed,
+  sed: lazyTool('sed'),
   seq,
   sleep,
   sort,

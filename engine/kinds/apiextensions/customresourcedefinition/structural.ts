@@ -8,7 +8,7 @@ import type { FieldError } from '../../../api/field-error.ts'
 import type { JSONSchemaProps } from '../../../api/types.generated.ts'
 import { itemsOf, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
-import { compileRe2 } from '../../../lang/regexp/re2.ts'
+import { compileRe2 } from '../../../lang/regexp/lazy-re2.ts'
 
 export const isSchema = (value: unknown): value is JSONSchemaProps =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

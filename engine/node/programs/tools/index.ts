@@ -25,7 +25,7 @@ import { telnet } from './telnet.ts'
 
 type CommandFactory = (host: NodeHost) => Command
 
-const kubectl = part<typeof import('../../../images/kubectl.ts')>('kubectl')
+const kubectl = part<typeof import('../../../images/kubectl.ts')>('extras')
 
 const withArgv =
   (run: (host: NodeHost, argv: readonly string[]) => CommandResult): CommandFactory =>

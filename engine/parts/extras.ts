@@ -1,0 +1,24 @@
+/**
+ * Code that a first command rarely needs: most kubectl commands, kustomize, Go templates, Go's regular expressions, the
+ * larger shell tools, podman, and kubectl inside a container.
+ */
+import * as externalClient from '../cluster/external-client.ts'
+import * as podman from '../cluster/terminal/podman-command.ts'
+import * as containerKubectl from '../images/kubectl.ts'
+import * as kubectlCommands from '../kubectl/commands/index.ts'
+import * as kustomize from '../kubectl/kustomize/build.ts'
+import * as templates from '../lang/go-template/template.ts'
+import * as re2 from '../lang/regexp/re2.ts'
+import * as shellTools from '../shell/commands/large-tools.ts'
+import { registerPart } from '../std/part.ts'
+
+registerPart('extras', {
+  ...externalClient,
+  ...podman,
+  ...containerKubectl,
+  ...kubectlCommands,
+  ...kustomize,
+  ...templates,
+  ...re2,
+  ...shellTools,
+})
