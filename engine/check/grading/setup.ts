@@ -25,6 +25,12 @@ export function typeLine(world: World, line: string): World {
   return runUntil(entered, (then) => isAtPrompt(terminalOf(then, TERMINAL), then.now), entered.now + hours(1))
 }
 
+/** Applies a manifest and waits until the cluster has settled. */
+export function applyManifest(world: World, path: string): World {
+  const applied = typeLine(world, `kubectl apply -f ${path}`)
+  return settle(applied, applied.now + minutes(10))
+}
+
 /** A cluster with ready machines and no workloads. */
 function emptyWorld(exercise: Exercise, shape: Omit<ClusterOptions, 'machines'>): World {
   const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
@@ -46,10 +52,7 @@ export function beginExercise(
 ): World {
   const world = emptyWorld(exercise, { seed, files: { ...ADD_ONS, ...files } })
   const manifests = [...exercise.addOns.map(addOnLocation), ...exercise.scene]
-  const ready = manifests.reduce((next, path) => {
-    const applied = typeLine(next, `kubectl apply -f ${path}`)
-    return settle(applied, applied.now + minutes(10))
-  }, world)
+  const ready = manifests.reduce(applyManifest, world)
   const prepared = runNodeCommands(ready, exercise)
   const configured = exercise.command === '' ? prepared : runInSeparateTerminal(prepared, exercise.command, hours(1))
   const opened = exercise.traffic ? startTraffic(configured, exercise.traffic) : configured

@@ -2,9 +2,12 @@
 
 import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
 import { type GradeResult as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
-import { beginExercise, gradingOf } from '../../../engine/check/grading/setup.ts'
+import { applyManifest, beginExercise, gradingOf } from '../../../engine/check/grading/setup.ts'
 import { HOME_FILES } from '../../../engine/cluster/presets/presets.ts'
+import { act } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
+import { pathOf } from './home.ts'
+import { TERMINAL } from './session.ts'
 
 export interface LoadedExercise {
   readonly exercise: Exercise
@@ -42,6 +45,14 @@ export function exerciseWorld(exercises: Exercises, id: string, seed: number): W
   const entry = exercises.get(id)
   return entry && beginExercise(entry.exercise, { ...HOME_FILES, ...entry.files }, seed)
 }
+
+/** Saves each manifest in the home directory and applies it. The terminal shows the output of kubectl. */
+export const withManifests = (world: World, manifests: readonly (readonly [name: string, text: string])[]): World =>
+  manifests.reduce(
+    (next, [name, text]) =>
+      applyManifest(act(next, { type: 'file/saved', terminal: TERMINAL, path: pathOf(name), text }), name),
+    world,
+  )
 
 export function grade(exercises: Exercises, id: string, initial: World, world: World): Graded {
   const entry = exercises.get(id)

@@ -2,15 +2,22 @@
 import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'
+import { EXERCISE_PREFIX, exercisesWith } from './exercise-store.ts'
+import type { StageOrigin } from './messages.ts'
 
 export const queries = part<typeof import('./queries.ts')>('queries')
 
-const EXERCISE_PREFIX = 'exercise:'
-
 export const presetOfExercise = (id: string): string => EXERCISE_PREFIX + id
 
+function worldOfExercise(id: string, seed: number): World | undefined {
+  const exercises = exercisesWith(id)
+  return queries().exerciseWorld(exercises, id, seed)
+}
+
 /** Undefined if the preset does not exist. */
-export const initialWorldOf = (preset: string, seed: number): World | undefined =>
-  preset.startsWith(EXERCISE_PREFIX)
-    ? queries().createExerciseWorld(preset.slice(EXERCISE_PREFIX.length), seed)
+export function initialWorldOf(preset: string, seed: number, manifests?: StageOrigin['manifests']): World | undefined {
+  const world = preset.startsWith(EXERCISE_PREFIX)
+    ? worldOfExercise(preset.slice(EXERCISE_PREFIX.length), seed)
     : presetWorld(preset, seed)
+  return world && manifests ? queries().withManifests(world, manifests) : world
+}

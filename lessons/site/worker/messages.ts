@@ -6,7 +6,7 @@ import type { Fact } from '../../../engine/cluster/fact.ts'
 import type { Shared, Unreadable } from '../../../engine/cluster/history.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureOptions, PictureResult } from '../pictures/picture.ts'
-import type { Graded } from './exercise.ts'
+import type { Graded, LoadedExercise } from './exercise.ts'
 import type { Invariant } from './invariants.ts'
 import type { FileProblem } from './problems.ts'
 import type { Scene } from './scene.ts'
@@ -15,6 +15,10 @@ import type { Scene } from './scene.ts'
 export interface StageOrigin {
   readonly preset: string
   readonly seed: number
+  /** An exercise that is not part of the course. `preset` names it. */
+  readonly exercise?: LoadedExercise
+  /** Files for the home directory, which are applied in order before the user starts. */
+  readonly manifests?: readonly (readonly [name: string, text: string])[]
 }
 
 export type InspectionFormat = 'yaml' | 'describe'

@@ -7,6 +7,7 @@ import { openShared, readShared, sharedFrom } from '../../../engine/cluster/hist
 import { urlOfMissingPage, withInternet, withoutInternet } from '../../../engine/cluster/internet.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import type { World } from '../../../engine/cluster/world.ts'
+import { EXERCISE_PREFIX, fetchExercise, registerExercise } from './exercise-store.ts'
 import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
 import { initialWorldOf, queries } from './initial-world.ts'
@@ -72,8 +73,8 @@ function startSession(next: Session, beginning: World): void {
   sendFrame()
 }
 
-function begin({ preset, seed }: StageOrigin): void {
-  const world = initialWorldOf(preset, seed)
+function begin({ preset, seed, manifests }: StageOrigin): void {
+  const world = initialWorldOf(preset, seed, manifests)
   if (world) startSession(beginSession(preset, seed, withInternet(world)), world)
   else post({ type: 'refused', reason: 'no-such-cluster' })
 }
@@ -81,7 +82,7 @@ function begin({ preset, seed }: StageOrigin): void {
 /** Opens a shared or saved session. If that fails, starts from the fallback and reports why. */
 function open(text: string, fallback: StageOrigin): void {
   const shared = readShared(text)
-  const world = typeof shared === 'string' ? undefined : initialWorldOf(shared.preset, shared.seed)
+  const world = typeof shared === 'string' ? undefined : initialWorldOf(shared.preset, shared.seed, fallback.manifests)
   if (typeof shared !== 'string' && world) {
     startSession(newSession(openShared(shared, withInternet(world))), world)
     return
@@ -142,6 +143,8 @@ function applyTransition(command: WorkerCommand): void {
 }
 
 function handleCommand(command: WorkerCommand): void {
+  const own = 'origin' in command ? command.origin.exercise : undefined
+  if (own) registerExercise(own.exercise.id, own)
   if (command.type === 'start') begin(command.origin)
   else if (command.type === 'open') open(command.text, command.origin)
   else if (command.type === 'suspend') setSuspended(command.isSuspended)
@@ -160,6 +163,7 @@ async function load(part: string): Promise<void> {
   const url = urlOfMissingPage(part)
   if (url !== undefined) await recordFetchedPage(url)
   else if (isPicturePart(part)) await loadPicturePart(part)
+  else if (part.startsWith(EXERCISE_PREFIX)) await fetchExercise(part.slice(EXERCISE_PREFIX.length))
   else if (part !== DESCRIPTIONS) await loadPart(part)
   else if (!(await fetchDescriptions())) post({ type: 'refused', reason: 'no-texts' })
 }
