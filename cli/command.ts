@@ -45,6 +45,8 @@ export interface Subcommand {
   readonly flags: Readonly<Record<string, Flag>>
   /** Default: 0. */
   readonly maxPositionals?: number
+  /** What a shell offers for the first positional argument, if that selects an action. */
+  readonly actions?: readonly string[]
   /** What a shell offers for positional arguments. */
   readonly completion?: Completion
   /** Returns the exit code. */

@@ -50,6 +50,8 @@ for (const [shell, offers] of Object.entries(OFFERS))
       ['kubefold check --static de', ['deploy', 'dev values.yaml']],
       ['kubefold check --values dev', ['dev values.yaml']],
       ['kubefold init de', ['deploy']],
+      ['kubefold exercise ', ['new', 'test']],
+      ['kubefold exercise test de', ['deploy']],
       ['kubefold serve --port ', []],
     ])('%s', (line, expected) => {
       expect(offers(line).split('\n').filter(Boolean).map(candidateOf).sort()).toEqual(expected)

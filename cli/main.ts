@@ -28,6 +28,10 @@ const COMMANDS: CommandTable = {
     'Serve the Kubernetes course on 127.0.0.1, to open in a browser.',
     async () => (await import('./course.ts')).course,
   ],
+  exercise: [
+    'Create a graded exercise for your own pages, or test one.',
+    async () => (await import('./exercise.ts')).exercise,
+  ],
   completion: [
     'Print a completion script for bash, zsh or fish.',
     async () => (await import('./completion.ts')).completionCommand(COMMANDS),

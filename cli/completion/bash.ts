@@ -10,13 +10,14 @@ function action(completion: Completion | undefined, isList = false): string {
   return `${isList ? '_kubefold_list' : '_kubefold_offer'} ${source}`
 }
 
-function commandCases({ name, flags, completion }: CommandModel): readonly string[] {
+function commandCases({ name, flags, actions, completion }: CommandModel): readonly string[] {
   const values = flags
     .filter((flag) => flag.value)
     .map((flag) => `'${name} --${flag.name} '*) ${action(flag.completion, flag.isList)} ;;`)
   return [
     ...values,
     `'${name} '*' flag') ${action(flags.map((flag) => `--${flag.name}`))} ;;`,
+    ...(actions ? [`'${name} ${name} '*) ${action(actions)} ;;`] : []),
     `'${name} '*) ${action(completion)} ;;`,
   ]
 }

@@ -14,11 +14,13 @@ function candidates(completion: Completion | undefined, isList = false): readonl
 const rule = (condition: string, options: readonly string[]): string =>
   ['complete -c kubefold -n', quoted(condition), ...options].join(' ')
 
-function commandRules({ name, summary, flags, completion }: CommandModel): readonly string[] {
+function commandRules({ name, summary, flags, actions, completion }: CommandModel): readonly string[] {
   const condition = `__kubefold_command_is ${name}`
+  const hasAction = `__fish_seen_subcommand_from ${actions?.join(' ')}`
   return [
     rule('__fish_use_subcommand', ['-a', name, '-d', quoted(summary)]),
-    rule(condition, candidates(completion)),
+    ...(actions ? [rule(`${condition}; and not ${hasAction}`, candidates(actions))] : []),
+    rule(actions ? `${condition}; and ${hasAction}` : condition, candidates(completion)),
     ...flags.map((flag) => {
       const value = flag.value ? ['-r', ...candidates(flag.completion, flag.isList)] : []
       return rule(condition, ['-l', flag.name, ...value, '-d', quoted(flag.help)])

@@ -5,6 +5,7 @@ export interface CommandModel {
   readonly name: string
   readonly summary: string
   readonly flags: readonly (Flag & { readonly name: string })[]
+  readonly actions: readonly string[] | undefined
   readonly completion: Completion | undefined
 }
 
@@ -12,5 +13,6 @@ export const modelOf = (command: Subcommand, summary: string): CommandModel => (
   name: command.name,
   summary,
   flags: Object.entries(flagsOf(command)).map(([name, flag]) => ({ ...flag, name })),
+  actions: command.actions,
   completion: command.completion,
 })

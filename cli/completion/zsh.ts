@@ -17,8 +17,12 @@ function flagSpec({ name, value, help, completion, isList, isRepeatable }: Comma
   return `${isRepeatable ? '*' : ''}--${name}${value ? '=' : ''}[${escaped(help)}]${argument}`
 }
 
-function commandCase({ name, flags, completion }: CommandModel): string {
-  const specs = [...flags.map(flagSpec), ...(completion ? [`*:argument:${action(completion)}`] : [])]
+function commandCase({ name, flags, actions, completion }: CommandModel): string {
+  const specs = [
+    ...flags.map(flagSpec),
+    ...(actions ? [`1:action:${action(actions)}`] : []),
+    ...(completion ? [`*:argument:${action(completion)}`] : []),
+  ]
   return `    ${name}) _arguments \\\n${specs.map((spec) => `      ${shellWord(spec)}`).join(' \\\n')} ;;`
 }
 

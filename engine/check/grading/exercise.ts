@@ -166,6 +166,8 @@ export interface Exercise {
   readonly addOns: readonly string[]
   /** Manifests in the exercise's folder, applied before the user starts. */
   readonly scene: readonly string[]
+  /** The other files in `scene/`. Needed only where the folder cannot be listed, as on a static server. */
+  readonly files: readonly string[]
   /** Setup commands by node name. */
   readonly onNodes: Readonly<Record<string, string>>
   /** A final setup command, run in a separate terminal. May be empty. */
@@ -321,7 +323,7 @@ function parseExercise(value: unknown): Exercise {
     cloud = false,
     addOns = [],
   } = world as Fields
-  const { apply = [], onNodes = {}, command = '', traffic, incidents = [], verify = [] } = scene as Fields
+  const { apply = [], files = [], onNodes = {}, command = '', traffic, incidents = [], verify = [] } = scene as Fields
   return {
     id,
     level: String(level),
@@ -335,6 +337,7 @@ function parseExercise(value: unknown): Exercise {
     cloud: cloud === true,
     addOns: addOns as string[],
     scene: apply as string[],
+    files: files as string[],
     onNodes: onNodes as Record<string, string>,
     command: String(command),
     ...(traffic !== undefined && { traffic: parseTraffic(traffic) }),

@@ -1,0 +1,100 @@
+/** Reads and validates the folder of an exercise. */
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { type Exercise, readExercise } from '../../engine/check/grading/exercise.ts'
+import { frontMatterOf, type ProseFields } from '../../engine/check/grading/prose.ts'
+import { parseYaml } from '../../engine/std/yaml.ts'
+import { UsageError } from '../command.ts'
+import { unknownName } from '../suggest.ts'
+import { readTextFile } from '../text-file.ts'
+import { exerciseFieldProblems, proseFieldProblems, referenceProblems } from './schema.ts'
+
+/** File contents by path relative to the exercise's folder. */
+type Files = Readonly<Record<string, string>>
+
+export interface ExerciseFolder {
+  readonly exercise: Exercise
+  readonly scene: Files
+  readonly solution: string
+  readonly alternatives: Files
+  readonly mistakes: Files
+  /** By file name, such as `en.mdx`. */
+  readonly prose: Readonly<Record<string, ProseFields>>
+}
+
+const PROSE_FILES = ['en.mdx', 'zh-cn.mdx']
+
+const read = (root: string, name: string): string => readTextFile(join(root, name), 'the file').replaceAll('\r\n', '\n')
+
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
+
+/** Skips hidden files, such as those that editors and file managers leave behind. */
+const pathsIn = (root: string, folder: string): readonly string[] =>
+  (isFolder(join(root, folder)) ? readdirSync(join(root, folder)).sort() : [])
+    .filter((name) => !name.startsWith('.'))
+    .map((name) => `${folder}/${name}`)
+    .flatMap((path) => (isFolder(join(root, path)) ? pathsIn(root, path) : [path]))
+
+const filesIn = (root: string, folder: string): Files =>
+  Object.fromEntries(pathsIn(root, folder).map((path) => [path, read(root, path)]))
+
+function reject(file: string, problems: readonly string[]): void {
+  if (problems.length > 0) throw new UsageError(problems.map((problem) => `${file}: ${problem}`).join('\n'))
+}
+
+function readDefinition(root: string, scene: Files): Exercise {
+  const file = join(root, 'exercise.yaml')
+  const text = read(root, 'exercise.yaml')
+  const parsed = parseYaml(text)
+  if (parsed.ok) reject(file, exerciseFieldProblems(parsed.value))
+  const exercise = readExercise(text)
+  if (typeof exercise === 'string') throw new UsageError(`${file}: ${exercise}`)
+  const exists = (path: string): boolean =>
+    path.startsWith('add-ons/') ||
+    path.includes('://') ||
+    Object.keys(scene).some((name) => `${name}/`.startsWith(`${path.replace(/\/$/, '')}/`))
+  const missing = (field: string, paths: readonly string[]): readonly string[] =>
+    paths
+      .filter((path) => !exists(path))
+      .map(
+        (path) => `scene.${field}: "${path}" does not exist. Put the file in scene/, and write its path as scene/NAME`,
+      )
+  reject(file, [
+    ...referenceProblems(exercise),
+    ...missing('apply', exercise.scene),
+    ...missing('files', exercise.files),
+  ])
+  return exercise
+}
+
+function readProse(root: string, name: string, { tasks }: Exercise): ProseFields {
+  const file = join(root, name)
+  const prose = frontMatterOf(read(root, name))
+  if (typeof prose === 'string') throw new UsageError(`${file}: ${prose}`)
+  reject(file, proseFieldProblems(prose))
+  const ids = tasks.map(({ id }) => id)
+  const unknown = (field: 'tasks' | 'hints'): readonly string[] =>
+    Object.keys(prose[field] ?? {})
+      .filter((id) => !ids.includes(id))
+      .map((id) => `${field}: ${unknownName('task', id, ids)}`)
+  const withoutText = ids.filter((id) => !prose.tasks?.[id]).map((id) => `tasks.${id}: missing the text of this task`)
+  reject(file, [...unknown('tasks'), ...unknown('hints'), ...withoutText])
+  return prose
+}
+
+/** Throws a `UsageError` that names the file and the field of each problem. */
+export function readExerciseFolder(root: string): ExerciseFolder {
+  if (!isFolder(root)) throw new UsageError(`"${root}" is not a folder. Name the folder that contains exercise.yaml`)
+  const scene = filesIn(root, 'scene')
+  const exercise = readDefinition(root, scene)
+  const translations = PROSE_FILES.filter((name) => existsSync(join(root, name)))
+  if (translations.length === 0) reject(root, [`missing the text of the tasks. Add ${PROSE_FILES.join(' or ')}`])
+  return {
+    exercise,
+    scene,
+    solution: read(root, 'solution.sh'),
+    alternatives: filesIn(root, 'alternatives'),
+    mistakes: filesIn(root, 'mistakes'),
+    prose: Object.fromEntries(translations.map((name) => [name, readProse(root, name, exercise)])),
+  }
+}

@@ -1,0 +1,160 @@
+/** The tests of an exercise. `kubefold exercise test` and the tests of the course both run them. */
+import { type GradeResult, gradeWorld, type TaskResult, verifyScene } from '../../engine/check/grading/grade.ts'
+import { CHECK_MESSAGES, formatCheckMessage } from '../../engine/check/grading/messages.ts'
+import { commandsOf, listedFilesOf } from '../../engine/check/grading/prose.ts'
+import { beginExercise, gradingOf, typeLine } from '../../engine/check/grading/setup.ts'
+import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
+import { terminalOf, type World } from '../../engine/cluster/world.ts'
+import { lastKey, sortedValues } from '../../engine/std/sorted.ts'
+import { counted } from '../check/report/wording.ts'
+import { unknownName } from '../suggest.ts'
+import type { ExerciseFolder } from './folder.ts'
+
+export interface Proof {
+  readonly title: string
+  /** Returns the problems, each of which names its file. */
+  readonly run: () => readonly string[]
+}
+
+const begin = ({ exercise, scene }: ExerciseFolder, seed: number): World =>
+  beginExercise(exercise, { ...HOME_FILES, ...scene }, seed)
+
+/** Worlds are immutable, so the proofs of an exercise share one initial state. Only the latest is kept. */
+let latest: { readonly folder: ExerciseFolder; readonly world: World } | undefined
+
+function initialWorld(folder: ExerciseFolder, seed = folder.exercise.seed): World {
+  if (seed !== folder.exercise.seed) return begin(folder, seed)
+  if (latest?.folder !== folder) latest = { folder, world: begin(folder, seed) }
+  return latest.world
+}
+
+/** The lines that the terminal has written to stderr, optionally only those since an earlier world. */
+function errorsIn(world: World, since?: World): readonly string[] {
+  const from = since && (lastKey(terminalOf(since, 'main').printed) ?? 0) + 1
+  return sortedValues(terminalOf(world, 'main').printed, from)
+    .filter(({ stream }) => stream === 'stderr')
+    .flatMap(({ text }) => text.trimEnd().split('\n'))
+}
+
+function play(
+  folder: ExerciseFolder,
+  script: string,
+  seed?: number,
+): GradeResult & { readonly errors: readonly string[] } {
+  const initial = initialWorld(folder, seed)
+  const world = commandsOf(script).reduce(typeLine, initial)
+  const result = gradeWorld(folder.exercise, world, gradingOf(folder.exercise, initial, world))
+  return { ...result, errors: errorsIn(world, initial) }
+}
+
+const feedbackOf = ({ prose }: ExerciseFolder, failure: TaskResult['unmet']): string =>
+  failure ? formatCheckMessage(failure.says, failure.facts, 'en', prose['en.mdx']?.messages) : ''
+
+function startProblems(folder: ExerciseFolder): readonly string[] {
+  const failure = verifyScene(folder.exercise, initialWorld(folder))
+  const met = play(folder, '').tasks.filter(({ state }) => state === 'met')
+  return [
+    ...(failure ? [`exercise.yaml: scene.verify: ${feedbackOf(folder, failure)}`] : []),
+    ...met.map(
+      ({ id }) => `exercise.yaml: tasks.${id}: met before the learner starts. Tighten its check, or add "needs".`,
+    ),
+  ]
+}
+
+const MAX_ERROR_LINES = 5
+
+function solutionProblems(
+  folder: ExerciseFolder,
+  file: string,
+  script: string,
+  seed = folder.exercise.seed,
+): readonly string[] {
+  const { tasks, errors } = play(folder, script, seed)
+  const problems = tasks
+    .filter(({ state }) => state !== 'met')
+    .map(({ id, unmet }) => `${file}: task "${id}" is not met with seed ${seed}: ${feedbackOf(folder, unmet)}`)
+  if (problems.length === 0) return []
+  return [...problems, ...errors.slice(0, MAX_ERROR_LINES).map((line) => `${file} printed: ${line}`)]
+}
+
+function seededSolutionProblems(folder: ExerciseFolder, seeds: number): readonly string[] {
+  const candidates = new Set([folder.exercise.seed, ...Array.from({ length: seeds }, (_, at) => at + 1)])
+  for (const seed of [...candidates].slice(0, seeds)) {
+    const problems = solutionProblems(folder, 'solution.sh', folder.solution, seed)
+    if (problems.length > 0) return problems
+  }
+  return []
+}
+
+function mistakeProblems(folder: ExerciseFolder, file: string, script: string): readonly string[] {
+  const [, id] = /^# catches: (\S+)/m.exec(script) ?? []
+  const [, message] = /^# message: (\S+)/m.exec(script) ?? []
+  if (!id || !message) return [`${file}: missing the lines "# catches: TASK" and "# message: KEY".`]
+  const { tasks } = play(folder, script)
+  const task = tasks.find((candidate) => candidate.id === id)
+  if (!task)
+    return [
+      `${file}: catches: ${unknownName(
+        'task',
+        id,
+        tasks.map((other) => other.id),
+      )}`,
+    ]
+  if (!task.unmet)
+    return [`${file}: task "${id}" is met despite this mistake. Tighten tasks.${id}.check in exercise.yaml.`]
+  if (task.unmet.says === message) return []
+  return [
+    `${file}: message: task "${id}" fails with "${task.unmet.says}", not "${message}": ${feedbackOf(folder, task.unmet)}`,
+  ]
+}
+
+export const proofsOf = (folder: ExerciseFolder, seeds: number): readonly Proof[] => [
+  { title: 'the scene is as described, and no task is met at the start', run: () => startProblems(folder) },
+  {
+    title: `the solution meets every task, for ${counted(seeds, 'seed')}`,
+    run: () => seededSolutionProblems(folder, seeds),
+  },
+  ...Object.entries(folder.alternatives).map(([file, script]) => ({
+    title: `${file} meets every task`,
+    run: () => solutionProblems(folder, file, script),
+  })),
+  ...Object.entries(folder.mistakes).map(([file, script]) => ({
+    title: `${file} is caught`,
+    run: () => mistakeProblems(folder, file, script),
+  })),
+]
+
+function unlistedFiles({ exercise, scene }: ExerciseFolder): readonly string[] {
+  const listed = listedFilesOf(exercise)
+  return Object.keys(scene)
+    .filter((path) => !listed.includes(path))
+    .map((path) => `exercise.yaml: scene.files: add "${path}", because a static server cannot list a folder.`)
+}
+
+/** The values of all `message` fields of checks. An object under `admits` is the user's data. */
+const messageKeysIn = (value: unknown): readonly string[] =>
+  Object.entries(typeof value === 'object' && value !== null ? value : {}).flatMap(([field, inner]) => {
+    if (field === 'message') return [String(inner)]
+    return ['admits', 'where', 'labels', 'headers'].includes(field) ? [] : messageKeysIn(inner)
+  })
+
+const undefinedMessages = ({ exercise, prose }: ExerciseFolder): readonly string[] =>
+  Object.entries(prose).flatMap(([file, { messages = {} }]) =>
+    [...new Set(messageKeysIn(exercise.tasks))]
+      .filter((key) => !(key in messages || key in CHECK_MESSAGES.en))
+      .map((key) => `${file}: messages.${key}: missing, but exercise.yaml uses it.`),
+  )
+
+const sceneErrors = (folder: ExerciseFolder): readonly string[] =>
+  errorsIn(initialWorld(folder))
+    .filter((line) => !line.startsWith('Warning:'))
+    .map((line) => `exercise.yaml: scene.apply: ${line}`)
+
+/** What an exercise needs in order to be played from a static server. */
+export const standaloneProofsOf = (folder: ExerciseFolder): readonly Proof[] => [
+  {
+    title: 'every file is listed, and every message has a text',
+    run: () => [...unlistedFiles(folder), ...undefinedMessages(folder)],
+  },
+  { title: 'the API server accepts the scene', run: () => sceneErrors(folder) },
+]

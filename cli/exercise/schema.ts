@@ -1,0 +1,127 @@
+/** The fields of exercise.yaml, for authors: a misspelled or misplaced field is an error, where the grader would ignore it. */
+import { z } from 'zod'
+import type { Check, Exercise, Mode, Task } from '../../engine/check/grading/exercise.ts'
+import { ADD_ONS } from '../../engine/cluster/presets/add-ons.ts'
+import { unknownName } from '../suggest.ts'
+
+const text = z.string()
+const texts = z.array(text)
+const count = z.int().min(0)
+const positive = z.number().positive()
+const flag = z.boolean()
+const scalar = z.union([text, z.number(), flag], { error: 'must be a string, a number or a boolean' })
+const textMap = z.record(text, text)
+
+/** A map in which every field is optional. The engine's parser reports the missing ones. */
+const fields = (shape: z.ZodRawShape): z.ZodType =>
+  z
+    .strictObject(shape, {
+      error: (issue) =>
+        issue.code === 'unrecognized_keys' ? unknownName('field', issue.keys[0]!, Object.keys(shape)) : undefined,
+    })
+    .partial()
+
+const subject = fields({ resource: text, namespace: text, name: text, labels: textMap })
+const where = z.record(text, scalar)
+
+const check: z.ZodType = z.lazy(() =>
+  fields({
+    ...{ object: subject, absent: subject, deleted: subject, count: subject, where, min: count, max: count },
+    ...{ equals: subject, path: text, oneOf: texts, can: text, as: text, reach: text, from: subject },
+    ...{ request: text, headers: textMap, command: text, contains: text, admits: z.looseObject({}) },
+    ...{ finds: text, in: text, runs: count, skew: z.literal('kubelets'), availability: positive },
+    ...{ all: z.array(check), any: z.array(check), not: flag, message: text },
+  }),
+)
+
+const keep = z.array(fields({ object: subject, paths: texts, replaceable: flag, message: text }))
+const task = fields({ mode: text, weight: z.number().min(0), needs: texts, check, keep, within: positive, when: text })
+
+const EXERCISE = fields({
+  id: text,
+  level: text,
+  minutes: positive,
+  exam: z.looseObject({}),
+  world: fields({
+    nodes: count,
+    controlPlanes: count,
+    version: text,
+    bare: flag,
+    seed: count,
+    cloud: flag,
+    addOns: texts,
+  }),
+  scene: fields({
+    apply: texts,
+    files: texts,
+    onNodes: textMap,
+    command: text,
+    traffic: fields({ url: text, minutes: positive, everySeconds: positive }),
+    incidents: z.array(fields({ at: z.number(), command: text, fault: text, target: text, duration: positive })),
+    verify: z.array(check),
+  }),
+  tasks: z.record(text, task),
+})
+
+const PROSE = fields({ title: text, tasks: textMap, hints: z.record(text, texts), messages: textMap })
+
+const fieldPath = (path: readonly PropertyKey[]): string =>
+  path.map((key, at) => (typeof key === 'number' ? `[${key}]` : `${at === 0 ? '' : '.'}${String(key)}`)).join('')
+
+const problemsWith =
+  (schema: z.ZodType) =>
+  (value: unknown): readonly string[] =>
+    (schema.safeParse(value).error?.issues ?? []).map(({ path, message }) =>
+      [fieldPath(path), message.replace('Invalid input: ', '').replace('expected record', 'expected a map')]
+        .filter(Boolean)
+        .join(': '),
+    )
+
+export const exerciseFieldProblems = problemsWith(EXERCISE)
+
+export const proseFieldProblems = problemsWith(PROSE)
+
+/** Checks that the grader evaluates in one mode only. */
+const REQUIRED_MODES: Readonly<Record<string, Mode>> = {
+  equals: 'answer',
+  oneOf: 'answer',
+  deleted: 'edge',
+  skew: 'always',
+}
+
+/** The checks that a mode can evaluate, if it cannot evaluate all. */
+const ALLOWED_CHECKS: Partial<Record<Mode, readonly string[]>> = {
+  answer: ['equals', 'oneOf'],
+  always: ['object', 'skew', 'all'],
+}
+
+function modeProblems(mode: Mode, check: Check, path: string): readonly string[] {
+  const allowed = ALLOWED_CHECKS[mode]
+  if (allowed && !allowed.some((name) => name in check))
+    return [`${path}: mode "${mode}" needs one of these checks: ${allowed.join(', ')}`]
+  if ('all' in check) return check.all.flatMap((part, at) => modeProblems(mode, part, `${path}.all[${at}]`))
+  if ('any' in check) return check.any.flatMap((part, at) => modeProblems(mode, part, `${path}.any[${at}]`))
+  if ('equals' in check && check.path === undefined)
+    return [`${path}: missing required field path (the field to compare)`]
+  return Object.entries(REQUIRED_MODES)
+    .filter(([name, required]) => name in check && mode !== required)
+    .map(([name, required]) => `${path}.${name}: this check needs "mode: ${required}" on its task`)
+}
+
+function taskProblems({ id, mode, check, needs }: Task, at: number, tasks: readonly Task[]): readonly string[] {
+  const unknown = needs.filter((need) => !tasks.slice(0, at).some((earlier) => earlier.id === need))
+  return [
+    ...unknown.map((need) => `tasks.${id}.needs: "${need}" is not one of the tasks above this one`),
+    ...modeProblems(mode, check, `tasks.${id}.check`),
+  ]
+}
+
+const ADD_ON_NAMES = [...Object.keys(ADD_ONS).map((path) => path.replace(/^add-ons\/|\.yaml$/g, '')), 'gateway-api']
+
+/** Fields that are valid by themselves, but refer to something that does not exist or do not fit together. */
+export const referenceProblems = ({ addOns, tasks }: Exercise): readonly string[] => [
+  ...addOns
+    .filter((name) => !ADD_ON_NAMES.includes(name))
+    .map((name) => `world.addOns: ${unknownName('add-on', name, ADD_ON_NAMES)}`),
+  ...tasks.flatMap(taskProblems),
+]

@@ -1,0 +1,28 @@
+/** The text of an exercise in one language: the front matter of `en.mdx` or `zh-cn.mdx`, and the solution. */
+import { parseYaml } from '../../std/yaml.ts'
+import type { Exercise } from './exercise.ts'
+
+export interface ProseFields {
+  readonly title?: string
+  readonly tasks?: Readonly<Record<string, string>>
+  readonly hints?: Readonly<Record<string, readonly string[]>>
+  readonly messages?: Readonly<Record<string, string>>
+}
+
+/** Returns an error message if the front matter is missing or is not YAML. */
+export function frontMatterOf(text: string): ProseFields | string {
+  const matter = /^---(\n[\s\S]*?\n)---/.exec(text)?.[1]
+  if (matter === undefined) return 'missing the front matter. Put title and tasks between two lines of "---"'
+  const parsed = parseYaml(matter)
+  return parsed.ok ? ((parsed.value ?? {}) as ProseFields) : `line ${parsed.problem.line}: ${parsed.problem.message}`
+}
+
+/** The lines of a script that are typed into the terminal. */
+export const commandsOf = (script: string): readonly string[] =>
+  script.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('#'))
+
+/** The files in `scene/` that the definition names. A static server cannot list a folder, so only these are fetched. */
+export const listedFilesOf = ({ scene, files }: Exercise): readonly string[] =>
+  [...new Set([...scene, ...files])].filter(
+    (path) => path.startsWith('scene/') && !files.some((file) => file.startsWith(`${path.replace(/\/$/, '')}/`)),
+  )
