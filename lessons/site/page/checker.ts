@@ -9,7 +9,7 @@ let nextId = 1
 const listeners = new Map<number, Listener>()
 
 function start(): Worker {
-  const started = new Worker(new URL('../worker/checker.ts', import.meta.url), { type: 'module' })
+  const started = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'checker' })
   started.onmessage = ({ data }: MessageEvent<CheckerResponse>) => listeners.get(data.id)?.(data)
   return started
 }

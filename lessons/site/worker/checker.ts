@@ -1,4 +1,4 @@
-/** The worker that runs Checks, so that the page stays responsive. It keeps no state: the page stops a search by terminating it. */
+/** Runs Checks in a worker, so that the page stays responsive. It keeps no state: the page stops a search by terminating it. */
 import { checkManifests } from '../../../engine/check/check-manifests.ts'
 import type { Assumption } from '../../../engine/check/manifests/assumption.ts'
 import { type Finding, headline } from '../../../engine/check/manifests/finding.ts'
@@ -103,7 +103,7 @@ function runAll(text: string, onRun: (done: number, runs: number) => void): read
 
 const respond = (response: CheckerResponse): void => self.postMessage(response)
 
-self.onmessage = ({ data }: MessageEvent<CheckerRequest>) => {
+export function handleCheckerRequest(data: CheckerRequest): void {
   const { id } = data
   if ('validate' in data) respond({ id, problems: problemsIn(data.validate) })
   else respond({ id, results: runAll(data.run, (done, runs) => respond({ id, done, runs })) })

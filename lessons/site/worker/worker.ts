@@ -180,10 +180,6 @@ function guarded(work: () => void, id?: number): void {
   })
 }
 
-addEventListener('message', ({ data }: MessageEvent<WorkerCommand>) => {
-  guarded(() => handleCommand(data), data.type === 'query' ? data.id : undefined)
-})
-
 /** Advances the world to match real time, for at most one slice. */
 function catchUp(now: Session, realNow: number): Session {
   const end = performance.now() + SLICE_MILLIS
@@ -210,7 +206,20 @@ function runSlice(): void {
   setTimeout(() => guarded(runSlice), session?.settling ? 0 : 16)
 }
 
-guarded(runSlice)
+function serveStage(): void {
+  addEventListener('message', ({ data }: MessageEvent<WorkerCommand>) => {
+    guarded(() => handleCommand(data), data.type === 'query' ? data.id : undefined)
+  })
+  guarded(runSlice)
+  // Preloads the modules that the first command needs, without delaying the first frame.
+  for (const part of ['terminal', 'queries']) loadPart(part).catch(() => undefined)
+}
 
-// Preloads the modules that the first command needs, without delaying the first frame.
-for (const part of ['terminal', 'queries']) loadPart(part).catch(() => undefined)
+/** The checker has the same entry point, because the bundler gives each entry point its own copy of the engine. */
+function serveChecker(): void {
+  const checker = import('./checker.ts')
+  addEventListener('message', async ({ data }) => (await checker).handleCheckerRequest(data))
+}
+
+if (self.name === 'checker') serveChecker()
+else serveStage()
