@@ -18,6 +18,7 @@ interface ExercisePanelProps {
   readonly exercise: string
   readonly language: Language
   readonly prose: ExerciseProse | undefined
+  readonly onGrade?: (graded: Graded) => void
 }
 
 type TaskProse = ExerciseProse['tasks'][number]
@@ -180,9 +181,10 @@ function feedbackFor(id: string, { tasks }: Graded, prose: ExerciseProse, langua
   return formatCheckMessage(task.unmet.says, task.unmet.facts, language, prose.messages)
 }
 
-export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps) {
+export function ExercisePanel({ exercise, language, prose, onGrade }: ExercisePanelProps) {
   const strings = STRINGS[language]
   const graded = useGrade(exercise)
+  useEffect(() => graded && onGrade?.(graded), [JSON.stringify(graded?.tasks.map(({ state }) => state))])
   const [progress, noteHint] = useProgress(exercise, graded)
   const touched = useUiState((state) => state.frame?.undoable ?? false) || dependsOnTraffic(graded)
   if (!prose) return <p class="quiet">{strings.notLoaded}</p>

@@ -65,7 +65,7 @@ function connect(screen: TerminalScreen): () => void {
     watchTheme(screen.setDark),
     onCommandSuggested((command) => {
       screen.propose(command)
-      if (matchMedia('(pointer: fine)').matches) screen.focus()
+      if (parent === window && matchMedia('(pointer: fine)').matches) screen.focus()
     }),
   ]
   followPrompt()

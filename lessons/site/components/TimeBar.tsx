@@ -36,6 +36,7 @@ export function BarButton({ icon, label, hint, onClick, pressed, disabled, shows
     <button
       type="button"
       class={`bar-button${showsLabel ? ' worded' : ''}`}
+      data-action={icon}
       onClick={onClick}
       title={hint ?? label}
       aria-label={label}

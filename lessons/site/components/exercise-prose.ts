@@ -1,0 +1,28 @@
+/** The text of an exercise, as the exercise panel shows it. */
+import type { Exercise } from '../../../engine/check/grading/exercise.ts'
+import { commandsOf, type ProseFields } from '../../../engine/check/grading/prose.ts'
+
+/** An exercise's text in one language. `messages` maps message keys to check messages. */
+export interface ExerciseProse {
+  readonly title: string
+  readonly tasks: readonly {
+    readonly id: string
+    readonly text: string
+    readonly answered: boolean
+    readonly hints: readonly string[]
+  }[]
+  readonly messages: Readonly<Record<string, string>>
+  readonly solution: readonly string[]
+}
+
+export const exerciseProse = (exercise: Exercise, fields: ProseFields, solution: string): ExerciseProse => ({
+  title: fields.title ?? exercise.id,
+  tasks: exercise.tasks.map(({ id, mode }) => ({
+    id,
+    text: String(fields.tasks?.[id] ?? id),
+    answered: mode === 'answer',
+    hints: [fields.hints?.[id] ?? []].flat().map(String),
+  })),
+  messages: fields.messages ?? {},
+  solution: commandsOf(solution),
+})

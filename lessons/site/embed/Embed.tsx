@@ -1,0 +1,71 @@
+/** The contents of a `<kube-fold>` element: the stage, and the tasks if it has an exercise. */
+import { useEffect, useState } from 'preact/hooks'
+import { ExercisePanel } from '../components/ExercisePanel.tsx'
+import { Stage } from '../components/Stage.tsx'
+import type { Language } from '../page/strings.ts'
+import { useUiState } from '../page/use-ui-state.ts'
+import type { Graded } from '../worker/exercise.ts'
+import { emit, requestFile, requestSettings } from './host.ts'
+import { type EmbeddedStage, loadStage } from './load.ts'
+import { EMBED_STRINGS } from './strings.ts'
+
+function emitGrade({ done, score, tasks }: Graded): void {
+  const states = tasks.map(({ id, state }) => ({ id, met: state === 'met' }))
+  emit({ name: 'grade', detail: { done, score: score.got, maxScore: score.of, tasks: states } })
+}
+
+/** Follows the element's `theme` attribute, or else the system. */
+function applyTheme(): void {
+  const theme = new URLSearchParams(location.hash.slice(1)).get('theme')
+  const isLight = theme === 'light' || (theme !== 'dark' && matchMedia('(prefers-color-scheme: light)').matches)
+  document.documentElement.dataset.theme = isLight ? 'light' : 'dark'
+}
+
+async function open(language: Language): Promise<EmbeddedStage> {
+  if (parent === window) throw new Error(EMBED_STRINGS[language].notEmbedded)
+  return loadStage(await requestSettings(), language, requestFile)
+}
+
+/** The stage, or why there is none. Both are also reported to the embedding page. */
+function useStage(language: Language): readonly [stage: EmbeddedStage | undefined, error: string | undefined] {
+  const [stage, setStage] = useState<EmbeddedStage | undefined>(undefined)
+  const [loadError, setLoadError] = useState<string | undefined>(undefined)
+  const isReady = useUiState(({ frame }) => frame !== undefined)
+  const isUnknown = useUiState((state) => state.loadError === 'no-such-cluster')
+  const error = isUnknown ? EMBED_STRINGS[language].unknownPreset(stage?.origin.preset ?? '') : loadError
+  useEffect(() => {
+    applyTheme()
+    open(language).then(setStage, ({ message }: Error) => setLoadError(message))
+  }, [])
+  useEffect(() => void (isReady && emit({ name: 'ready', detail: null })), [isReady])
+  useEffect(() => {
+    if (error === undefined) return
+    setLoadError(error)
+    emit({ name: 'error', detail: { message: error } })
+  }, [error])
+  return [stage, error]
+}
+
+export function Embed({ language }: { readonly language: Language }) {
+  const strings = EMBED_STRINGS[language]
+  const [stage, error] = useStage(language)
+  if (error !== undefined)
+    return (
+      <div class="embed message not-content" role="alert">
+        <strong>{strings.failed}</strong>
+        <p>{error}</p>
+      </div>
+    )
+  if (!stage) return <div class="embed message not-content">{strings.loading}</div>
+  const id = stage.origin.exercise?.exercise.id
+  return (
+    <div class={id === undefined ? 'embed' : 'embed with-tasks'}>
+      {id !== undefined && (
+        <div class="embed-tasks">
+          <ExercisePanel exercise={id} language={language} prose={stage.prose} onGrade={emitGrade} />
+        </div>
+      )}
+      <Stage name={stage.name} language={language} origin={stage.origin} />
+    </div>
+  )
+}

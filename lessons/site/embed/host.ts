@@ -1,0 +1,15 @@
+/** The iframe's side of the protocol. Any page may embed the site, and no message contains more than that page supplied. */
+import type { EmbedEvent, EmbedSettings, FileResult, FrameMessage } from './protocol.ts'
+
+const request = <Result>(message: FrameMessage): Promise<Result> =>
+  new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel()
+    port1.onmessage = ({ data }: MessageEvent<Result>) => resolve(data)
+    parent.postMessage(message, '*', [port2])
+  })
+
+export const requestSettings = (): Promise<EmbedSettings> => request({ type: 'settings' })
+
+export const requestFile = (url: string): Promise<FileResult> => request({ type: 'file', url })
+
+export const emit = (event: EmbedEvent): void => parent.postMessage({ type: 'event', ...event }, '*')
