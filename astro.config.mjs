@@ -1,4 +1,3 @@
-import { fileURLToPath } from 'node:url'
 // @ts-check
 import { satteri } from '@astrojs/markdown-satteri'
 import mdx from '@astrojs/mdx'
@@ -6,11 +5,13 @@ import preact from '@astrojs/preact'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
 import { linkPlugin } from './lessons/site/markdown/links.ts'
+import { PAGE_CHUNKS, WORKER_CHUNKS } from './scripts/build/site-chunks.ts'
+import { siteFiles } from './scripts/build/site-files.ts'
 
-/** Parts of Starlight's pages that are ours. */
+/** The components of Starlight that the site overrides. */
 const COMPONENTS = ['Header', 'PageTitle', 'TwoColumnContent']
 
-/** In the order in which they are to win. */
+/** Later style sheets override earlier ones. */
 const STYLES = [
   'kubefold',
   'top',
@@ -33,25 +34,6 @@ const STYLES = [
   'checker',
   'narrow',
 ]
-
-/** What the engine's worker cannot begin without, per build. */
-let needed
-
-/** All that the worker imports, and what that imports. */
-function collect(id, moduleOf, found) {
-  if (found.has(id)) return found
-  found.add(id)
-  for (const imported of moduleOf(id)?.importedIds ?? []) collect(imported, moduleOf, found)
-  return found
-}
-
-/** The first load of the worker is one file, not fifty: it would have to ask for them in turn. */
-function firstLoad(id, context) {
-  const worker = fileURLToPath(new URL('lessons/site/worker/worker.ts', import.meta.url))
-  if (!context.getModuleInfo(worker)) return null // of another worker, which loads all at once
-  needed ??= collect(worker, (module) => context.getModuleInfo(module), new Set())
-  return id !== worker && needed.has(id) ? 'engine' : null
-}
 
 export default defineConfig({
   srcDir: './lessons/site',
@@ -78,9 +60,11 @@ export default defineConfig({
     }),
     preact(),
     mdx(),
+    siteFiles(),
   ],
   vite: {
-    worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: [{ name: firstLoad }] } } } },
+    worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: WORKER_CHUNKS } } } },
+    environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: PAGE_CHUNKS } } } } } },
     build: { chunkSizeWarningLimit: 2000 },
   },
 })

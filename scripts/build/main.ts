@@ -1,5 +1,5 @@
 /** `npm run build`, which `prepare` also runs: builds what the package ships, and skips what is up to date. */
-import { copyFileSync, cpSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { command, descriptions, library } from './bundle.js'
 import { runNode } from './run-node.ts'
@@ -19,13 +19,18 @@ Builds the targets that are out of date; all of them by default. Remove dist/ to
 
 const course = (verbose: boolean): Target => ({
   name: 'course',
-  sources: ['engine', 'exercises', 'lessons', 'astro.config.mjs', 'package-lock.json', descriptions.output],
+  sources: [
+    'engine',
+    'exercises',
+    'lessons',
+    'scripts/build',
+    'astro.config.mjs',
+    'package-lock.json',
+    descriptions.output,
+  ],
   settings: process.env.SITE_BASE ?? '',
   output: 'dist/site/index.html',
-  async build() {
-    await runNode(['node_modules/astro/bin/astro.mjs', 'build'], verbose)
-    copyFileSync(fromRoot(descriptions.output), fromRoot('dist/site/descriptions.json'))
-  },
+  build: () => runNode(['node_modules/astro/bin/astro.mjs', 'build'], verbose),
 })
 
 const types: Target = {

@@ -1,0 +1,35 @@
+/** Starts the download of the course for offline use, once that cannot delay the learner's first command. */
+import { getState, subscribe } from '../page/connection.ts'
+
+/** How long a page waits for a first command after it has loaded. */
+const IDLE_MILLIS = 20_000
+const AFTER_COMMAND_MILLIS = 2000
+
+const BASE = import.meta.env.BASE_URL.replace(/\/?$/, '/')
+
+/** Resolves once the first command has finished, or the page has been open for a while without one. */
+const whenIdle = (): Promise<void> =>
+  new Promise((resolve) => {
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const check = (): void => {
+      const { frame, actionCount } = getState()
+      if (frame || !document.querySelector('.stage')) timer ??= setTimeout(resolve, IDLE_MILLIS)
+      if (!frame || actionCount === 0 || frame.busy) return
+      stop()
+      setTimeout(resolve, AFTER_COMMAND_MILLIS)
+    }
+    const stop = subscribe(check)
+    check()
+  })
+
+/** An embedded cluster does not download the course, and neither does a browser that saves data. */
+export async function enableOfflineUse(): Promise<void> {
+  const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } }
+  if (!import.meta.env.PROD || parent !== window || connection?.saveData) return
+  await whenIdle()
+  try {
+    await navigator.serviceWorker.register(`${BASE}service-worker.js`)
+  } catch {
+    // Service workers need HTTPS or localhost, and storage. Without one, the course works online only.
+  }
+}

@@ -1,0 +1,43 @@
+/** Groups the site's code into few files. By default, the bundler writes one for each combination of importers. */
+import { resolve, sep } from 'node:path'
+
+interface ModuleGraph {
+  readonly getModuleInfo: (id: string) => { readonly importedIds: readonly string[] } | null
+}
+
+interface ChunkGroup {
+  readonly name: (id: string, graph: ModuleGraph) => string | null
+  readonly priority: number
+}
+
+/** The entries and all that they import statically. */
+function closureOf(entries: readonly string[], graph: ModuleGraph): ReadonlySet<string> {
+  const found = new Set(entries)
+  for (const id of found) for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) found.add(imported)
+  return found
+}
+
+/** One file with everything that the entries import, except what a group of higher priority has taken. */
+function group(name: string, priority: number, paths: readonly string[]): ChunkGroup {
+  const entries = paths.map((path) => resolve(path).split(sep).join('/'))
+  let members: ReadonlySet<string> | undefined
+  return {
+    priority,
+    name(id, graph) {
+      members ??= closureOf(entries, graph)
+      return members.has(id) && id !== WORKER ? name : null
+    },
+  }
+}
+
+const WORKER = resolve('lessons/site/worker/worker.ts').split(sep).join('/')
+
+/** `engine` draws the first frame, and `terminal` answers the first command. */
+export const WORKER_CHUNKS: readonly ChunkGroup[] = [
+  group('engine', 2, ['lessons/site/worker/worker.ts']),
+  group('terminal', 1, ['lessons/site/worker/lazy/queries.ts', 'engine/parts/terminal.ts']),
+]
+
+export const PAGE_CHUNKS: readonly ChunkGroup[] = [
+  group('stage', 1, ['lessons/site/components/Stage.tsx', 'lessons/site/components/ExercisePanel.tsx']),
+]

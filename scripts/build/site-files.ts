@@ -1,0 +1,61 @@
+/** An Astro integration that finishes the built site: it drops unused bytes and adds the embed and the service worker. */
+import { createHash } from 'node:crypto'
+import { copyFileSync, existsSync, globSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { join, sep } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { AstroIntegration } from 'astro'
+import { buildSync } from 'esbuild'
+
+/** Astro runs in the project's root. */
+const DESCRIPTIONS = 'dist/descriptions.json'
+
+/** Pagefind's own user interfaces. Starlight bundles the one that it uses. */
+const UNUSED = 'pagefind/pagefind-{ui,modular-ui,component-ui,highlight}.*'
+
+/** A token that has the default colour of code blocks in both themes. */
+const PLAIN_TOKEN = /<span style="--0:#D6DEEB;--1:#403F53">([^<]*)<\/span>/g
+
+const filesIn = (site: string, pattern: string): readonly string[] =>
+  globSync(pattern, { cwd: site })
+    .filter((path) => statSync(join(site, path)).isFile())
+    .map((path) => path.split(sep).join('/'))
+    .sort()
+
+function removeUnusedBytes(site: string): void {
+  for (const path of filesIn(site, UNUSED)) rmSync(join(site, path))
+  for (const path of filesIn(site, '**/*.html'))
+    writeFileSync(join(site, path), readFileSync(join(site, path), 'utf8').replace(PLAIN_TOKEN, '$1'))
+}
+
+/** A classic script, which any page can load without CORS. */
+function bundleScript(source: string, outfile: string, define: Record<string, string> = {}): void {
+  buildSync({ entryPoints: [source], outfile, define, bundle: true, minify: true, format: 'iife', target: 'es2022' })
+}
+
+export function writeServiceWorker(site: string): void {
+  const files = filesIn(site, '**').filter((path) => !['404.html', 'service-worker.js'].includes(path))
+  const hash = files.reduce(
+    (sum, path) => sum.update(path).update(readFileSync(join(site, path))),
+    createHash('sha256'),
+  )
+  bundleScript('lessons/site/offline/service-worker.ts', join(site, 'service-worker.js'), {
+    VERSION: JSON.stringify(hash.digest('hex').slice(0, 16)),
+    PATHS: JSON.stringify(files.map((path) => path.replace(/index\.html$/, ''))),
+  })
+}
+
+/** It must be the last integration, because the service worker lists the files of all others. */
+export const siteFiles = (): AstroIntegration => ({
+  name: 'kubefold-site-files',
+  hooks: {
+    'astro:config:setup': ({ injectScript }) =>
+      injectScript('page', `import { enableOfflineUse } from '/lessons/site/offline/register.ts'; enableOfflineUse()`),
+    'astro:build:done': ({ dir }) => {
+      const site = fileURLToPath(dir)
+      removeUnusedBytes(site)
+      if (existsSync(DESCRIPTIONS)) copyFileSync(DESCRIPTIONS, join(site, 'descriptions.json'))
+      bundleScript('lessons/site/embed/element.ts', join(site, 'embed.js'))
+      writeServiceWorker(site)
+    },
+  },
+})
