@@ -12,6 +12,7 @@ import { parseArgs } from 'node:util'
 import { buildSync } from 'esbuild'
 import { startProgress } from '../cli/progress.ts'
 import { CHECK_GOALS } from './bench-check.ts'
+import { build } from './build/main.ts'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const YARDSTICKS = process.env.YARDSTICKS ?? join(ROOT, '../shared/bench')
@@ -26,7 +27,8 @@ Benchmarks the engine and compares the results with its goals:
   G5    400 Pods on 3 nodes: CPU of the peer @ngrok/webernetes against ours, both bundled, both started cold
   G7    heap for each running Pod of the large cluster, everything included
   G9    property runs a second: 3 nodes, 10 Pods, 200 facts, every invariant
-  size  what a lesson's worker loads before it answers the first kubectl command: minified and compressed
+  size  what a lesson downloads in Chromium until the first kubectl command is answered: compressed bytes and requests
+  requests  the number of those requests alone
 
   static     kubefold check --static on 1,995 objects against kube-score, which must be on PATH
   check      kubefold check on the same objects against kube-score
@@ -250,17 +252,24 @@ async function propertyRuns({ rounds }: Sizes, onProgress: OnProgress): Promise<
   return { value: best!.runsPerSecond!, details: `${best!.factsPerRun} facts a run` }
 }
 
-/** Counts what a lesson's worker loads before it answers the first kubectl command; the details list the other lazy parts. */
-async function engineSize(_sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
-  onProgress('the size of the engine')
-  const { bytes, gzipBytes, ...parts } = await runChild({
-    name: 'size',
-    args: [bench('size')],
-    cost: metric('gzipBytes'),
-  })
-  const added = Object.entries(parts).map(([name, size]) => `${name} ${Math.round(size / 1000)} kB`)
-  const details = `${Math.round(bytes! / 1000)} kB before compression; loaded when needed: ${added.join(', ')}`
-  return { value: gzipBytes! / 1000, details }
+let firstLoad: Promise<Metrics> | undefined
+
+/** Builds the site if necessary, and opens a lesson in Chromium. Both figures come from one visit. */
+async function measureFirstLoad(onProgress: OnProgress, figure: (metrics: Metrics) => number): Promise<Measured> {
+  onProgress('the first visit to a lesson')
+  firstLoad ??= build(['course']).then(() =>
+    runChild({ name: 'size', args: [bench('size')], cost: metric('brotliBytes') }),
+  )
+  try {
+    const metrics = await firstLoad
+    const [brotli, gzip] = [metrics.brotliBytes!, metrics.gzipBytes!].map((bytes) => Math.round(bytes / 1000))
+    return {
+      value: figure(metrics),
+      details: `${metrics.requests} requests; ${brotli} kB with Brotli, ${gzip} kB with gzip`,
+    }
+  } catch (error) {
+    return { value: undefined, details: /no Chromium found.*/.exec(String(error))?.[0] ?? (error as Error).message }
+  }
 }
 
 const GOALS: readonly Goal[] = [
@@ -297,10 +306,19 @@ const GOALS: readonly Goal[] = [
     name: 'size',
     title: 'load before the first command, compressed',
     unit: ' kB',
-    must: 1000,
-    stretch: 800,
+    must: 700,
+    stretch: 500,
     better: 'lower',
-    measure: engineSize,
+    measure: (_sizes, onProgress) => measureFirstLoad(onProgress, ({ brotliBytes }) => brotliBytes! / 1000),
+  },
+  {
+    name: 'requests',
+    title: 'requests before the first command',
+    unit: '',
+    must: 30,
+    stretch: 15,
+    better: 'lower',
+    measure: (_sizes, onProgress) => measureFirstLoad(onProgress, ({ requests }) => requests!),
   },
   ...CHECK_GOALS,
 ]

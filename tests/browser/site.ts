@@ -66,6 +66,8 @@ async function open(browser: Browser, serving: Serving, path: string, options: P
   const context = await browser.newContext({
     viewport: { width, height },
     colorScheme: theme,
+    // Otherwise every test would download the whole course for offline use.
+    serviceWorkers: 'block',
     hasTouch: width < 500,
     permissions: ['clipboard-read', 'clipboard-write'],
   })
@@ -76,13 +78,17 @@ async function open(browser: Browser, serving: Serving, path: string, options: P
   return { page, complaints: errors, context }
 }
 
-export async function startSite(): Promise<Site> {
+export function launchBrowser(): Promise<Browser> {
   if (!existsSync(SITE)) throw new Error('dist/site is missing: run npm run build')
   const executablePath = BROWSERS.find((path) => path !== '' && existsSync(path))
   if (!executablePath) throw new Error('no Chromium found: install it, or set CHROMIUM to its path')
   mkdirSync(SCREENSHOT_DIR, { recursive: true })
+  return chromium.launch({ executablePath, headless: true, args: ARGS })
+}
+
+export async function startSite(): Promise<Site> {
+  const browser = await launchBrowser()
   const serving = await serveSite(SITE, 4500)
-  const browser = await chromium.launch({ executablePath, headless: true, args: ARGS })
   return {
     address: serving.address,
     open: (path, options = {}) => open(browser, serving, path, options),

@@ -1,0 +1,95 @@
+/** `<kube-fold>` on a plain page at another origin, whose server sends no CORS headers. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Browser, Frame, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type Serving, serveSite } from '../../cli/course/site-server.ts'
+import { scaffold } from '../../cli/exercise/scaffold.ts'
+import { hostSite } from './hosting.ts'
+import { launchBrowser, SCREENSHOT_DIR } from './site.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'kubefold-teacher-'))
+let browser: Browser
+let course: Serving
+let teacher: Serving
+
+beforeAll(async () => {
+  scaffold(join(folder, 'scale'))
+  writeFileSync(join(folder, '404.html'), 'Not found')
+  ;[browser, course, teacher] = await Promise.all([launchBrowser(), hostSite(), serveSite(folder, 0)])
+})
+
+afterAll(async () => {
+  await Promise.all([browser.close(), course.close(), teacher.close()])
+  rmSync(folder, { recursive: true })
+})
+
+/** The page lists the events that it receives. */
+async function openPage(body: string): Promise<Page> {
+  writeFileSync(
+    join(folder, 'index.html'),
+    `<!doctype html><html lang="en"><meta charset="utf-8"><script src="${course.address}embed.js"></script>${body}<pre></pre>
+    <script>for (const name of ['ready', 'grade', 'error']) addEventListener('kubefold-' + name, ({ target, detail }) =>
+      document.querySelector('pre').append([target.id, name, JSON.stringify(detail)].join(' ') + '\\n'))</script>`,
+  )
+  const page = await browser.newPage({ viewport: { width: 1100, height: 1500 } })
+  page.setDefaultTimeout(60_000)
+  await page.goto(teacher.address)
+  return page
+}
+
+const waitForEvent = (page: Page, text: string): Promise<void> => page.locator('pre', { hasText: text }).waitFor()
+
+const frameOf = async (page: Page, id: string): Promise<Frame> =>
+  (await (await page.locator(`#${id} iframe`).elementHandle())!.contentFrame())!
+
+const waitForText = (frame: Frame, pattern: RegExp): Promise<unknown> =>
+  frame.waitForFunction((source) => {
+    const { kubefoldTerminal } = globalThis as { kubefoldTerminal?: { text: () => string } }
+    return new RegExp(source).test(kubefoldTerminal?.text().trimEnd() ?? '')
+  }, pattern.source)
+
+async function enter(frame: Frame, line: string): Promise<void> {
+  await waitForText(frame, /\$$/)
+  await frame.locator('.xterm-screen').click()
+  await frame.page().keyboard.insertText(line)
+  await frame.page().keyboard.press('Enter')
+}
+
+test('two elements run separate clusters, and one grades an exercise from the folder of a teacher', async () => {
+  const page = await openPage(`
+    <kube-fold id="graded" exercise="scale"></kube-fold>
+    <kube-fold id="free" preset="one-node" theme="dark" manifests="scale/scene/web.yaml" style="max-width: 44rem">
+      <script type="text/yaml">
+        apiVersion: v1
+        kind: ConfigMap
+        metadata:
+          name: greeting
+      </script>
+    </kube-fold>`)
+  const [graded, free] = [await frameOf(page, 'graded'), await frameOf(page, 'free')]
+  await waitForText(free, /configmap\/greeting created/)
+  await waitForEvent(page, 'graded grade {"done":false')
+  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY')
+  await enter(graded, 'kubectl scale deployment web --replicas=3')
+  await waitForEvent(page, 'graded grade {"done":true,"score":1,"maxScore":1')
+  await enter(free, 'kubectl get deployment web')
+  await waitForText(free, /web +1\/1/)
+  expect(await graded.locator('.task.met').textContent()).toContain('Scale the Deployment web')
+  expect(await free.locator('.upper').isVisible()).toBe(true)
+  expect(await free.locator('html').getAttribute('data-theme')).toBe('dark')
+  await page.screenshot({ path: join(SCREENSHOT_DIR, 'embed.png') })
+  await page.close()
+})
+
+test('an element says which file or attribute is wrong', async () => {
+  const page = await openPage(`
+    <kube-fold id="file" exercise="missing/" lang="zh-CN"></kube-fold>
+    <kube-fold id="preset" preset="two-node"></kube-fold>`)
+  await waitForEvent(page, 'missing/exercise.yaml: the server answered with HTTP 404')
+  await waitForEvent(page, 'preset error')
+  expect(await (await frameOf(page, 'file')).getByRole('alert').textContent()).toContain('无法启动集群')
+  expect(await (await frameOf(page, 'preset')).getByRole('alert').textContent()).toContain('unknown preset "two-node"')
+  await page.close()
+})

@@ -1,0 +1,92 @@
+/** The site on a static host: links, the size of a first visit, and offline use. The tests follow the build's SITE_BASE. */
+import { cpSync, existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Serving } from '../../cli/course/site-server.ts'
+import { writeServiceWorker } from '../../scripts/build/site-files.ts'
+import { brotliSize, FIRST_LESSON, firstRequests } from './first-load.ts'
+import { basePath, hostSite, SITE } from './hosting.ts'
+import { launchBrowser, runCommand, waitForOutput, waitForPrompt } from './site.ts'
+
+let browser: Browser
+let host: Serving
+
+beforeAll(async () => {
+  ;[browser, host] = await Promise.all([launchBrowser(), hostSite()])
+})
+
+afterAll(() => Promise.all([browser.close(), host.close()]))
+
+test('every root-relative link is under the base path and leads to a file', () => {
+  const base = basePath()
+  const broken = globSync('**/index.html', { cwd: SITE }).flatMap((page) =>
+    [...readFileSync(join(SITE, page), 'utf8').matchAll(/<[\w-]+ [^<>]*?\b(?:href|src|component-url)="(\/[^"#?]*)/g)]
+      .filter(([, path]) => !path!.startsWith(base) || !existsSync(join(SITE, decodeURI(path!.slice(base.length)))))
+      .map(([, path]) => `${page}: ${path}`),
+  )
+  expect(broken).toEqual([])
+})
+
+test('a lesson answers its first command after at most 30 requests and 700 kB', async () => {
+  const files = await firstRequests(browser, host.address, FIRST_LESSON)
+  expect(files.filter((file) => file.startsWith('exercises/'))).toEqual(['exercises/pods/your-first-pod.json'])
+  expect(files.length).toBeLessThanOrEqual(30)
+  expect(brotliSize(files)).toBeLessThanOrEqual(700_000)
+})
+
+test('the prose is readable while no script has loaded', async () => {
+  const page = await browser.newPage()
+  await page.route('**/*.js', (route) => route.abort())
+  await page.goto(host.address + FIRST_LESSON)
+  expect(await page.locator('.sl-markdown-content > p').first().isVisible()).toBe(true)
+  expect((await page.locator('.sl-markdown-content').textContent())?.length).toBeGreaterThan(1000)
+  await page.close()
+})
+
+const cacheNames = (page: Page): Promise<string[]> => page.evaluate(() => caches.keys())
+
+const hasWaitingWorker = (page: Page): Promise<boolean> =>
+  page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)
+
+/** Leaves the site, so that a waiting version can take over, and returns the heading of a page. */
+async function reopen(page: Page, url: string): Promise<string | null> {
+  await page.goto('about:blank')
+  await page.waitForTimeout(300)
+  await page.goto(url)
+  return page.locator('h1').first().textContent()
+}
+
+test('after one visit the course works offline, and an update leaves open tabs alone', async ({ onTestFinished }) => {
+  const copy = mkdtempSync(join(tmpdir(), 'kubefold-site-'))
+  onTestFinished(() => rmSync(copy, { recursive: true }))
+  cpSync(SITE, copy, { recursive: true })
+  const own = await hostSite(copy)
+  const context = await browser.newContext()
+  context.setDefaultTimeout(60_000)
+  const page = await context.newPage()
+  await page.goto(own.address + FIRST_LESSON)
+  await waitForPrompt(page)
+  await runCommand(page, 'kubectl get nodes')
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
+  const [installed] = await cacheNames(page)
+
+  writeFileSync(join(copy, 'index.html'), '<!doctype html><h1>Updated</h1>')
+  writeServiceWorker(copy)
+  await page.goto(own.address)
+  expect(await page.locator('h1').textContent()).toBe('Updated')
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()))
+  await expect.poll(() => hasWaitingWorker(page), { timeout: 60_000 }).toBe(true)
+  expect(await cacheNames(page)).toContain(installed)
+
+  await own.close()
+  await page.goto(`${own.address}zh-cn/networking/services/`)
+  await waitForPrompt(page)
+  await runCommand(page, 'kubectl explain pod.spec.nodeName')
+  expect(await waitForOutput(page, /DESCRIPTION:\s+\w+/)).toContain('FIELD: nodeName')
+
+  await expect.poll(() => reopen(page, own.address), { timeout: 30_000 }).toBe('Updated')
+  expect(await cacheNames(page)).not.toContain(installed)
+  await context.close()
+})
