@@ -53,7 +53,7 @@ const waitForText = (frame: Frame, pattern: RegExp): Promise<unknown> =>
 async function enter(frame: Frame, line: string): Promise<void> {
   await waitForText(frame, /\$$/)
   await frame.locator('.xterm-screen').click()
-  await frame.page().keyboard.insertText(line)
+  await frame.page().keyboard.type(line)
   await frame.page().keyboard.press('Enter')
 }
 

@@ -10,10 +10,12 @@ const BASE = import.meta.env.BASE_URL.replace(/\/?$/, '/')
 /** Resolves once the first command has finished, or the page has been open for a while without one. */
 const whenIdle = (): Promise<void> =>
   new Promise((resolve) => {
-    let timer: ReturnType<typeof setTimeout> | undefined
+    let isOpen = false
     const check = (): void => {
       const { frame, actionCount } = getState()
-      if (frame || !document.querySelector('.stage')) timer ??= setTimeout(resolve, IDLE_MILLIS)
+      const wasOpen = isOpen
+      isOpen ||= frame !== undefined || !document.querySelector('.stage')
+      if (isOpen && !wasOpen) setTimeout(resolve, IDLE_MILLIS)
       if (!frame || actionCount === 0 || frame.busy) return
       stop()
       setTimeout(resolve, AFTER_COMMAND_MILLIS)
