@@ -9,23 +9,39 @@ scene:
       where: { "status.conditions[1].status": "True" }
 tasks:
   let-in:
+    keep:
+      - { object: { resource: httproutes.gateway.networking.k8s.io, namespace: alley, name: pickpocket }, paths: [spec] }
     mode: level
     weight: 2
     check:
       all:
-        - { request: "http://bakery.market.example/", contains: bread }
+        - command: >-
+            ADDRESS=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
+            curl -sS -f -H 'Host: bakery.market.example' http://$ADDRESS/
+          contains: bread
+          message: route-not-served
         - object: { resource: httproutes.gateway.networking.k8s.io, namespace: alley, name: pickpocket }
           where: { "status.parents[0].conditions[0].status": "False" }
-          message: stranger-inside
+          message: other-route-accepted
   pay:
     mode: level
     weight: 2
-    check: { request: "http://bakery.market.example/pay", contains: thank you }
+    check:
+      command: >-
+        ADDRESS=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
+        curl -sS -H 'Host: bakery.market.example' http://$ADDRESS/pay
+      contains: thank you
+      message: pay-not-served
   regulars:
     mode: level
     weight: 2
     needs: [let-in]
-    check: { request: "http://bakery.market.example/", headers: { Taste: new }, contains: walnuts, message: not-for-regulars }
+    check:
+      command: >-
+        ADDRESS=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
+        for i in $(seq 12); do curl -s -H 'Host: bakery.market.example' -H 'Taste: new' http://$ADDRESS/; done | grep -c walnuts
+      contains: "12"
+      message: header-not-routed
   half:
     mode: level
     weight: 2
@@ -33,7 +49,7 @@ tasks:
     check:
       command: >-
         DOOR=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
-        NEW=$(for i in $(seq 24); do curl -s -H 'Host: bakery.market.example' http://$DOOR/; done | grep -c walnuts);
-        [ $NEW -gt 3 ] && [ $NEW -lt 21 ] && echo half; echo $NEW
+        NEW=$(for i in $(seq 60); do curl -s -H 'Host: bakery.market.example' http://$DOOR/; done | grep -c walnuts);
+        [ $NEW -gt 17 ] && [ $NEW -lt 43 ] && echo half; echo $NEW
       contains: half
-      message: not-half
+      message: uneven-split

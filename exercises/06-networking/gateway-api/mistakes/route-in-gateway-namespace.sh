@@ -1,5 +1,5 @@
 # catches: let-in
-# message: shows-else
+# message: route-not-served
 kubectl apply -f - <<END
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

@@ -1,4 +1,4 @@
 # catches: let-in
-# message: stranger-inside
+# message: other-route-accepted
 kubectl patch gateway door -n hall --type=json -p '[{"op": "replace", "path": "/spec/listeners/0/allowedRoutes", "value": {"namespaces": {"from": "All"}}}]'
 sleep 5

@@ -1,5 +1,5 @@
 # catches: pay
-# message: shows-else
+# message: pay-not-served
 kubectl label namespace bakery stall=rented
 kubectl apply -f - <<END
 apiVersion: gateway.networking.k8s.io/v1

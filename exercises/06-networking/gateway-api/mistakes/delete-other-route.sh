@@ -1,0 +1,3 @@
+# catches: let-in
+# message: destroyed
+kubectl delete httproute pickpocket -n alley
