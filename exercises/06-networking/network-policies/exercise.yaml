@@ -14,7 +14,7 @@ tasks:
     check:
       object: { resource: daemonsets.apps, namespace: kube-system, name: kube-network-policies }
       where: { status.numberReady: 2 }
-      message: nobody-enforces
+      message: not-enforced
   db:
     mode: level
     weight: 2
@@ -26,12 +26,14 @@ tasks:
         - { reach: "db.default:5432", from: { namespace: watch, labels: { app: visitor } }, not: true }
         - { reach: "db:5432", from: { labels: { app: api } } }
   api:
+    keep:
+      - { object: { resource: pods, name: parrot }, paths: [metadata.labels] }
     mode: level
     weight: 2
     check:
       all:
-        - { reach: "api:80", from: { name: parrot }, not: true, message: only-one-of-both }
-        - { reach: "api.default:80", from: { namespace: watch, labels: { app: visitor } }, not: true, message: only-one-of-both }
+        - { reach: "api:80", from: { name: parrot }, not: true, message: peer-too-broad }
+        - { reach: "api.default:80", from: { namespace: watch, labels: { app: visitor } }, not: true, message: peer-too-broad }
         - { reach: "api:80", from: { labels: { app: web } } }
         - { reach: "api.default:80", from: { namespace: watch, labels: { app: monitor } } }
   way-out:
@@ -39,7 +41,7 @@ tasks:
     weight: 2
     check:
       all:
-        - { reach: "169.254.169.254:80", from: { labels: { app: api } }, not: true, message: keys-lie-open }
+        - { reach: "169.254.169.254:80", from: { labels: { app: api } }, not: true, message: metadata-reachable }
         - { reach: "web:80", from: { labels: { app: api } }, not: true }
         - { reach: "db:5432", from: { labels: { app: api } } }
         - { reach: "kubernetes:443", from: { labels: { app: api } } }

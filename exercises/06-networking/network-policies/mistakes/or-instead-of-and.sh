@@ -1,5 +1,5 @@
 # catches: api
-# message: only-one-of-both
+# message: peer-too-broad
 kubectl apply -f add-ons/kube-network-policies.yaml
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1

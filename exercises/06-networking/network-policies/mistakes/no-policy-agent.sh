@@ -1,5 +1,5 @@
 # catches: enforced
-# message: nobody-enforces
+# message: not-enforced
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,5 +1,5 @@
 # catches: way-out
-# message: keys-lie-open
+# message: metadata-reachable
 kubectl apply -f add-ons/kube-network-policies.yaml
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1

@@ -1,0 +1,8 @@
+kubectl apply -f add-ons/kube-network-policies.yaml
+policy() { echo "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: $1}, spec: $2}" | sed '1i ---' | kubectl apply -f -; }
+policy deny '{podSelector: {}, policyTypes: [Ingress]}'
+policy db '{podSelector: {matchLabels: {app: db}}, ingress: [{from: [{podSelector: {matchLabels: {app: api}}}], ports: [{port: 5432}]}]}'
+policy web '{podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}'
+policy monitor '{podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchLabels: {app: monitor}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: watch}}}]}]}'
+policy egress '{podSelector: {matchLabels: {app: api}}, policyTypes: [Egress], egress: [{to: [{podSelector: {matchLabels: {app: db}}}]}, {to: [{namespaceSelector: {}}], ports: [{port: 53, protocol: UDP}]}, {to: [{ipBlock: {cidr: 172.18.0.2/32}}]}]}'
+sleep 20

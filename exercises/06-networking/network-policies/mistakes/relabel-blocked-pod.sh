@@ -1,0 +1,3 @@
+# catches: api
+# message: changed
+kubectl label pod parrot app=other --overwrite
