@@ -1,5 +1,5 @@
 # catches: guests
-# message: on-the-mountain
+# message: host-path
 kubectl patch deployment hut -p '{"spec":{"template":{"spec":{"volumes":[{"name":"book","hostPath":{"path":"/srv/book","type":"DirectoryOrCreate"}}],"containers":[{"name":"keeper","volumeMounts":[{"name":"book","mountPath":"/book"}]}]}}}}'
 kubectl rollout status deployment/hut
 sleep 5
