@@ -11,28 +11,35 @@ scene:
     - { object: { resource: pods, name: autumn }, where: { status.phase: Succeeded } }
 tasks:
   beans:
+    keep:
+      - { object: { resource: persistentvolumes, name: wide }, paths: [spec.accessModes] }
+      - { object: { resource: persistentvolumeclaims, name: beans }, paths: [spec.resources.requests.storage], replaceable: true }
     mode: eventually
     within: 30
     weight: 2
     check:
       object: { resource: persistentvolumeclaims, name: beans }
       where: { status.phase: Bound, spec.volumeName: wide }
-      message: no-plot
+      message: not-bound
   corner:
+    keep:
+      - { object: { resource: persistentvolumes, name: corner }, paths: [spec.hostPath.path], replaceable: true }
     mode: eventually
     within: 30
     weight: 2
     check:
       all:
-        - { object: { resource: persistentvolumeclaims, name: newcomer }, where: { spec.volumeName: corner }, message: other-plot }
-        - { object: { resource: persistentvolumes, name: corner }, where: { status.phase: Bound }, message: not-theirs }
+        - { object: { resource: persistentvolumeclaims, name: newcomer }, where: { spec.volumeName: corner }, message: wrong-volume }
+        - { object: { resource: persistentvolumes, name: corner }, where: { status.phase: Bound, spec.claimRef.name: newcomer }, message: volume-not-bound }
   sign:
     mode: answer
-    check: { oneOf: [leeks, leek, Leeks, 韭葱], message: not-on-the-sign }
+    check: { oneOf: [leeks, leek, Leeks, 韭葱], message: wrong-content }
   roses:
+    keep:
+      - { object: { resource: persistentvolumes, name: rose-bed } }
     mode: level
     weight: 2
     check:
       all:
-        - { absent: { resource: persistentvolumeclaims, name: roses }, message: still-claimed }
-        - { object: { resource: persistentvolumes, name: rose-bed }, where: { status.phase: Released }, message: dug-over }
+        - { absent: { resource: persistentvolumeclaims, name: roses }, message: claim-exists }
+        - { object: { resource: persistentvolumes, name: rose-bed }, where: { status.phase: Released, spec.persistentVolumeReclaimPolicy: Retain }, message: not-retained }

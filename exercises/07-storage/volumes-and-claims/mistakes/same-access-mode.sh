@@ -1,5 +1,5 @@
 # catches: beans
-# message: no-plot
+# message: not-bound
 kubectl get pvc beans -o yaml > beans.yaml
 kubectl replace --force -f beans.yaml
 sleep 20

@@ -1,4 +1,4 @@
 # catches: roses
-# message: dug-over
+# message: destroyed
 kubectl delete pvc roses
 sleep 20

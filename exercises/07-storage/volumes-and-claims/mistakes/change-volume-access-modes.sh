@@ -1,0 +1,3 @@
+# catches: beans
+# message: changed
+kubectl patch pv wide -p '{"spec":{"accessModes":["ReadWriteMany"]}}'
