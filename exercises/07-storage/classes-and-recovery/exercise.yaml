@@ -9,6 +9,8 @@ scene:
     - { absent: { resource: csidrivers.storage.k8s.io, name: disk.csi.example.com } }
 tasks:
   logbook:
+    keep:
+      - { object: { resource: persistentvolumeclaims, name: log-keeper-0 } }
     mode: eventually
     within: 60
     weight: 2
@@ -16,8 +18,8 @@ tasks:
       all:
         - object: { resource: persistentvolumeclaims, name: log-keeper-0 }
           where: { status.phase: Bound }
-          message: no-logbook
-        - { object: { resource: statefulsets.apps, name: keeper }, where: { status.readyReplicas: 1 }, message: no-keeper }
+          message: not-bound
+        - { object: { resource: statefulsets.apps, name: keeper }, where: { status.readyReplicas: 1 }, message: no-replica }
   default:
     mode: level
     check:
@@ -25,24 +27,28 @@ tasks:
       where: { 'metadata.annotations["storageclass.kubernetes.io/is-default-class"]': "true" }
       message: not-the-default
   thicker:
+    keep:
+      - { object: { resource: persistentvolumeclaims, name: log-keeper-0 } }
     mode: eventually
     within: 60
     check:
       object: { resource: persistentvolumeclaims, name: log-keeper-0 }
       where: { status.capacity.storage: 2Gi }
-      message: too-thin
+      message: wrong-capacity
   storm:
+    keep:
+      - { object: { resource: persistentvolumeclaims, name: log-keeper-0 } }
     mode: level
     weight: 3
     check:
       all:
         - object: { resource: nodes, name: node-2 }
           where: { "status.conditions[type=Ready].status": Unknown }
-          message: calm
+          message: node-not-down
         - object: { resource: nodes, name: node-2 }
           where: { "spec.taints[key=node.kubernetes.io/out-of-service].effect": NoExecute }
-          message: nobody-said-so
+          message: no-taint
         - { absent: { resource: pods, name: keeper-0 }, where: { spec.nodeName: node-2 }, message: still-there }
         - object: { resource: pods, name: keeper-0 }
           where: { "status.conditions[type=Ready].status": "True" }
-          message: dark
+          message: pod-not-ready

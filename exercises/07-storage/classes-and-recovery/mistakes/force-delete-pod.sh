@@ -1,5 +1,5 @@
 # catches: storm
-# message: nobody-said-so
+# message: no-taint
 kubectl apply -f add-ons/disk-driver.yaml
 kubectl wait --for=condition=Ready pod/keeper-0 --timeout=3m
 poweroff node-2
