@@ -8,19 +8,22 @@ scene:
     - { command: kubectl get csr, contains: Pending }
 tasks:
   stranger:
+    keep:
+      - { object: { resource: certificatesigningrequests.certificates.k8s.io, name: window-cleaner } }
     mode: level
     check:
       object: { resource: certificatesigningrequests.certificates.k8s.io, name: window-cleaner }
       where: { "status.conditions[type=Denied].status": "True" }
-      message: still-waiting
+      message: not-denied
   ben:
     mode: answer
-    check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01], message: other-month }
+    check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01, dec 2025, december 2025, 12 月], message: wrong-month }
   dana:
     mode: level
     weight: 3
     check:
       all:
-        - { command: kubectl --kubeconfig dana.conf auth whoami, contains: "Username    dana", message: who-is-that }
-        - { command: kubectl --kubeconfig dana.conf get pods, contains: telescope, message: not-in-the-group }
-        - { command: kubectl --kubeconfig dana.conf auth can-i delete pods, contains: "no", message: too-much }
+        - { command: kubectl --kubeconfig dana.conf auth whoami, contains: "Username    dana", message: wrong-user }
+        - { command: kubectl --kubeconfig dana.conf auth whoami, contains: astronomers, message: not-in-the-group }
+        - { command: kubectl --kubeconfig dana.conf get pods -n default, contains: telescope, message: cannot-list }
+        - { command: kubectl --kubeconfig dana.conf auth can-i delete pods -n default, contains: "no", message: too-permissive }

@@ -1,3 +1,3 @@
 # catches: stranger
-# message: still-waiting
+# message: not-denied
 kubectl certificate approve window-cleaner

@@ -1,3 +1,3 @@
 # catches: dana
-# message: who-is-that
+# message: wrong-user
 cp .kube/config dana.conf
