@@ -1,3 +1,3 @@
 # catches: mia
-# message: too-much
+# message: not-read-only
 kubectl create rolebinding mia --clusterrole=admin --user=mia

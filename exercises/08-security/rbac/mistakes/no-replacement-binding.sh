@@ -1,3 +1,3 @@
 # catches: bell
-# message: deaf
+# message: missing-permission
 kubectl delete clusterrolebinding bell-is-important

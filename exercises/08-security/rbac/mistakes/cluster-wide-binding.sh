@@ -1,0 +1,3 @@
+# catches: mia
+# message: cluster-wide
+kubectl create clusterrolebinding mia --clusterrole=view --user=mia

@@ -1,0 +1,4 @@
+# catches: caretaker
+# message: more-than-scale
+kubectl create role scaler --verb=get,patch --resource=deployments,deployments/scale
+kubectl create rolebinding otto --role=scaler --user=otto
