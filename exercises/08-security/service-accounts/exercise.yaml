@@ -16,30 +16,33 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: counter }
           where: { spec.template.spec.serviceAccountName: counter }
-          message: nobody-special
-        - { command: kubectl logs deploy/counter --tail=1, contains: robots at work, message: cannot-count }
-        - { can: delete pods, as: "system:serviceaccount:default:counter", not: true, message: more-than-counting }
-        - { can: list secrets, as: "system:serviceaccount:default:counter", not: true, message: more-than-counting }
+          message: wrong-account
+        - { command: kubectl logs deploy/counter --tail=1, contains: robots at work, message: cannot-list }
+        - { can: delete pods, as: "system:serviceaccount:default:counter", not: true, message: too-permissive }
+        - { can: list secrets, as: "system:serviceaccount:default:counter", not: true, message: too-permissive }
+        - { can: get secrets, as: "system:serviceaccount:default:counter", not: true, message: too-permissive }
+        - { can: create pods, as: "system:serviceaccount:default:counter", not: true, message: too-permissive }
   default:
     mode: level
     weight: 2
     check:
       all:
-        - { can: list pods, as: "system:serviceaccount:default:default", not: true, message: everybody-may }
-        - { can: delete pods, as: "system:serviceaccount:default:default", not: true, message: everybody-may }
+        - { can: get secrets, as: "system:serviceaccount:default:default", not: true, message: default-has-access }
+        - { can: list pods, as: "system:serviceaccount:default:default", not: true, message: default-has-access }
+        - { can: delete pods, as: "system:serviceaccount:default:default", not: true, message: default-has-access }
   sweeper:
     mode: eventually
     within: 15
     check:
       command: kubectl exec deploy/sweeper -- ls /var/run/secrets/kubernetes.io
       contains: No such file
-      message: needless-key
+      message: token-mounted
   inspector:
     mode: level
     needs: [counter]
     check:
       all:
-        - { command: kubectl auth whoami --token=$(cat inspector.txt), contains: "system:serviceaccount:default:counter", message: no-pass }
-        - command: cut -d. -f2 inspector.txt | base64 -d 2>/dev/null | jq '"valid for \(.exp - .iat)"'
-          contains: valid for 600
-          message: too-long
+        - { command: kubectl auth whoami --token=$(cat inspector.txt), contains: "system:serviceaccount:default:counter", message: invalid-token }
+        - command: cut -d. -f2 inspector.txt | base64 -d 2>/dev/null | jq '"valid for \(.exp - .iat) seconds"'
+          contains: valid for 600 seconds
+          message: wrong-lifetime

@@ -1,5 +1,5 @@
 # catches: default
-# message: everybody-may
+# message: default-has-access
 kubectl delete rolebinding now-it-works
 kubectl create role counts --verb=list --resource=pods
 kubectl create rolebinding counter --role=counts --serviceaccount=default:default

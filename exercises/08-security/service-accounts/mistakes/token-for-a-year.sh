@@ -1,5 +1,5 @@
 # catches: inspector
-# message: too-long
+# message: wrong-lifetime
 kubectl create serviceaccount counter
 kubectl create role counts --verb=list --resource=pods
 kubectl create rolebinding counter --role=counts --serviceaccount=default:counter

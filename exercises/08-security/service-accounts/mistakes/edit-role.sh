@@ -1,5 +1,5 @@
 # catches: counter
-# message: more-than-counting
+# message: too-permissive
 kubectl create serviceaccount counter
 kubectl create rolebinding counter --clusterrole=edit --serviceaccount=default:counter
 kubectl set serviceaccount deployment counter counter

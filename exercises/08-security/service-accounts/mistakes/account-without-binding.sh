@@ -1,5 +1,5 @@
 # catches: counter
-# message: cannot-count
+# message: cannot-list
 kubectl create serviceaccount counter
 kubectl set serviceaccount deployment counter counter
 sleep 15
