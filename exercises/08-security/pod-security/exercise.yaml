@@ -10,6 +10,8 @@ scene:
     - { object: { resource: deployments.apps, name: periscope }, where: { status.readyReplicas: 1 } }
 tasks:
   periscope:
+    keep:
+      - { object: { resource: deployments.apps, name: periscope }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment periscope
     within: 30
@@ -17,8 +19,10 @@ tasks:
     check:
       object: { resource: deployments.apps, name: periscope }
       where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
-      message: does-not-surface
+      message: not-ready
   logbook:
+    keep:
+      - { object: { resource: deployments.apps, name: logbook }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment logbook
     within: 30
@@ -27,22 +31,26 @@ tasks:
       all:
         - object: { resource: deployments.apps, name: logbook }
           where: { "spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem": true }
-          message: writes-on-the-walls
+          message: writable-root
         - object: { resource: deployments.apps, name: logbook }
           where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
-          message: does-not-surface
+          message: not-ready
   kitchen:
+    keep:
+      - { object: { resource: deployments.apps, name: kitchen }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment kitchen
     within: 30
     weight: 2
     check:
-      object: { resource: deployments.apps, name: kitchen }
-      where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
-      message: does-not-surface
+      all:
+        - object: { resource: deployments.apps, name: kitchen }
+          where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
+          message: not-ready
+        - { command: 'echo "uid=$(kubectl exec deploy/kitchen -- id -u)."', contains: uid=101., message: wrong-user }
   hatch:
     mode: level
     check:
       object: { resource: namespaces, name: default }
       where: { 'metadata.labels["pod-security.kubernetes.io/enforce"]': restricted }
-      message: hatch-open
+      message: not-enforced

@@ -1,4 +1,4 @@
 # catches: hatch
-# message: hatch-open
+# message: not-enforced
 kubectl label namespace default pod-security.kubernetes.io/enforce=baseline pod-security.kubernetes.io/warn=restricted
 sleep 5
