@@ -11,7 +11,7 @@ tasks:
     mode: eventually
     within: 60
     weight: 2
-    check: { object: { resource: deployments.apps, name: toys }, where: { status.readyReplicas: 2 }, message: nobody-comes-in }
+    check: { object: { resource: deployments.apps, name: toys }, where: { status.readyReplicas: 2 }, message: not-ready }
   versions:
     mode: level
     needs: [toys]
@@ -27,11 +27,16 @@ tasks:
           contains: ValidatingAdmissionPolicy
           message: no-version
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } }
-          message: good-one-refused
+          message: valid-rejected
   house-rules:
     mode: level
     needs: [versions]
     weight: 2
     check:
-      admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-system }, spec: { containers: [{ name: main, image: nginx }] } }
-      message: system-too
+      all:
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-system }, spec: { containers: [{ name: main, image: nginx }] } }
+          message: system-not-exempt
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-public }, spec: { containers: [{ name: main, image: nginx }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: too-narrow

@@ -1,5 +1,5 @@
 # catches: house-rules
-# message: system-too
+# message: system-not-exempt
 kubectl delete validatingwebhookconfiguration guard
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1

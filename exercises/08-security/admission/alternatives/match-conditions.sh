@@ -1,0 +1,21 @@
+kubectl delete validatingwebhookconfiguration guard
+kubectl apply -f - <<END
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: { name: images }
+spec:
+  matchConstraints:
+    resourceRules:
+    - { apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE] }
+  matchConditions:
+  - { name: scope, expression: "request.namespace != 'kube-system'" }
+  validations:
+  - expression: "object.spec.containers.all(c, c.image.matches(':.+'))"
+  - expression: "!object.spec.containers.exists(c, c.image.endsWith(':latest'))"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: { name: images }
+spec: { policyName: images, validationActions: [Deny] }
+END
+sleep 60
