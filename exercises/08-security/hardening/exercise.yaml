@@ -16,17 +16,19 @@ scene:
 tasks:
   who:
     mode: answer
-    check: { oneOf: ["system:serviceaccount:default:seagull", seagull], message: look-closer }
+    check: { oneOf: ["system:serviceaccount:default:seagull", "default:seagull", seagull], message: wrong-user }
   fresh:
     mode: eventually
     weight: 2
     within: 1
     when: kubectl create secret generic fresh --from-literal=word=neptune
-    check: { command: sh scene/etcd.sh get /registry/secrets/default/fresh, contains: "k8s:enc:", message: open }
+    check: { command: sh scene/etcd.sh get /registry/secrets/default/fresh, contains: "k8s:enc:", message: not-encrypted }
   old:
+    keep:
+      - { object: { resource: secrets, name: safe }, paths: [data], replaceable: true }
     mode: level
     needs: [fresh]
-    check: { command: sh scene/etcd.sh get /registry/secrets/default/safe, contains: "k8s:enc:", message: still-open }
+    check: { command: sh scene/etcd.sh get /registry/secrets/default/safe, contains: "k8s:enc:", message: not-rewritten }
   discreet:
     mode: eventually
     weight: 2
@@ -34,5 +36,5 @@ tasks:
     when: kubectl create secret generic fresh --from-literal=word=neptune
     check:
       all:
-        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: '"verb":"create"', message: silent }
-        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: bmVwdHVuZQ==, not: true, message: chatty }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: '"verb":"create"', message: not-audited }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: bmVwdHVuZQ==, not: true, message: contents-logged }

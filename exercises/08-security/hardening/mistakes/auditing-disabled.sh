@@ -1,4 +1,4 @@
 # catches: discreet
-# message: silent
+# message: not-audited
 ssh control-plane sed -i /audit-/d /etc/kubernetes/manifests/kube-apiserver.yaml
 sleep 40

@@ -1,5 +1,5 @@
 # catches: old
-# message: still-open
+# message: not-rewritten
 cat scene/encryption.yaml | ssh control-plane 'cat > /etc/kubernetes/pki/encryption.yaml'
 sh scene/flag.sh encryption-provider-config=/etc/kubernetes/pki/encryption.yaml
 sleep 40

@@ -1,3 +1,3 @@
 # catches: who
-# message: look-closer
+# message: wrong-user
 answer who kubernetes-admin

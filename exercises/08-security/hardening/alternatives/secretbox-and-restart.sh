@@ -1,0 +1,11 @@
+answer who system:serviceaccount:default:seagull
+sed 's/aescbc/secretbox/; s/\[secrets\]/[configmaps]/' scene/encryption.yaml | ssh control-plane 'cat > /etc/kubernetes/pki/keys.yaml'
+sh scene/flag.sh encryption-provider-config=/etc/kubernetes/pki/keys.yaml
+sleep 40
+ssh control-plane "sed -i 's/configmaps/configmaps, secrets/' /etc/kubernetes/pki/keys.yaml"
+ssh control-plane "sed -i 's/^rules:/&\n- { level: Metadata, resources: [{ resources: [secrets] }] }/' /etc/kubernetes/pki/audit.yaml"
+ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/
+sleep 30
+ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
+sleep 40
+kubectl annotate secret safe rewritten=true
