@@ -20,7 +20,7 @@ scene:
 tasks:
   guide:
     mode: answer
-    check: { oneOf: [lyrebird, lyrebird.spdx.json, scene/lyrebird.spdx.json], message: harmless }
+    check: { oneOf: [lyrebird, lyrebird.spdx.json, scene/lyrebird.spdx.json, "lyrebird:3.0"], message: wrong-image }
   sealed:
     mode: level
     weight: 2
@@ -29,13 +29,15 @@ tasks:
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
           not: true
           contains: ValidatingAdmissionPolicy
-          message: unsealed
+          message: tag-allowed
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { initContainers: [{ name: first, image: "busybox:1.36" }], containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
           not: true
           contains: ValidatingAdmissionPolicy
-          message: side-door
+          message: init-container-allowed
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
-          message: good-one-refused
+          message: valid-rejected
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-system }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
+          message: system-not-exempt
   intruder:
     mode: level
     weight: 3
@@ -47,13 +49,19 @@ tasks:
         - command: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/plan && wget -qO- -T 1 http://$TICKETS_SERVICE_HOST'; done"
           contains: One ticket
           not: true
-          message: still-talks
+          message: egress-open
         - command: "kubectl exec deploy/workshop -- sh -c 'for i in 1 2 3 4 5 6 7 8; do wget -qO- -T 1 http://tickets || echo nobody; done'"
           contains: nobody
           not: true
-          message: some-wait
+          message: requests-fail
+        - command: >-
+            for p in $(kubectl get pods -o name); do kubectl exec $p -- test -f /tmp/plan &&
+            kubectl exec deploy/workshop -- wget -qO- -T 1 http://$(kubectl get $p -o jsonpath='{.status.podIP}'); done
+          contains: One ticket
+          not: true
+          message: ingress-open
   workshop:
     mode: eventually
     within: 20
     weight: 2
-    check: { command: kubectl exec deploy/workshop -- dmesg, contains: gVisor, message: same-kernel }
+    check: { command: kubectl exec deploy/workshop -- dmesg, contains: gVisor, message: not-sandboxed }

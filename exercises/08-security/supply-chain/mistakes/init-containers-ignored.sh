@@ -1,5 +1,5 @@
 # catches: sealed
-# message: side-door
+# message: init-container-allowed
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

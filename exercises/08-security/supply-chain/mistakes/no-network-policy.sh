@@ -1,5 +1,5 @@
 # catches: intruder
-# message: still-talks
+# message: egress-open
 pod=$(kubectl logs -n kube-system kube-apiserver-control-plane | grep /exec | grep cleaner | jq -r .objectRef.name)
 kubectl label pod $pod app- quarantine=yes
 sleep 5
