@@ -13,12 +13,13 @@ tasks:
     weight: 2
     check:
       all:
+        - { object: { resource: parcels.post.example.com, name: for-anna }, message: missing }
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { grams: 500 } }
           not: true
           contains: spec.to
-          message: to-nobody
+          message: to-not-required
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500 } }
-          message: good-one-refused
+          message: valid-rejected
   weight:
     mode: level
     weight: 2
@@ -27,17 +28,17 @@ tasks:
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: a lot } }
           not: true
           contains: spec.grams
-          message: in-words
+          message: not-an-integer
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 0 } }
           not: true
           contains: spec.grams
-          message: weightless
+          message: no-minimum
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20001 } }
           not: true
           contains: spec.grams
-          message: too-heavy
+          message: no-maximum
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20000 } }
-          message: good-one-refused
+          message: valid-rejected
   express:
     mode: level
     needs: [weight]
@@ -47,11 +48,11 @@ tasks:
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2001, express: true } }
           not: true
           contains: express
-          message: slow-express
+          message: no-express-rule
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2000, express: true } }
-          message: good-one-refused
+          message: valid-rejected
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000 } }
-          message: good-one-refused
+          message: valid-rejected
   columns:
     mode: level
     check: { command: kubectl get parcels, contains: Anna, message: no-column }

@@ -1,5 +1,5 @@
 # catches: weight
-# message: good-one-refused
+# message: valid-rejected
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

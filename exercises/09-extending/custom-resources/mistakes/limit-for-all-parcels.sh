@@ -1,5 +1,5 @@
 # catches: weight
-# message: weightless
+# message: valid-rejected
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -21,10 +21,12 @@ spec:
           spec:
             type: object
             required: [to]
-            x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-validations:
+            - rule: "self.grams <= 2000"
+              message: express parcels weigh 2000 grams at most
             properties:
               to: { type: string }
-              grams: { type: integer }
+              grams: { type: integer, minimum: 1, maximum: 20000 }
               express: { type: boolean, default: false }
 END
 kubectl apply -f parcels.yaml

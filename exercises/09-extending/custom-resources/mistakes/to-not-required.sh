@@ -1,5 +1,5 @@
 # catches: address
-# message: to-nobody
+# message: to-not-required
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -1,5 +1,5 @@
 # catches: weight
-# message: good-one-refused
+# message: no-minimum
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -21,12 +21,10 @@ spec:
           spec:
             type: object
             required: [to]
-            x-kubernetes-validations:
-            - rule: "self.grams <= 2000"
-              message: express parcels weigh 2000 grams at most
+            x-kubernetes-preserve-unknown-fields: true
             properties:
               to: { type: string }
-              grams: { type: integer, minimum: 1, maximum: 20000 }
+              grams: { type: integer }
               express: { type: boolean, default: false }
 END
 kubectl apply -f parcels.yaml

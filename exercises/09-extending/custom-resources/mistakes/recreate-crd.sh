@@ -1,0 +1,5 @@
+# catches: address
+# message: missing
+kubectl delete -f scene/parcels.yaml
+kubectl apply -f scene/parcels.yaml
+sleep 3
