@@ -16,16 +16,17 @@ scene:
 tasks:
   order:
     mode: answer
-    check: { oneOf: [csi cri cni, "csi, cri, cni", csi-cri-cni], message: other-way-round }
+    check: { oneOf: [csi cri cni, "csi, cri, cni", csi-cri-cni, "csi,cri,cni", csi、cri、cni, "csi，cri，cni", csi -> cri -> cni], message: wrong-order }
   house-1:
     mode: level
-    check: { object: { resource: pods, name: house-1 }, where: { status.phase: Running, spec.hostNetwork: absent }, message: unfinished }
+    check: { object: { resource: pods, name: house-1 }, where: { status.phase: Running, spec.nodeName: node-1, spec.hostNetwork: absent }, message: not-running }
   house-2:
     mode: level
-    check: { object: { resource: pods, name: house-2 }, where: { status.phase: Running, spec.nodeName: node-2 }, message: unfinished }
+    check: { object: { resource: pods, name: house-2 }, where: { status.phase: Running, spec.nodeName: node-2 }, message: not-running }
   house-3:
     mode: level
     check:
       all:
-        - { object: { resource: pods, name: house-3 }, where: { status.phase: Running, spec.nodeName: node-3 }, message: unfinished }
-        - { command: kubectl exec house-3 -- mount, contains: /water, message: no-water }
+        - { object: { resource: pods, name: house-3 }, where: { status.phase: Running, spec.nodeName: node-3 }, message: not-running }
+        - { command: kubectl exec house-3 -- mount, contains: /water, message: no-volume }
+        - { object: { resource: pods, name: house-3 }, where: { "spec.volumes[name=water].persistentVolumeClaim.claimName": well }, message: no-volume }

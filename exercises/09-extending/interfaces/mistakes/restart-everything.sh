@@ -1,5 +1,5 @@
 # catches: house-1
-# message: unfinished
+# message: not-running
 ssh node-1 systemctl restart kubelet containerd
 ssh node-2 systemctl restart kubelet containerd
 ssh node-3 systemctl restart kubelet containerd

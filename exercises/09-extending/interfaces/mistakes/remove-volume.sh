@@ -1,5 +1,5 @@
 # catches: house-3
-# message: no-water
+# message: no-volume
 sed '/volumeMounts/,$d' scene/plan.yaml > dry.yaml
 kubectl apply -f dry.yaml
 sleep 20

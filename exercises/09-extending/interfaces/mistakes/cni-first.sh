@@ -1,3 +1,3 @@
 # catches: order
-# message: other-way-round
+# message: wrong-order
 answer order cni cri csi
