@@ -8,6 +8,8 @@ scene:
     - { object: { resource: daemonsets.apps, name: watchman }, where: { status.desiredNumberScheduled: 2, status.numberReady: 2 } }
 tasks:
   every-floor:
+    keep:
+      - { object: { resource: nodes, name: node-3 }, paths: ["spec.taints[key=node-role.kubernetes.io/control-plane].effect"], message: taint-changed }
     mode: level
     check:
       object: { resource: daemonsets.apps, name: watchman }
@@ -27,7 +29,7 @@ tasks:
       all:
         - object: { resource: pods, name: bell-node-2 }
         - object: { resource: pods, name: bell-node-2 }
-          where: { 'metadata.annotations["kubernetes.io/config.source"]': file, status.phase: Running }
+          where: { 'metadata.annotations["kubernetes.io/config.source"]': file, "spec.containers[0].image": "*nginx:1.27", status.phase: Running }
           message: not-from-a-file
   stolen:
     mode: edge
@@ -36,4 +38,4 @@ tasks:
   who:
     mode: answer
     needs: [stolen]
-    check: { oneOf: [kubelet, the kubelet, "kubelet of node-2", "the kubelet of node-2", "node-2 的 kubelet"], message: not-them }
+    check: { oneOf: [kubelet, the kubelet, "kubelet of node-2", "the kubelet of node-2", "kubelet on node-2", "the kubelet on node-2", "node-2 kubelet", "node-2 上的 kubelet", "node-2 的 kubelet"], message: not-them }
