@@ -29,14 +29,15 @@ tasks:
       all:
         - { object: { resource: jobs.batch, name: rolls }, where: { spec.parallelism: 2 }, message: oven-size }
         - { object: { resource: jobs.batch, name: rolls }, where: { spec.completionMode: Indexed }, message: no-numbers }
-        - { object: { resource: jobs.batch, name: rolls }, where: { status.succeeded: 6 }, message: trays }
+        - { object: { resource: jobs.batch, name: rolls }, where: { spec.completions: 6, status.succeeded: 6 }, message: trays }
   sweep:
     mode: level
     weight: 2
     check:
       all:
-        - object: { resource: cronjobs.batch, name: sweep }
-          where: { spec.schedule: "*/10 * * * *" }
+        - any:
+            - { object: { resource: cronjobs.batch, name: sweep }, where: { spec.schedule: "*/10 * * * *" } }
+            - { object: { resource: cronjobs.batch, name: sweep }, where: { spec.schedule: "0,10,20,30,40,50 * * * *" } }
           message: when
         - object: { resource: cronjobs.batch, name: sweep }
           where: { spec.concurrencyPolicy: Forbid }
