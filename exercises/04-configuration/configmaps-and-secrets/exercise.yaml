@@ -22,6 +22,8 @@ tasks:
       where: { data.language: present }
       message: no-language
   opens:
+    keep:
+      - { object: { resource: deployments.apps, name: menu }, paths: ["spec.template.spec.containers[0].env", spec.template.spec.volumes], replaceable: true, message: references-changed }
     mode: eventually
     within: 180
     weight: 2
