@@ -42,3 +42,5 @@ tasks:
         - object: { resource: deployments.apps, name: city-tent }
           where: { "spec.template.spec.containers[0].envFrom[0].configMapRef.name": city-programme-* }
           message: no-new-name
+        - { command: kubectl kustomize scene/city, contains: "SHOW: lions", message: no-new-name }
+        - { command: kubectl kustomize scene/village, contains: "SHOW: lions", not: true, message: lions-in-the-village }
