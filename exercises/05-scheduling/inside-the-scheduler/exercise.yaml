@@ -34,7 +34,11 @@ tasks:
       all:
         - { object: { resource: deployments.apps, name: yacht }, where: { status.readyReplicas: 4, status.replicas: 4 }, message: one-at-sea }
         - object: { resource: deployments.apps, name: yacht }
-          where: { spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution: present }
+          where:
+            "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey": kubernetes.io/hostname
+          message: any-pier
+        - command: kubectl get deployment yacht -o jsonpath='{..podAffinityTerm.labelSelector}'
+          contains: '"yacht"'
           message: any-pier
   seaplane:
     mode: answer
