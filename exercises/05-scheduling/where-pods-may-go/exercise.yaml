@@ -17,6 +17,7 @@ tasks:
         - object: { resource: deployments.apps, name: paintings }
           where: { spec.template.spec.nodeSelector.light: dim }
           message: too-bright
+        - { object: { resource: nodes, name: node-2 }, where: { metadata.labels.light: dim }, message: still-waiting }
         - object: { resource: deployments.apps, name: paintings }
           where: { status.readyReplicas: 2 }
           message: still-waiting
@@ -27,8 +28,8 @@ tasks:
     check:
       all:
         - object: { resource: deployments.apps, name: dinosaur }
-          where: { "spec.template.spec.containers[0].resources.requests.cpu": present }
-          message: says-nothing
+          where: { "spec.template.spec.containers[0].resources.requests.cpu": 400m }
+          message: too-large
         - object: { resource: deployments.apps, name: dinosaur }
           where: { status.readyReplicas: 1 }
           message: too-large
@@ -37,7 +38,7 @@ tasks:
     weight: 1
     check:
       object: { resource: nodes, name: node-3 }
-      where: { "spec.taints[key=guards].effect": NoSchedule }
+      where: { "spec.taints[key=guards].effect": NoSchedule, "spec.taints[key=guards].value": only }
       message: vault-open
   guard:
     mode: eventually
@@ -45,6 +46,12 @@ tasks:
     weight: 2
     needs: [vault]
     check:
-      object: { resource: pods, name: guard }
-      where: { spec.nodeName: node-3, status.phase: Running }
-      message: guard-elsewhere
+      all:
+        - object: { resource: pods, name: guard }
+          where: { spec.nodeName: node-3, status.phase: Running }
+          message: guard-elsewhere
+        - any:
+            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[key=guards]": present } }
+            - object: { resource: pods, name: guard }
+              where: { "spec.tolerations[0].operator": Exists, "spec.tolerations[0].key": absent }
+          message: no-toleration

@@ -1,0 +1,4 @@
+# catches: paintings
+# message: still-waiting
+kubectl label node node-1 light=dim
+sleep 15
