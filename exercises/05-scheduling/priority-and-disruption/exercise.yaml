@@ -9,12 +9,19 @@ scene:
     - { count: { resource: pods, labels: { app: check-in } }, where: { spec.nodeName: node-2 }, min: 3 }
 tasks:
   tower:
+    keep:
+      - { object: { resource: deployments.apps, name: tower }, paths: ["spec.template.spec.containers[0].resources"], replaceable: true, message: requests-changed }
+      - { object: { resource: deployments.apps, name: souvenirs }, paths: ["spec.template.spec.containers[0].resources"], message: requests-changed }
+      - { object: { resource: deployments.apps, name: check-in }, paths: ["spec.template.spec.containers[0].resources"], message: requests-changed }
     mode: level
     weight: 2
     check:
       all:
         - { object: { resource: deployments.apps, name: tower }, where: { status.readyReplicas: 1 }, message: no-tower }
         - { object: { resource: deployments.apps, name: souvenirs }, where: { spec.replicas: 10 }, message: by-hand }
+        - object: { resource: deployments.apps, name: tower }
+          where: { spec.template.spec.priorityClassName: present }
+          message: no-priority
         - { object: { resource: deployments.apps, name: check-in }, where: { status.readyReplicas: 3 }, message: check-in-closed }
   counters:
     mode: throughout
@@ -34,4 +41,5 @@ tasks:
       all:
         - { object: { resource: nodes, name: node-2 }, where: { spec.unschedulable: true }, message: door-open }
         - { absent: { resource: pods, labels: { app: check-in } }, where: { spec.nodeName: node-2 }, message: nobody-may-go }
+        - { absent: { resource: pods, labels: { app: souvenirs } }, where: { spec.nodeName: node-2 }, message: nobody-may-go }
         - { object: { resource: deployments.apps, name: check-in }, where: { status.readyReplicas: 3 }, message: check-in-closed }

@@ -1,0 +1,4 @@
+# catches: tower
+# message: requests-changed
+kubectl set resources deployment tower --requests=cpu=10m
+sleep 10
