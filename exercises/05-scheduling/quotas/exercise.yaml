@@ -33,11 +33,14 @@ tasks:
           not: true
           contains: maximum cpu usage per Container
           message: carousel
-        - admits:
-            apiVersion: v1
-            kind: Pod
-            metadata: { name: olives }
-            spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 50m }, limits: { cpu: 300m } } }] }
+        - any:
+            - admits: &at-the-limit
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: olives }
+                spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 50m }, limits: { cpu: 300m } } }] }
+            # The quota is checked last, so this Pod has passed the LimitRange.
+            - { admits: *at-the-limit, not: true, contains: "exceeded quota: square, requested: requests.cpu" }
           message: olives
   toll:
     mode: level
@@ -52,4 +55,6 @@ tasks:
           contains: exceeded quota
           message: costs-money
         - admits: { apiVersion: v1, kind: Service, metadata: { name: free }, spec: { ports: [{ port: 80 }] } }
+          message: free-one-refused
+        - admits: { apiVersion: v1, kind: Service, metadata: { name: free }, spec: { type: NodePort, ports: [{ port: 80 }] } }
           message: free-one-refused

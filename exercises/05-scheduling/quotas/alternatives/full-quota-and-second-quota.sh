@@ -1,0 +1,14 @@
+kubectl apply -f - <<END
+apiVersion: v1
+kind: LimitRange
+metadata: { name: stalls }
+spec:
+  limits:
+  - type: Container
+    defaultRequest: { cpu: 200m }
+    default: { cpu: 300m }
+    max: { cpu: 300m }
+END
+kubectl delete pods -l app=cheese
+kubectl create quota no-load-balancers --hard=services.loadbalancers=0
+sleep 20
