@@ -12,7 +12,7 @@ tasks:
     mode: level
     check:
       object: { resource: deployments.apps, namespace: kube-system, name: metrics-server }
-      where: { status.readyReplicas: 1 }
+      where: { status.readyReplicas: ">=1" }
       message: nobody-measures
   share:
     mode: level
@@ -21,14 +21,20 @@ tasks:
       where: { "spec.template.spec.containers[0].resources.requests.cpu": 50m }
       message: share-of-what
   helpers:
+    keep:
+      - { object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }, paths: [spec.minReplicas, "spec.metrics[0].resource.target.averageUtilization"], replaceable: true, message: hpa-changed }
     mode: eventually
     within: 150
     weight: 2
     needs: [measured, share]
     check:
-      object: { resource: deployments.apps, name: lemonade }
-      where: { status.readyReplicas: ">=3" }
-      message: still-alone
+      all:
+        - object: { resource: deployments.apps, name: lemonade }
+          where: { status.readyReplicas: ">=3" }
+          message: still-alone
+        - object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }
+          where: { status.desiredReplicas: ">=3" }
+          message: still-alone
   patience:
     mode: level
     check:
