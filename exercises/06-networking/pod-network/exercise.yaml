@@ -14,11 +14,12 @@ tasks:
     mode: answer
     check: { oneOf: [10.244.1.1], message: not-next }
   butler:
+    keep:
+      - { object: { resource: pods, name: butler } }
     mode: level
     weight: 2
     check:
       all:
-        - { absent: { resource: pods, name: butler }, where: { spec.hostNetwork: true }, message: in-the-cellar }
         - { reach: "butler:80", from: { name: maid } }
         - { reach: "butler:80", from: { name: gardener } }
   postman:
@@ -27,3 +28,6 @@ tasks:
     check:
       all:
         - { command: curl -s -m 1 http://172.18.0.4, contains: Welcome to nginx, message: no-letterbox }
+        - object: { resource: pods, name: postman }
+          where: { spec.hostNetwork: true, spec.nodeName: node-2 }
+          message: not-host-network

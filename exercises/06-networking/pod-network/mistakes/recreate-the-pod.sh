@@ -1,5 +1,5 @@
 # catches: butler
-# message: in-the-cellar
+# message: destroyed
 kubectl get pod butler -o yaml | sed 's/^spec:/spec:\n  hostNetwork: true/' > butler.yaml
 kubectl replace --force -f butler.yaml
 sleep 40

@@ -1,0 +1,12 @@
+answer gateway $(kubectl exec gardener -- ip route | awk '/default/ {print $3}')
+for veth in $(ssh node-1 ip -br link | grep veth | cut -d@ -f1); do ssh node-1 ip link set $veth up; done
+kubectl apply -f - <<END
+apiVersion: v1
+kind: Pod
+metadata: { name: postman }
+spec:
+  hostNetwork: true
+  nodeSelector: { kubernetes.io/hostname: node-2 }
+  containers: [{ name: web, image: "nginx:1.27" }]
+END
+sleep 10
