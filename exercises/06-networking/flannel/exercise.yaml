@@ -14,10 +14,18 @@ tasks:
     mode: answer
     check: { oneOf: ["1450", 1450 bytes, 1450 字节], message: too-long }
   carla:
+    keep:
+      - { object: { resource: pods, name: anna } }
+      - { object: { resource: pods, name: carla } }
+      - { object: { resource: services, name: carla }, paths: [spec.selector] }
     mode: level
     weight: 2
     check: { reach: "carla:80", from: { name: anna } }
   dora:
+    keep:
+      - { object: { resource: pods, name: anna } }
+      - { object: { resource: pods, name: dora } }
+      - { object: { resource: services, name: dora }, paths: [spec.selector] }
     mode: level
     weight: 2
     check: { reach: "dora:80", from: { name: anna } }

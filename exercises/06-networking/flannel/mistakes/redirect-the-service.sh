@@ -1,0 +1,4 @@
+# catches: dora
+# message: changed
+kubectl set selector service dora name=ben
+sleep 5
