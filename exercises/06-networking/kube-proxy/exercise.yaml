@@ -9,7 +9,7 @@ scene:
 tasks:
   chance:
     mode: answer
-    check: { oneOf: ["0.2", "0.20", "0.20000000000", 20%, 1/5], message: other-odds }
+    check: { oneOf: ["0.2", ".2", "0.20", "0.200", "0.20000000019", "0.20000000000", 20%, 1/5], message: other-odds }
   sticky:
     mode: level
     check: { object: { resource: services, name: dentist }, where: { spec.sessionAffinity: None }, message: always-the-same }
