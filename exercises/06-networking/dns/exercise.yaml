@@ -10,6 +10,8 @@ scene:
     - { command: kubectl exec -n village aunt -- wget -qO- http://baker, contains: Welcome }
 tasks:
   postman:
+    keep:
+      - { object: { resource: deployments.apps, namespace: town, name: postman }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
     mode: eventually
     within: 15
     weight: 2
@@ -23,6 +25,8 @@ tasks:
           where: { "spec.template.spec.containers[0].env[name=TO].value": 10.* }
           message: house-number
   crier:
+    keep:
+      - { object: { resource: deployments.apps, namespace: village, name: crier }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
     mode: eventually
     within: 15
     weight: 2

@@ -1,5 +1,5 @@
 # catches: crier
-# message: no-price
+# message: command-changed
 sed -i 's|http://baker |http://baker.village.svc.cluster.local |' scene/post.yaml
 kubectl apply -f scene/post.yaml
 sleep 15
