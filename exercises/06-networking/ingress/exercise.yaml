@@ -10,8 +10,14 @@ tasks:
   not-found:
     mode: level
     weight: 2
-    check: { request: "http://bakery.example/bread/rye", contains: this is home }
+    check:
+      all:
+        - { request: "http://bakery.example/bread/rye", contains: this is home }
+        - { request: "http://bakery.example/cakes", contains: this is home }
   nobody-there:
+    keep:
+      - { object: { resource: deployments.apps, name: news }, paths: [spec.template.metadata.labels], message: relabelled }
+      - { object: { resource: pods, labels: { app: news } }, paths: [metadata.labels], replaceable: true, message: relabelled }
     mode: level
     weight: 2
     check: { request: "http://bakery.example/news", contains: this is news }

@@ -1,0 +1,4 @@
+# catches: not-found
+# message: shows-else
+kubectl create ingress bread --class=generic --rule='bakery.example/bread*=home:80'
+sleep 5

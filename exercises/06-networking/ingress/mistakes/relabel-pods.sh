@@ -1,0 +1,4 @@
+# catches: nobody-there
+# message: relabelled
+kubectl label pods -l app=news app=newspaper --overwrite
+sleep 5
