@@ -23,8 +23,8 @@ async function showPicture(page: Page, name: string): Promise<Locator> {
 test('the packet path shows the NAT rule, and steps with the keyboard', async () => {
   const picture = await showPicture(opened.page, 'packet-path')
   await picture.getByRole('button', { name: 'nat PREROUTING DNAT' }).click()
-  expect(await picture.locator('.packet-rules').innerText()).toContain('-j DNAT')
-  expect(await picture.locator('ins').innerText()).toMatch(/^10\.244\./)
+  expect(await picture.locator('.packet-rules').textContent()).toContain('-j DNAT')
+  expect(await picture.locator('ins').textContent()).toMatch(/^10\.244\./)
   await picture.getByRole('button', { name: 'Previous step' }).press('Enter')
   await picture.getByText('The node end of the veth pair').waitFor()
   expect(await seriousViolations(opened.page)).toEqual([])
@@ -34,7 +34,7 @@ test('the scheduler matrix follows the cluster', async () => {
   const picture = await showPicture(opened.page, 'scheduler-matrix')
   await picture.getByText('Total').waitFor()
   await runCommand(opened.page, 'kubectl cordon node-2')
-  expect(await picture.locator('.matrix-reason').innerText()).toMatch(/node-2.*unschedulable/)
+  expect(await picture.locator('.matrix-reason').textContent()).toMatch(/node-2.*unschedulable/)
 })
 
 test('a cell of the RBAC grid shows the binding, or that there is none', async () => {

@@ -242,6 +242,9 @@ function layOutIcons(pods: readonly PodView[], box: Box): Chips {
   return { chips, bottom: box.y + Math.ceil(pods.length / perRow) * step }
 }
 
+/** A failing Pod keeps the line with its status. */
+const sizeFor = ({ health }: PodView, size: ChipSize): ChipSize => (health === 'failing' ? 'full' : size)
+
 const chipHeight = ({ claims }: PodView, size: ChipSize): number =>
   size === 'full' ? CHIP_HEIGHT + Math.min(claims.length, MAX_CLAIMS) * CLAIM_HEIGHT : LINE_CHIP_HEIGHT
 
@@ -256,11 +259,11 @@ function layOutChips(pods: readonly PodView[], box: Box, minWidth: number, size:
   for (let first = 0; first < pods.length; first += perRow) {
     const row = pods.slice(first, first + perRow).map((pod, at) => ({
       pod,
-      size,
+      size: sizeFor(pod, size),
       x: box.x + GUTTER + at * column,
       y,
       width: column - GUTTER,
-      height: chipHeight(pod, size),
+      height: chipHeight(pod, sizeFor(pod, size)),
     }))
     chips.push(...row)
     y += Math.max(...row.map(({ height }) => height)) + (size === 'full' ? CHIP_GAP : CHIP_GAP / 2)

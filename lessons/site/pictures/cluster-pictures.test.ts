@@ -1,7 +1,7 @@
 /** The data of the pictures that show the cluster at one instant. */
 import { describe, expect, test } from 'vitest'
 import { beginHistory } from '../../../engine/cluster/history.ts'
-import { HOME_FILES } from '../../../engine/cluster/presets/presets.ts'
+import { HOME_FILES, presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import { cluster } from '../../../engine/index.ts'
 import { pictureData as networkPolicy } from './network-policy/data.ts'
 import { pictureData as nodeResources } from './node-resources/data.ts'
@@ -43,6 +43,20 @@ test.each([packetPath, schedulerMatrix, volumes, networkPolicy])(
   'an empty cluster has nothing to draw (%#)',
   (picture) => {
     expect(clusterAfter().draw(picture as PictureData<unknown>)).toBeUndefined()
+  },
+)
+
+test.each(['no-nodes', 'bare-machines', 'control-plane', 'cloud'])(
+  'the preset %s is drawn with its system Pods',
+  (preset) => {
+    const world = presetWorld(preset, 1)!
+    const pictures = [packetPath, schedulerMatrix, volumes, nodeResources, networkPolicy, rbac]
+    const drawn = pictures.map(
+      (picture) => picture(world, beginHistory(preset, 1, world), { system: true }).data !== undefined,
+    )
+    const hasNodes = preset === 'control-plane' || preset === 'cloud'
+    // CoreDNS is only a destination of the reachability matrix, and no other Pod is on the Pod network.
+    expect(drawn).toEqual([hasNodes, expect.any(Boolean), expect.any(Boolean), hasNodes, false, true])
   },
 )
 
@@ -91,7 +105,11 @@ describe('packet-path', () => {
     expect(dropped).toMatchObject({ outcome: 'dropped', hasArrived: false, reply: [] })
     expect(dropped.request.at(-1)).toMatchObject({ kind: 'policy', lines: [expect.stringContaining('deny')] })
     expect(draw(packetPath, { to: 'empty:80' }).request.at(-1)!.lines.at(-1)).toContain('REJECT')
-    expect(draw(packetPath, { to: 'missing:80' }).outcome).toBe('unresolved')
+    expect(draw(packetPath, { to: 'web.missing:80' }).outcome).toBe('unresolved')
+    expect(draw(packetPath, { from: 'a', to: 'b:80' })).toMatchObject({
+      from: 'default/client',
+      missing: ['a', 'b:80'],
+    })
   })
 })
 

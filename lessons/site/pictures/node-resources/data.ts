@@ -84,6 +84,7 @@ export const pictureData: PictureData<NodeResources> = (world, _history, { syste
   const bound = all.filter(({ spec }) => spec.nodeName)
   const qos = new Map(bound.map((pod) => [groupOf(pod), pod.status?.qosClass ?? '']))
   const workloads = [...qos].filter(([name]) => name !== '').map(([name, qosClass]) => ({ name, qos: qosClass }))
+  workloads.sort((a, b) => Number(a.qos === 'BestEffort') - Number(b.qos === 'BestEffort'))
   const nodes = (listObjects(storeOf(world), 'nodes') as readonly Node[]).map(({ metadata: { name }, status }) => {
     const pods = bound.filter(({ spec }) => spec.nodeName === name)
     const overhead = runningMachine(world, name) ? HOST_USAGE : NOTHING

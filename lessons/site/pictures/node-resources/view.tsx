@@ -11,7 +11,7 @@ type Resource = keyof Amounts
 
 const RESOURCES: readonly Resource[] = ['cpu', 'memory']
 const MEASURES: readonly Measure[] = ['requests', 'limits', 'usage']
-const COLOURS = ['--starting', '--unready', '--leaving', '--accent', '--failing']
+const COLOURS = ['--starting', '--leaving', '--accent', '--unready']
 const MEBIBYTE = 2 ** 20
 const MAX_PENDING = 2
 /** A bar ends at this multiple of the allocatable amount, however large its total is. */
@@ -19,7 +19,7 @@ const MAX_SCALE = 2
 
 function format(resource: Resource, amount: number): string {
   if (amount === 0) return '0'
-  if (resource === 'cpu') return amount % 1000 === 0 ? String(amount / 1000) : `${Math.ceil(amount)}m`
+  if (resource === 'cpu') return amount >= 10_000 ? String(Number((amount / 1000).toFixed(1))) : `${Math.ceil(amount)}m`
   const mebibytes = Math.round(amount / MEBIBYTE)
   return mebibytes < 1024 ? `${mebibytes}Mi` : `${Number((mebibytes / 1024).toFixed(1))}Gi`
 }

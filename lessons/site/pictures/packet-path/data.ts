@@ -18,6 +18,8 @@ export interface PacketPath {
   /** The value `outside` stands for a client outside the cluster. */
   readonly sources: readonly Subject[]
   readonly targets: readonly Subject[]
+  /** The requested source and target that do not exist yet, and were replaced by others. */
+  readonly missing: readonly string[]
   readonly outcome: Outcome | 'unresolved'
   /** The engine's one-sentence explanation. */
   readonly explanation: string
@@ -97,6 +99,10 @@ function addressOf(world: World, { pods, services, nodes }: Peers, source: Pod |
   return found && 'address' in found && !('error' in found) ? found.address : undefined
 }
 
+/** Whether anything in the cluster has this name. An address or a qualified name is always tried. */
+const isKnown = ({ pods, services, nodes }: Peers, host: string): boolean =>
+  host.includes('.') || [...services, ...nodes].some(({ metadata }) => metadata.name === host) || !!findPod(pods, host)
+
 /** Prefers a Pod that looks like a client: one without a controller, or one that declares no port. */
 const defaultSource = (pods: readonly Pod[]): Pod | undefined =>
   findPod(pods, 'client') ??
@@ -124,13 +130,18 @@ export const pictureData: PictureData<PacketPath> = (world, _history, options) =
   if (!source && !isExternal) return { data: undefined }
   const offered = source ? [...serviceTargets(services, source), ...podTargets(pods, source), ...external] : external
   const wanted = options.to && (/:\d+$/.test(options.to) ? options.to : `${options.to}:${options.port ?? 80}`)
-  const to = wanted || offered[0]?.value
+  const isWantedKnown = wanted && isKnown(peers, wanted.split(':')[0]!)
+  const to = isWantedKnown ? wanted : offered[0]?.value
   if (!to) return { data: undefined }
   const targets = offered.slice(0, MAX_CHOICES)
   const sources = pods.filter((pod, index) => index < MAX_CHOICES || pod === source)
   const choices = {
     from: source ? keyOf(source) : EXTERNAL,
     to,
+    missing: [
+      ...(options.from && source && !findPod(pods, options.from, options.namespace) ? [options.from] : []),
+      ...(wanted && !isWantedKnown ? [wanted] : []),
+    ],
     sources: [
       ...sources.map((pod) => ({ value: keyOf(pod), label: labelOf(pod) })),
       ...(isExternal || external.length > 0 ? [{ value: EXTERNAL, label: EXTERNAL }] : []),

@@ -20,6 +20,8 @@ const en = {
   packet: 'Packet',
   stop: 'STOP',
   columns: ['Direction', 'Node', 'Step', 'Packet', 'Rule or route'],
+  missing: (names: readonly string[]) =>
+    `Not running yet: ${names.join(', ')}. Until then, this shows another connection.`,
   unresolved: (host: string) => `"${host}" does not resolve to an IP address, so no packet is sent.`,
   outcomes: {
     answered: 'Connected',
@@ -70,6 +72,7 @@ const zh: typeof en = {
   packet: '数据包',
   stop: '终止',
   columns: ['方向', '节点', '步骤', '数据包', '规则或路由'],
+  missing: (names) => `${names.join('、')} 尚未运行，暂时显示另一个连接。`,
   unresolved: (host) => `“${host}”无法解析为 IP 地址，因此不会发送数据包。`,
   outcomes: {
     answered: '连接成功',

@@ -37,6 +37,7 @@ function Controls({ data, language, options, setOptions }: ViewProps<PacketPath 
 
 const Verdict = ({ data, strings }: { readonly data: PacketPath; readonly strings: PacketStrings }) => (
   <Banner tone={data.outcome === 'answered' ? 'good' : 'bad'}>
+    {data.missing.length > 0 && <p class="packet-missing">{strings.missing(data.missing)}</p>}
     <b>{strings.outcomes[data.outcome]}</b>
     {' · '}
     {data.outcome === 'unresolved' ? strings.unresolved(data.explanation) : <span lang="en">{data.explanation}</span>}
@@ -96,29 +97,40 @@ function StepButton({
   )
 }
 
-/** A reply runs from right to left, so that each machine stays where it was for the request. */
+const Machine = ({
+  visit,
+  isUpward,
+  ...props
+}: RailProps & { readonly visit: readonly number[]; readonly isUpward: boolean }) => {
+  const { node } = props.steps[visit[0]!]!
+  return (
+    <div class={`packet-machine${node ? '' : ' is-outside'}${isUpward ? ' is-upward' : ''}`}>
+      <b>{node || props.strings.outside}</b>
+      <ol>
+        {visit.map((index) => (
+          <StepButton key={index} index={index} {...props} />
+        ))}
+      </ol>
+    </div>
+  )
+}
+
+/** An external client is above the nodes. A reply runs from right to left, so that each node stays where it was. */
 function Rail(props: RailProps) {
   const { steps, current, isReply, strings } = props
-  const visits = visitsOf(steps)
+  const all = visitsOf(steps)
+  const outside = all.find((visit) => steps[visit[0]!]!.node === '')
+  const visits = all.filter((visit) => visit !== outside)
   const crossing = visits.length > 1 ? steps[visits.at(-1)![0]!] : undefined
   return (
     <div
       class={`packet-rail${isReply ? ' is-reply' : ''}${crossing ? ' is-crossing' : ''}`}
       style={{ '--visits': visits.length }}
     >
+      {outside && <Machine visit={outside} isUpward={false} {...props} />}
       <div class="packet-machines">
         {visits.map((visit, at) => (
-          <div
-            key={at}
-            class={`packet-machine${steps[visit[0]!]!.node ? '' : ' is-outside'}${at > 0 ? ' is-upward' : ''}`}
-          >
-            <b>{steps[visit[0]!]!.node || strings.outside}</b>
-            <ol>
-              {visit.map((index) => (
-                <StepButton key={index} index={index} {...props} />
-              ))}
-            </ol>
-          </div>
+          <Machine key={at} visit={visit} isUpward={at > 0} {...props} />
         ))}
       </div>
       {crossing && (

@@ -46,6 +46,8 @@ export interface WhoCan {
   readonly verbs: readonly string[]
   readonly resource: string
   readonly resources: readonly string[]
+  /** The resource as a rule names it, such as `deployments` for `deploy`. */
+  readonly ruleResource: string
   /** Empty for a cluster-scoped resource. */
   readonly namespace: string
   readonly namespaces: readonly string[]
@@ -180,6 +182,7 @@ export const pictureData: PictureData<WhoCan> = (world, _history, options) => {
       verbs,
       resource,
       resources: [...new Set([...RESOURCES, ...inRoles, resource])],
+      ruleResource: [target.resource, target.subresource].filter(Boolean).join('/'),
       namespace: request.namespace,
       namespaces: [...new Set([...listObjects(store, 'namespaces').map(({ metadata }) => metadata.name), chosen])],
       subjects: [

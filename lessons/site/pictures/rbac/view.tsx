@@ -30,12 +30,22 @@ const grantsOf = ({ verb, verbs }: WhoCan, { grants }: Permissions): readonly Gr
 interface ChainProps {
   readonly subject: Permissions
   readonly grant: Grant | undefined
+  readonly resource: string
   readonly strings: RbacStrings
 }
 
 const RULE_FIELDS = ['apiGroups', 'resources', 'resourceNames', 'verbs'] as const
 
-const Chain = ({ subject, grant, strings }: ChainProps) => (
+const MAX_RESOURCES = 3
+
+/** A long list of resources is shortened to the one in question. */
+function valuesOf({ rule }: Grant, field: (typeof RULE_FIELDS)[number], resource: string): string {
+  const values = rule[field] ?? []
+  const isLong = field === 'resources' && values.length > MAX_RESOURCES && values.includes(resource)
+  return (isLong ? [resource, '…'] : values).map((value) => value || '""').join(', ')
+}
+
+const Chain = ({ subject, grant, resource, strings }: ChainProps) => (
   <div class="object-chain">
     <ObjectCard kind={subject.kind} name={subject.name} tone={grant ? 'good' : 'neutral'}>
       {grant?.group && strings.through(grant.group)}
@@ -49,7 +59,7 @@ const Chain = ({ subject, grant, strings }: ChainProps) => (
         <Arrow />
         <ObjectCard kind={grant.roleKind} name={grant.role} tone="good">
           {RULE_FIELDS.filter((field) => grant.rule[field]?.length).map((field) => (
-            <code key={field}>{`${field}: [${grant.rule[field]!.map((value) => value || '""').join(', ')}]`}</code>
+            <code key={field}>{`${field}: [${valuesOf(grant, field, resource)}]`}</code>
           ))}
         </ObjectCard>
       </>
@@ -149,7 +159,7 @@ function Graphic(props: ViewProps<WhoCan>) {
       <div class="object-chains" aria-live="polite">
         <b>{strings[LOOKS[verdictOf(grants)].sentence](selected.name, `${data.verb} ${data.resource}`)}</b>
         {(grants.length > 0 ? grants.slice(0, MAX_CHAINS) : [undefined]).map((grant, index) => (
-          <Chain key={index} subject={selected} grant={grant} strings={strings} />
+          <Chain key={index} subject={selected} grant={grant} resource={data.ruleResource} strings={strings} />
         ))}
       </div>
       <Note {...props} />

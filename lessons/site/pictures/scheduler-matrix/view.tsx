@@ -153,7 +153,7 @@ const Scores = ({ data, strings }: Props) => (
 )
 
 const Matrix = ({ data, strings }: Props) => (
-  <table class="scheduler-matrix">
+  <table class="scheduler-matrix" style={{ '--nodes': data.nodes.length }}>
     <thead>
       <tr>
         <th scope="col">{strings.filter}</th>

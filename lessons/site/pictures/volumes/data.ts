@@ -167,6 +167,7 @@ export const pictureData: PictureData<Volumes> = (world, _history, { system }) =
   const chains: readonly Chain[] = [
     ...claims
       .filter((claim) => system || !isSystem(claim))
+      .sort((a, b) => Number(byClaim.has(keyOf(b))) - Number(byClaim.has(keyOf(a))))
       .map((claim) => {
         const volume = volumeOf(claim)
         return {
