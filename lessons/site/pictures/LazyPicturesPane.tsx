@@ -3,9 +3,11 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../page/strings.ts'
 import { PICTURE_STRINGS } from './strings.ts'
 
+const loadPane = () => import('./PicturesPane.tsx')
+
 export function LazyPicturesPane({ language }: { readonly language: Language }) {
   const [module, setModule] = useState<typeof import('./PicturesPane.tsx') | 'failed'>()
-  useEffect(() => void import('./PicturesPane.tsx').then(setModule, () => setModule('failed')), [])
+  useEffect(() => void loadPane().then(setModule, () => setModule('failed')), [])
   if (typeof module === 'object') return <module.PicturesPane language={language} />
   return <p class="opening">{PICTURE_STRINGS[language][module ? 'notLoaded' : 'loading']}</p>
 }

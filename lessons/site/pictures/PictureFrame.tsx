@@ -67,19 +67,21 @@ function Empty({ view: { empty, emptyCommand }, language }: ContentProps) {
   )
 }
 
-function Content(props: ContentProps) {
+function Content({ hasSelector, ...props }: ContentProps & { readonly hasSelector: boolean }) {
   const { view, result, asText, ...shared } = props
   const Body = asText ? view.Text : view.Graphic
   return (
     <>
       <div class="picture-controls">
-        <SubjectSelect {...props} />
+        {hasSelector && <SubjectSelect {...props} />}
         {view.Controls && <view.Controls {...shared} data={result.data} />}
       </div>
       {result.data === undefined ? <Empty {...props} /> : <Body {...shared} data={result.data} />}
     </>
   )
 }
+
+const MIN_WIDTH_FOR_ONE_ROW = 600
 
 export function PictureFrame({ name, language, options: initial, caption, chooser }: FrameProps) {
   const strings = PICTURE_STRINGS[language]
@@ -93,10 +95,14 @@ export function PictureFrame({ name, language, options: initial, caption, choose
   const { result, error } = usePictureData(name, options, isVisible && view !== 'failed')
   const setOptions = (change: PictureOptions) => setChosen((before) => ({ ...before, ...change }))
   const problem = view === 'failed' ? strings.notLoaded : error && `${strings.failed} ${error}`
+  const content = view && view !== 'failed' && result && { view, result, asText, language, options, setOptions, width }
+  // The stage is short of height, so its selector shares the row of the chooser.
+  const isSelectorInHead = chooser !== undefined && width >= MIN_WIDTH_FOR_ONE_ROW
   return (
     <figure class="picture not-content" data-picture={name} aria-label={strings.titles[name]}>
       <div class="picture-head">
         {chooser ?? <strong>{strings.titles[name]}</strong>}
+        {content && isSelectorInHead && <SubjectSelect {...content} />}
         <span class={isPast ? 'picture-time is-past' : 'picture-time'}>{isPast ? strings.past : strings.live}</span>
         <fieldset class="picture-toggle" aria-label={strings.showAs}>
           {[false, true].map((isText) => (
@@ -106,14 +112,22 @@ export function PictureFrame({ name, language, options: initial, caption, choose
           ))}
         </fieldset>
         {!chooser && (
-          <button type="button" class="picture-open" onClick={() => showPicture({ name, options: chosen })}>
-            {strings.openOnStage}
+          <button
+            type="button"
+            class="picture-open"
+            title={strings.openOnStage}
+            aria-label={strings.openOnStage}
+            onClick={() => showPicture({ name, options: chosen })}
+          >
+            <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
+              <path d="M6 2H2v10h10V8M8.5 1.5h4v4M12.5 1.5 6.5 7.5" />
+            </svg>
           </button>
         )}
       </div>
       <div class="picture-body" ref={body}>
-        {view && view !== 'failed' && result ? (
-          <Content {...{ view, result, asText, language, options, setOptions, width }} />
+        {content ? (
+          <Content {...content} hasSelector={!isSelectorInHead} />
         ) : (
           <p class="picture-empty">{problem || strings.loading}</p>
         )}

@@ -10,7 +10,7 @@ export function durationText(millis: number): string {
 
 /** The time as the time bar shows it, in minutes and seconds. */
 export const clockTime = (millis: number): string =>
-  `${Math.floor(millis / 60_000)}:${String(Math.floor(millis / 1000) % 60).padStart(2, '0')}`
+  [Math.floor(millis / 60_000), Math.floor(millis / 1000) % 60].map((part) => String(part).padStart(2, '0')).join(':')
 
 const TIME_STEPS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800].map((seconds) => seconds * 1000)
 const COUNT_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500]

@@ -19,7 +19,7 @@ const en = {
     'packet-path': 'Packet path',
     'scheduler-matrix': 'Scheduler decision',
     rollout: 'Rollout',
-    reconcile: 'Desired and observed state',
+    reconcile: 'Desired vs. observed',
     volumes: 'Volumes',
     'node-resources': 'Node resources',
     'network-policy': 'NetworkPolicy reachability',

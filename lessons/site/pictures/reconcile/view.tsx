@@ -46,7 +46,7 @@ const lengthsOf = ({ samples, end }: ReconcileData): readonly number[] =>
   samples.map(({ at }, index) => (samples[index + 1]?.at ?? end) - at)
 
 /** A controller reacts within milliseconds and then waits for minutes, so widths grow with the logarithm of the time. */
-const stretched = (length: number): number => 2 + Math.log10(1 + Math.min(length, 10_000))
+const stretched = (length: number): number => 4 + Math.log10(1 + Math.min(length, 10_000))
 
 function spansOf(data: ReconcileData, width: number, isToScale: boolean): readonly StateSpan[] {
   const weights = lengthsOf(data).map((length) => (isToScale ? length + 0.001 : stretched(length)))
@@ -135,7 +135,7 @@ function Metric({
   )
 }
 
-const MIN_LABEL_WIDTH = 34
+const MIN_LABEL_WIDTH = 24
 
 function timeLabels(
   data: ReconcileData,
@@ -148,13 +148,13 @@ function timeLabels(
     return timeTicks(start, data.end, width).flatMap((at) => (at % 1000 === 0 ? [[x(at), clockTime(at)] as const] : []))
   const lengths = lengthsOf(data)
   return spans.flatMap(({ from, to }, index) =>
-    to - from < MIN_LABEL_WIDTH ? [] : [[(from + to) / 2, durationText(lengths[index]!)] as const],
+    to - from < MIN_LABEL_WIDTH ? [] : [[(from + to) / 2, durationText(lengths[index]!).replace(' ', '')] as const],
   )
 }
 
 /** Keeps the steps wide enough to be told apart. */
 function latestSteps(data: ReconcileData, width: number): ReconcileData {
-  const first = data.samples.length - Math.max(6, Math.floor(width / 44))
+  const first = data.samples.length - Math.max(6, Math.floor(width / 46))
   if (first <= 0 || data.samples[0]!.value.decision) return data
   return { ...data, samples: data.samples.slice(first), earlier: previousOf(data, first) }
 }

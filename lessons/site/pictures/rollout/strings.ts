@@ -18,8 +18,11 @@ const en = {
   terminating: 'Terminating',
   failing: 'Failing requests',
   requests: (service: string) => `Requests to Service ${service}`,
-  most: (pods: number, surge: number) => `at most ${pods} Pods (maxSurge ${surge})`,
-  least: (pods: number, unavailable: number) => `at least ${pods} available (maxUnavailable ${unavailable})`,
+  max: 'max',
+  min: 'min',
+  limits: ({ replicas, maxSurge, maxUnavailable }: RolloutState) =>
+    `At most ${replicas} + ${maxSurge} (maxSurge) Pods exist, not counting terminating ones. At least ${replicas} − ${maxUnavailable} (maxUnavailable) stay available.`,
+  howToStart: 'Change the Pod template to start a rollout.',
   recreate: 'The strategy Recreate stops all old Pods before it creates new ones.',
   noService: 'No Service selects these Pods, so no requests are shown.',
   state: (state: RolloutState) =>
@@ -34,7 +37,7 @@ const en = {
     completedAt === undefined
       ? `Revision ${revision} is not complete.`
       : completedAt === 0
-        ? `Revision ${revision} is complete. Change the Pod template to start a rollout.`
+        ? `Revision ${revision} is complete.`
         : `Revision ${revision} took ${durationText(completedAt)}.`,
   losses: ({ failingFor, lostRequests }: RolloutData) =>
     failingFor === 0
@@ -53,8 +56,11 @@ const zh: typeof en = {
   terminating: '正在终止',
   failing: '失败的请求',
   requests: (service) => `发往 Service ${service} 的请求`,
-  most: (pods, surge) => `最多 ${pods} 个 Pod（maxSurge ${surge}）`,
-  least: (pods, unavailable) => `至少 ${pods} 个可用（maxUnavailable ${unavailable}）`,
+  max: '上限',
+  min: '下限',
+  limits: ({ replicas, maxSurge, maxUnavailable }) =>
+    `Pod 总数（不含正在终止的）最多为 ${replicas} + ${maxSurge}（maxSurge），可用 Pod 至少为 ${replicas} − ${maxUnavailable}（maxUnavailable）。`,
+  howToStart: '修改 Pod 模板即可触发滚动更新。',
   recreate: 'Recreate 策略先停止所有旧 Pod，再创建新 Pod。',
   noService: '没有 Service 选中这些 Pod，因此不显示请求。',
   state: (state) =>
@@ -69,7 +75,7 @@ const zh: typeof en = {
     completedAt === undefined
       ? `修订版本 ${revision} 尚未完成。`
       : completedAt === 0
-        ? `修订版本 ${revision} 已完成。修改 Pod 模板即可触发滚动更新。`
+        ? `修订版本 ${revision} 已完成。`
         : `修订版本 ${revision} 用时 ${durationText(completedAt)}。`,
   losses: ({ failingFor, lostRequests }) =>
     failingFor === 0

@@ -12,9 +12,10 @@ import './rollout.css'
 const LAYERS = ['newReady', 'oldReady', 'oldUnready', 'newUnready', 'terminating'] as const
 
 const LEFT = 26
-const TOP = 20
-const PODS_BOTTOM = 150
-const REQUESTS = { top: 172, bottom: 196 }
+const RIGHT = 46
+const TOP = 18
+const PODS_BOTTOM = 136
+const REQUESTS = { top: 158, bottom: 180 }
 
 type StateSpan = Span & RolloutState
 
@@ -33,6 +34,7 @@ function Pods({ spans, language }: PartProps) {
   const last = spans.at(-1)!
   const max = Math.max(1, ...spans.flatMap((span) => [upperLimit(span), totalOf(span) + span.terminating]))
   const y = (count: number) => Math.round(PODS_BOTTOM - (count / max) * (PODS_BOTTOM - TOP))
+  const isBandThin = y(lowerLimit(last)) - y(upperLimit(last)) < 12
   return (
     <>
       <CountAxis from={LEFT} to={last.to} max={max} y={y} />
@@ -51,11 +53,11 @@ function Pods({ spans, language }: PartProps) {
         <>
           <path class="limit-line" d={stepLine(spans, (span) => y(upperLimit(span)))} />
           <path class="limit-line" d={stepLine(spans, (span) => y(lowerLimit(span)))} />
-          <text class="chart-label" x={LEFT + 6} y={y(upperLimit(last)) - 5}>
-            {strings.most(upperLimit(last), last.maxSurge)}
+          <text class="chart-label" x={last.to + 5} y={y(upperLimit(last))} dy={isBandThin ? '-0.1em' : '0.35em'}>
+            {`${strings.max} ${upperLimit(last)}`}
           </text>
-          <text class="chart-label" x={LEFT + 6} y={Math.min(y(lowerLimit(last)) + 14, PODS_BOTTOM - 4)}>
-            {strings.least(lowerLimit(last), last.maxUnavailable)}
+          <text class="chart-label" x={last.to + 5} y={y(lowerLimit(last))} dy={isBandThin ? '0.9em' : '0.35em'}>
+            {`${strings.min} ${lowerLimit(last)}`}
           </text>
         </>
       )}
@@ -99,16 +101,22 @@ const serviceOf = ({ samples }: RolloutData): string | undefined =>
 
 function Summary({ data, language }: ViewProps<RolloutData>) {
   const strings = ROLLOUT_STRINGS[language]
+  const losses = <b class={data.failingFor > 0 ? 'has-failures' : ''}>{strings.losses(data)}</b>
   return (
     <p class="rollout-summary">
-      {strings.progress(data)} {data.samples.at(-1)!.value.isRecreate && `${strings.recreate} `}
-      {serviceOf(data) ? (
-        <b class={data.failingFor > 0 ? 'has-failures' : ''}>{strings.losses(data)}</b>
-      ) : (
-        strings.noService
-      )}
+      {strings.progress(data)}{' '}
+      {data.revision === 1 || data.completedAt === 0
+        ? strings.howToStart
+        : serviceOf(data)
+          ? losses
+          : strings.noService}
     </p>
   )
+}
+
+function Limits({ state, language }: { readonly state: RolloutState; readonly language: Language }) {
+  const strings = ROLLOUT_STRINGS[language]
+  return <p class="chart-note">{state.isRecreate ? strings.recreate : strings.limits(state)}</p>
 }
 
 function Chart(props: ViewProps<RolloutData>) {
@@ -117,7 +125,7 @@ function Chart(props: ViewProps<RolloutData>) {
   const strings = ROLLOUT_STRINGS[language]
   const [index, select] = useLatestStep(samples.length)
   const end = Math.max(data.end, 1)
-  const x = (at: number) => Math.round(LEFT + (at / end) * (width - LEFT - 14))
+  const x = (at: number) => Math.round(LEFT + (at / end) * (width - LEFT - RIGHT))
   const spans = samples.map(({ at, value }, step) => ({ ...value, from: x(at), to: x(samples[step + 1]?.at ?? end) }))
   const service = serviceOf(data)
   const bottom = service ? REQUESTS.bottom : PODS_BOTTOM
@@ -146,6 +154,7 @@ function Chart(props: ViewProps<RolloutData>) {
         <span class="aside">{durationText(samples[index]!.at)} · </span>
         {strings.state(current)} {current.traffic && strings.traffic(current.traffic)}
       </Stepper>
+      <Limits state={current} language={language} />
     </div>
   )
 }
@@ -162,11 +171,7 @@ function Text(props: ViewProps<RolloutData>) {
   return (
     <>
       <Summary {...props} />
-      {!last.isRecreate && (
-        <p class="chart-note">
-          {strings.most(upperLimit(last), last.maxSurge)} · {strings.least(lowerLimit(last), last.maxUnavailable)}
-        </p>
-      )}
+      <Limits state={last} language={props.language} />
       <Table
         label={strings.title}
         columns={[strings.time, ...LAYERS.map((layer) => strings[layer]), strings.failing]}

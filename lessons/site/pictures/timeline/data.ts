@@ -40,26 +40,24 @@ interface Log {
 const MAX_ENTRIES = 3000
 const MAX_STEPS = 150
 
-/** A controller ignores its own writes, so it reacts to another component, or continues with the same cause. */
-function causeOf(entries: readonly Entry[], { actor, reactsTo, action }: Effect): Entry | undefined {
-  const isController = actor.role === 'controller'
-  const isOwn = ({ effect }: Entry) => effect.actor.name === actor.name
-  // Creating and deleting Pods does not depend on their readiness, except in a StatefulSet.
-  const isIrrelevant = ({ effect }: Entry) =>
-    actor.name === 'replicaset-controller' &&
-    (action === 'readyReplicas' ? effect.action === 'bind' : /^(bind|pod[A-Z])/.test(effect.action))
-  return entries.findLast((entry) => {
-    const { concerns, revision } = entry.effect
-    if (
-      isController &&
-      (isOwn(entry) || revision === undefined || isIrrelevant(entry)) &&
-      entry.effect.action !== 'fault'
-    )
-      return false
-    if (!isController && revision === undefined && !isOwn(entry)) return false
-    return concerns.some((id) => reactsTo.includes(id))
-  })
+/** Whether a component could have reacted to an earlier step. */
+function canReact({ actor, action }: Effect, earlier: Effect): boolean {
+  const isOwn = earlier.actor.name === actor.name
+  const isWrite = earlier.revision !== undefined
+  if (actor.role !== 'controller') return isWrite || isOwn
+  if (earlier.action === 'fault') return true
+  if (isOwn || !isWrite) return false
+  if (actor.name === 'deployment-controller') return earlier.kind !== 'Pod'
+  if (actor.name !== 'replicaset-controller') return true
+  // The number of Pods does not depend on where they run or whether they are ready.
+  return earlier.action !== 'bind' && (action === 'readyReplicas' || !earlier.action.startsWith('pod'))
 }
+
+/** The latest step that concerns one of the objects that the component was reacting to. */
+const causeOf = (entries: readonly Entry[], effect: Effect): Entry | undefined =>
+  entries.findLast(
+    ({ effect: earlier }) => earlier.concerns.some((id) => effect.reactsTo.includes(id)) && canReact(effect, earlier),
+  )
 
 function withEffect(log: Log, effect: Effect, at: Millis): Log {
   const { entries, input } = log

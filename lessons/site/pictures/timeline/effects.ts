@@ -8,7 +8,7 @@ import { getSorted } from '../../../../engine/std/sorted.ts'
 import { visitDifferences } from '../../../../engine/std/sorted-differences.ts'
 import type { Transition } from '../replay.ts'
 import { describeChange, describeEvent, readyPodsIn } from './describe-change.ts'
-import type { Actor, Effect } from './step.ts'
+import type { Actor, Description, Effect } from './step.ts'
 
 const USER: Actor = { role: 'user', name: 'kubectl' }
 const SCHEDULER: Actor = { role: 'scheduler', name: 'kube-scheduler' }
@@ -29,10 +29,16 @@ function writerOf(fact: Fact, { metadata }: KubeObject): Actor {
 /** These controllers change a Pod because of its node. */
 const WATCHES_NODES = /^(node-lifecycle|taint-eviction|daemon-set|pod-garbage)/
 
-function triggersOf({ role, name }: Actor, { before, after }: LoggedChange): readonly string[] {
+function triggersOf(
+  { role, name }: Actor,
+  { before, after }: LoggedChange,
+  { action }: Description,
+  fact: Fact,
+): readonly string[] {
   const object = (after ?? before)!
   if (role === 'user') return []
-  if (role === 'scheduler' || role === 'kubelet') return [idOf(object)]
+  if (role === 'scheduler' || role === 'kubelet' || action === 'readyReplicas') return [idOf(object)]
+  if (name === 'horizontal-pod-autoscaler' && 'key' in fact) return [`HorizontalPodAutoscaler ${fact.key}`]
   const [was, is] = [readyPodsIn(before), readyPodsIn(after)]
   const changedPods = [...was, ...is].filter((pod) => was.includes(pod) !== is.includes(pod))
   if (before && changedPods.length > 0) return changedPods
@@ -46,7 +52,7 @@ function effectOfWrite(fact: Fact, change: LoggedChange): Effect | undefined {
   const description = describeChange(change, actor.role === 'user')
   if (!description) return undefined
   const { key, revision } = change
-  const [reactsTo, concerns] = [triggersOf(actor, change), [idOf(object), ...ownersOf(object)]]
+  const [reactsTo, concerns] = [triggersOf(actor, change, description, fact), [idOf(object), ...ownersOf(object)]]
   return { ...description, actor, kind: object.kind, key, revision, reactsTo, concerns }
 }
 

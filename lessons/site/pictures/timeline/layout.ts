@@ -20,8 +20,8 @@ const GROUPS: Readonly<Record<Role, Group>> = {
   proxy: 'nodes',
 }
 
-export const LANE_HEIGHT = 26
-export const API_HEIGHT = 36
+export const LANE_HEIGHT = 27
+export const API_HEIGHT = 34
 const GROUP_GAP = 6
 
 export const isSameActor = (one: Actor | undefined, other: Actor | undefined): boolean =>
@@ -29,16 +29,16 @@ export const isSameActor = (one: Actor | undefined, other: Actor | undefined): b
 
 export const heightOf = ({ actor }: Pick<Lane, 'actor'>): number => (actor ? LANE_HEIGHT : API_HEIGHT)
 
+/** The EndpointSlice controller acts after the scheduler, so its lane follows that one. */
+const rankOf = ({ role, name }: Actor): number =>
+  name === 'endpointslice-controller' ? ROLES.indexOf('scheduler') + 0.5 : ROLES.indexOf(role)
+
 /** Clients, the API server, controllers in order of appearance, the scheduler, and the components on the nodes. */
 export function lanesOf(steps: readonly Step[]): readonly Lane[] {
   const actors = steps
     .map(({ actor }) => actor)
     .filter((actor, index, all) => all.findIndex((one) => isSameActor(one, actor)) === index)
-    .sort(
-      (one, other) =>
-        ROLES.indexOf(one.role) - ROLES.indexOf(other.role) ||
-        (one.role === 'kubelet' && one.name < other.name ? -1 : 0),
-    )
+    .sort((one, other) => rankOf(one) - rankOf(other) || (one.role === 'kubelet' && one.name < other.name ? -1 : 0))
   const clients = actors.filter(({ role }) => GROUPS[role] === 'client').length
   const lanes: Lane[] = []
   let top = 0

@@ -11,9 +11,11 @@ import type { Actor, Step } from './step.ts'
 import { controllerName, sentenceOf, TIMELINE_STRINGS } from './strings.ts'
 import './timeline.css'
 
-const MIN_COLUMN = 44
+const MIN_COLUMN = 46
 const MAX_COLUMN = 72
 const AXIS_HEIGHT = 18
+/** A step that follows its cause later than this was triggered by a timer. */
+const WATCH_DELAY = 1500
 const RADIUS = 9
 const CHIP = { width: 40, height: 18 }
 
@@ -174,7 +176,9 @@ function Explanation({
   const step = steps[index]!
   return (
     <>
-      {isWatched(steps, step) && <span class="aside">{strings.saw(step.cause! + 1)} </span>}
+      {isWatched(steps, step) && step.at - steps[step.cause!]!.at < WATCH_DELAY && (
+        <span class="aside">{strings.saw(step.cause! + 1)} </span>
+      )}
       <Sentence text={sentenceOf(step, language)} />
       {step.revision !== undefined && <span class="aside"> {strings.stored(step.revision)}</span>}
     </>
@@ -187,7 +191,7 @@ function Timeline({ data: { steps, omitted }, language, width }: ViewProps<Timel
   const index = Math.min(chosen, steps.length - 1)
   const scroller = useRef<HTMLElement>(null)
   const lanes = lanesOf(steps)
-  const isNarrow = width < 480
+  const isNarrow = width < 440
   const labelWidth = isNarrow ? 104 : 158
   const column = Math.max(MIN_COLUMN, Math.min(MAX_COLUMN, Math.floor((width - labelWidth) / steps.length)))
   const geometry: Geometry = {
