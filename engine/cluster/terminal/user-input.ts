@@ -247,6 +247,8 @@ function onPress(world: World, name: string, press: 'interrupt' | 'endOfInput'):
 function onSaved(world: World, name: string, path: string, text: string): World {
   const terminal = terminalOf(world, name)
   const { tree, taken } = borrowFiles(terminal, () => world.now)
+  for (const { index } of path.matchAll(/(?<!^)\//g))
+    if (!tree.stat(path.slice(0, index))) tree.makeDirectory(path.slice(0, index))
   tree.write(path, text)
   return withTerminal(world, name, { ...terminal, files: taken() })
 }
