@@ -23,5 +23,9 @@ tasks:
     weight: 2
     check:
       object: { resource: pods, name: watchman-node-1 }
-      where: { 'metadata.annotations["kubernetes.io/config.source"]': file, status.phase: Running }
+      where:
+        'metadata.annotations["kubernetes.io/config.source"]': file
+        "metadata.ownerReferences[kind=Node].name": node-1
+        "spec.containers[0].image": "*nginx:1.27"
+        status.phase: Running
       message: no-watchman
