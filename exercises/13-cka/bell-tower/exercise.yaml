@@ -12,11 +12,14 @@ tasks:
         - object: { resource: deployments.apps, namespace: tower, name: bells }
           where: { status.readyReplicas: 2 }
           message: not-two
+        - { command: helm get manifest bells -n tower, contains: "replicas: 2\n", message: not-by-values }
   noon:
     needs: [release]
-    check: { command: helm get values bells -n tower, contains: "noon: 12", message: not-at-noon }
+    check: { command: helm get manifest bells -n tower, contains: 'value: "12"', message: not-at-noon }
   drawing:
     check:
       all:
-        - { command: cat storm.yaml, contains: "replicas: 5", message: no-drawing }
+        - { command: cat storm.yaml, contains: "replicas: 5\n", message: no-drawing }
+        - { command: cat storm.yaml, contains: "name: storm\n", message: no-drawing }
+        - { command: helm list -A, contains: storm, not: true, message: hung-already }
         - { absent: { resource: deployments.apps, name: storm }, message: hung-already }
