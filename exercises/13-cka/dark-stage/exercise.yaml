@@ -17,11 +17,11 @@ tasks:
       message: not-ready
   tomorrow:
     needs: [ready]
-    check: { command: ssh node-2 systemctl is-enabled containerd kubelet | grep -c enabled, contains: "2", message: until-tonight }
+    check: { command: ssh node-2 systemctl is-enabled containerd kubelet | grep -cx enabled, contains: "2", message: until-tonight }
   actors:
     mode: eventually
     needs: [ready]
     weight: 2
     within: 10
-    when: 'kubectl run actor --image=nginx:1.27 --overrides=''{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-2"}}}'''
-    check: { object: { resource: pods, name: actor }, where: { status.phase: Running }, message: nobody-enters }
+    when: 'kubectl run scheduling-test --image=nginx:1.27 --overrides=''{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-2"}}}'''
+    check: { object: { resource: pods, name: scheduling-test }, where: { status.phase: Running }, message: nobody-enters }

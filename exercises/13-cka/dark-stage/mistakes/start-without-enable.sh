@@ -1,0 +1,5 @@
+# catches: tomorrow
+# message: until-tonight
+ssh node-2 systemctl start containerd
+kubectl uncordon node-2
+sleep 25
