@@ -12,6 +12,8 @@ scene:
     - { object: { resource: deployments.apps, namespace: bay, name: ferry }, where: { status.unavailableReplicas: ">=1" } }
 tasks:
   back:
+    keep:
+      - { object: { resource: deployments.apps, namespace: bay, name: ferry }, paths: [spec.replicas] }
     weight: 2
     check:
       all:
@@ -28,8 +30,13 @@ tasks:
     within: 30
     when: kubectl set env deployment/ferry -n bay CREW=5
     check:
-      object: { resource: deployments.apps, namespace: bay, name: ferry }
-      where: { status.availableReplicas: ">=3" }
-      message: too-few-boats
+      all:
+        - { absent: { resource: deployments.apps, namespace: bay, name: ferry }, where: { spec.paused: true }, message: paused }
+        - object: { resource: deployments.apps, namespace: bay, name: ferry }
+          where: { status.availableReplicas: ">=3" }
+          message: too-few-boats
   history:
-    check: { command: cat revisions.txt, contains: REVISION, message: no-history }
+    check:
+      all:
+        - { command: cat revisions.txt, contains: REVISION, message: no-history }
+        - { command: "grep -Eq '^[0-9]+ ' revisions.txt && echo listed", contains: listed, message: no-history }
