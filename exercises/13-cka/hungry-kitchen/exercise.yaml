@@ -13,8 +13,15 @@ scene:
 tasks:
   memory:
     weight: 2
-    check: { command: "tr -d ' \\n' < hungry.txt", contains: fridge, message: not-that-one }
+    check:
+      command: >-
+        echo $(cat hungry.txt) | grep -Eq '^(pod/)?fridge-[a-z0-9]+-[a-z0-9]{5}$' && echo matches
+      contains: matches
+      message: not-that-one
   cpu:
+    keep:
+      - { object: { resource: deployments.apps, namespace: kitchen, name: oven }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, namespace: kitchen, name: fridge }, paths: [spec.template] }
     weight: 2
     check:
       all:

@@ -1,0 +1,3 @@
+# catches: memory
+# message: not-that-one
+kubectl top pods -n kitchen --sort-by=memory > hungry.txt
