@@ -8,12 +8,14 @@ scene:
 tasks:
   kinds:
     check:
-      command: sort kinds.txt | tr '\n' ' '
-      contains: customresourcedefinition.apiextensions.k8s.io/buoys.sea.example.com customresourcedefinition.apiextensions.k8s.io/lanterns.sea.example.com
+      command: echo "<"$(sed 's#.*/##' kinds.txt | sort)">"
+      contains: <buoys.sea.example.com lanterns.sea.example.com>
       message: other-kinds
   meaning:
     check: { command: cat rhythm.txt, contains: Seconds of light, message: no-meaning }
   lantern:
+    keep:
+      - { object: { resource: customresourcedefinitions.apiextensions.k8s.io, name: lanterns.sea.example.com }, paths: [spec.versions], message: crd-changed }
     weight: 2
     check:
       object: { resource: lanterns.sea.example.com, name: north-pier }
