@@ -8,11 +8,24 @@ scene:
   command: kubectl scale deployment coredns -n kube-system --replicas=0; sleep 5
 tasks:
   shelf:
+    keep:
+      - { object: { resource: deployments.apps, namespace: station, name: shelf }, paths: [spec.template.metadata.labels.app], replaceable: true, message: relabelled }
+      - { object: { resource: deployments.apps, namespace: station, name: shelf }, paths: ["spec.template.spec.containers[0].image"], replaceable: true }
+      - { object: { resource: pods, namespace: station, labels: { app: shelf } }, paths: [metadata.labels.app], replaceable: true, message: relabelled }
     weight: 2
     check:
-      object: { resource: endpointslices.discovery.k8s.io, namespace: station, labels: { kubernetes.io/service-name: shelf } }
-      where: { "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
-      message: empty-shelf
+      all:
+        - object: { resource: endpointslices.discovery.k8s.io, namespace: station, labels: { kubernetes.io/service-name: shelf } }
+          where: { "ports[0].port": 80 }
+          message: empty-shelf
+        - command: >-
+            kubectl get endpointslices -n station -l kubernetes.io/service-name=shelf
+            -o jsonpath='{range .items[*].endpoints[*]}{.conditions.ready}/{.targetRef.name} {end}'
+          contains: true/shelf-
+          message: empty-shelf
+        - object: { resource: deployments.apps, namespace: station, name: shelf }
+          where: { "spec.template.spec.containers[0].readinessProbe": present }
+          message: no-probe
   names:
     weight: 2
     check:
@@ -20,6 +33,8 @@ tasks:
       where: { status.readyReplicas: ">=1" }
       message: nobody-knows-names
   desk:
+    keep:
+      - { object: { resource: pods, namespace: station, name: desk } }
     needs: [shelf, names]
     weight: 2
     check: { command: kubectl exec -n station desk -- wget -qO- -T 2 http://shelf, contains: Welcome, message: no-umbrella }
