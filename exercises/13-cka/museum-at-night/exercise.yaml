@@ -9,12 +9,20 @@ scene:
     - { reach: "vault.museum:80", from: { namespace: street, name: thief } }
 tasks:
   vault:
+    keep:
+      - { object: { resource: pods, namespace: museum, name: vault }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: museum, name: shop }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: museum, name: guard }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: museum, name: cleaner }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: street, name: guard }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: street, name: thief }, paths: [metadata.labels] }
     weight: 3
     check:
       all:
         - { reach: "vault:80", from: { namespace: museum, name: cleaner }, not: true }
-        - { reach: "vault.museum:80", from: { namespace: street, name: thief }, not: true }
-        - { reach: "vault.museum:80", from: { namespace: street, name: guard }, not: true }
+        - { reach: "vault:80", from: { namespace: museum, name: shop }, not: true }
+        - { reach: "vault.museum:80", from: { namespace: street, name: thief }, not: true, message: other-namespace }
+        - { reach: "vault.museum:80", from: { namespace: street, name: guard }, not: true, message: other-namespace }
         - { reach: "vault:80", from: { namespace: museum, name: guard } }
   shop:
     weight: 2
@@ -23,4 +31,7 @@ tasks:
       all:
         - { reach: "shop.museum:80", from: { namespace: street, name: thief } }
         - { reach: "shop.museum:8080", from: { namespace: street, name: thief }, not: true, message: back-door }
+        - { reach: "shop.museum:8080", from: { namespace: street, name: guard }, not: true, message: back-door }
+        - { reach: "shop:80", from: { namespace: museum, name: cleaner } }
         - { reach: "shop:8080", from: { namespace: museum, name: cleaner } }
+        - { reach: "shop:8080", from: { namespace: museum, name: vault } }

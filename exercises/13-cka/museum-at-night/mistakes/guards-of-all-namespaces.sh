@@ -1,5 +1,5 @@
 # catches: vault
-# message: reaches
+# message: other-namespace
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

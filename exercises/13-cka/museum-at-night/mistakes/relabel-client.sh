@@ -1,0 +1,3 @@
+# catches: vault
+# message: changed
+kubectl label pod guard -n street role-
