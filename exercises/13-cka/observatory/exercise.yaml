@@ -9,8 +9,14 @@ scene:
     - { object: { resource: pods, namespace: hill, name: observatory }, where: { "status.containerStatuses[name=dome].restartCount": 1 } }
 tasks:
   comets:
+    keep:
+      - { object: { resource: pods, namespace: hill, name: observatory } }
     weight: 2
-    check: { command: cat comets.txt, contains: "21:14 comet in the east\n23:40 comet, gone again", message: other-lines }
+    check:
+      all:
+        - { command: cat comets.txt, contains: "21:14 comet in the east", message: other-lines }
+        - { command: cat comets.txt, contains: "23:40 comet, gone again", message: other-lines }
+        - { command: 'echo "<$(grep -c . comets.txt)>"', contains: <2>, message: other-lines }
   dome:
     weight: 2
     check: { command: cat dome.txt, contains: snow on the rail, message: wrong-night }
