@@ -8,20 +8,28 @@ scene:
   onNodes: { node-1: "mkdir -p /srv/photos; echo grandmother at the sea > /srv/photos/1962.txt" }
 tasks:
   volume:
+    keep:
+      - { object: { resource: persistentvolumeclaims, namespace: family, name: album }, paths: [spec.storageClassName] }
     weight: 2
     check:
       object: { resource: persistentvolumes, name: photos }
       where:
         spec.capacity.storage: 2Gi
         "spec.accessModes[0]": ReadOnlyMany
+        "spec.accessModes[1]": absent
         spec.persistentVolumeReclaimPolicy: Retain
         status.phase: Bound
+        spec.claimRef.namespace: family
+        spec.claimRef.name: album
   album:
     weight: 3
     needs: [volume]
     check:
       all:
+        - { object: { resource: pods, namespace: family, name: album }, where: { "spec.containers[0].image": "*busybox:1.36" } }
         - { command: kubectl exec -n family album -- cat /photos/1962.txt, contains: grandmother, message: empty-album }
-        - object: { resource: pods, namespace: family, name: album }
-          where: { "spec.volumes[0].persistentVolumeClaim.claimName": album }
+        - command: >-
+            volume=$(kubectl get pod album -n family -o jsonpath='{.spec.volumes[?(@.persistentVolumeClaim.claimName=="album")].name}');
+            kubectl get pod album -n family -o jsonpath='{range .spec.containers[*].volumeMounts[*]}<{.name}={.mountPath}>{end}' | grep -Eq "<$volume=/photos/?>" && echo mounted
+          contains: mounted
           message: not-by-claim
