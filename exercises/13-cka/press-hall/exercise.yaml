@@ -12,10 +12,15 @@ tasks:
       all:
         - object: { resource: horizontalpodautoscalers.autoscaling, namespace: press, name: printer }
           where:
+            spec.scaleTargetRef.kind: Deployment
             spec.scaleTargetRef.name: printer
             spec.minReplicas: 2
             spec.maxReplicas: 6
-            "spec.metrics[0].resource.target.averageUtilization": 60
+        - any:
+            - object: { resource: horizontalpodautoscalers.autoscaling, namespace: press, name: printer }
+              where: { "spec.metrics[0].resource.name": cpu, "spec.metrics[0].resource.target.averageUtilization": 60 }
+            - object: { resource: horizontalpodautoscalers.autoscaling, namespace: press, name: printer }
+              where: { "spec.metrics[1].resource.name": cpu, "spec.metrics[1].resource.target.averageUtilization": 60 }
         - object: { resource: deployments.apps, namespace: press, name: printer }
           where: { "spec.template.spec.containers[0].resources.requests.cpu": 200m }
           message: share-of-what
@@ -26,11 +31,18 @@ tasks:
       where: { spec.behavior.scaleDown.stabilizationWindowSeconds: 30 }
       message: too-patient
   apart:
+    keep:
+      - { object: { resource: deployments.apps, namespace: press, name: archive }, paths: [spec.replicas], replaceable: true }
     check:
-      command: >-
-        kubectl get pods -n press -l app=archive --field-selector=status.phase=Running -o jsonpath='{.items[*].spec.nodeName}' | tr ' ' '\n' | sort -u | grep -c node
-      contains: "2"
-      message: together
+      all:
+        - count: { resource: pods, namespace: press, labels: { app: archive } }
+          where: { spec.nodeName: node-1, status.phase: Running, metadata.deletionTimestamp: absent }
+          min: 1
+          message: together
+        - count: { resource: pods, namespace: press, labels: { app: archive } }
+          where: { spec.nodeName: node-2, status.phase: Running, metadata.deletionTimestamp: absent }
+          min: 1
+          message: together
   never:
     mode: eventually
     needs: [apart]
@@ -39,5 +51,6 @@ tasks:
     check:
       count: { resource: pods, namespace: press, labels: { app: archive } }
       where: { spec.nodeName: node-2 }
+      min: 1
       max: 1
       message: by-luck
