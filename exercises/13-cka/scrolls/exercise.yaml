@@ -7,6 +7,8 @@ scene:
   apply: [scene/library.yaml]
 tasks:
   class:
+    keep:
+      - { object: { resource: storageclasses.storage.k8s.io, name: local-path } }
     weight: 2
     check:
       all:
@@ -20,5 +22,12 @@ tasks:
     weight: 2
     check:
       all:
-        - { object: { resource: persistentvolumeclaims, namespace: library, name: scrolls }, where: { status.phase: Bound, spec.storageClassName: vellum }, message: no-room }
-        - { command: kubectl exec -n library deploy/scribe -- df /scrolls, contains: /scrolls, message: not-mounted }
+        - object: { resource: persistentvolumeclaims, namespace: library, name: scrolls }
+          where: { status.phase: Bound, spec.storageClassName: vellum, spec.resources.requests.storage: 1Gi }
+          message: no-room
+        - command: >-
+            volume=$(kubectl get deployment scribe -n library -o jsonpath='{.spec.template.spec.volumes[?(@.persistentVolumeClaim.claimName=="scrolls")].name}');
+            kubectl get deployment scribe -n library -o jsonpath='{range .spec.template.spec.containers[*].volumeMounts[*]}<{.name}={.mountPath}>{end}' | grep -Eq "<$volume=/scrolls/?>" && echo mounted
+          contains: mounted
+          message: not-mounted
+        - { command: kubectl exec -n library deploy/scribe -- test -d /scrolls && echo mounted, contains: mounted, message: not-mounted }

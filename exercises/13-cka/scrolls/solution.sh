@@ -16,5 +16,16 @@ spec:
   accessModes: [ReadWriteOnce]
   resources: { requests: { storage: 1Gi } }
 END
-kubectl patch deployment scribe -n library -p '{"spec":{"template":{"spec":{"volumes":[{"name":"scrolls","persistentVolumeClaim":{"claimName":"scrolls"}}],"containers":[{"name":"desk","volumeMounts":[{"name":"scrolls","mountPath":"/scrolls"}]}]}}}}'
+cat > scribe.yaml <<END
+spec:
+  template:
+    spec:
+      containers:
+      - name: desk
+        volumeMounts: [{ name: scrolls, mountPath: /scrolls }]
+      volumes:
+      - name: scrolls
+        persistentVolumeClaim: { claimName: scrolls }
+END
+kubectl patch deployment scribe -n library --patch-file scribe.yaml
 sleep 30

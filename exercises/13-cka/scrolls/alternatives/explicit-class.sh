@@ -1,0 +1,21 @@
+kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=false --overwrite
+kubectl apply -f - <<END
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: vellum
+  annotations: { storageclass.kubernetes.io/is-default-class: "true" }
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+reclaimPolicy: Retain
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: scrolls, namespace: library }
+spec:
+  storageClassName: vellum
+  accessModes: [ReadWriteOnce]
+  resources: { requests: { storage: 1024Mi } }
+END
+kubectl patch deployment scribe -n library -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"scrolls"}}],"containers":[{"name":"desk","volumeMounts":[{"name":"data","mountPath":"/scrolls"}]}]}}}}'
+sleep 30

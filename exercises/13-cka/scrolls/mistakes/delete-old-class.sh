@@ -1,0 +1,3 @@
+# catches: class
+# message: destroyed
+kubectl delete storageclass local-path
