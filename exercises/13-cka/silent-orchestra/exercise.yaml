@@ -14,11 +14,11 @@ scene:
 tasks:
   conductor:
     weight: 3
-    check: { command: kubectl get --raw /readyz, contains: ok, message: no-answer }
+    check: { command: 'echo "<$(kubectl get --raw /readyz)>"', contains: <ok>, message: no-answer }
   seats:
     mode: eventually
     needs: [conductor]
     weight: 2
     within: 15
-    when: kubectl run violin --image=nginx:1.27
-    check: { object: { resource: pods, name: violin }, where: { spec.nodeName: present }, message: no-seat }
+    when: kubectl run scheduling-test --image=nginx:1.27
+    check: { object: { resource: pods, name: scheduling-test }, where: { spec.nodeName: present }, message: no-seat }

@@ -1,2 +1,3 @@
-ssh control-plane "sed -i 's/2397/2379/' /etc/kubernetes/manifests/kube-apiserver.yaml; mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/"
+ssh control-plane "sed -i 's/2397/2379/' /etc/kubernetes/manifests/kube-apiserver.yaml"
+ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/
 sleep 40
