@@ -7,8 +7,13 @@ scene:
   apply: [scene/circus.yaml]
 tasks:
   inside:
+    keep:
+      - { object: { resource: deployments.apps, namespace: circus, name: tickets }, paths: [spec.template] }
     weight: 2
-    check: { reach: "tickets.circus:80", from: { name: visitor } }
+    check:
+      all:
+        - { reach: "tickets.circus:80", from: { name: visitor } }
+        - { command: kubectl exec visitor -- wget -qO- -T 2 http://tickets.circus, contains: two tickets, message: wrong-backend }
   outside:
     weight: 2
     check:
@@ -16,9 +21,11 @@ tasks:
       contains: two tickets
       message: window-shut
   names:
+    keep:
+      - { object: { resource: statefulsets.apps, namespace: circus, name: clown }, paths: [spec.template] }
     weight: 2
     check:
-      command: >-
-        for i in 0 1; do kubectl exec visitor -- nslookup clown-$i.clowns.circus.svc.cluster.local 2> /dev/null; done | grep -c "Address: 10.244"
-      contains: "2"
-      message: nameless
+      all:
+        - { object: { resource: services, namespace: circus, name: clowns }, where: { spec.clusterIP: None }, message: nameless }
+        - { command: kubectl exec visitor -- nslookup clown-0.clowns.circus.svc.cluster.local, contains: "Address: 10.244", message: nameless }
+        - { command: kubectl exec visitor -- nslookup clown-1.clowns.circus.svc.cluster.local, contains: "Address: 10.244", message: nameless }
