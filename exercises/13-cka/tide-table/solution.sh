@@ -1,6 +1,22 @@
 kubectl create configmap tides -n bay --from-file=scene/tides.txt
 kubectl create secret generic radio -n bay --from-literal=key=keel
-kubectl patch deployment board -n bay -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tides","configMap":{"name":"tides"}}],"containers":[{"name":"web","volumeMounts":[{"name":"tides","mountPath":"/etc/tides"}],"env":[{"name":"RADIO_KEY","valueFrom":{"secretKeyRef":{"name":"radio","key":"key"}}}]}]}}}}'
-kubectl set resources deployment board -n bay --requests=cpu=100m,memory=64Mi --limits=cpu=100m,memory=64Mi
+cat > board.yaml <<END
+spec:
+  template:
+    spec:
+      containers:
+      - name: web
+        env:
+        - name: RADIO_KEY
+          valueFrom: { secretKeyRef: { name: radio, key: key } }
+        resources:
+          requests: { cpu: 100m, memory: 64Mi }
+          limits: { cpu: 100m, memory: 64Mi }
+        volumeMounts: [{ name: tides, mountPath: /etc/tides }]
+      volumes:
+      - name: tides
+        configMap: { name: tides }
+END
+kubectl patch deployment board -n bay --patch-file board.yaml
 kubectl rollout status deployment/board -n bay
 sleep 3
