@@ -4,30 +4,30 @@ minutes: 45
 world: { nodes: 4, seed: 66 }
 scene:
   apply: [scene/shop.yaml]
-  # People come in through node-1, and nothing else happens there.
+  # Traffic enters through node-1, which no incident affects.
   command: kubectl taint node node-1 porter=only:NoSchedule; kubectl rollout restart deployment umbrellas; kubectl rollout status deployment umbrellas; sleep 30
   traffic: { url: "http://172.18.0.3:30080", minutes: 45, everySeconds: 3 }
   incidents:
-    # Machines get new fans.
+    # Maintenance on two nodes.
     - { at: 300, command: "kubectl drain node-2 node-3 --ignore-daemonsets --delete-emptydir-data --force; sleep 60; kubectl uncordon node-2 node-3" }
-    # A shop assistant drops the price list.
+    # One Pod starts to return errors.
     - { at: 540, command: "kubectl exec deploy/umbrellas -- rm /umbrellas/index.html" }
-    # A release that does not exist, which is noticed by and by.
+    # A release with a nonexistent image tag, reverted later.
     - { at: 780, command: "kubectl set image deployment umbrellas shop=busybox:1.36-rain; sleep 400; kubectl set image deployment umbrellas shop=busybox:1.36" }
-    # Lightning.
+    # A node fails.
     - { at: 1080, fault: NodeCrash, target: node-4, duration: 180 }
-    # Somebody saves money.
+    # A scale-down to one replica.
     - { at: 1380, command: kubectl scale deployment umbrellas --replicas=1 }
-    # Nobody makes what is missing.
+    # The ReplicaSet controller stops replacing Pods.
     - { at: 1620, fault: ControllerCrash, target: replicaset-controller, duration: 60 }
-    # A release that starts, and sells nothing.
+    # A release that starts but returns errors.
     - { at: 1860, command: "kubectl set env deployment umbrellas SHELF=parasols" }
-    # The neighbours play a game.
+    # Another workload requests all CPU.
     - { at: 2130, command: "kubectl create deployment game --image=nginx:1.27 --replicas=24; kubectl set resources deployment game --requests=cpu=500m" }
-    # Somebody is late for dinner.
+    # Two nodes are drained and stay cordoned.
     - { at: 2340, command: "kubectl drain node-3 node-4 --ignore-daemonsets --delete-emptydir-data --force" }
 tasks:
-  max:
+  most:
     mode: level
     check: { availability: 80 }
   nearly-all:
