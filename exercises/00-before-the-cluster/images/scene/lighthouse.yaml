@@ -1,4 +1,4 @@
-# The cluster has a place for the page already. What it lacks is the image.
+# The image that this manifest refers to has not been built and pushed yet.
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: lighthouse }

@@ -1,4 +1,4 @@
-# The conductor wants at least three singers.
+# The conductor requires at least three replicas.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:

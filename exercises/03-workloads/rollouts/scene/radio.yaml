@@ -15,7 +15,7 @@ spec:
       containers:
       - name: studio
         image: nginx:1.27
-        # The transmitter has to get warm first.
+        # Simulates an application that takes a few seconds to start.
         command: [sh, -c, 'sleep 4; exec nginx -g "daemon off;"']
         ports:
         - containerPort: 80

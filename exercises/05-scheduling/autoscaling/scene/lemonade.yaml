@@ -49,7 +49,7 @@ spec:
     scaleDown:
       stabilizationWindowSeconds: 0
 ---
-# The school bus: a minute of thirsty children, then nobody for a while.
+# Load generator: sends requests for a minute, then pauses for 45 seconds.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

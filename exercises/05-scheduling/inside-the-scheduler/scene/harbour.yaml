@@ -31,7 +31,7 @@ spec:
   template:
     metadata: { labels: { ship: yacht } }
     spec:
-      # No two yachts at the same pier.
+      # At most one Pod with the label ship=yacht per node.
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:

@@ -20,7 +20,7 @@ spec:
         app: check-in
     spec:
       priorityClassName: passengers
-      # The doors are in this hall.
+      # Prefers one node, but can be scheduled on any.
       affinity:
         nodeAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:

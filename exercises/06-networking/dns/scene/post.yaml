@@ -1,4 +1,4 @@
-# Brings letters from the town to the baker of the village.
+# A client in the namespace town that calls the Service baker in the namespace village.
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: postman, namespace: town }
@@ -18,7 +18,7 @@ spec:
             - -c
             - while sleep 3; do wget -q -T 2 -O /dev/null http://$TO && echo delivered || echo "nobody called $TO"; done
 ---
-# Calls out the price of bread.
+# A client that calls the Service baker from the same namespace.
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: crier, namespace: village }

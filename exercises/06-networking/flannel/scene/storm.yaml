@@ -1,4 +1,4 @@
-# What the storm has done to two signposts.
+# Exercise setup: injects the network faults.
 apiVersion: v1
 kind: Node
 metadata:

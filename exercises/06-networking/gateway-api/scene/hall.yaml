@@ -1,4 +1,4 @@
-# The market hall. Its door belongs to the hall, and so do the rules of who may hang up a sign.
+# Shared infrastructure. The owner of the Gateway decides which routes may attach to it.
 apiVersion: v1
 kind: Namespace
 metadata: { name: hall }
@@ -18,7 +18,7 @@ spec:
           from: Selector
           selector: { matchLabels: { stall: rented } }
 ---
-# The bank in the hall, for all stalls.
+# A shared backend in its own namespace.
 apiVersion: v1
 kind: Namespace
 metadata: { name: bank }
@@ -41,7 +41,7 @@ spec:
   selector: { app: till }
   ports: [{ port: 80, targetPort: 5678 }]
 ---
-# Somebody who has rented nothing, and would like to be asked for everything.
+# An untrusted namespace with a route that tries to capture all requests.
 apiVersion: v1
 kind: Namespace
 metadata: { name: alley }

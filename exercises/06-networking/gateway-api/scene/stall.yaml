@@ -1,4 +1,4 @@
-# The bakery's stall.
+# The application of the bakery team.
 apiVersion: v1
 kind: Namespace
 metadata: { name: bakery }

@@ -1,4 +1,4 @@
-# Somebody tried this last year. His server was switched off since.
+# A leftover webhook configuration. Its server no longer exists.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:

@@ -53,6 +53,6 @@ spec:
       - name: eye
         image: busybox:1.36
         command: [sh, -c, 'trap exit TERM; while true; do sleep 1; done']
-        # It did not work at first, and then somebody tried this.
+        # Added as a workaround for a startup failure.
         securityContext:
           privileged: true

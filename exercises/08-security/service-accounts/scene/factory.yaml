@@ -1,4 +1,4 @@
-# counter did not work, and then somebody tried this.
+# Added as a workaround for a permission error in counter.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

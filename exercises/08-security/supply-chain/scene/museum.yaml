@@ -17,7 +17,7 @@ spec:
         image: busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090
         command: [sh, -c, "mkdir /www; echo One ticket, please. > /www/index.html; httpd -f -p 80 -h /www"]
 ---
-# Here run programs that visitors bring along.
+# Runs untrusted code that visitors submit.
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: workshop }

@@ -19,7 +19,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: system:c
 subjects:
 - {kind: ServiceAccount, name: cloud-controller-manager, namespace: kube-system}
 ---
-# The person who wrote this only had Services in default.
+# Written for a cluster that had Services only in the namespace default.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: balancers, namespace: default}

@@ -1,4 +1,4 @@
-# The firm has time for two of the three houses.
+# The CSI node plugin, and the node labels that it selects.
 apiVersion: v1
 kind: Node
 metadata:

@@ -1,4 +1,4 @@
-# They come at night, and need a socket for the vacuum cleaner.
+# Exercise setup: injects the faults.
 apiVersion: v1
 kind: Pod
 metadata:

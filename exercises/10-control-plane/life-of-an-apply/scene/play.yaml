@@ -1,4 +1,4 @@
-# The stage is on node-2.
+# This workload must run on node-2.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# Asks the etcd of one control plane, on its own machine: sh scene/etcd.sh 2 member list
+# Runs etcdctl on the control plane node with the given number. Usage: sh scene/etcd.sh 2 member list
 machine=control-plane-$1
 shift
 keys=/etc/kubernetes/pki/etcd

@@ -1,4 +1,4 @@
-# What each member says of itself: whether it leads, in which term, and how far it knows the common log.
+# Prints, for each etcd member, whether it is the leader, its Raft term and its Raft index.
 form='%-16s %-6s %-5s %s\n'
 printf "$form" MEMBER LEADS TERM INDEX
 for n in 1 2 3; do

@@ -1,4 +1,4 @@
-# For each letter (a ConfigMap with the label post=waiting) a courier is sent out.
+# A controller that starts a courier for each ConfigMap with the label post=waiting.
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: postmaster }

@@ -1,4 +1,4 @@
-# Written in 2019, and never looked at since.
+# Written in 2019 for an older version of Kubernetes.
 apiVersion: networking.k8s.io/v1beta1
 kind: Ingress
 metadata: { name: museum }

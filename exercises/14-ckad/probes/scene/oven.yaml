@@ -11,7 +11,7 @@ spec:
       containers:
       - name: oven
         image: busybox:1.36
-        # It takes half a minute to get hot. When the fire has gone out, it never comes back by itself.
+        # Serves /bread 30 seconds after it starts. If /fire fails, only a restart restores it.
         command:
         - sh
         - -c

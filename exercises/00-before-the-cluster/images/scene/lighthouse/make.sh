@@ -1,5 +1,5 @@
 #!/bin/bash
-# Makes a page of page.txt. It wants bash, and only while the page is made.
+# Generates out/index.html from page.txt. Requires bash, which is needed only at build time.
 mkdir -p out
 {
   echo "<title>Lighthouse</title>"

@@ -1,4 +1,4 @@
-# Nothing burns at first.
+# Starts with no Pods, so the controller must scale up.
 apiVersion: kubefold/v1
 kind: Check
 metadata: { name: fewer }

@@ -1,4 +1,4 @@
-# Somebody has lit five, and two are wanted.
+# Starts with five Pods when two are desired, so the controller must scale down.
 apiVersion: kubefold/v1
 kind: Check
 metadata: { name: more }

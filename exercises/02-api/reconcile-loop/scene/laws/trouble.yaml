@@ -1,4 +1,4 @@
-# The keeper is struck by something in the middle of the work, lamps go out, and people change their minds.
+# Injects container crashes into the controller while its Pods are deleted.
 apiVersion: kubefold/v1
 kind: Check
 metadata: { name: trouble }

@@ -1,5 +1,5 @@
 replicas: 1
-# Euros for a cup.
+# The price of a coffee, in euros.
 coffee: 3
-# Of the image; the chart's appVersion when empty.
+# The image tag. Defaults to the chart's appVersion.
 tag: ""

@@ -1,4 +1,4 @@
-# A kiosk opens and closes. The museum has nothing to do with kiosks.
+# Creates and deletes a Kiosk. The unrelated object museum must be left alone.
 apiVersion: kubefold/v1
 kind: Check
 metadata: { name: closes }

@@ -1,4 +1,4 @@
-# A kiosk opens, and later it needs another clerk. Meanwhile the operator is struck by something.
+# Creates and then updates a Kiosk while faults are injected into the operator.
 apiVersion: kubefold/v1
 kind: Check
 metadata: { name: opens }

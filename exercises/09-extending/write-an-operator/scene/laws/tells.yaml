@@ -1,4 +1,4 @@
-# Somebody asks the kiosk itself how it is.
+# Checks the status that the operator reports for a Kiosk.
 apiVersion: kubefold/v1
 kind: Check
 metadata: { name: tells }

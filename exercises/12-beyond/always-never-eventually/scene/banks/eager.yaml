@@ -1,4 +1,4 @@
-# First it pays, then it writes down that it has paid.
+# Creates the payment, then marks the order as paid.
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: teller }

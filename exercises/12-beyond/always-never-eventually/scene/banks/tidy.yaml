@@ -1,4 +1,4 @@
-# First it writes down that it has paid, then it pays.
+# Marks the order as paid, then creates the payment.
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: teller }

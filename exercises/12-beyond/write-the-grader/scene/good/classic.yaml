@@ -1,4 +1,4 @@
-# Three studios, and a new one opens before an old one closes.
+# Three replicas. A new Pod becomes ready before an old one is terminated.
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,7 +25,7 @@ spec:
       containers:
       - name: studio
         image: nginx:1.27
-        # The transmitter has to get warm first.
+        # Simulates an application that takes a few seconds to start.
         command: [sh, -c, 'sleep 4; exec nginx -g "daemon off;"']
         readinessProbe:
           httpGet: { port: 80 }

@@ -1,4 +1,4 @@
-# Nobody asks whether the transmitter is warm.
+# The container has no readiness probe.
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,7 +25,7 @@ spec:
       containers:
       - name: studio
         image: nginx:1.27
-        # The transmitter has to get warm first.
+        # Simulates an application that takes a few seconds to start.
         command: [sh, -c, 'sleep 4; exec nginx -g "daemon off;"']
         lifecycle:
           preStop:

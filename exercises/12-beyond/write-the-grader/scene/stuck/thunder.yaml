@@ -1,4 +1,4 @@
-# A studio takes a whole node, and there are three nodes.
+# Each Pod requests the resources of a whole node, and there are only three nodes.
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,7 +25,7 @@ spec:
       containers:
       - name: studio
         image: nginx:1.27
-        # The transmitter has to get warm first.
+        # Simulates an application that takes a few seconds to start.
         command: [sh, -c, 'sleep 4; exec nginx -g "daemon off;"']
         resources:
           requests: { cpu: 1500m }

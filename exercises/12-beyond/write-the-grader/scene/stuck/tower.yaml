@@ -1,4 +1,4 @@
-# Each studio wants the mast of its node for itself, and there are three masts.
+# Each Pod needs a node of its own, and there are only three nodes.
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,7 +25,7 @@ spec:
       containers:
       - name: studio
         image: nginx:1.27
-        # The transmitter has to get warm first.
+        # Simulates an application that takes a few seconds to start.
         command: [sh, -c, 'sleep 4; exec nginx -g "daemon off;"']
         ports:
         - { containerPort: 80, hostPort: 8080 }

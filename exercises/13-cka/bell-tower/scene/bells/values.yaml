@@ -1,4 +1,4 @@
-# How many hang in the tower.
+# The number of bells.
 bells: 1
-# The hour at which they ring.
+# The hour at which the bells ring.
 noon: 13
