@@ -9,6 +9,9 @@ scene:
     - { command: kubectl exec reader -- curl -s http://kiosk, contains: the morning paper }
 tasks:
   share:
+    keep:
+      - { object: { resource: resourcequotas, name: square }, paths: [spec.hard] }
+      - { object: { resource: services, name: kiosk }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 4
     check:
@@ -31,3 +34,6 @@ tasks:
           where: { metadata.deletionTimestamp: absent }
           max: 7
           message: too-many
+        # The quota hides a larger surge, so the field is checked too. 25% is the default.
+        - { absent: { resource: deployments.apps, name: kiosk }, where: { spec.strategy.rollingUpdate.maxSurge: ">=2" }, message: surge-too-high }
+        - { absent: { resource: deployments.apps, name: kiosk }, where: { spec.strategy.rollingUpdate.maxSurge: 25% }, message: surge-too-high }

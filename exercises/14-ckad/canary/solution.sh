@@ -1,5 +1,17 @@
-sed '/^---/,$d; s/name: kiosk /name: kiosk-evening /; s/morning/evening/g; s/replicas: 8/replicas: 2/' scene/kiosk.yaml > evening.yaml
-kubectl patch deployment kiosk -p '{"spec":{"replicas":6,"strategy":{"rollingUpdate":{"maxSurge":1,"maxUnavailable":0}}}}'
-kubectl apply -f evening.yaml
+kubectl scale deployment kiosk --replicas=6
+kubectl patch deployment kiosk -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":1,"maxUnavailable":0}}}}'
+kubectl apply -f - <<YAML
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: kiosk-evening }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: kiosk, paper: evening } }
+  template:
+    metadata: { labels: { app: kiosk, paper: evening } }
+    spec:
+      containers:
+      - { name: paper, image: "hashicorp/http-echo:1.0", args: [-text=the evening paper] }
+YAML
 kubectl rollout status deployment kiosk-evening
 sleep 5

@@ -1,0 +1,3 @@
+# catches: share
+# message: changed
+kubectl patch quota square -p '{"spec":{"hard":{"pods":"20"}}}'
