@@ -7,15 +7,18 @@ scene:
   apply: [scene/harbour.yaml]
 tasks:
   measures:
-    mode: eventually
-    within: 3600
+    mode: level
     weight: 2
     check:
       all:
-        - { object: { resource: cronjobs.batch, namespace: harbour, name: tide } }
-        - { command: kubectl get jobs -n harbour -o name | grep -c tide-2, contains: "2", message: other-times }
-        - { command: "kubectl get jobs -n harbour -o jsonpath='{.items[*].metadata.creationTimestamp}'", contains: ":10:0", message: other-times }
-        - { command: "kubectl get jobs -n harbour -o jsonpath='{.items[*].metadata.creationTimestamp}'", contains: ":40:0", message: other-times }
+        - object: { resource: cronjobs.batch, namespace: harbour, name: tide }
+          where: { "spec.jobTemplate.spec.template.spec.containers[0].image": "*busybox:1.36" }
+        - { absent: { resource: cronjobs.batch, namespace: harbour, name: tide }, where: { spec.suspend: true }, message: other-times }
+        - command: >-
+            kubectl get cronjob tide -n harbour -o jsonpath='{.spec.schedule}' |
+            grep -qE '^ *(10,40|40,10|10(-[45][0-9])?/30) +(\*|\*/1|0-23)( +(\*|\*/1|\?|1-31|1-12|0-6)){3} *$' && echo matches
+          contains: matches
+          message: other-times
   patience:
     mode: level
     weight: 2
@@ -32,4 +35,7 @@ tasks:
     check:
       all:
         - { object: { resource: jobs.batch, namespace: harbour, name: tide-now }, where: { status.succeeded: 1 } }
-        - { command: kubectl logs -n harbour job/tide-now, contains: high water }
+        - { command: kubectl logs -n harbour job/tide-now, contains: high water, message: wrong-output }
+        - object: { resource: jobs.batch, namespace: harbour, name: tide-now }
+          where: { 'metadata.annotations["cronjob.kubernetes.io/instantiate"]': manual }
+          message: not-from-cronjob
