@@ -10,11 +10,10 @@ scene:
 tasks:
   kinds:
     mode: level
-    check:
-      all:
-        - { command: sort kinds.txt | paste -sd ' ', contains: Foghorn Lamp, message: other-kinds }
-        - { command: wc -l < kinds.txt, contains: "2", message: other-kinds }
+    check: { command: echo = $(sort kinds.txt) =, contains: = Foghorn Lamp =, message: other-kinds }
   south:
+    keep:
+      - { object: { resource: customresourcedefinitions.apiextensions.k8s.io, name: lamps.coast.example } }
     mode: level
     weight: 2
     check:

@@ -1,3 +1,11 @@
 kubectl api-resources --api-group=coast.example --no-headers | awk '{print $NF}' > kinds.txt
-kubectl get lamp north -o yaml | sed 's/north/south/; s/white/red/; s/flashes: 1/flashes: 3/; s/everySeconds: 5/everySeconds: 12/; /uid\|resourceVersion/d' | kubectl create -f -
+kubectl explain lamp.spec --recursive
+kubectl apply -f - <<YAML
+apiVersion: coast.example/v1
+kind: Lamp
+metadata: { name: south }
+spec:
+  colour: red
+  rhythm: { flashes: 3, everySeconds: 12 }
+YAML
 kubectl patch lamp north --type=merge -p '{"spec":{"rhythm":{"flashes":2}}}'

@@ -1,0 +1,3 @@
+# catches: kinds
+# message: other-kinds
+printf 'Foghorn\nGull\nLamp\n' > kinds.txt
