@@ -9,7 +9,12 @@ tasks:
   file:
     mode: level
     weight: 2
-    check: { command: kubectl apply --dry-run=server -f scene/museum.yaml > /dev/null && echo taken, contains: taken, message: not-taken }
+    check:
+      all:
+        - { command: kubectl apply --dry-run=server -f scene/museum.yaml > /dev/null && echo accepted, contains: accepted, message: not-taken }
+        - command: echo $(kubectl apply --dry-run=server -f scene/museum.yaml -o name | sort)
+          contains: cronjob.batch/dusting horizontalpodautoscaler.autoscaling/dinosaurs ingress.networking.k8s.io/museum
+          message: object-removed
   way:
     mode: level
     weight: 2
@@ -19,7 +24,13 @@ tasks:
     weight: 1
     check:
       all:
-        - { object: { resource: cronjobs.batch, name: dusting }, where: { spec.schedule: 0 6 * * * } }
+        - { object: { resource: cronjobs.batch, name: dusting } }
+        - { command: "kubectl get cronjob dusting -o jsonpath='schedule={.spec.schedule};'", contains: "schedule=0 6 * * *;" }
         - object: { resource: horizontalpodautoscalers.autoscaling, name: dinosaurs }
-          where: { "spec.metrics[0].resource.target.averageUtilization": 70, spec.maxReplicas: 4 }
+          where:
+            "spec.metrics[0].resource.name": cpu
+            "spec.metrics[0].resource.target.averageUtilization": 70
+            spec.scaleTargetRef.name: dinosaurs
+            spec.minReplicas: 1
+            spec.maxReplicas: 4
           message: other-target
