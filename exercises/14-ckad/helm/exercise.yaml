@@ -12,12 +12,15 @@ scene:
     - { command: helm list -n town, contains: page-1.0.0 }
 tasks:
   newer:
+    keep:
+      - { object: { resource: deployments.apps, namespace: town, name: notice-page } }
     mode: level
     weight: 2
     check:
       all:
-        - { command: helm list -n town --filter notice, contains: page-1.1.0, message: old-chart }
+        - { command: helm list -n town --filter '^notice$', contains: page-1.1.0, message: old-chart }
         - { command: kubectl exec -n town deploy/notice-page -- curl -s localhost, contains: The well is closed on Mondays., message: words-lost }
+        - { command: helm get values notice -n town, contains: "title: Notice", message: words-lost }
   market:
     mode: level
     weight: 3
@@ -25,7 +28,11 @@ tasks:
       all:
         - { command: helm status market -n square, contains: "STATUS: deployed", message: no-release }
         - { object: { resource: deployments.apps, namespace: square, name: market-page }, where: { status.readyReplicas: 2 } }
-        - { command: "kubectl get services -n square", contains: "80:30080/TCP", message: no-port }
+        - { command: helm get manifest market -n square, contains: "nodePort: 30080", message: no-port }
+        - { command: kubectl get services -n square, contains: ":30080/TCP", message: no-port }
   rumour:
     mode: level
-    check: { command: helm list -n town -q, contains: rumour, not: true, message: still-told }
+    check:
+      all:
+        - { command: helm list -n town -q, contains: rumour, not: true, message: still-told }
+        - { absent: { resource: deployments.apps, namespace: town, name: rumour-page }, message: still-told }

@@ -1,0 +1,3 @@
+# catches: rumour
+# message: still-told
+kubectl delete secret -n town -l owner=helm,name=rumour
