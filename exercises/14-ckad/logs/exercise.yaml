@@ -17,7 +17,7 @@ tasks:
     check:
       all:
         - { command: cat why.txt, contains: the tape of otto has no numbers above 2, message: not-why }
-        - { command: cat why.txt, contains: WARN, not: true, message: too-much }
+        - { command: echo =$(grep -v ERROR why.txt | grep -c .)=, contains: =0=, message: too-much }
   back:
     mode: level
     weight: 2
@@ -27,6 +27,13 @@ tasks:
           where: { status.updatedReplicas: 2, status.readyReplicas: 2, status.replicas: 2 }
           message: not-ready
         - { command: kubectl logs -n station deploy/announcer, contains: platform 3, message: other-voice }
+        - object: { resource: deployments.apps, namespace: station, name: announcer }
+          where: { "spec.template.spec.containers[0].env[name=VOICE].value": anna }
+          message: other-voice
   heavy:
     mode: level
-    check: { command: cat heavy.txt, contains: luggage-, message: not-that }
+    check:
+      command: >-
+        [ "pod/$(sed 's|^pod/||; s/ *$//' heavy.txt)" = "$(kubectl get pods -n station -l app=luggage -o name)" ] && echo matches
+      contains: matches
+      message: not-that

@@ -1,0 +1,3 @@
+# catches: why
+# message: too-much
+kubectl logs -n station deploy/announcer | grep -v WARN > why.txt

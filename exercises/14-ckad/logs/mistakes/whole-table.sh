@@ -1,0 +1,3 @@
+# catches: heavy
+# message: not-that
+kubectl top pods -n station > heavy.txt
