@@ -7,6 +7,8 @@ scene:
   apply: [scene/castle.yaml, scene/people.yaml]
 tasks:
   ways:
+    keep:
+      - { object: { resource: services, namespace: castle, labels: {} }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 4
     check:
@@ -20,12 +22,15 @@ tasks:
     check:
       all:
         - { reach: "chest:80", from: { namespace: castle, name: cook }, not: true }
+        - { reach: "kitchen:80", from: { namespace: castle, name: chest }, not: true }
         - { reach: "kitchen:80", from: { namespace: castle, name: jester }, not: true }
         - { reach: "chest:80", from: { namespace: castle, name: jester }, not: true }
   rules:
+    keep:
+      - { object: { resource: networkpolicies.networking.k8s.io, namespace: castle, labels: {} }, paths: [spec], message: other-rules }
     mode: level
     needs: [ways]
     check:
-      all:
-        - { command: "kubectl get networkpolicies -n castle -o jsonpath='{.items[*].metadata.generation}'", contains: 1 1 1, message: other-rules }
-        - { command: kubectl get networkpolicies -n castle --no-headers | wc -l, contains: "3", message: other-rules }
+      count: { resource: networkpolicies.networking.k8s.io, namespace: castle, labels: {} }
+      max: 3
+      message: other-rules

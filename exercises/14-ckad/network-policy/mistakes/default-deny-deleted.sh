@@ -1,0 +1,3 @@
+# catches: rules
+# message: destroyed
+kubectl delete networkpolicy nobody -n castle
