@@ -7,6 +7,8 @@ scene:
   apply: [scene/oven.yaml]
 tasks:
   hot:
+    keep:
+      - { object: { resource: deployments.apps, name: oven }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
     mode: level
     weight: 2
     check:
@@ -14,6 +16,8 @@ tasks:
         - { object: { resource: deployments.apps, name: oven }, where: { status.readyReplicas: 2, status.updatedReplicas: 2, status.replicas: 2 }, message: cold }
         - { absent: { resource: pods, labels: { app: oven } }, where: { "status.containerStatuses[0].restartCount": ">=1" }, message: restarted }
   customers:
+    keep:
+      - { object: { resource: deployments.apps, name: oven }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
     mode: eventually
     weight: 2
     when: kubectl exec deploy/oven -- rm /www/bread
@@ -23,6 +27,8 @@ tasks:
         - { object: { resource: deployments.apps, name: oven }, where: { status.readyReplicas: 1 }, message: no-bread }
         - { absent: { resource: pods, labels: { app: oven } }, where: { "status.containerStatuses[0].restartCount": ">=1" }, message: restarted }
   fire:
+    keep:
+      - { object: { resource: deployments.apps, name: oven }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
     mode: eventually
     weight: 2
     when: kubectl exec deploy/oven -- rm /www/fire

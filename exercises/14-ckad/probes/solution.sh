@@ -1,4 +1,16 @@
-sed -i 's|path: /bread|path: /fire|; /^---/i\        readinessProbe:\n          httpGet: { path: /bread, port: 8080 }\n          periodSeconds: 5' scene/oven.yaml
-kubectl apply -f scene/oven.yaml
+cat > patch.yaml <<YAML
+spec:
+  template:
+    spec:
+      containers:
+      - name: oven
+        livenessProbe:
+          httpGet: { path: /fire, port: 8080 }
+          periodSeconds: 5
+        readinessProbe:
+          httpGet: { path: /bread, port: 8080 }
+          periodSeconds: 5
+YAML
+kubectl patch deployment oven --patch-file patch.yaml
 kubectl rollout status deployment oven
 sleep 5
