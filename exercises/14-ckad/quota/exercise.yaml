@@ -9,11 +9,12 @@ scene:
     - { object: { resource: deployments.apps, namespace: meadow, name: hive }, where: { status.readyReplicas: absent } }
 tasks:
   hive:
+    keep:
+      - { object: { resource: resourcequotas, namespace: meadow, name: flowers }, paths: [spec.hard], message: more-flowers }
     mode: level
     weight: 3
     check:
       all:
-        - { object: { resource: resourcequotas, namespace: meadow, name: flowers }, where: { 'spec.hard["limits.memory"]': 1Gi, 'spec.hard["requests.cpu"]': 800m }, message: more-flowers }
         - object: { resource: deployments.apps, namespace: meadow, name: hive }
           where:
             "spec.template.spec.containers[0].resources.requests.cpu": 150m
@@ -21,6 +22,8 @@ tasks:
             "spec.template.spec.containers[0].resources.limits.memory": 200Mi
         - { object: { resource: deployments.apps, namespace: meadow, name: hive }, where: { status.readyReplicas: 4, status.updatedReplicas: 4, status.replicas: 4 }, message: not-all-fly }
   guests:
+    keep:
+      - { object: { resource: resourcequotas, namespace: meadow, name: flowers }, paths: [spec.hard], message: more-flowers }
     mode: level
     weight: 3
     check:
@@ -32,6 +35,7 @@ tasks:
             spec: { containers: [{ name: main, image: nginx }] }
           message: guest-refused
         - command: >-
-            kubectl run bumblebee -n meadow --image=nginx --dry-run=server -o jsonpath='{.spec.containers[0].resources.requests.memory} {.spec.containers[0].resources.limits.memory}'
-          contains: 50Mi 100Mi
+            kubectl run bumblebee -n meadow --image=nginx --dry-run=server -o jsonpath='requests.cpu={.spec.containers[0].resources.requests.cpu}
+            requests.memory={.spec.containers[0].resources.requests.memory} limits.memory={.spec.containers[0].resources.limits.memory}'
+          contains: requests.cpu=50m requests.memory=50Mi limits.memory=100Mi
           message: other-portion

@@ -1,0 +1,3 @@
+# catches: hive
+# message: destroyed
+kubectl delete quota flowers -n meadow
