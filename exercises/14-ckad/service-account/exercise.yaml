@@ -7,6 +7,9 @@ scene:
   apply: [scene/library.yaml]
 tasks:
   catalogue:
+    keep:
+      - { object: { resource: roles.rbac.authorization.k8s.io, namespace: library, labels: {} }, paths: [rules] }
+      - { object: { resource: rolebindings.rbac.authorization.k8s.io, namespace: library, labels: {} }, paths: [subjects] }
     mode: level
     weight: 3
     check:
@@ -27,7 +30,22 @@ tasks:
     weight: 2
     check:
       all:
+        - { object: { resource: serviceaccounts, namespace: library, name: guard } }
         - { command: "kubectl auth can-i delete pods -n library --as=system:serviceaccount:library:guard", contains: "yes", message: may-not-throw-out }
         - { command: "kubectl auth can-i list pods -n library --as=system:serviceaccount:library:guard", contains: "yes", message: may-not-throw-out }
-        - { command: "kubectl auth can-i delete configmaps -n library --as=system:serviceaccount:library:guard", contains: "no", message: may-burn-books }
-        - { command: "kubectl auth can-i delete pods -n default --as=system:serviceaccount:library:guard", contains: "no", message: elsewhere-too }
+        - command: >-
+            for resource in configmaps secrets services deployments; do for verb in list delete; do
+            kubectl auth can-i $verb $resource -n library --as=system:serviceaccount:library:guard; done; done
+          contains: "yes"
+          not: true
+          message: may-burn-books
+        - command: >-
+            for verb in get watch create update patch deletecollection; do
+            kubectl auth can-i $verb pods -n library --as=system:serviceaccount:library:guard; done
+          contains: "yes"
+          not: true
+          message: extra-verbs
+        - command: for verb in list delete; do kubectl auth can-i $verb pods -n default --as=system:serviceaccount:library:guard; done
+          contains: "yes"
+          not: true
+          message: elsewhere-too
