@@ -15,10 +15,10 @@ spec:
           capabilities: { drop: [ALL] }
         volumeMounts:
         - { name: recipe, mountPath: /etc/bakery }
-        - { name: table, mountPath: /tmp }
+        - { name: tmp, mountPath: /tmp }
       volumes:
       - { name: recipe, configMap: { name: recipe } }
-      - { name: table, emptyDir: {} }
+      - { name: tmp, emptyDir: {} }
 YAML
 kubectl patch deployment oven -n bakery --patch-file patch.yaml
 kubectl rollout status deployment oven -n bakery
