@@ -14,13 +14,18 @@ tasks:
     check:
       all:
         - object: { resource: persistentvolumeclaims, name: logbook }
-          where: { status.phase: Bound, spec.resources.requests.storage: 200Mi }
+          where: { status.phase: Bound, spec.resources.requests.storage: 200Mi, "spec.accessModes[0]": ReadWriteOnce }
+        - command: kubectl get deployment keeper -o json | jq -c '[.spec.template.spec.volumes[]?.persistentVolumeClaim.claimName]'
+          contains: '"logbook"'
+          message: claim-not-used
         - command: >-
             kubectl exec deploy/keeper -c keeper -- sh -c 'echo a ship passed >> /logbook/night.txt' &&
             kubectl delete pod -l app=keeper --wait > /dev/null && sleep 8 && kubectl exec deploy/keeper -c keeper -- cat /logbook/night.txt
           contains: a ship passed
           message: forgotten
   reader:
+    keep:
+      - { object: { resource: deployments.apps, name: keeper }, paths: ["spec.template.spec.containers[name=keeper].command"], replaceable: true }
     mode: level
     weight: 3
     check:
@@ -29,3 +34,5 @@ tasks:
         - object: { resource: deployments.apps, name: keeper }
           where: { "spec.template.spec.initContainers[name=reader].restartPolicy": Always }
           message: no-sidecar
+        - object: { resource: deployments.apps, name: keeper }
+          where: { "spec.template.spec.initContainers[name=reader].image": "*busybox:1.36" }
