@@ -16,7 +16,9 @@ const lessons = new Map(
 
 const exercises = globSync('exercises/*/*/exercise.yaml').map((file) => {
   const { id, exam } = parse(read(file))
-  return { id: id as string, exam, solution: read(`${dirname(file)}/solution.sh`) }
+  const scene = globSync(`${dirname(file)}/scene/*.yaml`).map(read)
+  const customKinds = scene.filter((text) => text.includes('kind: CustomResourceDefinition')).join('\n')
+  return { id: id as string, exam, customKinds, solution: read(`${dirname(file)}/solution.sh`) }
 })
 
 const competencies = Object.values(DOMAINS).flatMap((domains) => domains.flatMap((domain) => domain.competencies))
@@ -53,10 +55,13 @@ const VOCABULARY = [
 
 test('the lessons show every command, flag, kind and field that a solution uses', () => {
   const course = [...lessons.values()].join('\n')
-  const untaught = exercises.flatMap(({ id, solution }) => {
-    const script = solution.replace(/^#.*$/gm, '')
+  const untaught = exercises.flatMap(({ id, solution, customKinds }) => {
+    // The text that sed replaces is given by the task, and so are the kinds and fields of its own CRDs.
+    const script = solution.replace(/^#.*$/gm, '').replace(/'s\/[^/]*\//g, '')
     const terms = new Set(VOCABULARY.flatMap((pattern) => script.match(pattern) ?? []))
-    return [...terms].filter((term) => !course.includes(term)).map((term) => `${id}: ${term}`)
+    return [...terms]
+      .filter((term) => !course.includes(term) && !customKinds.includes(term))
+      .map((term) => `${id}: ${term}`)
   })
   expect(untaught).toEqual([])
 })

@@ -13,7 +13,7 @@ tasks:
     check:
       object: { resource: deployments.apps, namespace: kube-system, name: metrics-server }
       where: { status.readyReplicas: ">=1" }
-      message: nobody-measures
+      message: no-metrics
   share:
     mode: level
     check:

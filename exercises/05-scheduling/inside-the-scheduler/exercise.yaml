@@ -16,7 +16,7 @@ tasks:
     check:
       all:
         - { object: { resource: deployments.apps, name: ferry }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
-        - { object: { resource: deployments.apps, name: ferry }, where: { status.readyReplicas: 1 }, message: nobody-looks }
+        - { object: { resource: deployments.apps, name: ferry }, where: { status.readyReplicas: 1 }, message: not-scheduled }
   tanker:
     mode: eventually
     within: 20

@@ -1,7 +1,7 @@
 kubectl create priorityclass safety --value=1000
 kubectl patch deployment tower -p '{"spec":{"template":{"spec":{"priorityClassName":"safety"}}}}'
 kubectl rollout status deployment/tower
-kubectl create poddisruptionbudget check-in --selector=app=check-in --min-available=2
+kubectl create pdb check-in --selector=app=check-in --min-available=2
 sleep 5
 kubectl drain node-2 --ignore-daemonsets
 sleep 10

@@ -11,7 +11,7 @@ tasks:
     check:
       command: kubectl logs -n kube-system -l component=etcd --tail=-1 | grep ignored
       contains: lease is not expired
-      message: nobody-asked
+      message: no-pre-vote
   handover:
     mode: level
     weight: 2

@@ -27,4 +27,4 @@ tasks:
     needs: [first, second]
     within: 60
     when: poweroff control-plane-1; sleep 30; kubectl create deployment beacon --image=nginx:1.27
-    check: { object: { resource: deployments.apps, name: beacon }, where: { status.replicas: 1 }, message: nobody-works }
+    check: { object: { resource: deployments.apps, name: beacon }, where: { status.replicas: 1 }, message: no-controller-manager }

@@ -5,7 +5,7 @@ world: { nodes: 2, controlPlanes: 1, seed: 49 }
 tasks:
   cleaners:
     mode: edge
-    check: { object: { resource: pods, name: cleaner-1 }, where: { status.phase: Succeeded }, message: nobody-came }
+    check: { object: { resource: pods, name: cleaner-1 }, where: { status.phase: Succeeded }, message: not-completed }
   first:
     mode: answer
     needs: [cleaners]

@@ -17,7 +17,7 @@ tasks:
     mode: answer
     check:
       oneOf: [/etc/kubernetes/pki/etcd/serve.crt, etcd/serve.crt, pki/etcd/serve.crt, serve.crt]
-      message: somebody-else
+      message: wrong-file
   memory:
     keep:
       - { object: { resource: deployments.apps, name: lighthouse } }
@@ -29,10 +29,10 @@ tasks:
     needs: [memory]
     within: 30
     when: kubectl run buoy --image=nginx:1.27
-    check: { object: { resource: pods, name: buoy }, where: { spec.nodeName: present }, message: nobody-places }
+    check: { object: { resource: pods, name: buoy }, where: { spec.nodeName: present }, message: not-scheduled }
   manager:
     mode: eventually
     needs: [memory]
     within: 30
     when: kubectl create deployment pier --image=nginx:1.27
-    check: { object: { resource: deployments.apps, name: pier }, where: { status.replicas: 1 }, message: nobody-makes }
+    check: { object: { resource: deployments.apps, name: pier }, where: { status.replicas: 1 }, message: no-pods }

@@ -18,7 +18,7 @@ tasks:
       all:
         - command: kubectl exec visitor -- sh -c 'for i in $(seq 8); do wget -T 1 -qO- http://giraffes; done'
           contains: giraffes chew
-          message: nobody-chews
+          message: giraffes-unreachable
         - absent: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: giraffes } }
           where: { "endpoints[0].addresses[0]": 10.244.1.99 }
           message: every-other

@@ -13,7 +13,7 @@ tasks:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: flute }, where: { spec.template.spec.serviceAccountName: flutist }, message: nobody-special }
+        - { object: { resource: deployments.apps, name: flute }, where: { spec.template.spec.serviceAccountName: flutist }, message: wrong-service-account }
         - { object: { resource: deployments.apps, name: flute }, where: { status.readyReplicas: 1 }, message: silent }
   horn:
     mode: level
@@ -49,7 +49,7 @@ tasks:
         - any:
             - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe.httpGet": present } }
             - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe.tcpSocket": present } }
-          message: nobody-asks
+          message: no-readiness-probe
         - { object: { resource: deployments.apps, name: cello }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: silent }
   same-players:
     mode: level

@@ -10,7 +10,7 @@ scene:
 tasks:
   measured:
     mode: level
-    check: { command: kubectl top nodes, contains: node-1, message: nobody-measures }
+    check: { command: kubectl top nodes, contains: node-1, message: no-metrics }
   loud:
     mode: answer
     check: { oneOf: [inventor, pod/inventor, attic/inventor, the inventor], message: not-them }

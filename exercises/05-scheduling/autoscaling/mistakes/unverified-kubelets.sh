@@ -1,5 +1,5 @@
 # catches: measured
-# message: nobody-measures
+# message: no-metrics
 kubectl apply -f add-ons/metrics-server.yaml
 kubectl set resources deployment lemonade --requests=cpu=50m
 sleep 60

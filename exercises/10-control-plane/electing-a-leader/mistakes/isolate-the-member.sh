@@ -1,5 +1,5 @@
 # catches: in-vain
-# message: nobody-asked
+# message: no-pre-vote
 disconnect control-plane-2
 sleep 4
 reconnect control-plane-2

@@ -1,4 +1,4 @@
 # catches: scheduler
-# message: nobody-places
+# message: not-scheduled
 ssh control-plane sed -i s#etcd/serve.crt#etcd/server.crt# /etc/kubernetes/manifests/etcd.yaml
 sleep 120

@@ -1,4 +1,4 @@
 # catches: cello
-# message: nobody-asks
+# message: no-readiness-probe
 kubectl patch deployment cello --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
 sleep 10

@@ -1,4 +1,4 @@
 # catches: measured
-# message: nobody-measures
+# message: no-metrics
 kubectl apply -f add-ons/metrics-server.yaml
 sleep 45

@@ -11,4 +11,4 @@ spec:
   - eventually: pods.labelled('app=lamp').ready().size() == 3
     within: 1m
     for: 10s
-    because: where three lamps are wanted, three burn
+    because: the controller creates Pods until the desired count of three is reached

@@ -12,4 +12,4 @@ spec:
   - eventually: pods.labelled('app=lamp').ready().size() == 2
     within: 1m
     for: 10s
-    because: where two lamps are wanted, no more than two burn
+    because: the controller deletes Pods above the desired count of two

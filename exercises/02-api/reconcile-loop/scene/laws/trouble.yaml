@@ -11,7 +11,7 @@ spec:
   faults: { kinds: [ContainerCrash] }
   expect:
   - always: pods.labelled('app=lamp').filter(p, !has(p.metadata.deletionTimestamp)).size() <= 3
-    because: oil is expensive, and more than three lamps never burn
+    because: the number of Pods never exceeds three
   - eventually: pods.labelled('app=lamp').ready().size() == 3
     within: 1m
-    because: in the end three lamps burn again
+    because: three Pods run again after the faults

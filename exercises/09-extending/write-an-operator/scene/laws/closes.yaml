@@ -15,8 +15,8 @@ spec:
   expect:
   - eventually: pods.labelled('kiosk=pier').size() == 0
     within: 30s
-    because: when a kiosk closes, its clerks go home
+    because: the Pods of a Kiosk are deleted with it
   - eventually: pods.labelled('app=museum').ready().size() == 1
     within: 30s
     for: 10s
-    because: what does not belong to a kiosk is left alone
+    because: Pods that no Kiosk owns are not deleted

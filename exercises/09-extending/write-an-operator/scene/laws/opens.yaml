@@ -16,4 +16,4 @@ spec:
   - eventually: pods.labelled('kiosk=pier').ready().size() == 3
     within: 1m
     for: 5s
-    because: a kiosk has as many clerks as it asks for
+    because: a Kiosk has the desired number of Pods

@@ -14,7 +14,7 @@ spec:
   expect:
   - eventually: objects('kiosks.town.example.com').exists(k, has(k.status) && k.status.atWork == 3)
     within: 30s
-    because: status.atWork says how many clerks are ready
+    because: status.atWork is the number of ready Pods
   - eventually: objects('kiosks.town.example.com').all(k, k.status.observedGeneration == k.metadata.generation)
     within: 30s
-    because: status.observedGeneration says of which generation of the kiosk this is true
+    because: status.observedGeneration is the generation that the status describes
