@@ -45,6 +45,12 @@ test('the prose is readable while no script has loaded', async () => {
   await page.close()
 })
 
+/** Two pages are enough, and are saved much faster than the whole course. */
+const SMALL_SITE = [
+  ...['_astro', 'descriptions.json', 'favicon.svg', 'index.html'],
+  ...[FIRST_LESSON, 'exercises/pods/your-first-pod.json', 'zh-cn/playground'],
+]
+
 const cacheNames = (page: Page): Promise<string[]> => page.evaluate(() => caches.keys())
 
 const hasWaitingWorker = (page: Page): Promise<boolean> =>
@@ -61,7 +67,8 @@ async function reopen(page: Page, url: string): Promise<string | null> {
 test('after one visit the course works offline, and an update leaves open tabs alone', async ({ onTestFinished }) => {
   const copy = mkdtempSync(join(tmpdir(), 'kubefold-site-'))
   onTestFinished(() => rmSync(copy, { recursive: true }))
-  cpSync(SITE, copy, { recursive: true })
+  for (const path of SMALL_SITE) cpSync(join(SITE, path), join(copy, path), { recursive: true })
+  writeServiceWorker(copy)
   const own = await hostSite(copy)
   const context = await browser.newContext()
   context.setDefaultTimeout(60_000)
@@ -81,7 +88,7 @@ test('after one visit the course works offline, and an update leaves open tabs a
   expect(await cacheNames(page)).toContain(installed)
 
   await own.close()
-  await page.goto(`${own.address}zh-cn/networking/services/`)
+  await page.goto(`${own.address}zh-cn/playground/`)
   await waitForPrompt(page)
   await runCommand(page, 'kubectl explain pod.spec.nodeName')
   expect(await waitForOutput(page, /DESCRIPTION:\s+\w+/)).toContain('FIELD: nodeName')
