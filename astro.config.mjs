@@ -1,4 +1,5 @@
 // @ts-check
+import { resolve } from 'node:path'
 import { satteri } from '@astrojs/markdown-satteri'
 import mdx from '@astrojs/mdx'
 import preact from '@astrojs/preact'
@@ -63,6 +64,12 @@ export default defineConfig({
     siteFiles(),
   ],
   vite: {
+    resolve: {
+      alias: [
+        { find: /^@pagefind\/default-ui$/, replacement: resolve('lessons/site/page/lazy-search.ts') },
+        { find: /^pagefind-ui$/, replacement: resolve('node_modules/@pagefind/default-ui/npm_dist/mjs/ui-core.mjs') },
+      ],
+    },
     worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: WORKER_CHUNKS } } } },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: PAGE_CHUNKS } } } } } },
     build: { chunkSizeWarningLimit: 2000 },

@@ -45,6 +45,18 @@ test('the prose is readable while no script has loaded', async () => {
   await page.close()
 })
 
+test('a lesson loads the search when it is opened', async () => {
+  const page = await browser.newPage()
+  await page.goto(host.address + FIRST_LESSON)
+  await page.locator('site-search button[data-open-modal]').click()
+  await page.locator('site-search input:focus').waitFor()
+  await page.keyboard.type('taint')
+  expect(await page.locator('.pagefind-ui__result-link').first().getAttribute('href')).toContain(
+    `${basePath()}scheduling/`,
+  )
+  await page.close()
+})
+
 /** Two pages are enough, and are saved much faster than the whole course. */
 const SMALL_SITE = [
   ...['_astro', 'descriptions.json', 'favicon.svg', 'index.html'],
