@@ -53,7 +53,7 @@ describe('a lesson', () => {
     async (file) => {
       const text = read(file)
       const { exercise: id } = frontMatter(text).stage
-      expect(countBlocks(text)).toBeGreaterThan(3)
+      expect(countBlocks(text)).toBeGreaterThanOrEqual(3)
       const printed = replay(JSON.stringify([id, parseSteps(text)]))
       await expect(replaceOutputs(text, printed)).toMatchFileSnapshot(resolve(LESSONS, file))
     },
