@@ -10,9 +10,40 @@ tasks:
     mode: eventually
     within: 10
     weight: 2
-    check: { command: "kubectl get pods -l app=beehive -o yaml | grep -A1 seccompProfile", contains: "type: RuntimeDefault", message: unfiltered }
+    keep:
+      - object: { resource: deployments.apps, name: beehive }
+        paths: ["spec.template.spec.containers[name=main].image", "spec.template.spec.containers[name=main].command"]
+        replaceable: true
+    check:
+      all:
+        - any:
+            - object: { resource: deployments.apps, name: beehive }
+              where: { "spec.template.spec.containers[name=main].securityContext.seccompProfile.type": RuntimeDefault }
+            - object: { resource: deployments.apps, name: beehive }
+              where:
+                spec.template.spec.securityContext.seccompProfile.type: RuntimeDefault
+                "spec.template.spec.containers[name=main].securityContext.seccompProfile": absent
+          message: unfiltered
+        - absent: { resource: deployments.apps, name: beehive }
+          where: { "spec.template.spec.containers[name=main].securityContext.privileged": true }
+          message: privileged
+        - object: { resource: deployments.apps, name: beehive }
+          where: { status.replicas: 1, status.updatedReplicas: 1, status.readyReplicas: 1 }
+          message: not-ready
   powers:
     mode: eventually
     within: 10
     weight: 2
-    check: { command: "kubectl get pods -l app=beehive -o jsonpath='{.items[*].spec.containers[*].securityContext.capabilities}'", contains: '{"drop":["ALL"]}', message: capable }
+    check:
+      all:
+        - object: { resource: deployments.apps, name: beehive }
+          where:
+            "spec.template.spec.containers[name=main].securityContext.capabilities.drop": "*ALL*"
+            "spec.template.spec.containers[name=main].securityContext.capabilities.add[0]": absent
+          message: capable
+        - absent: { resource: deployments.apps, name: beehive }
+          where: { "spec.template.spec.containers[name=main].securityContext.privileged": true }
+          message: privileged
+        - object: { resource: deployments.apps, name: beehive }
+          where: { status.replicas: 1, status.updatedReplicas: 1, status.readyReplicas: 1 }
+          message: not-ready

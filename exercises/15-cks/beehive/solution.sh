@@ -1,1 +1,10 @@
-kubectl patch deployment beehive -p '{"spec":{"template":{"spec":{"securityContext":{"seccompProfile":{"type":"RuntimeDefault"}},"containers":[{"name":"main","securityContext":{"capabilities":{"drop":["ALL"]}}}]}}}}'
+kubectl patch deployment beehive -p '
+spec:
+  template:
+    spec:
+      securityContext:
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+      - name: main
+        securityContext:
+          capabilities: { drop: [ALL] }'

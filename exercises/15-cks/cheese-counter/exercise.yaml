@@ -9,6 +9,8 @@ tasks:
   hole:
     mode: level
     weight: 2
+    keep:
+      - { object: { resource: deployments.apps, name: gouda } }
     check:
       object: { resource: deployments.apps, name: gouda }
       where: { spec.replicas: 0 }
@@ -16,6 +18,9 @@ tasks:
   others:
     mode: level
     needs: [hole]
+    keep:
+      - { object: { resource: deployments.apps, name: brie }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, name: feta }, paths: [spec.template] }
     check:
       all:
         - { object: { resource: deployments.apps, name: brie }, where: { spec.replicas: 1 }, message: harmless-one }

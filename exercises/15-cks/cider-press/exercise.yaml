@@ -7,16 +7,35 @@ scene:
   apply: [scene/namespace.yaml, scene/orchard.yaml]
 tasks:
   closed:
-    mode: level
+    mode: eventually
+    within: 10
     weight: 2
+    when: >-
+      kubectl run grader-new -n orchard --image=busybox:1.36 --command -- httpd -f -p 80;
+      kubectl expose pod grader-new -n orchard --port=80
+    keep:
+      - { object: { resource: pods, namespace: orchard, name: cellar }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: orchard, name: press }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: orchard, name: ladder }, paths: [metadata.labels] }
+      - { object: { resource: services, namespace: orchard, name: cellar }, paths: [spec] }
+      - { object: { resource: services, name: gate }, paths: [spec] }
     check:
       all:
         - { reach: "cellar.orchard:80", from: { name: wasp }, not: true }
         - { reach: "cellar.orchard:80", from: { namespace: orchard, name: ladder }, not: true }
         - { reach: "gate.default:80", from: { namespace: orchard, name: press }, not: true }
         - { reach: "gate.default:80", from: { namespace: orchard, name: ladder }, not: true }
+        - { reach: "gate.default:80", from: { namespace: orchard, name: cellar }, not: true }
+        - { reach: "gate.default:80", from: { namespace: orchard, name: grader-new }, not: true, message: new-pod-open }
+        - { reach: "grader-new.orchard:80", from: { name: wasp }, not: true, message: new-pod-open }
+        - { reach: "grader-new.orchard:80", from: { namespace: orchard, name: press }, not: true, message: new-pod-open }
   press:
-    mode: level
+    mode: eventually
+    within: 5
     weight: 2
     needs: [closed]
-    check: { reach: "cellar:80", from: { namespace: orchard, name: press } }
+    when: kubectl expose pod cellar -n orchard --name=grader-port --port=81
+    check:
+      all:
+        - { reach: "cellar:80", from: { namespace: orchard, name: press } }
+        - { reach: "grader-port:81", from: { namespace: orchard, name: press }, not: true, message: other-port }

@@ -1,7 +1,7 @@
 kubectl apply -n orchard -f - <<END
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata: { name: closed }
+metadata: { name: default-deny }
 spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
 ---
 apiVersion: networking.k8s.io/v1

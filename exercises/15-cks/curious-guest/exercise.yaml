@@ -16,12 +16,22 @@ tasks:
     mode: eventually
     within: 10
     weight: 2
-    check: { count: { resource: pods, labels: { app: room-2 } }, max: 0, message: still-here }
+    keep:
+      - { object: { resource: deployments.apps, name: room-2 } }
+    check:
+      all:
+        - { object: { resource: deployments.apps, name: room-2 }, where: { spec.replicas: 0 }, message: still-here }
+        - { count: { resource: pods, labels: { app: room-2 } }, max: 0, message: still-here }
   guests:
     mode: eventually
     within: 10
     needs: [out]
+    keep:
+      - { object: { resource: deployments.apps, name: room-1 }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, name: room-3 }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, name: reception }, paths: [spec.template] }
     check:
       all:
-        - { count: { resource: pods, labels: { app: room-1 } }, min: 1, message: wrong-one }
-        - { count: { resource: pods, labels: { app: room-3 } }, min: 1, message: wrong-one }
+        - { object: { resource: deployments.apps, name: room-1 }, where: { spec.replicas: 1, status.readyReplicas: 1 }, message: wrong-one }
+        - { object: { resource: deployments.apps, name: room-3 }, where: { spec.replicas: 1, status.readyReplicas: 1 }, message: wrong-one }
+        - { object: { resource: deployments.apps, name: reception }, where: { spec.replicas: 1, status.readyReplicas: 1 }, message: wrong-one }

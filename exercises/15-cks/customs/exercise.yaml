@@ -11,13 +11,36 @@ tasks:
     weight: 2
     check:
       all:
-        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } }, not: true, contains: ValidatingAdmissionPolicy, message: unchecked }
-        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "registry.k8s.io.example.com/pause:3.10" }] } }, not: true, contains: ValidatingAdmissionPolicy, message: looks-alike }
-        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: first, image: "nginx:1.27" }] } }, not: true, contains: ValidatingAdmissionPolicy, message: below-deck }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "nginx:1.27" }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: unchecked
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }, { name: c1, image: "nginx:1.27" }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: unchecked
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io.example.com/pause:3.10" }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: looks-alike
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "example.com/registry.k8s.io/pause:3.10" }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: looks-alike
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: init, image: "nginx:1.27" }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: below-deck
   allowed:
     mode: level
     needs: [smuggled]
     check:
       all:
-        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: main, image: "registry.k8s.io/pause:3.10" }] } } }
-        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: default }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }] } }
+          message: valid-rejected
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: init, image: "registry.k8s.io/pause:3.10" }] } }
+          message: valid-rejected
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: default }, spec: { containers: [{ name: c0, image: "nginx:1.27" }] } }
+          message: other-namespace
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-public }, spec: { containers: [{ name: c0, image: "nginx:1.27" }] } }
+          message: other-namespace

@@ -1,7 +1,7 @@
 id: cks/glass-cage
 level: exam
 minutes: 7
-exam: { domain: microservices, points: 7, lesson: extending/interfaces }
+exam: { domain: microservices, points: 7, lesson: security/supply-chain }
 world: { nodes: 2, seed: 9 }
 scene:
   apply: [scene/terrarium.yaml]
@@ -14,7 +14,11 @@ tasks:
     mode: eventually
     within: 15
     weight: 2
-    check: { command: kubectl exec deploy/snake -- dmesg, contains: gVisor, message: no-glass }
+    check:
+      all:
+        - { object: { resource: runtimeclasses.node.k8s.io, name: glass }, where: { handler: runsc } }
+        - { object: { resource: deployments.apps, name: snake }, where: { spec.template.spec.runtimeClassName: glass } }
+        - { command: kubectl exec deploy/snake -- dmesg, contains: gVisor, message: no-glass }
   more:
     mode: eventually
     within: 15
@@ -22,6 +26,10 @@ tasks:
     needs: [snake]
     when: kubectl scale deployment snake --replicas=4
     check:
-      object: { resource: deployments.apps, name: snake }
-      where: { status.readyReplicas: 4 }
-      message: some-wait
+      all:
+        - object: { resource: deployments.apps, name: snake }
+          where: { status.readyReplicas: 4, status.updatedReplicas: 4 }
+          message: some-wait
+        - object: { resource: runtimeclasses.node.k8s.io, name: glass }
+          where: { scheduling.nodeSelector: present }
+          message: no-scheduling

@@ -7,13 +7,25 @@ scene:
   apply: [scene/ice.yaml]
 tasks:
   frozen:
-    mode: eventually
-    within: 15
+    mode: level
     weight: 2
-    check: { command: "kubectl exec deploy/swan -- sh -c 'echo melted > /srv/swan'", contains: Read-only file system, message: soft }
+    keep:
+      - object: { resource: deployments.apps, name: swan }
+        paths: ["spec.template.spec.containers[name=main].image", "spec.template.spec.containers[name=main].command"]
+        replaceable: true
+    check:
+      object: { resource: deployments.apps, name: swan }
+      where: { "spec.template.spec.containers[name=main].securityContext.readOnlyRootFilesystem": true }
+      message: soft
   notes:
     mode: eventually
     within: 15
     weight: 2
     needs: [frozen]
-    check: { command: kubectl exec deploy/swan -- tail -n 1 /notes/today, contains: still cold, message: no-notes }
+    when: kubectl rollout restart deployment swan
+    check:
+      all:
+        - object: { resource: deployments.apps, name: swan }
+          where: { status.replicas: 1, status.updatedReplicas: 1, status.readyReplicas: 1 }
+          message: not-ready
+        - { command: kubectl exec deploy/swan -- tail -n 1 /notes/today, contains: still cold, message: no-notes }

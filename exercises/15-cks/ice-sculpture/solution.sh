@@ -1,2 +1,15 @@
-kubectl patch deployment swan -p '{"spec":{"template":{"spec":{"volumes":[{"name":"notes","emptyDir":{}}],"containers":[{"name":"main","securityContext":{"readOnlyRootFilesystem":true},"volumeMounts":[{"name":"notes","mountPath":"/notes"}]}]}}}}'
+kubectl patch deployment swan -p '
+spec:
+  template:
+    spec:
+      volumes:
+      - name: notes
+        emptyDir: {}
+      containers:
+      - name: main
+        securityContext:
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - name: notes
+          mountPath: /notes'
 sleep 5

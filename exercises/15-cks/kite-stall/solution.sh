@@ -1,3 +1,4 @@
-kubectl create deployment kite --image=nginx:1.27 --replicas=2 --dry-run=client -o yaml > scene/kite.yaml
+kubefold check scene/kite.yaml
+sed -i 's/"nginx"/"nginx:1.27"/; /hostNetwork/d; /privileged/d; /volumeMounts/d; /volumes/d; /runtime/d' scene/kite.yaml
 kubectl apply -f scene/kite.yaml
 sleep 5

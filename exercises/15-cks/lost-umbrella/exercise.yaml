@@ -12,19 +12,22 @@ tasks:
     weight: 2
     check:
       all:
-        - command: kubectl exec deploy/kiosk -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount
-          contains: token
-          not: true
-          message: has-token
-        - { object: { resource: deployments.apps, namespace: station, name: kiosk }, where: { status.readyReplicas: 1 } }
+        - { command: kubectl exec deploy/kiosk -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: token, not: true, message: has-token }
+        - object: { resource: deployments.apps, namespace: station, name: kiosk }
+          where: { status.replicas: 1, status.updatedReplicas: 1, status.readyReplicas: 1 }
+          message: not-ready
   later:
     mode: eventually
     within: 10
     weight: 1
-    when: 'kubectl run newcomer -n station --image=busybox:1.36 --command -- sleep 1d'
-    check: { command: kubectl exec newcomer -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: No such file, message: newcomer-too }
+    when: kubectl run grader-new -n station --image=busybox:1.36 --command -- sleep 1d
+    check: { command: kubectl exec grader-new -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: No such file, message: newcomer-too }
   board:
     mode: eventually
     within: 15
     needs: [kiosk]
+    when: kubectl rollout restart deployment board -n station
+    keep:
+      - { object: { resource: deployments.apps, namespace: station, name: board }, paths: [spec.template.spec.serviceAccountName], replaceable: true }
+      - { object: { resource: serviceaccounts, namespace: station, name: board } }
     check: { command: kubectl exec deploy/board -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: token, message: board-needs-it }

@@ -11,9 +11,16 @@ tasks:
   sealed:
     mode: level
     weight: 3
+    keep:
+      - object: { resource: ingresses.networking.k8s.io, namespace: post, name: letters }
+        paths: ["spec.rules[0].host", "spec.rules[0].http.paths[0].path", "spec.rules[0].http.paths[0].backend.service.name"]
+        replaceable: true
     check: { request: "https://letters.example/", contains: my dearest }
   key:
     mode: level
     check:
-      object: { resource: secrets, namespace: post, name: wax }
-      where: { type: kubernetes.io/tls }
+      all:
+        - { object: { resource: secrets, namespace: post, name: wax }, where: { type: kubernetes.io/tls } }
+        - object: { resource: ingresses.networking.k8s.io, namespace: post, name: letters }
+          where: { "spec.tls[secretName=wax]": present }
+          message: secret-unused

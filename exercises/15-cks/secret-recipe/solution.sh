@@ -1,1 +1,15 @@
-kubectl patch deployment kitchen -p '{"spec":{"template":{"spec":{"volumes":[{"name":"recipe","secret":{"secretName":"recipe","defaultMode":256}}],"containers":[{"name":"main","env":[{"name":"SPICE","$patch":"delete"}],"volumeMounts":[{"name":"recipe","mountPath":"/etc/recipe"}]}]}}}}'
+kubectl set env deployment kitchen SPICE-
+kubectl patch deployment kitchen -p '
+spec:
+  template:
+    spec:
+      volumes:
+      - name: recipe
+        secret:
+          secretName: recipe
+          defaultMode: 0400
+      containers:
+      - name: main
+        volumeMounts:
+        - name: recipe
+          mountPath: /etc/recipe'

@@ -1,7 +1,7 @@
 id: cks/stowaway
 level: exam
 minutes: 6
-exam: { domain: system, points: 5, lesson: troubleshooting/broken-nodes }
+exam: { domain: system, points: 5, lesson: workloads/daemonsets-and-static-pods }
 world: { nodes: 1, seed: 5 }
 scene:
   apply: [scene/ship.yaml]
@@ -15,8 +15,18 @@ tasks:
     mode: eventually
     within: 45
     weight: 2
-    check: { command: ssh node-1 ss -tln, contains: "8099", not: true, message: listens }
+    when: ssh node-1 systemctl restart kubelet
+    check:
+      all:
+        - { command: ssh node-1 ss -tln, contains: ":8099", not: true, message: listens }
+        - { absent: { resource: pods, name: stowaway-node-1 }, message: still-defined }
   crew:
     mode: level
     needs: [gone]
-    check: { count: { resource: pods, name: cook }, where: { status.phase: Running }, min: 1 }
+    keep:
+      - { object: { resource: pods, name: cook } }
+    check:
+      all:
+        - { object: { resource: pods, name: cook }, where: { status.phase: Running } }
+        - { command: ssh node-1 systemctl is-active kubelet, contains: inactive, not: true, message: node-down }
+        - { object: { resource: nodes, name: node-1 }, where: { "status.conditions[type=Ready].status": "True" }, message: node-down }

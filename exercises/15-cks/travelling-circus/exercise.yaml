@@ -19,6 +19,10 @@ tasks:
     within: 20
     weight: 3
     needs: [rules]
+    keep:
+      - object: { resource: deployments.apps, name: acrobat }
+        paths: ["spec.template.spec.containers[name=main].image", "spec.template.spec.containers[name=main].command"]
+        replaceable: true
     when: kubectl rollout restart deployment acrobat
     check:
       object: { resource: deployments.apps, name: acrobat }

@@ -1,0 +1,12 @@
+# catches: filtered
+# message: unfiltered
+kubectl patch deployment beehive -p '
+spec:
+  template:
+    spec:
+      securityContext:
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+      - name: main
+        securityContext:
+          seccompProfile: { type: Unconfined }'

@@ -1,0 +1,1 @@
+kubectl patch deployment gouda -p '{"spec":{"replicas":0}}'

@@ -1,0 +1,3 @@
+# catches: hole
+# message: destroyed
+kubectl delete deployment gouda

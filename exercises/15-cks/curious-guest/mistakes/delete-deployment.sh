@@ -1,0 +1,3 @@
+# catches: out
+# message: destroyed
+kubectl delete deployment room-2

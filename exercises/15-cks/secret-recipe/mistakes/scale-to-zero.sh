@@ -1,0 +1,4 @@
+# catches: quiet
+# message: not-ready
+kubectl scale deployment kitchen --replicas=0
+sleep 5
