@@ -266,7 +266,7 @@ cks:
       - en: Protecting node metadata and endpoints
         zh-cn: 保护节点元数据和端点
         lessons: [networking/network-policies]
-        tasks: [cks/cider-press]
+        tasks: [networking/network-policies]
       - en: Verifying platform binaries
         zh-cn: 校验平台二进制文件
         lessons: [security/secrets-at-rest, security/supply-chain]
@@ -285,7 +285,7 @@ cks:
         tasks: [security/service-accounts, cks/lost-umbrella]
       - en: Restricting access to the API
         zh-cn: 限制对 API 的访问
-        lessons: [security/certificates, security/secrets-at-rest]
+        lessons: [security/certificates, security/rbac, security/secrets-at-rest]
         tasks: [cks/stage-door]
       - en: Upgrading to avoid vulnerabilities
         zh-cn: 通过升级消除漏洞
@@ -297,20 +297,20 @@ cks:
     competencies:
       - en: A minimal host
         zh-cn: 精简主机系统
-        lessons: [security/secrets-at-rest, troubleshooting/broken-nodes]
+        lessons: [workloads/daemonsets-and-static-pods, security/secrets-at-rest]
         tasks: [cks/stowaway]
       - en: Least-privilege identities
         zh-cn: 最小权限的身份管理
         lessons: [security/certificates, security/rbac]
-        tasks: [security/certificates]
+        tasks: [security/certificates, cks/stage-door]
       - en: Minimal network exposure
         zh-cn: 减少对外的网络暴露
-        lessons: [networking/network-policies, security/supply-chain]
-        tasks: [cks/stowaway]
+        lessons: [networking/network-policies, security/secrets-at-rest, security/supply-chain]
+        tasks: [networking/network-policies, cks/stowaway]
       - en: AppArmor and seccomp
         zh-cn: AppArmor 与 seccomp
-        lessons: [security/pod-security]
-        tasks: [cks/beehive]
+        lessons: [security/pod-security, security/secrets-at-rest]
+        tasks: [security/hardening, cks/beehive]
   - en: Microservice vulnerabilities
     zh-cn: 微服务漏洞防护
     weight: 20
@@ -325,8 +325,8 @@ cks:
         tasks: [security/hardening, cks/secret-recipe]
       - en: 'Isolation: tenants and sandboxed containers'
         zh-cn: 隔离：多租户与沙箱容器
-        lessons: [scheduling/quotas, security/supply-chain, extending/interfaces]
-        tasks: [cks/glass-cage]
+        lessons: [scheduling/quotas, security/supply-chain]
+        tasks: [security/supply-chain, cks/glass-cage]
       - en: Pod-to-Pod encryption
         zh-cn: Pod 间通信加密
         lessons: [security/supply-chain]
@@ -342,11 +342,11 @@ cks:
       - en: SBOMs and the supply chain
         zh-cn: SBOM 与供应链
         lessons: [security/supply-chain]
-        tasks: [cks/cheese-counter]
+        tasks: [security/supply-chain, cks/cheese-counter]
       - en: Permitted registries and signed artifacts
         zh-cn: 限定镜像仓库与制品签名
         lessons: [security/admission, security/supply-chain]
-        tasks: [cks/customs]
+        tasks: [security/supply-chain, cks/customs]
       - en: Static analysis of workloads
         zh-cn: 工作负载的静态分析
         lessons: [security/supply-chain, beyond/write-the-grader]
@@ -366,7 +366,7 @@ cks:
       - en: Investigating an attack
         zh-cn: 调查攻击
         lessons: [security/supply-chain, troubleshooting/usage-logs-signals]
-        tasks: [cks/curious-guest]
+        tasks: [security/supply-chain, cks/curious-guest]
       - en: Immutable containers
         zh-cn: 不可变容器
         lessons: [security/pod-security]
@@ -374,4 +374,4 @@ cks:
       - en: Audit logs
         zh-cn: 审计日志
         lessons: [security/secrets-at-rest]
-        tasks: [cks/ships-log]
+        tasks: [security/hardening, cks/ships-log]

@@ -38,3 +38,17 @@ tasks:
       all:
         - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: '"verb":"create"', message: not-audited }
         - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: bmVwdHVuZQ==, not: true, message: contents-logged }
+  benchmark:
+    mode: level
+    check:
+      command: kubectl get pod -n kube-system kube-apiserver-control-plane -o json | jq -r '.spec.containers[0] | .command[], .args[]?' | grep -e --profiling | tail -n 1
+      contains: --profiling=false
+      message: profiling-enabled
+  apparmor:
+    mode: level
+    check:
+      command: >-
+        kubectl create --dry-run=client -f confined.yaml -o json |
+        jq -r '.spec | .containers[0].securityContext.appArmorProfile // .securityContext.appArmorProfile | "\(.type)/\(.localhostProfile)."'
+      contains: Localhost/k8s-deny-write.
+      message: no-profile

@@ -65,3 +65,22 @@ tasks:
     within: 20
     weight: 2
     check: { command: kubectl exec deploy/workshop -- dmesg, contains: gVisor, message: not-sandboxed }
+  checksum:
+    mode: answer
+    check: { oneOf: [magpie, magpie.spdx.json, scene/magpie.spdx.json, "magpie:2.1"], message: wrong-checksum }
+  signature:
+    mode: level
+    check:
+      all:
+        - { command: "grep -E '^ *cosign +verify ' verify.sh", contains: cosign, message: not-verified }
+        - { command: "grep -E -e '--key[= ]+[^ ]*cosign.pub' verify.sh", contains: cosign.pub, message: not-verified }
+        - { command: cat verify.sh, contains: "registry.example.com/web:1.0", message: not-verified }
+  mtls:
+    mode: level
+    check:
+      all:
+        - { command: "grep -E '^[^#]*apiVersion\\W+security.istio.io' mtls.yaml", contains: security.istio.io, message: not-strict }
+        - { command: "grep -E '^[^#]*kind\\W+PeerAuthentication' mtls.yaml", contains: PeerAuthentication, message: not-strict }
+        - { command: "grep -E '^[^#]*namespace\\W+payments' mtls.yaml", contains: payments, message: not-strict }
+        - { command: "grep -E '^[^#]*mode\\W+STRICT' mtls.yaml", contains: STRICT, message: not-strict }
+        - { command: "grep -E '^[^#]*selector' mtls.yaml", contains: selector, not: true, message: not-strict }

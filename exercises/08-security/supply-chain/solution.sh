@@ -28,3 +28,12 @@ printf 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name:
 printf 'apiVersion: node.k8s.io/v1\nkind: RuntimeClass\nmetadata: { name: gvisor }\nhandler: runsc\n' | kubectl apply -f -
 kubectl patch deployment workshop -p '{"spec":{"template":{"spec":{"runtimeClassName":"gvisor"}}}}'
 sleep 10
+answer checksum $(sha256sum scene/*.spdx.json | grep 6560b79894bbcfec0de58513e004e03ae4ae4788e549cea3ddf34554bddf3b1d | cut -d / -f 2)
+echo 'cosign verify --key cosign.pub registry.example.com/web:1.0' > verify.sh
+cat > mtls.yaml <<END
+apiVersion: security.istio.io/v1
+kind: PeerAuthentication
+metadata: { name: default, namespace: payments }
+spec:
+  mtls: { mode: STRICT }
+END

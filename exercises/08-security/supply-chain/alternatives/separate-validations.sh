@@ -24,3 +24,6 @@ metadata: { name: images }
 spec: { policyName: images, validationActions: [Deny] }
 END
 sleep 10
+answer checksum magpie
+echo 'cosign verify registry.example.com/web:1.0 --key=./cosign.pub' > verify.sh
+echo '{"apiVersion":"security.istio.io/v1","kind":"PeerAuthentication","metadata":{"name":"strict","namespace":"payments"},"spec":{"mtls":{"mode":"STRICT"}}}' > mtls.yaml
