@@ -32,12 +32,20 @@ function group(name: string, priority: number, paths: readonly string[]): ChunkG
 
 const WORKER = resolve('lessons/site/worker/worker.ts').split(sep).join('/')
 
-/** `engine` draws the first frame, and `terminal` answers the first command. */
+/** `engine` draws the first frame, and `terminal` answers the first command. Some scenes need the others. */
 export const WORKER_CHUNKS: readonly ChunkGroup[] = [
-  group('engine', 2, ['lessons/site/worker/worker.ts']),
-  group('terminal', 1, ['lessons/site/worker/lazy/queries.ts', 'engine/parts/terminal.ts']),
+  group('engine', 5, ['lessons/site/worker/worker.ts']),
+  group('terminal', 4, ['lessons/site/worker/lazy/queries.ts', 'engine/parts/terminal.ts']),
+  group('network', 3, ['engine/parts/network.ts']),
+  group('programs', 2, ['engine/parts/programs.ts']),
+  group('control-plane', 1, ['engine/parts/control-plane.ts']),
 ]
 
 export const PAGE_CHUNKS: readonly ChunkGroup[] = [
-  group('stage', 1, ['lessons/site/components/Stage.tsx', 'lessons/site/components/ExercisePanel.tsx']),
+  group('stage', 1, [
+    'lessons/site/components/Stage.tsx',
+    'lessons/site/components/ExercisePanel.tsx',
+    'lessons/site/page/line-editor.ts',
+    'lessons/site/page/last-lesson.ts',
+  ]),
 ]
