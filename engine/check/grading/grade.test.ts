@@ -59,3 +59,11 @@ test('an object that must be kept may be neither changed nor recreated', () => {
     'ConfigMap settings had to be kept, but was deleted. Undo the deletion or start over.',
   ])
 })
+
+test('the order of keys in a kept map does not matter', () => {
+  const task = `{ keep: [{ object: { resource: nodes, name: node-1 }, paths: [metadata.labels] }], check: { object: ${SETTINGS} } }`
+  expect(gradeAfter(task, 'kubectl label node node-1 beta.kubernetes.io/arch-')[0]).toBe('pending')
+  const relabel =
+    'kubectl label node node-1 beta.kubernetes.io/arch- && kubectl label node node-1 beta.kubernetes.io/arch=amd64'
+  expect(gradeAfter(task, relabel)[0]).toBe('met')
+})

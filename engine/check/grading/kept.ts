@@ -1,4 +1,5 @@
 /** Checks that objects of the initial world were neither deleted nor changed where a task forbids it. */
+import { equalJson } from '../../api/equal.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
 import type { Kept } from './exercise.ts'
@@ -20,7 +21,7 @@ function compareWithOriginal(world: World, original: KubeObject, kept: Kept): Br
   if (isDeleted && !kept.replaceable) return { failure: { says: 'destroyed', facts }, isFinal: true }
   if (!current) return undefined
   const textAt = (object: KubeObject, path: string): string => valueText(valueAt(object, path))
-  const path = kept.paths?.find((candidate) => textAt(current, candidate) !== textAt(original, candidate))
+  const path = kept.paths?.find((candidate) => !equalJson(valueAt(current, candidate), valueAt(original, candidate)))
   if (path === undefined) return undefined
   const values = { path, found: textAt(current, path), wanted: textAt(original, path) }
   return { failure: { says: kept.message ?? 'changed', facts: { ...facts, ...values } }, isFinal: false }
