@@ -6,6 +6,7 @@ import preact from '@astrojs/preact'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
 import { linkPlugin } from './lessons/site/markdown/links.ts'
+import { focusableTables } from './lessons/site/markdown/tables.ts'
 import { PAGE_CHUNKS, WORKER_CHUNKS } from './scripts/build/site-chunks.ts'
 import { siteFiles } from './scripts/build/site-files.ts'
 
@@ -42,7 +43,7 @@ export default defineConfig({
   outDir: './dist/site',
   output: 'static',
   ...(process.env.SITE_BASE && { base: process.env.SITE_BASE }),
-  markdown: { processor: satteri({ hastPlugins: [linkPlugin(process.env.SITE_BASE ?? '')] }) },
+  markdown: { processor: satteri({ hastPlugins: [linkPlugin(process.env.SITE_BASE ?? ''), focusableTables] }) },
   integrations: [
     starlight({
       title: 'kubefold',
