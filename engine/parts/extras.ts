@@ -8,6 +8,7 @@ import * as containerKubectl from '../images/kubectl.ts'
 import * as kubectlCommands from '../kubectl/commands/index.ts'
 import * as kustomize from '../kubectl/kustomize/build.ts'
 import * as templates from '../lang/go-template/template.ts'
+import * as regexCompiler from '../lang/regexp/compile.ts'
 import * as re2 from '../lang/regexp/re2.ts'
 import * as shellTools from '../shell/commands/large-tools.ts'
 import { registerPart } from '../std/part.ts'
@@ -20,5 +21,6 @@ registerPart('extras', {
   ...kustomize,
   ...templates,
   ...re2,
+  ...regexCompiler,
   ...shellTools,
 })
