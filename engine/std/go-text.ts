@@ -1,3 +1,5 @@
+import { stringifyJson } from './int64.ts'
+
 /**
  * Quotes strings as Go's `%q` and encoding/json do. They differ from JavaScript in a few characters, which shows in
  * error messages that quote user input.
@@ -32,7 +34,4 @@ const HTML = /[<>&\u2028\u2029]/g
 
 /** encoding/json: like JSON.stringify, but with `<`, `>` and `&` escaped. */
 export const goJson = (value: unknown, indent = ''): string =>
-  JSON.stringify(value, undefined, indent).replace(
-    HTML,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
+  stringifyJson(value, indent).replace(HTML, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)

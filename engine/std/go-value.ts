@@ -1,12 +1,16 @@
 /** Formats values as Go's fmt and encoding/json do, for kubectl's templates and JSONPath errors. */
+
 import { goJson, goQuote } from './go-text.ts'
+import { integerText, isLargeInteger } from './int64.ts'
 import { isList, isMap, type JsonValue, sortedKeysOf } from './json-value.ts'
 
 const MAX_INTEGER = 2 ** 63
 
 /** Whether Go would have read this number as an int64. */
 export const isGoInteger = (value: unknown): boolean =>
-  typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value) && Math.abs(value) < MAX_INTEGER)
+  typeof value === 'bigint' ||
+  isLargeInteger(value) ||
+  (typeof value === 'number' && Number.isInteger(value) && Math.abs(value) < MAX_INTEGER)
 
 function exponentForm(value: number): string {
   const [digits, exponent] = value.toExponential().split('e') as [string, string]
@@ -28,7 +32,7 @@ export const goNumber = (value: number | bigint): string =>
 /** fmt's %v. */
 export function goValue(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'
-  if (typeof value === 'string') return value
+  if (typeof value === 'string') return isLargeInteger(value) ? integerText(value) : value
   if (typeof value === 'number' || typeof value === 'bigint') return goNumber(value)
   if (isList(value)) return `[${value.map(goValue).join(' ')}]`
   if (isMap(value))
@@ -41,7 +45,7 @@ export function goValue(value: unknown): string {
 /** fmt's %#v for a decoded JSON value. */
 export function goSyntax(value: JsonValue): string {
   if (value === null) return 'interface {}(nil)'
-  if (typeof value === 'string') return goQuote(value)
+  if (typeof value === 'string') return isLargeInteger(value) ? integerText(value) : goQuote(value)
   if (typeof value === 'number' || typeof value === 'bigint') return goNumber(value)
   if (isList(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`
   if (!isMap(value)) return String(value)
@@ -86,7 +90,7 @@ const jsonBlock = (open: string, items: string[], close: string, newline: string
 
 export function goType(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'
-  if (typeof value === 'string') return 'string'
+  if (typeof value === 'string') return isLargeInteger(value) ? 'int64' : 'string'
   if (typeof value === 'boolean') return 'bool'
   if (typeof value === 'number' || typeof value === 'bigint') return isGoInteger(value) ? 'int64' : 'float64'
   return isList(value) ? '[]interface {}' : 'map[string]interface {}'

@@ -1,0 +1,15 @@
+/** Access to plain objects by keys that users choose. `constructor`, `toString` and `__proto__` are keys like any other. */
+
+/** `record[key]`, without the members that every object inherits. */
+export const own = <T>(record: Readonly<Partial<Record<string, T>>> | null | undefined, key: string): T | undefined =>
+  record !== undefined && record !== null && Object.hasOwn(record, key) ? record[key] : undefined
+
+/** `key in record`, without the members that every object inherits. */
+export const hasOwn = (record: object | null | undefined, key: string): boolean =>
+  record !== undefined && record !== null && Object.hasOwn(record, key)
+
+/** `record[key] = value`, which would set the prototype for `__proto__`. Spread and `{ [key]: value }` are safe already. */
+export function setOwn<T>(record: Record<string, T>, key: string, value: T): void {
+  if (key !== '__proto__') record[key] = value
+  else Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true })
+}
