@@ -22,6 +22,7 @@ import {
   advanceWhile,
 } from './interpreter/control-flow.ts'
 import { runExitTrap } from './interpreter/exit.ts'
+import { failCommand } from './interpreter/failure.ts'
 import { startCommand } from './interpreter/lookup.ts'
 import { hasReader, hasWriter, isCapture, isTerminal } from './interpreter/pipes.ts'
 import { advanceProgram, interruptProgram } from './interpreter/programs.ts'
@@ -99,13 +100,22 @@ function advanceTop(interpreter: Interpreter, task: Task, frame: Frame): boolean
   }
 }
 
+function advanceOrFail(interpreter: Interpreter, task: Task, frame: Frame): boolean {
+  try {
+    return advanceTop(interpreter, task, frame)
+  } catch (thrown) {
+    failCommand(interpreter, task, frame, thrown)
+    return true
+  }
+}
+
 /** Runs one task until it blocks. Returns whether it made progress. */
 function advanceTask(interpreter: Interpreter, task: Task): boolean {
   let progressed = false
   while (isRunning(task) && interpreter.budget > 0) {
     const frame = topOf(task)
     if (!frame) break
-    if (!advanceTop(interpreter, task, frame)) return progressed
+    if (!advanceOrFail(interpreter, task, frame)) return progressed
     interpreter.budget--
     progressed = true
   }

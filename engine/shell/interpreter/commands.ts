@@ -3,14 +3,13 @@ import { evaluate } from '../arithmetic.ts'
 import { withElement, withList } from '../arrays.ts'
 import { evaluateConditional, wordsTested } from '../conditionals.ts'
 import { type Expansion, expandPattern, expandText, expandWords, substitutionsIn } from '../expand.ts'
-import { MAIN_TASK, type Task } from '../state.ts'
+import type { Task } from '../state.ts'
 import type { Assignment, Node, Word } from '../syntax.ts'
 import type { Interpreter } from './context.ts'
-import { endTask } from './exit.ts'
 import { startCommand } from './lookup.ts'
 import { printError, write } from './pipes.ts'
 import { applyRedirects, wordsOf } from './redirects.ts'
-import { type Advance, abandon, scriptFrame, spawn } from './tasks.ts'
+import { type Advance, scriptFrame, spawn } from './tasks.ts'
 import { expansionFor, runSubstitutions, setVariable } from './variables.ts'
 
 const wordsAssigned = ({ index = [], value, list = [] }: Assignment): readonly Word[] => [index, value, ...list]
@@ -42,18 +41,10 @@ const wordsOfNode =
 
 export const advanceNode: Advance<'node'> = (work, task, frame) => {
   const { child } = frame
-  try {
-    const outputs = runSubstitutions(work, task, frame, wordsOfNode(work, task, frame.node))
-    // Starting the next substitution counts as progress, so that its task is scheduled.
-    if (!outputs) return frame.child !== child
-    startNode(work, task, frame.node, expansionFor(work, task, outputs))
-  } catch (thrown) {
-    const { expansion } = thrown as { expansion?: string }
-    if (expansion === undefined) throw thrown
-    printError(work, task, expansion)
-    if (work.host.interactive && task.id === MAIN_TASK) abandon(work, task, 1)
-    else endTask(work, task, 1)
-  }
+  const outputs = runSubstitutions(work, task, frame, wordsOfNode(work, task, frame.node))
+  // Starting the next substitution counts as progress, so that its task is scheduled.
+  if (!outputs) return frame.child !== child
+  startNode(work, task, frame.node, expansionFor(work, task, outputs))
   return true
 }
 
