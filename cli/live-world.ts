@@ -3,15 +3,16 @@
  * date, and listeners are notified after each change.
  */
 
-import { nextFact } from '../engine/cluster/run.ts'
+import type { Fact } from '../engine/cluster/fact.ts'
 import type { World } from '../engine/cluster/world.ts'
-import { nextDue, takeNext } from '../engine/std/agenda.ts'
-import { runOnline } from './internet.ts'
+import { nextDue } from '../engine/std/agenda.ts'
+import { type Guard, newGuard } from './guard.ts'
 
 export interface LiveWorld {
   readonly now: () => World
   /** Applies a change at the current time and returns its result. */
   readonly change: <Result>(apply: (world: World) => readonly [World, Result]) => Result
+  readonly act: (fact: Fact) => void
   /** Calls back after each change, until the returned function is called. */
   readonly listen: (listener: () => void) => () => void
   readonly stop: () => void
@@ -23,17 +24,8 @@ const BATCH_SIZE = 2000
 const MAX_LAG_MS = 1000
 const MAX_SLEEP_MS = 1000
 
-/** Reports the fact that threw an error, and returns the world without it. */
-function skipFact(world: World, error: unknown): World {
-  const fact = JSON.stringify(nextFact(world)) ?? 'nothing'
-  process.stderr.write(
-    `kubefold: internal error: ${(error as Error).message} at ${world.now}ms, seed ${world.seed}, by ${fact.slice(0, 200)}\n`,
-  )
-  const next = takeNext(world.agenda)
-  return next ? { ...world, agenda: next.rest } : world
-}
-
 interface Runner {
+  readonly guard: Guard
   readonly speed: number
   readonly listeners: Set<() => void>
   world: World
@@ -51,11 +43,7 @@ const isBehind = ({ world }: Runner, target: number): boolean =>
 
 function catchUp(runner: Runner): World {
   const target = worldTime(runner)
-  try {
-    runner.world = runOnline(runner.world, target, BATCH_SIZE)
-  } catch (error) {
-    runner.world = skipFact(runner.world, error)
-  }
+  runner.world = runner.guard.run(runner.world, target, BATCH_SIZE)
   const { world, speed } = runner
   if (isBehind(runner, target) && target - world.now > MAX_LAG_MS * speed)
     runner.anchor = { wall: performance.now(), world: world.now }
@@ -100,13 +88,14 @@ function change<Result>(runner: Runner, apply: (world: World) => readonly [World
   return result
 }
 
-export function liveWorld(world: World, speed: number): LiveWorld {
+export function liveWorld(world: World, speed: number, guard: Guard = newGuard()): LiveWorld {
   const anchor = { wall: performance.now(), world: world.now }
-  const runner: Runner = { speed, listeners: new Set(), world, anchor, timer: undefined, isStopped: false }
+  const runner: Runner = { guard, speed, listeners: new Set(), world, anchor, timer: undefined, isStopped: false }
   sleep(runner)
   return {
     now: () => catchUp(runner),
     change: (apply) => change(runner, apply),
+    act: (fact) => change(runner, (now) => [guard.act(now, fact), undefined]),
     listen: (listener) => {
       runner.listeners.add(listener)
       return () => runner.listeners.delete(listener)

@@ -6,7 +6,9 @@ import { withInternet } from '../engine/cluster/internet.ts'
 import { readStandardInput } from './check/files.ts'
 import { counted } from './check/report/wording.ts'
 import type { ParsedArgs, Subcommand } from './command.ts'
+import { EXIT } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
+import { newGuard } from './guard.ts'
 import { liveWorld } from './live-world.ts'
 import { runInteractive } from './shell/interactive.ts'
 import { playScript } from './shell/play-script.ts'
@@ -22,7 +24,7 @@ async function openTerminal(args: ParsedArgs, speed: number): Promise<number> {
   process.stdout.write(
     `Simulated cluster with ${counted(world.machines.size, 'node')} (preset ${presetOf(args)}). Try \`kubectl get nodes\`, \`ls\` or \`help\`. Press Ctrl-D to exit.\n`,
   )
-  const live = liveWorld(world, speed)
+  const live = liveWorld(world, speed, newGuard(presetOf(args)))
   try {
     return await runInteractive(live)
   } finally {
@@ -36,7 +38,9 @@ async function run(args: ParsedArgs): Promise<number> {
   const [path] = args.positionals
   if (path === undefined && process.stdin.isTTY) return openTerminal(args, speed)
   const steps = readScript(scriptText(path))
-  return playScript(withInternet(createWorld(args)), steps, (text) => void process.stdout.write(text)).code
+  const guard = newGuard(presetOf(args))
+  const { code } = playScript(withInternet(createWorld(args)), steps, (text) => void process.stdout.write(text), guard)
+  return guard.hasFailed() ? EXIT.internal : code
 }
 
 export const shell: Subcommand = {
@@ -49,7 +53,7 @@ export const shell: Subcommand = {
   ^C  ^D   press Ctrl-C or Ctrl-D; the command before it is not waited for
   # …      a comment
 A transcript is also a valid script: its commands run again, and its old output is ignored.
-The exit code is that of the last command.`,
+The exit code is that of the last command, or 3 after an internal error.`,
   flags: {
     speed: { value: 'X', default: '1', help: 'Simulated seconds per real second, in an interactive shell.' },
     ...WORLD_FLAGS,

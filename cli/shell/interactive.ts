@@ -5,11 +5,9 @@
  */
 
 import { createInterface, type Interface } from 'node:readline'
-import type { Fact } from '../../engine/cluster/fact.ts'
 import { promptOf } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { complete } from '../../lessons/site/worker/complete.ts'
-import { actOnline } from '../internet.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { askedIn, isQuiet, lastCode, printedReader, type Reader, TERMINAL } from './printed.ts'
 
@@ -27,11 +25,8 @@ interface Session {
   shown: number
 }
 
-const dispatch = ({ live }: Session, fact: Fact): void =>
-  live.change((world: World) => [actOnline(world, fact), undefined])
-
 const press = (session: Session, which: 'interrupt' | 'endOfInput'): void =>
-  dispatch(session, { type: 'key/pressed', terminal: TERMINAL, press: which })
+  session.live.act({ type: 'key/pressed', terminal: TERMINAL, press: which })
 
 /** The current prompt, of the terminal or of a shell in a container. */
 const promptIn = (world: World): string | undefined =>
@@ -62,7 +57,7 @@ function onLine(session: Session, line: string): void {
   session.prompt = undefined
   session.shown++
   session.editor?.setPrompt('')
-  dispatch(session, { type: 'line/entered', terminal: TERMINAL, line })
+  session.live.act({ type: 'line/entered', terminal: TERMINAL, line })
   show(session)
 }
 

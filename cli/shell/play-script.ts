@@ -4,7 +4,7 @@ import { promptOf, waitsForLine } from '../../engine/cluster/terminal/terminal.t
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { nextDue } from '../../engine/std/agenda.ts'
 import { hours, type Millis } from '../../engine/std/time.ts'
-import { actOnline, runOnline } from '../internet.ts'
+import { type Guard, newGuard } from '../guard.ts'
 import { startProgress } from '../progress.ts'
 import { askedIn, isPending, isQuiet, lastCode, printedReader, TERMINAL } from './printed.ts'
 import { endsByKey, type ScriptStep } from './script.ts'
@@ -22,7 +22,12 @@ const BATCH_SIZE = 500
 
 const isContinued = (world: World): boolean => promptOf(terminalOf(world, TERMINAL)) === '> '
 
-export function playScript(begin: World, steps: readonly ScriptStep[], write: (text: string) => void): Played {
+export function playScript(
+  begin: World,
+  steps: readonly ScriptStep[],
+  write: (text: string) => void,
+  guard: Guard = newGuard(),
+): Played {
   const reader = printedReader(begin)
   let isAtStart = true
   const print = (text: string) => {
@@ -39,17 +44,17 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
   /** Advances the simulation to `until`, or until `isOver` returns true. */
   const pass = (until: Millis, isOver: () => boolean) => {
     while (!isOver() && (nextDue(world.agenda) ?? Number.POSITIVE_INFINITY) <= until) {
-      world = runOnline(world, until, isOver === NEVER ? BATCH_SIZE : 1)
+      world = guard.run(world, until, isOver === NEVER ? BATCH_SIZE : 1)
       show()
       progress.update(() => `${Math.round(world.now / 1000)} s simulated…`)
     }
-    if (!isOver()) world = runOnline(world, until)
+    if (!isOver()) world = guard.run(world, until)
     show()
   }
 
   const type = (line: string, isWaitedFor: boolean) => {
     printStep(`${askedIn(world) ?? (isContinued(world) ? '> ' : '$ ')}${line}`)
-    world = actOnline(world, { type: 'line/entered', terminal: TERMINAL, line })
+    world = guard.act(world, { type: 'line/entered', terminal: TERMINAL, line })
     show()
     if (!isWaitedFor || isPending(world) || isQuiet(world)) return
     const isReady = () => isQuiet(world) || waitsForLine(terminalOf(world, TERMINAL), world.now)
@@ -58,7 +63,7 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
     process.stderr.write(
       `kubefold shell: \`${line}\` was interrupted after one simulated hour. Add a line with ^C where it should stop\n`,
     )
-    world = actOnline(world, { type: 'key/pressed', terminal: TERMINAL, press: 'interrupt' })
+    world = guard.act(world, { type: 'key/pressed', terminal: TERMINAL, press: 'interrupt' })
   }
 
   for (const [index, step] of steps.entries()) {
@@ -68,7 +73,7 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
     }
     printStep(step.text)
     if (step.do === 'wait') pass(world.now + step.time, NEVER)
-    if (step.do === 'press') world = actOnline(world, { type: 'key/pressed', terminal: TERMINAL, press: step.press })
+    if (step.do === 'press') world = guard.act(world, { type: 'key/pressed', terminal: TERMINAL, press: step.press })
     show()
   }
   progress.end()

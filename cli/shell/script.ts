@@ -19,7 +19,7 @@ const TYPED = /^(?:\$|>) ?(.*)$/s
 
 function specialStep(line: string): ScriptStep | undefined {
   const text = line.trim()
-  const press = PRESSES[text]
+  const press = Object.hasOwn(PRESSES, text) ? PRESSES[text] : undefined
   if (press) return { do: 'press', press, text }
   const time = /^\+\S+$/.test(text) ? parseDuration(text.slice(1)) : undefined
   if (typeof time === 'number') return { do: 'wait', time, text }
