@@ -201,3 +201,19 @@ describe('lints', () => {
     })
   })
 })
+
+test('a Check reports the files that it read outside the paths given, and its link names what it contains', async () => {
+  const spec = 'spec: { manifests: [../other/web.yaml], runs: 1, expect: [{ always: "size(pods) == 0" }] }'
+  const files = {
+    'checks/web.yaml': `apiVersion: kubefold/v1\nkind: Check\nmetadata: { name: web }\n${spec}\n`,
+    'other/web.yaml':
+      'apiVersion: v1\nkind: Pod\nmetadata: { name: web }\nspec: { containers: [{ name: web, image: nginx }] }\n',
+  }
+  const whole = await checkFolder(files)
+  expect(whole.text).toContain('The link contains the objects and files from checks/web.yaml, other/web.yaml')
+  expect(whole.text).not.toContain('outside the paths given')
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {})
+  await check.run(parseFlags(check, [join(folder, 'checks')]))
+  expect(String(log.mock.calls[0])).toMatch(/It read files outside the paths given: \S*other\/web.yaml/)
+  log.mockRestore()
+})

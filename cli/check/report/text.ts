@@ -101,6 +101,9 @@ function expectationLine(expectation: ExpectationResult, paint: Paint): string {
 const checkBlock = (check: CheckResult, paint: Paint): Block => [
   paint('bold', `${printable(summarizeCheck(check))}.`),
   ...check.expectations.map((expectation) => expectationLine(expectation, paint)),
+  ...(check.outsideFiles
+    ? [`  It read files outside the paths given: ${printable(check.outsideFiles.join(', '))}`]
+    : []),
 ]
 
 /** A bulleted list. Short items share a line, unless commas in them would make that ambiguous. */

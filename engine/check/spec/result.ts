@@ -51,6 +51,8 @@ export interface CheckResult {
   readonly assumptions: readonly Assumption[]
   /** The files whose manifests were linted with the Check's own choice of lints. */
   readonly linted: readonly string[]
+  /** The files that the Check read outside the paths that were given. Absent if there are none. */
+  readonly outsideFiles?: readonly string[]
   readonly counterexample?: Counterexample
   /** Replays the counterexample in the browser. */
   readonly shared?: Shared

@@ -14,7 +14,7 @@ import { replayLink } from './link.ts'
 import type { CheckResult } from './result.ts'
 import { runCheck } from './run-check.ts'
 
-export interface CheckFlags extends Pick<SourceOptions, 'values' | 'set' | 'namespace'> {
+export interface CheckFlags extends Pick<SourceOptions, 'paths' | 'values' | 'set' | 'namespace'> {
   readonly seed: number
   /** Overrides the `runs` of every Check. */
   readonly runs: number | undefined
@@ -28,12 +28,13 @@ export interface CheckFlags extends Pick<SourceOptions, 'values' | 'set' | 'name
 
 const REPLAYABLE_RULES = ['check/broken', 'check/step-failed']
 
-function withLink(result: CheckResult, page: string): CheckResult {
+function withLink(result: CheckResult, page: string, embedded: readonly string[]): CheckResult {
   if (!result.shared) return result
   const link = `Replay it in the browser: ${replayLink(result.shared, page)}`
+  const contents = `The link contains the objects and files from ${embedded.join(', ')}, including any Secrets in them.`
   const linked = (finding: Finding): Finding =>
     REPLAYABLE_RULES.includes(finding.rule ?? '')
-      ? { ...finding, because: [...(finding.because ?? []), link] }
+      ? { ...finding, because: [...(finding.because ?? []), link, contents] }
       : finding
   return { ...result, findings: result.findings.map(linked) }
 }
@@ -54,6 +55,20 @@ function runOne(files: FileTree, manifest: Manifest, documents: readonly Manifes
   })
 }
 
+const recordingReads = (files: FileTree, read: Set<string>): FileTree => ({
+  ...files,
+  read(path) {
+    read.add(path)
+    return files.read(path)
+  },
+})
+
+/** The files that are not below any of `paths` once symbolic links are resolved. */
+function filesOutside(files: FileTree, read: readonly string[], paths: readonly string[]): readonly string[] {
+  const roots = paths.map((path) => `${files.realPath(path).replace(/\/$/, '')}/`)
+  return read.filter((path) => !roots.some((root) => `${files.realPath(path)}/`.startsWith(root)))
+}
+
 export function runChecks(
   files: FileTree,
   checkFiles: Sources['checkFiles'],
@@ -62,6 +77,11 @@ export function runChecks(
   return checkFiles.flatMap(({ path, text }) => {
     const { manifests } = readManifests(text, path)
     const checks = manifests.filter(({ object }) => isCheck(object))
-    return checks.map((manifest) => withLink(runOne(files, manifest, manifests, flags), flags.page))
+    return checks.map((manifest) => {
+      const read = new Set([path])
+      const result = runOne(recordingReads(files, read), manifest, manifests, flags)
+      const outsideFiles = filesOutside(files, [...read].slice(1), flags.paths)
+      return withLink({ ...result, ...(outsideFiles.length > 0 && { outsideFiles }) }, flags.page, [...read])
+    })
   })
 }
