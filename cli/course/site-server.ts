@@ -39,7 +39,11 @@ function respond(root: string, request: IncomingMessage, response: ServerRespons
   const type = CONTENT_TYPES[extname(path)] ?? 'application/octet-stream'
   const isHashed = relative(root, path).startsWith(`_astro${sep}`)
   const caching = isHashed ? 'public, max-age=31536000, immutable' : 'no-cache'
-  response.writeHead(found ? 200 : 404, { 'content-type': type, 'cache-control': caching })
+  response.writeHead(found ? 200 : 404, {
+    'content-type': type,
+    'cache-control': caching,
+    'x-content-type-options': 'nosniff',
+  })
   if (request.method === 'HEAD') response.end()
   else
     createReadStream(path)

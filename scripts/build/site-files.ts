@@ -1,10 +1,11 @@
-/** An Astro integration that finishes the built site: it drops unused bytes and adds the embed and the service worker. */
+/** An Astro integration that finishes the built site: it drops unused bytes and adds the security policy, the embed and the service worker. */
 import { createHash } from 'node:crypto'
 import { copyFileSync, existsSync, globSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { AstroIntegration } from 'astro'
 import { buildSync } from 'esbuild'
+import { withContentSecurityPolicy } from './content-security-policy.ts'
 
 /** Astro runs in the project's root. */
 const DESCRIPTIONS = 'dist/descriptions.json'
@@ -53,6 +54,8 @@ export const siteFiles = (): AstroIntegration => ({
     'astro:build:done': ({ dir }) => {
       const site = fileURLToPath(dir)
       removeUnusedBytes(site)
+      for (const page of filesIn(site, '**/*.html').map((path) => join(site, path)))
+        writeFileSync(page, withContentSecurityPolicy(readFileSync(page, 'utf8')))
       if (existsSync(DESCRIPTIONS)) copyFileSync(DESCRIPTIONS, join(site, 'descriptions.json'))
       bundleScript('lessons/site/embed/element.ts', join(site, 'embed.js'))
       writeServiceWorker(site)
