@@ -8,6 +8,7 @@ import {
   clickTerminal,
   runCommand,
   type Site,
+  startCommand,
   startSite,
   tabTo,
   terminalText,
@@ -216,7 +217,8 @@ test('kubectl applies a documentation manifest from its URL', async () => {
       route.fulfill({ body: pod, headers }),
     )
   await waitForPrompt(page)
-  await runCommand(page, 'kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml')
+  await startCommand(page, 'kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml')
+  await page.getByRole('button', { name: 'Allow once' }).click()
   await waitForOutput(page, /pod\/from-afar created/)
   expect(complaints).toEqual([expect.stringContaining('request to https://raw.githubusercontent.com/')])
 })

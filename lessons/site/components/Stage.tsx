@@ -8,7 +8,9 @@ import {
   dismissNotice,
   getState,
   keepThisSession,
+  lastSession,
   loadSavedSession,
+  notify,
   openStage,
   type Pane,
   queryWorker,
@@ -20,6 +22,7 @@ import {
   startOver,
 } from '../page/connection.ts'
 import { sessionInUrl } from '../page/link.ts'
+import { copyLink } from '../page/share.ts'
 import { type Language, STRINGS, type StringKey, type Strings } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import { LazyPicturesPane } from '../pictures/LazyPicturesPane.tsx'
@@ -28,6 +31,7 @@ import type { LoadError, StageOrigin } from '../worker/messages.ts'
 import { ClusterMap } from './ClusterMap.tsx'
 import { ClusterTables } from './ClusterTables.tsx'
 import { EtcdPane } from './EtcdPane.tsx'
+import { FetchNotice } from './FetchNotice.tsx'
 import { FilesPane } from './FilesPane.tsx'
 import { Inspector } from './Inspector.tsx'
 import { InvariantsPane } from './InvariantsPane.tsx'
@@ -82,6 +86,12 @@ const LOAD_ERROR_MESSAGES: Readonly<Record<LoadError, StringKey>> = {
   'no-texts': 'noTexts',
 }
 
+async function copyCrashLink(strings: Strings): Promise<void> {
+  const session = lastSession()
+  if (session)
+    notify(await copyLink({ ...session, until: Math.max(session.until, getState().frame?.end ?? 0) + 1000 }, strings))
+}
+
 function Notices({ strings }: { readonly strings: Strings }) {
   const notice = useUiState((state) => state.notice)
   const loadError = useUiState((state) => state.loadError)
@@ -91,8 +101,11 @@ function Notices({ strings }: { readonly strings: Strings }) {
     return (
       <div class="notice crashed" role="alert">
         <p>
-          <strong>{strings.crashed}</strong> {strings.crashedHelp} <code>{crashed}</code>
+          <strong>{strings.crashed}</strong> {strings.crashedHelp} <code>{crashed}</code> {notice}
         </p>
+        <button type="button" onClick={() => copyCrashLink(strings)}>
+          {strings.copyReplayLink}
+        </button>
         <button type="button" onClick={reopenWithoutLast}>
           {strings.goOn}
         </button>
@@ -337,6 +350,7 @@ export function Stage(props: StageProps) {
       <Splitter name="prose" label={strings.resizeProse} />
       <div class="notices">
         <Notices strings={strings} />
+        <FetchNotice strings={strings} />
         {!exam && <ConflictNotice strings={strings} />}
         <StorageNotice strings={strings} page={props.name} />
       </div>

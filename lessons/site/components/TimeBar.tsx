@@ -1,7 +1,7 @@
 /** The time controls: pause, step, speed, scrubbing through the past, and branching from it. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { getState, notify, queryWorker, sendCommand, startOver } from '../page/connection.ts'
-import { linkFor } from '../page/link.ts'
+import { copyLink } from '../page/share.ts'
 import type { Strings } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import type { Frame } from '../worker/messages.ts'
@@ -50,13 +50,7 @@ export function BarButton({ icon, label, hint, onClick, pressed, disabled, shows
 }
 
 async function share(strings: Strings): Promise<void> {
-  const link = await linkFor(await queryWorker({ type: 'link' }), location.href)
-  history.replaceState(undefined, '', link)
-  const copied = await navigator.clipboard?.writeText(link).then(
-    () => true,
-    () => false,
-  )
-  notify(copied ? strings.copied : strings.linkHere)
+  notify(await copyLink(await queryWorker({ type: 'link' }), strings))
 }
 
 /** Sends at most one seek per animation frame. */

@@ -5,6 +5,7 @@
 import type { Shared } from '../../../engine/cluster/history.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureOptions } from '../pictures/picture.ts'
+import type { FetchAnswer } from '../worker/internet.ts'
 import type {
   Frame,
   LoadError,
@@ -33,6 +34,8 @@ export interface UiState {
   readonly crashed: string | undefined
   /** The number of user actions so far. */
   readonly actionCount: number
+  /** The URL that a command wants to fetch, while the user has not answered. */
+  readonly requestedUrl: string | undefined
   /** A message to show to the user. */
   readonly notice: string | undefined
   /** Why a share link or the saved session could not be loaded. */
@@ -67,6 +70,7 @@ export const INITIAL_STATE: UiState = {
   selected: undefined,
   crashed: undefined,
   actionCount: 0,
+  requestedUrl: undefined,
   notice: undefined,
   loadError: undefined,
   restored: false,
@@ -180,6 +184,7 @@ function handleWorkerMessage(message: WorkerMessage): void {
   if (message.type === 'frame') onFrame(message.frame)
   else if (message.type === 'answer')
     settleRequest(message.id, ({ settle: resolve }) => resolve(message.result as never))
+  else if (message.type === 'fetch-request') setState({ requestedUrl: message.url })
   else if (message.type === 'refused') setState({ loadError: message.reason, restored: false, opening: false })
   else if (message.id !== undefined) settleRequest(message.id, ({ fail: reject }) => reject(message.message))
   else setState({ crashed: message.message, opening: false })
@@ -194,7 +199,13 @@ function startWorker(): Worker {
   return started
 }
 
+export function answerFetchRequest(answer: FetchAnswer): void {
+  setState({ requestedUrl: undefined })
+  sendCommand({ type: 'fetch-answer', answer })
+}
+
 export function sendCommand(command: WorkerCommand): void {
+  if (command.type === 'press' && state.requestedUrl !== undefined) answerFetchRequest('deny')
   worker?.postMessage(command)
 }
 
@@ -317,3 +328,6 @@ if (typeof document !== 'undefined')
     if (document.hidden) saveTime()
     else checkConflict()
   })
+
+/** The session as of its last action. It is available even if the worker has crashed. */
+export const lastSession = (): Shared | undefined => savedSession

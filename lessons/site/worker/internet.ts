@@ -1,4 +1,4 @@
-/** Fetches a real URL when a command references one. Nothing is fetched otherwise. */
+/** Fetches a real URL when a command references one, and only after the user has agreed. */
 import type { Page } from '../../../engine/cluster/internet.ts'
 
 /** Rewrites URLs that do not allow cross-origin requests to equivalent ones that do. */
@@ -17,14 +17,50 @@ const FETCH_TIMEOUT_MILLIS = 20_000
 
 const FETCH_FAILED: Page = {
   error: 'no-such-host',
-  why: 'this browser may not read it: open the address in a tab, and paste the text into a file',
+  why: 'the browser blocked the request or could not connect. Open the URL in a tab, and paste its text into a file',
 }
 
-export async function fetchPage(url: string): Promise<Page> {
+async function fetchPage(url: string): Promise<Page> {
   try {
-    const response = await fetch(corsFriendlyUrl(url), { signal: AbortSignal.timeout(FETCH_TIMEOUT_MILLIS) })
+    const response = await fetch(url, {
+      credentials: 'omit',
+      referrerPolicy: 'no-referrer',
+      signal: AbortSignal.timeout(FETCH_TIMEOUT_MILLIS),
+    })
     return { code: response.status, body: await response.text() }
   } catch {
     return FETCH_FAILED
   }
+}
+
+/** `host` also allows later requests to the same origin, until the cluster is restarted. */
+export type FetchAnswer = 'once' | 'host' | 'deny'
+
+const DENIED: Page = { error: 'no-such-host', why: 'you did not allow the request' }
+
+const allowedOrigins = new Set<string>()
+/** After a denial, a loop or a background job cannot ask again until the user enters another command. */
+let isDenying = false
+let resolveRequest: ((answer: FetchAnswer) => void) | undefined
+
+export const answerFetchRequest = (answer: FetchAnswer): void => resolveRequest?.(answer)
+
+export function forgetDenials(): void {
+  isDenying = false
+}
+
+/** `ask` shows the user the URL that would really be requested. */
+export async function fetchIfAllowed(url: string, ask: (url: string) => void): Promise<Page> {
+  const target = corsFriendlyUrl(url)
+  if (!URL.canParse(target)) return FETCH_FAILED
+  const { origin } = new URL(target)
+  if (allowedOrigins.has(origin)) return fetchPage(target)
+  if (isDenying) return DENIED
+  const answer = await new Promise<FetchAnswer>((resolve) => {
+    resolveRequest = resolve
+    ask(target)
+  })
+  if (answer === 'host') allowedOrigins.add(origin)
+  isDenying = answer === 'deny'
+  return isDenying ? DENIED : fetchPage(target)
 }

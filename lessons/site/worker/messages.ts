@@ -7,6 +7,7 @@ import type { Shared, Unreadable } from '../../../engine/cluster/history.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureOptions, PictureResult } from '../pictures/picture.ts'
 import type { Graded, LoadedExercise } from './exercise.ts'
+import type { FetchAnswer } from './internet.ts'
 import type { Invariant } from './invariants.ts'
 import type { FileProblem } from './problems.ts'
 import type { Scene } from './scene.ts'
@@ -73,6 +74,7 @@ export type WorkerCommand =
   | { readonly type: 'seek'; readonly at: number | undefined }
   | { readonly type: 'branch' }
   | { readonly type: 'undo' }
+  | { readonly type: 'fetch-answer'; readonly answer: FetchAnswer }
   | { readonly type: 'redo' }
   | { readonly type: 'suspend'; readonly isSuspended: boolean }
   | { readonly type: 'query'; readonly id: number; readonly query: Query }
@@ -116,5 +118,7 @@ export type LoadError = Unreadable | 'no-such-cluster' | 'no-texts'
 export type WorkerMessage =
   | { readonly type: 'frame'; readonly frame: Frame }
   | { readonly type: 'answer'; readonly id: number; readonly result: QueryResults[keyof QueryResults] }
+  /** A command wants to fetch this URL. The simulation waits for a `fetch-answer`. */
+  | { readonly type: 'fetch-request'; readonly url: string }
   | { readonly type: 'refused'; readonly reason: LoadError }
   | { readonly type: 'crashed'; readonly message: string; readonly id?: number }

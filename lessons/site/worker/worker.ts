@@ -11,7 +11,7 @@ import { EXERCISE_PREFIX, fetchExercise, registerExercise } from './exercise-sto
 import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
 import { initialWorldOf, queries } from './initial-world.ts'
-import { fetchPage } from './internet.ts'
+import { answerFetchRequest, fetchIfAllowed, forgetDenials } from './internet.ts'
 import { fetchDescriptions } from './late-texts.ts'
 import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from './messages.ts'
 import { loadPart, withParts } from './parts.ts'
@@ -73,6 +73,12 @@ function startSession(next: Session, beginning: World): void {
   sendFrame()
 }
 
+/** Lets commands fetch URLs from now on, also after a rewind to a state that was replayed offline. */
+function online(now: Session): Session {
+  const { history } = now
+  return history.world.isOnline ? now : { ...now, history: { ...history, world: withInternet(history.world) } }
+}
+
 function begin({ preset, seed, manifests }: StageOrigin): void {
   const world = initialWorldOf(preset, seed, manifests)
   if (world) startSession(beginSession(preset, seed, withInternet(world)), world)
@@ -84,7 +90,8 @@ function open(text: string, fallback: StageOrigin): void {
   const shared = readShared(text)
   const world = typeof shared === 'string' ? undefined : initialWorldOf(shared.preset, shared.seed, fallback.manifests)
   if (typeof shared !== 'string' && world) {
-    startSession(newSession(openShared(shared, withInternet(world))), world)
+    // The replay is offline: it gets only the responses that the record contains.
+    startSession(online(newSession(openShared(shared, world))), world)
     return
   }
   begin(fallback)
@@ -121,7 +128,8 @@ const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Quer
     problems: (_now, { text }) => queries().problemsOf(text),
     invariants: ({ viewedWorld: seen }) => queries().evaluateInvariants(seen),
     picture: ({ viewedWorld, history }, { name, options }) => pictureDataOf(name)(viewedWorld, history, options),
-    grade: ({ history }, { exercise }) => queries().gradeExercise(exercise, initialWorld!, history.world),
+    grade: ({ history }, { exercise }) =>
+      queries().gradeExercise(exercise, initialWorld!, withoutInternet(history.world)),
   }
 
 function handleQuery(now: Session, id: number, query: Query): void {
@@ -137,13 +145,14 @@ function setSuspended(pausing: boolean): void {
 function applyTransition(command: WorkerCommand): void {
   const transition = TRANSITIONS[command.type] as ((now: Session, command: WorkerCommand) => Session) | undefined
   if (!session || !transition) return
-  session = transition(session, command)
+  session = online(transition(session, command))
   // Guarded separately, so that the action is not repeated if rendering needs a module that is not loaded.
   guarded(sendFrame)
 }
 
 function handleCommand(command: WorkerCommand): void {
   const own = 'origin' in command ? command.origin.exercise : undefined
+  if (command.type === 'enter') forgetDenials()
   if (own) registerExercise(own.exercise.id, own)
   if (command.type === 'start') begin(command.origin)
   else if (command.type === 'open') open(command.text, command.origin)
@@ -154,7 +163,7 @@ function handleCommand(command: WorkerCommand): void {
 
 /** The response is recorded in the history, so that a share link replays without network access. */
 async function recordFetchedPage(url: string): Promise<void> {
-  const page = await fetchPage(url)
+  const page = await fetchIfAllowed(url, (address) => post({ type: 'fetch-request', url: address }))
   if (session) session = applyAction(session, { type: 'page/fetched', address: url, page })
 }
 
@@ -208,7 +217,9 @@ function runSlice(): void {
 
 function serveStage(): void {
   addEventListener('message', ({ data }: MessageEvent<WorkerCommand>) => {
-    guarded(() => handleCommand(data), data.type === 'query' ? data.id : undefined)
+    // Other commands wait while the user is being asked, so the answer must not queue behind them.
+    if (data.type === 'fetch-answer') answerFetchRequest(data.answer)
+    else guarded(() => handleCommand(data), data.type === 'query' ? data.id : undefined)
   })
   guarded(runSlice)
   // Preloads the modules that the first command needs, without delaying the first frame.

@@ -1,0 +1,27 @@
+/** Copies the link that replays a session, and tells the user what it contains. */
+import type { Shared } from '../../../engine/cluster/history.ts'
+import { linkFor } from './link.ts'
+import type { Strings } from './strings.ts'
+
+const embeddedFiles = ({ deeds: actions }: Shared): readonly string[] => [
+  ...new Set(
+    actions.flatMap(({ fact }) => {
+      if (fact.type === 'file/saved') return fact.path.replace('/home/learner/', '')
+      return fact.type === 'page/fetched' && 'body' in fact.page ? fact.address : []
+    }),
+  ),
+]
+
+/** Also puts the link in the address bar. Returns the message for the user. */
+export async function copyLink(shared: Shared, strings: Strings): Promise<string> {
+  const link = await linkFor(shared, location.href)
+  history.replaceState(undefined, '', link)
+  const isCopied = await navigator.clipboard?.writeText(link).then(
+    () => true,
+    () => false,
+  )
+  const files = embeddedFiles(shared)
+  const contents =
+    files.length === 0 ? strings.linkCommands : strings.linkFiles.replace('{files}', () => files.join(', '))
+  return `${isCopied ? strings.copied : strings.linkHere} ${contents}`
+}
