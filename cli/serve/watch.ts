@@ -12,6 +12,7 @@ import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { writeWatchFrame } from '../../engine/apiserver/http/protobuf.ts'
 import { type TransformedEvent, transformWatchEvents } from '../../engine/apiserver/http/transform-watch.ts'
 import { nextEvents, type Watch } from '../../engine/apiserver/watch.ts'
+import { stringifyJson } from '../../engine/std/int64.ts'
 import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
 
@@ -21,7 +22,7 @@ type OpenedWatch = NonNullable<HttpResponse['watch']>
 const isBinary = ({ form }: OpenedWatch): boolean => form.mediaType === PROTOBUF_TYPE && form.transform === undefined
 
 function encodeEvent(opened: OpenedWatch, { type, object }: TransformedEvent): string {
-  if (!isBinary(opened)) return `${JSON.stringify({ type, object })}\n`
+  if (!isBinary(opened)) return `${stringifyJson({ type, object })}\n`
   return writeWatchFrame(type, object as Draft) ?? ''
 }
 

@@ -9,6 +9,7 @@
 import { utf8Bytes } from '../std/base64.ts'
 import { isExactNumber } from '../std/exact-number.ts'
 import { goQuote } from '../std/go-text.ts'
+import { stringifyJson } from '../std/int64.ts'
 import { type Duplicates, parseJson } from '../std/json.ts'
 import { readCustom } from './custom/coerce.ts'
 import { type Decoded, decode, type FieldValidation } from './decode.ts'
@@ -201,7 +202,7 @@ interface Parsed {
 }
 
 function parse(body: Body, expected: ExpectedKind): Parsed | { readonly problem: string } {
-  if ('value' in body) return { value: body.value, text: () => JSON.stringify(body.value) ?? '' }
+  if ('value' in body) return { value: body.value, text: () => stringifyJson(body.value) ?? '' }
   const parsed = parseJson(body.text)
   const detail = 'problem' in parsed && `couldn't get version/kind; json parse error: ${parsed.problem}`
   return detail

@@ -4,12 +4,13 @@
  * subtrees keep their references.
  *
  * Upstream: sigs.k8s.io/json, encoding/json/decode.go; staging/src/k8s.io/apimachinery/pkg/runtime/serializer/json
- * Left out: exact integers beyond 2^53; merging of duplicate fields.
+ * Left out: merging of duplicate fields.
  */
 
 import { encodeBase64 } from '../std/base64.ts'
 import { lazyTable } from '../std/cache.ts'
 import { isExactNumber } from '../std/exact-number.ts'
+import { integerText, isJsonString, isLargeInteger, type LargeInteger, storedInteger } from '../std/int64.ts'
 import { type Duplicates, withPlainNumbers } from '../std/json.ts'
 import { quantityText, readQuantity } from '../std/quantity.ts'
 import { readBase64 } from './decode-bytes.ts'
@@ -77,13 +78,17 @@ const mismatch = (state: DecodeState, value: string, go: string): string =>
 /** Go's name for a JSON value's type. */
 function jsonTypeName(value: unknown): string {
   if (typeof value === 'boolean') return 'bool'
+  if (numberText(value) !== undefined) return 'number'
   if (typeof value === 'string') return 'string'
-  if (typeof value === 'number' || isExactNumber(value)) return 'number'
   return Array.isArray(value) ? 'array' : 'object'
 }
 
 const numberText = (value: unknown): string | undefined =>
-  typeof value === 'number' ? String(value) : isExactNumber(value) ? value.text : undefined
+  typeof value === 'number' || isLargeInteger(value)
+    ? integerText(value)
+    : isExactNumber(value)
+      ? value.text
+      : undefined
 
 const isObject = (value: unknown): value is Draft =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isExactNumber(value)
@@ -101,7 +106,7 @@ const saveFatalError = (state: DecodeState, error: string, empty: unknown): unkn
 const readString =
   (go: string): Decoder =>
   (value, state) =>
-    typeof value === 'string' ? value : value === null ? '' : saveTypeError(value, state, go, '')
+    isJsonString(value) ? value : value === null ? '' : saveTypeError(value, state, go, '')
 
 const readBoolean =
   (go: string): Decoder =>
@@ -115,11 +120,11 @@ const LIMITS: Readonly<Record<'int32' | 'int64', readonly [bigint, bigint]>> = {
 
 const isInt32 = (value: unknown): boolean => typeof value === 'number' && (value | 0) === value && !Object.is(value, -0)
 
-function integerFrom(text: string, size: 'int32' | 'int64'): number | undefined {
-  if (!/^-?\d+$/.test(text)) return undefined
+function integerFrom(text: string, size: 'int32' | 'int64'): number | LargeInteger | undefined {
+  if (!/^-?\d{1,19}$/.test(text)) return undefined
   const [min, max] = LIMITS[size]
   const integer = BigInt(text)
-  return integer >= min && integer <= max ? Number(integer) : undefined
+  return integer >= min && integer <= max ? storedInteger(integer) : undefined
 }
 
 const readInteger =
@@ -155,7 +160,7 @@ function readNumbers(list: readonly unknown[], state: DecodeState): string {
 function readBytes(value: unknown, state: DecodeState): unknown {
   if (value === null) return ''
   if (Array.isArray(value)) return readNumbers(value, state)
-  if (typeof value !== 'string') return saveTypeError(value, state, '[]uint8', '')
+  if (!isJsonString(value)) return saveTypeError(value, state, '[]uint8', '')
   const bytes = readBase64(value)
   if ('text' in bytes) return bytes.text
   state.saved ??= `illegal base64 data at input byte ${bytes.corruptAt}`
@@ -165,7 +170,7 @@ function readBytes(value: unknown, state: DecodeState): unknown {
 /** A Quantity parses any JSON value as text. */
 function readQuantityValue(value: unknown, state: DecodeState): unknown {
   if (value === null) return '0'
-  const text = typeof value === 'string' ? value : (numberText(value) ?? '?')
+  const text = isJsonString(value) ? value : (numberText(value) ?? '?')
   const quantity = readQuantity(text.trim())
   return typeof quantity === 'string' ? saveFatalError(state, quantity, '0') : quantityText(quantity)
 }
@@ -174,13 +179,13 @@ const readTimeValue =
   (format: TimeFormat): Decoder =>
   (value, state) => {
     if (value === null) return null
-    if (typeof value !== 'string') return saveFatalError(state, mismatch(state, jsonTypeName(value), 'string'), null)
+    if (!isJsonString(value)) return saveFatalError(state, mismatch(state, jsonTypeName(value), 'string'), null)
     const time = readTime(value, format)
     return 'problem' in time ? saveFatalError(state, time.problem, null) : time.text
   }
 
 function readIntOrString(value: unknown, state: DecodeState): unknown {
-  if (typeof value === 'string' || isInt32(value)) return value
+  if (isJsonString(value) || isInt32(value)) return value
   if (value === null) return 0
   const text = numberText(value)
   const integer = text === undefined ? undefined : integerFrom(text, 'int32')

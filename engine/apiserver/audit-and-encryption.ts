@@ -6,10 +6,12 @@
  * Left out: audit stages other than ResponseComplete, non-resource requests, the authorization reason,
  * impersonatedUser, real sourceIPs, query strings except for exec and attach.
  */
+
 import { type Draft, type KubeObject, keyFor } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
 import { getObject, put } from '../etcd/store.ts'
 import { randomUid } from '../std/draw.ts'
+import { stringifyJson } from '../std/int64.ts'
 import { microTimestamp } from '../std/time.ts'
 import { parseYaml } from '../std/yaml.ts'
 import { SERVER_HOST } from './address.ts'
@@ -205,7 +207,7 @@ function appendAuditEvent(server: ApiServer, request: Request, response: Respons
   const config = server.told!
   const rule = ruleFor(config, request)
   if (!rule || rule.level === 'None' || rule.omitStages?.includes('ResponseComplete')) return server
-  const line = escapeHtml(JSON.stringify(buildAuditEvent(request, response, rule.level, at)))
+  const line = escapeHtml(stringifyJson(buildAuditEvent(request, response, rule.level, at)))
   return { ...server, told: { ...config, said: [...config.said, `${line}\n`] } }
 }
 

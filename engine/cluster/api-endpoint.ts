@@ -2,6 +2,7 @@
  * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact, so
  * it can be saved, shared and replayed.
  */
+
 import type { DescribeColumn } from '../api/table.ts'
 import { jsonText } from '../apiserver/http/json-text.ts'
 import { type HttpRequest, type HttpResponse, header } from '../apiserver/http/message.ts'
@@ -12,6 +13,7 @@ import type { ServerContext } from '../apiserver/server.ts'
 import { readCloud } from '../controllers/cloud/provider.ts'
 import { CLOUD_API } from '../controllers/cloud/provider-client.ts'
 import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
+import { stringifyJson } from '../std/int64.ts'
 import { isEgressCall, performEgressCall } from './apiserver-egress.ts'
 import { NOT_SECURE } from './component-endpoints/handler.ts'
 import { serveEndpoint, serveForApiServer } from './component-endpoints/index.ts'
@@ -105,7 +107,7 @@ export function serveProgramRequest(
       {
         code,
         headers: headerPairs(responseHeaders),
-        body: JSON.stringify({ events: pollWatch(watch, after.server.store, after.now) }),
+        body: stringifyJson({ events: pollWatch(watch, after.server.store, after.now) }),
       },
     ]
   return [

@@ -5,8 +5,10 @@
  * Upstream: github.com/spf13/pflag
  * Left out: normalization of underscores in flag names.
  */
+
 import { parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
+import { storedInteger } from '../std/int64.ts'
 
 export type FlagKind =
   | 'string'
@@ -87,7 +89,9 @@ function parseInteger(kind: FlagKind, text: string): Parsed {
     return strconvError('ParseInt', text, 'invalid syntax')
   const value = BigInt(text.replace(/^[+-]/, '')) * (text.startsWith('-') ? -1n : 1n)
   const limit = LIMIT[kind]!
-  return value >= limit || value < -limit ? strconvError('ParseInt', text, 'value out of range') : Number(value)
+  return value >= limit || value < -limit
+    ? strconvError('ParseInt', text, 'value out of range')
+    : (storedInteger(value) as number)
 }
 
 const TRUE = /^(1|t|T|TRUE|true|True)$/

@@ -2,9 +2,11 @@
  * The state of one kubectl invocation, and its REST client. Every request goes through `send`, which adds credentials
  * and headers and prints the server's warnings.
  */
+
 import { isFailure, type Status } from '../api/status.ts'
 import { formatDuration, parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
+import { stringifyJson } from '../std/int64.ts'
 import type { JsonObject, JsonValue } from '../std/json-value.ts'
 import { jsonAtPath, toPlainJson } from '../std/json-value.ts'
 import type { Client, HttpRequest, HttpResponse, RequestHeaders } from './client.ts'
@@ -144,7 +146,7 @@ export function send(session: Session, options: RestRequest): HttpResponse | Kub
 /** A string body is sent unchanged, even if it is not JSON. */
 export function bodyText(body: unknown): string {
   if (body === undefined) return ''
-  return typeof body === 'string' ? body : JSON.stringify(body)
+  return typeof body === 'string' ? body : stringifyJson(body)
 }
 
 export function networkError(

@@ -6,6 +6,7 @@
 
 import { findResults, isJsonPathError, parseJsonPath, relaxedJsonPath } from '../lang/jsonpath/jsonpath.ts'
 import { goType } from '../std/go-value.ts'
+import { exactInteger, isJsonString } from '../std/int64.ts'
 import { isList, isMap, type JsonValue } from '../std/json-value.ts'
 import { compareQuantities, parseQuantity } from '../std/quantity.ts'
 import { klog } from './discovery.ts'
@@ -33,8 +34,8 @@ function textLess(a: string, b: string): boolean {
 }
 
 function less(a: JsonValue, b: JsonValue): boolean {
-  if (typeof a === 'string' && typeof b === 'string') return textLess(a, b)
-  return Number(a) < Number(b)
+  if (isJsonString(a) && isJsonString(b)) return textLess(a, b)
+  return (exactInteger(a) ?? Number(a)) < (exactInteger(b) ?? Number(b))
 }
 
 /** Only strings and numbers are sortable. kubectl exits as soon as it has to compare two other values. */

@@ -1,6 +1,6 @@
 /** `check`: what `kubefold check --json` does, as a function. */
+
 import { type Config, DEFAULT_CONFIG } from '../check/config/config.ts'
-import { stringifyJson } from '../check/manifests/apply.ts'
 import { exitCodeOf } from '../check/results/exit-code.ts'
 import { reportJson } from '../check/results/json.ts'
 import { checkSources } from '../check/run.ts'
@@ -8,6 +8,7 @@ import { type FileTree, isFile, memoryFiles } from '../check/sources/file-tree.t
 import { textOf } from '../check/sources/text.ts'
 import { MAX_RUNS } from '../check/spec/check-file.ts'
 import { DEFAULT_PAGE } from '../check/spec/link.ts'
+import { stringifyJson } from '../std/int64.ts'
 import {
   ARRAY,
   BOOLEAN,

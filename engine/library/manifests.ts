@@ -1,5 +1,5 @@
 /** Turns the manifests that a caller passes into one YAML stream. */
-import { stringifyJson } from '../check/manifests/apply.ts'
+import { stringifyJson } from '../std/int64.ts'
 import { fail, isRecord, valueText } from './arguments.ts'
 import type { Manifests } from './types.ts'
 

@@ -1,8 +1,9 @@
 /** Sends HTTP requests to the API server as the cluster administrator. */
+
 import type { Status } from '../api/status.ts'
-import { stringifyJson } from '../check/manifests/apply.ts'
 import { answerHttpWithWebhooks } from '../cluster/api-endpoint.ts'
 import type { World } from '../cluster/world.ts'
+import { stringifyJson } from '../std/int64.ts'
 import { fail } from './arguments.ts'
 
 export interface Response<Body> {

@@ -1,7 +1,6 @@
 /**
  * The agenda is the simulation's timer queue: a persistent priority queue ordered by virtual milliseconds, FIFO within
- * one millisecond. The order is total, so runs are deterministic. An item must not be scheduled before the last one
- * taken.
+ * one millisecond. The order is total, so runs are deterministic.
  */
 import { type AppendList, EMPTY_APPEND_LIST, entriesOf, withLast } from './append-list.ts'
 import {
@@ -14,7 +13,7 @@ import {
   setSorted,
   sortedEntries,
 } from './sorted.ts'
-import type { Millis } from './time.ts'
+import { END_OF_TIME, type Millis } from './time.ts'
 
 /** The items due in one millisecond, in insertion order. */
 type Bucket<T> = AppendList<T>
@@ -46,9 +45,10 @@ export const emptyAgenda = <T>(): Agenda<T> => ({
   later: emptySorted(),
 })
 
-/** Adds `item` after all items already due at `due`. */
-export function schedule<T>(agenda: Agenda<T>, due: Millis, item: T): Agenda<T> {
+/** Adds `item` after all items already due at `time`. Delays come from users, so `time` may be fractional, past or huge. */
+export function schedule<T>(agenda: Agenda<T>, time: Millis, item: T): Agenda<T> {
   const { size, due: now, present, taken, soon, later } = agenda
+  const due = time > now ? Math.min(Math.ceil(time), END_OF_TIME) : now
   const ahead = due - now
   return ahead < SOON
     ? { size: size + 1, due: now, present, taken, soon: replaced(soon, ahead, withLast(soon[ahead]!, item)), later }

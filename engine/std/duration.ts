@@ -4,7 +4,9 @@
  * Upstream: time.ParseDuration and Duration.String
  * Left out: precision below a millisecond.
  */
+
 import { goQuote } from './go-text.ts'
+import { own } from './own.ts'
 import type { Millis } from './time.ts'
 
 const UNIT: Readonly<Record<string, number>> = {
@@ -17,6 +19,9 @@ const UNIT: Readonly<Record<string, number>> = {
   m: 60_000,
   h: 3_600_000,
 }
+
+/** 2^63 nanoseconds. */
+const MAX_DURATION: Millis = 2 ** 63 / 1e6
 
 const PART = /^(\d*\.?\d*)([^\d.]*)/
 
@@ -31,11 +36,12 @@ export function parseDuration(text: string): Millis | string {
     const [all, count = '', unit = ''] = PART.exec(rest)!
     if (!/\d/.test(count)) return `time: invalid duration ${goQuote(text)}`
     if (unit === '') return `time: missing unit in duration ${goQuote(text)}`
-    if (UNIT[unit] === undefined) return `time: unknown unit ${goQuote(unit)} in duration ${goQuote(text)}`
-    total += Number(count) * UNIT[unit]
+    const size = own(UNIT, unit)
+    if (size === undefined) return `time: unknown unit ${goQuote(unit)} in duration ${goQuote(text)}`
+    total += Number(count) * size
     rest = rest.slice(all.length)
   }
-  return sign * total
+  return total > MAX_DURATION ? `time: invalid duration ${goQuote(text)}` : sign * total
 }
 
 const fraction = (value: number): string => String(Number(value.toFixed(9)))

@@ -1,7 +1,11 @@
 /**
- * JSON values as they appear in manifests. Integers beyond double precision are bigints, so `-o yaml` prints them
- * exactly; they become plain numbers when sent to the API server.
+ * JSON values as they appear in manifests. The YAML reader returns integers beyond double precision as bigints. They
+ * take their stored form (int64.ts) when sent to the API server.
  */
+
+import { exactInteger, storedInteger } from './int64.ts'
+import { own } from './own.ts'
+
 export type JsonValue = null | boolean | number | bigint | string | readonly JsonValue[] | JsonObject
 
 export interface JsonObject {
@@ -25,9 +29,9 @@ export function withSortedKeys(value: JsonValue): JsonValue {
   return Object.fromEntries(sortedKeysOf(value).map((key) => [key, withSortedKeys(value[key]!)]))
 }
 
-/** Converts bigints to the nearest double. */
+/** Converts bigints to their stored form. */
 export function toPlainJson(value: JsonValue): Exclude<JsonValue, bigint> {
-  if (typeof value === 'bigint') return Number(value)
+  if (typeof value === 'bigint') return storedInteger(value)
   if (isList(value)) return value.map(toPlainJson)
   if (!isMap(value)) return value
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, toPlainJson(item)]))
@@ -38,7 +42,7 @@ export function jsonAtPath(value: unknown, ...path: readonly (string | number)[]
   let current = value
   for (const step of path) {
     if (typeof current !== 'object' || current === null) return undefined
-    current = (current as Record<string | number, unknown>)[step]
+    current = own(current as Record<string, unknown>, step)
   }
   return current as JsonValue | undefined
 }
@@ -53,7 +57,7 @@ export function withJsonAtPath(
   if (step === undefined) return leaf
   if (isList(value)) return value.map((item, index) => (index === step ? withJsonAtPath(item, rest, leaf) : item))
   const map = isMap(value) ? value : {}
-  return { ...map, [step]: withJsonAtPath(map[step], rest, leaf) }
+  return { ...map, [step]: withJsonAtPath(own(map, step), rest, leaf) }
 }
 
 export function withoutKey(map: JsonObject, key: string): JsonObject {
@@ -65,9 +69,9 @@ export function withoutKey(map: JsonObject, key: string): JsonObject {
 export function jsonEquals(a: JsonValue | undefined, b: JsonValue | undefined): boolean {
   if (a === b) return true
   if (isList(a)) return isList(b) && a.length === b.length && a.every((item, index) => jsonEquals(item, b[index]))
-  if (!isMap(a) || !isMap(b)) return typeof a !== typeof b && isNumber(a) && isNumber(b) && Number(a) === Number(b)
+  if (!isMap(a) || !isMap(b)) return typeof a !== typeof b && isSameInteger(a, b)
   const keys = Object.keys(a)
   return keys.length === Object.keys(b).length && keys.every((key) => key in b && jsonEquals(a[key], b[key]))
 }
 
-const isNumber = (value: JsonValue | undefined): boolean => typeof value === 'number' || typeof value === 'bigint'
+const isSameInteger = (a: unknown, b: unknown): boolean => (exactInteger(a) ?? Number.NaN) === exactInteger(b)

@@ -8,6 +8,8 @@
  */
 
 import { type ExactNumber, isExactNumber } from './exact-number.ts'
+import { type LargeInteger, storedInteger } from './int64.ts'
+import { setOwn } from './own.ts'
 
 /** A repeated key, found when its object had `position` keys. */
 export interface Duplicate {
@@ -163,7 +165,7 @@ function readNumber(reader: Reader): number | ExactNumber | undefined {
   }
   reader.at = at + digits.length
   const number = Number(digits)
-  return String(number) === digits ? number : exactNumber(digits)
+  return String(number) === digits && Math.abs(number) <= Number.MAX_SAFE_INTEGER ? number : exactNumber(digits)
 }
 
 export const exactNumber = (text: string): ExactNumber => Object.assign(Object(Number(text)) as number, { text })
@@ -200,12 +202,6 @@ function readName(reader: Reader): string | undefined {
   return name
 }
 
-/** Treats `__proto__` as an ordinary key. */
-function put(object: Record<string, unknown>, name: string, value: unknown): void {
-  if (name !== '__proto__') object[name] = value
-  else Object.defineProperty(object, name, { value, enumerable: true, configurable: true, writable: true })
-}
-
 function readObject(reader: Reader): object | undefined {
   const object: Record<string, unknown> = {}
   let position = 0
@@ -216,7 +212,7 @@ function readObject(reader: Reader): object | undefined {
     if (name === undefined) return undefined
     if (Object.hasOwn(object, name)) recordDuplicate(reader, object, name, position)
     else position++
-    put(object, name, readValue(reader))
+    setOwn(object, name, readValue(reader))
     if (reader.problem) return undefined
     skipSpace(reader)
     if (consume(reader, '}')) return object
@@ -279,14 +275,23 @@ export function parseJson(text: string): ParsedJson {
   return { value, ...(reader.duplicates && { duplicates: reader.duplicates }) }
 }
 
-/** Converts exact numbers to plain ones. Returns the same reference if there are none. */
+const plainNumber = (number: ExactNumber): number | LargeInteger =>
+  /^-?\d{16,19}$/.test(number.text) ? storedInteger(BigInt(number.text)) : number.valueOf()
+
+/** Converts exact numbers to their stored form; see int64.ts. Returns the same reference if there are none. */
 export function withPlainNumbers(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
-  if (isExactNumber(value)) return value.valueOf()
+  if (isExactNumber(value)) return plainNumber(value)
   if (Array.isArray(value)) return reuseIfUnchanged(value, value.map(withPlainNumbers))
   const entries = Object.entries(value)
   const plain = entries.map(([name, inner]) => [name, withPlainNumbers(inner)] as const)
   return plain.every(([, inner], i) => inner === entries[i]![1]) ? value : Object.fromEntries(plain)
+}
+
+/** `JSON.parse` that keeps int64 values exact and limits nesting. Undefined if the text is not JSON. */
+export function parsePlainJson(text: string): unknown {
+  const parsed = parseJson(text)
+  return 'problem' in parsed ? undefined : withPlainNumbers(parsed.value)
 }
 
 const reuseIfUnchanged = (before: readonly unknown[], after: readonly unknown[]): readonly unknown[] =>

@@ -10,10 +10,27 @@ export type Millis = number
 export const EPOCH: Millis = 1_767_603_600_000
 
 export const seconds = (count: number): Millis => count * 1000
+
+/** The most whole seconds that Go's time.Duration holds: about 292 years. */
+const MAX_DURATION_SECONDS = 9_223_372_036
+
+/** An int64 field as `time.Duration(count) * time.Second`, which wraps around upstream too. */
+export const wrappedSeconds = (count: number): Millis =>
+  Math.abs(count) <= MAX_DURATION_SECONDS
+    ? count * 1000
+    : Number(BigInt.asIntN(64, BigInt(count) * 1_000_000_000n) / 1_000_000n)
+
 export const minutes = (count: number): Millis => count * 60_000
 export const hours = (count: number): Millis => count * 3_600_000
 
 const DAY: Millis = 86_400_000
+
+/** RFC 3339 has four digits for the year, so timestamps stay within the years 0 to 9999. */
+const FIRST_UNIX: Millis = -62_167_219_200_000
+const LAST_UNIX: Millis = 253_402_300_799_999
+
+/** The last virtual time that has a timestamp. */
+export const END_OF_TIME: Millis = LAST_UNIX - EPOCH
 
 const pad = (value: number, width: number): string => String(value).padStart(width, '0')
 
@@ -53,7 +70,8 @@ export function unixTimestamp(unix: Millis): string {
   const second = Math.floor(unix / 1000)
   const cached = recentTimestamp(second)
   if (second !== cached.second) {
-    cached.text = [dateOf(unix), 'T', clockOf(unix), 'Z'].join('')
+    const inRange = Math.min(Math.max(unix, FIRST_UNIX), LAST_UNIX)
+    cached.text = [dateOf(inRange), 'T', clockOf(inRange), 'Z'].join('')
     cached.second = second
   }
   return cached.text

@@ -3,7 +3,9 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/validate.go
  */
+
 import { goSyntax, goValue } from '../../std/go-value.ts'
+import { isJsonString, isLargeInteger } from '../../std/int64.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { elementText } from './field-set.ts'
 import {
@@ -26,6 +28,7 @@ const GO_TYPES: Readonly<Record<string, string>> = { string: 'string', boolean: 
 
 const goType = (value: Json): string => {
   if (Array.isArray(value)) return '[]interface {}'
+  if (isLargeInteger(value)) return 'int64'
   return GO_TYPES[typeof value] ?? 'map[string]interface {}'
 }
 
@@ -51,9 +54,12 @@ const KINDS: Readonly<Record<LeafShape['of'], Kind>> = {
 }
 
 const EXPECTED: Readonly<Record<Kind, (value: Json) => string | undefined>> = {
-  numeric: (value) => (typeof value === 'number' ? undefined : `expected numeric (int or float), got ${goType(value)}`),
+  numeric: (value) =>
+    typeof value === 'number' || isLargeInteger(value)
+      ? undefined
+      : `expected numeric (int or float), got ${goType(value)}`,
   string: (value) =>
-    typeof value === 'string'
+    isJsonString(value)
       ? undefined
       : `expected string, got &value.valueUnstructured{Value:${goSyntax(value as JsonValue)}}`,
   boolean: (value) => (typeof value === 'boolean' ? undefined : `expected boolean, got ${boxed(value)}`),

@@ -6,7 +6,10 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/fieldpath
  */
+
 import { cacheSlot, optimizationsEnabled } from '../../std/cache.ts'
+import { stringifyJson } from '../../std/int64.ts'
+import { parsePlainJson } from '../../std/json.ts'
 import type { FieldsV1 } from '../object.ts'
 
 export type FieldSet = FieldsV1 | undefined
@@ -203,8 +206,8 @@ export function elementText(element: string): string {
   if (element.startsWith('f:')) return `.${rest}`
   if (element.startsWith('v:')) return `[=${rest}]`
   if (element.startsWith('i:')) return `[${rest}]`
-  const keys = Object.entries(JSON.parse(rest) as Record<string, unknown>)
-  return `[${keys.map(([key, value]) => `${key}=${JSON.stringify(value)}`).join(',')}]`
+  const keys = Object.entries(parsePlainJson(rest) as Record<string, unknown>)
+  return `[${keys.map(([key, value]) => `${key}=${stringifyJson(value)}`).join(',')}]`
 }
 
 /** Every path of a set: `.spec.containers[name="c"].image`. Paths that end here come before those that go on. */

@@ -4,7 +4,9 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/schema
  */
+
 import { boundedWeakCache, type Cache, lazyTable, memoizeByString } from '../../std/cache.ts'
+import { stringifyJson } from '../../std/int64.ts'
 import type { Field, FieldType, ObjectType, Scalar, TypeName } from '../schema.ts'
 import { hasType, typeOf } from '../schema-table.ts'
 import type { FieldSet } from './field-set.ts'
@@ -172,7 +174,7 @@ export function ownedParts(whole: Shape): Shape {
 }
 
 /** Interns the most common path element form, `k:{"name":"web"}`, by key and then by value. */
-const nameElementFor = memoizeByString((key) => memoizeByString((value) => `k:{"${key}":${JSON.stringify(value)}}`))
+const nameElementFor = memoizeByString((key) => memoizeByString((value) => `k:{"${key}":${stringifyJson(value)}}`))
 
 /** The path element of a list item. Undefined if it has no keys. */
 export function itemElement({ keys, defaults }: KeyedShape, item: Json): string | undefined {
@@ -184,7 +186,7 @@ export function itemElement({ keys, defaults }: KeyedShape, item: Json): string 
     const value = map?.[key] ?? defaults[key]
     if (value !== undefined) named[key] = value
   }
-  return isEmptyMap(named) ? undefined : `k:${JSON.stringify(named)}`
+  return isEmptyMap(named) ? undefined : `k:${stringifyJson(named)}`
 }
 
 export function isEmptyMap(map: object): boolean {
@@ -192,4 +194,4 @@ export function isEmptyMap(map: object): boolean {
   return true
 }
 
-export const valueElement = (value: Json): string => `v:${JSON.stringify(value)}`
+export const valueElement = (value: Json): string => `v:${stringifyJson(value)}`

@@ -3,7 +3,9 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
  */
+
 import { goJson, goQuote } from '../../std/go-text.ts'
+import { integerText, isLargeInteger } from '../../std/int64.ts'
 import type { FieldError } from '../field-error.ts'
 
 const withDetail = (label: string, detail: string): string => (detail ? `${label}: ${detail}` : label)
@@ -13,7 +15,7 @@ const INT64_LIMIT = 2 ** 63
 /** A value as an error quotes it: numbers and booleans bare, strings in Go's quotes, everything else as JSON. */
 export function formatErrorValue(value: unknown): string {
   if (value === undefined || value === null) return 'null'
-  if (typeof value === 'string') return goQuote(value)
+  if (typeof value === 'string') return isLargeInteger(value) ? integerText(value) : goQuote(value)
   if ((value as number) >= INT64_LIMIT) return (value as number).toExponential()
   return typeof value === 'object' ? goJson(value) : String(value)
 }

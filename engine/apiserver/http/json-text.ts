@@ -3,9 +3,11 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/negotiation/negotiate.go (isPrettyPrint)
  */
+
 import type { Draft } from '../../api/object.ts'
 import { inServerFieldOrder } from '../../api/typed.ts'
 import { goJson } from '../../std/go-text.ts'
+import { stringifyJson } from '../../std/int64.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import { firstValue, parseUrl } from './url.ts'
 
@@ -23,4 +25,4 @@ function isPrettyPrint(path: string, userAgent: string): boolean {
 export const jsonText = (path: string, userAgent: string | undefined, body: Draft): string =>
   isPrettyPrint(path, userAgent ?? '')
     ? goJson(inServerFieldOrder(body as JsonObject), '  ')
-    : `${JSON.stringify(body)}\n`
+    : `${stringifyJson(body)}\n`

@@ -9,6 +9,7 @@ import { validateFieldManager } from '../../api/meta-validation.ts'
 import type { Draft } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import { forbidden, invalid as invalidField, notSupported, required } from '../../api/validate/field-errors.ts'
+import { isInt64, isLargeInteger, storedInteger } from '../../std/int64.ts'
 import type { Options, PatchType, Verb } from '../request.ts'
 import { badRequest, invalid } from '../status-errors.ts'
 import { firstValue, type Query } from './url.ts'
@@ -39,7 +40,8 @@ function readNumbers(query: Query, into: Mutable): Status | undefined {
     const value = firstValue(query, name)
     if (value === undefined) continue
     if (!INTEGER.test(value)) return notANumber(value)
-    into[name] = Number(value)
+    if (!isInt64(BigInt(value))) return badRequest(`strconv.ParseInt: parsing "${value}": value out of range`)
+    into[name] = name === 'gracePeriodSeconds' ? storedInteger(BigInt(value)) : Number(value)
   }
   return undefined
 }
@@ -137,7 +139,7 @@ function fromQuery(query: Query): DeleteOptions {
   const dryRun = query.get('dryRun')
   return {
     ...(policy !== undefined && { propagationPolicy: policy }),
-    ...(grace && { gracePeriodSeconds: Number(grace) }),
+    ...(grace && { gracePeriodSeconds: INTEGER.test(grace) ? storedInteger(BigInt(grace)) : Number(grace) }),
     ...(orphan !== undefined && { orphanDependents: isTrue(orphan) }),
     ...(dryRun && { dryRun }),
   }
@@ -167,7 +169,11 @@ export function deleteOptions(query: Query, body: Draft | undefined): ReadOption
       ...others,
       ...(propagationPolicy && { propagationPolicy }),
       ...(gracePeriodSeconds !== undefined &&
-        gracePeriodSeconds !== null && { gracePeriodSeconds: Number(gracePeriodSeconds) }),
+        gracePeriodSeconds !== null && {
+          gracePeriodSeconds: (isLargeInteger(gracePeriodSeconds)
+            ? gracePeriodSeconds
+            : Number(gracePeriodSeconds)) as number,
+        }),
       ...(preconditions && { preconditions }),
       ...(dryRun && dryRun.length > 0 && { dryRun: true }),
     },

@@ -2,10 +2,11 @@
  * Protobuf codecs for scalars and for Time, MicroTime, Quantity, IntOrString and RawExtension.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/{apis/meta/v1,api/resource,util/intstr,runtime}/generated.proto
- * Left out: exact 64-bit integers beyond 2^53.
  */
+
 import type { Scalar } from '../../api/schema.ts'
 import { decodeBase64, encodeBase64 } from '../../std/base64.ts'
+import { exactInteger, MAX_INT64, storedInteger, stringifyJson } from '../../std/int64.ts'
 import { parseJson, withPlainNumbers } from '../../std/json.ts'
 import { parseUnix, unixTimestamp } from '../../std/time.ts'
 import { byteList, bytesOfText, readMessage, textOfBytes, type WireValue, writeField } from './protobuf-wire.ts'
@@ -22,15 +23,13 @@ const wrongWireType = (field: string, wire: WireValue): DecodeResult => ({
   problem: `proto: wrong wireType = ${'varint' in wire ? 0 : 'bytes' in wire ? 2 : 1} for field ${field}`,
 })
 
-const MAX_INT64 = 2n ** 63n - 1n
-
-/** MaxInt64 rounds up as a double, so clamp it. */
+/** In a world of an earlier version, the largest int64 is stored as the double 2^63. */
 const inRange = (value: bigint): bigint => (value > MAX_INT64 ? MAX_INT64 : value)
 
 const integer: ScalarCodec = {
   read: (wire) =>
-    'varint' in wire ? { value: Number(BigInt.asIntN(64, wire.varint)) } : wrongWireType('Integer', wire),
-  write: (value) => ({ varint: inRange(BigInt(Math.trunc(Number(value)))) }),
+    'varint' in wire ? { value: storedInteger(BigInt.asIntN(64, wire.varint)) } : wrongWireType('Integer', wire),
+  write: (value) => ({ varint: inRange(exactInteger(value) ?? BigInt(Math.trunc(Number(value)))) }),
 }
 
 const text: ScalarCodec = {
@@ -141,7 +140,7 @@ export const json: ScalarCodec = {
     const parsed = parseJson(read.value as string)
     return 'problem' in parsed ? parsed : { value: withPlainNumbers(parsed.value) }
   }),
-  write: (value) => message([1, text.write(JSON.stringify(value))]),
+  write: (value) => message([1, text.write(stringifyJson(value))]),
 }
 
 export const SCALAR_CODECS: Readonly<Record<Scalar, ScalarCodec>> = {

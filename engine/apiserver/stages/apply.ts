@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go (applyPatcher),
  * apimachinery/pkg/util/managedfields/internal/{structuredmerge,lastapplied*,skipnonapplied}.go
  */
+
 import { type Applied, apply as applyConfiguration, type Configuration } from '../../api/apply/apply.ts'
 import { typeErrorOf } from '../../api/apply/check-typed.ts'
 import { changedSet, configuredSet, removedSet } from '../../api/apply/compare.ts'
@@ -12,6 +13,8 @@ import { type Entries, managedAfterUpdate } from '../../api/apply/managed-fields
 import type { Draft, KubeObject } from '../../api/object.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import { zeroValueOf } from '../../api/zero-value.ts'
+import { stringifyJson } from '../../std/int64.ts'
+import { parsePlainJson } from '../../std/json.ts'
 import { timestamp } from '../../std/time.ts'
 import { dropUnservedVersions, updateOtherVersionManagers } from '../managed-fields-versions.ts'
 import { type RequestContext, type Stage, withWarnings } from '../request-context.ts'
@@ -69,18 +72,10 @@ const lastApplied = (old: KubeObject | undefined): string | undefined => old?.me
 function allowedConflictsOf({ old, request }: RequestContext, { shape, ownedShape }: Configuration): FieldSet {
   const annotation = lastApplied(old)
   if (request.options?.fieldManager !== KUBECTL || annotation === undefined) return undefined
-  const before = tryParseJson(annotation)
+  const before = parsePlainJson(annotation) as Draft | undefined
   if (!before) return undefined
   const changed = changedSet(before, old, ownedShape)
   return difference(difference(configuredSet(before, shape), changed), removedSet(before, old, ownedShape))
-}
-
-function tryParseJson(json: string): Draft | undefined {
-  try {
-    return JSON.parse(json) as Draft
-  } catch {
-    return undefined
-  }
 }
 
 function inKeyOrder(value: unknown): unknown {
@@ -97,7 +92,7 @@ function inKeyOrder(value: unknown): unknown {
 /** Updates the last-applied-configuration annotation, if it exists. */
 function withAnnotation(ctx: RequestContext, value: KubeObject, config: Draft): KubeObject {
   if (ctx.request.options?.fieldManager !== KUBECTL || lastApplied(value) === undefined) return value
-  const annotation = `${JSON.stringify(inKeyOrder(config))}\n`
+  const annotation = `${stringifyJson(inKeyOrder(config))}\n`
   return withMetadata(value, { annotations: { ...value.metadata.annotations, [LAST_APPLIED]: annotation } })
 }
 

@@ -6,7 +6,7 @@
  */
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { put } from '../../etcd/store.ts'
-import { instantOf, seconds, timestamp } from '../../std/time.ts'
+import { instantOf, timestamp, wrappedSeconds } from '../../std/time.ts'
 import { asSeenByRequester, asStored } from '../compact-form.ts'
 import { indexRules } from '../indexes.ts'
 import { isDryRun, type RequestContext, type Stage } from '../request-context.ts'
@@ -75,7 +75,7 @@ const bumpGeneration = (generation: number | undefined): { readonly generation?:
 
 const markForDeletion = (object: KubeObject, grace: number, now: number): KubeObject =>
   withMetadata(object, {
-    deletionTimestamp: timestamp(now + seconds(grace)),
+    deletionTimestamp: timestamp(now + wrappedSeconds(grace)),
     deletionGracePeriodSeconds: grace,
     ...bumpGeneration(object.metadata.generation),
   })
@@ -83,7 +83,7 @@ const markForDeletion = (object: KubeObject, grace: number, now: number): KubeOb
 /** Shortens the grace period. If the new deadline has passed, the period becomes at most one second. */
 function shortenGracePeriod(object: KubeObject, grace: number, now: number): KubeObject {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = object.metadata
-  const ends = (instantOf(deletionTimestamp!) ?? 0) - seconds(deletionGracePeriodSeconds - grace)
+  const ends = (instantOf(deletionTimestamp!) ?? 0) - wrappedSeconds(deletionGracePeriodSeconds) + wrappedSeconds(grace)
   return withMetadata(object, {
     deletionTimestamp: timestamp(Math.max(now, ends)),
     deletionGracePeriodSeconds: ends < now ? Math.min(grace, 1) : grace,
@@ -107,7 +107,7 @@ const positive = (grace: number): number => (grace < 0 ? 1 : grace)
 function pendingDeletion(object: KubeObject, requested: number | undefined, now: number): DeletionDecision {
   const pending = object.metadata.deletionGracePeriodSeconds ?? 0
   if (pending === 0) return 'now'
-  if (requested === undefined || requested >= pending) return 'wait'
+  if (requested === undefined || BigInt(requested) >= BigInt(pending)) return 'wait'
   return { marked: shortenGracePeriod(object, requested, now), grace: requested }
 }
 

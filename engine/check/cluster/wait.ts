@@ -49,7 +49,9 @@ function timeToFail({ initialDelaySeconds = 0, periodSeconds = 10, failureThresh
 /** Long enough for every liveness probe to fail, and for the kubelet to restart the container. */
 function observationTime({ spec }: Pod): Millis {
   const probes = spec.containers.flatMap(({ livenessProbe }) => livenessProbe ?? [])
-  return Math.max(minutes(1), ...probes.map(timeToFail)) + seconds((spec.terminationGracePeriodSeconds ?? 30) + 5)
+  return (
+    Math.max(minutes(1), ...probes.map(timeToFail)) + seconds(spec.terminationGracePeriodSeconds ?? 30) + seconds(5)
+  )
 }
 
 const restartsOf = (pod: Pod): number => statusesOf(pod).reduce((sum, { restartCount }) => sum + restartCount, 0)

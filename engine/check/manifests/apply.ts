@@ -1,4 +1,5 @@
 /** Sends manifests to the API server of a simulated cluster, as strictly as `kubectl apply --validate=strict` does. */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { joinGroupVersion } from '../../api/schema-table.ts'
@@ -8,6 +9,7 @@ import { kindsIn } from '../../apiserver/resources.ts'
 import { answerHttp, type HttpFact } from '../../cluster/api-endpoint.ts'
 import { advanceHistory, type History, recordAction } from '../../cluster/history.ts'
 import { getObject } from '../../etcd/store.ts'
+import { stringifyJson } from '../../std/int64.ts'
 import { type JsonObject, jsonEquals } from '../../std/json-value.ts'
 import { seconds } from '../../std/time.ts'
 import { type Finding, placeText } from './finding.ts'
@@ -59,16 +61,6 @@ interface Session extends ApplyOptions {
 }
 
 const ADMINISTRATOR = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
-
-/** JSON.stringify throws on a bigint, which is how YAML integers above 2^53 are read. */
-export function stringifyJson(value: unknown): string {
-  try {
-    return JSON.stringify(value)
-  } catch {
-    const marked = JSON.stringify(value, (_key, item) => (typeof item === 'bigint' ? `\0int:${item}` : item))
-    return marked.replace(/"\\u0000int:(-?\d+)"/g, '$1')
-  }
-}
 
 function send(session: Session, method: 'POST' | 'PATCH', path: string, body: unknown): HttpResponse {
   const type = method === 'POST' ? 'application/json' : 'application/apply-patch+yaml'

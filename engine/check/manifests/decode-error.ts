@@ -2,9 +2,11 @@
  * Finds the field behind a decoding error. The API server names no field when it cannot parse a quantity, a time or base64 data, and it
  * omits list indexes and map keys when a value has the wrong type.
  */
+
 import { decode, isDecodable } from '../../api/decode.ts'
 import type { FieldType, ServedKind } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
+import { stringifyJson } from '../../std/int64.ts'
 import { isList, isMap, type JsonObject, type JsonValue, toPlainJson } from '../../std/json-value.ts'
 
 export interface UndecodableField {
@@ -76,7 +78,7 @@ function fixFor({ type, value }: UndecodableField): string {
 const MAX_SHOWN_LENGTH = 60
 
 function shownValue(value: JsonValue): string {
-  const text = JSON.stringify(toPlainJson(value))
+  const text = stringifyJson(value)
   return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}...` : text
 }
 

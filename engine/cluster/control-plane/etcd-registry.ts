@@ -5,6 +5,7 @@
  * Upstream: pkg/kubeapiserver/default_storage_factory_builder.go
  * Left out: keys that are not API objects (port and IP allocation ranges, API server leases).
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import { kindOfObject } from '../../api/schema-table.ts'
 import { BOOTSTRAP_RESOURCES, ensureBootstrapped } from '../../apiserver/bootstrap/on-demand.ts'
@@ -12,6 +13,7 @@ import { writeProtobuf } from '../../apiserver/http/protobuf.ts'
 import { bytesOfText, textOfBytes } from '../../apiserver/http/protobuf-wire.ts'
 import { EVENTS } from '../../etcd/event-store.ts'
 import { listObjects, storeAt } from '../../etcd/store.ts'
+import { stringifyJson } from '../../std/int64.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { atOf, storeOf, type World } from '../world.ts'
 
@@ -66,7 +68,7 @@ export function encodeForStorage({ metadata, ...object }: KubeObject): string {
   const { resourceVersion: _, ...storedMetadata } = metadata
   const stored = { ...object, metadata: storedMetadata }
   const bytes = writeProtobuf(stored)
-  return bytes === undefined ? `${JSON.stringify(stored)}\n` : (textOfBytes(bytes) ?? bytes)
+  return bytes === undefined ? `${stringifyJson(stored)}\n` : (textOfBytes(bytes) ?? bytes)
 }
 
 export const bytesIn = (text: string): number => bytesOfText(text).length

@@ -5,7 +5,7 @@
  * Upstream: pkg/controller/job/backoff_utils.go
  */
 import type { ContainerStatus, Pod } from '../../api/types.generated.ts'
-import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
+import { instantOf, type Millis, minutes, seconds, wrappedSeconds } from '../../std/time.ts'
 
 /** The number of failures since the last success, and the time of the last one. */
 export interface BackoffRecord {
@@ -39,7 +39,7 @@ export function podFinishedTime(pod: Pod): Millis {
   return (
     containersFinishedTime(pod) ??
     instant(unready?.lastTransitionTime) ??
-    (deleted === undefined ? undefined : deleted - seconds(deletionGracePeriodSeconds)) ??
+    (deleted === undefined ? undefined : deleted - wrappedSeconds(deletionGracePeriodSeconds)) ??
     instant(creationTimestamp) ??
     0
   )

@@ -6,7 +6,7 @@
  */
 import type { Job, Pod, SuccessPolicyRule } from '../../api/types.generated.ts'
 import { countCommon, countIndexes, type Indexes, readIndexes } from '../../kinds/batch/job/indexes.ts'
-import { instantOf, type Millis, seconds } from '../../std/time.ts'
+import { instantOf, type Millis, wrappedSeconds } from '../../std/time.ts'
 import { matchPodFailurePolicy } from './failure-policy.ts'
 import { type ConditionSpec, conditionIn, isFailedPod, isSuspended, isTrue } from './job.ts'
 import type { JobSyncState } from './sync-state.ts'
@@ -48,7 +48,7 @@ function pastBackoffLimitOnFailure({ spec }: Job, pods: readonly Pod[]): boolean
 /** The time until `activeDeadlineSeconds` expires. Undefined if there is no deadline. */
 export function deadlineIn({ spec, status }: Job, now: Millis): Millis | undefined {
   if (spec.activeDeadlineSeconds === undefined || !status?.startTime) return undefined
-  return instantOf(status.startTime)! + seconds(spec.activeDeadlineSeconds) - now
+  return instantOf(status.startTime)! + wrappedSeconds(spec.activeDeadlineSeconds) - now
 }
 
 function byLimits({ job, pods, failed, view }: JobSyncState): ConditionSpec | undefined {

@@ -4,8 +4,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply
  */
+
 import { kindOfObject } from '../../api/schema-table.ts'
 import { goJsonOf } from '../../std/go-value.ts'
+import { parsePlainJson } from '../../std/json.ts'
 import {
   isList,
   isMap,
@@ -74,7 +76,7 @@ export function withAppliedConfiguration(object: JsonObject): JsonObject {
 export function lastAppliedOf(object: JsonObject): JsonObject | undefined {
   const text = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED)
   if (typeof text !== 'string') return undefined
-  const parsed: unknown = JSON.parse(text)
+  const parsed = parsePlainJson(text)
   return isMap(parsed) ? parsed : undefined
 }
 

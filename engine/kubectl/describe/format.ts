@@ -4,9 +4,11 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
+
 import { type LabelSelector, selectorOf, selectorText } from '../../api/selector.ts'
 import { byteLength } from '../../std/byte-length.ts'
 import { humanDuration } from '../../std/human-duration.ts'
+import { unpackInteger } from '../../std/int64.ts'
 import { isList, isMap, type JsonObject, jsonAtPath, sortedKeysOf } from '../../std/json-value.ts'
 import { MONTHS } from '../../std/months.ts'
 import { alignText, DESCRIPTION_STYLE } from '../../std/tabwriter.ts'
@@ -30,7 +32,7 @@ export const field = (title: string, value: unknown): string => `${title}:\t${St
 
 export const textAt = (object: unknown, ...path: (string | number)[]): string => {
   const value = jsonAtPath(object, ...path)
-  return value === undefined || value === null ? '' : String(value)
+  return value === undefined || value === null ? '' : String(unpackInteger(value))
 }
 
 export const listAt = (object: unknown, ...path: (string | number)[]): readonly JsonObject[] => {
@@ -138,7 +140,7 @@ export const orUnset = (text: string): string => text || '<unset>'
 function tolerationText(toleration: JsonObject): string {
   const [key, value, effect] = ['key', 'value', 'effect'].map((name) => textAt(toleration, name))
   const exists = toleration.operator === 'Exists' && !value ? (key || effect ? ' op=Exists' : 'op=Exists') : ''
-  const seconds = toleration.tolerationSeconds === undefined ? '' : ` for ${String(toleration.tolerationSeconds)}s`
+  const seconds = toleration.tolerationSeconds === undefined ? '' : ` for ${textAt(toleration, 'tolerationSeconds')}s`
   return `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}${exists}${seconds}`
 }
 

@@ -4,7 +4,9 @@
  *
  * Upstream: sigs.k8s.io/yaml/kyaml
  */
+
 import { goNumber } from '../../std/go-value.ts'
+import { integerText, isLargeInteger } from '../../std/int64.ts'
 import { isList, isMap, type JsonObject, type JsonValue, sortedKeysOf } from '../../std/json-value.ts'
 
 const ESCAPE: Readonly<Record<string, string>> = {
@@ -43,7 +45,7 @@ const AMBIGUOUS_KEY = /^(y|yes|n|no|on|off|true|false|null|inf|nan)$/i
 const keyText = (key: string): string => (PLAIN_KEY.test(key) && !AMBIGUOUS_KEY.test(key) ? key : `"${escaped(key)}"`)
 
 const formatScalar = (value: JsonValue, indent: string): string => {
-  if (typeof value === 'string') return quoted(value, indent)
+  if (typeof value === 'string') return isLargeInteger(value) ? integerText(value) : quoted(value, indent)
   if (typeof value === 'number')
     return Number.isInteger(value) && Math.abs(value) < 1e21 ? goNumber(value) : String(value)
   return String(value)

@@ -4,8 +4,10 @@
  *
  * Upstream: staging/src/k8s.io/cli-runtime/pkg/printers/tableprinter.go
  */
+
 import { goValue } from '../../std/go-value.ts'
 import { humanDuration } from '../../std/human-duration.ts'
+import { isLargeInteger } from '../../std/int64.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { alignRows, alignWithWidths } from '../../std/tabwriter.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
@@ -44,7 +46,7 @@ const escapeControlChars = (text: string): string => text.replaceAll('\u001b', '
 
 function cellText(cell: JsonValue | undefined): string {
   if (cell === null || cell === undefined) return ''
-  if (typeof cell !== 'string') return goValue(cell)
+  if (typeof cell !== 'string' || isLargeInteger(cell)) return goValue(cell)
   const end = cell.search(/[\f\n\r]/)
   return escapeControlChars(end < 0 ? cell : `${cell.slice(0, end)}...`)
 }

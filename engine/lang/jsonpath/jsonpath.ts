@@ -4,7 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/client-go/util/jsonpath (parser.go, jsonpath.go)
  */
+
 import { goJsonOf, goType, goValue, isGoInteger } from '../../std/go-value.ts'
+import { isJsonString, unpackInteger } from '../../std/int64.ts'
 import { isList, isMap, type JsonValue, sortedKeysOf } from '../../std/json-value.ts'
 
 /** One of the three numbers of `[from:to:step]`. */
@@ -393,7 +395,7 @@ function passesFilter(item: JsonValue, filter: Node & { is: 'filter' }, state: E
 }
 
 const kindOf = (value: JsonValue): string =>
-  typeof value === 'string' || typeof value === 'boolean'
+  isJsonString(value) || typeof value === 'boolean'
     ? typeof value
     : isGoInteger(value)
       ? 'int'
@@ -417,7 +419,7 @@ function compare(left: JsonValue, right: JsonValue, operator: string): boolean |
   if (kind === 'other' || kindOf(right) === 'other') return jsonPathError('invalid type for comparison')
   if (kind !== kindOf(right)) return jsonPathError('incompatible types for comparison')
   if (kind === 'boolean' && operator !== '==' && operator !== '!=') return jsonPathError('invalid type for comparison')
-  return test(left as string, right as string)
+  return test(unpackInteger(left as string), unpackInteger(right as string))
 }
 
 const childrenOf = (value: JsonValue): readonly JsonValue[] =>

@@ -3,8 +3,10 @@
  *
  * Upstream: go.yaml.in/yaml/v2 (decode.go), sigs.k8s.io/yaml (YAMLToJSON)
  */
+
 import { goFloat } from '../go-value.ts'
 import { isList, isMap, type JsonValue } from '../json-value.ts'
+import { setOwn } from '../own.ts'
 import { followAlias, isMergeKey, MAX_DEPTH, TOO_DEEP, type YamlNode } from './node.ts'
 import { fail } from './problem.ts'
 import { keyName, resolveScalar } from './resolve.ts'
@@ -65,11 +67,6 @@ function decodeKey(decoder: Decoder, key: YamlNode): string {
   return keyName(value, target.text)
 }
 
-function setField(map: Record<string, JsonValue>, name: string, value: JsonValue): void {
-  if (name !== '__proto__') map[name] = value
-  else Object.defineProperty(map, name, { value, enumerable: true, configurable: true, writable: true })
-}
-
 /** The entries that `<<` brings in, in the order to set them: in a list of mappings, the first one wins. */
 function mergedEntries(decoder: Decoder, value: YamlNode): readonly [string, JsonValue][] {
   return (value.kind === 'sequence' ? [...value.children].reverse() : [value]).flatMap((source) => {
@@ -87,11 +84,11 @@ function decodeMapping(decoder: Decoder, { children }: YamlNode): JsonValue {
     if (isMergeKey(key)) {
       // For kubectl a merge overwrites the keys before it. For kustomize it never does.
       for (const [name, merged] of mergedEntries(decoder, value))
-        if (!(decoder.keepsWords && keys.has(name))) setField(map, name, merged)
+        if (!(decoder.keepsWords && keys.has(name))) setOwn(map, name, merged)
       continue
     }
     const name = decodeKey(decoder, key)
-    setField(map, name, decodeNode(decoder, value))
+    setOwn(map, name, decodeNode(decoder, value))
     const earlierKey = keys.get(name)
     if (earlierKey && decoder.openAliases.size === 0) decoder.duplicates.push({ name, key, value, earlierKey })
     keys.set(name, key)

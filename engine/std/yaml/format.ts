@@ -5,7 +5,9 @@
  * Upstream: sigs.k8s.io/yaml over go.yaml.in/yaml/v2 (emitterc.go).
  * Left out: keys longer than 128 characters are written like shorter ones.
  */
+
 import { goFloat, isGoInteger } from '../go-value.ts'
+import { integerText, isLargeInteger } from '../int64.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../json-value.ts'
 import { inferScalar } from './resolve.ts'
 
@@ -157,7 +159,7 @@ function textScalar(text: string, place: Place): string {
 }
 
 function scalar(value: JsonValue, place: Place): string {
-  if (typeof value === 'string') return textScalar(value, place)
+  if (typeof value === 'string') return isLargeInteger(value) ? integerText(value) : textScalar(value, place)
   if (typeof value === 'number') return isGoInteger(value) ? String(BigInt(value)) : goFloat(value)
   return String(value)
 }

@@ -5,6 +5,7 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/conversion
  * Left out: conversion for watches and built-in controllers; v1beta1 ConversionReview.
  */
+
 import type { Convert } from '../../../api/custom/strategy.ts'
 import type { JsonMap } from '../../../api/custom/structural.ts'
 import type { KubeObject } from '../../../api/object.ts'
@@ -12,6 +13,7 @@ import { failure } from '../../../api/status.ts'
 import type { CustomResourceDefinition } from '../../../api/types.generated.ts'
 import { getObject, type Store } from '../../../etcd/store.ts'
 import { randomUid } from '../../../std/draw.ts'
+import { stringifyJson } from '../../../std/int64.ts'
 import type { Request, Response } from '../../request.ts'
 import { CRD_RESOURCE } from '../../resources.ts'
 import type { ApiServer, ServerContext } from '../../server.ts'
@@ -77,7 +79,7 @@ function webhookConverter({ spec }: CustomResourceDefinition, store: Store, at: 
     const request = { uid, desiredAPIVersion, objects: [object] }
     const review = { kind: 'ConversionReview', apiVersion: REVIEW, request }
     const webhook = { clientConfig, timeoutSeconds: TIMEOUT_SECONDS }
-    const result = postToWebhook(webhook, JSON.stringify(review), store, at)
+    const result = postToWebhook(webhook, stringifyJson(review), store, at)
     if ('problem' in result) throw notConverted(object, `failed: ${result.problem}`)
     if (result.code > 299) throw notConverted(object, `failed: ${messageForStatusCode(result.code)}`)
     const response = tryParseJson(result.body)?.response as ConversionResponse | undefined

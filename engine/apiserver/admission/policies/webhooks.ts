@@ -5,6 +5,7 @@
  * Left out: webhooks outside the cluster (calls fail with an explanation); certificate chain verification (any caBundle
  * is accepted); call latency, except that slow webhooks time out.
  */
+
 import type { Expression } from '../../../api/expressions/policy.ts'
 import { compileMatchConditions } from '../../../api/expressions/policy.ts'
 import type { Operation } from '../../../api/json-patch.ts'
@@ -16,6 +17,8 @@ import { getObject, listObjects, type Store } from '../../../etcd/store.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { memoize } from '../../../std/cache.ts'
 import { randomUid } from '../../../std/draw.ts'
+import { stringifyJson } from '../../../std/int64.ts'
+import { parsePlainJson } from '../../../std/json.ts'
 import { seconds } from '../../../std/time.ts'
 import { type RequestContext, withWarnings } from '../../request-context.ts'
 import type { ServerContext } from '../../server.ts'
@@ -135,13 +138,7 @@ const NO_KIND =
   `couldn't get version/kind; json parse error: json: cannot unmarshal string into Go value of type ` +
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
-export function tryParseJson(text: string): Draft | undefined {
-  try {
-    return JSON.parse(text) as Draft
-  } catch {
-    return undefined
-  }
-}
+export const tryParseJson = (text: string): Draft | undefined => parsePlainJson(text) as Draft | undefined
 
 const VERSION = 'admission.k8s.io/v1'
 
@@ -200,7 +197,7 @@ function sendReview(
     apiVersion: VERSION,
     request: { uid, ...buildAdmissionRequest(attrs, version) },
   }
-  const result = decodeReview(postToWebhook(webhook, JSON.stringify(review), store, at))
+  const result = decodeReview(postToWebhook(webhook, stringifyJson(review), store, at))
   if ('fault' in result) return result
   const admissionResponse = result.response as AdmissionResponse | undefined
   const invalid = verifyAdmissionResponse(admissionResponse, uid, mayPatch)

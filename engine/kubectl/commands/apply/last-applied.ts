@@ -2,7 +2,9 @@
  * `kubectl apply view-last-applied`, `set-last-applied` and `edit-last-applied`: read and write the
  * last-applied-configuration annotation.
  */
+
 import { goJsonOf } from '../../../std/go-value.ts'
+import { parseJson, parsePlainJson, withPlainNumbers } from '../../../std/json.ts'
 import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import { formatYaml } from '../../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
@@ -48,7 +50,9 @@ function view(invocation: Invocation): CommandResult {
   }
   if (found.errors.length > 0) return combineErrors(found.errors)
   for (const [index, text] of texts.entries()) {
-    const value = JSON.parse(text) as JsonObject
+    const parsed = parseJson(text)
+    if ('problem' in parsed) return kubectlError(parsed.problem)
+    const value = withPlainNumbers(parsed.value) as JsonObject
     if (output === 'json') writeStdout(session, `${goJsonOf(value, { indent: '  ', keepOrder: true })}\n`)
     else if (output === 'yaml') writeStdout(session, (index > 0 ? '---\n' : '') + formatYaml(value))
     else
@@ -148,7 +152,7 @@ function edit(invocation: Invocation): CommandResult {
   if (error) return error
   const annotated = found.targets.filter(({ object }) => annotationOf(object) !== undefined)
   if (!annotated[0]) return kubectlError(NO_ANNOTATION)
-  const configurations = annotated.map(({ object }) => JSON.parse(annotationOf(object)!) as JsonObject)
+  const configurations = annotated.map(({ object }) => (parsePlainJson(annotationOf(object)!) ?? {}) as JsonObject)
   return openEditor(invocation, configurations, formatTargetRef(annotated[0]), {}, HEADING)
 }
 
