@@ -41,7 +41,7 @@ function readNumbers(query: Query, into: Mutable): Status | undefined {
     if (value === undefined) continue
     if (!INTEGER.test(value)) return notANumber(value)
     if (!isInt64(BigInt(value))) return badRequest(`strconv.ParseInt: parsing "${value}": value out of range`)
-    into[name] = name === 'gracePeriodSeconds' ? storedInteger(BigInt(value)) : Number(value)
+    into[name] = name === 'gracePeriodSeconds' ? (storedInteger(BigInt(value)) as number) : Number(value)
   }
   return undefined
 }
