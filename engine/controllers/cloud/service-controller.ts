@@ -51,6 +51,8 @@ interface Memory {
   readonly hosts: string
   readonly state: 'being set up' | 'being updated' | 'settled'
   readonly failures: number
+  /** The address that the Service status should have. */
+  readonly address?: string
 }
 
 /** Serializes the fields whose change requires updating the load balancer. */
@@ -106,14 +108,17 @@ function ensureLoadBalancer(service: Service, hosts: readonly Node[], failures: 
   ]
 }
 
+const hasAddress = ({ status }: Service, address: string): boolean =>
+  status?.loadBalancer?.ingress?.some(({ ip }) => ip === address) === true
+
 /** Writes the load balancer's address to the Service status. */
 function publishAddress(service: Service, address: string, memory: Memory): readonly Command[] {
-  const isKnown = service.status?.loadBalancer?.ingress?.some(({ ip }) => ip === address)
+  const isKnown = hasAddress(service, address)
   const statusPatch = patchStatus('services', service, 'strategic', {
     status: { loadBalancer: { ingress: [{ ip: address }] } },
   })
   return [
-    remember({ ...memory, state: 'settled', failures: 0 }),
+    remember({ ...memory, state: 'settled', failures: 0, address }),
     record(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer'),
     ...(isKnown ? [] : [{ ...statusPatch, ...onFailure(service, 0, 'failed to update load balancer status') }]),
   ]
@@ -142,6 +147,8 @@ function pollLoadBalancer(view: View, service: Service, hosts: readonly Node[], 
     return balancer.hosts.join(' ') === memory.hosts
       ? [remember({ ...memory, state: 'settled' }), REQUEUE_NOW]
       : ensureLoadBalancer(service, hosts, 0)
+  const isStale = JSON.stringify(balancer.ports) !== JSON.stringify(bodyOf(service, hosts).ports)
+  if (isStale) return ensureLoadBalancer(service, hosts, memory.failures)
   const after = balancer.readyAt - view.now
   return after > 0 ? [{ do: 'lookAgain', after }] : publishAddress(service, balancer.address, memory)
 }
@@ -168,7 +175,8 @@ function syncService(view: View, service: Service, memory: Memory | undefined): 
     return deleteLoadBalancer(view, service, memory?.failures ?? 0)
   const hosts = hostsIn(view)
   if (memory?.wish !== configKeyOf(service)) return ensureLoadBalancer(service, hosts, 0)
-  if (memory.state !== 'settled') return pollLoadBalancer(view, service, hosts, memory)
+  const isUnpublished = memory.address !== undefined && !hasAddress(service, memory.address)
+  if (memory.state !== 'settled' || isUnpublished) return pollLoadBalancer(view, service, hosts, memory)
   return memory.hosts === namesOf(hosts) ? [] : updateHosts(service, hosts, memory)
 }
 
