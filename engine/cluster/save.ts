@@ -64,17 +64,18 @@ const digestOf = (text: string): string => hexOf(text) + hexOf(`~${text}`)
 
 /** Memoized, so shared nodes are hashed once. */
 const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
-  const part = (value: unknown) => (isNode(value) ? nodeDigest(value) : JSON.stringify(value))
+  const part = (value: unknown) => (isNode(value) ? nodeDigest(value) : JSON.stringify(value ?? null))
   return digestOf(
     Array.isArray(node)
       ? `[${node.map(part).join()}]`
       : `{${Object.entries(node)
+          .filter(([, value]) => value !== undefined)
           .map(([name, value]) => `${JSON.stringify(name)}:${part(value)}`)
           .join()}}`,
   )
 })
 
-/** A structural hash, independent of how objects are shared. */
+/** A structural hash, independent of how objects are shared. Like saving, it treats an undefined field as absent. */
 export const hashWorld = (world: World): string => nodeDigest(world)
 
 function restore(nodes: readonly unknown[]): unknown {
@@ -89,6 +90,30 @@ function restore(nodes: readonly unknown[]): unknown {
   return built.at(-1)
 }
 
+/** Whether every node is flat and refers only to earlier ones. */
+const isWellFormed = (nodes: readonly unknown[]): boolean =>
+  nodes.every(
+    (node, index) => isNode(node) && Object.values(node).every((value) => !isNode(value) || refersBelow(value, index)),
+  )
+
+const refersBelow = (value: Node, limit: number): boolean =>
+  Array.isArray(value) && value.length === 1 && Number.isInteger(value[0]) && value[0] >= 0 && value[0] < limit
+
+const WORLD_NUMBERS = ['seed', 'now', 'happened'] as const
+const WORLD_PARTS = [
+  'agenda',
+  'server',
+  'controllers',
+  'cohorts',
+  'scheduler',
+  'machines',
+  'terminals',
+  'faults',
+] as const
+
+const isWorld = (value: Partial<World> = {}): value is World =>
+  WORLD_NUMBERS.every((name) => typeof value[name] === 'number') && WORLD_PARTS.every((name) => isNode(value[name]))
+
 function parseEnvelope(text: string): Partial<Saved> {
   try {
     const saved: unknown = JSON.parse(text)
@@ -98,13 +123,16 @@ function parseEnvelope(text: string): Partial<Saved> {
   }
 }
 
+const NOT_A_WORLD = 'This is not a saved world, or it was cut short.'
+
 /** Returns the world, or an error message. */
 export function loadWorld(text: string): World | string {
   const { format, nodes, checksum } = parseEnvelope(text)
-  if (typeof format !== 'string' || !Array.isArray(nodes)) return 'This is not a saved world, or it was cut short.'
+  if (typeof format !== 'string' || !Array.isArray(nodes)) return NOT_A_WORLD
   const migrate = MIGRATIONS.get(format)
   if (!migrate) return `This world was saved as "${format}"; this version reads "${FORMAT}".`
-  if (checksumOf(JSON.stringify(nodes)) !== checksum)
+  if (!isWellFormed(nodes) || checksumOf(JSON.stringify(nodes)) !== checksum)
     return 'This saved world was changed after it was saved. Export it again from where it came.'
-  return migrate(restore(nodes) as World)
+  const world = restore(nodes) as Partial<World> | undefined
+  return isWorld(world) ? migrate(world) : NOT_A_WORLD
 }

@@ -54,7 +54,7 @@ export interface Cloud {
   /** The target instance of each Pod CIDR. */
   readonly routes: Sorted<string>
   /** During an outage, the error that every API call returns. */
-  readonly failure: string | undefined
+  readonly failure?: string
   /** The time it takes to provision a load balancer. */
   readonly slowness: Millis
 }
@@ -86,14 +86,12 @@ export const newCloud = (
   ),
   balancers: emptySorted(),
   routes: emptySorted(),
-  failure: undefined,
   slowness: DEFAULT_PROVISIONING_TIME,
 })
 
 /** Clears injected API faults. Instances are unchanged. */
-export const withoutApiFaults = (cloud: Cloud): Cloud => ({
+export const withoutApiFaults = ({ failure: _, ...cloud }: Cloud): Cloud => ({
   ...cloud,
-  failure: undefined,
   slowness: DEFAULT_PROVISIONING_TIME,
 })
 
