@@ -11,6 +11,7 @@ import type { At } from '../../std/at.ts'
 import { asSeenByRequester, asStored } from '../compact-form.ts'
 import { indexRules } from '../indexes.ts'
 import { releaseServiceIps, syncServiceIps } from '../ip-allocator.ts'
+import { checkObjectLimit } from '../object-limit.ts'
 import { isDryRun, objectOf, type RequestContext, type Stage } from '../request-context.ts'
 import { storedName } from '../resources.ts'
 import { alreadyExists, unknownError } from '../status-errors.ts'
@@ -38,6 +39,8 @@ export const insert: Stage = (ctx, _server, at) => {
   if (hasVersionOnCreate(ctx)) return unknownError('resourceVersion should not be set on objects to be created')
   const existing = existingObjectOf(ctx)
   if (existing) return alreadyExists(ctx.resource, existing)
+  const overLimit = checkObjectLimit(ctx)
+  if (overLimit) return overLimit
   if (!isDryRun(ctx)) return writeToStore(ctx, at)
   return { ...ctx, object: asIfStored(ctx, withMetadata(objectOf(ctx), { resourceVersion: undefined })) }
 }

@@ -7,6 +7,8 @@
 import type { ContainerStatus, Pod } from '../../api/types.generated.ts'
 import { instantOf, type Millis, minutes, seconds, wrappedSeconds } from '../../std/time.ts'
 
+const latestOf = (times: readonly Millis[]): Millis => times.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY)
+
 /** The number of failures since the last success, and the time of the last one. */
 export interface BackoffRecord {
   readonly count: number
@@ -51,10 +53,10 @@ export function newBackoffRecord(
   succeeded: readonly Pod[],
   failed: readonly Pod[],
 ): BackoffRecord | undefined {
-  const lastSuccess = Math.max(...succeeded.map(podFinishedTime))
+  const lastSuccess = latestOf(succeeded.map(podFinishedTime))
   const since = failed.map(podFinishedTime).filter((end) => end > lastSuccess)
   const previous = succeeded.length === 0 ? before : undefined
-  return since.length === 0 ? previous : { count: (previous?.count ?? 0) + since.length, last: Math.max(...since) }
+  return since.length === 0 ? previous : { count: (previous?.count ?? 0) + since.length, last: latestOf(since) }
 }
 
 export function remainingBackoff(backoff: BackoffRecord | undefined, now: Millis): Millis {

@@ -34,6 +34,9 @@ export interface ManageResult {
 
 const REMOVALS = 0
 
+/** The most Pods that one sync creates, or deletes as excess. */
+const MAX_PODS_PER_SYNC = 500
+
 const RELEASE = { metadata: { [`$deleteFromPrimitiveList/finalizers`]: [TRACKING_FINALIZER] } }
 
 export const removeTrackingFinalizer = (pod: Pod, batch: number): Command =>
@@ -90,7 +93,8 @@ function duplicatedIndexPods(state: JobSyncState): readonly Pod[] {
 
 function activePodsForRemoval(state: JobSyncState, desired: number): readonly Pod[] {
   const first = duplicatedIndexPods(state)
-  const rest = state.active.filter((pod) => !first.includes(pod))
+  const duplicates = new Set(first)
+  const rest = state.active.filter((pod) => !duplicates.has(pod))
   const more = state.active.length - desired - first.length
   return more > 0 ? [...first, ...podsToDelete(state, rest, more)] : first
 }
@@ -218,8 +222,8 @@ export function manageJob(state: JobSyncState, onFailure: CreateFailureHandler):
   if (isSuspended(state.job)) return deleteJobPods(state, state.active)
   const desired = desiredActivePods(state)
   const tooMany = activePodsForRemoval(state, desired)
-  if (tooMany.length > 0) return deleteJobPods(state, tooMany)
+  if (tooMany.length > 0) return deleteJobPods(state, tooMany.slice(0, MAX_PODS_PER_SYNC))
   const awaitedTerminating = replacesOnlyFailed(state.job) ? state.terminating : 0
   const missing = desired - awaitedTerminating - state.active.length
-  return missing > 0 ? createPods(state, missing, onFailure) : unchangedResult(state)
+  return missing > 0 ? createPods(state, Math.min(missing, MAX_PODS_PER_SYNC), onFailure) : unchangedResult(state)
 }

@@ -188,7 +188,7 @@ function longestGrace(view: View, namespace: string): number {
     namespace,
   )
   const graces = pods.filter((pod) => !isPodTerminal(pod)).map(({ spec }) => spec.terminationGracePeriodSeconds ?? 0)
-  return Math.max(0, ...graces)
+  return graces.reduce((a, b) => Math.max(a, b), 0)
 }
 
 function deleteAllContent(view: View, namespace: Namespace): readonly Command[] {

@@ -120,14 +120,26 @@ const ascending =
   (a: Pod, b: Pod): number =>
     ordinalOf(set, a)! - ordinalOf(set, b)!
 
+/** Bounds the work of one sync. The creations trigger the next one. */
+const MAX_CREATIONS_PER_SYNC = 500
+
+/** The ordinals of the existing replicas and of the first missing ones, in ascending order. */
+function ordinalsToSync(set: StatefulSet, existing: ReadonlyMap<number, Pod>): readonly number[] {
+  const maxMissing = isOrdered(set) ? 1 : MAX_CREATIONS_PER_SYNC
+  const missing: number[] = []
+  for (let ordinal = startOrdinal(set); isOrdinalInRange(set, ordinal) && missing.length < maxMissing; ordinal++)
+    if (!existing.has(ordinal)) missing.push(ordinal)
+  return [...existing.keys(), ...missing].sort((a, b) => a - b)
+}
+
 function updateStatefulSet(state: SyncState): readonly Command[] {
   const { set, pods, view } = state
   const ordered = isOrdered(set)
   const sorted = [...pods].sort(ascending(set))
   const replicas = sorted.filter((pod) => isOrdinalInRange(set, ordinalOf(set, pod)!))
-  const condemned = sorted.filter((pod) => !replicas.includes(pod)).toReversed()
+  const condemned = sorted.filter((pod) => !isOrdinalInRange(set, ordinalOf(set, pod)!)).toReversed()
   const byOrdinal = new Map(replicas.map((pod) => [ordinalOf(set, pod)!, pod]))
-  const ordinals = Array.from({ length: set.spec.replicas ?? 1 }, (_, index) => startOrdinal(set) + index)
+  const ordinals = ordinalsToSync(set, byOrdinal)
   const replicaSteps = runForAll(ordinals, ordered, (ordinal) => processReplica(state, ordinal, byOrdinal.get(ordinal)))
   if (replicaSteps.blocks) return replicaSteps.commands
   const owners = condemned.flatMap((pod) => updateClaimOwners(view, set, pod))
@@ -136,7 +148,7 @@ function updateStatefulSet(state: SyncState): readonly Command[] {
   )
   const condemnedSteps = runForAll(condemned, ordered, (pod) => processCondemned(state, pod, firstUnhealthy))
   const commands = [...replicaSteps.commands, ...owners, ...condemnedSteps.commands]
-  const hasAllReplicas = byOrdinal.size === ordinals.length
+  const hasAllReplicas = byOrdinal.size === (set.spec.replicas ?? 1)
   return condemnedSteps.blocks || !hasAllReplicas ? commands : [...commands, ...replaceOld(state, replicas)]
 }
 

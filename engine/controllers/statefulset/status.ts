@@ -43,10 +43,14 @@ function replacedNow({ set, pods, revisions }: SyncState, commands: readonly Com
     const ordinal = ordinalOf(set, pod)!
     return isOrdinalInRange(set, ordinal) && !isPodTerminal(pod) && revisionOf(pod) !== revisions.update.metadata.name
   }
-  const deleted = commands.flatMap((command) =>
-    command.do === 'ask' && command.ask.verb === 'delete' && command.ask.resource === 'pods' ? [command.ask.name] : [],
+  const deleted = new Set(
+    commands.flatMap((command) =>
+      command.do === 'ask' && command.ask.verb === 'delete' && command.ask.resource === 'pods'
+        ? [command.ask.name]
+        : [],
+    ),
   )
-  return count(pods, (pod) => deleted.includes(pod.metadata.name) && isReplaced(pod))
+  return count(pods, (pod) => deleted.has(pod.metadata.name) && isReplaced(pod))
 }
 
 function statusOf(state: SyncState, commands: readonly Command[]): StatefulSetStatus {
@@ -88,7 +92,7 @@ function nextAvailability({ set, view, pods }: SyncState): Millis | undefined {
   const waits = pods
     .map((pod) => availableIn(pod, set.spec.minReadySeconds ?? 0, view.now) ?? 0)
     .filter((wait) => wait > 0)
-  return waits.length > 0 ? Math.min(...waits) : undefined
+  return waits.length > 0 ? waits.reduce((a, b) => Math.min(a, b)) : undefined
 }
 
 /** `commands` are the requests that precede the status update. */
