@@ -18,6 +18,7 @@ import {
   textFile,
 } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
+import { lazy } from '../../std/cache.ts'
 import { getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { host } from '../host-part.ts'
@@ -48,7 +49,7 @@ const fileMount = (at: string, text: string): Mount => ({
 
 interface Source {
   readonly name: string
-  readonly files: Files
+  readonly files: () => Files
   readonly fileSystem: string
   /** Overrides the volumeMount: ConfigMap and similar volumes are always read-only. */
   readonly readOnly?: boolean
@@ -64,24 +65,43 @@ function sourceOf(
   const named = record.pod.spec.volumes?.find((candidate) => candidate.name === name)
   const volume = named && resolveVolume(ctx, record.pod, named)
   if (!volume || isMissing(volume)) return undefined
-  if (volume.image) return { name: '', files: filesOfImage(ctx, volume.image), fileSystem: 'overlay', readOnly: true }
-  if (volume.hostPath)
+  const { image, hostPath } = volume
+  if (image) return { name: '', files: () => filesOfImage(ctx, image), fileSystem: 'overlay', readOnly: true }
+  if (hostPath)
     return {
-      name: `host ${normalizePath(volume.hostPath.path)}`,
-      files: hostFiles(ctx, volume.hostPath.path),
+      name: `host ${normalizePath(hostPath.path)}`,
+      files: () => hostFiles(ctx, hostPath.path),
       fileSystem: 'ext4',
     }
-  const files =
+  const files = () =>
     (hasSubPath(mount) ? record.volumes[snapshotKey(name, id)] : undefined) ??
     record.volumes[name] ??
-    (isServiceAccountVolume(volume) ? renderVolume(ctx, record, volume) : undefined)
+    (isServiceAccountVolume(volume) ? renderVolume(ctx, record, volume) : undefined) ??
+    noFiles
   return {
     name: `volume ${name}`,
-    files: files ?? noFiles,
+    files,
     fileSystem: inMemory(volume) ? 'tmpfs' : 'ext4',
     readOnly: isRendered(volume),
   }
 }
+
+/** A read-only volume is generated when a process first looks into it. Most never read their ServiceAccount token. */
+function readOnlyMount(at: string, source: Source, now: Millis): Mount {
+  const files = lazy(() => withRoot(source.files(), noFiles, now))
+  return {
+    at,
+    get files() {
+      return files()
+    },
+    readOnly: true,
+    fileSystem: source.fileSystem,
+    source: `${source.name}\n`,
+  }
+}
+
+const withRoot = (files: Files, volume: Files, now: Millis): Files =>
+  files.size === 0 ? setSorted(noFiles, '', newSubPathRoot(volume, now)) : files
 
 function volumeMounts(
   ctx: NodeContext,
@@ -94,13 +114,16 @@ function volumeMounts(
   for (const mount of container.volumeMounts ?? []) {
     const source = sourceOf(ctx, record, mount, id)
     if (!source) continue
-    const whole = { files: source.files, real: '' }
-    const { files, real } = mount.subPath || mount.subPathExpr ? resolveSubPath(source.files, mount, variables) : whole
     const at = normalizePath(mount.mountPath)
-    const withRoot = files.size === 0 ? setSorted(noFiles, '', newSubPathRoot(source.files, ctx.at.now)) : files
+    if (source.readOnly && !hasSubPath(mount)) {
+      mounts.push(readOnlyMount(at, source, ctx.at.now))
+      continue
+    }
+    const volume = source.files()
+    const { files, real } = hasSubPath(mount) ? resolveSubPath(volume, mount, variables) : { files: volume, real: '' }
     mounts.push({
       at,
-      files: withRoot,
+      files: withRoot(files, volume, ctx.at.now),
       readOnly: source.readOnly || (mount.readOnly ?? false),
       fileSystem: source.fileSystem,
       source: `${source.name}\n${real}`,
@@ -117,11 +140,11 @@ const newSubPathRoot = (files: Files, now: Millis): FileNode => ({
 
 export interface ContainerTree {
   readonly tree: FileTree
-  /** The stored files of each mount, for detecting changes. A newly created subPath counts as a change. */
-  readonly before: readonly Files[]
+  /** The stored files of each mount, for detecting changes. A newly created subPath counts as a change. Undefined if read-only. */
+  readonly before: readonly (Files | undefined)[]
 }
 
-const isNewSubPath = ({ source, files }: Mount): boolean => files.size === 1 && /^volume [^\n]*\n./.test(source)
+const isNewSubPath = (mount: Mount): boolean => /^volume [^\n]*\n./.test(mount.source) && mount.files.size === 1
 
 export const hasSubPaths = ({ volumeMounts: mounts = [] }: Container): boolean =>
   mounts.some(({ subPath, subPathExpr }) => subPath || subPathExpr)
@@ -165,7 +188,7 @@ export function containerTree(
   ]
   return {
     tree: fileTree(mounts, () => ctx.at.now, running),
-    before: mounts.map((mount) => (isNewSubPath(mount) ? noFiles : mount.files)),
+    before: mounts.map((mount) => (isNewSubPath(mount) ? noFiles : mount.readOnly ? undefined : mount.files)),
   }
 }
 
@@ -173,7 +196,7 @@ export function containerTree(
 export function persistFiles(ctx: NodeContext, record: PodRecord, { tree, before }: ContainerTree): PodRecord {
   let next = record
   tree.mounts.forEach((mount, i) => {
-    if (mount.files !== before[i] && mount.source !== '') next = persistMount(ctx, next, mount)
+    if (before[i] && mount.files !== before[i] && mount.source !== '') next = persistMount(ctx, next, mount)
   })
   return next
 }
