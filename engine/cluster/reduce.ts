@@ -12,7 +12,7 @@ import { onControllerFact } from './controller-runner.ts'
 import type { Fact } from './fact.ts'
 import { onFault } from './faults/faults.ts'
 import { dispatchWatchEvents } from './watch-dispatch.ts'
-import type { World } from './world.ts'
+import { type World, withoutExpired } from './world.ts'
 
 const network = part<typeof import('./traffic.ts')>('network')
 const controlPlane = part<typeof import('./control-plane/control-plane.ts')>('control-plane')
@@ -62,7 +62,8 @@ function applyFact(world: World, fact: Fact): World {
   }
 }
 
-export function reduce(world: World, fact: Fact): World {
+export function reduce(before: World, fact: Fact): World {
+  const world = withoutExpired(before)
   const happened = applyFact(world, fact)
   const after = happened.controlPlane ? controlPlane().syncControlPlane(world, happened) : happened
   return dispatchWatchEvents(

@@ -6,7 +6,7 @@ import { nextDue, takeNext } from '../std/agenda.ts'
 import type { Millis } from '../std/time.ts'
 import type { Fact } from './fact.ts'
 import { reduce } from './reduce.ts'
-import type { World } from './world.ts'
+import { type World, withoutExpired } from './world.ts'
 
 /** Runs the next fact and returns it with the new world; undefined if the agenda is empty. */
 export function stepWithFact(world: World): readonly [World, Fact] | undefined {
@@ -34,7 +34,7 @@ export function run(world: World, until: Millis, facts = Number.POSITIVE_INFINIT
     if (remaining-- <= 0) return world
     world = step(world)
   }
-  return world.now < until ? { ...world, now: until } : world
+  return world.now < until ? withoutExpired({ ...world, now: until }) : world
 }
 
 /** Runs until `done` returns true or the clock reaches `limit`. Checks after every fact. */

@@ -6,6 +6,7 @@ import type { ApiServer } from '../apiserver/server.ts'
 import type { ControllerState } from '../client/informer.ts'
 import type { ControllerSettings } from '../client/rate-limit.ts'
 import type { Cloud } from '../controllers/cloud/provider.ts'
+import { expire } from '../etcd/expiry.ts'
 import type { Store } from '../etcd/store.ts'
 import type { Files } from '../images/file-tree.ts'
 import type { Machine } from '../node/machine.ts'
@@ -97,6 +98,12 @@ export const linkName = ([one, other]: readonly [string, string]): string =>
 export const atOf = (world: World): At => ({ now: world.now, draw: world.recordedDraw ?? drawForSeed(world.seed) })
 
 export const storeOf = (world: World): Store => world.server.store
+
+/** Deletes the Events whose time to live has passed. */
+export function withoutExpired(world: World): World {
+  const store = expire(world.server.store, world.now)
+  return store === world.server.store ? world : { ...world, server: { ...world.server, store } }
+}
 
 export const scheduleFact = (world: World, delay: Millis, fact: Fact): World => ({
   ...world,

@@ -107,6 +107,7 @@ export const visitEvents = (
 export function withEvent(eventStore: EventStore, key: Key, event: KubeObject | undefined): EventStore {
   const entry = getSorted(keyIndexOf(eventStore), key)
   return {
+    ...eventStore,
     pages: entry && isCompact(entry) ? removeRecord(eventStore.pages, entry) : eventStore.pages,
     written: event ? setSorted(eventStore.written, key, event) : deleteSorted(eventStore.written, key),
   }

@@ -9,7 +9,7 @@ import type { CompactEvent } from '../kinds/core/event/compact.ts'
 import { type PackedEvents, withPackedEvent } from '../kinds/core/event/packed-events.ts'
 import { memoizeByString } from '../std/cache.ts'
 import { emptySorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
-import { instantOf } from '../std/time.ts'
+import { instantOf, type Millis } from '../std/time.ts'
 
 export const EVENTS: ResourceName = 'events'
 
@@ -21,6 +21,8 @@ export interface EventStore {
   readonly pages: Sorted<EventBuckets, number>
   /** Events that users created or edited, by key. */
   readonly written: Sorted<KubeObject>
+  /** No Event expires before this time. Absent until the first check. */
+  readonly nextExpiry?: Millis
 }
 
 export const EMPTY_EVENT_STORE: EventStore = { pages: emptySorted(), written: emptySorted() }
@@ -59,5 +61,5 @@ export function putCompactEvent(
   const records = withPackedEvent(eventRecordsFor(eventStore, about), event, before?.revision)
   const ofSecond = setSorted(bucketsOfSecond(eventStore, about), idOf(about), records)
   const second = secondOf(about.metadata.creationTimestamp ?? '')
-  return { pages: setSorted(eventStore.pages, second, ofSecond), written: eventStore.written }
+  return { ...eventStore, pages: setSorted(eventStore.pages, second, ofSecond) }
 }

@@ -13,7 +13,16 @@ import { recordIn, toStoredPod } from './kubelet/compact-pod.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import type { Machine } from './machine-state.ts'
 import { containerById, processById, withProcess } from './runtime/cri.ts'
-import { appendOutput, NO_OUTPUT, type Output } from './runtime/process.ts'
+import {
+  allPieces,
+  appendOutput,
+  NO_OUTPUT,
+  type Output,
+  type OutputPiece,
+  outputReader,
+  outputText,
+  unpack,
+} from './runtime/output.ts'
 
 export interface LogOptions {
   readonly previous?: boolean
@@ -53,25 +62,39 @@ interface Line {
   readonly text: string
 }
 
-function linesOf({ pieces }: Output): Line[] {
+function linesOf(pieces: readonly OutputPiece[]): Line[] {
   const lines: Line[] = []
   for (const { at, text } of pieces)
     for (const line of text.match(/[^\n]*\n|[^\n]+$/g) ?? []) lines.push({ at, text: line })
   return lines
 }
 
+const formatLines = (lines: readonly Line[], timestamps: boolean | undefined): string =>
+  lines.map(({ at, text }) => (timestamps ? `${nanoTimestamp(at)} ${text}` : text)).join('')
+
+const timestampedText = outputReader((pieces) => formatLines(linesOf(pieces), true))
+
+/** Unpacks only the blocks that can hold selected lines. Every chunk has at least one line. */
+function selectLines({ pieces, earlier }: Output, { sinceTime, tailLines }: LogOptions): readonly Line[] {
+  const [since, tail] = [sinceTime ?? Number.NEGATIVE_INFINITY, tailLines ?? Number.POSITIVE_INFINITY]
+  const blocks = earlier?.blocks ?? []
+  let first = blocks.length
+  for (let count = pieces.length; first > 0 && count < tail && blocks[first - 1]!.times.at(-1)! >= since; )
+    count += blocks[--first]!.times.length
+  const lines = linesOf([...blocks.slice(first).flatMap(unpack), ...pieces]).filter(({ at }) => at >= since)
+  return tail === 0 ? [] : lines.slice(-tail)
+}
+
 function formatLog(output: Output, options: LogOptions): string {
-  let lines = linesOf(output)
-  if (options.sinceTime !== undefined) lines = lines.filter(({ at }) => at >= options.sinceTime!)
-  if (options.tailLines !== undefined) lines = options.tailLines === 0 ? [] : lines.slice(-options.tailLines)
-  const text = lines.map(({ at, text: line }) => (options.timestamps ? `${nanoTimestamp(at)} ${line}` : line)).join('')
-  return options.limitBytes === undefined ? text : text.slice(0, options.limitBytes)
+  const { sinceTime, tailLines, timestamps, limitBytes } = options
+  const isWhole = sinceTime === undefined && tailLines === undefined
+  const readWhole = timestamps ? timestampedText : outputText
+  return (isWhole ? readWhole(output) : formatLines(selectLines(output, options), timestamps)).slice(0, limitBytes)
 }
 
 /** Formats a log in the CRI log file format: timestamp, stream, and F or P for a full or partial line. */
 export function formatCriLog(record: PodRecord, id: string): string {
-  const { pieces } = processById(record.processes, id)?.output ?? NO_OUTPUT
-  return pieces
+  return allPieces(processById(record.processes, id)?.output ?? NO_OUTPUT)
     .flatMap(({ at, stream, text }) =>
       (text.match(/[^\n]*\n|[^\n]+$/g) ?? []).map(
         (line) => `${nanoTimestamp(at)} ${stream} ${line.endsWith('\n') ? 'F' : 'P'} ${line.trimEnd()}\n`,

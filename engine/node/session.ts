@@ -12,7 +12,8 @@ import type { PodRecord } from './kubelet/pod-record.ts'
 import type { Machine } from './machine-state.ts'
 import type { NodeContext } from './node-context.ts'
 import { containerById, NO_PROCESSES, processById, withoutProcess, withProcess } from './runtime/cri.ts'
-import { outputText, type Process } from './runtime/process.ts'
+import { outputText } from './runtime/output.ts'
+import type { Process } from './runtime/process.ts'
 
 export const openSession = (
   pod: string,

@@ -4,7 +4,7 @@ import type { World } from '../../cluster/world.ts'
 import { recordIn } from '../../node/kubelet/compact-pod.ts'
 import { probedPortsOf } from '../../node/programs/stand-in/ports.ts'
 import { imageOf } from '../../node/runtime/image-store.ts'
-import { outputText } from '../../node/runtime/process.ts'
+import { outputText } from '../../node/runtime/output.ts'
 import { getSorted } from '../../std/sorted.ts'
 
 export interface Failure {

@@ -20,7 +20,7 @@ import {
   typeIntoSession,
 } from '../../node/session.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
-import { copySuffix } from '../../std/copy-suffix.ts'
+import { unreadText } from '../../std/copy-suffix.ts'
 import { hexId } from '../../std/hex-id.ts'
 import { onMachineFact } from '../components.ts'
 import { isOn, uidOf } from '../kubelet-logs.ts'
@@ -56,7 +56,7 @@ type Dispatch = (world: World, fact: MachineFact) => World
 
 /** Builds the response from the output since the stream's offsets. */
 function readNewOutput(stream: Stream, { stdout, stderr, code }: SessionState): Streamed {
-  const output = { stdout: copySuffix(stdout, stream.stdout), stderr: copySuffix(stderr, stream.stderr) }
+  const output = { stdout: unreadText(stdout, stream.stdout), stderr: unreadText(stderr, stream.stderr) }
   return code === undefined
     ? { ...output, stream: `${stream.session} ${stdout.length} ${stderr.length}` }
     : { ...output, code }

@@ -5,7 +5,7 @@
  */
 
 import { readTime } from '../../api/decode-time.ts'
-import { copySuffix } from '../../std/copy-suffix.ts'
+import { unreadText } from '../../std/copy-suffix.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import { type CommandResult, continueWith, type Invocation } from '../command.ts'
@@ -188,7 +188,7 @@ function readStream(invocation: Invocation, stream: LogStream, selecting: boolea
     return { ...stream, done: true }
   }
   const text = typeof response.body === 'string' ? response.body : ''
-  writeStdout(session, prefixLines(copySuffix(text, stream.shown), stream.prefix))
+  writeStdout(session, prefixLines(unreadText(text, stream.shown), stream.prefix))
   const ended = response.headers?.['x-stream-ended'] === 'true'
   const { retry: _, ...open } = stream
   return { ...open, isOpen: true, shown: text.length, ...(ended && { done: true as const }) }

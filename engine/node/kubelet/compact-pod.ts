@@ -10,7 +10,8 @@ import { boundedWeakCache, optimizationsEnabled } from '../../std/cache.ts'
 import { getSorted, type Sorted, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { type ContainerRecord, isSameRuntimeState, type PodRuntime, type Processes } from '../runtime/cri.ts'
-import { type Process, withTime } from '../runtime/process.ts'
+import { withTime } from '../runtime/output.ts'
+import type { Process } from '../runtime/process.ts'
 import { IDLE_WORKER, isEmpty, NONE, newRecord, type PodRecord, type PodWorker } from './pod-record.ts'
 import type { ProbeWorkers } from './prober/worker.ts'
 
@@ -83,6 +84,7 @@ const isQuietIn = (
   container === id &&
   purpose.is === 'main' &&
   wakeAt === undefined &&
+  output.earlier === undefined &&
   output.pieces.every((piece) => piece.at === startedAt)
 
 const templateOf = (container: ContainerRecord, first: Process): ContainerTemplate => ({

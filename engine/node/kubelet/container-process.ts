@@ -33,7 +33,8 @@ import {
   withProcess,
 } from '../runtime/cri.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
-import { appendOutput, type InitialEnvironment, isStandIn, type Process, withTime } from '../runtime/process.ts'
+import { appendOutput, withTime } from '../runtime/output.ts'
+import { type InitialEnvironment, isStandIn, type Process } from '../runtime/process.ts'
 import { hasSubPaths } from './container-files.ts'
 import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
 import { userOf } from './container-user.ts'

@@ -6,7 +6,7 @@
 import { isFileError } from '../../images/file-tree.ts'
 import type { NodeContext } from '../node-context.ts'
 import { type ContainerRecord, processById } from '../runtime/cri.ts'
-import { outputText } from '../runtime/process.ts'
+import { outputText } from '../runtime/output.ts'
 import { containerNamed } from './container-kind.ts'
 import type { PodRecord } from './pod-record.ts'
 import { contextOf, treeOf } from './process-context.ts'

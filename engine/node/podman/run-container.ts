@@ -22,7 +22,8 @@ import { newTurn } from '../new-turn.ts'
 import type { ClusterAccess, NodeContext } from '../node-context.ts'
 import { type ContainerRecord, processById } from '../runtime/cri.ts'
 import { withImage } from '../runtime/image-store.ts'
-import type { OutputPiece } from '../runtime/process.ts'
+import type { OutputPiece } from '../runtime/output.ts'
+import { allPieces } from '../runtime/output.ts'
 
 export interface RunResult {
   readonly printed: readonly OutputPiece[]
@@ -108,7 +109,7 @@ export function runInContainer(
     const { exiting, wakeAt, output } = process
     if (exiting !== undefined || wakeAt === undefined || wakeAt > now + MAX_RUN_TIME) {
       const files = next.layers[id] ?? imageFiles(content)
-      return { printed: output.pieces, code: exiting, files, duration: ctx.at.now - now }
+      return { printed: allPieces(output), code: exiting, files, duration: ctx.at.now - now }
     }
     ctx = { ...ctx, at: at(wakeAt) }
     next = deliverInput(ctx, next, id, { type: 'woke' })

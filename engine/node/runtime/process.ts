@@ -7,6 +7,7 @@ import type { Service } from '../../api/types.generated.ts'
 import type { Files } from '../../images/file-tree.ts'
 import type { SignalName } from '../../images/program.ts'
 import type { Millis } from '../../std/time.ts'
+import type { Output } from './output.ts'
 
 export type ProcessPurpose =
   | { readonly is: 'main' }
@@ -62,43 +63,5 @@ export interface RequestCounts {
 
 /** The writable layers of containers, by container ID. */
 export type Layers = Readonly<Record<string, Files>>
-
-/** Output chunks, oldest first. They are shared between versions of the state. */
-export interface Output {
-  readonly pieces: readonly OutputPiece[]
-  readonly length: number
-}
-
-export interface OutputPiece {
-  readonly at: Millis
-  readonly stream: 'stdout' | 'stderr'
-  readonly text: string
-}
-
-export const NO_OUTPUT: Output = { pieces: [], length: 0 }
-
-/** Stands in for log rotation: the oldest half is dropped at this limit. */
-const MAX_CHUNKS = 2000
-
-export function appendOutput(
-  output: Output,
-  at: Millis,
-  stream: 'stdout' | 'stderr',
-  text: string | undefined,
-): Output {
-  if (!text) return output
-  const retained = output.pieces.length >= MAX_CHUNKS ? output.pieces.slice(MAX_CHUNKS >> 1) : output.pieces
-  return { pieces: [...retained, { at, stream, text }], length: output.length + text.length }
-}
-
-/** Sets the timestamp of every chunk. */
-export const withTime = ({ pieces, length }: Output, at: Millis): Output =>
-  pieces.length === 0 ? NO_OUTPUT : { pieces: pieces.map((piece) => ({ ...piece, at })), length }
-
-export const outputText = (output: Output, stream?: 'stdout' | 'stderr'): string => {
-  let text = ''
-  for (const piece of output.pieces) if (!stream || piece.stream === stream) text += piece.text
-  return text
-}
 
 export const isStandIn = ({ program }: Process): boolean => program === 'stand-in-main'

@@ -1,0 +1,90 @@
+/**
+ * Deletes Events one hour after their last write, checking on full minutes. It needs no timer: the checks that were due
+ * are made up for when the clock has moved, with the same result however it moved.
+ *
+ * Upstream: kube-apiserver's --event-ttl, which attaches an etcd lease to each Event
+ * Left out: watch events for expired Events.
+ */
+import type { KubeObject } from '../api/object.ts'
+import { HEADER_SLOTS, type PackedEvents, SLOTS_PER_EVENT, timeAt } from '../kinds/core/event/packed-events.ts'
+import { deleteSorted, type Sorted, setSorted, sortedEntries, visitSorted } from '../std/sorted.ts'
+import { EPOCH, hours, instantOf, type Millis, minutes } from '../std/time.ts'
+import type { EventStore } from './event-store.ts'
+import type { Store } from './store.ts'
+
+const EVENT_TTL = hours(1)
+const RESOLUTION = minutes(1)
+
+/** Whether an Event with this time of its last write stays. */
+type Survives = (written: Millis) => boolean
+
+/** Replaces each value by the result of `keep`, and deletes it if that is undefined. */
+function prune<Value, K extends string | number>(
+  map: Sorted<Value, K>,
+  keep: (value: Value) => Value | undefined,
+): Sorted<Value, K> {
+  return sortedEntries(map).reduce((pruned, [key, value]) => {
+    const kept = keep(value)
+    if (kept === value) return pruned
+    return kept === undefined ? deleteSorted(pruned, key) : setSorted(pruned, key, kept)
+  }, map)
+}
+
+function survivingRecords(records: PackedEvents, survives: Survives): PackedEvents | undefined {
+  let kept = records
+  for (let at = records.length - SLOTS_PER_EVENT; at >= HEADER_SLOTS; at -= SLOTS_PER_EVENT) {
+    const time = timeAt(records, at)
+    if (!survives(typeof time === 'number' ? time : time.last)) kept = kept.toSpliced(at, SLOTS_PER_EVENT)
+  }
+  return kept.length > HEADER_SLOTS ? kept : undefined
+}
+
+const lastWriteOf = ({ metadata: { creationTimestamp, managedFields = [] } }: KubeObject): Millis =>
+  managedFields.reduce(
+    (last, { time }) => Math.max(last, instantOf(time ?? '') ?? 0),
+    instantOf(creationTimestamp) ?? 0,
+  )
+
+/** Deletes the Events that have expired at `due`, and finds the time of the next check. */
+function sweep(events: EventStore, due: Millis, now: Millis): Required<EventStore> {
+  let oldest = Number.POSITIVE_INFINITY
+  const survives: Survives = (written) => {
+    if (written + EVENT_TTL <= due) return false
+    oldest = Math.min(oldest, written)
+    return true
+  }
+  const pages = prune(events.pages, (buckets) => {
+    const kept = prune(buckets, (records) => survivingRecords(records, survives))
+    return kept.size > 0 ? kept : undefined
+  })
+  const written = prune(events.written, (event) => (survives(lastWriteOf(event)) ? event : undefined))
+  const nextExpiry = Number.isFinite(oldest)
+    ? Math.ceil((Math.min(oldest, due) + EVENT_TTL) / RESOLUTION) * RESOLUTION
+    : due + (Math.floor((now - due) / EVENT_TTL) + 1) * EVENT_TTL
+  return { pages, written, nextExpiry }
+}
+
+/** A CronJob names each Job after its scheduled minute. */
+const SCHEDULED_JOB = /-(\d{8})$/
+
+/** Stops counting the deletions of Jobs that were scheduled long ago, because their names are not used again. */
+function withoutPastJobs(removals: Store['removals'], due: Millis): Store['removals'] {
+  let kept = removals
+  const forget = (_count: number, name: string): boolean => {
+    const scheduled = minutes(Number(SCHEDULED_JOB.exec(name)?.[1])) - EPOCH
+    if (scheduled >= 0 && scheduled + EVENT_TTL <= due) kept = deleteSorted(kept, name)
+    return true
+  }
+  visitSorted(removals, forget, 'jobs.batch ', 'jobs.batch!')
+  return kept
+}
+
+/** Returns the same store if no check is due. */
+export function expire(store: Store, now: Millis): Store {
+  for (let due = store.diary.nextExpiry ?? EVENT_TTL; due <= now; due = store.diary.nextExpiry!) {
+    const diary = sweep(store.diary, due, now)
+    const hasExpired = diary.pages !== store.diary.pages
+    store = { ...store, diary, removals: hasExpired ? withoutPastJobs(store.removals, due) : store.removals }
+  }
+  return store
+}
