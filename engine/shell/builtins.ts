@@ -11,7 +11,7 @@ import { testArguments } from './conditionals.ts'
 import { sprintf } from './format.ts'
 import type { Interpreter } from './interpreter/context.ts'
 import { endTask } from './interpreter/exit.ts'
-import { printError, write } from './interpreter/pipes.ts'
+import { isTerminal, printError, write } from './interpreter/pipes.ts'
 import { isRunning, jobsOf, startShell } from './interpreter/tasks.ts'
 import { exportedVariables, getVariable, setVariable } from './interpreter/variables.ts'
 import { type Invocation, parseInvocation } from './invocation.ts'
@@ -199,7 +199,11 @@ const read: Builtin = (work, task, args) => {
 const testAs =
   (name: string): Builtin =>
   (work, task, args) => {
-    const result = testArguments(args, { files: work.host.files, directory: task.scope.directory })
+    const result = testArguments(args, {
+      files: work.host.files,
+      directory: task.scope.directory,
+      isTerminal: (descriptor) => work.host.interactive && isTerminal(task.channels[descriptor]),
+    })
     if (typeof result !== 'string') return result ? 0 : 1
     printError(work, task, `${name}: ${result}`)
     return 2

@@ -1,17 +1,22 @@
 /** Conditional expressions on strings, numbers and files: `test`, `[ ]` and `[[ ]]`. */
+
+import { compileRegex, quoteRegex } from '../lang/regexp/regex.ts'
+import { enforce, NESTING_DEPTH } from '../std/budget.ts'
 import { absolutePath, type ShellFiles } from './command.ts'
-import { toRegExpSource } from './commands/grep.ts'
 import { type Expansion, expandPattern, expandText, substitutionsIn } from './expand.ts'
+import { matchesPattern } from './pattern.ts'
 import type { Word } from './syntax.ts'
 
 export interface TestScope {
   readonly files: ShellFiles
   readonly directory: string
+  readonly get?: (name: string) => string | undefined
+  readonly isTerminal?: (descriptor: number) => boolean
 }
 
-type Binary = (left: string, right: string) => boolean
+type Binary = (left: string, right: string, scope: TestScope) => boolean
 
-const NUMERIC: Readonly<Record<string, (left: number, right: number) => boolean>> = {
+const NUMERIC: Readonly<Record<string, (left: bigint, right: bigint) => boolean>> = {
   '-eq': (left, right) => left === right,
   '-ne': (left, right) => left !== right,
   '-lt': (left, right) => left < right,
@@ -26,7 +31,19 @@ const TEXTUAL: Readonly<Record<string, Binary>> = {
   '!=': (left, right) => left !== right,
   '<': (left, right) => left < right,
   '>': (left, right) => left > right,
+  '-nt': (left, right, scope) => modifiedAt(left, scope) > modifiedAt(right, scope),
+  '-ot': (left, right, scope) => modifiedAt(left, scope) < modifiedAt(right, scope),
+  '-ef': (left, right, scope) => statOf(left, scope) !== undefined && resolve(left, scope) === resolve(right, scope),
 }
+
+const hasModeBit =
+  (bits: number) =>
+  (path: string, scope: TestScope): boolean =>
+    ((statOf(path, scope)?.mode ?? 0) & bits) !== 0
+
+const isLink = (path: string, scope: TestScope): boolean => statOf(path, scope)?.target !== undefined
+
+const CHARACTER_DEVICE = /^\/dev\/(?:null|zero|u?random|tty)$/
 
 const UNARY: Readonly<Record<string, (value: string, scope: TestScope) => boolean>> = {
   '-z': (value) => value === '',
@@ -37,11 +54,37 @@ const UNARY: Readonly<Record<string, (value: string, scope: TestScope) => boolea
   '-s': (value, scope) => (statOf(value, scope)?.size ?? 0) > 0,
   '-r': (value, scope) => statOf(value, scope) !== undefined,
   '-w': (value, scope) => statOf(value, scope) !== undefined,
-  '-x': (value, scope) => ((statOf(value, scope)?.mode ?? 0) & 0o111) !== 0,
-  '-L': (value, scope) => statOf(value, scope)?.target !== undefined,
+  '-x': hasModeBit(0o111),
+  '-u': hasModeBit(0o4000),
+  '-g': hasModeBit(0o2000),
+  '-k': hasModeBit(0o1000),
+  '-L': isLink,
+  '-h': isLink,
+  '-c': (value, { directory }) => CHARACTER_DEVICE.test(absolutePath(directory, value)),
+  '-b': () => false,
+  '-p': () => false,
+  '-S': () => false,
+  '-t': (descriptor, { isTerminal }) => isTerminal?.(Number(descriptor)) ?? false,
+  '-v': (name, { get }) => (get ? get(name) !== undefined : notModelled('-v')),
 }
 
-const statOf = (path: string, { files, directory }: TestScope) => files.stat(absolutePath(directory, path))
+/** Tests for attributes that the simulated file systems do not have. */
+const UNMODELLED_TEST = /^-[GNOR]$/
+
+function notModelled(operator: string): never {
+  throw `${operator}: kubefold does not model this test`
+}
+
+const statOf = (path: string, { files, directory }: TestScope) =>
+  path === '' ? undefined : files.stat(absolutePath(directory, path))
+
+const modifiedAt = (path: string, scope: TestScope): number => statOf(path, scope)?.modified ?? -Infinity
+
+function resolve(path: string, scope: TestScope): string {
+  const absolute = absolutePath(scope.directory, path)
+  const target = statOf(path, scope)?.target
+  return target === undefined ? absolute : absolutePath(`${absolute}/..`, target)
+}
 
 /** A cursor over the operands. Each word is expanded only when the result depends on it. */
 interface Cursor {
@@ -50,6 +93,7 @@ interface Cursor {
   readonly written: (at: number) => string | undefined
   readonly text: (at: number) => string
   at: number
+  depth: number
   readonly scope: TestScope
   readonly compare: (left: string, operator: string, right: number) => boolean | undefined
   /** Set while short-circuiting: operands are parsed but not evaluated. */
@@ -88,33 +132,42 @@ function evaluateAnd(cursor: Cursor): boolean {
   return value
 }
 
+function nested(cursor: Cursor, read: (cursor: Cursor) => boolean): boolean {
+  cursor.at++
+  enforce(NESTING_DEPTH, ++cursor.depth)
+  const value = read(cursor)
+  cursor.depth--
+  return value
+}
+
+/** `!` and `(` are ordinary strings as the last word, and on the left of a comparison that ends the expression. */
 function evaluateNot(cursor: Cursor): boolean {
-  const word = cursor.written(cursor.at)
+  const remaining = cursor.length - cursor.at
+  const isOperand = remaining === 1 || (remaining === 3 && isBinary(cursor.written(cursor.at + 1)))
+  const word = isOperand ? undefined : cursor.written(cursor.at)
   if (word === '!') {
-    cursor.at++
     const before = cursor.asked.length
-    const value = !evaluateNot(cursor)
+    const value = !nested(cursor, evaluateNot)
     if (cursor.asked.length === before + 1) cursor.asked[before] = `! ${cursor.asked[before]}`
     return value
   }
-  if (word === '(') {
-    cursor.at++
-    const value = evaluateOr(cursor)
-    cursor.at++
-    return value
-  }
-  return evaluatePrimary(cursor)
+  if (word !== '(') return evaluatePrimary(cursor)
+  const value = nested(cursor, evaluateOr)
+  if (cursor.written(cursor.at++) !== ')') throw "`)' expected"
+  return value
 }
 
 const isBinary = (operator: string | undefined): operator is string =>
-  operator !== undefined && (operator in NUMERIC || operator in TEXTUAL || operator === '=~')
+  operator !== undefined && (Object.hasOwn(NUMERIC, operator) || Object.hasOwn(TEXTUAL, operator) || operator === '=~')
 
 /** Consumes and evaluates one unary, binary or string test. */
 function evaluatePrimary(cursor: Cursor): boolean {
   const { length, scope, asked } = cursor
   const at = cursor.at
   const [first = '', operator] = [cursor.written(at), cursor.written(at + 1)]
-  const kind = isBinary(operator) && length > at + 2 ? 'binary' : first in UNARY && length > at + 1 ? 'unary' : 'text'
+  const kind =
+    isBinary(operator) && length > at + 2 ? 'binary' : Object.hasOwn(UNARY, first) && length > at + 1 ? 'unary' : 'text'
+  if (kind === 'text' && UNMODELLED_TEST.test(first) && length === at + 2) notModelled(first)
   cursor.at += kind === 'binary' ? 3 : kind === 'unary' ? 2 : 1
   if (cursor.isOver) return false
   if (kind === 'binary') return evaluateBinary(cursor, at, operator!)
@@ -130,9 +183,15 @@ function evaluateBinary(cursor: Cursor, at: number, operator: string): boolean {
   cursor.asked.push(`${left} ${operator} ${right}`)
   if (special !== undefined) return special
   const numeric = NUMERIC[operator]
-  if (!numeric) return TEXTUAL[operator]!(left, right)
-  for (const value of [left, right]) if (!/^\s*[-+]?\d+\s*$/.test(value)) throw `${value}: integer expression expected`
-  return numeric(Number(left), Number(right))
+  if (numeric) return numeric(integerOf(left), integerOf(right))
+  if (operator === '=~') throw '=~: binary operator expected'
+  return TEXTUAL[operator]!(left, right, cursor.scope)
+}
+
+function integerOf(text: string): bigint {
+  const value = /^[-+]?\d{1,100}$/.test(text.trim()) ? BigInt(text) : undefined
+  if (value === undefined || value !== BigInt.asIntN(64, value)) throw `${text}: integer expression expected`
+  return value
 }
 
 /** Evaluates `test` and `[`. Returns the result or an error message. */
@@ -140,25 +199,50 @@ export function testArguments(words: readonly string[], scope: TestScope): boole
   if (words.length === 0) return false
   const text = (at: number): string => words[at]!
   const written = (at: number): string | undefined => words[at]
-  const cursor: Cursor = { length: words.length, written, text, at: 0, scope, compare: () => undefined, asked: [] }
+  const cursor: Cursor = {
+    length: words.length,
+    written,
+    text,
+    at: 0,
+    depth: 0,
+    scope,
+    compare: () => undefined,
+    asked: [],
+  }
   try {
     const value = evaluateOr(cursor)
-    return cursor.at < words.length ? `${words[cursor.at]}: binary operator expected` : value
+    if (cursor.at >= words.length) return value
+    if (words.length === 2) return `${words[0]}: unary operator expected`
+    return words.length === 3 ? `${words[1]}: binary operator expected` : 'too many arguments'
   } catch (thrown) {
     if (typeof thrown === 'string') return thrown
     throw thrown
   }
 }
 
-/** The result of `[[ ]]`, the tests that were evaluated, and the capture groups of `=~`. */
+/** The exit code of `[[ ]]`, the tests that were evaluated, and the capture groups of `=~`. */
 export interface TestResult {
-  readonly holds: boolean
+  /** 2 if a regular expression is invalid. */
+  readonly code: 0 | 1 | 2
   readonly asked: readonly string[]
   readonly groups?: readonly string[]
 }
 
 const literalText = ([part, ...more]: Word = []): string | undefined =>
   part?.is === 'text' && !part.quoted && more.length === 0 ? part.text : undefined
+
+/** Escapes the quoted characters of a regular expression, except in bracket expressions, where a backslash is literal. */
+function regexSource(pattern: string, quoted: readonly boolean[]): string {
+  let [source, openedAt] = ['', -1]
+  for (let at = 0; at < pattern.length; at++) {
+    const char = pattern[at]!
+    source += quoted[at] && openedAt < 0 ? quoteRegex(char) : char
+    if (quoted[at]) continue
+    if (char === '[' && openedAt < 0 && pattern[at - 1] !== '\\') openedAt = pattern[at + 1] === '^' ? at + 1 : at
+    else if (char === ']' && at > openedAt + 1 && pattern[at - 1] !== ':') openedAt = -1
+  }
+  return source
+}
 
 /**
  * Evaluates `[[ ]]`, where the right side of `==` is a glob and that of `=~` a regular expression. `onExpand` is called
@@ -179,22 +263,25 @@ export function evaluateConditional(
     return found
   }
   let groups: readonly string[] | undefined
+  let failure: 1 | 2 = 1
   const compare = (left: string, operator: string, right: number) => {
-    const outputs = [...expansion.outputs]
-    const plain = text(right)
-    if (operator === '=~') {
-      const found = new RegExp(toRegExpSource(plain, true)).exec(left)
-      groups = found ? found.map((group) => group ?? '') : []
-      return found !== null
-    }
-    if (operator !== '==' && operator !== '=' && operator !== '!=') return undefined
-    const matches = new RegExp(expandPattern(words[right]!, { ...expansion, outputs })).test(left)
-    return operator === '!=' ? !matches : matches
+    if (!['=~', '==', '=', '!='].includes(operator)) return undefined
+    onExpand?.(words[right]!)
+    const { text: pattern, quoted } = expandPattern(words[right]!, expansion)
+    texts.set(right, pattern)
+    if (operator !== '=~') return matchesPattern(left, pattern, quoted) !== (operator === '!=')
+    const regex = compileRegex(regexSource(pattern, quoted), 'extended')
+    failure = 'problem' in regex ? 2 : 1
+    if ('problem' in regex) return false
+    const match = regex.exec(left)
+    groups = match ? [match, ...match.groups].map((group) => group?.text ?? '') : []
+    return match !== undefined
   }
   const written = (at: number): string | undefined => literalText(words[at])
-  const cursor: Cursor = { length: words.length, written, text, at: 0, scope: expansion, compare, asked: [] }
+  const cursor: Cursor = { length: words.length, written, text, at: 0, depth: 0, scope: expansion, compare, asked: [] }
   try {
-    return { holds: words.length > 0 && evaluateOr(cursor), asked: cursor.asked, ...(groups && { groups }) }
+    const holds = words.length > 0 && evaluateOr(cursor)
+    return { code: holds ? 0 : failure, asked: cursor.asked, ...(groups && { groups }) }
   } catch (thrown) {
     throw typeof thrown === 'string' ? { expansion: thrown } : thrown
   }

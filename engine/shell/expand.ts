@@ -5,7 +5,7 @@
 import { evaluate } from './arithmetic.ts'
 import type { Elements } from './arrays.ts'
 import { absolutePath, isFileFailure, type ShellFiles } from './command.ts'
-import { matchesPattern, patternSource, replacePattern, withoutPrefix, withoutSuffix } from './pattern.ts'
+import { matchesPattern, replacePattern, withoutPrefix, withoutSuffix } from './pattern.ts'
 import type { Operation, Script, Word, WordPart } from './syntax.ts'
 
 /** The shell state that expansion reads and modifies. */
@@ -320,11 +320,8 @@ function expandTildeInField(field: Field, word: Word, expansion: Expansion): Par
   return { text, quoted: Array.from({ length: text.length }, () => true) }
 }
 
-/** Expands a pattern to a regular expression source. Quoted characters are literal. */
-export function expandPattern(word: Word, expansion: Expansion): string {
-  const [field = newField()] = [mergedField(word, expansion)]
-  return `^${patternSource(field.text, field.quoted)}$`
-}
+/** Expands a glob or a regular expression, and records which characters are quoted and so literal. */
+export const expandPattern = (word: Word, expansion: Expansion): Field => mergedField(word, expansion)
 
 function mergedField(word: Word, expansion: Expansion): Field {
   const field = newField()

@@ -12,7 +12,13 @@ import { bytesOf } from './hexdump.ts'
 const GRAMMAR = { flags: 'di', values: 'w', long: { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' } } as const
 
 const wrapLines = (text: string, width: number): string =>
-  width === 0 ? text : joinLines(text.match(new RegExp(`.{1,${width}}`, 'g')) ?? [])
+  width === 0
+    ? text
+    : joinLines(
+        Array.from({ length: Math.ceil(text.length / width) }, (_, line) =>
+          text.slice(line * width, (line + 1) * width),
+        ),
+      )
 
 function decode(text: string): CommandResult {
   const compact = text.replace(/\s+/g, '')

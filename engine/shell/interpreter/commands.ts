@@ -1,8 +1,10 @@
 /** Expands a simple or compound command and starts it. */
+
 import { evaluate } from '../arithmetic.ts'
 import { withElement, withList } from '../arrays.ts'
 import { evaluateConditional, wordsTested } from '../conditionals.ts'
 import { type Expansion, expandPattern, expandText, expandWords, substitutionsIn } from '../expand.ts'
+import { matchesPattern } from '../pattern.ts'
 import type { Task } from '../state.ts'
 import type { Assignment, Node, Word } from '../syntax.ts'
 import type { Interpreter } from './context.ts'
@@ -101,11 +103,11 @@ function prepareCompound(task: Task, node: Compound, expansion: Expansion, work:
       return () => startCase(task, node, subject, expansion)
     }
     case 'test': {
-      const { holds, asked, groups } = evaluateConditional(node.words, expansion)
+      const { code, asked, groups } = evaluateConditional(node.words, expansion)
       for (const question of asked) trace(work, task, `[[ ${question} ]]`)
       return () => {
         if (groups) task.scope.variables = withList(task.scope.variables, 'BASH_REMATCH', groups)
-        task.scope.lastCode = holds ? 0 : 1
+        task.scope.lastCode = code
       }
     }
     case 'arithmetic': {
@@ -120,7 +122,10 @@ function prepareCompound(task: Task, node: Compound, expansion: Expansion, work:
 
 function startCase(task: Task, node: Extract<Node, { is: 'case' }>, subject: string, expansion: Expansion): void {
   const clause = node.clauses.find(({ patterns }) =>
-    patterns.some((pattern) => new RegExp(expandPattern(pattern, expansion)).test(subject)),
+    patterns.some((pattern) => {
+      const { text, quoted } = expandPattern(pattern, expansion)
+      return matchesPattern(subject, text, quoted)
+    }),
   )
   task.scope.lastCode = 0
   if (clause) task.frames.push(scriptFrame(clause.body))
