@@ -5,6 +5,7 @@
  * Upstream: github.com/kubernetes/ingress-nginx
  * Left out: other annotations (the webhook warns about them); the controller's ConfigMap.
  */
+
 import type { Container, Ingress } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { serversOf } from '../controllers/ingress/backends.ts'
@@ -14,6 +15,7 @@ import { matchesPath, type PathMatcher, type Route, routeFor } from '../controll
 import { withoutPort } from '../std/host.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { headerOf, pathOf } from '../std/http.ts'
+import { matchPath, patternProblem, withinMatchLimit } from './nginx/location-pattern.ts'
 import { errorPage } from './nginx/request-handler.ts'
 import type { Program, ProgramHost } from './program.ts'
 import { proxyTo, reverseProxy } from './reverse-proxy.ts'
@@ -26,21 +28,23 @@ const isEnabled = (ingress: Ingress, name: string): boolean => annotationOf(ingr
 
 const hostOf = (request: HttpRequest): string => withoutPort(headerOf(request, 'host'))
 
-const patternOf = (path: string): RegExp => new RegExp(`^${path}`, 'i')
-
 /** Paths are regular expressions if `use-regex` or `rewrite-target` is set. */
-const matches: PathMatcher = (rule, requestPath, ingress) =>
+const usesRegex = (ingress: Ingress): boolean =>
   isEnabled(ingress, 'use-regex') || annotationOf(ingress, 'rewrite-target') !== undefined
-    ? patternOf(rule.path ?? '/').test(requestPath)
+
+const matches: PathMatcher = (rule, requestPath, ingress) =>
+  usesRegex(ingress)
+    ? matchPath(`^${rule.path ?? '/'}`, requestPath, true) !== undefined
     : matchesPath(rule, requestPath, ingress)
 
 /** Applies `rewrite-target`, where `$2` stands for the second capture group of the path. */
 function rewritePath(request: HttpRequest, { ingress, path = '/' }: Route): HttpRequest {
   const target = annotationOf(ingress, 'rewrite-target')
   if (!target) return request
-  const groups = patternOf(path).exec(pathOf(request)) ?? []
+  const match = matchPath(`^${path}`, pathOf(request), true)
+  const groups = match ? [match, ...match.groups] : []
   const [, query] = request.path.split('?')
-  const newPath = target.replace(/\$(\d)/g, (_all, number) => groups[Number(number)] ?? '')
+  const newPath = target.replace(/\$(\d)/g, (_all, number) => groups[Number(number)]?.text ?? '')
   return { ...request, path: query === undefined ? newPath : `${newPath}?${query}` }
 }
 
@@ -109,12 +113,20 @@ interface AdmissionReview {
   readonly request: { readonly uid: string; readonly object: Ingress | null }
 }
 
+/** The webhook tests the generated configuration, so it denies a path that is not a valid regular expression. */
+function invalidPathProblem(ingress: Ingress | null): string | undefined {
+  const paths = ingress && usesRegex(ingress) ? (ingress.spec.rules ?? []).flatMap(({ http }) => http?.paths ?? []) : []
+  return paths.map(({ path = '/' }) => patternProblem(`^${path}`)).find((problem) => problem !== undefined)
+}
+
 function handleAdmissionReview({ body }: HttpRequest): HttpResponse {
   const { apiVersion, kind, request } = JSON.parse(body) as AdmissionReview
   const warnings = Object.keys(request.object?.metadata.annotations ?? {})
     .filter((name) => name.startsWith(PREFIX) && !SUPPORTED_ANNOTATIONS.has(name.slice(PREFIX.length)))
     .map((name) => `kubefold does not model the annotation ${name}: it has no effect`)
-  const response = { uid: request.uid, allowed: true, ...(warnings.length > 0 && { warnings }) }
+  const problem = invalidPathProblem(request.object)
+  const denial = problem && { status: { code: 400, message: `nginx: [emerg] ${problem}` } }
+  const response = { uid: request.uid, allowed: !problem, ...denial, ...(warnings.length > 0 && { warnings }) }
   return {
     code: 200,
     headers: [['Content-Type', 'application/json']],
@@ -128,7 +140,7 @@ function handle(port: number, request: HttpRequest, host: ProgramHost): HttpResp
   if (port === WEBHOOK_PORT) return handleAdmissionReview(request)
   const view = host.watchedView()
   const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isManagedBy(NGINX_CONTROLLER, view, ingress))
-  const response = routeRequest(view, ingresses, request, host)
+  const response = withinMatchLimit(() => routeRequest(view, ingresses, request, host))
   return port === 443
     ? { ...response, certificate: certificateFor(view, ingresses, withoutPort(request.dialled ?? request.local)) }
     : response

@@ -6,6 +6,7 @@
  */
 
 import { decode } from '../api/decode.ts'
+import { matchesPattern } from '../shell/pattern.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import { isList, isMap, type JsonObject } from '../std/json-value.ts'
@@ -36,13 +37,7 @@ function expandPattern(client: Client, pattern: string): readonly string[] {
   const slash = pattern.lastIndexOf('/')
   const directory = slash < 0 ? '.' : pattern.slice(0, slash)
   const last = pattern.slice(slash + 1)
-  const test = new RegExp(
-    `^${last
-      .replace(/[.+^${}()|\\]/g, '\\$&')
-      .replace(/\*/g, '[^/]*')
-      .replace(/\?/g, '[^/]')}$`,
-  )
-  const names = (listFiles(client, directory) ?? []).filter((name) => test.test(name))
+  const names = (listFiles(client, directory) ?? []).filter((name) => matchesPattern(name, last))
   return names.map((name) => (slash < 0 ? name : `${directory}/${name}`))
 }
 

@@ -1,8 +1,10 @@
 /** Finds the objects that a check is about, and reads and matches their fields. */
+
 import type { KubeObject } from '../../api/object.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
+import { matchesWildcard } from '../../std/wildcard.ts'
 import { MEMBERS, membersOf } from './etcd-members.ts'
 import type { Subject, Where } from './exercise.ts'
 
@@ -28,18 +30,13 @@ export function valueAt(object: KubeObject, path: string): unknown {
   return here
 }
 
-const GLOB = /[.+?^${}()|[\]\\]/g
-
-const matchesGlob = (text: string, pattern: string): boolean =>
-  new RegExp(`^${pattern.replace(GLOB, '\\$&').replaceAll('*', '.*')}$`, 's').test(text)
-
 function holdsAt(object: KubeObject, path: string, expected: string | number | boolean): boolean {
   const value = valueAt(object, path)
   if (expected === 'absent' || expected === 'present') return (value === undefined) === (expected === 'absent')
   if (typeof expected !== 'string') return value === expected
   const min = /^>=(\d+)$/.exec(expected)
   if (min) return typeof value === 'number' && value >= Number(min[1])
-  return value !== undefined && value !== null && matchesGlob(String(value), expected)
+  return value !== undefined && value !== null && matchesWildcard(String(value), expected)
 }
 
 export const failingPaths = (object: KubeObject, where: Where = {}): readonly string[] =>

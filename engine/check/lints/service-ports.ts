@@ -63,7 +63,7 @@ export function closedTargetPorts(service: Service, { scene }: Context): Result 
 
 /** A port counts as known to a container if it occurs anywhere in it: in a probe, an argument or a variable. */
 const mentionsPort = (container: Container, port: number): boolean =>
-  new RegExp(`(?<!\\d)${port}(?!\\d)`).test(JSON.stringify(container))
+  JSON.stringify(container).split(/\D+/).includes(String(port))
 
 /** Declaring ports is optional, so this only reports Pods that declare some, none of which the Service uses. */
 export function undeclaredTargetPorts(service: Service, { scene }: Context): Result {

@@ -68,7 +68,7 @@ const TYPE_FIELD = /\b(apiVersion|kind|metadata)["']?\s*:/
 
 /** For text that does not parse: whether its top-level keys are those of a manifest. */
 function resemblesManifest(text: string): boolean {
-  const indent = /^\s*[{[]/.test(text) ? '(?:^|[{,])\\s*' : '^'
+  const indent = /^\s*[{[]/.test(text) ? '(?:^[ \\t]*|[{,]\\s*)' : '^'
   const field = (key: string): string | undefined =>
     new RegExp(`${indent}["']?${key}["']?\\s*:[ \\t]*["']?([\\w./-]*)`, 'm').exec(text)?.[1]
   const [apiVersion = '', kind] = [field('apiVersion'), field('kind')]

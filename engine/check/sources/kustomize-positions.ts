@@ -78,7 +78,7 @@ function placeInPlugin(build: Build, revision: Revision, steps: readonly Step[],
   const entry = jsonAtPath(config, 'replica', 'name') ?? jsonAtPath(config, 'imageTag', 'name')
   const upToKey = inline.slice(0, inline.findLastIndex((line) => line.includes(key)) + 1)
   const details = revision.config ? (entry ? [`name: ${entry}`] : upToKey) : [`name: ${name}`]
-  const start = new RegExp(`^\\w*${field}`, 'm').exec(text)?.index ?? 0
+  const start = [...text.matchAll(/^\w+/gm)].find(([key]) => key.includes(field))?.index ?? 0
   return placeOfTexts(file, text.slice(0, start).replace(/[^\n]/g, '') + text.slice(start), [field, ...details])
 }
 

@@ -152,12 +152,13 @@ function guardsOf({ name, names, steps: [body] }: Comprehension): readonly Call[
   const [joiner, comparison] = name === 'all' ? ['_||_', '_!=_'] : ['_&&_', '_==_']
   const terms = operandsOf(body!, joiner)
   if (name !== 'filter' && terms.length < 2) return []
-  const identity = new RegExp(`^${names[0]}\\.metadata\\.(name$|namespace$|labels\\b)`)
+  const isIdentity = (source: string): boolean =>
+    source.startsWith(`${names[0]}.`) && /^\w+\.metadata\.(name$|namespace$|labels\b)/.test(source)
   return terms.filter(
     (term): term is Call =>
       term.is === 'call' &&
       term.name === comparison &&
-      identity.test(sourceOf(term.args[0]!)) &&
+      isIdentity(sourceOf(term.args[0]!)) &&
       stringLiteral(term.args[1]) !== undefined,
   )
 }

@@ -9,6 +9,7 @@ import { getObject } from '../../etcd/store.ts'
 import type { FetchFailure } from '../../images/program.ts'
 import type { PortForward } from '../../kubectl/commands/port-forward.ts'
 import type { ApiProxy } from '../../kubectl/commands/proxy.ts'
+import { matchesRe2 } from '../../lang/regexp/lazy-re2.ts'
 import type { Frame } from '../../shell/state.ts'
 import { withoutPort } from '../../std/host.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
@@ -42,7 +43,7 @@ function openedIn(world: World): readonly OpenPorts[] {
 type Result = readonly [World, HttpResponse | FetchFailure]
 
 const matches = (patterns: readonly string[], text: string): boolean =>
-  patterns.some((pattern) => new RegExp(pattern).test(text))
+  patterns.some((pattern) => matchesRe2(text, pattern))
 
 function passesFilters({ hosts, paths, notPaths, notMethods }: ApiProxy, request: HttpRequest): boolean {
   const { method, path } = request

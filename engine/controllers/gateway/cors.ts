@@ -3,15 +3,16 @@
  *
  * Upstream: sigs.k8s.io/gateway-api, apis/v1/httproute_types.go; fetch.spec.whatwg.org
  */
+
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { headerOf } from '../../std/http.ts'
+import { matchesWildcard } from '../../std/wildcard.ts'
 import type { CorsFilter, Filter } from './objects.ts'
 
 type Headers = NonNullable<HttpResponse['headers']>
 
 /** A wildcard matches any characters, including dots. */
-const matchesOrigin = (pattern: string, origin: string): boolean =>
-  new RegExp(`^${pattern.replace(/[.+?^$(){}|[\]\\/]/g, '\\$&').replaceAll('*', '.*')}$`).test(origin)
+const matchesOrigin = (pattern: string, origin: string): boolean => matchesWildcard(origin, pattern)
 
 /** If `*` is allowed, echoes the requested value. */
 const corsHeader = (header: string, allowed: readonly string[] = [], requested = ''): Headers => {

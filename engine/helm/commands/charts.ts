@@ -4,9 +4,11 @@
  * Upstream: helm.sh/helm/v4/pkg/cmd, pkg/chart/v2/lint
  * Left out: `search hub`, and lint warnings about deprecated Kubernetes API versions.
  */
+
 import { absolutePath } from '../../kubectl/paths.ts'
 import { writeStdout } from '../../kubectl/session.ts'
 import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { matchesPathPattern } from '../../shell/pattern.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { type Chart, crdFilesOf } from '../chart/chart.ts'
@@ -58,8 +60,7 @@ function filterBySource(text: string, paths: readonly string[]): string {
   const parts = splitManifests(text)
   return paths
     .flatMap((path) => {
-      const pattern = new RegExp(`^${path.replace(/[.+^$()|\\]/g, '\\$&').replaceAll('*', '[^/]*')}$`)
-      const found = parts.filter((part) => pattern.test(/^# Source: [^/]+\/(.+)/.exec(part)?.[1] ?? ''))
+      const found = parts.filter((part) => matchesPathPattern(/^# Source: [^/]+\/(.+)/.exec(part)?.[1] ?? '', path))
       return found.length > 0 ? found : fail(`could not find template ${path} in chart`)
     })
     .map((part) => `---\n${part}\n`)

@@ -8,7 +8,7 @@ import { isKubectlError } from '../../kubectl/errors.ts'
 import { type Columns, tableColumns } from '../../kubectl/printers/server-table.ts'
 import { ACCEPT_TABLE, requestObject, writeStdout } from '../../kubectl/session.ts'
 import { toJson, type ValueMap } from '../../lang/go-template/values.ts'
-import { goPattern } from '../../lang/regexp/go-pattern.ts'
+import { compileRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { alignRows } from '../../std/tabwriter.ts'
 import { parseUnix } from '../../std/time.ts'
@@ -39,10 +39,10 @@ function latestOf(releases: readonly Release[]): readonly Release[] {
 
 function matchesFilters({ flags }: HelmContext, { info, name }: Release): boolean {
   const states = STATES.filter((statusFlag) => flags.on(statusFlag))
-  const pattern = goPattern(flags.text('filter'))
+  const pattern = compileRe2(flags.text('filter'))
   return (
     (states.length === 0 || states.some((statusFlag) => info.status.startsWith(statusFlag))) &&
-    (!(pattern instanceof RegExp) || pattern.test(name))
+    ('problem' in pattern || pattern.test(name))
   )
 }
 

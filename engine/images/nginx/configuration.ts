@@ -4,8 +4,10 @@
  *
  * Upstream: nginx, src/core/ngx_conf_file.c
  */
+
 import { matchesPattern } from '../../shell/pattern.ts'
 import { type FileTree, isFileError } from '../file-tree.ts'
+import { patternProblem } from './location-pattern.ts'
 
 export interface Directive {
   readonly name: string
@@ -110,6 +112,11 @@ function parseInclude(parser: Parser, { args, at }: Directive, block: string): r
   return filesFor(parser.files, path).flatMap((file) => readFile(parser.files, file, block, at))
 }
 
+function validateLocation({ name, args: [modifier = '', pattern = ''], at }: Directive): void {
+  const problem = name === 'location' && /^~\*?$/.test(modifier) ? patternProblem(pattern) : undefined
+  if (problem) fail(problem, at)
+}
+
 /** Parses the directives of a block or of a whole file. */
 function parseBlock(parser: Parser, block: string, isTopLevel: boolean): readonly Directive[] {
   const found: Directive[] = []
@@ -121,6 +128,7 @@ function parseBlock(parser: Parser, block: string, isTopLevel: boolean): readonl
     if (isPunctuation && token.text === '}' && !isTopLevel) return found
     if (isPunctuation) fail(`unexpected "${token.text}"`, token.at)
     const entry = parseDirective(parser, token, block)
+    validateLocation(entry)
     found.push(...(entry.name === 'include' ? parseInclude(parser, entry, block) : [entry]))
   }
 }

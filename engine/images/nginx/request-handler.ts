@@ -5,12 +5,14 @@
  * Upstream: nginx, src/http/{ngx_http_core_module.c,modules}
  * Left out: `rewrite`, variables other than those of the request, `proxy_set_header`, certificates.
  */
+
 import { withoutPort } from '../../std/host.ts'
 import { type HttpRequest, type HttpResponse, headerOf, pathOf } from '../../std/http.ts'
 import { isFileError } from '../file-tree.ts'
 import { isFetchFailure, type ProgramHost } from '../program.ts'
 import { htmlResponse } from '../web-server.ts'
 import type { Directive } from './configuration.ts'
+import { matchPath, withinMatchLimit } from './location-pattern.ts'
 
 interface RequestContext {
   readonly request: HttpRequest
@@ -70,7 +72,7 @@ function serverFor(http: readonly Directive[], port: number, name: string): Dire
 const isPattern = ({ args }: Directive): boolean => args[0] === '~' || args[0] === '~*'
 
 const matches = ({ args: [modifier, pattern = ''] }: Directive, path: string): boolean =>
-  new RegExp(pattern, modifier === '~*' ? 'i' : '').test(path)
+  matchPath(pattern, path, modifier === '~*') !== undefined
 
 /**
  * nginx's precedence: an exact match, the longest prefix if it has `^~`, the first matching regular expression, the
@@ -219,7 +221,7 @@ function handleLocation(
   return serveStatic(ctx, location)
 }
 
-export function handleRequest(http: readonly Directive[], request: HttpRequest, host: ProgramHost): HttpResponse {
+function routeRequest(http: readonly Directive[], request: HttpRequest, host: ProgramHost): HttpResponse {
   const server = serverFor(http, Number(request.local.split(':').at(-1)), withoutPort(headerOf(request, 'host')))
   if (!server) return errorPage(404)
   const path = pathOf(request)
@@ -231,3 +233,6 @@ export function handleRequest(http: readonly Directive[], request: HttpRequest, 
   const headers = addHeaders.map(({ args: [name = '', value = ''] }) => [name, expandVariables(value, ctx)] as const)
   return { ...response, headers: [...(response.headers ?? []), ...headers] }
 }
+
+export const handleRequest = (http: readonly Directive[], request: HttpRequest, host: ProgramHost): HttpResponse =>
+  withinMatchLimit(() => routeRequest(http, request, host))

@@ -2,6 +2,7 @@
  * A minimal SQL engine: tables of string values and statement execution. Each client formats results and errors in its
  * product's style.
  */
+import { matchesPattern } from '../../shell/pattern.ts'
 import type { Condition, Statement, Value } from './statement.ts'
 
 export interface Table {
@@ -44,11 +45,12 @@ const OPERATORS: Readonly<Record<string, (value: Value, operand: Value) => boole
   '>': (value, operand) => compareValues(value, operand) > 0,
   '<=': (value, operand) => compareValues(value, operand) <= 0,
   '>=': (value, operand) => compareValues(value, operand) >= 0,
-  like: (value, operand) =>
-    new RegExp(`^${(operand ?? '').replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replaceAll('%', '.*')}$`, 'i').test(
-      value ?? '',
-    ),
+  like: (value, operand) => matchesPattern((value ?? '').toLowerCase(), globOfLike((operand ?? '').toLowerCase())),
 }
+
+/** In a LIKE pattern, `%` is any text and `_` is one character. */
+const globOfLike = (pattern: string): string =>
+  pattern.replace(/\\.|[%_*?[]/gs, (found) => (found === '%' ? '*' : found === '_' ? '?' : found.padStart(2, '\\')))
 
 const matchesWhere = ({ columns }: Table, row: readonly Value[], where: readonly Condition[]): boolean =>
   where.every(({ column, sign, value }) => OPERATORS[sign]!(row[columns.indexOf(column)]!, value))

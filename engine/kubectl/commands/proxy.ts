@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/{cmd/proxy,proxy}
  * Left out: static files (--www) and Unix sockets (--unix-socket); --address changes only the printed message.
  */
-import { goPattern } from '../../lang/regexp/go-pattern.ts'
+import { compileRe2 } from '../../lang/regexp/lazy-re2.ts'
 import type { Credentials } from '../client.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { klog } from '../discovery.ts'
@@ -35,8 +35,8 @@ const FILTERS = ['accept-hosts', 'accept-paths', 'reject-paths', 'reject-methods
 /** The Go regexp error of the first invalid filter pattern. */
 const validatePatterns = ({ flags }: Invocation): string | undefined =>
   FILTERS.flatMap((name) => patterns(flags.text(name)))
-    .map((pattern) => goPattern(pattern))
-    .flatMap((read) => (read instanceof RegExp ? [] : [read.problem]))[0]
+    .map((pattern) => compileRe2(pattern))
+    .flatMap((read) => ('problem' in read ? [read.problem] : []))[0]
 
 /**
  * Rejects --www and --unix-socket, which are not simulated. As upstream, a missing --www directory is only a warning.

@@ -4,6 +4,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/filters/replacement, kyaml/yaml/match.go
  */
+import { matchesRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
@@ -69,7 +70,7 @@ function itemMatcher(step: string): (item: JsonValue, index: number) => boolean 
   if (step === '*') return () => true
   return key === undefined
     ? (_item, index) => index === Number(step)
-    : (item) => new RegExp(pattern).test(selectorValueOf(item, key))
+    : (item) => matchesRe2(selectorValueOf(item, key), pattern)
 }
 
 function updateItems(

@@ -6,17 +6,17 @@
  */
 import { matchesLabels } from '../../api/selector.ts'
 import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
-import { goPattern } from '../../lang/regexp/go-pattern.ts'
+import { compileRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { type KubectlError, kubectlError } from '../errors.ts'
 import { isNamespaced } from './name-references.ts'
 import { groupVersionOf, type Identity, identitiesOf, kindOf, type Resource } from './resource.ts'
 
-const anchoredPattern = (expected: JsonValue) => goPattern(`^(?:${String(expected)})$`)
+const anchoredPattern = (expected: JsonValue) => compileRe2(`^(?:${String(expected)})$`)
 
 const matchesPattern = (expected: JsonValue | undefined, ...found: readonly string[]): boolean => {
   const pattern = expected ? anchoredPattern(expected) : undefined
-  return !(pattern instanceof RegExp) || found.some((text) => pattern.test(text))
+  return !pattern || 'problem' in pattern || found.some((text) => pattern.test(text))
 }
 
 /** The effective namespace: `default` if empty, or a placeholder for cluster-scoped kinds. */

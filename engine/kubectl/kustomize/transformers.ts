@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins, api/filters
  */
-import { goPattern } from '../../lang/regexp/go-pattern.ts'
+import { compileRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
@@ -132,7 +132,7 @@ const affixTransformer =
   }
 
 /** As upstream, the image name is a regular expression. */
-const imagePattern = (name: string) => goPattern(`^${name}(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`)
+const imagePattern = (name: string) => compileRe2(`^${name}(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`)
 
 function isImage(reference: string, name: string): boolean {
   const pattern = imagePattern(name)

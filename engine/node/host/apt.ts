@@ -8,6 +8,7 @@
 
 import { compareVersions, isSeries, releasesIn } from '../../images/registry/releases.ts'
 import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
+import { matchesPattern } from '../../shell/pattern.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import {
@@ -128,8 +129,7 @@ function resolvePackage(ctx: AptContext, arg: string): PackageChange | Operation
   const [name = '', version] = arg.split('=')
   if (!isPackage(name)) return failure(`E: kubefold has only the packages ${PACKAGES.join(', ')}, not ${name}\n`)
   const from = installedOn(ctx)[name]
-  const pattern = new RegExp(`^${(version ?? '*').replaceAll('.', '\\.').replaceAll('*', '.*')}$`)
-  const to = availableVersions(ctx, from).find((one) => pattern.test(packageVersion(one)))
+  const to = availableVersions(ctx, from).find((one) => matchesPattern(packageVersion(one), version ?? '*'))
   if (to !== undefined) return { name, from, to }
   const missing = `Package ${name} is not available, but is referred to by another package.\n${UNAVAILABLE}`
   return failure(`E: Version '${version}' for '${name}' was not found\n`, missing)

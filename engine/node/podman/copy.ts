@@ -15,8 +15,9 @@ import {
   parentOf,
   textFile,
 } from '../../images/file-tree.ts'
+import { matchesRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
-import { isValidRegExp, matchesPattern } from '../../shell/pattern.ts'
+import { matchesPattern } from '../../shell/pattern.ts'
 import { getSorted, setSorted, sortedEntries, sortedFrom } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
@@ -41,7 +42,8 @@ export function filesBelow(files: ShellFiles, root: string, below = ''): Files {
 }
 
 interface IgnoreRule {
-  readonly pattern: RegExp
+  /** A Go regular expression. */
+  readonly pattern: string
   readonly isIgnored: boolean
 }
 
@@ -51,12 +53,14 @@ function parseIgnoreRule(line: string): IgnoreRule {
     .replace(/^!/, '')
     .replace(/^\/|\/$/g, '')
     .split(/(\*\*\/?|\*|\?)/)
-    .map((part) => WILDCARDS[part] ?? part.replace(/[.+^$(){}|\\]/g, '\\$&'))
+    .map((part) => WILDCARDS.get(part) ?? part.replace(/[.+^$(){}|\\]/g, '\\$&'))
     .join('')
-  return { pattern: new RegExp(isValidRegExp(source) ? `^/${source}(/|$)` : '(?!)'), isIgnored: !line.startsWith('!') }
+  return { pattern: `^/${source}(/|$)`, isIgnored: !line.startsWith('!') }
 }
 
-const WILDCARDS: Readonly<Record<string, string>> = { '**/': '(.*/)?', '**': '.*', '*': '[^/]*', '?': '[^/]' }
+const WILDCARDS: ReadonlyMap<string, string> = new Map(
+  Object.entries({ '**/': '(.*/)?', '**': '.*', '*': '[^/]*', '?': '[^/]' }),
+)
 
 /** Removes ignored files. The last matching rule wins. */
 export function withoutIgnored(files: Files): Files {
@@ -64,7 +68,7 @@ export function withoutIgnored(files: Files): Files {
   const lines = text.split('\n').map((line) => line.trim())
   const rules = lines.filter((line) => line !== '' && !line.startsWith('#')).map(parseIgnoreRule)
   if (rules.length === 0) return files
-  const isIncluded = (path: string) => !rules.findLast(({ pattern }) => pattern.test(path))?.isIgnored
+  const isIncluded = (path: string) => !rules.findLast(({ pattern }) => matchesRe2(path, pattern))?.isIgnored
   return sortedFrom(sortedEntries(files).filter(([path]) => isIncluded(path)))
 }
 

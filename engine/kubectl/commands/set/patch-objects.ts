@@ -8,6 +8,7 @@
 import { kindOfObject } from '../../../api/schema-table.ts'
 import { decodeErrorOf, typedObject } from '../../../api/typed.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
+import { matchesWildcard } from '../../../std/wildcard.ts'
 import type { Invocation } from '../../command.ts'
 import { isKubectlError, type KubectlError, kubectlError, messageOf } from '../../errors.ts'
 import { CHANGE_CAUSE } from '../../flag-groups.ts'
@@ -51,11 +52,7 @@ export function withPodSpec(
 }
 
 /** Matches a name against a pattern with `*` wildcards. */
-export function matchesName(name: string, pattern: string): boolean {
-  if (!pattern.includes('*')) return name === pattern
-  const escaped = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'))
-  return new RegExp(`^${escaped.join('.*')}$`).test(name)
-}
+export const matchesName = matchesWildcard
 
 export const containersOf = (spec: JsonObject, list: 'containers' | 'initContainers'): readonly JsonObject[] => {
   const value = spec[list]

@@ -3,7 +3,7 @@
  *
  * Upstream: cmd/crictl/{container,sandbox}.go of kubernetes-sigs/cri-tools 1.36
  */
-import { goPattern } from '../../../lang/regexp/go-pattern.ts'
+import { compileRe2, matchesRe2 } from '../../../lang/regexp/lazy-re2.ts'
 import { ageText } from '../../../std/docker-units.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import type { Millis } from '../../../std/time.ts'
@@ -72,13 +72,11 @@ const sandboxesOf = (ctx: NodeContext, { pod, runtime }: PodRecord): readonly En
 
 const FILTER_FLAGS = 'id= name= namespace= label= state,s= latest,l last,n= quiet,q no-trunc'
 
-const patternOf = (flags: Flags, name: string) => goPattern(valueOf(flags, name) ?? '')
-
 function validatePattern(flags: Flags, name: string): string | undefined {
-  const pattern = patternOf(flags, name)
-  return 'problem' in pattern
-    ? `invalid regular expression ${goQuote(valueOf(flags, name)!)}: ${pattern.problem}`
-    : undefined
+  const source = valueOf(flags, name)
+  if (!source) return undefined
+  const pattern = compileRe2(source)
+  return 'problem' in pattern ? `invalid regular expression ${goQuote(source)}: ${pattern.problem}` : undefined
 }
 
 interface States {
@@ -99,8 +97,8 @@ function validateFilters(flags: Flags, states: States): string | undefined {
 
 const matchesFilters = (flags: Flags, { id, name, namespace, labels }: Entry): boolean =>
   id.startsWith(valueOf(flags, 'id') ?? '') &&
-  (patternOf(flags, 'name') as RegExp).test(name) &&
-  (patternOf(flags, 'namespace') as RegExp).test(namespace) &&
+  matchesRe2(name, valueOf(flags, 'name') ?? '') &&
+  matchesRe2(namespace, valueOf(flags, 'namespace') ?? '') &&
   (flags.get('label') ?? []).map((pair) => pair.split('=')).every(([key, value]) => labels[key!] === value)
 
 /** The limit set by --last or --latest; 0 means no limit. */

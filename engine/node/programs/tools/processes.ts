@@ -9,10 +9,10 @@
 import { userName } from '../../../images/accounts.ts'
 import { baseName, type FileTree } from '../../../images/file-tree.ts'
 import type { SignalName } from '../../../images/program.ts'
+import { compileRegex } from '../../../lang/regexp/regex.ts'
 import type { Command, CommandResult } from '../../../shell/command.ts'
 import { parseArguments } from '../../../shell/commands/arguments.ts'
 import { strftime } from '../../../shell/commands/time.ts'
-import { isValidRegExp } from '../../../shell/pattern.ts'
 import { sortedValues } from '../../../std/sorted.ts'
 import { hours, type Millis, minutes, seconds } from '../../../std/time.ts'
 import { recordsIn } from '../../kubelet/compact-pod.ts'
@@ -147,8 +147,8 @@ const withMatching =
   (host: NodeHost, argv: readonly string[]): CommandResult => {
     const flags = argv.filter((arg) => arg.startsWith('-')).join('')
     const source = argv.slice(1).find((arg) => !arg.startsWith('-')) ?? ''
-    if (!isValidRegExp(source)) return { err: `${argv[0]}: bad regex '${source}'\n`, code: 2 }
-    const pattern = new RegExp(flags.includes('x') ? `^(?:${source})$` : source)
+    const pattern = compileRegex(source, 'extended', flags.includes('x') ? { extent: 'whole' } : {})
+    if ('problem' in pattern) return { err: `${argv[0]}: bad regex '${source}'\n`, code: 2 }
     const found = processesIn(host).filter(({ name, command }) => pattern.test(flags.includes('f') ? command : name))
     return found.length > 0 ? act(found, host, argv) : { code: 1 }
   }
