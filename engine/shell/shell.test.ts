@@ -4,6 +4,7 @@ import type { ShellHost } from './interpreter/context.ts'
 import { parseScript } from './parse.ts'
 import { resume, TIME_FOR_STEPS } from './run.ts'
 import { newShell, type Shell, withScript } from './state.ts'
+import '../parts/extras.ts'
 
 const sleep: Command<number> = {
   run: (_state, input, host) => {

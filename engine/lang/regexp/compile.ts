@@ -3,9 +3,6 @@ import { RE2JS, RE2JSSyntaxException } from 're2js'
 import { type Budget, type Limit, limitMessage, newBudget } from '../../std/budget.ts'
 import { boundedCache, lazy } from '../../std/cache.ts'
 import { backtrack } from './backtrack.ts'
-import { parsePerl } from './parse-perl.ts'
-import { parsePosix } from './parse-posix.ts'
-import { programOf } from './program.ts'
 import {
   BACKTRACKING_STEPS,
   type Match,
@@ -14,7 +11,10 @@ import {
   type RegexProblem,
   type Span,
   type Syntax,
-} from './regex.ts'
+} from './matcher.ts'
+import { parsePerl } from './parse-perl.ts'
+import { parsePosix } from './parse-posix.ts'
+import { programOf } from './program.ts'
 import { type Anchor, ASCII_WORD, anchor, checkDepth, combine, fail, type Node, type Parsed } from './syntax.ts'
 
 const PATTERN_SIZE: Limit = { what: 'elements in a regular expression, with repetitions expanded', max: 100_000 }

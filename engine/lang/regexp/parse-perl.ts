@@ -4,7 +4,7 @@
  * Upstream: PCRE2 10, and Oniguruma 6 with the syntax that jq selects
  * Left out, and refused as such: recursion, conditionals, branch resets, backtracking verbs, `\G` and `\X`.
  */
-import type { RegexOptions } from './regex.ts'
+import type { RegexOptions } from './matcher.ts'
 import {
   type Anchor,
   ASCII_WORD,

@@ -4,7 +4,7 @@
  * Upstream: regcomp of the GNU C library, and the variants of GNU grep, sed and awk
  * Left out: collating elements of several characters; equivalence classes match only their own character.
  */
-import type { RegexOptions, Syntax } from './regex.ts'
+import type { RegexOptions, Syntax } from './matcher.ts'
 import {
   type Anchor,
   accept,

@@ -1,6 +1,6 @@
 /** The syntax tree that the POSIX and Perl parsers produce, and the code that they share. */
 import { limitMessage, NESTING_DEPTH } from '../../std/budget.ts'
-import type { RegexProblem } from './regex.ts'
+import type { RegexProblem } from './matcher.ts'
 
 /** `end-or-final-newline` is Perl's `$`. The word anchors use the parser's definition of a word character. */
 export type Anchor =
