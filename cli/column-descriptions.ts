@@ -4,7 +4,9 @@
  *
  * Upstream: pkg/printers/internalversion/printers.go
  */
+
 import { descriptionOf } from '../engine/api/descriptions.ts'
+import { own } from '../engine/std/own.ts'
 
 type Descriptions = Readonly<Record<string, string>>
 
@@ -290,7 +292,7 @@ const fieldDescription = (type: string, field: string): string =>
   (descriptionOf(type, field) ?? '').replace(OMITTED_SUFFIXES, '')
 
 export function describeColumn(resource: string, column: string): string {
-  const entry = BY_RESOURCE[resource]?.[column] ?? COMMON[column] ?? ''
+  const entry = own(own(BY_RESOURCE, resource), column) ?? own(COMMON, column) ?? ''
   const [, type, field] = FIELD.exec(entry) ?? []
   return type ? fieldDescription(type, field!) : entry
 }

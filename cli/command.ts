@@ -1,5 +1,7 @@
 /** The definition of a subcommand. Argument parsing, `--help`, usage errors and shell completion are all derived from its flag table. */
+
 import { parseArgs } from 'node:util'
+import { own } from '../engine/std/own.ts'
 import { unknownName } from './suggest.ts'
 
 /** What a shell offers for an argument: file names, folder names, or a fixed list. */
@@ -135,12 +137,13 @@ export function parseFlags(command: Subcommand, argv: readonly string[]): Parsed
   const { values, positionals, tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true })
   for (const token of tokens) if (token.kind === 'option') validateFlag(token, argv[token.index]!, flags)
   if (!values.help) validatePositionals(command, positionals)
-  const text = (flag: string): string | undefined => (values[flag] as string | undefined) ?? flags[flag]?.default
+  const text = (flag: string): string | undefined =>
+    (own(values, flag) as string | undefined) ?? own(flags, flag)?.default
   return {
     positionals,
     text,
-    list: (flag) => (values[flag] as readonly string[] | undefined) ?? [],
-    isSet: (flag) => values[flag] === true,
+    list: (flag) => (own(values, flag) as readonly string[] | undefined) ?? [],
+    isSet: (flag) => own(values, flag) === true,
     number: (flag, range) => parseNumber(flag, text(flag) ?? '', range),
   }
 }

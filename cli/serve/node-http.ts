@@ -1,4 +1,5 @@
 /** Converts between Node's HTTP objects and the engine's, with a body size limit and gzip compression. */
+
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { gzipSync } from 'node:zlib'
 import type { Draft } from '../../engine/api/object.ts'
@@ -6,6 +7,7 @@ import type { Status } from '../../engine/api/status.ts'
 import { MAX_BODY_BYTES, PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
 import { jsonText } from '../../engine/apiserver/http/json-text.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
+import { setOwn } from '../../engine/std/own.ts'
 
 /** Reads the body. Resolves to undefined if it exceeds the limit. */
 export function readBytes(request: IncomingMessage): Promise<Buffer | undefined> {
@@ -27,7 +29,7 @@ const isProtobuf = (type: unknown): boolean => String(type ?? '').startsWith(PRO
 
 export function httpRequestFrom(request: IncomingMessage, body: Buffer): HttpRequest {
   const headers: Record<string, string | readonly string[]> = {}
-  for (const [name, value] of Object.entries(request.headers)) if (value !== undefined) headers[name] = value
+  for (const [name, value] of Object.entries(request.headers)) if (value !== undefined) setOwn(headers, name, value)
   const { method = 'GET', url: path = '/' } = request
   return { method, path, headers, body: body.toString(isProtobuf(headers['content-type']) ? 'latin1' : 'utf8') }
 }

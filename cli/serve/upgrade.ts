@@ -5,6 +5,7 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/remotecommand, staging/src/k8s.io/apiserver/pkg/util/wsstream
  * Left out: SPDY without WebSocket, which clients before 1.31 use; base64 subprotocols.
  */
+
 import type { IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
 import { type WebSocket, WebSocketServer } from 'ws'
@@ -13,6 +14,7 @@ import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { badRequest } from '../../engine/apiserver/status-errors.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import type { World } from '../../engine/cluster/world.ts'
+import { own } from '../../engine/std/own.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { runAttach } from './attach.ts'
 import { OLDEST_PROTOCOL } from './channels.ts'
@@ -53,7 +55,7 @@ const offeredBy = ({ headers }: IncomingMessage): readonly string[] =>
 const SUBRESOURCE_PROTOCOLS: Readonly<Record<string, readonly string[]>> = { portforward: [TUNNEL], log: [BYTES, ''] }
 
 const protocolsFor = ({ subresource }: KubeletRequest): readonly string[] =>
-  SUBRESOURCE_PROTOCOLS[subresource] ?? PROTOCOLS
+  own(SUBRESOURCE_PROTOCOLS, subresource) ?? PROTOCOLS
 
 const isWebSocket = ({ headers }: IncomingMessage): boolean => headers.upgrade?.toLowerCase() === 'websocket'
 

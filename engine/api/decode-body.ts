@@ -11,6 +11,7 @@ import { isExactNumber } from '../std/exact-number.ts'
 import { goQuote } from '../std/go-text.ts'
 import { stringifyJson } from '../std/int64.ts'
 import { type Duplicates, parseJson } from '../std/json.ts'
+import { own } from '../std/own.ts'
 import { readCustom } from './custom/coerce.ts'
 import { type Decoded, decode, type FieldValidation } from './decode.ts'
 import type { Draft } from './object.ts'
@@ -166,11 +167,11 @@ const UNSERVED_VERSIONS: Readonly<Record<string, string>> = {
 }
 
 const isUnservedVersion = ({ apiVersion, kind }: TypeMeta): boolean =>
-  UNSERVED_VERSIONS[apiVersion]?.split(' ').includes(kind) === true
+  own(UNSERVED_VERSIONS, apiVersion)?.split(' ').includes(kind) === true
 
 /** Kinds that are registered without being a resource: lists and the common kinds. */
 const isRegistered = ({ apiVersion, kind }: TypeMeta): boolean =>
-  COMMON_KINDS[kind] !== undefined ||
+  own(COMMON_KINDS, kind) !== undefined ||
   (apiVersion === 'v1' && kind === 'List') ||
   (kind.endsWith('List') && kindOfObject(apiVersion, kind.slice(0, -'List'.length))?.verbs.includes('list') === true)
 
@@ -191,7 +192,7 @@ function checkKind(typeMeta: TypeMeta, expected: ExpectedKind): string | undefin
   if (kind === expected.kind && isUnservedVersion(typeMeta)) return versionMismatch(apiVersion, expectedVersion)
   if (!known && !isRegistered(typeMeta)) return cannotHandle(typeMeta, expected, notRegistered(typeMeta))
   if (known && internalName(known) === internalName(expected)) return versionMismatch(apiVersion, expectedVersion)
-  const go = COMMON_KINDS[kind] ?? goNameOf(typeMeta)
+  const go = own(COMMON_KINDS, kind) ?? goNameOf(typeMeta)
   return cannotHandle(typeMeta, expected, `converting (${go}) to (${internalName(expected)}): unknown conversion`)
 }
 
@@ -219,7 +220,7 @@ export function kindChange(value: unknown, expected: ExpectedKind): string | und
     return undefined
   const known = kindOfObject(apiVersion, kind) || isRegistered(typeMeta)
   if (!known) return notRegistered(typeMeta)
-  return `converting (${COMMON_KINDS[kind] ?? goNameOf(typeMeta)}) to (${internalName(expected)}): unknown conversion`
+  return `converting (${own(COMMON_KINDS, kind) ?? goNameOf(typeMeta)}) to (${internalName(expected)}): unknown conversion`
 }
 
 type Metadata = { readonly managedFields?: unknown } | null

@@ -12,6 +12,7 @@ import { lazyTable } from '../std/cache.ts'
 import { isExactNumber } from '../std/exact-number.ts'
 import { integerText, isJsonString, isLargeInteger, type LargeInteger, storedInteger } from '../std/int64.ts'
 import { type Duplicates, withPlainNumbers } from '../std/json.ts'
+import { own, setOwn } from '../std/own.ts'
 import { quantityText, readQuantity } from '../std/quantity.ts'
 import { readBase64 } from './decode-bytes.ts'
 import { readTime, type TimeFormat } from './decode-time.ts'
@@ -316,7 +317,7 @@ function readMap(is: FieldType & { readonly map: FieldType }): Decoder {
       state.path.push(step(state, name))
       const result = read(inner, state)
       state.path.pop()
-      if (result !== inner) (changed ??= { ...value })[name] = result
+      if (result !== inner) setOwn((changed ??= { ...value }), name, result)
     })
     return changed ?? value
   }
@@ -348,11 +349,11 @@ function readFields({ goName, fields, always }: StructReader, value: Draft, stat
       if (!field) saveStrict(state, 'unknown', name)
       const read = field && readField(field, inner, state, goName)
       if (read === undefined || !field!.isWritten(read)) delete change()[name]
-      else if (read !== inner) change()[name] = read
+      else if (read !== inner) setOwn(change(), name, read)
     },
     (name) => fields.has(name),
   )
-  for (const { name, absent } of always) if ((result ?? value)[name] === undefined) change()[name] = absent
+  for (const { name, absent } of always) if (own(result ?? value, name) === undefined) setOwn(change(), name, absent)
   return result ?? value
 }
 

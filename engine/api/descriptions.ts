@@ -2,6 +2,7 @@
  * Upstream's descriptions of API types and fields. They are constant data, but large and rarely read, so they are a
  * lazily loaded part. They are not in the repository: the host loads them from its build output.
  */
+import { own } from '../std/own.ts'
 import { isPartLoaded, part, registerPart } from '../std/part.ts'
 import type { TypeName } from './schema.ts'
 
@@ -24,4 +25,5 @@ export function loadEmptyDescriptionsIfMissing(): void {
   if (!isPartLoaded(DESCRIPTIONS)) loadDescriptions({ texts: {} })
 }
 
-export const descriptionOf = (type: TypeName, field = ''): string | undefined => descriptions().texts[type]?.[field]
+export const descriptionOf = (type: TypeName, field = ''): string | undefined =>
+  own(own(descriptions().texts, type), field)

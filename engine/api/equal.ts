@@ -16,7 +16,7 @@ function equalMaps(a: Readonly<Record<string, unknown>>, b: Readonly<Record<stri
   let left = 0
   for (const key in a) {
     left++
-    if (!(key in b) || !equalJson(a[key], b[key])) return false
+    if (!Object.hasOwn(b, key) || !equalJson(a[key], b[key])) return false
   }
   for (const _ in b) left--
   return left === 0

@@ -4,6 +4,7 @@
  *
  * Upstream: gopkg.in/evanphx/json-patch.v4
  */
+import { hasOwn, own } from '../std/own.ts'
 import { equalJson } from './equal.ts'
 import { isMap } from './merge-patch.ts'
 
@@ -35,7 +36,7 @@ function indexIn(length: number, key: string): number | undefined {
 }
 
 function child(container: Json, key: string): PatchResult {
-  if (!Array.isArray(container)) return isMap(container) ? container[key] : undefined
+  if (!Array.isArray(container)) return isMap(container) ? own(container, key) : undefined
   const index = indexIn(container.length, key)
   return index === undefined ? undefined : container[index]
 }
@@ -59,7 +60,7 @@ function removeFrom(container: Json, key: string): PatchResult {
     const index = indexIn(container.length, key)
     return index === undefined ? undefined : container.toSpliced(index, 1)
   }
-  if (!isMap(container) || !(key in container)) return undefined
+  if (!isMap(container) || !hasOwn(container, key)) return undefined
   const { [key]: _, ...rest } = container
   return rest
 }
@@ -130,7 +131,7 @@ const OPERATIONS: Readonly<Record<string, (document: Json, operation: Operation)
 export function jsonPatch(document: Json, operations: readonly Operation[]): Json | undefined {
   let result: PatchResult = document
   for (const operation of operations) {
-    result = OPERATIONS[operation.op ?? '']?.(result, operation)
+    result = own(OPERATIONS, operation.op ?? '')?.(result, operation)
     if (result === undefined) return undefined
   }
   return result

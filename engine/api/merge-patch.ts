@@ -1,5 +1,7 @@
 /** JSON merge patch (RFC 7386): maps are merged, `null` removes a key and lists are replaced. */
+
 import { isExactNumber } from '../std/exact-number.ts'
+import { hasOwn, own, setOwn } from '../std/own.ts'
 
 type Json = unknown
 type JsonMap = { readonly [key: string]: Json }
@@ -11,7 +13,7 @@ export const isMap = (value: Json): value is JsonMap =>
 function withoutNulls(patch: Json): Json {
   if (!isMap(patch)) return patch
   const result: Record<string, Json> = {}
-  for (const key of Object.keys(patch)) if (patch[key] !== null) result[key] = withoutNulls(patch[key])
+  for (const key of Object.keys(patch)) if (patch[key] !== null) setOwn(result, key, withoutNulls(patch[key]))
   return result
 }
 
@@ -22,7 +24,7 @@ export function mergePatch(target: Json, patch: Json): Json {
   for (const key of Object.keys(patch)) {
     const change = patch[key]
     if (change === null) delete result[key]
-    else result[key] = key in result ? mergePatch(result[key], change) : withoutNulls(change)
+    else setOwn(result, key, hasOwn(result, key) ? mergePatch(own(result, key), change) : withoutNulls(change))
   }
   return result
 }

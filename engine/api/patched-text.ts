@@ -4,7 +4,9 @@
  *
  * Upstream: gopkg.in/evanphx/json-patch.v4, encoding/json
  */
+
 import { goJson } from '../std/go-text.ts'
+import { own, setOwn } from '../std/own.ts'
 import type { Operation } from './json-patch.ts'
 import { isMap } from './merge-patch.ts'
 import type { Draft } from './object.ts'
@@ -22,7 +24,10 @@ function touchedByOperations(operations: readonly Operation[]): Touched {
   const root: Path = {}
   for (const path of operations.flatMap((operation) => [operation.path, operation.from])) {
     let here = root
-    for (const part of (path ?? '').split('/').slice(1, -1)) here = here[unescaped(part)] ??= {}
+    for (const name of (path ?? '').split('/').slice(1, -1).map(unescaped)) {
+      if (!own(here, name)) setOwn(here, name, {})
+      here = here[name]!
+    }
   }
   return root
 }
@@ -46,7 +51,7 @@ const asSchema = (is: FieldType | undefined): FieldType | undefined =>
 
 const innerType = (is: FieldType | undefined, name: string): FieldType | undefined => {
   if (!is || 'scalar' in is) return undefined
-  if ('type' in is) return asSchema(typeOf(is.type).fields[name]?.is)
+  if ('type' in is) return asSchema(own(typeOf(is.type).fields, name)?.is)
   return 'list' in is ? is.list : is.map
 }
 
@@ -55,7 +60,9 @@ function ordered(value: unknown, is: FieldType | undefined, touched: Touched): u
   if (!isMap(value)) return value
   const names = Object.keys(value)
   const inOrder = touched || !is || !('type' in is) ? nameOrder(names) : typeOrder(names, is.type)
-  return Object.fromEntries(inOrder.map((name) => [name, ordered(value[name], innerType(is, name), touched?.[name])]))
+  return Object.fromEntries(
+    inOrder.map((name) => [name, ordered(own(value, name), innerType(is, name), own(touched, name))]),
+  )
 }
 
 /** For JSON and merge patches. Without a type, all keys are sorted. */

@@ -4,6 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
  */
+import { own } from '../std/own.ts'
 import { addAmounts, compareAmounts, type QuantityString } from './quantity-strings.ts'
 import type { Container, Pod } from './types.generated.ts'
 
@@ -19,14 +20,14 @@ const amountsOf = ({ resources }: Pick<Container, 'resources'>, kind: Requiremen
 export const addResourceLists = (one: ResourceAmounts, other: ResourceAmounts): ResourceAmounts => {
   const sum: Record<string, QuantityString> = { ...one }
   for (const [name, amount] of Object.entries(other))
-    sum[name] = sum[name] === undefined ? amount : addAmounts(sum[name], amount)
+    sum[name] = own(sum, name) === undefined ? amount : addAmounts(sum[name]!, amount)
   return sum
 }
 
 const maxResourceList = (one: ResourceAmounts, other: ResourceAmounts): ResourceAmounts => {
   const max: Record<string, QuantityString> = { ...one }
   for (const [name, amount] of Object.entries(other))
-    if (max[name] === undefined || compareAmounts(max[name], amount) < 0) max[name] = amount
+    if (own(max, name) === undefined || compareAmounts(max[name]!, amount) < 0) max[name] = amount
   return max
 }
 

@@ -3,7 +3,9 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/labels/selector.go, apis/meta/v1/helpers.go
  */
+
 import { memoize } from '../std/cache.ts'
+import { own } from '../std/own.ts'
 
 export type Operator = 'in' | 'notin' | '=' | '==' | '!=' | 'gt' | 'lt' | 'exists' | '!'
 
@@ -40,7 +42,7 @@ function compares(operator: 'gt' | 'lt', value: string | undefined, bound: strin
 }
 
 function matchesRequirement({ key, operator, values }: Requirement, labels: Labels): boolean {
-  const value = labels[key]
+  const value = own(labels, key)
   switch (operator) {
     case 'exists':
       return value !== undefined
@@ -77,7 +79,7 @@ export const selectorOfLabels = (labels: Labels): Selector => equalityRequiremen
 const requirementsOf = memoize((selector: LabelSelector): Selector | undefined => {
   const requirements = equalityRequirements(selector.matchLabels ?? {})
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
-    const mapped = EXPRESSION[operator]
+    const mapped = own(EXPRESSION, operator)
     if (!mapped) return undefined
     requirements.push({ key, operator: mapped, values: values ?? [] })
   }

@@ -4,8 +4,10 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/strategicpatch
  */
+
 import { lazyTable, optimizationsEnabled } from '../std/cache.ts'
 import { goValue } from '../std/go-value.ts'
+import { hasOwn, own, setOwn } from '../std/own.ts'
 import { equalJson } from './equal.ts'
 import { isMap } from './merge-patch.ts'
 import type { Field, FieldType, TypeName } from './schema.ts'
@@ -62,7 +64,7 @@ const ruleOf = (field: Field): PatchMeta => ({
 const ruleOfField = lazyTable(ruleOf)
 
 function ruleFor(type: TypeName | undefined, name: string): PatchMeta {
-  const field: Field | undefined = type && hasType(type) ? typeOf(type).fields[name] : undefined
+  const field: Field | undefined = type && hasType(type) ? own(typeOf(type).fields, name) : undefined
   return field ? ruleOfField(field) : DEFAULT_PATCH_META
 }
 
@@ -76,7 +78,7 @@ function isPlain(value: Json): boolean {
   if (typeof value !== 'object' || value === null) return value !== null
   if (Array.isArray(value)) return value.every(isPlain)
   if (PATCH in value) return false
-  for (const key in value) if (!isPlain((value as JsonMap)[key])) return false
+  for (const key in value) if (!isPlain(own(value as JsonMap, key))) return false
   return true
 }
 
@@ -108,14 +110,14 @@ function mergeFields(original: JsonMap, patch: JsonMap, type: TypeName | undefin
   let result: Record<string, Json> | undefined
   for (const key in patch) {
     const value = patch[key]
-    const before = original[key]
+    const before = own(original, key)
     const isNew = before === undefined || before === null
     if (isNew && hasPatchDirective(value)) continue
     const after = isNew ? asNewValue(value) : mergeValues(before, value, ruleFor(type, key), sink)
-    if (value === null ? !(key in original) : after === before) continue
+    if (value === null ? !hasOwn(original, key) : after === before) continue
     result ??= { ...original }
     if (value === null) delete result[key]
-    else result[key] = after
+    else setOwn(result, key, after)
   }
   return result ?? original
 }
@@ -141,7 +143,8 @@ function changesNothing(original: JsonMap, patch: JsonMap, result: JsonMap): boo
   if (RETAIN_KEYS in patch) return false
   for (const key in patch) {
     const name = key.startsWith('$') ? fieldOf(key) : key
-    if (name !== PATCH && (result[name] !== original[name] || name in result !== name in original)) return false
+    if (name !== PATCH && (own(result, name) !== original[name] || hasOwn(result, name) !== hasOwn(original, name)))
+      return false
   }
   return true
 }
@@ -164,17 +167,22 @@ function mergeField(
   type: TypeName | undefined,
   sink: ErrorSink,
 ): void {
-  const original = result[name]
+  const original = own(result, name)
   if (name.startsWith(DELETE_PREFIX)) deleteScalars(result, name.slice(DELETE_PREFIX.length), patch)
   else if (patch === null) delete result[name]
   else if (original !== undefined && original !== null)
-    result[name] = mergeValues(original, patch, ruleFor(type, name), sink)
-  else if (!hasPatchDirective(patch)) result[name] = asNewValue(patch)
+    setOwn(result, name, mergeValues(original, patch, ruleFor(type, name), sink))
+  else if (!hasPatchDirective(patch)) setOwn(result, name, asNewValue(patch))
 }
 
 function deleteScalars(result: Record<string, Json>, name: string, patch: Json): void {
-  const list = result[name]
-  if (Array.isArray(list) && Array.isArray(patch)) result[name] = list.filter((item) => !patch.includes(item))
+  const list = own(result, name)
+  if (Array.isArray(list) && Array.isArray(patch))
+    setOwn(
+      result,
+      name,
+      list.filter((item) => !patch.includes(item)),
+    )
 }
 
 function mergeValues(original: Json, patch: Json, rule: PatchMeta, sink: ErrorSink): Json {
@@ -184,7 +192,7 @@ function mergeValues(original: Json, patch: Json, rule: PatchMeta, sink: ErrorSi
   return asNewValue(patch)
 }
 
-const keyIn = (item: Json, key: string | undefined): Json => (key === undefined ? item : (item as JsonMap)[key])
+const keyIn = (item: Json, key: string | undefined): Json => (key === undefined ? item : own(item as JsonMap, key))
 
 const noMergeKey = (item: JsonMap, key: string): string =>
   `map: ${goValue(item)} does not contain declared merge key: ${key}`
@@ -199,7 +207,7 @@ function applyListDirectives(original: List, patch: List, key: string, sink: Err
     if (directive === undefined) rest.push(item)
     else if (directive === 'replace') replaces = true
     else if (directive !== 'delete') reportError(sink, badPatchType(directive, item))
-    else if (!(key in item)) reportError(sink, noMergeKey(item, key))
+    else if (!hasOwn(item, key)) reportError(sink, noMergeKey(item, key))
     else left = left.filter((candidate) => !equalJson(keyIn(candidate, key), item[key]))
   }
   return replaces ? [rest, []] : [left, rest]
@@ -208,7 +216,7 @@ function applyListDirectives(original: List, patch: List, key: string, sink: Err
 function mergeItems(original: List, patch: List, key: string, inside: TypeName | undefined, sink: ErrorSink): List {
   const result = [...original]
   for (const item of patch as readonly JsonMap[]) {
-    if (!(key in item)) {
+    if (!hasOwn(item, key)) {
       reportError(sink, noMergeKey(item, key))
       continue
     }
@@ -226,8 +234,8 @@ function existingIndexes(original: List, patch: List, key: string): readonly num
   const found: number[] = []
   let at = 0
   for (const item of patch) {
-    if (!isMap(item) || PATCH in item || typeof item[key] !== 'string') return undefined
-    while (at < original.length && (original[at] as JsonMap)[key] !== item[key]) at++
+    if (!isMap(item) || PATCH in item || typeof own(item, key) !== 'string') return undefined
+    while (at < original.length && own(original[at] as JsonMap, key) !== own(item, key)) at++
     if (at === original.length) return undefined
     found.push(at++)
   }
@@ -259,7 +267,7 @@ function mergeInOrder(original: List, patch: List, rule: PatchMeta, sink: ErrorS
   }
   const [left, rest] = applyListDirectives(original, patch, key, sink)
   const items = mergeItems(left, rest, key, rule.inside, sink)
-  const keyless = items.find((item) => !(key in (item as JsonMap)))
+  const keyless = items.find((item) => !hasOwn(item as JsonMap, key))
   if (keyless) reportError(sink, noMergeKey(keyless as JsonMap, key))
   const merged = inOrder(items, rest, left, key)
   return merged.length === original.length && merged.every((item, i) => item === original[i]) ? original : merged
@@ -307,7 +315,7 @@ function applyOrders(
     const name = directive.slice(ORDER_PREFIX.length)
     done.add(name)
     const order = (patch[directive] ?? []) as List
-    applyOrder(result, name, patch[name] as List | undefined, order, ruleFor(type, name), sink)
+    applyOrder(result, name, own(patch, name) as List | undefined, order, ruleFor(type, name), sink)
   }
   return done
 }
@@ -320,11 +328,11 @@ function applyOrder(
   rule: PatchMeta,
   sink: ErrorSink,
 ): void {
-  const original = result[name] as List | undefined
+  const original = own(result, name) as List | undefined
   if (patch) checkOrder(patch, order, rule.key, sink)
   if (!original && !patch) return
   const merged = patch ? mergeLists(original ?? [], patch, rule, sink) : (original as List)
-  result[name] = inOrder(merged, order, original ?? [], rule.key)
+  setOwn(result, name, inOrder(merged, order, original ?? [], rule.key))
 }
 
 /** The patch's items must be in `$setElementOrder` order. */

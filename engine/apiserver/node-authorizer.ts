@@ -4,10 +4,12 @@
  * Upstream: plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go
  * Left out: per-node checks for ResourceClaims and ResourceSlices, which fall back to the system:node role.
  */
+
 import type { KubeObject } from '../api/object.ts'
 import type { PersistentVolume, Pod } from '../api/types.generated.ts'
 import { getObject, objectsByIndex, type Store } from '../etcd/store.ts'
 import { MIRROR } from '../kinds/core/pod/pod-state.ts'
+import { own } from '../std/own.ts'
 import type { Attributes } from './rbac.ts'
 import type { User } from './request.ts'
 
@@ -31,8 +33,8 @@ function references(value: unknown, fields: Readonly<Record<string, string>>, na
   if (Array.isArray(value)) return value.some((item) => references(item, fields, name, field))
   if (typeof value !== 'object' || value === null) return false
   const object = value as Named
-  const by = fields[field]
-  if (by !== undefined && (name === undefined || (object[by] ?? object.name) === name)) return true
+  const by = own(fields, field)
+  if (by !== undefined && (name === undefined || (own(object, by) ?? object.name) === name)) return true
   return Object.entries(object).some(([key, part]) => references(part, fields, name, key))
 }
 
@@ -141,7 +143,7 @@ const POD_WRITES: Readonly<Record<string, readonly string[]>> = {
 
 const authorizePod: NodeRule = (store, node, attributes) => {
   const { verb, subresource, name } = attributes
-  if (POD_WRITES[subresource]?.includes(verb)) return undefined
+  if (own(POD_WRITES, subresource)?.includes(verb)) return undefined
   if (subresource !== '' || !READ.includes(verb)) return ''
   if (verb === 'get' || name !== '') return authorizeRelated(store, node, attributes)
   return attributes.fieldSelector === `spec.nodeName=${node}`

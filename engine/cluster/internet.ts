@@ -8,6 +8,7 @@
 
 import type { FetchFailure } from '../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { own } from '../std/own.ts'
 import { missing } from '../std/part.ts'
 import type { World } from './world.ts'
 
@@ -26,7 +27,7 @@ export const withoutInternet = ({ isOnline: _, ...world }: World): World => worl
 export const urlOfMissingPage = (part: string): string | undefined =>
   part.startsWith(PAGE_PREFIX) ? part.slice(PAGE_PREFIX.length) : undefined
 
-const pagesAt = ({ pages }: World, address: string): readonly Page[] => [pages?.[address] ?? []].flat()
+const pagesAt = ({ pages }: World, address: string): readonly Page[] => [own(pages, address) ?? []].flat()
 
 function withPages(world: World, address: string, queue: readonly Page[]): World {
   const { [address]: _, ...others } = world.pages ?? {}

@@ -13,6 +13,7 @@ import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import { type LogOptions, readContainerLog } from '../node/log.ts'
 import { latestContainer } from '../node/runtime/cri.ts'
+import { own } from '../std/own.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
 import { instantOf } from '../std/time.ts'
 import type { World } from './world.ts'
@@ -33,7 +34,7 @@ export function uidOf(world: World, { namespace, pod }: KubeletRequest): string 
 }
 
 const numberIn = (parameters: KubeletRequest['parameters'], name: string): number | undefined => {
-  const text = parameters[name]
+  const text = own(parameters, name)
   return typeof text === 'string' && /^\d+$/.test(text) ? Number(text) : undefined
 }
 

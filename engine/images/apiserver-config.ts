@@ -5,8 +5,10 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/options/encryptionconfig, pkg/audit/policy
  * Left out: the KMS provider; reloading the files while the server runs.
  */
+
 import type { AuditLevel, AuditPolicyRule } from '../apiserver/audit-and-encryption.ts'
 import { isMap, type JsonObject, type JsonValue } from '../std/json-value.ts'
+import { own } from '../std/own.ts'
 import { parseYaml } from '../std/yaml.ts'
 
 export interface Encryption {
@@ -20,7 +22,7 @@ export interface Encryption {
 export type ParseResult<Found> = { readonly found: Found } | { readonly problem: string }
 
 const listAt = (tree: JsonValue | undefined, field: string): readonly JsonValue[] => {
-  const value = isMap(tree) ? tree[field] : undefined
+  const value = isMap(tree) ? own(tree, field) : undefined
   return Array.isArray(value) ? value : []
 }
 
@@ -54,7 +56,7 @@ const providerOf = (tree: JsonValue): Provider => {
 }
 
 function validateProvider({ kind, keys }: Provider, path: string): string | undefined {
-  const lengths = KEY_LENGTHS[kind]
+  const lengths = own(KEY_LENGTHS, kind)
   if (kind === 'kms') return 'kubefold does not model the provider kms'
   if (!lengths) return `strict decoding error: unknown field "${path}.${kind}"`
   const invalid = keys.map((key) => validateKey(key, lengths))

@@ -5,8 +5,10 @@
  * Upstream: curl 7.88
  * Left out: file uploads, multiple URLs, the progress meter. A server without TLS also responds to https.
  */
+
 import { absolutePath, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { hasOwn, own } from '../std/own.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import {
   addressOf,
@@ -103,8 +105,8 @@ function parseOptions(argv: readonly string[]): Options {
     }
     for (const [index, arg] of [first, ...more].entries()) {
       const name = arg.slice(2)
-      if (name in WITHOUT_VALUE) values.set(name, '')
-      else if (name in WITH_VALUE) {
+      if (hasOwn(WITHOUT_VALUE, name)) values.set(name, '')
+      else if (hasOwn(WITH_VALUE, name)) {
         const value = more[index] ?? argv[++at]
         if (value === undefined) return { ...read, problem: `option ${argv[at - 1]}: requires parameter` }
         if (name === 'header') headers.push(value)
@@ -194,7 +196,7 @@ const REASONS: Readonly<Record<string, string>> = {
 /** Expands `--write-out` variables such as `%{http_code}`. Unknown variables are empty, as in real curl. */
 function formatWriteOut(format: string, variables: Readonly<Record<string, string>>): string {
   return format
-    .replace(/%\{(\w+)\}/g, (_whole, name: string) => variables[name] ?? '')
+    .replace(/%\{(\w+)\}/g, (_whole, name: string) => own(variables, name) ?? '')
     .replace(/\\([ntr])/g, (_whole, char: string) => ({ n: '\n', t: '\t', r: '\r' })[char]!)
 }
 

@@ -5,8 +5,10 @@
  * Upstream: sigs.k8s.io/gateway-api, conformance/echo-basic
  * Left out: TLS, HTTP/2, gRPC, WebSockets, failure injection.
  */
+
 import { parseDuration } from '../std/duration.ts'
 import { type HttpRequest, type HttpResponse, headerOf, pathOf, queryOf } from '../std/http.ts'
+import { own, setOwn } from '../std/own.ts'
 import { getEnv, type ProgramHost } from './program.ts'
 import { httpServer, textResponse } from './web-server.ts'
 
@@ -20,7 +22,7 @@ function headersOf({ headers }: HttpRequest): Readonly<Record<string, readonly s
   const result: Record<string, string[]> = {}
   for (const [name, value] of headers.toSorted(([a], [b]) => (canonicalHeaderKey(a) < canonicalHeaderKey(b) ? -1 : 1)))
     if (canonicalHeaderKey(name) !== 'Host')
-      result[canonicalHeaderKey(name)] = [...(result[canonicalHeaderKey(name)] ?? []), value]
+      setOwn(result, canonicalHeaderKey(name), [...(own(result, canonicalHeaderKey(name)) ?? []), value])
   return result
 }
 

@@ -2,7 +2,9 @@
  * Warnings for options that kubefold ignores. An unsupported option does not fail the command, because the real program
  * accepts it and a probe or script may depend on the rest of the work.
  */
+
 import type { Command } from '../shell/command.ts'
+import { own } from '../std/own.ts'
 
 const APT = /^(-[yqf]+|--(yes|assume-yes|force-yes|quiet|no-install-recommends|allow-[a-z-]+))$/
 
@@ -35,7 +37,7 @@ const SUPPORTED_OPTIONS: Readonly<Record<string, RegExp>> = {
 /** Programs whose options do not all start with a hyphen. */
 const OPTION: Readonly<Record<string, RegExp>> = { dd: /=|^-/, dig: /^[-+]./ }
 
-const isOption = (name: string, arg: string): boolean => (OPTION[name] ?? /^-./).test(arg)
+const isOption = (name: string, arg: string): boolean => (own(OPTION, name) ?? /^-./).test(arg)
 
 export const ignoredOptionsWarning = (program: string, options: readonly string[]): string =>
   `${program}: kubefold does not model ${options.join(' ')}; ignored\n`

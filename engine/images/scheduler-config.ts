@@ -4,7 +4,9 @@
  * Upstream: cmd/kube-scheduler/app/options, pkg/scheduler/apis/config/validation
  * Left out: validation of `pluginConfig`; checking that the kubeconfig points to this cluster.
  */
+
 import { isMap, type JsonObject, type JsonValue } from '../std/json-value.ts'
+import { own } from '../std/own.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { ParseResult } from './apiserver-config.ts'
 
@@ -24,14 +26,14 @@ const EXTENDER_FIELDS = `urlPrefix filterVerb preemptVerb prioritizeVerb weight 
   managedResources ignorable`
 
 const listAt = (tree: JsonObject, field: string): readonly JsonValue[] => {
-  const value = tree[field]
+  const value = own(tree, field)
   return Array.isArray(value) ? value : []
 }
 
 const isAmong = (allowed: string, name: string): boolean => allowed.split(/\s+/).includes(name)
 
 const mapAt = (tree: JsonValue | undefined, field: string): JsonObject => {
-  const value = isMap(tree) ? tree[field] : undefined
+  const value = isMap(tree) ? own(tree, field) : undefined
   return isMap(value) ? value : {}
 }
 

@@ -1,4 +1,5 @@
 /** Small simulated programs: one that crashes, `stress`, and simple listeners. */
+import { own } from '../std/own.ts'
 import { seconds, timestamp } from '../std/time.ts'
 import { getEnv, type Program, type ProgramHost } from './program.ts'
 import { htmlResponse, httpServer, textResponse } from './web-server.ts'
@@ -33,7 +34,7 @@ const UNITS: Readonly<Record<string, number>> = { K: 2 ** 10, M: 2 ** 20, G: 2 *
 
 function parseBytes(text: string | undefined): number {
   const [, digits = '0', unit = ''] = /^(\d+)([A-Za-z]*)$/.exec(text ?? '') ?? []
-  return Number(digits) * (UNITS[unit] ?? 1)
+  return Number(digits) * (own(UNITS, unit) ?? 1)
 }
 
 /** `stress`: allocates the requested memory and keeps running. */

@@ -9,6 +9,7 @@
  */
 
 import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../std/http.ts'
+import { own } from '../std/own.ts'
 import { seconds } from '../std/time.ts'
 import {
   getEnv,
@@ -162,7 +163,7 @@ const HANDLERS: Readonly<Record<string, (state: State, request: HttpRequest, hos
 }
 
 function serve(state: State, request: HttpRequest, host: ProgramHost): Step {
-  const handler = HANDLERS[pathOf(request)]
+  const handler = own(HANDLERS, pathOf(request))
   if (handler) return handler(state, request, host)
   const stdout = `${request.method} ${pathOf(request)} from ${request.remote}\n`
   return [state, { response: textResponse(identity(request, host)), stdout }]

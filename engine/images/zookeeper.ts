@@ -6,9 +6,11 @@
  * Left out: leader election (the member that receives a request coordinates it), watches, sessions, sequential and
  * ephemeral znodes, ACLs. Data is stored as JSON.
  */
+
 import type { CommandResult as Finished } from '../shell/command.ts'
 import { strftime } from '../shell/commands/time.ts'
 import type { HttpRequest } from '../std/http.ts'
+import { own } from '../std/own.ts'
 import type { Millis } from '../std/time.ts'
 import { ancestors, isFileError } from './file-tree.ts'
 import { isFetchFailure, type Program, type ProgramHost, type ProgramOutput, type SignalName } from './program.ts'
@@ -136,14 +138,14 @@ const withEntry = ({ entries }: DataTree, last: number, path: string, entry: Zno
 
 const COMMANDS: Readonly<Record<string, ZkCommand>> = {
   create: (tree, path, data, at) => {
-    if (tree.entries[path]) return { text: `Node already exists: ${path}\n` }
-    if (parentOf(path) !== '/' && !tree.entries[parentOf(path)]) return noNode(path)
+    if (own(tree.entries, path)) return { text: `Node already exists: ${path}\n` }
+    if (parentOf(path) !== '/' && !own(tree.entries, parentOf(path))) return noNode(path)
     const last = tree.last + 1
     const entry = { data, created: last, createdAt: at, changed: last, changedAt: at, version: 0 }
     return { text: `Created ${path}\n`, next: withEntry(tree, last, path, entry) }
   },
   set: (tree, path, data, at) => {
-    const old = tree.entries[path]
+    const old = own(tree.entries, path)
     if (!old) return noNode(path)
     const last = tree.last + 1
     const entry = { ...old, data, changed: last, changedAt: at, version: old.version + 1 }
@@ -151,16 +153,16 @@ const COMMANDS: Readonly<Record<string, ZkCommand>> = {
     return { text: formatStat(next, path, entry), next }
   },
   get: (tree, path) => {
-    const entry = tree.entries[path]
+    const entry = own(tree.entries, path)
     return entry ? { text: `${entry.data}\n${formatStat(tree, path, entry)}` } : noNode(path)
   },
   ls: (tree, path) => {
-    if (path !== '/' && !tree.entries[path]) return noNode(path)
+    if (path !== '/' && !own(tree.entries, path)) return noNode(path)
     const names = childrenOf(tree, path).map((child) => child.slice(child.lastIndexOf('/') + 1))
     return { text: `[${names.toReversed().join(', ')}]\n` }
   },
   delete: (tree, path) => {
-    if (!tree.entries[path]) return noNode(path)
+    if (!own(tree.entries, path)) return noNode(path)
     if (childrenOf(tree, path).length > 0) return { text: `Node not empty: ${path}\n` }
     const { [path]: _gone, ...entries } = tree.entries
     return { text: '', next: { last: tree.last + 1, entries } }

@@ -4,8 +4,10 @@
  *
  * Upstream: pkg/printers/internalversion/printers.go
  */
+
 import type { Column } from '../api/kind.ts'
 import { humanDuration } from '../std/human-duration.ts'
+import { own } from '../std/own.ts'
 import { type Millis, parseUnix } from '../std/time.ts'
 
 export const NAME: Column = { name: 'Name', type: 'string', format: 'name' }
@@ -39,7 +41,7 @@ export function labelsText(labels: Readonly<Record<string, string>> | undefined)
     ? NONE
     : keys
         .sort()
-        .map((key) => `${key}=${labels![key]}`)
+        .map((key) => `${key}=${own(labels, key)}`)
         .join(',')
 }
 
@@ -64,7 +66,7 @@ export function selectorText(selector: Selector | undefined, emptyText = NONE): 
   const labels = Object.entries(selector?.matchLabels ?? {}).map(([key, value]) => ({ key, said: `${key}=${value}` }))
   const expressions = (selector?.matchExpressions ?? []).map(({ key, operator, values }) => ({
     key,
-    said: REQUIREMENT[operator]?.(key, [...(values ?? [])].sort().join(',')) ?? '<error>',
+    said: own(REQUIREMENT, operator)?.(key, [...(values ?? [])].sort().join(',')) ?? '<error>',
   }))
   const all = [...labels, ...expressions].sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
   return all.length === 0 ? emptyText : all.map(({ said }) => said).join(',')

@@ -4,7 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/util/completion/completion.go
  */
+
 import type { JsonObject } from '../std/json-value.ts'
+import { hasOwn, own } from '../std/own.ts'
 import type { Command, Invocation } from './command.ts'
 import { type Completion, FILTER_EXTENSIONS, NO_COMPLETION, NO_FILES, NO_SPACE } from './completion.ts'
 import { listAt } from './describe/format.ts'
@@ -132,7 +134,7 @@ export function completeFlagValue(invocation: Invocation, command: Command, flag
     default:
   }
   // A command's own flag shadows the global flag of the same name.
-  const section = flag in command.flags ? undefined : IN_KUBECONFIG[flag]
+  const section = hasOwn(command.flags, flag) ? undefined : own(IN_KUBECONFIG, flag)
   return section ? matchPrefix(configNames(invocation, section), prefix) : { words: [], directive: 0 }
 }
 

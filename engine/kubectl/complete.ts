@@ -4,6 +4,7 @@
  *
  * Upstream: github.com/spf13/cobra/completions.go, staging/src/k8s.io/kubectl/pkg/util/completion
  */
+import { hasOwn, own } from '../std/own.ts'
 import type { Client } from './client.ts'
 import type { Command, Invocation } from './command.ts'
 import { CLEARED_FLAGS_MESSAGE, completePluginLine, pluginCommands, withDescription } from './complete-plugin.ts'
@@ -52,7 +53,7 @@ const REPEATABLE_KINDS: readonly FlagKind[] = ['stringSlice', 'stringArray', 'pa
 /** Completes flag names, global flags first. If required flags are missing, only they are offered. */
 function flagNames({ root, command, flags, provided }: ParsedLine, prefix: string): readonly string[] {
   const all: Flags = { ...flags, help: { kind: 'bool', short: 'h', help: `help for ${command.name}` } }
-  const isOwn = (name: string): boolean => command === root || name in command.flags || name === 'help'
+  const isOwn = (name: string): boolean => command === root || hasOwn(command.flags, name) || name === 'help'
   const available = Object.keys(all)
     .filter((name) => !all[name]!.hidden && !all[name]!.deprecated)
     .filter((name) => !provided.includes(name) || REPEATABLE_KINDS.includes(all[name]!.kind))
@@ -90,7 +91,7 @@ function lastWord({ command, flags, words }: FoundCommand, prefix: string): Last
   const [, long, short] = NAMES_FLAG.exec(equals < 0 ? (words.at(-1) ?? '') : prefix.slice(0, equals)) ?? []
   if (long === undefined && short === undefined) return { prefix, settled: words }
   const name = long ?? flagByShort(flags, short!)
-  const flag = name === 'help' ? HELP : name === undefined ? undefined : flags[name]
+  const flag = name === 'help' ? HELP : name === undefined ? undefined : own(flags, name)
   if (!flag)
     return {
       prefix,
@@ -127,7 +128,9 @@ function completeWord(
   if (flag !== undefined && !endsFlags) return completeFlagValue(invocation, command, flag, prefix)
   if (prefix.startsWith('-') && !endsFlags) return { words: flagNames(line, prefix), directive: NO_FILES }
   const expectsSubcommand =
-    command.commands !== undefined && invocation.args.length === 0 && !provided.some((name) => name in command.flags)
+    command.commands !== undefined &&
+    invocation.args.length === 0 &&
+    !provided.some((name) => hasOwn(command.flags, name))
   const children = expectsSubcommand ? subcommands(root, command, prefix, client) : []
   const { words, directive } = completeArguments(invocation, command, prefix)
   return {

@@ -9,6 +9,7 @@
 import { parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
 import { storedInteger } from '../std/int64.ts'
+import { own } from '../std/own.ts'
 
 export type FlagKind =
   | 'string'
@@ -171,7 +172,7 @@ interface ParserState {
 }
 
 function setFlag(parser: ParserState, name: string, text: string): FlagError | undefined {
-  const flag = parser.flags[name] ?? HELP
+  const flag = own(parser.flags, name) ?? HELP
   const before = parser.provided.includes(name) ? parser.values.get(name) : undefined
   const parsed = parseValue(flag, text, before)
   if (typeof parsed === 'object' && 'problem' in parsed) {
@@ -206,7 +207,7 @@ function parseShortArg(parser: ParserState, word: string): FlagError | undefined
     const name = flagByShort(parser.flags, short)
     if (!name) return { problem: `unknown shorthand flag: ${quoteChar(short)} in -${word.slice(at)}` }
     const rest = word.slice(at + 1)
-    const alone = noOptDefaultOf(parser.flags[name] ?? HELP)
+    const alone = noOptDefaultOf(own(parser.flags, name) ?? HELP)
     if (rest.startsWith('=')) return setFlag(parser, name, rest.slice(1))
     if (alone === undefined && rest !== '') return setFlag(parser, name, rest)
     if (alone === undefined && parser.at >= parser.words.length)

@@ -6,10 +6,12 @@
  * Left out: running `exec` and `auth-provider` credential plugins. Such a user is identified only by its kubeconfig
  * name.
  */
+
 import { base64OfText, encodeBase64, textOfBase64 } from '../std/base64.ts'
 import { memoizeByString } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../std/json-value.ts'
+import { hasOwn, own, setOwn } from '../std/own.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Client, Credentials } from './client.ts'
 import { bareError, isKubectlError, type KubectlError, kubectlError, promptEofError } from './errors.ts'
@@ -49,7 +51,7 @@ const REQUIRED_FIELDS: Readonly<Record<'cluster' | 'user' | 'context', JsonObjec
 }
 
 function ordered(map: JsonObject, fields: string): JsonObject {
-  const present = fields.split(' ').filter((field) => field in map)
+  const present = fields.split(' ').filter((field) => hasOwn(map, field))
   return Object.fromEntries(present.map((field) => [field, map[field]!]))
 }
 
@@ -63,7 +65,7 @@ const entriesOf = (list: JsonValue | undefined, section: 'cluster' | 'user' | 'c
   for (const item of isList(list) ? list : []) {
     const name = jsonAtPath(item, 'name')
     const value = jsonAtPath(item, section)
-    if (typeof name === 'string') entries[name] ??= isMap(value) ? value : {}
+    if (typeof name === 'string' && !hasOwn(entries, name)) setOwn(entries, name, isMap(value) ? value : {})
   }
   return entries
 }
@@ -162,7 +164,7 @@ interface ResolvedContext {
 }
 
 const textOf = (map: JsonObject, field: string): string => {
-  const value = map[field]
+  const value = own(map, field)
   return typeof value === 'string' ? value : ''
 }
 
@@ -176,12 +178,12 @@ function missingEntry(
   resolvesNamespaceFirst: boolean,
 ): KubectlError | undefined {
   const [context, cluster, user] = ['context', 'cluster', 'user'].map((flag) => flags.text(flag))
-  if (context && !config.contexts[context])
+  if (context && !own(config.contexts, context))
     return resolvesNamespaceFirst
       ? bareError(`Error in configuration: context was not found for specified context: ${context}`)
       : kubectlError(`context ${goQuote(context)} does not exist`)
-  if (user && !config.users[user]) return kubectlError(`auth info ${goQuote(user)} does not exist`)
-  if (cluster && !config.clusters[cluster])
+  if (user && !own(config.users, user)) return kubectlError(`auth info ${goQuote(user)} does not exist`)
+  if (cluster && !own(config.clusters, cluster))
     return kubectlError(
       resolvesNamespaceFirst
         ? `no server found for cluster ${goQuote(cluster)}`
@@ -206,11 +208,11 @@ function resolveContext(config: Kubeconfig, flags: FlagValues): ResolvedContext 
   const missing = missingEntry(config, flags, flags.text('namespace') === '')
   if (missing) return missing
   const contextName = flags.text('context') || config.currentContext
-  const context = config.contexts[contextName]
+  const context = own(config.contexts, contextName)
   const clusterName = flags.text('cluster') || textOf(context ?? {}, 'cluster')
   const userName = flags.text('user') || textOf(context ?? {}, 'user')
-  const cluster = config.clusters[clusterName]
-  const user = config.users[userName]
+  const cluster = own(config.clusters, clusterName)
+  const user = own(config.users, userName)
   return { context: context ?? {}, cluster: cluster ?? {}, user: user ?? {}, userName, clusterName }
 }
 
@@ -224,7 +226,7 @@ function resolveFilePath(
 ): string {
   if (flags.text(field)) return flags.text(field)
   const path = textOf(entry, field)
-  return path && joinPath(baseDirectory(config.origins[origin] ?? ''), path)
+  return path && joinPath(baseDirectory(own(config.origins, origin) ?? ''), path)
 }
 
 /** Validates that referenced files are readable and that at most one authentication method is set. */
@@ -247,7 +249,7 @@ function validateContext(client: Client, config: Kubeconfig, resolved: ResolvedC
   }
   const methods = [
     ...(flags.text('token') || user.token ? ['token'] : []),
-    ...(['username', 'password'].some((field) => flags.text(field) || user[field]) ? ['basicAuth'] : []),
+    ...(['username', 'password'].some((field) => flags.text(field) || own(user, field)) ? ['basicAuth'] : []),
   ]
   if (methods.length > 1)
     errors.push(

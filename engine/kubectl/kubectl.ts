@@ -4,7 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/cmd.go, github.com/spf13/cobra
  */
+
 import { goQuote } from '../std/go-text.ts'
+import { hasOwn, own } from '../std/own.ts'
 import { part } from '../std/part.ts'
 import type { Client } from './client.ts'
 import { type Command, type CommandResult, type Invocation, isContinuation, type ProgramResult } from './command.ts'
@@ -106,12 +108,12 @@ const validateRequiredFlags = (flags: Flags, line: ParsedLine): KubectlError | u
 }
 
 const notModelled = (flags: Flags, line: ParsedLine): KubectlError | undefined => {
-  const name = line.provided.find((given) => flags[given]?.notModelled)
+  const name = line.provided.find((given) => own(flags, given)?.notModelled)
   return name === undefined ? undefined : kubectlError(`--${name} is not modelled: ${flags[name]!.notModelled}`)
 }
 
 function deprecationWarnings(flags: Flags, line: ParsedLine): string {
-  const deprecated = line.provided.filter((name) => flags[name]?.deprecated)
+  const deprecated = line.provided.filter((name) => own(flags, name)?.deprecated)
   return deprecated.map((name) => `Flag --${name} has been deprecated, ${flags[name]!.deprecated}\n`).join('')
 }
 
@@ -158,7 +160,7 @@ function prepare(argv: readonly string[], client: Client, isConnected = false): 
 
 /** Hides a command's own flags from the connection, so that its --user is not taken for the kubeconfig user. */
 export function connectionFlags(command: Command, values: FlagValues): FlagValues {
-  const own = (name: string): boolean => name in command.flags && name in GLOBAL_FLAGS
+  const own = (name: string): boolean => hasOwn(command.flags, name) && hasOwn(GLOBAL_FLAGS, name)
   const text = (name: string): string => (own(name) ? (GLOBAL_FLAGS[name]!.default ?? '') : values.text(name))
   return {
     ...values,

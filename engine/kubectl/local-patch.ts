@@ -4,11 +4,13 @@
  *
  * Upstream: gopkg.in/evanphx/json-patch.v4, staging/src/k8s.io/apimachinery/pkg/util/strategicpatch
  */
+
 import { mergePatch } from '../api/merge-patch.ts'
 import { kindOfObject } from '../api/schema-table.ts'
 import { isPatchError, strategicMerge } from '../api/strategic-merge.ts'
 import { goQuote } from '../std/go-text.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonEquals } from '../std/json-value.ts'
+import { hasOwn, own } from '../std/own.ts'
 import { isKubectlError, type KubectlError, kubectlError } from './errors.ts'
 
 interface PatchOperation {
@@ -28,7 +30,7 @@ const parsePointer = (path: string): readonly string[] =>
 function containerAt(document: JsonValue, parts: readonly string[]): JsonValue | undefined {
   let current: JsonValue | undefined = document
   for (const part of parts.slice(0, -1))
-    current = isList(current) ? current[Number(part)] : isMap(current) ? current[part] : undefined
+    current = isList(current) ? current[Number(part)] : isMap(current) ? own(current, part) : undefined
   return current
 }
 
@@ -52,7 +54,7 @@ const valueAt = (document: JsonValue, parts: readonly string[]): JsonValue | und
   if (parts.length === 0) return document
   const container = containerAt(document, parts)
   const key = parts.at(-1)!
-  return isList(container) ? container[indexIn(container, key)] : isMap(container) ? container[key] : undefined
+  return isList(container) ? container[indexIn(container, key)] : isMap(container) ? own(container, key) : undefined
 }
 
 function add(document: JsonValue, path: string, value: JsonValue): JsonValue | KubectlError {
@@ -81,7 +83,7 @@ function remove(document: JsonValue, path: string): JsonValue | KubectlError {
   const key = parts.at(-1)!
   if (container === undefined || (!isList(container) && !isMap(container)))
     return kubectlError(`remove operation does not apply: doc is missing path: "${path}": missing value`)
-  if (isMap(container) && !(key in container))
+  if (isMap(container) && !hasOwn(container, key))
     return kubectlError(`error in remove for path: '${path}': Unable to remove nonexistent key: ${key}: missing value`)
   if (isList(container) && !/^-?\d+$/.test(key))
     return kubectlError(`error in remove for path: '${path}': strconv.Atoi: parsing "${key}": invalid syntax`)

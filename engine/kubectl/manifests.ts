@@ -10,6 +10,7 @@ import { matchesPattern } from '../shell/pattern.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import { isList, isMap, type JsonObject } from '../std/json-value.ts'
+import { own } from '../std/own.ts'
 import { binaryStringOf } from '../std/ustar.ts'
 import { parseYaml, splitYaml, type YamlPart } from '../std/yaml.ts'
 import type { Client, FileContent } from './client.ts'
@@ -106,8 +107,10 @@ export const validateTypeMeta: DocumentValidator = (object, source) => {
       `unable to decode ${goQuote(source)}: couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonKind(value)} into Go ${into}`,
     )
   if (!isMap(object)) return decodeError(object, `value of type ${TYPE_META}`)
-  const field = ['apiVersion', 'kind'].find((name) => object[name] !== undefined && typeof object[name] !== 'string')
-  return field === undefined ? undefined : decodeError(object[field], `struct field .${field} of type string`)
+  const field = ['apiVersion', 'kind'].find(
+    (name) => own(object, name) !== undefined && typeof own(object, name) !== 'string',
+  )
+  return field === undefined ? undefined : decodeError(own(object, field), `struct field .${field} of type string`)
 }
 
 /** kubectl decodes the metadata of every object, whatever its kind. */

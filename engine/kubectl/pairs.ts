@@ -3,7 +3,9 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
  */
+
 import { goQuote } from '../std/go-text.ts'
+import { hasOwn, setOwn } from '../std/own.ts'
 import { isKubectlError, type KubectlError, kubectlError } from './errors.ts'
 
 export interface SplitArguments {
@@ -40,7 +42,7 @@ export function parsePairs(
   const invalid: string[] = []
   for (const pair of pairs) {
     const equals = pair.indexOf('=')
-    if (equals > 0) set[pair.slice(0, equals)] = pair.slice(equals + 1)
+    if (equals > 0) setOwn(set, pair.slice(0, equals), pair.slice(equals + 1))
     else if (supportsRemove && pair.endsWith('-') && pair !== '-' && equals < 0) remove.push(pair.slice(0, -1))
     else invalid.push(pair)
   }
@@ -68,7 +70,7 @@ export function parseLabels(pairs: readonly string[]): Changes | KubectlError {
   }
   const changes = parsePairs(pairs, 'label', true)
   if (isKubectlError(changes)) return changes
-  return changes.remove.some((key) => key in changes.set)
+  return changes.remove.some((key) => hasOwn(changes.set, key))
     ? kubectlError('can not both modify and remove a label in the same command')
     : changes
 }

@@ -9,6 +9,7 @@ import type { Field, TypeName } from '../api/schema.ts'
 import { typeOf } from '../api/schema-table.ts'
 import { goValue } from '../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonEquals, sortedKeysOf } from '../std/json-value.ts'
+import { hasOwn, own, setOwn } from '../std/own.ts'
 
 interface DiffOptions {
   readonly ignoreDeletions?: true
@@ -33,7 +34,7 @@ function elementTypeOf(field: Field): TypeName | undefined {
 }
 
 function patchMetaFor(type: TypeName | undefined, name: string): PatchMeta {
-  const field = type === undefined ? undefined : typeOf(type).fields[name]
+  const field = type === undefined ? undefined : own(typeOf(type).fields, name)
   if (!field) return NO_PATCH_META
   const patch = field.patch ?? ''
   return {
@@ -57,10 +58,11 @@ function diffMaps(
 ): Draft {
   const patch: Draft = {}
   for (const key of sortedKeysOf(modified))
-    diffKey(patch, key, original[key], modified[key]!, patchMetaFor(type, key), options)
-  if (!options.ignoreDeletions) for (const key of sortedKeysOf(original)) if (!(key in modified)) patch[key] = null
+    diffKey(patch, key, own(original, key), modified[key]!, patchMetaFor(type, key), options)
+  if (!options.ignoreDeletions)
+    for (const key of sortedKeysOf(original)) if (!hasOwn(modified, key)) setOwn(patch, key, null)
   if (!retainsKeys) return patch
-  const dropped = Object.keys(original).some((key) => !(key in modified))
+  const dropped = Object.keys(original).some((key) => !hasOwn(modified, key))
   const kept = sortedKeysOf(modified)
   if (kept.length > 0 && (Object.keys(patch).length > 0 || dropped)) patch.$retainKeys = kept
   return patch
@@ -75,7 +77,7 @@ function diffKey(
   options: DiffOptions,
 ): void {
   const take = (): void => {
-    if (!options.ignoreChangesAndAdditions) patch[key] = after
+    if (!options.ignoreChangesAndAdditions) setOwn(patch, key, after)
   }
   if (before === undefined) {
     take()
@@ -88,14 +90,14 @@ function diffKey(
       return
     }
     const inner = diffMaps(before, after, meta.inside, options, meta.retainsKeys)
-    if (Object.keys(inner).length > 0) patch[key] = inner
+    if (Object.keys(inner).length > 0) setOwn(patch, key, inner)
     return
   }
   if (isList(before) && isList(after) && meta.merges) diffLists(patch, key, before, after, meta, options)
   else if (!jsonEquals(before, after)) take()
 }
 
-const keyText = (item: JsonValue, key: string): string => goValue(isMap(item) ? item[key] : item)
+const keyText = (item: JsonValue, key: string): string => goValue(isMap(item) ? own(item, key) : item)
 
 function diffLists(
   patch: Draft,
@@ -106,7 +108,7 @@ function diffLists(
   options: DiffOptions,
 ): void {
   if (before.length === 0) {
-    if (after.length > 0 && !options.ignoreChangesAndAdditions) patch[key] = after
+    if (after.length > 0 && !options.ignoreChangesAndAdditions) setOwn(patch, key, after)
     return
   }
   const first = before[0] ?? after[0]
@@ -127,7 +129,7 @@ function diffListsOfScalars(
   const removed = options.ignoreDeletions
     ? []
     : before.filter((item) => !after.some((other) => jsonEquals(item, other)))
-  if (added.length > 0) patch[key] = added
+  if (added.length > 0) setOwn(patch, key, added)
   if (removed.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = removed
   const changed = !options.ignoreChangesAndAdditions && !jsonEquals(before, after)
   if (removed.length > 0 || changed) patch[`$setElementOrder/${key}`] = after
@@ -157,7 +159,7 @@ function diffListsOfMaps(
     .map((item) => ({ $patch: 'delete', [meta.key]: (item as JsonObject)[meta.key]! }))
   const list = [...changed, ...deletions]
   const sameOrder = isSameOrder(before, after, meta.key)
-  if (list.length > 0) patch[key] = list
+  if (list.length > 0) setOwn(patch, key, list)
   const needsOrder = list.length > 0 || (!options.ignoreChangesAndAdditions && !sameOrder)
   if (needsOrder)
     patch[`$setElementOrder/${key}`] = after.map((item) => ({ [meta.key]: (item as JsonObject)[meta.key]! }))
@@ -179,12 +181,13 @@ export const createTwoWayMergePatch = (
 function joinPatches(deletions: JsonObject, changes: JsonObject, type: TypeName | undefined): JsonObject {
   const joined: Draft = { ...deletions }
   for (const key of sortedKeysOf(changes)) {
-    const before = joined[key]
+    const before = own(joined, key)
     const after = changes[key]!
     const meta = patchMetaFor(type, key)
-    if (isMap(before) && isMap(after)) joined[key] = joinPatches(before, after, meta.inside)
-    else if (isList(before) && isList(after) && meta.merges && meta.key) joined[key] = joinLists(before, after, meta)
-    else joined[key] = after
+    if (isMap(before) && isMap(after)) setOwn(joined, key, joinPatches(before, after, meta.inside))
+    else if (isList(before) && isList(after) && meta.merges && meta.key)
+      setOwn(joined, key, joinLists(before, after, meta))
+    else setOwn(joined, key, after)
   }
   return joined
 }
@@ -219,13 +222,13 @@ export function createThreeWayMergePatch(
 export function createJsonMergePatch(original: JsonObject, modified: JsonObject): JsonObject {
   const patch: Draft = {}
   for (const key of sortedKeysOf(modified)) {
-    const [before, after] = [original[key], modified[key]!]
+    const [before, after] = [own(original, key), modified[key]!]
     if (isMap(before) && isMap(after)) {
       const inner = createJsonMergePatch(before, after)
-      if (Object.keys(inner).length > 0) patch[key] = inner
-    } else if (before === undefined || !jsonEquals(before, after)) patch[key] = after
+      if (Object.keys(inner).length > 0) setOwn(patch, key, inner)
+    } else if (before === undefined || !jsonEquals(before, after)) setOwn(patch, key, after)
   }
-  for (const key of sortedKeysOf(original)) if (!(key in modified)) patch[key] = null
+  for (const key of sortedKeysOf(original)) if (!hasOwn(modified, key)) setOwn(patch, key, null)
   return patch
 }
 
@@ -236,8 +239,8 @@ function keepNulls(patch: JsonObject, nulls: boolean): JsonObject {
     const value = patch[key]!
     if (isMap(value)) {
       const inner = keepNulls(value, nulls)
-      if (Object.keys(inner).length > 0 || (!nulls && Object.keys(value).length === 0)) kept[key] = inner
-    } else if ((value === null) === nulls) kept[key] = value
+      if (Object.keys(inner).length > 0 || (!nulls && Object.keys(value).length === 0)) setOwn(kept, key, inner)
+    } else if ((value === null) === nulls) setOwn(kept, key, value)
   }
   return kept
 }
@@ -245,8 +248,8 @@ function keepNulls(patch: JsonObject, nulls: boolean): JsonObject {
 const mergeJsonPatches = (first: JsonObject, second: JsonObject): JsonObject => {
   const joined: Draft = { ...first }
   for (const key of Object.keys(second)) {
-    const [before, after] = [joined[key], second[key]!]
-    joined[key] = isMap(before) && isMap(after) ? mergeJsonPatches(before, after) : after
+    const [before, after] = [own(joined, key), second[key]!]
+    setOwn(joined, key, isMap(before) && isMap(after) ? mergeJsonPatches(before, after) : after)
   }
   return joined
 }

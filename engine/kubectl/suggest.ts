@@ -4,6 +4,8 @@
  * Upstream: github.com/spf13/cobra
  */
 
+import { own } from '../std/own.ts'
+
 /** The Levenshtein distance. */
 export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_item, index) => index)
@@ -27,7 +29,7 @@ const SUGGEST_FOR: Readonly<Record<string, readonly string[]>> = {
 export const suggestions = (typed: string, names: readonly string[]): readonly string[] =>
   names.filter(
     (name) =>
-      SUGGEST_FOR[name]?.includes(typed.toLowerCase()) ||
+      own(SUGGEST_FOR, name)?.includes(typed.toLowerCase()) ||
       editDistance(typed.toLowerCase(), name.toLowerCase()) <= 2 ||
       name.toLowerCase().startsWith(typed.toLowerCase()),
   )

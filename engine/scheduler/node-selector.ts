@@ -3,6 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go
  */
+import { own } from '../std/own.ts'
 import type { NodeInfo } from './cache/node-info.ts'
 import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from './objects.ts'
 
@@ -29,13 +30,13 @@ const OPERATORS: Readonly<Record<string, Operator>> = {
 }
 
 const matchesRequirement = ({ operator, values }: NodeSelectorRequirement, value: string | undefined): boolean =>
-  OPERATORS[operator]?.(value, values ?? NO_VALUES) ?? false
+  own(OPERATORS, operator)?.(value, values ?? NO_VALUES) ?? false
 
 /** An empty term matches no node. */
 export function matchesNodeTerm({ matchExpressions, matchFields }: NodeSelectorTerm, node: LabelledNode): boolean {
   if (!matchExpressions?.length && !matchFields?.length) return false
   const labelsMatch = (matchExpressions ?? []).every((requirement) =>
-    matchesRequirement(requirement, node.labels[requirement.key]),
+    matchesRequirement(requirement, own(node.labels, requirement.key)),
   )
   return (
     labelsMatch &&
@@ -50,7 +51,7 @@ export const selectsNode = ({ nodeSelectorTerms }: NodeSelector, node: LabelledN
   nodeSelectorTerms.some((term) => matchesNodeTerm(term, node))
 
 function hasLabels(node: LabelledNode, selector: Readonly<Record<string, string>>): boolean {
-  for (const label in selector) if (node.labels[label] !== selector[label]) return false
+  for (const label in selector) if (own(node.labels, label) !== selector[label]) return false
   return true
 }
 

@@ -7,6 +7,7 @@
  * has allocated.
  */
 
+import { hasOwn, own } from '../std/own.ts'
 import type { Container, Pod, PodSpec, Quantities } from './objects.ts'
 import { parseResourceList, type ResourceValues, unitsOf } from './resources.ts'
 
@@ -15,11 +16,11 @@ type Sum = Record<string, number>
 const NONE: readonly Container[] = []
 
 function addTo(sum: Sum, numbers: ResourceValues): void {
-  for (const resource in numbers) sum[resource] = (sum[resource] ?? 0) + numbers[resource]!
+  for (const resource in numbers) sum[resource] = (own(sum, resource) ?? 0) + numbers[resource]!
 }
 
 function raiseTo(sum: Sum, numbers: ResourceValues): void {
-  for (const resource in numbers) sum[resource] = Math.max(sum[resource] ?? 0, numbers[resource]!)
+  for (const resource in numbers) sum[resource] = Math.max(own(sum, resource) ?? 0, numbers[resource]!)
 }
 
 /** `defaults` applies to resources that the container does not request. */
@@ -73,7 +74,7 @@ const SCORING_DEFAULTS: ResourceValues = { cpu: 100, memory: 200 * 1024 * 1024 }
 
 function missingDefaults(requests: ResourceValues, podLevel: ResourceValues | undefined): ResourceValues {
   if (!podLevel) return SCORING_DEFAULTS
-  return Object.fromEntries(Object.entries(SCORING_DEFAULTS).filter(([resource]) => !(resource in requests)))
+  return Object.fromEntries(Object.entries(SCORING_DEFAULTS).filter(([resource]) => !hasOwn(requests, resource)))
 }
 
 export interface PodRequests {

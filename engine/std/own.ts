@@ -16,7 +16,7 @@ export const hasOwn = (record: object | null | undefined, key: string | number):
   record !== undefined && record !== null && Object.hasOwn(record, key)
 
 /** `record[key] = value`, which would set the prototype for `__proto__`. Spread and `{ [key]: value }` are safe already. */
-export function setOwn<T>(record: Record<string, T>, key: string, value: T): void {
+export function setOwn<T>(record: Record<string, T>, key: string, value: NoInfer<T>): void {
   if (key !== '__proto__') record[key] = value
   else Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true })
 }

@@ -7,6 +7,7 @@
 import { goSyntax, goValue } from '../../std/go-value.ts'
 import { isJsonString, isLargeInteger } from '../../std/int64.ts'
 import type { JsonValue } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { elementText } from './field-set.ts'
 import {
   fieldOf,
@@ -89,7 +90,7 @@ function itemName(shape: KeyedShape | SetShape, item: Json): string | undefined 
 function itemKeyError({ keys, defaults }: KeyedShape, item: Json): string | undefined {
   if (item === null) return 'may not have a null element'
   if (!isMap(item)) return 'may not have non-map elements'
-  const missing = keys.find((key) => item[key] === undefined && defaults[key] === undefined)
+  const missing = keys.find((key) => own(item, key) === undefined && own(defaults, key) === undefined)
   return missing && `has an element that omits key field "${missing}" (and doesn't have default value)`
 }
 

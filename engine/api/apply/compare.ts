@@ -4,7 +4,9 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go
  */
+
 import { memoizeByString } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import { equalJson } from '../equal.ts'
 import type { FieldsV1 } from '../object.ts'
 import { emptyStep, type FieldSet, LEAF, type Step, setOf, withEntry, withSelf } from './field-set.ts'
@@ -38,7 +40,7 @@ function visitChildren(value: Json, shape: Shape, visit: Visit): void {
   if (value === null) return
   if (shape.is === 'struct') visitFields(value as JsonMap, shape, visit)
   else if (shape.is === 'map')
-    for (const key in value as JsonMap) visit(`f:${key}`, (value as JsonMap)[key], shape.item)
+    for (const key in value as JsonMap) visit(`f:${key}`, own(value as JsonMap, key), shape.item)
   else if (shape.is === 'keyed') visitItems(value as readonly Json[], shape, visit)
   else for (const item of value as readonly Json[]) visit(valueElement(item), item, SCALAR)
 }
@@ -87,7 +89,7 @@ const partOf = (parts: StructShape | MapShape, name: string): Shape | undefined 
 function changedFields(old: JsonMap, now: JsonMap, parts: StructShape | MapShape, compare: Compare): FieldSet {
   let step: Step = emptyStep()
   for (const name in now) {
-    const before = old[name]
+    const before = own(old, name)
     const after = now[name]
     if (before === after) continue
     const shape = partOf(parts, name)
@@ -103,7 +105,7 @@ const nameOf = (item: Json, shape: KeyedShape | SetShape): string | undefined =>
 const NO_ITEMS: readonly Json[] = []
 
 const isSameItem = (a: Json, b: Json, shape: KeyedShape | SetShape): boolean =>
-  shape.is === 'keyed' && shape.keys.every((key) => (a as JsonMap)?.[key] === (b as JsonMap)?.[key])
+  shape.is === 'keyed' && shape.keys.every((key) => own(a as JsonMap, key) === own(b as JsonMap, key))
 
 /** Checks the same index first, because items rarely move. */
 function counterpart(old: readonly Json[], index: number, item: Json, shape: KeyedShape | SetShape): Json | undefined {
@@ -171,7 +173,7 @@ export function hasChanged(old: Json | undefined, now: Json | undefined, shape: 
     return hasChangedItem((old ?? NO_ITEMS) as readonly Json[], now as readonly Json[], shape)
   for (const name in now as JsonMap) {
     const below = partOf(shape as StructShape | MapShape, name)
-    if (below && hasChanged((old as JsonMap | null)?.[name], (now as JsonMap)[name], below)) return true
+    if (below && hasChanged(own(old as JsonMap | null, name), own(now as JsonMap, name), below)) return true
   }
   return false
 }

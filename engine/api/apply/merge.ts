@@ -4,6 +4,7 @@
  * Upstream: sigs.k8s.io/structured-merge-diff/{typed,merge}
  * Left out: converting another API version's paths before pruning.
  */
+import { own, setOwn } from '../../std/own.ts'
 import { configuredSet } from './compare.ts'
 import { difference, type FieldSet, intersection, isMember, LEAF, setFrom, union } from './field-set.ts'
 import { fieldOf, isAtomic, itemElement, type Json, type JsonMap, type Shape, valueElement } from './shape.ts'
@@ -23,7 +24,7 @@ function mergeMaps(live: JsonMap, config: JsonMap, shape: Shape): JsonMap {
   const result: Record<string, Json> = { ...live }
   for (const name of Object.keys(config)) {
     const part = childShapeOf(shape, name)
-    result[name] = part ? mergeConfiguration(live[name], config[name], part) : config[name]
+    setOwn(result, name, part ? mergeConfiguration(own(live, name), config[name], part) : config[name])
   }
   return result
 }

@@ -7,6 +7,7 @@
 
 import { boundedWeakCache, type Cache, lazyTable, memoizeByString } from '../../std/cache.ts'
 import { stringifyJson } from '../../std/int64.ts'
+import { own, setOwn } from '../../std/own.ts'
 import type { Field, FieldType, ObjectType, Scalar, TypeName } from '../schema.ts'
 import { hasType, typeOf } from '../schema-table.ts'
 import type { FieldSet } from './field-set.ts'
@@ -121,7 +122,7 @@ function keyDefault({ default: declared, presence, is }: Field): Json | undefine
 /** The key `protocol` of a port may be left out, because it has a default. */
 function keyDefaults(item: FieldType, keys: readonly string[]): JsonMap {
   const fields: ObjectType['fields'] = 'type' in item ? typeOf(item.type).fields : {}
-  const defaults = keys.map((key) => [key, fields[key] && keyDefault(fields[key])] as const)
+  const defaults = keys.map((key) => [key, own(fields, key) && keyDefault(fields[key]!)] as const)
   return Object.fromEntries(defaults.filter(([, value]) => value !== undefined))
 }
 
@@ -179,12 +180,12 @@ const nameElementFor = memoizeByString((key) => memoizeByString((value) => `k:{"
 /** The path element of a list item. Undefined if it has no keys. */
 export function itemElement({ keys, defaults }: KeyedShape, item: Json): string | undefined {
   const map = item as JsonMap
-  const first = map?.[keys[0]!]
+  const first = own(map, keys[0]!)
   if (keys.length === 1 && typeof first === 'string') return nameElementFor(keys[0]!)(first)
   const named: Record<string, Json> = {}
   for (const key of keys) {
-    const value = map?.[key] ?? defaults[key]
-    if (value !== undefined) named[key] = value
+    const value = own(map, key) ?? own(defaults, key)
+    if (value !== undefined) setOwn(named, key, value)
   }
   return isEmptyMap(named) ? undefined : `k:${stringifyJson(named)}`
 }

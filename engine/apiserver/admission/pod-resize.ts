@@ -5,8 +5,10 @@
  * Upstream: plugin/pkg/admission/podresize
  * Left out: non-Linux nodes, Pod-level resources.
  */
+
 import type { Container, Node, Pod, PodSpec } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
+import { own } from '../../std/own.ts'
 import { milliValueOfQuantity, parseQuantity, valueOfQuantity } from '../../std/quantity.ts'
 import type { Stage } from '../request-context.ts'
 import { forbidden } from '../status-errors.ts'
@@ -25,7 +27,7 @@ function amountOf(text: string | undefined, measure: Measure): number {
 
 /** The sum over app and sidecar containers, or the largest init container if that is greater. */
 function podRequest({ containers, initContainers = [] }: PodSpec, resource: string, measure: Measure): number {
-  const requestOf = ({ resources }: Container) => amountOf(resources?.requests?.[resource], measure)
+  const requestOf = ({ resources }: Container) => amountOf(own(resources?.requests, resource), measure)
   const isSidecar = ({ restartPolicy }: Container) => restartPolicy === 'Always'
   const total = [...containers, ...initContainers.filter(isSidecar)].reduce(
     (sum, container) => sum + requestOf(container),
@@ -42,7 +44,7 @@ export const checkPodResize: Stage = (ctx) => {
   if (!node) return refuse(`node "${spec.nodeName}" not found`)
   const insufficient = MEASURES.flatMap(([resource, measure]) => {
     const requested = podRequest(spec, resource, measure)
-    const allocatable = amountOf(node.status?.allocatable?.[resource], measure)
+    const allocatable = amountOf(own(node.status?.allocatable, resource), measure)
     return requested > allocatable ? [`${resource}, requested: ${requested}, allocatable: ${allocatable}`] : []
   })
   return insufficient.length > 0

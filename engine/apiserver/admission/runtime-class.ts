@@ -3,10 +3,12 @@
  *
  * Upstream: plugin/pkg/admission/runtimeclass
  */
+
 import { equalJson } from '../../api/equal.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod, PodSpec, RuntimeClass } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import type { Stage } from '../request-context.ts'
 import { forbidden, nameOrGenerateName } from '../status-errors.ts'
 
@@ -14,10 +16,12 @@ const CLASSES = 'runtimeclasses.node.k8s.io'
 
 function nodeSelectorConflict({ nodeSelector = {} }: PodSpec, { scheduling }: RuntimeClass): string | undefined {
   const requested = scheduling?.nodeSelector ?? {}
-  const key = Object.keys(requested).find((name) => name in nodeSelector && nodeSelector[name] !== requested[name])
+  const key = Object.keys(requested).find(
+    (name) => hasOwn(nodeSelector, name) && own(nodeSelector, name) !== requested[name],
+  )
   return (
     key &&
-    `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${requested[key]}; pod.spec.nodeSelector[${key}] = ${nodeSelector[key]}`
+    `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${own(requested, key)}; pod.spec.nodeSelector[${key}] = ${own(nodeSelector, key)}`
   )
 }
 

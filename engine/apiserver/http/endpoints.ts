@@ -20,6 +20,7 @@ import { openapiV2Document } from '../../api/openapi-v2.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import type { Store } from '../../etcd/store.ts'
 import { boundedCache } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import { SERVER_HOST, SERVER_PORT } from '../address.ts'
 import { kindsIn } from '../resources.ts'
 import type { ServerContext } from '../server.ts'
@@ -110,7 +111,7 @@ export const HEALTH_CHECKS: Readonly<Record<string, readonly string[]>> = {
 
 function serveHealth(path: string, query: Query): PlainResponse | undefined {
   const [, probe = '', ...check] = path.split('/')
-  const checks = HEALTH_CHECKS[probe]
+  const checks = own(HEALTH_CHECKS, probe)
   if (!checks) return undefined
   const name = check.join('/')
   if (name) return checks.includes(name) ? textResponse(200, 'ok') : pageNotFound()

@@ -4,11 +4,14 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers
  */
+
 import type { Draft } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { isExactNumber } from '../../std/exact-number.ts'
+import { exactInteger } from '../../std/int64.ts'
 import { parseJson, withPlainNumbers } from '../../std/json.ts'
+import { own } from '../../std/own.ts'
 import { duplicateKeyErrors } from '../../std/yaml.ts'
 import type { Options, PatchType, Request, User, Verb } from '../request.ts'
 import { badRequest, unsupportedMediaType } from '../status-errors.ts'
@@ -116,7 +119,7 @@ const optionFields = (read: ReadOptions): { readonly options: Options } | { read
   'refused' in read ? { unreadable: read.refused } : read
 
 function patchPart(http: HttpRequest, query: Query, { served }: Route): RequestFields {
-  const patchType = PATCH_TYPES[mediaType(header(http, 'content-type') ?? '') ?? '']
+  const patchType = own(PATCH_TYPES, mediaType(header(http, 'content-type') ?? '') ?? '')
   if (!patchType || (patchType === 'strategic' && served.custom)) return { unreadable: unsupportedPatch(served) }
   const options = optionFields(writeOptions(query, 'patch', patchType))
   if ('unreadable' in options) return { ...options, patchType }
@@ -147,7 +150,7 @@ function deleteBody(http: HttpRequest): { readonly value?: Draft } | { readonly 
   const parsed = parsedDeleteBody(mediaType(header(http, 'content-type') ?? JSON_TYPE), http.body)
   if ('problem' in parsed)
     return { unreadable: badRequest(`couldn't get version/kind; json parse error: ${parsed.problem}`) }
-  const value = (parsed.value ?? {}) as Draft
+  const value = (withPlainNumbers(parsed.value) ?? {}) as Draft
   return validateDeleteBody(value) ?? { value }
 }
 
@@ -159,9 +162,11 @@ function validateDeleteBody(value: Draft): { readonly unreadable: Status } | und
         `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:111"`,
       ),
     }
-  const invalidField = INTEGERS.find((name) => value[name] !== undefined && typeof value[name] !== 'number')
+  const invalidField = INTEGERS.find(
+    (name) => own(value, name) !== undefined && exactInteger(value[name]) === undefined,
+  )
   if (!invalidField) return undefined
-  const message = `json: cannot unmarshal ${jsonTypeName(value[invalidField])} into Go struct field DeleteOptions.${invalidField} of type int64`
+  const message = `json: cannot unmarshal ${jsonTypeName(own(value, invalidField))} into Go struct field DeleteOptions.${invalidField} of type int64`
   return { unreadable: badRequest(message) }
 }
 

@@ -1,6 +1,8 @@
 /** HTTP requests and responses as plain data. */
+
 import type { Draft } from '../../api/object.ts'
 import type { IncludeObject } from '../../api/table.ts'
+import { own } from '../../std/own.ts'
 import type { Watch } from '../watch.ts'
 import type { ResponseFormat } from './content-negotiation.ts'
 
@@ -24,6 +26,6 @@ export interface HttpResponse {
 }
 
 export const header = ({ headers }: HttpRequest, name: string): string | undefined => {
-  const value = headers[name]
+  const value = own(headers, name)
   return typeof value === 'string' ? value : value?.[0]
 }

@@ -9,6 +9,7 @@ import type { Draft } from '../../api/object.ts'
 import type { Field, FieldType, TypeName } from '../../api/schema.ts'
 import { allServed, joinGroupVersion } from '../../api/schema-table.ts'
 import { weakCache } from '../../std/cache.ts'
+import { own, setOwn } from '../../std/own.ts'
 import { type MessagePlan, messagePlan } from './protobuf-plan.ts'
 import { type DecodeResult, SCALAR_CODECS, type ScalarCodec } from './protobuf-scalars.ts'
 import { readMessage, type WireField, type WireValue, writeField } from './protobuf-wire.ts'
@@ -28,7 +29,7 @@ function codecOf(is: FieldType): Codec {
 
 function newCodec(is: FieldType): Codec {
   if ('type' in is) return objectCodec(is.type)
-  if ('scalar' in is) return (is.go && UNIONS[is.go]) || SCALAR_CODECS[is.scalar]
+  if ('scalar' in is) return (is.go && own(UNIONS, is.go)) || SCALAR_CODECS[is.scalar]
   return struct(() => [{ number: 1, name: ITEMS, field: { is, number: 1 } }], ITEMS)
 }
 
@@ -56,7 +57,7 @@ function struct(plan: () => MessagePlan, only?: string): Codec {
     read: (wire) => {
       if (!('bytes' in wire)) return { problem: 'proto: wrong wireType = 0 for field Message' }
       const read = readStruct(plan(), wire.bytes)
-      return only !== undefined && 'value' in read ? { value: (read.value as Draft)[only] ?? [] } : read
+      return only !== undefined && 'value' in read ? { value: own(read.value as Draft, only) ?? [] } : read
     },
     write: (value) => ({ bytes: writeStruct(plan(), only === undefined ? (value as Draft) : { [only]: value }) }),
   }
@@ -84,7 +85,7 @@ function readEntry(values: FieldType, wire: WireValue, into: Mutable): string | 
     if (number === 1) key = read.value
     else value = read.value
   }
-  into[key as string] = value
+  setOwn(into, key as string, value)
   return undefined
 }
 
@@ -97,7 +98,7 @@ function readField(name: string, field: Field, wire: WireValue, into: Mutable): 
   const read = codecOf('list' in is ? is.list : is).read(wire)
   if ('problem' in read) return read.problem
   if ('list' in is) ((into[name] ??= []) as unknown[]).push(read.value)
-  else if (read.value !== undefined && isWritten(read.value, field)) into[name] = read.value
+  else if (read.value !== undefined && isWritten(read.value, field)) setOwn(into, name, read.value)
   return undefined
 }
 
@@ -120,7 +121,8 @@ function readStruct(plan: MessagePlan, bytes: string): DecodeResult {
     if (problem !== undefined) return { problem }
   }
   for (const part of plan)
-    if ('name' in part && value[part.name] === undefined && isNullWhenAbsent(part.field)) value[part.name] = null
+    if ('name' in part && own(value, part.name) === undefined && isNullWhenAbsent(part.field))
+      setOwn(value, part.name, null)
   return { value }
 }
 
@@ -135,7 +137,7 @@ const writeOne = (number: number, is: FieldType, value: unknown): string =>
   writeField({ number, value: codecOf(is).write(value) })
 
 function writeEntries(number: number, is: FieldType, values: Draft): string {
-  const entry = (key: string) => writeOne(1, KEY, key) + writeOne(2, is, values[key])
+  const entry = (key: string) => writeOne(1, KEY, key) + writeOne(2, is, own(values, key))
   const keys = Object.keys(values).sort()
   return keys.map((key) => writeField({ number, value: { bytes: entry(key) } })).join('')
 }
@@ -151,7 +153,7 @@ const writeStruct = (plan: MessagePlan, object: Draft): string =>
   plan
     .map((part) =>
       'name' in part
-        ? writeValue(part.number, part.field, object[part.name])
+        ? writeValue(part.number, part.field, own(object, part.name))
         : writeField({ number: part.number, value: { bytes: writeStruct(part.embedded, object) } }),
     )
     .join('')

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { drawForSeed } from '../../std/draw.ts'
+import { parsePlainJson } from '../../std/json.ts'
 import { newApiServer } from '../server.ts'
 import { MAGIC, readProtobuf, typeOfKind, writeProtobuf, writeWatchFrame } from './protobuf.ts'
 import { writeField } from './protobuf-wire.ts'
@@ -21,7 +22,7 @@ const samples = (): readonly Sample[] =>
   readFileSync(SAMPLES, 'utf8')
     .trim()
     .split('\n')
-    .map((line) => JSON.parse(line) as Sample)
+    .map((line) => parsePlainJson(line) as Sample)
 
 const bytesOf = (base64: string): string => Buffer.from(base64, 'base64').toString('latin1')
 

@@ -4,9 +4,11 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, endpoints/installer.go
  */
+
 import type { ServedKind, Subresource } from '../../api/schema.ts'
 import { allServed } from '../../api/schema-table.ts'
 import type { Store } from '../../etcd/store.ts'
+import { own } from '../../std/own.ts'
 import type { Verb } from '../request.ts'
 import { type Resource, resourceIn, servedIn } from '../resources.ts'
 
@@ -125,7 +127,7 @@ export function verbOf(method: string, route: Route, watch: boolean): Verb | und
   if (route.subresource === 'proxy' && ['HEAD', 'OPTIONS'].includes(method)) return 'get'
   const verbs =
     route.subresource !== undefined ? SUBRESOURCE_VERBS : route.name === undefined ? COLLECTION_VERBS : ITEM_VERBS
-  const verb = verbs[method]
+  const verb = own(verbs, method)
   if (!verb) return undefined
   const isAllNamespaces = route.resource.namespaced && route.namespace === undefined
   if (isAllNamespaces && verb !== 'list') return undefined

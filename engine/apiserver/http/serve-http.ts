@@ -13,6 +13,7 @@ import type { IncludeObject } from '../../api/table.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { randomUid } from '../../std/draw.ts'
 import type { JsonValue } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { withConversionWebhook } from '../admission/policies/conversion-webhook.ts'
 import { applyAuditAndEncryption } from '../audit-and-encryption.ts'
@@ -176,7 +177,7 @@ function authorizationAttributesOf(user: User, method: string, info: RequestInfo
   const isListRequest = method === 'GET' && info.name === undefined
   return {
     user,
-    verb: isListRequest ? 'list' : (VERBS[method] ?? ''),
+    verb: isListRequest ? 'list' : (own(VERBS, method) ?? ''),
     group: info.group,
     resource: info.plural,
     subresource: info.subresource ?? '',

@@ -11,6 +11,7 @@ import { isNotEmpty } from '../../api/omitempty.ts'
 import type { FieldType, TypeName } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
 import { parseJson } from '../../std/json.ts'
+import { own, setOwn } from '../../std/own.ts'
 import { objectOf, type RequestContext } from '../request-context.ts'
 
 /** These types omit empty values even in errors. */
@@ -31,9 +32,9 @@ function withEmptyFields(type: TypeName, value: Draft, sent: Draft): Draft {
   const { fields } = typeOf(type)
   const result: Record<string, unknown> = { ...value }
   for (const name of Object.keys(sent)) {
-    const field = fields[name]
-    const inner = field && withEmpty(field.is, value[name], sent[name])
-    if (inner !== undefined) result[name] = inner
+    const field = own(fields, name)
+    const inner = field && withEmpty(field.is, own(value, name), sent[name])
+    if (inner !== undefined) setOwn(result, name, inner)
   }
   return result
 }

@@ -64,7 +64,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 function equalExcept(a: Fields, b: Fields, ...ignored: readonly string[]): boolean {
   for (const key in a) if (!ignored.includes(key) && !equalJson(a[key], b[key])) return false
-  for (const key in b) if (!(key in a) && !ignored.includes(key)) return false
+  for (const key in b) if (!Object.hasOwn(a, key) && !ignored.includes(key)) return false
   return true
 }
 

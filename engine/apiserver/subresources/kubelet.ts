@@ -11,6 +11,7 @@ import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
 import { forbidden as forbiddenField, invalid as invalidField } from '../../api/validate/field-errors.ts'
 import { getObject } from '../../etcd/store.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import type { Verb } from '../request.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
@@ -105,7 +106,7 @@ const STREAMS: Readonly<Record<string, string>> = { stdin: 'input', stdout: 'out
 function queryOf({ parameters }: KubeletRequest): string {
   const pairs = Object.entries(parameters as Readonly<Record<string, unknown>>).flatMap(([name, value]) => {
     if (name === 'container') return []
-    if (name in STREAMS) return [`${STREAMS[name]}=1`]
+    if (hasOwn(STREAMS, name)) return [`${STREAMS[name]}=1`]
     const args = [value].flat().flatMap((one) => String(one).split('\0'))
     return args.map((word) => `${name}=${encodeURIComponent(word).replaceAll('%20', '+')}`)
   })
@@ -124,7 +125,7 @@ export function kubeletUnreachableError(
   const { subresource, namespace, pod, container } = kubeletRequest
   const address = `${host}:${port}`
   const reason = `dial tcp ${address}: connect: ${why}`
-  const url = `https://${address}/${PATHS[subresource] ?? subresource}/${namespace}/${pod}/${container}${queryOf(kubeletRequest)}`
+  const url = `https://${address}/${own(PATHS, subresource) ?? subresource}/${namespace}/${pod}/${container}${queryOf(kubeletRequest)}`
   if (subresource === 'log') return failure(500, '', `Get "${url}": ${reason}`)
   if (subresource === 'portforward') return failure(500, '', `error dialing backend: ${reason}`)
   return failure(500, 'InternalError', `Internal error occurred: error sending request: Post "${url}": ${reason}`)

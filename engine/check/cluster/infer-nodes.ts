@@ -1,6 +1,8 @@
 /** Chooses nodes on which a set of manifests fits, for when the user has not described any. */
+
 import type { NodeSelectorRequirement, PersistentVolume } from '../../api/types.generated.ts'
 import { groupBy } from '../../std/group-by.ts'
+import { own } from '../../std/own.ts'
 import type { NodePool } from '../config/config.ts'
 import type { Inventory } from '../manifests/inventory.ts'
 import { isDefaultLabel, labelChoices } from './node-labels.ts'
@@ -95,11 +97,11 @@ const usable = (count: number, { hasSpareCapacity }: InferOptions): number =>
 
 /** A node with its share of all requests plus the largest Pod always has room, wherever the scheduler put the others. */
 function needed(resource: string, placements: readonly Placement[], sizing: Sizing): number {
-  const requestOf = ({ requests }: Placement): number => requests[resource] ?? 0
+  const requestOf = ({ requests }: Placement): number => own(requests, resource) ?? 0
   const total = sum(placements.map((one) => requestOf(one) * podCount(one, sizing)))
   const isColocated = placements.some(({ workload }) => workload.spec.affinity?.podAffinity !== undefined)
   const share = isColocated ? total : total / usable(sizing.count, sizing) + maximum(placements.map(requestOf))
-  return Math.min(share, total) + sum(sizing.daemons.map(requestOf)) + (RESERVED[resource] ?? 0)
+  return Math.min(share, total) + sum(sizing.daemons.map(requestOf)) + (own(RESERVED, resource) ?? 0)
 }
 
 /** Sizes double, as those of cloud instances do. */

@@ -4,6 +4,7 @@
  *
  * Left out: per-user variables, forbidden commands, budgets.
  */
+import { hasOwn, own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { FaultKind } from '../spec/faults.ts'
 
@@ -234,11 +235,11 @@ function parseKept(value: unknown, path: string): Kept {
 
 function parseCheck(value: unknown, path: string): Check {
   if (!isFields(value)) throw exerciseError(path, 'a check must be a map')
-  const kinds = CHECKS.filter((kind) => kind in value)
+  const kinds = CHECKS.filter((kind) => hasOwn(value, kind))
   if (kinds.length !== 1) throw exerciseError(path, `a check must have exactly one of ${CHECKS.join(', ')}`)
   if (kinds[0] === 'all' || kinds[0] === 'any') {
     const list = `${path}.${kinds[0]}`
-    for (const [at, part] of listAt(value[kinds[0]], list).entries()) parseCheck(part, `${list}[${at}]`)
+    for (const [at, part] of listAt(own(value, kinds[0]), list).entries()) parseCheck(part, `${list}[${at}]`)
     return value as Check
   }
   if (kinds[0] === 'can' && typeof value.as !== 'string')
@@ -248,7 +249,7 @@ function parseCheck(value: unknown, path: string): Check {
   if (kinds[0] === 'finds' && typeof value.in !== 'string')
     throw exerciseError(path, 'missing required field in (a folder of manifests)')
   if (kinds[0] === 'reach') validateSubject({ ...(value.from as Fields), resource: 'pods' }, `${path}.from`)
-  else if (!WITHOUT_SUBJECT.includes(kinds[0]!)) validateSubject(value[kinds[0]!], `${path}.${kinds[0]}`)
+  else if (!WITHOUT_SUBJECT.includes(kinds[0]!)) validateSubject(own(value, kinds[0]!), `${path}.${kinds[0]}`)
   return value as Check
 }
 

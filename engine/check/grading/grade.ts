@@ -4,12 +4,14 @@
  *
  * Left out: checks over several seeds; history that the store has compacted.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { isAllowed } from '../../apiserver/authorizer.ts'
 import { groupsOf } from '../../apiserver/implicit-groups.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, type LoggedChange, listObjects } from '../../etcd/store.ts'
+import { own } from '../../std/own.ts'
 import { part } from '../../std/part.ts'
 import { isSameAnswer } from './answers.ts'
 import { checkAvailability } from './background-activity.ts'
@@ -66,7 +68,7 @@ function mismatchKey(expected: string, isSet: boolean): string {
 function mismatchFailure(object: KubeObject, where: Where): CheckFailure {
   const [path = ''] = failingPaths(object, where)
   const found = valueAt(object, path)
-  const expected = String(where[path])
+  const expected = String(own(where, path))
   return {
     says: mismatchKey(expected, found !== undefined),
     facts: {

@@ -1,6 +1,8 @@
 /** Lints about staying available through drains, rollouts, node failures and autoscaling. */
+
 import type { PodDisruptionBudget, PodSpec } from '../../api/types.generated.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { blockedPodCount, budgetSetting } from './budgets.ts'
 import { balancingServicesOf, selectsNothing, type Workload } from './indexed-scene.ts'
@@ -68,11 +70,11 @@ function utilizationWithoutRequests(workload: Workload, { scene, pod }: Context)
   const autoscaler = scene.autoscalerOf(workload)
   return (autoscaler?.spec.metrics ?? []).flatMap(({ resource, containerResource }) => {
     const metric = resource ?? containerResource
-    if (!pod || metric?.target.averageUtilization === undefined || pod.spec.resources?.requests?.[metric.name])
+    if (!pod || metric?.target.averageUtilization === undefined || own(pod.spec.resources?.requests, metric.name))
       return []
     return pod.spec.containers
       .filter(({ name }) => !containerResource || containerResource.container === name)
-      .filter(({ resources }) => resources?.requests?.[metric.name] === undefined)
+      .filter(({ resources }) => own(resources?.requests, metric.name) === undefined)
       .map(({ name }) => ({
         message: `container "${name}" has no ${metric.name} request, but ${kindAndName(autoscaler!)} scales on ${metric.name} utilization`,
         value: name,

@@ -1,4 +1,5 @@
 /** The catalogue of lints, and how users turn them on and off by name or by group. */
+import { own } from '../../std/own.ts'
 import { didYouMean } from '../schema/problems.ts'
 import { AVAILABILITY } from './availability.ts'
 import { CONFIGURATION } from './configuration.ts'
@@ -69,8 +70,8 @@ export const choiceProblem = (name: string): string | undefined =>
 
 /** The first choice that covers the lint decides. Within a choice, the lint's name beats its group, which beats `all`. */
 export function isEnabled(named: NamedLint, choices: readonly Choice[]): boolean {
-  const keys = [...namesOf(named), named.group, FORMER_GROUP_NAMES[named.group] ?? named.group, ALL]
-  const settings = choices.flatMap((choice) => keys.map((key) => choice[key]))
+  const keys = [...namesOf(named), named.group, own(FORMER_GROUP_NAMES, named.group) ?? named.group, ALL]
+  const settings = choices.flatMap((choice) => keys.map((key) => own(choice, key)))
   return settings.find((setting) => setting !== undefined) ?? !named.lint.isOptional
 }
 

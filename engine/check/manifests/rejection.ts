@@ -1,7 +1,9 @@
 /** Turns what the API server answered to a manifest into findings at the fields that it names. */
+
 import type { FieldType, ServedKind } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
 import type { Status } from '../../api/status.ts'
+import { own } from '../../std/own.ts'
 import { describeUndecodable, undecodableFields } from './decode-error.ts'
 import type { Finding } from './finding.ts'
 import { findingAt } from './identity.ts'
@@ -21,7 +23,7 @@ function fieldsAt(type: FieldType | undefined, path: readonly string[]): readonl
   if ('map' in type) return step === undefined ? [] : fieldsAt(type.map, rest)
   if ('list' in type) return fieldsAt(type.list, rest)
   const { fields } = typeOf(type.type)
-  return step === undefined ? Object.keys(fields) : fieldsAt(fields[step]?.is, rest)
+  return step === undefined ? Object.keys(fields) : fieldsAt(own(fields, step)?.is, rest)
 }
 
 /** An unknown field is usually misspelt, or indented one level too far or not far enough. */

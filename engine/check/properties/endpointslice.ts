@@ -1,8 +1,10 @@
 /** Invariants and liveness properties of EndpointSlices. */
+
 import type { EndpointSlice, Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { own } from '../../std/own.ts'
 import { minutes } from '../../std/time.ts'
 import { always, eventually, type Property, type Violation } from './property.ts'
 
@@ -15,7 +17,7 @@ function expectedAddresses(world: World, service: Service): readonly string[] {
   const selector = Object.entries(service.spec.selector ?? {})
   const pods = listObjects(storeOf(world), 'pods', service.metadata.namespace)
   return pods
-    .filter(({ metadata }) => selector.every(([name, value]) => metadata.labels?.[name] === value))
+    .filter(({ metadata }) => selector.every(([name, value]) => own(metadata.labels, name) === value))
     .filter((pod) => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined)
     .flatMap(({ status }) => status?.podIP ?? [])
 }

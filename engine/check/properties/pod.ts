@@ -6,6 +6,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../../etcd/store.ts'
 import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { cacheSlot, memoize } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import { milliValueOfQuantity, parseQuantity } from '../../std/quantity.ts'
 import { minutes } from '../../std/time.ts'
 import { always, eachStep, eventually, type Property, sometimes } from './property.ts'
@@ -35,7 +36,7 @@ function podsOn(world: World, node: string): readonly Pod[] {
 
 function allocatableOf({ spec }: Pod, world: World, resource: string): string | undefined {
   const node = spec.nodeName ? getObject(storeOf(world), 'nodes', spec.nodeName) : undefined
-  return (node as Node | undefined)?.status?.allocatable?.[resource]
+  return own((node as Node | undefined)?.status?.allocatable, resource)
 }
 
 function overcommitted(pod: Pod, world: World): string | undefined {

@@ -1,4 +1,5 @@
 /** Several lints predict what a scenario can show. When it does, its finding replaces theirs, so that a root cause appears once. */
+import { own } from '../../std/own.ts'
 import { type Finding, type Place, placeText } from '../manifests/finding.ts'
 import type { Cause } from './trial.ts'
 import type { Workload } from './workload.ts'
@@ -21,7 +22,7 @@ const LINTS: Readonly<Record<string, string>> = {
 }
 
 export function lintsConfirmedBy({ title }: Workload, { id, place, severity }: Cause): readonly ConfirmedLint[] {
-  const lint = LINTS[id.split(':')[0]!]
+  const lint = own(LINTS, id.split(':')[0]!)
   return lint && severity === 'error' ? [{ lint, object: title, place }] : []
 }
 

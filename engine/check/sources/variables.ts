@@ -2,9 +2,11 @@
  * Placeholders that envsubst or Flux fills in before manifests are applied: `${NAME}`, `${NAME:=default}` and `$NAME`. Scripts and
  * configuration data use the same syntax for their own variables, so there only the variables that the user defined are replaced.
  */
+
 import type { FieldType } from '../../api/schema.ts'
 import { kindOfObject, typeOf } from '../../api/schema-table.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { type Slot, standInValue } from './stand-in-values.ts'
 import { hasString, mapStrings } from './strings.ts'
 
@@ -21,7 +23,7 @@ function typeAt(object: JsonObject, path: readonly string[]): Slot['type'] {
   let type: FieldType | undefined = { type: served.type }
   for (const key of path) {
     if (type === undefined || 'scalar' in type) return undefined
-    type = 'type' in type ? typeOf(type.type).fields[key]?.is : 'list' in type ? type.list : type.map
+    type = 'type' in type ? own(typeOf(type.type).fields, key)?.is : 'list' in type ? type.list : type.map
   }
   return type && 'scalar' in type ? type : undefined
 }

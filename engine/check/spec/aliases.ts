@@ -1,5 +1,7 @@
 /** Earlier names of fields and fault kinds. They are still accepted, and replaced before a Check is validated. */
+
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { type JsonSchema, jsonSchemaOf } from '../schema/json-schema.ts'
 import type { FaultKind } from './faults.ts'
 import { checkSchema } from './schema.ts'
@@ -19,7 +21,7 @@ const KIND_ALIASES: Readonly<Record<string, FaultKind>> = { LinkCut: 'NetworkPar
 const KIND_FIELDS = ['spec.steps.fault', 'spec.faults.kinds']
 
 const aliasesAt = (path: Path): ReadonlyMap<string, string> =>
-  new Map(Object.entries(FIELD_ALIASES[path.join('.')] ?? {}))
+  new Map(Object.entries(own(FIELD_ALIASES, path.join('.')) ?? {}))
 
 export function withStandardNames(value: JsonValue, path: Path = []): JsonValue {
   if (isList(value)) return value.map((item) => withStandardNames(item, path))
@@ -29,7 +31,7 @@ export function withStandardNames(value: JsonValue, path: Path = []): JsonValue 
   const aliases = aliasesAt(path)
   const fields = Object.entries(value).map(([key, field]) => {
     const standard = aliases.get(key)
-    const name = standard === undefined || standard in value ? key : standard
+    const name = standard === undefined || hasOwn(value, standard) ? key : standard
     return [name, withStandardNames(field!, [...path, name])]
   })
   return Object.fromEntries(fields)
@@ -39,11 +41,11 @@ export function withStandardNames(value: JsonValue, path: Path = []): JsonValue 
 export function pathAsWritten(tree: JsonObject, path: Path): Path {
   const parentPath = path.slice(0, -1)
   const parent = parentPath.reduce<JsonValue | undefined>(
-    (value, key) => (value as JsonObject | undefined)?.[key],
+    (value, key) => own(value as JsonObject | undefined, key),
     tree,
   )
   const aliases = aliasesAt(parentPath.filter((key) => !/^\d+$/.test(key)))
-  const written = [...aliases].find(([alias, name]) => name === path.at(-1) && isMap(parent) && alias in parent)
+  const written = [...aliases].find(([alias, name]) => name === path.at(-1) && isMap(parent) && hasOwn(parent, alias))
   return written ? [...parentPath, written[0]] : path
 }
 

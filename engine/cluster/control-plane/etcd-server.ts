@@ -5,11 +5,13 @@
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/v3rpc, and its JSON gateway
  * Left out: users and roles.
  */
+
 import { canServe } from '../../etcd/raft/group.ts'
 import type { Member } from '../../etcd/raft/member.ts'
 import { readCertificate } from '../../std/certificate.ts'
 import { sha1 } from '../../std/digests.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
+import { own } from '../../std/own.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
 import { controlPlaneOf, raftNetworkOf } from './connectivity.ts'
@@ -67,8 +69,8 @@ function tlsErrorOf(world: World, { certificate }: HttpRequest): string | undefi
 }
 
 function route(ctx: EtcdContext, member: Member, path: string, body: Body): EtcdResponse | undefined {
-  const local = LOCAL[path] ?? WRITES[path] ?? (body.serializable ? LINEARIZABLE[path] : undefined)
-  const handler = local ?? LINEARIZABLE[path]
+  const local = own(LOCAL, path) ?? own(WRITES, path) ?? (body.serializable ? own(LINEARIZABLE, path) : undefined)
+  const handler = local ?? own(LINEARIZABLE, path)
   if (!handler) return undefined
   return local || canServe(controlPlaneOf(ctx.world).etcd, member.name, raftNetworkOf(ctx.world))
     ? handler(ctx, member, body)

@@ -9,6 +9,7 @@
  * Left out: field descriptions of the CRDs; GRPCRoute, TLSRoute, TCPRoute, UDPRoute, ListenerSet and BackendTLSPolicy;
  * volume group snapshots, and snapshot API versions that are no longer served.
  */
+import { own } from '../../std/own.ts'
 import manifests from './manifests.generated.json' with { type: 'json' }
 
 const filesIn = (folder: string): readonly (readonly [path: string, text: string])[] =>
@@ -32,4 +33,4 @@ const PUBLISHED: Readonly<Record<string, string>> = {
 }
 
 /** The argument of `kubectl apply -f` that installs an add-on. */
-export const addOnLocation = (name: string): string => PUBLISHED[name] ?? `add-ons/${name}.yaml`
+export const addOnLocation = (name: string): string => own(PUBLISHED, name) ?? `add-ons/${name}.yaml`

@@ -4,9 +4,11 @@
  *
  * Left out: the workstation's processes, disks and packages.
  */
+
 import { hostname, type Identity, type IdentityCommand, id, uname, whoami } from '../../images/identity.ts'
 import { type Command, simpleCommand, wrapperCommand } from '../../shell/command.ts'
 import { lazyTool } from '../../shell/commands/lazy-tools.ts'
+import { own } from '../../std/own.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -42,7 +44,7 @@ const IDENTITY: Identity = {
   hostname: HOST,
   user: { uid: 1000, gid: 1000, groups: [1000] },
   kernelVersion: () => '6.12.0',
-  read: (path) => ACCOUNTS[path],
+  read: (path) => own(ACCOUNTS, path),
 }
 
 /** `kustomize build` is an alias for `kubectl kustomize`. */

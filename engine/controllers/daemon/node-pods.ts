@@ -4,10 +4,12 @@
  *
  * Upstream: pkg/controller/daemon/daemon_controller.go (podsShouldBeOnNode)
  */
+
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
 import { availableIn, isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { own } from '../../std/own.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 import { record } from '../requests.ts'
 import type { PodChanges, SyncState } from './controller.ts'
@@ -45,7 +47,7 @@ const INITIAL_BACKOFF: Millis = seconds(1)
 const MAX_BACKOFF: Millis = minutes(15)
 
 const failureOn = ({ set }: SyncState, node: string, failures: Failures | undefined): Failure | undefined =>
-  failures?.generation === (set.status?.observedGeneration ?? 0) ? failures.nodes[node] : undefined
+  failures?.generation === (set.status?.observedGeneration ?? 0) ? own(failures.nodes, node) : undefined
 
 /** Adds this sync's failures to the backoff state. */
 export function failuresAfter(
@@ -57,7 +59,7 @@ export function failuresAfter(
   const generation = set.status?.observedGeneration ?? 0
   const nodes: Record<string, Failure> = failures?.generation === generation ? { ...failures.nodes } : {}
   for (const node of failed) {
-    const last = nodes[node]
+    const last = own(nodes, node)
     const isExpired = !last || view.now - last.at > 2 * MAX_BACKOFF
     nodes[node] = { at: view.now, pause: isExpired ? INITIAL_BACKOFF : Math.min(last.pause * 2, MAX_BACKOFF) }
   }

@@ -8,6 +8,7 @@
 import { equalJson } from '../../api/equal.ts'
 import { controllerReference } from '../../api/object.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import type { PodTemplate, ReplicaSet } from '../replicaset/replicaset.ts'
 import {
   annotatedNumber,
@@ -100,12 +101,12 @@ function renumbered(annotations: Annotations, next: string): Annotations {
 const NO_ANNOTATIONS: Annotations = {}
 
 function copyAnnotations(deployment: Deployment, annotations: Annotations): Annotations {
-  const { annotations: own = NO_ANNOTATIONS } = deployment.metadata
+  const { annotations: current = NO_ANNOTATIONS } = deployment.metadata
   let copy: Record<string, string> | undefined
-  for (const name in own) {
-    if (NOT_COPIED.has(name) || annotations[name] === own[name]) continue
+  for (const name in current) {
+    if (NOT_COPIED.has(name) || own(annotations, name) === current[name]) continue
     copy ??= { ...annotations }
-    copy[name] = own[name]!
+    copy[name] = current[name]!
   }
   return copy ?? annotations
 }

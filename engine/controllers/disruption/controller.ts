@@ -5,6 +5,7 @@
  * Upstream: pkg/controller/disruption/disruption.go
  * Left out: clearing a stale DisruptionTarget condition from Pods that were never deleted.
  */
+
 import { equalJson } from '../../api/equal.ts'
 import { goSelector } from '../../api/go-selector.ts'
 import { isDeleting, type Key, type KubeObject, keyOf } from '../../api/object.ts'
@@ -13,6 +14,7 @@ import type { Pod, PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { withDisruptionAllowedCondition } from '../../kinds/policy/poddisruptionbudget/condition.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { instantOf, type Millis, minutes } from '../../std/time.ts'
 import { listByLabel } from '../replicaset/controller-ref.ts'
 import { record, updateStatus } from '../requests.ts'
@@ -45,7 +47,7 @@ function buildDisruptedPodMap(
   const commands: Command[] = []
   let next: Millis = Number.POSITIVE_INFINITY
   for (const pod of pods) {
-    const since = status?.disruptedPods?.[pod.metadata.name]
+    const since = own(status?.disruptedPods, pod.metadata.name)
     if (since === undefined || isDeleting(pod)) continue
     const remaining = instantOf(since)! + DELETION_TIMEOUT - now
     const message = `Pod was expected by PDB ${metadata.namespace}/${metadata.name} to be deleted but it wasn't`
@@ -58,7 +60,7 @@ function buildDisruptedPodMap(
 }
 
 const isHealthy = (pod: Pod, disrupted: DisruptedPods): boolean =>
-  !isDeleting(pod) && !(pod.metadata.name in disrupted.pods) && isPodReady(pod)
+  !isDeleting(pod) && !hasOwn(disrupted.pods, pod.metadata.name) && isPodReady(pod)
 
 function updatePdbStatus(
   view: View,

@@ -5,10 +5,12 @@
  * Upstream: pkg/controller/disruption/disruption.go (getExpectedPodCount)
  * Left out: custom resource controllers, whose scale subresource upstream queries.
  */
+
 import { controllerOf, type KubeObject, keyFor, type OwnerReference, type ResourceName } from '../../api/object.ts'
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
+import { own } from '../../std/own.ts'
 
 export interface ExpectedPodCount {
   readonly pods: number
@@ -29,7 +31,7 @@ const SCALABLE_KINDS: Readonly<Record<string, ResourceName>> = {
 }
 
 function getWorkload(view: View, namespace: string, owner: OwnerReference): Workload | undefined {
-  const resource = SCALABLE_KINDS[owner.kind]
+  const resource = own(SCALABLE_KINDS, owner.kind)
   if (!resource) return undefined
   const workload = view.get<Workload>(resource, keyFor(namespace, owner.name))
   return workload?.metadata.uid === owner.uid ? workload : undefined
@@ -67,8 +69,8 @@ function getExpectedScale(view: View, pods: readonly Pod[]): Scale | string {
 const PLURALS: Readonly<Record<string, string>> = { DaemonSet: 'daemonsets.apps', Job: 'jobs.batch' }
 
 const formatScaleError = ({ metadata }: Pod, { kind }: OwnerReference): string =>
-  PLURALS[kind]
-    ? `${PLURALS[kind]} does not implement the scale subresource`
+  own(PLURALS, kind)
+    ? `${own(PLURALS, kind)} does not implement the scale subresource`
     : `found no controllers for pod ${JSON.stringify(metadata.name)}`
 
 /** Returns an error message if the count cannot be determined. */

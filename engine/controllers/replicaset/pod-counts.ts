@@ -6,6 +6,7 @@ import type { View } from '../../client/controller.ts'
 import { incrementalAggregate } from '../../client/incremental-aggregate.ts'
 import { conditionOf, isPodActive, isPodReady, isPodTerminating, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { optimizationsEnabled } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import type { ReplicaSet } from './replicaset.ts'
 
 type PodLabels = Pod['metadata']['labels']
@@ -27,7 +28,7 @@ export interface ReplicaCounts {
 
 function hasAllLabels(found: PodLabels, { spec }: ReplicaSet): boolean {
   const labels = spec.template.metadata?.labels
-  for (const name in labels) if (found?.[name] !== labels[name]) return false
+  for (const name in labels) if (own(found, name) !== labels[name]) return false
   return true
 }
 

@@ -5,12 +5,14 @@
  * Upstream: pkg/controller/serviceaccount/tokens_controller.go
  * Left out: the legacy token cleaner.
  */
+
 import type { Key, KubeObject } from '../../api/object.ts'
 import type { Secret, ServiceAccount } from '../../api/types.generated.ts'
 import { legacyToken } from '../../apiserver/service-account-claims.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
 import { base64OfText } from '../../std/base64.ts'
+import { own } from '../../std/own.ts'
 import { remove, update } from '../requests.ts'
 
 const ACCOUNT = 'kubernetes.io/service-account.name'
@@ -31,7 +33,8 @@ function withTokenData(secret: Secret, account: ServiceAccount, view: View): Sec
   return { ...secret, data, metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID]: uid } } }
 }
 
-const isPopulated = ({ data = {} }: Secret): boolean => ['ca.crt', 'namespace', 'token'].every((name) => data[name])
+const isPopulated = ({ data = {} }: Secret): boolean =>
+  ['ca.crt', 'namespace', 'token'].every((name) => own(data, name))
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const secret = view.get<Secret>('secrets', key)

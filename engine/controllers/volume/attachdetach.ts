@@ -5,6 +5,7 @@
  * Upstream: pkg/controller/volume/attachdetach, pkg/volume/csi/csi_attacher.go
  * Left out: inline in-tree cloud volumes.
  */
+
 import { isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
 import type { CSIDriver, Node, PersistentVolume, Pod, VolumeAttachment } from '../../api/types.generated.ts'
 import { EXISTENCE, PHASE, SPEC } from '../../client/change-mask.ts'
@@ -12,6 +13,7 @@ import type { Command, Controller, View } from '../../client/controller.ts'
 import { isNodeReady, OUT_OF_SERVICE } from '../../kinds/core/node/node.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
+import { own } from '../../std/own.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 import { attachmentName, uniqueVolumeName } from '../csi/disks.ts'
 import { create, patchStatus, record, remove } from '../requests.ts'
@@ -169,7 +171,7 @@ function detachUnusedVolumes(
   return attachments.flatMap((one): readonly Command[] => {
     const { nodeName } = one.spec
     if (podsByNode.has(nodeName) || isDeleting(one)) return []
-    const since = memory.unwanted?.[nodeName] ?? view.now
+    const since = own(memory.unwanted, nodeName) ?? view.now
     unwanted[nodeName] = since
     const mounted = detachDelay(view.get<Node>('nodes', nodeName), name, since, view.now)
     const after = Math.max(mounted, remainingAttachTime(one, view.now))

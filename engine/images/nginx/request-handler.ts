@@ -8,6 +8,7 @@
 
 import { withoutPort } from '../../std/host.ts'
 import { type HttpRequest, type HttpResponse, headerOf, pathOf } from '../../std/http.ts'
+import { own } from '../../std/own.ts'
 import { isFileError } from '../file-tree.ts'
 import { isFetchFailure, type ProgramHost } from '../program.ts'
 import { htmlResponse } from '../web-server.ts'
@@ -109,7 +110,7 @@ function expandVariables(text: string, { request, host, path }: RequestContext):
     args: request.path.split('?')[1] ?? '',
     http_user_agent: headerOf(request, 'user-agent'),
   }
-  return text.replaceAll(/\$\{?(\w+)\}?/g, (variable, name: string) => variables[name] ?? variable)
+  return text.replaceAll(/\$\{?(\w+)\}?/g, (variable, name: string) => own(variables, name) ?? variable)
 }
 
 function handleReturn(ctx: RequestContext, { args }: Directive): HttpResponse {
@@ -169,7 +170,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 function serveFile(ctx: RequestContext, path: string): HttpResponse | undefined {
   const text = ctx.host.files().read(path)
   if (isFileError(text)) return undefined
-  const type = CONTENT_TYPES[path.split('.').at(-1)!] ?? settingOf(ctx, 'default_type')?.args[0] ?? 'text/plain'
+  const type = own(CONTENT_TYPES, path.split('.').at(-1)!) ?? settingOf(ctx, 'default_type')?.args[0] ?? 'text/plain'
   return { code: 200, headers: [['Content-Type', type]], body: text }
 }
 

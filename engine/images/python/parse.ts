@@ -1,3 +1,5 @@
+import { hasOwn, own, setOwn } from '../../std/own.ts'
+
 /**
  * Parses the subset of Python that manifests pass to `python3 -c` into a plain-data AST.
  *
@@ -136,7 +138,8 @@ function parseAtom(cursor: Cursor): Expression {
   if (kind === 'text') return { is: 'value', value: text }
   if (kind === 'template') return parseFString(text)
   if (kind === 'number') return { is: 'value', value: Number(text) }
-  if (kind === 'word') return text in CONSTANTS ? { is: 'value', value: CONSTANTS[text]! } : { is: 'name', name: text }
+  if (kind === 'word')
+    return hasOwn(CONSTANTS, text) ? { is: 'value', value: CONSTANTS[text]! } : { is: 'name', name: text }
   throw { line: cursor.line } satisfies UnsupportedSyntax
 }
 
@@ -156,7 +159,7 @@ function parseList(cursor: Cursor, end: string) {
     const { kind, text } = peek(cursor)
     if (kind === 'word' && cursor.tokens[cursor.at + 1]?.text === '=') {
       cursor.at += 2
-      named[text] = parseBinary(cursor)
+      setOwn(named, text, parseBinary(cursor))
     } else words.push(parseBinary(cursor))
     if (!accept(cursor, ',') && peek(cursor).text !== end) throw { line: cursor.line } satisfies UnsupportedSyntax
   }
@@ -205,7 +208,7 @@ const SIMPLE: Readonly<Record<string, Statement>> = {
 
 function parseSimpleStatement(text: string): Statement {
   if (/^(?:import|from)\s/.test(text)) return { is: 'pass' }
-  if (SIMPLE[text]) return SIMPLE[text]
+  if (own(SIMPLE, text)) return SIMPLE[text]!
   const [, name, operator = '', value = ''] = /^([A-Za-z_]\w*)\s*([-+*/]?)=(?!=)\s*(.*)$/s.exec(text) ?? []
   if (name === undefined) return { is: 'do', what: parseExpression(text) }
   const right = parseExpression(value)

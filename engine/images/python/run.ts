@@ -2,6 +2,7 @@
  * Interprets a Python program until it sleeps or exits. To resume, it replays the program from the start up to the next
  * sleep, which is safe because the program's inputs cannot change.
  */
+import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { Block, Expression, Statement } from './parse.ts'
 
@@ -137,14 +138,14 @@ function dottedName(expression: Expression): string {
 
 function call(run: Interpreter, { of, words: args, named }: Extract<Expression, { is: 'call' }>): Value {
   const values = args.map((arg) => evaluate(run, arg))
-  const builtin = FUNCTIONS[dottedName(of)]
+  const builtin = own(FUNCTIONS, dottedName(of))
   if (builtin)
     return builtin(
       run,
       values,
       Object.fromEntries(Object.entries(named).map(([name, element]) => [name, evaluate(run, element)])),
     )
-  const method = of.is === 'attribute' ? METHODS[of.name] : undefined
+  const method = of.is === 'attribute' ? own(METHODS, of.name) : undefined
   if (of.is !== 'attribute' || !method) return fail(`NameError: kubefold does not support '${dottedName(of)}'`)
   return method(String(evaluate(run, of.of)), values)
 }

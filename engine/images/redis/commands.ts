@@ -4,7 +4,9 @@
  * Upstream: src/commands of redis 7.4, src/t_list.c
  * Left out: hashes, sets, streams, transactions, scripts, key expiry. Blocking commands return immediately.
  */
+
 import { matchesPattern } from '../../shell/pattern.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { matchSettings, type Settings, withSetting } from './settings.ts'
 
 export interface RedisState {
@@ -46,7 +48,7 @@ function without(state: RedisState, key: string): RedisState {
 }
 
 const textAt = ({ values }: RedisState, key: string): string | undefined =>
-  typeof values[key] === 'string' ? values[key] : undefined
+  typeof own(values, key) === 'string' ? (values[key] as string) : undefined
 
 const isList = (value: RedisState['values'][string] | undefined): value is readonly string[] => Array.isArray(value)
 
@@ -54,13 +56,13 @@ const isList = (value: RedisState['values'][string] | undefined): value is reado
 const stringCommand =
   (run: (state: RedisState, key: string, value: string, args: readonly string[]) => CommandResult): Command['run'] =>
   (state, [key = '', ...args]) =>
-    isList(state.values[key]) ? [state, WRONG_TYPE] : run(state, key, textAt(state, key) ?? '', args)
+    isList(own(state.values, key)) ? [state, WRONG_TYPE] : run(state, key, textAt(state, key) ?? '', args)
 
 /** Wraps a command on a list key. A list that becomes empty is deleted. */
 const listCommand =
   (run: (items: readonly string[], args: readonly string[]) => readonly [readonly string[], Reply]): Command['run'] =>
   (state, [key = '', ...args]) => {
-    const current = state.values[key] ?? []
+    const current = own(state.values, key) ?? []
     if (!isList(current)) return [state, WRONG_TYPE]
     const [items, reply] = run(current, args)
     if (items === current) return [state, reply]
@@ -93,7 +95,7 @@ function configure(state: RedisState, [subcommand = '', name = '', value]: reado
 }
 
 function deleteKeys(state: RedisState, keys: readonly string[]): CommandResult {
-  const deleted = keys.filter((key) => key in state.values)
+  const deleted = keys.filter((key) => hasOwn(state.values, key))
   return [deleted.reduce(without, state), number(deleted.length)]
 }
 
@@ -107,7 +109,7 @@ const popCommand = (at: 0 | -1): Command => ({
 const blockingPopCommand = (at: 0 | -1): Command => ({
   minArguments: 2,
   run: (state, args) => {
-    const key = args.slice(0, -1).find((name) => isList(state.values[name])) ?? ''
+    const key = args.slice(0, -1).find((name) => isList(own(state.values, name))) ?? ''
     const [after, reply] = popCommand(at).run(state, [key])
     return [after, reply.is === 'text' ? { is: 'list', items: [key, reply.text] } : reply]
   },
@@ -130,13 +132,13 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   DEL: { minArguments: 1, run: deleteKeys },
   EXISTS: {
     minArguments: 1,
-    run: (state, keys) => [state, number(keys.filter((key) => key in state.values).length)],
+    run: (state, keys) => [state, number(keys.filter((key) => hasOwn(state.values, key)).length)],
   },
   FLUSHALL: { minArguments: 0, run: (state) => [{ ...state, values: {} }, OK] },
   GET: {
     minArguments: 1,
     maxArguments: 1,
-    run: stringCommand((state, key, value) => [state, key in state.values ? text(value) : NIL]),
+    run: stringCommand((state, key, value) => [state, hasOwn(state.values, key) ? text(value) : NIL]),
   },
   INCR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, 1) },
   KEYS: {
@@ -175,7 +177,7 @@ const quoted = (args: readonly string[]): string => args.map((word) => `'${word}
 /** Parses and executes one command line. */
 export function executeCommand(state: RedisState, line: string): CommandResult {
   const [name = '', ...args] = [...line.matchAll(WORDS)].map(([, double, single, plain]) => double ?? single ?? plain!)
-  const command = COMMANDS[name.toUpperCase()]
+  const command = own(COMMANDS, name.toUpperCase())
   if (!command) return [state, error(`ERR unknown command '${name}', with args beginning with: ${quoted(args)}`)]
   const { minArguments, maxArguments = Number.POSITIVE_INFINITY, run } = command
   return args.length < minArguments || args.length > maxArguments

@@ -4,7 +4,9 @@
  * Upstream: src/config.c of redis 7.4
  * Left out: most settings, the effects of those listed here except `port`, and value validation.
  */
+
 import { matchesPattern } from '../../shell/pattern.ts'
+import { hasOwn, own } from '../../std/own.ts'
 
 export type Settings = Readonly<Record<string, string>>
 
@@ -35,13 +37,13 @@ const UNITS: Readonly<Record<string, number>> = {
 /** Converts `maxmemory` values such as `2mb` to bytes. */
 function normalizeValue(name: string, value: string): string {
   const [, digits = '', unit = ''] = /^(\d+)([a-z]+)$/i.exec(value) ?? []
-  const size = UNITS[unit.toLowerCase()]
+  const size = own(UNITS, unit.toLowerCase())
   return name === 'maxmemory' && size ? String(Number(digits) * size) : value
 }
 
 /** Returns undefined for an unknown setting. */
 export const withSetting = (settings: Settings, name: string, value: string): Settings | undefined =>
-  name.toLowerCase() in DEFAULT_SETTINGS
+  hasOwn(DEFAULT_SETTINGS, name.toLowerCase())
     ? { ...settings, [name.toLowerCase()]: normalizeValue(name, value) }
     : undefined
 

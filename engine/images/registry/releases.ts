@@ -1,3 +1,5 @@
+import { own } from '../../std/own.ts'
+
 /**
  * The Kubernetes releases that can be installed, and the etcd, CoreDNS and pause versions that kubeadm pairs with each.
  *
@@ -24,7 +26,8 @@ const SERIES: Readonly<Record<string, Series>> = {
 export const seriesOf = (version: string): string => /^v?(\d+\.\d+)\./.exec(version)?.[1] ?? ''
 
 /** The component versions for a release, falling back to those of the latest. */
-export const componentVersionsOf = (version: string): Series => SERIES[seriesOf(version)] ?? SERIES[seriesOf(LATEST)]!
+export const componentVersionsOf = (version: string): Series =>
+  own(SERIES, seriesOf(version)) ?? SERIES[seriesOf(LATEST)]!
 
 export const isSeries = (series: string): boolean => Object.hasOwn(SERIES, series)
 

@@ -5,7 +5,9 @@
  * Upstream: the publishers' registries
  * Left out: the actual lists of repositories and versions.
  */
+
 import { certificateText } from '../../std/certificate.ts'
+import { own } from '../../std/own.ts'
 import { type ImageDefinition, imageOf } from './core-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import type { ImageReference } from './image-reference.ts'
@@ -158,6 +160,6 @@ export function thirdPartyImages({
 }: ImageReference): readonly RegistryImage[] | undefined {
   const publisher = repository.split('/', 2).join('/')
   if (!publishers.has(publisher)) return undefined
-  const image = imageOf(repository, { ...(MODELED_IMAGES[repository] ?? GENERIC_IMAGE), tags: [tag] })
+  const image = imageOf(repository, { ...(own(MODELED_IMAGES, repository) ?? GENERIC_IMAGE), tags: [tag] })
   return [digest === undefined ? image : { ...image, digest }]
 }

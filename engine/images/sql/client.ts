@@ -1,4 +1,5 @@
 /** Shared code for SQL clients: sending statements to a server and parsing options. */
+import { own, setOwn } from '../../std/own.ts'
 import type { ProgramHost, ProgramOutput } from '../program.ts'
 import type { Result } from './database.ts'
 
@@ -55,12 +56,12 @@ export function parseOptions(
   for (let at = 1; at < argv.length; at++) {
     const arg = argv[at]!
     const [, long, value] = /^--([\w-]+)(?:=(.*))?$/s.exec(arg) ?? []
-    const name = long ?? (/^-\w/.test(arg) ? withValue[arg[1]!] : undefined)
+    const name = long ?? (/^-\w/.test(arg) ? own(withValue, arg[1]!) : undefined)
     if (name === undefined) {
       if (!arg.startsWith('-')) rest.push(arg)
     } else if (long !== undefined)
-      options[name] = value ?? (Object.values(withValue).includes(name) ? (argv[++at] ?? '') : '')
-    else options[name] = arg.length > 2 ? arg.slice(2) : (argv[++at] ?? '')
+      setOwn(options, name, value ?? (Object.values(withValue).includes(name) ? (argv[++at] ?? '') : ''))
+    else setOwn(options, name, arg.length > 2 ? arg.slice(2) : (argv[++at] ?? ''))
   }
   return { options, rest }
 }

@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/flowcontrol/validation/validation.go
  */
+
 import { equalJson } from '../../api/equal.ts'
 import type { FieldError } from '../../api/field-error.ts'
 import type {
@@ -33,6 +34,7 @@ import {
 import { duplicate, forbidden, invalid, notSupported, required } from '../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../api/validate/formats.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
+import { own } from '../../std/own.ts'
 import { MANDATORY_LEVELS, MANDATORY_SCHEMAS } from './mandatory.ts'
 
 const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch']
@@ -174,7 +176,7 @@ export const validateFlowSchema = ({ metadata: { name }, spec = NO_SCHEMA }: Flo
   ...(name !== 'exempt' && spec.matchingPrecedence === 1
     ? [invalid('spec.matchingPrecedence', 1, PRECEDENCE_ONE_ERROR)]
     : NO_ERRORS),
-  ...(MANDATORY_SCHEMAS[name] === undefined || equalJson(spec, MANDATORY_SCHEMAS[name])
+  ...(own(MANDATORY_SCHEMAS, name) === undefined || equalJson(spec, own(MANDATORY_SCHEMAS, name))
     ? NO_ERRORS
     : [
         invalid(
@@ -238,7 +240,7 @@ const TYPES = ['Exempt', 'Limited']
 
 /** Mandatory levels are immutable, except for `spec.exempt` of the exempt level. */
 function validateMandatoryLevel({ metadata: { name }, spec }: PriorityLevelConfiguration): readonly FieldError[] {
-  const fixed = MANDATORY_LEVELS[name]
+  const fixed = own(MANDATORY_LEVELS, name)
   if (!fixed || !spec) return NO_ERRORS
   const isExempt = name === 'exempt'
   if (equalJson(isExempt ? { ...spec, exempt: fixed.exempt } : spec, fixed)) return NO_ERRORS

@@ -1,6 +1,7 @@
 /** `kubectl annotate`: sets and removes annotations. */
 
 import type { JsonObject } from '../../std/json-value.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { CHANGE_CAUSE } from '../flag-groups.ts'
 import { type Changes, parsePairs } from '../pairs.ts'
@@ -9,7 +10,7 @@ import { buildMetadataCommand } from './metadata-command.ts'
 function parse(pairs: readonly string[]): Changes | KubectlError {
   const changes = parsePairs(pairs, 'annotation', true)
   if (isKubectlError(changes)) return changes
-  const conflicting = changes.remove.filter((key) => key in changes.set)
+  const conflicting = changes.remove.filter((key) => hasOwn(changes.set, key))
   return conflicting.length > 0
     ? kubectlError(
         `can not both modify and remove the following annotation(s) in the same command: ${conflicting.join(', ')}`,
@@ -19,9 +20,9 @@ function parse(pairs: readonly string[]): Changes | KubectlError {
 
 function validateNoOverwrites(annotations: JsonObject, set: Changes['set']): KubectlError | undefined {
   const keys = Object.keys(set).filter(
-    (key) => key !== CHANGE_CAUSE && key in annotations && annotations[key] !== set[key],
+    (key) => key !== CHANGE_CAUSE && hasOwn(annotations, key) && own(annotations, key) !== set[key],
   )
-  const messages = keys.map((key) => `'${key}' already has a value (${String(annotations[key])})`)
+  const messages = keys.map((key) => `'${key}' already has a value (${String(own(annotations, key))})`)
   return keys.length > 0
     ? kubectlError(`--overwrite is false but found the following declared annotation(s): ${messages.join('; ')}`)
     : undefined

@@ -3,8 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apiresources
  */
+
 import { goJsonOf } from '../../std/go-value.ts'
 import type { JsonObject } from '../../std/json-value.ts'
+import { hasOwn } from '../../std/own.ts'
 import { alignRows } from '../../std/tabwriter.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
@@ -85,7 +87,7 @@ function validateOptions({ args, flags, path }: Invocation): KubectlError | unde
   const output = flags.text('output')
   if (args.length > 0) return usageError(path, `unexpected arguments: [${args.join(' ')}]`)
   if (output !== '' && !FORMATS.includes(output)) return unknownFormat(output, FORMATS)
-  return flags.text('sort-by') in SORT_KEYS ? undefined : kubectlError('--sort-by accepts only name or kind')
+  return hasOwn(SORT_KEYS, flags.text('sort-by')) ? undefined : kubectlError('--sort-by accepts only name or kind')
 }
 
 function runResources(invocation: Invocation): CommandResult {

@@ -5,6 +5,7 @@
  */
 
 import type { JsonObject, JsonValue } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { readQuantity } from '../../std/quantity.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
@@ -25,7 +26,7 @@ const UNIT: Readonly<Record<string, string>> = { cpu: 'm', memory: 'Mi' }
 function parseMetricTarget(text: string, name: string): MetricTarget | KubectlError {
   const invalid = kubectlError(`invalid resource ${name} value: ${text}`)
   if (/^[+-]?\d+%$/.test(text)) return { percent: Number(text.slice(0, -1)) }
-  if (/^[+-]?\d+$/.test(text)) return { quantity: canonicalQuantity(`${text}${UNIT[name]}`) }
+  if (/^[+-]?\d+$/.test(text)) return { quantity: canonicalQuantity(`${text}${own(UNIT, name)}`) }
   return typeof readQuantity(text) === 'string' ? invalid : { quantity: canonicalQuantity(text) }
 }
 

@@ -4,9 +4,11 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/debug
  */
+
 import { randomSuffix } from '../../std/draw.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { type JsonObject, jsonAtPath, withoutKey } from '../../std/json-value.ts'
+import { hasOwn } from '../../std/own.ts'
 import { type Attachment, beginAttachment, followAttachment } from '../attach.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
@@ -307,7 +309,7 @@ function run(invocation: Invocation): CommandResult {
   const { args, dashAt, flags, session } = invocation
   const names = dashAt < 0 ? args : args.slice(0, dashAt)
   const commandArgs = dashAt < 0 ? [] : args.slice(dashAt)
-  if (!(flags.text('profile') in PROFILES)) return kubectlError(`unknown profile: ${flags.text('profile')}`)
+  if (!hasOwn(PROFILES, flags.text('profile'))) return kubectlError(`unknown profile: ${flags.text('profile')}`)
   const custom = readCustomProfile(session, flags.text('custom'))
   if (isKubectlError(custom)) return custom
   const error = validateOptions(invocation, names, commandArgs) ?? validateCustomProfile(custom)

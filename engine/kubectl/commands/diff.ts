@@ -4,8 +4,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/diff
  */
+
 import { goQuote } from '../../std/go-text.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/json-value.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { unixTimestamp } from '../../std/time.ts'
 import { fileDiff } from '../../std/unified-diff.ts'
 import { formatYaml } from '../../std/yaml.ts'
@@ -50,8 +52,8 @@ function merged(
   live: JsonObject | undefined,
   isLocked: boolean,
 ): JsonObject | KubectlError {
-  const own = flags.text('field-manager')
-  const manager = flags.on('server-side') && !flags.isSet('field-manager') ? 'kubectl' : own
+  const requested = flags.text('field-manager')
+  const manager = flags.on('server-side') && !flags.isSet('field-manager') ? 'kubectl' : requested
   const query = { dryRun: 'All', fieldManager: manager }
   if (flags.on('server-side')) {
     const force = String(flags.on('force-conflicts'))
@@ -92,9 +94,12 @@ const withoutManagedFields = (object: JsonObject): JsonObject => {
 function maskSecretData({ live, merged: next }: Versions): Versions {
   const from = live && isMap(live.data) ? live.data : {}
   const to = isMap(next.data) ? next.data : {}
-  const mask = (own: JsonObject, other: JsonObject, word: string): JsonObject =>
+  const mask = (data: JsonObject, other: JsonObject, word: string): JsonObject =>
     Object.fromEntries(
-      Object.keys(own).map((key) => [key, key in other && other[key] !== own[key] ? `*** (${word})` : '***']),
+      Object.keys(data).map((key) => [
+        key,
+        hasOwn(other, key) && own(other, key) !== data[key] ? `*** (${word})` : '***',
+      ]),
     )
   const data = (object: JsonObject, values: JsonObject): JsonObject =>
     isMap(object.data) ? { ...object, data: values } : object

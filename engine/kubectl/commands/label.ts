@@ -1,12 +1,14 @@
 /** `kubectl label`: sets and removes labels. */
+
 import type { JsonObject } from '../../std/json-value.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { combineErrors, kubectlError } from '../errors.ts'
 import { type Changes, parseLabels } from '../pairs.ts'
 import { buildMetadataCommand } from './metadata-command.ts'
 
 function operationFor(labels: JsonObject, { set, remove }: Changes): string | undefined {
-  const isSet = Object.keys(set).some((key) => labels[key] !== set[key])
-  const isRemoved = remove.some((key) => key in labels)
+  const isSet = Object.keys(set).some((key) => own(labels, key) !== set[key])
+  const isRemoved = remove.some((key) => hasOwn(labels, key))
   if (isSet && isRemoved) return 'modified'
   if (isSet) return 'labeled'
   return isRemoved ? 'unlabeled' : undefined
@@ -21,8 +23,10 @@ export const labelCommand = buildMetadataCommand({
   taken: (labels, set) =>
     combineErrors(
       Object.keys(set)
-        .filter((key) => key in labels && labels[key] !== set[key])
-        .map((key) => kubectlError(`'${key}' already has a value (${String(labels[key])}), and --overwrite is false`)),
+        .filter((key) => hasOwn(labels, key) && own(labels, key) !== set[key])
+        .map((key) =>
+          kubectlError(`'${key}' already has a value (${String(own(labels, key))}), and --overwrite is false`),
+        ),
     ),
   describeOutcome: operationFor,
   missing: (key) => `label "${key}" not found.\n`,

@@ -4,6 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/{label,annotate}
  */
+
 import {
   isMap,
   type JsonObject,
@@ -13,6 +14,7 @@ import {
   withJsonAtPath,
   withoutKey,
 } from '../../std/json-value.ts'
+import { hasOwn } from '../../std/own.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
@@ -110,7 +112,7 @@ function updateObject(options: UpdateOptions, target: Target): KubectlError | un
   const before = entriesOf(target.object, marks.field)
   const isClientOnly = dryRun === 'client' || flags.on('local') || flags.on('list')
   if (!isClientOnly && marks.missing)
-    for (const key of changes.remove) if (!(key in before)) writeStdout(session, marks.missing(key))
+    for (const key of changes.remove) if (!hasOwn(before, key)) writeStdout(session, marks.missing(key))
   const error = flags.on('overwrite') ? undefined : marks.taken(before, changes.set)
   if (error) return error
   const operation = marks.describeOutcome(before, changes)

@@ -1,6 +1,8 @@
 /** `kubectl patch`: updates an object with a strategic merge patch, a JSON merge patch or a JSON patch. */
+
 import { goQuote } from '../../std/go-text.ts'
 import { type JsonObject, type JsonValue, jsonEquals } from '../../std/json-value.ts'
+import { hasOwn } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
@@ -43,7 +45,7 @@ function validateOptions({ args, flags }: Invocation, dryRun: DryRun): KubectlEr
   if (flags.on('local') && args.length > 0) return kubectlError('cannot specify --local and server resources')
   if (flags.on('local') && dryRun === 'server')
     return kubectlError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
-  return type.toLowerCase() in CONTENT_TYPE
+  return hasOwn(CONTENT_TYPE, type.toLowerCase())
     ? undefined
     : kubectlError(`--type must be one of [json merge strategic], not ${goQuote(type)}`)
 }

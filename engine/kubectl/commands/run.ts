@@ -4,10 +4,12 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/run
  * Left out: --leave-stdin-open changes the Pod spec, but input still ends with the command.
  */
+
 import { mergePatch } from '../../api/merge-patch.ts'
 import { typedObject } from '../../api/typed.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
+import { setOwn } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { type Attachment, beginAttachment, followAttachment } from '../attach.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
@@ -62,7 +64,7 @@ export function parseLabelList(text: string): JsonObject | KubectlError {
   for (const spec of text.split(',')) {
     const parts = spec.split('=')
     if (parts.length !== 2 || parts[0] === '') return kubectlError(`unexpected label spec: ${spec}`)
-    labels[parts[0]!] = parts[1]!
+    setOwn(labels, parts[0]!, parts[1]!)
   }
   return labels
 }

@@ -3,8 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
+
 import { goQuote } from '../../std/go-text.ts'
 import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { milliValueOfQuantity, parseQuantity, quantityText, valueOfQuantity } from '../../std/quantity.ts'
 import { formatRfc1123, line, listAt, mapAt, orNone, printBool, textAt } from './format.ts'
 
@@ -56,7 +58,7 @@ function commandLines(title: string, words: JsonValue | undefined): string {
 
 function terminatedLines(state: JsonObject): string {
   const optional = (title: string, key: string): string =>
-    state[key] ? line(3, `${title}:\t${textAt(state, key)}`) : ''
+    own(state, key) ? line(3, `${title}:\t${textAt(state, key)}`) : ''
   return [
     optional('Reason', 'reason'),
     optional('Message', 'message'),
@@ -93,7 +95,7 @@ function resourceListLines(title: string, resources: JsonObject, level: number):
   if (names.length === 0) return ''
   return (
     line(level, `${title}:`) +
-    names.map((name) => line(level + 1, `${name}:\t${canonicalQuantityText(String(resources[name]))}`)).join('')
+    names.map((name) => line(level + 1, `${name}:\t${canonicalQuantityText(String(own(resources, name)))}`)).join('')
   )
 }
 
@@ -118,7 +120,7 @@ function handlerText(probe: JsonObject): string {
 
 function probeLine(title: string, probe: JsonValue | undefined): string {
   if (!isMap(probe)) return ''
-  const number = (key: string): string => String(probe[key] ?? 0)
+  const number = (key: string): string => String(own(probe, key) ?? 0)
   const numbers = `delay=${number('initialDelaySeconds')}s timeout=${number('timeoutSeconds')}s period=${number('periodSeconds')}s #success=${number('successThreshold')} #failure=${number('failureThreshold')}`
   return line(2, `${title}:\t${handlerText(probe)} ${numbers}`)
 }

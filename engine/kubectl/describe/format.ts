@@ -11,6 +11,7 @@ import { humanDuration } from '../../std/human-duration.ts'
 import { unpackInteger } from '../../std/int64.ts'
 import { isList, isMap, type JsonObject, jsonAtPath, sortedKeysOf } from '../../std/json-value.ts'
 import { MONTHS } from '../../std/months.ts'
+import { own } from '../../std/own.ts'
 import { alignText, DESCRIPTION_STYLE } from '../../std/tabwriter.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
 
@@ -69,7 +70,7 @@ export function labelLines(title: string, labels: unknown): string {
   const map = isMap(labels) ? labels : {}
   const keys = sortedKeysOf(map)
   if (keys.length === 0) return `${title}:\t<none>\n`
-  return `${title}:${keys.map((key) => `\t${key}=${String(map[key])}\n`).join('')}`
+  return `${title}:${keys.map((key) => `\t${key}=${String(own(map, key))}\n`).join('')}`
 }
 
 /** `a=b,c=d`, or `<none>`. */

@@ -4,7 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/explain
  */
+
 import { isList, isMap, type JsonObject, jsonAtPath, jsonEquals, sortedKeysOf } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { groupVersion } from '../discovery.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 
@@ -31,7 +33,7 @@ const hasFields = ({ at }: SchemaNode): boolean => isMap(at.properties)
 /** The target of a reference, or the element schema of an array or map. */
 function elementOf({ definitions, at }: SchemaNode): SchemaNode | undefined {
   const reference = referenceOf({ definitions, at })
-  const found = reference !== undefined ? definitions[reference] : at.type === 'array' ? at.items : undefined
+  const found = reference !== undefined ? own(definitions, reference) : at.type === 'array' ? at.items : undefined
   if (isMap(found)) return { definitions, at: found }
   if (at.type !== 'object' || at.properties) return undefined
   return { definitions, at: isMap(at.additionalProperties) ? at.additionalProperties : {} }

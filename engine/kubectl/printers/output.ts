@@ -16,6 +16,7 @@ import {
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf, goSyntax, goValue } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, jsonAtPath, withoutKey } from '../../std/json-value.ts'
+import { hasOwn } from '../../std/own.ts'
 import { part } from '../../std/part.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { klog, splitGroupVersion } from '../discovery.ts'
@@ -219,7 +220,7 @@ export function printerFor(session: Session, flags: FlagValues, options: Printer
   if (lowerCased === 'kyaml') return plainPrinter(session, keepManaged, (object) => formatKyaml(object, { keepOrder }))
   if (lowerCased === 'json')
     return plainPrinter(session, keepManaged, (object) => `${goJsonOf(object, { indent: '    ', keepOrder })}\n`)
-  return format in TEMPLATE_FORMATS
+  return hasOwn(TEMPLATE_FORMATS, format)
     ? templatePrinterFor(session, format, argument, flags, keepOrder)
     : unknownFormat(output, options.formats)
 }

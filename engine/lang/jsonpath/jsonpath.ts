@@ -8,6 +8,7 @@
 import { goJsonOf, goType, goValue, isGoInteger } from '../../std/go-value.ts'
 import { isJsonString, unpackInteger } from '../../std/int64.ts'
 import { isList, isMap, type JsonValue, sortedKeysOf } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 
 /** One of the three numbers of `[from:to:step]`. */
 interface Bound {
@@ -413,7 +414,7 @@ const COMPARE: Readonly<Record<string, (a: string | number | bigint, b: string |
 }
 
 function compare(left: JsonValue, right: JsonValue, operator: string): boolean | JsonPathError {
-  const test = COMPARE[operator]
+  const test = own(COMPARE, operator)
   if (!test) return jsonPathError(`unrecognized filter operator ${operator}`)
   const kind = kindOf(left)
   if (kind === 'other' || kindOf(right) === 'other') return jsonPathError('invalid type for comparison')

@@ -20,6 +20,7 @@ import { changedBytes, writableLayerBytes } from '../../node/kubelet/storage-evi
 import type { Machine } from '../../node/machine-state.ts'
 import { machineDisk } from '../../node/programs/tools/disks.ts'
 import type { ContainerRecord } from '../../node/runtime/cri.ts'
+import { own } from '../../std/own.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { SYSTEM_USAGE } from '../samples.ts'
@@ -84,9 +85,9 @@ function containerStats(
   const spec = containerNamed(record.pod, container.name)
   if (!spec || container.state !== 'running') return []
   const { milliCpu: nodeMilliCpu } = machine.capacity
-  const own = record.processes.filter((instance) => instance.container === container.id)
-  const use = containerUsage(spec, own, metricsPeriodStart(now), nodeMilliCpu)
-  const cpuTime = containerCpuTime(spec, own, now - container.startedAt, nodeMilliCpu)
+  const processes = record.processes.filter((instance) => instance.container === container.id)
+  const use = containerUsage(spec, processes, metricsPeriodStart(now), nodeMilliCpu)
+  const cpuTime = containerCpuTime(spec, processes, now - container.startedAt, nodeMilliCpu)
   return [{ ...use, cpuTime, container, spec, written: writableLayerBytes(machine, record, container) }]
 }
 
@@ -108,8 +109,8 @@ function volumesOf(machine: Machine, { pod, volumes }: PodRecord, disk: Disk, re
     const claim = claimNameOf(pod.metadata.name, volume)
     const found = claim === undefined ? undefined : persistentVolumeStats(machine, disk, resolveClaim(pod, claim))
     if (claim !== undefined && found) return [{ name, capacity: found.capacity, used: found.used, claim }]
-    const own = volumes[name]
-    return own ? [{ name, capacity: disk.capacity, used: changedBytes(noFiles, own) }] : []
+    const mounted = own(volumes, name)
+    return mounted ? [{ name, capacity: disk.capacity, used: changedBytes(noFiles, mounted) }] : []
   })
 }
 

@@ -9,6 +9,7 @@
 import { compareVersions, isSeries, releasesIn } from '../../images/registry/releases.ts'
 import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
 import { matchesPattern } from '../../shell/pattern.ts'
+import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import {
@@ -192,7 +193,7 @@ function install(ctx: AptContext, args: readonly string[]): Operation {
   const changes = requested.filter(({ from, to }) => from.version !== to)
   const report = [
     read,
-    ...args.filter(isPresent).map((name) => `${name} is already the newest version (${PRESENT[name]}).\n`),
+    ...args.filter(isPresent).map((name) => `${name} is already the newest version (${own(PRESENT, name)}).\n`),
     ...requested
       .filter((one) => !changes.includes(one))
       .map(({ name, to }) => `${name} is already the newest version (${packageVersion(to)}).\n`),

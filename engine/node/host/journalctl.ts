@@ -11,6 +11,7 @@ import { LATEST } from '../../images/registry/releases.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { MONTHS } from '../../std/months.ts'
+import { own } from '../../std/own.ts'
 import { EPOCH, type Millis, minutes, parseUnix, seconds, timestamp } from '../../std/time.ts'
 import { recordsIn } from '../kubelet/compact-pod.ts'
 import type { Failure, PodRecord } from '../kubelet/pod-record.ts'
@@ -275,7 +276,7 @@ const UNITS: Readonly<Record<string, Millis>> = {
 /** `5 min ago`, `-1h`, `today`, `2026-01-05 09:00:00` */
 function parseTime(text: string, now: Millis): Millis | undefined {
   const [, count, unit = ''] = /^-?(\d+) ?([a-z]+?)s?(?: ago)?$/.exec(text) ?? []
-  if (count !== undefined && UNITS[unit]) return now - Number(count) * UNITS[unit]
+  if (count !== undefined && own(UNITS, unit)) return now - Number(count) * UNITS[unit]!
   if (text === 'today') return parseTime(timestamp(now).slice(0, 10), now)
   if (text === 'now') return now
   const unix = parseUnix(`${text.length === 10 ? `${text} 00:00:00` : text}Z`.replace(' ', 'T'))
@@ -304,7 +305,7 @@ function parseFlags(argv: readonly string[]): ReadonlyMap<string, readonly strin
   for (let at = 1; at < argv.length; at++) {
     const arg = argv[at]!
     const [long, value] = arg.startsWith('--') ? [arg.split('=', 1)[0]!, arg.split('=')[1]] : [undefined, undefined]
-    const letters = long === undefined ? arg.slice(1) : FLAGS[long]
+    const letters = long === undefined ? arg.slice(1) : own(FLAGS, long)
     if (letters === undefined) return `journalctl: unrecognized option '${arg}'\n`
     for (let i = 0; i < letters.length; i++) {
       const letter = letters[i]!

@@ -5,8 +5,10 @@
  * Upstream: cmd/kubelet/app/server.go, pkg/kubelet/kubeletconfig/configfiles
  * Left out: type checks of rarely edited fields, range checks, the flags in /var/lib/kubelet.
  */
+
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Machine } from '../machine-state.ts'
 import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
@@ -49,11 +51,11 @@ const JSON_TYPES: Readonly<Record<string, string>> = {
 
 function typeError(config: JsonObject): string | undefined {
   const name = Object.keys(config).find((field) => {
-    const type = TYPES[field]
-    return type !== undefined && config[field] !== null && JSON_TYPES[type] !== jsonTypeOf(config[field]!)
+    const type = own(TYPES, field)
+    return type !== undefined && config[field] !== null && own(JSON_TYPES, type) !== jsonTypeOf(config[field]!)
   })
   if (name === undefined) return undefined
-  return `json: cannot unmarshal ${jsonTypeOf(config[name]!)} into Go struct field KubeletConfiguration.${name} of type ${TYPES[name]}`
+  return `json: cannot unmarshal ${jsonTypeOf(config[name]!)} into Go struct field KubeletConfiguration.${name} of type ${own(TYPES, name)}`
 }
 
 function decodeError(text: string): string | undefined {

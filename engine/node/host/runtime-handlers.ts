@@ -6,7 +6,9 @@
  * Left out: runtime options; the Node's status.runtimeHandlers; gVisor's behavior, except for its kernel name and
  * messages.
  */
+
 import type { Pod, RuntimeClass } from '../../api/types.generated.ts'
+import { own } from '../../std/own.ts'
 import type { Machine } from '../machine-state.ts'
 import type { NodeContext } from '../node-context.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
@@ -44,7 +46,7 @@ const handlerOf = ({ at }: NodeContext, { spec }: Pod): string =>
   at.view.get<RuntimeClass>('runtimeclasses.node.k8s.io', spec.runtimeClassName!)?.handler ?? 'runc'
 
 const typeFor = (ctx: NodeContext, pod: Pod): string | undefined =>
-  ctx.machine.services?.containerd.runtimes?.[handlerOf(ctx, pod)]
+  own(ctx.machine.services?.containerd.runtimes, handlerOf(ctx, pod))
 
 /** Returns containerd's error if the Pod's runtime handler is unconfigured or not installed. */
 export function runtimeHandlerError(ctx: NodeContext, pod: Pod, attempt: number): string | undefined {

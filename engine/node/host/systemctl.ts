@@ -8,6 +8,7 @@
 
 import type { Command, CommandOutput } from '../../shell/command.ts'
 import { humanDuration } from '../../std/human-duration.ts'
+import { own } from '../../std/own.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import type { MachineFact } from '../fact.ts'
 import { scheduleAfter } from '../node-context.ts'
@@ -139,7 +140,7 @@ const UNKNOWN: Readonly<Record<string, readonly [code: number, say: (unit: strin
 }
 
 function unknownUnit(verb: string, unit: string): QueryOutput {
-  const [exit, format] = UNKNOWN[verb] ?? [5, () => `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`]
+  const [exit, format] = own(UNKNOWN, verb) ?? [5, () => `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`]
   return { stderr: format(unit), exit }
 }
 
@@ -149,7 +150,7 @@ function runSystemctl(host: NodeHost, argv: readonly string[]): CommandOutput {
   const options = parseOptions(argv)
   const { verb, units } = options
   if (verb === 'daemon-reload') return { exit: 0 }
-  if (!QUERIES[verb] && !CONTROL_VERBS.includes(verb))
+  if (!own(QUERIES, verb) && !CONTROL_VERBS.includes(verb))
     return { stderr: `systemctl: kubefold does not model "${verb || 'list-units'}"\n`, exit: 1 }
   if (units.length === 0) return { stderr: 'Too few arguments.\n', exit: 1 }
   return units.map((unit) => runForUnit(host, options, unit.replace(/\.service$/, ''))).reduce(mergeOutputs)
@@ -158,7 +159,7 @@ function runSystemctl(host: NodeHost, argv: readonly string[]): CommandOutput {
 function runForUnit(host: NodeHost, options: Options, name: string): CommandOutput {
   const { verb } = options
   if (!isService(name)) return unknownUnit(verb, `${name}.service`)
-  if (QUERIES[verb]) return QUERIES[verb](host, name, options)
+  if (own(QUERIES, verb)) return QUERIES[verb]!(host, name, options)
   const stderr = linkText(host, verb, name)
   enqueueJob(host, name, verb as Verb)
   if (options.now) enqueueJob(host, name, verb === 'enable' ? 'start' : 'stop')

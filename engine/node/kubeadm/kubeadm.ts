@@ -9,6 +9,7 @@
 import { minorOf } from '../../images/registry/releases.ts'
 import { type Flag, type Flags, parseFlags } from '../../kubectl/flags.ts'
 import { type Command, simpleCommand } from '../../shell/command.ts'
+import { own } from '../../std/own.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { CHECK_STEPS, RENEW_STEPS } from './certs.ts'
 import { IMAGE_COUNT, imagesFor, pullImage } from './images.ts'
@@ -169,7 +170,7 @@ function commandFor(host: NodeHost, args: readonly string[]): Command {
   const { flags, steps } = SUBCOMMANDS[name]!
   const line = parseFlags(flags, rest)
   if ('problem' in line) return errorCommand(line.problem)
-  const ignored = line.provided.find((flag) => flags[flag]?.notModelled)
+  const ignored = line.provided.find((flag) => own(flags, flag)?.notModelled)
   if (ignored) return errorCommand(`kubefold does not model --${ignored} of kubeadm ${name}`)
   if (line.args[0] === 'phase') return errorCommand('kubefold does not model single phases of kubeadm')
   return workflow(host, steps, { flags: line.values, words: line.args }) as Command

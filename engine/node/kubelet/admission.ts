@@ -7,6 +7,7 @@
  */
 
 import type { Pod } from '../../api/types.generated.ts'
+import { own } from '../../std/own.ts'
 import type { NodeContext } from '../node-context.ts'
 import { allocatableEphemeral, allocatableMemory } from '../node-status.ts'
 import {
@@ -70,7 +71,7 @@ function nodeAffinityFailure(ctx: NodeContext, { spec }: Pod): Failure | undefin
   if (!spec.nodeSelector && !terms) return undefined
   const node = ctx.at.view.get('nodes', ctx.machine.name)
   const labels = node?.metadata.labels ?? ctx.machine.labels
-  const selected = Object.entries(spec.nodeSelector ?? {}).every(([key, value]) => labels[key] === value)
+  const selected = Object.entries(spec.nodeSelector ?? {}).every(([key, value]) => own(labels, key) === value)
   const affine = !terms || matchesNodeSelectorTerms(terms, labels, ctx.machine.name)
   return selected && affine ? undefined : NODE_AFFINITY
 }

@@ -8,6 +8,7 @@
 import { amountOf, milliOf } from '../../api/quantity-units.ts'
 import type { Container } from '../../api/types.generated.ts'
 import { directory, type Mount, noFiles, textFile } from '../../images/file-tree.ts'
+import { own } from '../../std/own.ts'
 import { setSorted } from '../../std/sorted.ts'
 import type { PodRecord } from './pod-record.ts'
 
@@ -37,7 +38,7 @@ export const quotaOf = ({ limits }: Resources): number | undefined =>
 
 /** The container's actual resources, which lag the spec during a resize. */
 export const resourcesOf = ({ had }: PodRecord, container: Container): Resources =>
-  had[container.name] ?? container.resources ?? {}
+  own(had, container.name) ?? container.resources ?? {}
 
 export function cgroupMount(record: PodRecord, container: Container): Mount {
   const resources = resourcesOf(record, container)

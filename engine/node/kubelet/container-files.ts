@@ -19,6 +19,7 @@ import {
 } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
 import { lazy } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import { getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { host } from '../host-part.ts'
@@ -75,7 +76,7 @@ function sourceOf(
     }
   const files = () =>
     (hasSubPath(mount) ? record.volumes[snapshotKey(name, id)] : undefined) ??
-    record.volumes[name] ??
+    own(record.volumes, name) ??
     (isServiceAccountVolume(volume) ? renderVolume(ctx, record, volume) : undefined) ??
     noFiles
   return {

@@ -3,8 +3,10 @@
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables)
  */
+
 import type { Container, EnvVar, Pod } from '../../api/types.generated.ts'
 import { textOfBase64 } from '../../std/base64.ts'
+import { own } from '../../std/own.ts'
 import type { NodeContext } from '../node-context.ts'
 import { containerNamed } from './container-kind.ts'
 import { type FieldContext, fieldValue, resourceValue } from './downward-api.ts'
@@ -15,7 +17,7 @@ import { missing } from './missing-reference.ts'
 function fromConfigMap(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedValue {
   const { name = '', key, optional } = variable.valueFrom!.configMapKeyRef!
   const map = ctx.at.view.get<DataHolder>('configmaps', `${pod.metadata.namespace}/${name}`)
-  const value = map?.data?.[key]
+  const value = own(map?.data, key)
   if (value !== undefined || optional) return value
   return missing(
     map ? `couldn't find key ${key} in ConfigMap ${pod.metadata.namespace}/${name}` : `configmap "${name}" not found`,
@@ -25,7 +27,7 @@ function fromConfigMap(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedVa
 function fromSecret(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedValue {
   const { name = '', key, optional } = variable.valueFrom!.secretKeyRef!
   const secret = ctx.at.view.get<DataHolder>('secrets', `${pod.metadata.namespace}/${name}`)
-  const value = secret?.data?.[key]
+  const value = own(secret?.data, key)
   if (value !== undefined) return textOfBase64(value)
   if (optional) return undefined
   return missing(

@@ -9,6 +9,7 @@ import type { Container, Pod } from '../../api/types.generated.ts'
 import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchConfigured, fetchImage, type PullResult, pullTime } from '../../images/registry/registry.ts'
 import { memoizeByString } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import type { ImagePull } from '../machine-state.ts'
@@ -77,7 +78,7 @@ function pull(
   image: string,
   emit: EventRecorder,
 ): EnsureImageResult {
-  const entry = record.pullBackOff[image]
+  const entry = own(record.pullBackOff, image)
   if (entry && timeLeft(entry, entry.updatedAt, ctx.at.now) > 0) {
     const text = `Back-off pulling image "${image}"`
     emit('Normal', 'BackOff', text)

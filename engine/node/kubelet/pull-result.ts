@@ -2,6 +2,7 @@
 
 import { type ImageReference, parseImage } from '../../images/registry/image-reference.ts'
 import { formatDuration } from '../../std/duration.ts'
+import { own } from '../../std/own.ts'
 import type { ImagePull } from '../machine-state.ts'
 import { type NodeContext, recordOf, storeRecord } from '../node-context.ts'
 import { scheduleNodeStatusUpdate } from '../node-registration.ts'
@@ -44,7 +45,7 @@ function pullSucceeded(ctx: NodeContext, record: PodRecord, first: ImagePull, im
 
 function pullFailed(ctx: NodeContext, record: PodRecord, { image, container }: ImagePull, message: string): void {
   recorderFor(ctx, record, container)('Warning', 'Failed', `Failed to pull image "${image}": ${message}`)
-  const before = record.pullBackOff[image]
+  const before = own(record.pullBackOff, image)
   const entry = { ...nextBackOff(before, before?.updatedAt ?? ctx.at.now, ctx.at.now), cause: message }
   const held = { ...record, pullBackOff: withEntry(record.pullBackOff, image, entry) }
   storeRecord(ctx, imageFailed(ctx, held, { reason: 'ErrImagePull', message }))

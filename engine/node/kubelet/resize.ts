@@ -8,8 +8,10 @@
  * Upstream: pkg/kubelet/allocation, pkg/kubelet/kuberuntime/kuberuntime_manager.go (doPodResizeAction)
  * Left out: resizing pod-level resources; priority among deferred resizes.
  */
+
 import { equalJson } from '../../api/equal.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
+import { own } from '../../std/own.ts'
 import { type NodeContext, record as recordEvent } from '../node-context.ts'
 import { accountRequests, resourceFitFailure } from './admission.ts'
 import { isResizing, resourcesOf } from './allocation.ts'
@@ -88,11 +90,11 @@ export function handleResize(ctx: NodeContext, record: PodRecord, pod: Pod): Pod
 
 /** Whether the container's resizePolicy requires a restart for this resize. */
 export function needsRestart({ had }: PodRecord, container: Container): boolean {
-  const old = had[container.name]
+  const old = own(had, container.name)
   if (!old) return false
   const hasChanged = (name: string) =>
-    old.limits?.[name] !== container.resources?.limits?.[name] ||
-    old.requests?.[name] !== container.resources?.requests?.[name]
+    own(old.limits, name) !== own(container.resources?.limits, name) ||
+    own(old.requests, name) !== own(container.resources?.requests, name)
   return (container.resizePolicy ?? []).some(
     ({ resourceName, restartPolicy }) => restartPolicy === 'RestartContainer' && hasChanged(resourceName),
   )
@@ -100,7 +102,7 @@ export function needsRestart({ had }: PodRecord, container: Container): boolean 
 
 /** Marks a container's resize as applied. */
 export function completeResize(ctx: NodeContext, record: PodRecord, name: string): PodRecord {
-  if (!record.had[name]) return record
+  if (!own(record.had, name)) return record
   const updated = { ...record, had: withEntry(record.had, name, undefined) }
   if (!isResizing(updated))
     recordEvent(ctx, record.pod, 'Normal', 'ResizeCompleted', `Pod resize completed: ${resizeSummary(record.pod)}`)
@@ -111,7 +113,7 @@ export function completeResize(ctx: NodeContext, record: PodRecord, name: string
 export function actuateResize(ctx: NodeContext, record: PodRecord): PodRecord {
   if (!isResizing(record)) return record
   return [...containersOf(record.pod), ...initContainersOf(record.pod)]
-    .filter((container) => record.had[container.name] && !needsRestart(record, container))
+    .filter((container) => own(record.had, container.name) && !needsRestart(record, container))
     .reduce((next, { name }) => completeResize(ctx, next, name), record)
 }
 

@@ -7,6 +7,7 @@
 
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { formatDuration } from '../../std/duration.ts'
+import { own } from '../../std/own.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import { type NodeContext, randomLatency, record as recordEvent, scheduleAfter } from '../node-context.ts'
 import { type ContainerRecord, withContainer } from '../runtime/cri.ts'
@@ -85,7 +86,7 @@ function doBackOff(
 ): { readonly failure: Failure } | { readonly record: PodRecord } {
   const latest = lastExited(record, name)
   if (!latest) return { record }
-  const entry = record.backOff[name]
+  const entry = own(record.backOff, name)
   if (timeLeft(entry, latest.finishedAt, ctx.at.now) > 0) {
     const message = `Back-off restarting failed container ${name} in pod ${formatPod(record)}`
     recordEvent(ctx, record.pod, 'Warning', 'BackOff', message, fieldPathOf(record.pod, name))
@@ -209,7 +210,7 @@ const isBackOff = ({ failure }: StartResult): boolean => failure?.reason === 'Cr
 function finishStarts(ctx: NodeContext, record: PodRecord, results: readonly StartResult[]): PodRecord {
   let failures = record.failures
   for (const { container, failure } of results)
-    if (failures[container] !== failure) failures = withEntry(failures, container, failure)
+    if (own(failures, container) !== failure) failures = withEntry(failures, container, failure)
   const updated = failures === record.failures ? record : { ...record, failures }
   if (results.some((result) => result.failure && !isBackOff(result)))
     return scheduleRelist(ctx, completeWork(ctx, updated, errorDelay(ctx, updated)))
@@ -223,7 +224,7 @@ function backOffDelay(ctx: NodeContext, record: PodRecord, results: readonly Sta
   let shortest = minutes(1)
   for (const { container } of results.filter(isBackOff)) {
     const since = lastExited(record, container)?.finishedAt ?? ctx.at.now
-    shortest = Math.min(shortest, timeLeft(record.backOff[container], since, ctx.at.now))
+    shortest = Math.min(shortest, timeLeft(own(record.backOff, container), since, ctx.at.now))
   }
   return jittered(ctx, record, shortest)
 }

@@ -5,11 +5,13 @@
  * Upstream: pkg/kubelet/eviction/eviction_manager.go (localStorageEviction)
  * Left out: logs are not counted.
  */
+
 import { effectivePodResources } from '../../api/pod-resources.ts'
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { type Files, noFiles } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
+import { own } from '../../std/own.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { Machine } from '../machine-state.ts'
@@ -54,7 +56,7 @@ interface Usage {
 function storageUsages(ctx: NodeContext, record: PodRecord): readonly Usage[] {
   const { pod, runtime } = record
   const volumes = (pod.spec.volumes ?? []).flatMap(({ name, emptyDir }) =>
-    emptyDir ? [{ name, emptyDir, bytes: changedBytes(noFiles, record.volumes[name] ?? noFiles) }] : [],
+    emptyDir ? [{ name, emptyDir, bytes: changedBytes(noFiles, own(record.volumes, name) ?? noFiles) }] : [],
   )
   const containers = runtime.containers.map((container) => ({
     name: container.name,

@@ -4,6 +4,7 @@
  * Upstream: iptables 1.8.11 of netfilter.org (the nft variant), with counters at zero
  * Left out: reverse lookup of addresses; names of all but well-known ports.
  */
+import { own } from '../../std/own.ts'
 import { hex, isHook, not } from './iptables-save.ts'
 import type { Chains, Match, Range, Rule, Target } from './rule.ts'
 
@@ -97,6 +98,6 @@ const headings = ({ isVerbose, hasLineNumbers }: ListOptions): string =>
   ].join('')
 
 export function listChain(chains: Chains, chain: string, options: ListOptions): string {
-  const rules = (chains[chain] ?? []).map((rule, index) => ruleLine(rule, index, options))
+  const rules = (own(chains, chain) ?? []).map((rule, index) => ruleLine(rule, index, options))
   return `${[title(chains, chain, options), headings(options), ...rules].join('\n')}\n`
 }

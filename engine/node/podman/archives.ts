@@ -8,6 +8,7 @@
 
 import type { FileNode } from '../../images/file-tree.ts'
 import { textOfUtf8 } from '../../std/base64.ts'
+import { own, setOwn } from '../../std/own.ts'
 import { sortedEntries, sortedFrom } from '../../std/sorted.ts'
 import { ARCHIVE_END, bytesIn, fileMember, membersOf } from '../../std/ustar.ts'
 import { configurationOf } from './inspect.ts'
@@ -46,7 +47,10 @@ function dockerMembers(image: LocalImage): Readonly<Record<string, string>> {
   for (const name of image.names) {
     const colon = name.lastIndexOf(':')
     const repository = name.slice(0, colon)
-    repositories[repository] = { ...repositories[repository], [name.slice(colon + 1)]: blobsOf(image).at(-1) ?? '' }
+    setOwn(repositories, repository, {
+      ...own(repositories, repository),
+      [name.slice(colon + 1)]: blobsOf(image).at(-1) ?? '',
+    })
   }
   return {
     ...Object.fromEntries(layers.map((layer) => [layer, ''])),

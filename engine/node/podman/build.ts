@@ -21,6 +21,7 @@ import type { ImageContent } from '../../images/registry/image-content.ts'
 import { accountRow } from '../../images/registry/image-files.ts'
 import type { ShellFiles } from '../../shell/command.ts'
 import type { At } from '../../std/at.ts'
+import { own } from '../../std/own.ts'
 import { getSorted, setSorted } from '../../std/sorted.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { type CopySpec, copyFiles, filesBelow, withoutIgnored } from './copy.ts'
@@ -359,7 +360,7 @@ function runInstruction(
   scope: Scope,
   comment: string | undefined,
 ): LocalImage {
-  const handler = INSTRUCTION_HANDLERS[step.keyword]
+  const handler = own(INSTRUCTION_HANDLERS, step.keyword)
   if (!handler) throw buildError(`Build error: Unknown instruction: "${step.keyword}"`)
   const { depends, by, make } = handler(ctx, image, step, scope)
   const action = cacheKeyOf(step, depends)

@@ -5,6 +5,8 @@
  * Left out: heredocs, RUN mounts.
  */
 
+import { setOwn } from '../../std/own.ts'
+
 export interface Instruction {
   /** In upper case, such as `COPY`. */
   readonly keyword: string
@@ -69,7 +71,7 @@ function parseInstruction(line: string): Instruction {
   const flags: Record<string, string> = {}
   let rest = after
   for (let flag = /^--([\w-]+)(?:=(\S+))?\s+/.exec(rest); flag; flag = /^--([\w-]+)(?:=(\S+))?\s+/.exec(rest)) {
-    flags[flag[1]!] = flag[2] ?? 'true'
+    setOwn(flags, flag[1]!, flag[2] ?? 'true')
     rest = rest.slice(flag[0].length)
   }
   return { keyword: keyword.toUpperCase(), flags, rest, text: `${keyword.toUpperCase()} ${after}` }

@@ -9,6 +9,7 @@ import { ignoredOptionsWarning } from '../../images/ignored-options.ts'
 import { type RegistryImage, resolveCommandLine } from '../../images/registry/image-content.ts'
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
+import { own } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
 import { archiveOf, FORMATS, parseImageArchive } from './archives.ts'
 import { build, type OutputChunk } from './build.ts'
@@ -84,7 +85,7 @@ const SWITCHES: Readonly<Record<string, string>> = {
 const WITH_VALUE = /^--(platform|label|network|memory|cpus|hostname|cap-add|cap-drop|env-file)$/
 
 function ignoredFlagWarnings(verb: string, { flags }: CommandLine): readonly OutputChunk[] {
-  const known = [...Object.values(VALUE_FLAGS[verb] ?? {}), ...(SWITCHES[verb]?.split(' ') ?? [])]
+  const known = [...Object.values(own(VALUE_FLAGS, verb) ?? {}), ...(own(SWITCHES, verb)?.split(' ') ?? [])]
   const others = [...flags.keys()].filter((name) => !known.includes(name))
   const written = others.map((name) => `${name.length > 1 ? '--' : '-'}${name}`)
   return written.length > 0 ? [{ text: ignoredOptionsWarning('podman', written), isError: true }] : []
@@ -93,7 +94,7 @@ function ignoredFlagWarnings(verb: string, { flags }: CommandLine): readonly Out
 function parseCommandLine(verb: string, args: readonly string[]): CommandLine {
   const flags = new Map<string, string[]>()
   const operands: string[] = []
-  const values = VALUE_FLAGS[verb] ?? {}
+  const values = own(VALUE_FLAGS, verb) ?? {}
   for (let at = 0; at < args.length; at++) {
     const arg = args[at]!
     const isOperand = !arg.startsWith('-') || arg === '-' || (verb === 'run' && operands.length > 0)
@@ -102,7 +103,7 @@ function parseCommandLine(verb: string, args: readonly string[]): CommandLine {
       continue
     }
     const [name = '', given] = arg.replace(/^--?/, '').split(/=(.*)/s)
-    const known = values[name] ?? (arg.startsWith('--') ? undefined : values[name.slice(-1)])
+    const known = own(values, name) ?? (arg.startsWith('--') ? undefined : own(values, name.slice(-1)))
     const value = known || WITH_VALUE.test(arg) ? (given ?? args[++at] ?? '') : 'true'
     const wanted = known ?? name
     flags.set(wanted, [...(flags.get(wanted) ?? []), value])
@@ -120,7 +121,7 @@ const absolute = ({ directory }: CommandHost, path: string): string =>
 
 const pairOf = (text: string, environment: CommandHost['environment'] = {}): readonly [string, string] => {
   const at = text.indexOf('=')
-  return at < 0 ? [text, environment[text] ?? ''] : [text.slice(0, at), text.slice(at + 1)]
+  return at < 0 ? [text, own(environment, text) ?? ''] : [text.slice(0, at), text.slice(at + 1)]
 }
 
 const buildImage: Subcommand = ({ flags, operands }, shelf, host) => {
@@ -450,9 +451,9 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 function runSubcommand(shelf: ImageStore, host: CommandHost, given: string): Result {
   const [program = '', first = '', ...rest] = host.argv
-  const group = rest.length > 0 ? GROUPS[first] : undefined
+  const group = rest.length > 0 ? own(GROUPS, first) : undefined
   const isGrouped = group !== undefined
-  const verb = group ? (group[rest[0]!] ?? rest[0]!) : first
+  const verb = group ? (own(group, rest[0]!) ?? rest[0]!) : first
   const known = Object.hasOwn(SUBCOMMANDS, verb) && (verb !== 'prune' || isGrouped) ? SUBCOMMANDS[verb] : undefined
   if (known) {
     const line = parseCommandLine(verb, isGrouped ? rest.slice(1) : rest)

@@ -30,6 +30,7 @@ import {
 } from '../../shell/command.ts'
 import { COMMANDS } from '../../shell/commands/index.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
+import { own } from '../../std/own.ts'
 import { host } from '../host-part.ts'
 import { KERNEL_VERSION } from '../machine-state.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
@@ -73,7 +74,7 @@ function formatMounts(host: NodeHost, argv: readonly string[]): string {
     .filter(({ fileSystem }) => type === undefined || fileSystem === type)
     .map((mount) => {
       const { at, fileSystem } = mount
-      return `${DEVICES[fileSystem] ?? fileSystem} on ${at || '/'} type ${fileSystem} (${mountOptions(host, mount)})\n`
+      return `${own(DEVICES, fileSystem) ?? fileSystem} on ${at || '/'} type ${fileSystem} (${mountOptions(host, mount)})\n`
     })
     .join('')
 }
@@ -208,15 +209,16 @@ const withRewrittenErrors = (command: Command, items: Replacements): Command => 
   run: (state, input, host) => {
     const [next, output] = command.run(state, input, host)
     const { stderr } = output
-    const rewrite = (text: string) => items.reduce((message, [pattern, own]) => message.replace(pattern, own), text)
+    const rewrite = (text: string) =>
+      items.reduce((message, [pattern, replacement]) => message.replace(pattern, replacement), text)
     return [next, stderr ? { ...output, stderr: rewrite(stderr) } : output]
   },
 })
 
 function sharedCommand(name: string, { files }: NodeHost): Command | undefined {
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
-  const own = files().lstat(BUSYBOX_PATH) ? (BUSYBOX_MESSAGES[name] ?? []) : []
-  return command && withRewrittenErrors(command, [...PLAIN_QUOTES, ...own])
+  const messages = files().lstat(BUSYBOX_PATH) ? (own(BUSYBOX_MESSAGES, name) ?? []) : []
+  return command && withRewrittenErrors(command, [...PLAIN_QUOTES, ...messages])
 }
 
 function programInput(input: CommandInput): ProgramInput {
@@ -228,14 +230,14 @@ function programInput(input: CommandInput): ProgramInput {
 const asCommand = (program: NodeProgram, host: NodeHost): Command => ({
   run: (state, input, command) => {
     if (input.type === 'signal') return [state, { exit: 130 }]
-    const own: NodeHost = {
+    const programHost: NodeHost = {
       ...host,
       argv: command.argv,
       environment: Object.entries(command.environment),
       isFirst: false,
       ...(host.isFirst && { isChildOfInit: true }),
     }
-    const [next, output] = program.run(state ?? undefined, programInput(input), own)
+    const [next, output] = program.run(state ?? undefined, programInput(input), programHost)
     if (output.memory && output.memory > (memoryLimitOf(host) || Number.POSITIVE_INFINITY))
       return [next, { stderr: 'Killed\n', exit: KILLED }]
     const { stdout, stderr, exit, wakeAt } = output

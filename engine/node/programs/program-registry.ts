@@ -5,6 +5,7 @@ import { coredns } from '../../images/coredns.ts'
 import { pause } from '../../images/pause.ts'
 import type { ImageSettings, StandIn } from '../../images/registry/image-settings.ts'
 import { memoizeByString } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import { part } from '../../std/part.ts'
 import { nginx } from './nginx.ts'
 import type { NodeProgram } from './node-host.ts'
@@ -17,7 +18,8 @@ function createProgram(name: string): NodeProgram {
   if (name === 'pause') return pause as NodeProgram
   const [program, rest = ''] = name.split(' ')
   if (program === 'nginx') return nginx(rest) as NodeProgram
-  const found = program === 'stand-in' ? (extended().standIn(Number(rest)) as NodeProgram) : extended().PROGRAMS[name]
+  const found =
+    program === 'stand-in' ? (extended().standIn(Number(rest)) as NodeProgram) : own(extended().PROGRAMS, name)
   if (!found) throw new Error(`unknown program ${name}`)
   return found
 }

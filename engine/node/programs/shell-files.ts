@@ -8,6 +8,7 @@ import type { Mount } from '../../images/file-tree.ts'
 import { toShellFiles } from '../../images/shell-files-adapter.ts'
 import type { ShellFiles } from '../../shell/command.ts'
 import { readDevice } from '../../shell/devices.ts'
+import { own } from '../../std/own.ts'
 import { formatProcStatus } from '../kubelet/capabilities.ts'
 import { oomScoreOf } from '../kubelet/oom-score.ts'
 import { HOST } from '../machine-state.ts'
@@ -93,7 +94,7 @@ export function shellFiles(host: NodeHost): ShellFiles {
   return {
     ...base,
     read: (path) =>
-      VIRTUAL_FILES[path]?.(host) ??
+      own(VIRTUAL_FILES, path)?.(host) ??
       readDevice(path, host.draw, host.now) ??
       (INIT_OUTPUT_PATHS.has(path) ? '' : base.read(path)),
     chown: (path, uid, gid) => {

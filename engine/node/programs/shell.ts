@@ -22,6 +22,7 @@ import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
 import { type Frame, isIdle, MAIN_TASK, newShell, type Shell, takeTypeAhead, withScript } from '../../shell/state.ts'
 import type { Script } from '../../shell/syntax.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
+import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { PATH } from '../kubelet/executable.ts'
 import { commandNames, containerCommand } from './container-commands.ts'
@@ -258,8 +259,8 @@ const TRAP_NAMES: Readonly<Record<SignalName, readonly string[]>> = {
 
 function trapFor({ shell }: ShellState, signal: SignalName): string | undefined {
   const { traps } = shell.tasks[MAIN_TASK]!.scope
-  const name = TRAP_NAMES[signal].find((candidate) => traps[candidate] !== undefined)
-  return name === undefined ? undefined : traps[name]
+  const name = TRAP_NAMES[signal].find((candidate) => own(traps, candidate) !== undefined)
+  return name === undefined ? undefined : own(traps, name)
 }
 
 /** A trap interrupts `wait`. */

@@ -2,7 +2,9 @@
  * Topology domains: a node label partitions nodes into zones, racks or hosts. Domains are numbered so that plugins can
  * count in typed arrays.
  */
+
 import { cacheSlot } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import { type Sorted, visitSorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import type { NodeInfo } from './node-info.ts'
@@ -31,7 +33,7 @@ function partitionNodes(nodes: NodeInfos, label: string): Domains {
   const bySlot = new Int32Array(slotCount(nodes)).fill(NO_DOMAIN)
   let incomplete = false
   visitSorted(nodes, ({ labels }, slot) => {
-    const value = labels[label]
+    const value = own(labels, label)
     if (value === undefined) incomplete = true
     else {
       if (!numbers.has(value)) numbers.set(value, numbers.size)

@@ -6,9 +6,11 @@
  * Left out: verification of the extender's certificate. Calls take no simulated time, but an extender slower than the
  * timeout fails.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import { parseDuration } from '../../std/duration.ts'
 import { parseJson, withPlainNumbers } from '../../std/json.ts'
+import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { Extender } from '../configuration.ts'
 import type { Failed } from '../hooks.ts'
@@ -61,7 +63,7 @@ function send(extender: Extender, verb: string, type: string, args: object, call
 }
 
 const requestsResource = ({ resources }: Pod['spec']['containers'][number], resource: string): boolean =>
-  resources?.requests?.[resource] !== undefined || resources?.limits?.[resource] !== undefined
+  own(resources?.requests, resource) !== undefined || own(resources?.limits, resource) !== undefined
 
 /** Whether the Pod requests a resource that the extender manages. */
 export const isInterested = ({ managedResources = [] }: Extender, { spec }: Pod): boolean =>

@@ -8,6 +8,7 @@
  */
 
 import type { KubeObject } from '../../api/object.ts'
+import { own } from '../../std/own.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { type Algorithm, defaultAlgorithm } from '../algorithm.ts'
 import type { NodeState } from '../cache/node-list.ts'
@@ -81,7 +82,7 @@ const nodesAt = (cluster: Cluster, slots: readonly number[]): readonly KubeObjec
 const NO_REASON = unresolvable()
 
 function extenderStatus({ failed, unresolvable: permanent }: ExtenderFilterResult, name: string): PluginStatus {
-  const [permanentReason, reason] = [permanent[name], failed[name]]
+  const [permanentReason, reason] = [own(permanent, name), own(failed, name)]
   const failure =
     permanentReason !== undefined
       ? unresolvable(permanentReason)

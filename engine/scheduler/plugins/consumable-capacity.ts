@@ -4,7 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/structured/internal/incubating/consumable_capacity.go
  */
+
 import type { CapacityRequestPolicy, CapacityRequestPolicyRange, Device } from '../../api/types.generated.ts'
+import { own } from '../../std/own.ts'
 import { addQuantities, compareQuantities, type Quantity, quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 
 /** Quantities by capacity name. */
@@ -38,7 +40,7 @@ export function consumedCapacityOf(
   { capacity = {} }: Device,
   requested: Readonly<Record<string, string>> = {},
 ): ConsumedCapacity | undefined {
-  if (Object.keys(requested).some((name) => capacity[name] === undefined)) return undefined
+  if (Object.keys(requested).some((name) => own(capacity, name) === undefined)) return undefined
   const share: Record<string, Quantity> = {}
   for (const [name, { value, requestPolicy = {} }] of Object.entries(capacity)) {
     const request = requested[name]
@@ -56,6 +58,6 @@ const ZERO = quantityOf('0')
 
 export const fitsCapacity = ({ capacity = {} }: Device, shares: readonly ConsumedCapacity[]): boolean =>
   Object.entries(capacity).every(([name, { value }]) => {
-    const consumed = shares.reduce((sum, share) => addQuantities(sum, share[name] ?? ZERO), ZERO)
+    const consumed = shares.reduce((sum, share) => addQuantities(sum, own(share, name) ?? ZERO), ZERO)
     return compareQuantities(consumed, quantityOf(value)) <= 0
   })

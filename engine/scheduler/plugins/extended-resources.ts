@@ -6,6 +6,7 @@
  * staging/src/k8s.io/dynamic-resource-allocation/deviceclass
  * Left out: these resources in node scoring.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type {
   ContainerExtendedResourceRequest,
@@ -14,6 +15,7 @@ import type {
   ResourceClaim,
 } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
+import { own } from '../../std/own.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import { podUsageOf } from '../cache/pod-usage.ts'
 import type { Container, Pod } from '../objects.ts'
@@ -63,7 +65,7 @@ export function draBackedResources(pod: Pod, view: View): DraBackedResources {
 
 /** A node that advertises the resource provides it without DRA. */
 export const isProvidedByDra = (served: DraBackedResources, resource: string, { allocatable }: NodeInfo): boolean =>
-  served.has(resource) && !allocatable.others[resource]
+  served.has(resource) && !own(allocatable.others, resource)
 
 type Mapping = ContainerExtendedResourceRequest
 /** A device request for one container, or for several that never run concurrently. */
@@ -78,7 +80,7 @@ interface RequestsAndMappings {
 }
 
 const requestedCount = ({ resources }: Container, resource: string): number =>
-  unitsOf(resource, resources?.requests?.[resource] ?? 0)
+  unitsOf(resource, own(resources?.requests, resource) ?? 0)
 
 /** For example, `container-0-request-1` is the first container's second resource request, sorted by name. */
 function requestNameOf(at: number, { resources }: Container, resource: string): string {

@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/imagelocality
  */
+import { own } from '../../std/own.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { memoizeByEquivalence } from '../equivalence.ts'
 import type { Container } from '../objects.ts'
@@ -45,7 +46,7 @@ export const imageLocality: Plugin<unknown, readonly string[]> = {
   rate: ({ pod }) => imagesOf(pod),
   score(_, { facts }, images) {
     let bits = 0
-    for (let i = 0; i < images.length; i++) if (facts.images[images[i]!] !== undefined) bits += 2 ** i
+    for (let i = 0; i < images.length; i++) if (own(facts.images, images[i]!) !== undefined) bits += 2 ** i
     return bits
   },
   isAbsolute: true,

@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/interpodaffinity
  */
+import { own } from '../../std/own.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import { namespaceLabels, preferredTerms, requiredTerms, type TermTarget, termMatches } from '../affinity-terms.ts'
 import type { GroupKey, PodAttributes } from '../cache/cached-pod.ts'
@@ -224,7 +225,7 @@ function isRelevantLabelChange(
   after: NodeInfo,
   isAntiAffinity: boolean,
 ): boolean {
-  const [was, is] = [before?.labels[label], after.labels[label]]
+  const [was, is] = [own(before?.labels, label), own(after.labels, label)]
   if (before === undefined) return isAntiAffinity || is !== undefined
   if (isAntiAffinity && was !== undefined && is === undefined) return true
   return is !== undefined && was !== is && (!isAntiAffinity || was !== undefined)

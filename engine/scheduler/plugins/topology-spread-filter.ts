@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread/{filtering,plugin}.go
  */
+import { own } from '../../std/own.ts'
 import { domainsOf, NO_DOMAIN } from '../cache/domains.ts'
 import { NOT_CHOSEN, type Totals } from '../cache/pod-counts.ts'
 import type { NodeEvent, NodeOrPodEvent, PodEvent } from '../cluster-event.ts'
@@ -77,7 +78,8 @@ function isSchedulableAfterNodeChange(
   if (matchedBefore !== matchesNow) return true
   if (!matchedBefore) return false
   return (
-    before.taints !== after!.taints || constraints.some(({ label }) => before.labels[label] !== after!.labels[label])
+    before.taints !== after!.taints ||
+    constraints.some(({ label }) => own(before.labels, label) !== own(after!.labels, label))
   )
 }
 

@@ -5,6 +5,7 @@
  * Upstream: pkg/scheduler/framework/plugins/volumebinding
  * Left out: CSI migration of in-tree cloud volumes.
  */
+
 import { isDeleting, type KubeObject, keyOf } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type {
@@ -16,6 +17,7 @@ import type {
 } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { bySize, findAvailableVolumes, findPreBoundVolume } from '../../kinds/core/persistentvolume/match.ts'
+import { own } from '../../std/own.ts'
 import { compareQuantities, quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import type { ClusterEvent } from '../cluster-event.ts'
@@ -90,7 +92,7 @@ function findMatchingVolume(
 const matchesAllowedTopologies = ({ allowedTopologies = [] }: StorageClass, { labels }: NodeInfo): boolean =>
   allowedTopologies.length === 0 ||
   allowedTopologies.some(({ matchLabelExpressions = [] }) =>
-    matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? '')),
+    matchLabelExpressions.every(({ key, values }) => values.includes(own(labels, key) ?? '')),
   )
 
 function hasEnoughCapacity(

@@ -4,7 +4,9 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/volumezone
  */
+
 import type { PersistentVolume } from '../../api/types.generated.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { unresolvable } from '../status.ts'
 import { claimsOf, isEventForPodClaim, isNodeAddOrLabelChange, volumeOf } from './claims.ts'
 import type { VolumePlugin } from './volume-rules.ts'
@@ -26,7 +28,7 @@ interface VolumeTopology {
 
 const topologiesOf = ({ metadata }: PersistentVolume): readonly VolumeTopology[] =>
   Object.keys(LABELS).flatMap((label) => {
-    const value = metadata.labels?.[label]
+    const value = own(metadata.labels, label)
     return value === undefined ? [] : [{ label, values: value.split('__') }]
   })
 
@@ -39,9 +41,9 @@ export const volumeZone: VolumePlugin = {
     })
     if (topologies.length === 0) return undefined
     return ({ facts: { labels } }) => {
-      if (!Object.keys(LABELS).some((label) => label in labels)) return undefined
+      if (!Object.keys(LABELS).some((label) => hasOwn(labels, label))) return undefined
       const matchesNode = ({ label, values }: VolumeTopology) =>
-        values.includes(labels[label] ?? labels[LABELS[label]!] ?? '')
+        values.includes(labels[label] ?? own(labels, LABELS[label]!) ?? '')
       return topologies.every(matchesNode) ? undefined : ZONE_CONFLICT
     }
   },

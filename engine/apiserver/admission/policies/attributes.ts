@@ -3,10 +3,12 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/{attributes.go,plugin/webhook/request/admissionreview.go}
  */
+
 import type { Draft, KubeObject } from '../../../api/object.ts'
 import { scaleOf } from '../../../api/scale.ts'
 import type { ServedKind } from '../../../api/schema.ts'
 import { splitGroupVersion } from '../../../api/schema-table.ts'
+import { hasOwn, own } from '../../../std/own.ts'
 import { expandStored } from '../../compact-form.ts'
 import { type Options, withAuthenticatedGroup } from '../../request.ts'
 import type { RequestContext } from '../../request-context.ts'
@@ -44,7 +46,7 @@ const streamOptions = (query: Draft): Draft =>
 
 export function operationOf({ request, object, old }: RequestContext): Operation {
   if (request.verb === 'delete' || request.verb === 'deletecollection') return 'DELETE'
-  if (request.subresource !== undefined && request.subresource in CONNECT_OPTION_KINDS) return 'CONNECT'
+  if (request.subresource !== undefined && hasOwn(CONNECT_OPTION_KINDS, request.subresource)) return 'CONNECT'
   return old && object ? 'UPDATE' : 'CREATE'
 }
 
@@ -72,7 +74,7 @@ function withStoredVersion(object: KubeObject | undefined, old: KubeObject | und
 
 /** For subresources with their own body kind, the body is the admitted object. */
 function bodyIn({ request, body }: RequestContext): Draft {
-  const kind = CONNECT_OPTION_KINDS[request.subresource ?? '']
+  const kind = own(CONNECT_OPTION_KINDS, request.subresource ?? '')
   if (kind) return { kind, apiVersion: 'v1', ...streamOptions((request.body ?? {}) as Draft) }
   const { namespace, name } = request
   const metadata = { name, ...(namespace && { namespace }), ...(body?.metadata as object) }

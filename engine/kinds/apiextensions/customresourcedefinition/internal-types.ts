@@ -4,7 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/{types,types_jsonschema}.go
  */
+
 import type { CustomResourceDefinitionVersion, JSONSchemaProps } from '../../../api/types.generated.ts'
+import { own } from '../../../std/own.ts'
 import { isSchema } from './structural.ts'
 
 type Props = Readonly<Record<string, unknown>>
@@ -56,7 +58,7 @@ const converterFor =
   (value: Props): Props =>
     Object.fromEntries(
       fields.map(([name, goName, zero = null, print]) => {
-        const fieldValue = value[name]
+        const fieldValue = own(value, name)
         return [
           goName,
           fieldValue === undefined || fieldValue === null ? zero : print ? print(fieldValue as never) : fieldValue,

@@ -4,11 +4,13 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{validation,complete,convert}.go
  */
+
 import type { FieldError } from '../../../api/field-error.ts'
 import type { JSONSchemaProps } from '../../../api/types.generated.ts'
 import { itemsOf, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { compileRe2 } from '../../../lang/regexp/lazy-re2.ts'
+import { own } from '../../../std/own.ts'
 
 export const isSchema = (value: unknown): value is JSONSchemaProps =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -103,7 +105,7 @@ function validateResourceFields(schema: JSONSchemaProps, path: string, level: Le
   const isEmbedded = schema['x-kubernetes-embedded-resource'] === true
   const { properties = {}, additionalProperties } = schema
   if (level !== 'root' && !isEmbedded) return NO_ERRORS
-  const texts = ['kind', 'apiVersion'].filter((name) => properties[name] && properties[name].type !== 'string')
+  const texts = ['kind', 'apiVersion'].filter((name) => own(properties, name) && properties[name]!.type !== 'string')
   const isEmpty = Object.keys(properties).length === 0 && !schema['x-kubernetes-preserve-unknown-fields']
   return [
     ...texts.map((name) => invalid(`${path}.properties[${name}].type`, properties[name]!.type ?? '', 'must be string')),
@@ -230,7 +232,7 @@ function validateCompleteness(
       const field = `properties[${name}]`
       return validateCompleteness(
         properties[name] ?? {},
-        outside.properties?.[name],
+        own(outside.properties, name),
         `${path}.${field}`,
         `${subPath}.${field}`,
       )

@@ -3,6 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go (OpenAPISchema)
  */
+
 import { validateCelRules } from '../../../api/custom/cel-cost.ts'
 import { fieldAt } from '../../../api/custom/selectable.ts'
 import { validateDefaults } from '../../../api/custom/validate-defaults.ts'
@@ -10,6 +11,7 @@ import type { FieldError } from '../../../api/field-error.ts'
 import type { JSONSchemaProps, ValidationRule } from '../../../api/types.generated.ts'
 import { type Check, itemsOf, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
+import { hasOwn, own } from '../../../std/own.ts'
 import { isSchema, subschemasOf, unsupportedIn, validateStructural } from './structural.ts'
 
 const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string']
@@ -107,12 +109,12 @@ function validateListMapKeys(schema: JSONSchemaProps, items: JSONSchemaProps, pa
   const at = `${path}.x-kubernetes-list-map-keys`
   const declared = items.properties ?? {}
   return keys.flatMap((key, index) => {
-    const isScalar = !['array', 'object'].includes(declared[key]?.type ?? '')
+    const isScalar = !['array', 'object'].includes(own(declared, key)?.type ?? '')
     return [
       ...(isScalar
         ? NO_ERRORS
         : [invalid(`${path}.items.properties[${key}].type`, items.type, `must be a scalar type ${OF_MAP}`)]),
-      ...(key in declared ? NO_ERRORS : [invalid(at, keys, 'entries must all be names of item properties')]),
+      ...(hasOwn(declared, key) ? NO_ERRORS : [invalid(at, keys, 'entries must all be names of item properties')]),
       ...(keys.indexOf(key) < index ? [invalid(at, keys, 'must not contain duplicate entries')] : NO_ERRORS),
     ]
   })
@@ -146,7 +148,7 @@ function validateItemIdentity(schema: JSONSchemaProps, path: string): readonly F
   const { items, 'x-kubernetes-list-type': type = '' } = schema
   if (!isSchema(items) || (type !== 'set' && type !== 'map')) return NO_ERRORS
   const keys = type === 'map' ? (schema['x-kubernetes-list-map-keys'] ?? []) : []
-  const declared = keys.filter((key) => items.properties?.[key])
+  const declared = keys.filter((key) => own(items.properties, key))
   return [
     ...(items.nullable
       ? [forbidden(`${path}.items.nullable`, `cannot be nullable when x-kubernetes-list-type is ${type}`)]

@@ -8,6 +8,7 @@
 import { memoizeByString } from '../../../std/cache.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import { goQuote } from '../../../std/go-text.ts'
+import { own } from '../../../std/own.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 
 export interface Field {
@@ -111,7 +112,7 @@ const DESCRIPTORS: Readonly<Record<string, string>> = {
 const EVERY = '@every '
 
 function parseDescriptor(text: string): Parsed<Schedule> {
-  const fields = DESCRIPTORS[text]
+  const fields = own(DESCRIPTORS, text)
   if (fields) return parseCalendar(fields)
   if (!text.startsWith(EVERY)) return `unrecognized descriptor: ${text}`
   const duration = parseDuration(text.slice(EVERY.length))

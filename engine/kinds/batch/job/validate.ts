@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateJob)
  */
+
 import { equalJson } from '../../../api/equal.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import { matchesSelector } from '../../../api/selector.ts'
@@ -14,6 +15,7 @@ import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm, withJsonTags } from '../../../api/validate/internal-form.ts'
 import { labelSelector, selectorMismatchError } from '../../../api/validate/selectors.ts'
 import { withSortedKeys } from '../../../std/json-value.ts'
+import { hasOwn, own } from '../../../std/own.ts'
 import { internalPodSpec, internalTemplate } from '../../core/pod/internal-spec.ts'
 import { podTemplate } from '../../core/pod/validate.ts'
 import { domainPrefixed } from '../../networking/ingressclass/validate.ts'
@@ -162,9 +164,9 @@ function validateGeneratedSelector({ metadata, spec }: Job, old?: Job): readonly
   const labels = spec.template?.metadata?.labels ?? {}
   const errors = Object.entries(expected).flatMap(([key, value]) => {
     const field = `spec.template.metadata.labels[${key}]`
-    if (labels[key] === value) return NO_ERRORS
+    if (own(labels, key) === value) return NO_ERRORS
     return [
-      key in labels
+      hasOwn(labels, key)
         ? invalid(field, withSortedKeys(labels), `must be '${value}'`)
         : required(field, `must be '${value}'`),
     ]
@@ -237,7 +239,7 @@ function template(job: Job, old: Job): readonly FieldError[] {
 const POLICIES = { podFailurePolicy: 'PodFailurePolicy', successPolicy: 'SuccessPolicy' } as const
 
 const validateImmutable = (name: keyof JobSpec, now: JobSpec, before: JobSpec): readonly FieldError[] => {
-  const type = POLICIES[name as keyof typeof POLICIES]
+  const type = own(POLICIES, name)
   const value = now[name]
   if (equalJson(value, before[name])) return NO_ERRORS
   const shown = type && value ? internalForm(type, value as object, 'batch.v1') : value

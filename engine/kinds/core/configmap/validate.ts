@@ -1,4 +1,5 @@
 /** Validation of ConfigMaps. */
+
 import type { FieldError } from '../../../api/field-error.ts'
 import type { ConfigMap } from '../../../api/types.generated.ts'
 import { all, at, type Check, eachEntry, join, NO_ERRORS } from '../../../api/validate/check.ts'
@@ -7,6 +8,7 @@ import { configMapKey } from '../../../api/validate/formats.ts'
 import { validateImmutableData } from '../../../api/validate/immutable.ts'
 import { base64Length } from '../../../std/base64.ts'
 import { byteLength } from '../../../std/byte-length.ts'
+import { own } from '../../../std/own.ts'
 
 /** The size limit, which keeps the object small enough for etcd. */
 export const MAX_DATA_BYTES = 1024 * 1024
@@ -21,7 +23,7 @@ export const sizeOf = (map: Readonly<Record<string, string>> | undefined, size: 
 
 const notInBoth: Check<ConfigMap> = ({ data, binaryData }) =>
   Object.keys(data ?? {})
-    .filter((key) => binaryData?.[key] !== undefined)
+    .filter((key) => own(binaryData, key) !== undefined)
     .map((key) => invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'))
 
 const notTooLarge: Check<ConfigMap> = ({ data, binaryData }) =>

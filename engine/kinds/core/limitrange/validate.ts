@@ -11,6 +11,7 @@ import { type Check, first, like, must, NO_ERRORS } from '../../../api/validate/
 import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
 import { containerResourceName, mayOvercommit, resourceName } from '../../../api/validate/resource-names.ts'
+import { own } from '../../../std/own.ts'
 import { milliValueOfQuantity, quantityOf } from '../../../std/quantity.ts'
 
 type ResourceList = Readonly<Record<string, string>>
@@ -79,7 +80,7 @@ const upperLabelOf = ({ less, more }: Rule): string =>
 
 function validateOrder(item: LimitRangeItem, name: string, path: string): readonly FieldError[] {
   return ORDER.flatMap((rule) => {
-    const [less, more] = [amountsOf(item, rule.less)[name], amountsOf(item, rule.more)[name]]
+    const [less, more] = [own(amountsOf(item, rule.less), name), own(amountsOf(item, rule.more), name)]
     if (less === undefined || more === undefined || compareAmounts(less, more) <= 0) return NO_ERRORS
     const detail = `${LABELS[rule.less]} ${less} is greater than ${upperLabelOf(rule)} ${more}`
     return [invalid(`${path}.${rule.at}[${name}]`, rule.quoted === rule.less ? less : more, detail)]
@@ -90,8 +91,8 @@ const milli = (amount: string): number => milliValueOfQuantity(quantityOf(amount
 
 /** `maxLimitRequestRatio` must be between 1 and max/min. */
 function validateRatio(item: LimitRangeItem, name: string, path: string): readonly FieldError[] {
-  const [maxRatio, min, max] = (['maxLimitRequestRatio', 'min', 'max'] as const).map(
-    (limitField) => amountsOf(item, limitField)[name],
+  const [maxRatio, min, max] = (['maxLimitRequestRatio', 'min', 'max'] as const).map((limitField) =>
+    own(amountsOf(item, limitField), name),
   )
   if (maxRatio === undefined) return NO_ERRORS
   const field = `${path}.maxLimitRequestRatio[${name}]`
@@ -109,7 +110,7 @@ function validateRatio(item: LimitRangeItem, name: string, path: string): readon
 }
 
 function validateNonOvercommit(item: LimitRangeItem, name: string, path: string): readonly FieldError[] {
-  const [limit, request] = [amountsOf(item, 'default')[name], amountsOf(item, 'defaultRequest')[name]]
+  const [limit, request] = [own(amountsOf(item, 'default'), name), own(amountsOf(item, 'defaultRequest'), name)]
   if (mayOvercommit(name) || limit === undefined || request === undefined || limit === request) return NO_ERRORS
   const detail = `default value ${limit} must equal to defaultRequest value ${request} in ${name}`
   return [invalid(`${path}.defaultRequest[${name}]`, request, detail)]

@@ -1,3 +1,5 @@
+import { own } from '../../../std/own.ts'
+
 /**
  * Deprecated node labels and their replacements.
  *
@@ -12,4 +14,4 @@ const DEPRECATED_LABELS: Readonly<Record<string, string>> = {
 }
 
 /** `deprecated since v1.14; use "kubernetes.io/os" instead` */
-export const labelDeprecationOf = (label: string): string | undefined => DEPRECATED_LABELS[label]
+export const labelDeprecationOf = (label: string): string | undefined => own(DEPRECATED_LABELS, label)

@@ -41,6 +41,7 @@ import { internalForm } from '../../../api/validate/internal-form.ts'
 import { noBacksteps } from '../../../api/validate/paths.ts'
 import { basicAmount } from '../../../api/validate/resource-names.ts'
 import { goJson } from '../../../std/go-text.ts'
+import { own } from '../../../std/own.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'
 import { accessModes } from '../persistentvolumeclaim/validate-spec.ts'
 import { nodeSelector } from '../pod/validate-affinity.ts'
@@ -149,7 +150,7 @@ const amount = all(basicAmount, must(isPositiveAmount, 'must be greater than zer
 const capacity: Check<PersistentVolumeSpec> = ({ capacity: amounts }, path) => {
   const field = `${path}.capacity`
   const names = Object.keys(amounts ?? {}).sort()
-  const inOrder = amounts ? Object.fromEntries(names.map((name) => [name, amounts[name]])) : null
+  const inOrder = amounts ? Object.fromEntries(names.map((name) => [name, own(amounts, name)])) : null
   const isStorage = names.length === 1 && names[0] === 'storage'
   return [
     ...(names.length === 0 ? [required(field)] : NO_ERRORS),
@@ -265,7 +266,7 @@ const withGaLabels = (before: NodeSelectorTerm, now: NodeSelectorTerm | undefine
   ...(before.matchExpressions && {
     matchExpressions: before.matchExpressions.map((requirement, index) => {
       const key = now?.matchExpressions?.[index]?.key
-      return key === (GA_LABELS[requirement.key] ?? '') ? { ...requirement, key } : requirement
+      return key === (own(GA_LABELS, requirement.key) ?? '') ? { ...requirement, key } : requirement
     }),
   }),
 })

@@ -35,6 +35,7 @@ import type {
   Volume,
   VolumeProjection,
 } from '../../../api/types.generated.ts'
+import { own } from '../../../std/own.ts'
 import { defaultClaimSpec } from '../persistentvolumeclaim/defaults.ts'
 import { pullPolicyOf } from './image-name.ts'
 import { withPodLevelDefaults } from './pod-level-resources.ts'
@@ -166,7 +167,7 @@ export const defaultPodTemplate: Defaulter<PodTemplateSpec> = defaulter<PodTempl
 const requestsFromLimits: Defaulter<ResourceRequirements> = (resources) => {
   const { limits, requests } = resources
   if (!limits) return resources
-  const missing = Object.keys(limits).filter((name) => requests?.[name] === undefined)
+  const missing = Object.keys(limits).filter((name) => own(requests, name) === undefined)
   if (missing.length === 0) return resources
   return { ...resources, requests: { ...limits, ...requests } }
 }

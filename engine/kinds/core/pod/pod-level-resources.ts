@@ -3,8 +3,10 @@
  *
  * Upstream: pkg/apis/core/v1/defaults.go (SetDefaults_Pod)
  */
+
 import type { PodSpec } from '../../../api/types.generated.ts'
 import { isHugePages } from '../../../api/validate/resource-names.ts'
+import { own } from '../../../std/own.ts'
 import { aggregateContainerResources } from './validate-resources.ts'
 
 type ResourceList = Readonly<Record<string, string>>
@@ -19,7 +21,7 @@ export function withPodLevelDefaults(spec: PodSpec): PodSpec {
   if (Object.keys({ ...podLimits, ...podRequests }).length === 0) return spec
   const hugePages = filterResources(
     aggregateContainerResources(spec, 'limits'),
-    (name) => isHugePages(name) && podRequests[name] === undefined,
+    (name) => isHugePages(name) && own(podRequests, name) === undefined,
   )
   const limits = { ...hugePages, ...podLimits }
   if (Object.keys(limits).length === 0) return spec

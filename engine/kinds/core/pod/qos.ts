@@ -8,6 +8,7 @@
 import { compareAmounts, isZeroAmount } from '../../../api/quantity-strings.ts'
 import type { Pod, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
 import { memoize } from '../../../std/cache.ts'
+import { own } from '../../../std/own.ts'
 
 export type QualityOfService = 'Guaranteed' | 'Burstable' | 'BestEffort'
 
@@ -16,7 +17,7 @@ const COMPUTE = ['cpu', 'memory'] as const
 type ResourceList = Readonly<Record<string, string>> | undefined
 
 const isNonZero = (amounts: ResourceList, name: string): boolean => {
-  const amount = amounts?.[name]
+  const amount = own(amounts, name)
   return amount !== undefined && !isZeroAmount(amount)
 }
 

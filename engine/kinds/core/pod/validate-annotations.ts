@@ -6,12 +6,14 @@
  * validateSeccompAnnotationsAndFields)
  * Left out: the obsolete tolerations annotation.
  */
+
 import type { FieldError } from '../../../api/field-error.ts'
 import type { PodSpec, SeccompProfile } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid } from '../../../api/validate/field-errors.ts'
 import { localPath } from '../../../api/validate/paths.ts'
 import { goQuote } from '../../../std/go-text.ts'
+import { own } from '../../../std/own.ts'
 import { APP_ARMOR } from './app-armor.ts'
 import { MIRROR } from './pod-state.ts'
 import { type Visit, visitContainers } from './visit-containers.ts'
@@ -90,7 +92,7 @@ function matches(annotation: string, profile: Profile, path: string, feature: st
   const { type = '', localhostProfile } = profile
   const wrongType = forbidden(`${path}.type`, `${feature} type in annotation and field must match`)
   if (type !== 'Localhost') {
-    return (ANNOTATION_VALUES[type]?.includes(annotation) ?? true) ? NO_ERRORS : [wrongType]
+    return (own(ANNOTATION_VALUES, type)?.includes(annotation) ?? true) ? NO_ERRORS : [wrongType]
   }
   if (!annotation.startsWith('localhost/')) return [wrongType]
   return annotation.slice('localhost/'.length) === localhostProfile
@@ -104,7 +106,7 @@ const matchIfBothSet = (
   profile: Profile | undefined,
   path: string,
   feature: string,
-) => (profile && annotations[key] !== undefined ? matches(annotations[key]!, profile, path, feature) : NO_ERRORS)
+) => (profile && own(annotations, key) !== undefined ? matches(annotations[key]!, profile, path, feature) : NO_ERRORS)
 
 /** If both an annotation and a field are set, they must match. */
 export function annotationsMatchFields(

@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateEnv, ValidateEnvFrom)
  */
+
 import type {
   EnvFromSource,
   EnvVar,
@@ -33,6 +34,7 @@ import {
   qualifiedName,
 } from '../../../api/validate/formats.ts'
 import { noBacksteps } from '../../../api/validate/paths.ts'
+import { own } from '../../../std/own.ts'
 import { visitContainers } from './visit-containers.ts'
 
 /** The downward API fields allowed in environment variables. */
@@ -75,7 +77,7 @@ const SUBSCRIPTED: Readonly<Record<string, (key: string) => string>> = {
 function conversionError(version: string, path: string): string | undefined {
   if (version !== 'v1') return `unsupported pod version: ${version}`
   const name = SUBSCRIPT.exec(path)?.[1]
-  const isSupported = name === undefined ? ALL_FIELD_PATHS.has(path) : SUBSCRIPTED[name] !== undefined
+  const isSupported = name === undefined ? ALL_FIELD_PATHS.has(path) : own(SUBSCRIPTED, name) !== undefined
   return isSupported ? undefined : `field label not supported: ${name ?? path}`
 }
 
@@ -183,7 +185,7 @@ function checkSources(value: object, path: string, sources: Sources) {
   let count = 0
   let errors = NO_ERRORS
   for (const [name, check] of sources) {
-    const source = (value as Record<string, never>)[name]
+    const source = own(value as Record<string, never>, name)
     if (source === undefined) continue
     count++
     errors = join(errors, check(source, `${path}.${name}`))

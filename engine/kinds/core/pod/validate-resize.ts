@@ -10,6 +10,7 @@ import type { FieldError } from '../../../api/field-error.ts'
 import type { Container, Pod, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid } from '../../../api/validate/field-errors.ts'
+import { own } from '../../../std/own.ts'
 import { MIRROR } from './pod-state.ts'
 import { qualityOfService } from './qos.ts'
 import { validatePodMetadataAndSpec } from './validate.ts'
@@ -27,7 +28,7 @@ function unsupportedResize({ metadata, spec = NO_SPEC }: Pod): FieldError | unde
 const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always'
 
 const removed = (now: ResourceList = {}, before: ResourceList = {}): boolean =>
-  Object.keys(before).some((name) => now[name] === undefined)
+  Object.keys(before).some((name) => own(now, name) === undefined)
 
 const removals = (
   now: ResourceRequirements = {},

@@ -18,6 +18,7 @@ import {
   resourceName,
   resourceQuantity,
 } from '../../../api/validate/resource-names.ts'
+import { own } from '../../../std/own.ts'
 
 type ResourceList = Readonly<Record<string, string>>
 
@@ -67,7 +68,7 @@ const requirements =
       const field = `${path}.requests[${name}]`
       return [
         ...validateResource(nameCheck, name, amount, field),
-        ...withinLimit(name, amount, value.limits?.[name], path),
+        ...withinLimit(name, amount, own(value.limits, name), path),
         ...hugePages(name, amount, field),
       ]
     })
@@ -127,7 +128,7 @@ const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === '
 function maxResources(a: ResourceList, b: ResourceList): ResourceList {
   const merged: Record<string, string> = { ...a }
   for (const [name, amount] of Object.entries(b)) {
-    const before = merged[name]
+    const before = own(merged, name)
     if (before === undefined || compareAmounts(amount, before) > 0) merged[name] = amount
   }
   return merged
@@ -136,7 +137,7 @@ function maxResources(a: ResourceList, b: ResourceList): ResourceList {
 function addResources(a: ResourceList, b: ResourceList): ResourceList {
   const merged: Record<string, string> = { ...a }
   for (const [name, amount] of Object.entries(b))
-    merged[name] = merged[name] === undefined ? amount : addAmounts(merged[name], amount)
+    merged[name] = own(merged, name) === undefined ? amount : addAmounts(merged[name]!, amount)
   return merged
 }
 
@@ -165,7 +166,7 @@ export function aggregateContainerResources(
 /** A Pod-level value must cover the aggregate of the containers. */
 const coversContainers = (spec: PodSpec, list: 'requests' | 'limits', path: string): readonly FieldError[] =>
   sorted(aggregateContainerResources(spec, list)).flatMap(([name, needed]) => {
-    const podLevel = spec.resources?.[list]?.[name]
+    const podLevel = own(spec.resources?.[list], name)
     const counts = isHugePages(name) || (list === 'requests' && isCompute(name))
     const detail = `must be greater than or equal to aggregate container ${list} of ${needed}`
     return podLevel !== undefined && counts && compareAmounts(needed, podLevel) > 0
@@ -176,7 +177,7 @@ const coversContainers = (spec: PodSpec, list: 'requests' | 'limits', path: stri
 function noContainerAbove({ containers, resources }: PodSpec, path: string): readonly FieldError[] {
   return (containers ?? []).flatMap((container, index) =>
     sorted(container.resources?.limits).flatMap(([name, limit]) => {
-      const podLimit = resources?.limits?.[name]
+      const podLimit = own(resources?.limits, name)
       return podLimit !== undefined && compareAmounts(limit, podLimit) > 0
         ? [
             invalid(

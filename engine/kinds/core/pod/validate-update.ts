@@ -22,6 +22,7 @@ import { between, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { goJson } from '../../../std/go-text.ts'
+import { own } from '../../../std/own.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'
 import { APP_ARMOR } from './app-armor.ts'
 import { internalPodSpec } from './internal-spec.ts'
@@ -44,7 +45,7 @@ function annotationChanges(now: Annotations, before: Annotations): readonly Fiel
     if (key.startsWith(APP_ARMOR)) return [forbidden(field, `may not ${action} AppArmor annotations`)]
     return key === MIRROR ? [forbidden(field, `may not ${action} mirror pod annotation`)] : NO_ERRORS
   }
-  const changed = Object.keys(before).filter((key) => now[key] !== before[key])
+  const changed = Object.keys(before).filter((key) => own(now, key) !== before[key])
   const added = Object.keys(now).filter((key) => before[key] === undefined)
   return [...changed.flatMap((key) => detail(key, 'remove or update')), ...added.flatMap((key) => detail(key, 'add'))]
 }
@@ -157,7 +158,7 @@ interface Munged {
 function gatedSelector(spec: PodSpec, old: PodSpec): Munged {
   const [now, before] = [spec.nodeSelector, old.nodeSelector]
   if (equalJson(now ?? {}, before ?? {})) return { spec, problems: NO_ERRORS }
-  const isPreserved = Object.entries(before ?? {}).every(([key, value]) => now?.[key] === value)
+  const isPreserved = Object.entries(before ?? {}).every(([key, value]) => own(now, key) === value)
   const detail = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)'
   return {
     spec: withField(spec, 'nodeSelector', before),
@@ -255,4 +256,4 @@ const SUBRESOURCE_VALIDATORS: Readonly<Record<string, (pod: Pod, old: Pod) => re
 }
 
 export const validatePodUpdate = (pod: Pod, old: Pod, subresource: string): readonly FieldError[] =>
-  (SUBRESOURCE_VALIDATORS[subresource] ?? validateMain)(pod, old)
+  (own(SUBRESOURCE_VALIDATORS, subresource) ?? validateMain)(pod, old)

@@ -56,6 +56,7 @@ import { forbidden, invalid, notSupported, required, tooLong } from '../../../ap
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { localPath, localUnreservedPath, noBacksteps } from '../../../api/validate/paths.ts'
 import { byteLength } from '../../../std/byte-length.ts'
+import { own } from '../../../std/own.ts'
 import { claimTemplate } from '../persistentvolumeclaim/validate-spec.ts'
 import { fieldInFile, resourceInFile } from './validate-env.ts'
 
@@ -132,7 +133,7 @@ const ISCSI_NAMES: Readonly<Record<string, RegExp>> = {
 }
 
 const iscsiName: Check<string> = (name, path) => {
-  const pattern = ISCSI_NAMES[name.slice(0, 3)]
+  const pattern = own(ISCSI_NAMES, name.slice(0, 3))
   if (!pattern) return [invalid(path, name, 'must be valid format starting with iqn, eui, or naa')]
   return pattern.test(name) ? NO_ERRORS : [invalid(path, name, 'must be valid format')]
 }

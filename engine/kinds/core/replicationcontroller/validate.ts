@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateReplicationController)
  */
+
 import type { FieldError } from '../../../api/field-error.ts'
 import type {
   ReplicationController,
@@ -12,13 +13,14 @@ import type {
 import { all, at, type Check, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { required } from '../../../api/validate/field-errors.ts'
 import { selectorMismatchError } from '../../../api/validate/selectors.ts'
+import { own } from '../../../std/own.ts'
 import { notAbove } from '../../apps/validate-status.ts'
 import { alwaysRunning } from '../../apps/validate-workload.ts'
 
 type Labels = Readonly<Record<string, string>>
 
 const selects = (selector: Labels, labels: Labels = {}): boolean =>
-  Object.entries(selector).every(([key, value]) => labels[key] === value)
+  Object.entries(selector).every(([key, value]) => own(labels, key) === value)
 
 const template: Check<ReplicationControllerSpec> = ({ selector = {}, template: podTemplate }, path) => {
   const field = `${path}.template`

@@ -8,6 +8,7 @@ import { defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import { compareAmounts, roundedAmounts } from '../../../api/quantity-strings.ts'
 import type { ResourceQuota } from '../../../api/types.generated.ts'
+import { own } from '../../../std/own.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'
 import { preserveSpecOrStatus, withoutStatus } from '../../status-strategy.ts'
 import { validateQuota, validateQuotaUpdate } from './validate.ts'
@@ -19,16 +20,18 @@ const usage = ({ status }: ResourceQuota, predicate: (name: string) => boolean):
   Object.keys(status?.hard ?? {})
     .filter(predicate)
     .sort()
-    .map((name) => `${name}: ${status?.used?.[name] ?? '0'}/${status?.hard?.[name]}`)
+    .map((name) => `${name}: ${own(status?.used, name) ?? '0'}/${own(status?.hard, name)}`)
     .join(', ')
 
 /** Warns if the quota on requests exceeds the quota on limits, so that it can never be used up. */
 const requestAboveLimitWarnings = ({ spec: { hard = {} } = {} }: ResourceQuota): readonly string[] =>
   ['cpu', 'memory', 'ephemeral-storage'].flatMap((name) => {
     const limit = hard[`limits.${name}`]
-    const requestName = [`requests.${name}`, ...(name === 'ephemeral-storage' ? [] : [name])].find((key) => hard[key])
+    const requestName = [`requests.${name}`, ...(name === 'ephemeral-storage' ? [] : [name])].find((key) =>
+      own(hard, key),
+    )
     if (!limit || !requestName || compareAmounts(hard[requestName]!, limit) <= 0) return []
-    return [`ResourceQuota ${requestName} (${hard[requestName]}) should be less than limits.${name} (${limit})`]
+    return [`ResourceQuota ${requestName} (${own(hard, requestName)}) should be less than limits.${name} (${limit})`]
   })
 
 export const resourceQuotaKind = defineKind<ResourceQuota>({

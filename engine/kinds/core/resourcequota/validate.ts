@@ -3,12 +3,14 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateResourceQuota), pkg/apis/core/helper/helpers.go
  */
+
 import type { FieldError } from '../../../api/field-error.ts'
 import type { ResourceQuota, ResourceQuotaSpec } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { invalid, required } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { isHugePages, resourceName, resourceQuantity } from '../../../api/validate/resource-names.ts'
+import { hasOwn, own } from '../../../std/own.ts'
 
 type ResourceList = Readonly<Record<string, string>>
 
@@ -53,7 +55,7 @@ const SCOPES: Readonly<Record<string, readonly string[]>> = {
 }
 
 const misapplied = ({ hard = {} }: ResourceQuotaSpec, scope: string): number =>
-  Object.keys(hard).filter((name) => isStandardQuotaResource(name) && SCOPES[scope] && !SCOPES[scope].includes(name))
+  Object.keys(hard).filter((name) => isStandardQuotaResource(name) && own(SCOPES, scope)?.includes(name) === false)
     .length
 
 const CONFLICTS = [
@@ -110,9 +112,9 @@ function scopeSelector(spec: ResourceQuotaSpec): readonly FieldError[] {
   const errorWith = (detail: string) => () => invalid(FIELD, internalForm('ScopeSelector', selector), detail)
   const found = list.flatMap((requirement) => {
     const scope: string = requirement.scopeName ?? ''
-    const mustExist = scope in SCOPES && !WITH_VALUES.includes(scope) && requirement.operator !== 'Exists'
+    const mustExist = hasOwn(SCOPES, scope) && !WITH_VALUES.includes(scope) && requirement.operator !== 'Exists'
     return [
-      ...(scope in SCOPES ? NO_ERRORS : [invalid(`${FIELD}.scopeName`, scope, 'unsupported scope')]),
+      ...(hasOwn(SCOPES, scope) ? NO_ERRORS : [invalid(`${FIELD}.scopeName`, scope, 'unsupported scope')]),
       ...times(misapplied(spec, scope), errorWith(MISAPPLIED)),
       ...(mustExist ? [invalid(`${FIELD}.operator`, requirement.operator ?? '', ONLY_EXISTS)] : NO_ERRORS),
       ...values(requirement),

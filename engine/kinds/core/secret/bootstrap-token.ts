@@ -4,10 +4,12 @@
  *
  * Upstream: staging/src/k8s.io/cluster-bootstrap/token
  */
+
 import type { KubeObject } from '../../../api/object.ts'
 import type { Secret } from '../../../api/types.generated.ts'
 import { base64OfText, encodeBase64, textOfBase64 } from '../../../std/base64.ts'
 import { hmacSha256 } from '../../../std/digests.ts'
+import { own } from '../../../std/own.ts'
 import { instantOf, type Millis } from '../../../std/time.ts'
 
 const TYPE = 'bootstrap.kubernetes.io/token'
@@ -16,7 +18,7 @@ const NAME = /^bootstrap-token-([a-z0-9]{6})$/
 export const isBootstrapToken = (secret: KubeObject | undefined): secret is Secret =>
   (secret as Secret | undefined)?.type === TYPE && secret!.metadata.namespace === 'kube-system'
 
-export const tokenField = ({ data }: Secret, field: string): string => textOfBase64(data?.[field] ?? '')
+export const tokenField = ({ data }: Secret, field: string): string => textOfBase64(own(data, field) ?? '')
 
 /** The time until the token expires; undefined if it never does. */
 export function timeLeft(secret: Secret, now: Millis): Millis | undefined {

@@ -7,12 +7,13 @@ import { invalid, required, tooLong } from '../../../api/validate/field-errors.t
 import { validateImmutableData, validateImmutableField } from '../../../api/validate/immutable.ts'
 import { jsonObjectErrorOf } from '../../../api/validate/json-text.ts'
 import { base64Length, textOfBase64 } from '../../../std/base64.ts'
+import { own } from '../../../std/own.ts'
 import { dataKeys, MAX_DATA_BYTES, sizeOf } from '../configmap/validate.ts'
 
 const notTooLarge: Check<Secret> = ({ data }) =>
   sizeOf(data, base64Length) > MAX_DATA_BYTES ? [tooLong('data', MAX_DATA_BYTES)] : NO_ERRORS
 
-const has = (secret: Secret, key: string): boolean => secret.data?.[key] !== undefined
+const has = (secret: Secret, key: string): boolean => own(secret.data, key) !== undefined
 
 const missing = (key: string): FieldError => required(`data[${key}]`)
 
@@ -31,13 +32,13 @@ const anyKey =
 const filledKey =
   (key: string): Check<Secret> =>
   (secret) =>
-    secret.data?.[key] ? NO_ERRORS : [missing(key)]
+    own(secret.data, key) ? NO_ERRORS : [missing(key)]
 
 /** Requires a JSON object. The error must not reveal the value. */
 const jsonKey =
   (key: string): Check<Secret> =>
   (secret) => {
-    const value = secret.data?.[key]
+    const value = own(secret.data, key)
     if (value === undefined) return [missing(key)]
     const error = jsonObjectErrorOf(textOfBase64(value))
     return error === undefined ? NO_ERRORS : [invalid(`data[${key}]`, '<secret contents redacted>', error)]
@@ -60,7 +61,7 @@ const BY_TYPE: Readonly<Record<string, Check<Secret>>> = {
 const secret = all<Secret>(
   at('data', dataKeys),
   notTooLarge,
-  (value, path) => BY_TYPE[value.type ?? '']?.(value, path) ?? NO_ERRORS,
+  (value, path) => own(BY_TYPE, value.type ?? '')?.(value, path) ?? NO_ERRORS,
 )
 
 export const validateSecret = (object: Secret): readonly FieldError[] => secret(object, '')

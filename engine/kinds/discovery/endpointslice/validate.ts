@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/discovery/validation/validation.go
  */
+
 import { equalJson } from '../../../api/equal.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import type { DiscoveryV1EndpointPort, Endpoint, EndpointSlice } from '../../../api/types.generated.ts'
@@ -25,6 +26,7 @@ import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { type Family, familyOf, ipText } from '../../../api/validate/ip-families.ts'
 import { PROTOCOLS } from '../../../api/validate/ports.ts'
 import { labels, labelText } from '../../../api/validate/selectors.ts'
+import { own } from '../../../std/own.ts'
 
 const MAX_ADDRESSES = 100
 const MAX_PORTS = 20_000
@@ -67,7 +69,7 @@ const addresses =
     const field = `${path}.addresses`
     if (list.length === 0) return [required(field, 'must contain at least 1 address')]
     const countErrors = atMostItems(MAX_ADDRESSES)(list, field)
-    const check = ADDRESS[type]
+    const check = own(ADDRESS, type)
     return check ? join(countErrors, each(check)(list, field)) : countErrors
   }
 

@@ -3,11 +3,13 @@
  *
  * Upstream: pkg/apis/scheduling/validation/validation.go
  */
+
 import type { FieldError } from '../../../api/field-error.ts'
 import type { PriorityClass } from '../../../api/types.generated.ts'
 import { type Check, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
+import { own } from '../../../std/own.ts'
 
 const MAX_USER_PRIORITY = 1_000_000_000
 
@@ -19,7 +21,7 @@ const SYSTEM: Readonly<Record<string, number>> = {
 const RESERVED = "priority class names with 'system-' prefix are reserved for system use only. error: "
 
 function systemClassError({ metadata: { name }, value, globalDefault }: PriorityClass): string | undefined {
-  const expected = SYSTEM[name]
+  const expected = own(SYSTEM, name)
   if (expected === undefined) return `${name} is not a known system priority class`
   if (value !== expected) return `value of ${name} PriorityClass must be ${expected}`
   return globalDefault ? `globalDefault of ${name} PriorityClass must be false` : undefined

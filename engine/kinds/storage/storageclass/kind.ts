@@ -3,9 +3,11 @@
  *
  * Upstream: pkg/registry/storage/storageclass, pkg/apis/storage/v1/defaults.go
  */
+
 import { defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { StorageClass } from '../../../api/types.generated.ts'
+import { own } from '../../../std/own.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'
 import { labelDeprecationOf } from '../../core/node/deprecated-labels.ts'
 import { validateStorageClass, validateStorageClassUpdate } from './validate.ts'
@@ -13,7 +15,7 @@ import { validateStorageClass, validateStorageClassUpdate } from './validate.ts'
 const DEFAULT = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class']
 
 const isDefault = ({ metadata }: StorageClass): boolean =>
-  DEFAULT.some((name) => metadata.annotations?.[name] === 'true')
+  DEFAULT.some((name) => own(metadata.annotations, name) === 'true')
 
 const warnings = ({ allowedTopologies = [] }: StorageClass): readonly string[] =>
   allowedTopologies.flatMap(({ matchLabelExpressions = [] }, term) =>

@@ -3,8 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config
  */
+
 import { goQuote } from '../../../std/go-text.ts'
 import { isList, isMap, type JsonObject, type JsonValue, withoutKey } from '../../../std/json-value.ts'
+import { hasOwn, own, setOwn } from '../../../std/own.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { helpText } from '../../help.ts'
@@ -28,7 +30,7 @@ function withFields(entry: JsonObject, { flags }: Invocation, names: readonly st
   for (const name of names) {
     if (!flags.isSet(name)) continue
     if (flags.text(name) === '') delete result[name]
-    else result[name] = flags.text(name)
+    else setOwn(result, name, flags.text(name))
   }
   return result
 }
@@ -43,7 +45,7 @@ function runSetContext(invocation: Invocation): CommandResult {
   if (isKubectlError(config)) return config
   const name = current ? config.currentContext : args[0]!
   if (name === '') return kubectlError('no current context is set')
-  const old = config.contexts[name]
+  const old = own(config.contexts, name)
   const error = writeEntry(
     invocation,
     config,
@@ -76,7 +78,7 @@ function runUseContext(invocation: Invocation): CommandResult {
   const config = configOf(invocation)
   if (isKubectlError(config)) return config
   if (args[0] === '') return kubectlError('empty context names are not allowed')
-  if (!(args[0]! in config.contexts)) return kubectlError(`no context exists with the name: ${goQuote(args[0]!)}`)
+  if (!hasOwn(config.contexts, args[0]!)) return kubectlError(`no context exists with the name: ${goQuote(args[0]!)}`)
   const error = setCurrentContext(invocation, args[0]!)
   if (!error) writeStdout(session, `Switched to context ${goQuote(args[0]!)}.\n`)
   return error
@@ -107,9 +109,9 @@ function runRename(invocation: Invocation): CommandResult {
   const config = configOf(invocation)
   if (isKubectlError(config)) return config
   const file = defaultFile(invocation)
-  const context = config.contexts[from]
+  const context = own(config.contexts, from)
   if (!context) return kubectlError(`cannot rename the context ${goQuote(from)}, it's not in ${file}`)
-  if (to in config.contexts)
+  if (hasOwn(config.contexts, to))
     return kubectlError(
       `cannot rename the context ${goQuote(from)}, the context ${goQuote(to)} already exists in ${file}`,
     )
@@ -147,7 +149,7 @@ function runDelete(invocation: Invocation, section: ConfigSection, command: Comm
   const config = configOf(invocation)
   if (isKubectlError(config)) return config
   const file = defaultFile(invocation)
-  if (!(name in config[section])) return kubectlError(`cannot delete ${noun} ${name}, not in ${file}`)
+  if (!hasOwn(config[section], name)) return kubectlError(`cannot delete ${noun} ${name}, not in ${file}`)
   if (section === 'contexts' && name === config.currentContext)
     writeStderr(
       session,
@@ -224,7 +226,7 @@ const buildSetHandler =
     if (args.length !== 1) return unexpectedArgsError(invocation, command())
     const config: Kubeconfig | KubectlError = configOf(invocation)
     if (isKubectlError(config)) return config
-    const entry = change(invocation, config[section][args[0]!] ?? {})
+    const entry = change(invocation, own(config[section], args[0]!) ?? {})
     if (isKubectlError(entry)) return entry
     const error = writeEntry(invocation, config, section, args[0]!, entry)
     if (!error) writeStdout(session, `${noun} ${goQuote(args[0]!)} set.\n`)
@@ -301,7 +303,7 @@ function withProvider(entry: JsonObject, { flags }: Invocation): JsonObject {
   const config: Record<string, JsonValue> = { ...(isMap(old?.config) ? old.config : {}) }
   for (const pair of flags.list('auth-provider-arg')) {
     const at = pair.indexOf('=')
-    if (at > 0) config[pair.slice(0, at)] = pair.slice(at + 1)
+    if (at > 0) setOwn(config, pair.slice(0, at), pair.slice(at + 1))
     else delete config[pair.slice(0, -1)]
   }
   return { ...entry, 'auth-provider': { name: flags.text('auth-provider') || String(old?.name ?? ''), config } }

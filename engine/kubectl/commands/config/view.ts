@@ -5,6 +5,7 @@
  */
 
 import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
+import { hasOwn, own, setOwn } from '../../../std/own.ts'
 import { alignRows } from '../../../std/tabwriter.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError } from '../../errors.ts'
@@ -14,14 +15,14 @@ import { PRINT_FLAGS, printerFor } from '../../printers/output.ts'
 import { writeStdout } from '../../session.ts'
 import { configOf } from './modify-config.ts'
 
-const pickEntry = (entries: Entries, name: string): Entries => (name in entries ? { [name]: entries[name]! } : {})
+const pickEntry = (entries: Entries, name: string): Entries => (hasOwn(entries, name) ? { [name]: entries[name]! } : {})
 
 /** Keeps only one context, with its cluster and user. */
 function minifyConfig(config: Kubeconfig, name: string): Kubeconfig | KubectlError {
-  const context = config.contexts[name]
+  const context = own(config.contexts, name)
   if (name === '') return kubectlError('current-context must exist in order to minify')
   if (!context) return kubectlError(`cannot locate context ${name}`)
-  if (context.cluster && !(String(context.cluster) in config.clusters))
+  if (context.cluster && !hasOwn(config.clusters, String(context.cluster)))
     return kubectlError(`cannot locate cluster ${String(context.cluster)}`)
   return {
     ...config,
@@ -51,7 +52,7 @@ function embedFiles({ session }: Invocation, entry: JsonObject, origin: string):
   const { client } = session
   let result = entry
   for (const key of FILES) {
-    const path = entry[key]
+    const path = own(entry, key)
     if (typeof path !== 'string' || path === '') continue
     const file = absolutePath(client, path.startsWith('/') ? path : joinPath(baseDirectory(origin), path))
     const content = client.files.read(file)
@@ -69,7 +70,7 @@ function flattenConfig(invocation: Invocation, config: Kubeconfig): Kubeconfig |
     for (const name of Object.keys(config[section]).sort()) {
       const entry = embedFiles(invocation, config[section][name]!, config.origins[`${section}/${name}`] ?? '')
       if (isKubectlError(entry)) return entry
-      entries[name] = entry
+      setOwn(entries, name, entry)
     }
     sections[section] = entries
   }
@@ -133,9 +134,9 @@ function runGetContexts(invocation: Invocation): CommandResult {
   const config = configOf(invocation)
   if (isKubectlError(config)) return config
   const requested = args.length > 0 ? args : Object.keys(config.contexts)
-  const names = requested.filter((name) => name in config.contexts).toSorted()
+  const names = requested.filter((name) => hasOwn(config.contexts, name)).toSorted()
   const errors = requested
-    .filter((name) => !(name in config.contexts))
+    .filter((name) => !hasOwn(config.contexts, name))
     .map((name) => kubectlError(`context ${name} not found`))
   if (output === 'name') writeStdout(session, names.map((name) => `${name}\n`).join(''))
   else {

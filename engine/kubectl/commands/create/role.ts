@@ -1,5 +1,7 @@
 /** `kubectl create role` and `kubectl create clusterrole`. */
+
 import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
+import { own } from '../../../std/own.ts'
 import type { Invocation } from '../../command.ts'
 import { resourceFor } from '../../discovery.ts'
 import { bareError, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
@@ -61,7 +63,7 @@ function validateResources(
       continue
     }
     const { resource, group } = isKubectlError(found) ? requested : found
-    const special = verbs.filter((verb) => SPECIAL_VERBS[verb])
+    const special = verbs.filter((verb) => own(SPECIAL_VERBS, verb))
     const invalidVerb = special.find(
       (verb) => !SPECIAL_VERBS[verb]!.includes(group ? `${resource}.${group}` : resource),
     )

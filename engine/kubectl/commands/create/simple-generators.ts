@@ -1,7 +1,9 @@
 /** `kubectl create serviceaccount`, `quota`, `priorityclass` and `poddisruptionbudget`. */
+
 import { isSelectorError, parseSelector } from '../../../api/selector-parser.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
+import { setOwn } from '../../../std/own.ts'
 import type { Invocation } from '../../command.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { canonicalQuantity } from '../../quantities.ts'
@@ -31,7 +33,7 @@ export function parseResources(text: string): JsonObject | KubectlError {
     const parts = statement.split('=')
     if (parts.length !== 2) return kubectlError(`Invalid argument syntax ${statement}, expected <resource>=<value>`)
     if (!QUANTITY.test(parts[1]!)) return kubectlError(QUANTITY_RULE)
-    resources[parts[0]!] = canonicalQuantity(parts[1]!)
+    setOwn(resources, parts[0]!, canonicalQuantity(parts[1]!))
   }
   return resources
 }
@@ -114,7 +116,7 @@ export function parseToLabelSelector(text: string): JsonObject | KubectlError {
     operator: string
     values: readonly string[]
   }[]) {
-    if (operator === '=' || operator === '==') matchLabels[key] = values[0] ?? ''
+    if (operator === '=' || operator === '==') setOwn(matchLabels, key, values[0] ?? '')
     else if (operator === 'in') matchExpressions.push({ key, operator: 'In', values })
     else if (operator === 'notin') matchExpressions.push({ key, operator: 'NotIn', values })
     else if (operator === 'exists') matchExpressions.push({ key, operator: 'Exists' })

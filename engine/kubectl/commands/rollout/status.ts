@@ -6,6 +6,7 @@
 
 import { goQuote } from '../../../std/go-text.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
+import { hasOwn } from '../../../std/own.ts'
 import type { Millis } from '../../../std/time.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
@@ -145,7 +146,7 @@ function run(invocation: Invocation): CommandResult {
   const found = findRollouts(invocation)
   if (isKubectlError(found)) return found
   if (found.targets.length === 0 && found.errors.length === 0) printNoResources(invocation)
-  const unsupported = found.targets.find(({ resource }) => !(groupKind(resource) in STATUS_VIEWERS))
+  const unsupported = found.targets.find(({ resource }) => !hasOwn(STATUS_VIEWERS, groupKind(resource)))
   if (unsupported) return kubectlError(`no status viewer has been implemented for ${groupKind(unsupported.resource)}`)
   const timeout = flags.number('timeout')
   return continueWatch(invocation, {

@@ -6,6 +6,7 @@
 
 import { nodeRoles } from '../../../kinds/core/node/table.ts'
 import { type JsonObject, sortedKeysOf, withJsonAtPath } from '../../../std/json-value.ts'
+import { own } from '../../../std/own.ts'
 import {
   milliValueOfQuantity,
   type Quantity,
@@ -79,7 +80,7 @@ function conditionsText(conditions: readonly JsonObject[]): string {
 function resourceListText(title: string, resources: JsonObject): string {
   const names = sortedKeysOf(resources)
   if (names.length === 0) return ''
-  return `${title}:\n${names.map((name) => line(1, `${name}:\t${quantityText(quantityOf(String(resources[name])))}`)).join('')}`
+  return `${title}:\n${names.map((name) => line(1, `${name}:\t${quantityText(quantityOf(String(own(resources, name))))}`)).join('')}`
 }
 
 const MAX_POOLS = 10
@@ -89,8 +90,8 @@ function resourceSlicesText(slices: readonly JsonObject[]): string {
   if (slices.length === 0) return ''
   const keyOf = ({ spec }: JsonObject): string => `${textAt(spec, 'driver')}\t${textAt(spec, 'pool', 'name')}`
   const rows = [...new Set(slices.map(keyOf))].sort().map((key) => {
-    const own = slices.filter((slice) => keyOf(slice) === key)
-    return line(1, `${key}\t${own.length}\t${own.flatMap((slice) => listAt(slice, 'spec', 'devices')).length}`)
+    const inPool = slices.filter((slice) => keyOf(slice) === key)
+    return line(1, `${key}\t${inPool.length}\t${inPool.flatMap((slice) => listAt(slice, 'spec', 'devices')).length}`)
   })
   const more = rows.length > MAX_POOLS ? line(1, `...and ${rows.length - MAX_POOLS} more pools`) : ''
   return [
@@ -124,15 +125,15 @@ interface UsageFormatter {
 }
 
 function usageFormatterFor(node: JsonObject): UsageFormatter {
-  const own = mapAt(node, 'status', 'allocatable')
-  const allocatable = Object.keys(own).length > 0 ? own : mapAt(node, 'status', 'capacity')
+  const amounts = mapAt(node, 'status', 'allocatable')
+  const allocatable = Object.keys(amounts).length > 0 ? amounts : mapAt(node, 'status', 'capacity')
   const size = (name: string, amount: Quantity): number =>
     name === 'cpu' ? milliValueOfQuantity(amount) : valueOfQuantity(amount)
   return {
     allocatable,
     text: (resources, name) => {
       const amount = resources.get(name) ?? ZERO
-      const capacity = allocatable[name] === undefined ? 0 : size(name, quantityOf(String(allocatable[name])))
+      const capacity = own(allocatable, name) === undefined ? 0 : size(name, quantityOf(String(own(allocatable, name))))
       return `${quantityText(amount)} (${capacity === 0 ? 0 : Math.trunc((size(name, amount) / capacity) * 100)}%)`
     },
   }

@@ -6,6 +6,7 @@
 import { compileRe2, matchesRe2 } from '../../../lang/regexp/lazy-re2.ts'
 import { ageText } from '../../../std/docker-units.ts'
 import { goQuote } from '../../../std/go-text.ts'
+import { own } from '../../../std/own.ts'
 import type { Millis } from '../../../std/time.ts'
 import { recordsIn } from '../../kubelet/compact-pod.ts'
 import type { PodRecord } from '../../kubelet/pod-record.ts'
@@ -99,7 +100,7 @@ const matchesFilters = (flags: Flags, { id, name, namespace, labels }: Entry): b
   id.startsWith(valueOf(flags, 'id') ?? '') &&
   matchesRe2(name, valueOf(flags, 'name') ?? '') &&
   matchesRe2(namespace, valueOf(flags, 'namespace') ?? '') &&
-  (flags.get('label') ?? []).map((pair) => pair.split('=')).every(([key, value]) => labels[key!] === value)
+  (flags.get('label') ?? []).map((pair) => pair.split('=')).every(([key, value]) => own(labels, key!) === value)
 
 /** The limit set by --last or --latest; 0 means no limit. */
 const limitOf = (flags: Flags): number => Math.max(Number(valueOf(flags, 'last') ?? 0), flags.has('latest') ? 1 : 0)

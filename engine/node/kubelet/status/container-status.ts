@@ -8,6 +8,7 @@
 
 import type { Container, ContainerState, ContainerStatus } from '../../../api/types.generated.ts'
 import { boundedWeakCache, cacheSlot, memoize, optimizationsEnabled } from '../../../std/cache.ts'
+import { own } from '../../../std/own.ts'
 import { timestamp } from '../../../std/time.ts'
 import { type ContainerRecord, latestContainer, statusContainerId } from '../../runtime/cri.ts'
 import {
@@ -154,7 +155,7 @@ function statusOf(
   const { pod, seen } = record
   const waiting = initContainersOf(pod).length > 0 ? INITIALIZING : CREATING
   const latest = latestContainer(seen, container.name)
-  const had = record.had[container.name]
+  const had = own(record.had, container.name)
   const isPlain = latest && !isInit && !had && !latest.standIn?.rule?.needs
   if (isPlain && optimizationsEnabled() && isUnprobedFirstRun(container, latest, old))
     return firstRunStatus(container, latest)
@@ -162,7 +163,7 @@ function statusOf(
   const status = latest
     ? observedStatus(container, latest, previous, old, waiting, had)
     : defaultStatus(container, old, waiting, isInit)
-  const failure = record.failures[container.name]
+  const failure = own(record.failures, container.name)
   const isDone = isInit && !isSidecar(container) && succeeded(latest)
   if (failure && !isDone && shouldRestart(pod, container, seen)) setWaiting(status, failure)
   applyProbeResults(status, record, container, isInit)

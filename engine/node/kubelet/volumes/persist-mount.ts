@@ -1,5 +1,7 @@
 /** Writes a changed mount back to its source: the container's writable layer, a Pod volume or the host. */
+
 import { type Mount, noFiles } from '../../../images/file-tree.ts'
+import { own } from '../../../std/own.ts'
 import type { NodeContext } from '../../node-context.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { scheduleDiskCheck } from '../storage-eviction.ts'
@@ -14,7 +16,7 @@ export function persistMount(ctx: NodeContext, record: PodRecord, mount: Mount):
     persistHostFiles(ctx, `${owner}${sub}`, mount.files)
     return record
   }
-  const files = sub ? graftSubtree(record.volumes[owner] ?? noFiles, sub, mount.files) : mount.files
+  const files = sub ? graftSubtree(own(record.volumes, owner) ?? noFiles, sub, mount.files) : mount.files
   return scheduleDiskCheck(ctx, { ...record, volumes: { ...record.volumes, [owner]: files } })
 }
 

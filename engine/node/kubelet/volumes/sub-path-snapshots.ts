@@ -2,8 +2,10 @@
  * A subPath mount keeps the file that existed when its container started, so it does not see ConfigMap or Secret
  * updates until a restart.
  */
+
 import type { VolumeMount } from '../../../api/types.generated.ts'
 import type { Files } from '../../../images/file-tree.ts'
+import { own } from '../../../std/own.ts'
 import { containerNamed } from '../container-kind.ts'
 import type { PodRecord } from '../pod-record.ts'
 
@@ -23,7 +25,7 @@ export function subPathSnapshots({ pod, runtime, volumes }: PodRecord, refreshed
     const { volumeMounts = [] } = containerNamed(pod, name) ?? {}
     for (const mount of volumeMounts) {
       const key = snapshotKey(mount.name, id)
-      const files = volumes[key] ?? volumes[mount.name]
+      const files = own(volumes, key) ?? own(volumes, mount.name)
       if (hasSubPath(mount) && refreshed.has(mount.name) && files) snapshots[key] = files
     }
   }

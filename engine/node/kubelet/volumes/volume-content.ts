@@ -7,6 +7,7 @@
 
 import type { KeyToPath, Pod, Volume, VolumeProjection } from '../../../api/types.generated.ts'
 import { signToken, tokenClaims } from '../../../apiserver/service-account-claims.ts'
+import { own } from '../../../std/own.ts'
 import { instantOf, seconds } from '../../../std/time.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { allocatableEphemeral, allocatableMemory } from '../../node-status.ts'
@@ -45,7 +46,7 @@ function itemsOf(
   if (!items) return new Map(Object.entries(data).map(([key, text]) => [key, { text, mode }]))
   const content = new Map<string, { text: string; mode: number }>()
   for (const item of items) {
-    const text = data[item.key]
+    const text = own(data, item.key)
     if (text === undefined) return item.key
     content.set(item.path, { text, mode: item.mode ?? mode })
   }

@@ -11,6 +11,7 @@ import { healthCheckResponse, isHealthCheck, type ServingStatus } from '../../..
 import { getEnv, isFetchFailure, type Program, type ProgramHost, type ProgramOutput } from '../../../images/program.ts'
 import { htmlResponse, httpServer, sniffedResponse, textResponse } from '../../../images/web-server.ts'
 import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../../../std/http.ts'
+import { own } from '../../../std/own.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { flagNumber, flagText } from './flags.ts'
 
@@ -88,7 +89,7 @@ export const grpcHealthChecking: Program<HealthServerState> = {
     if (input.type !== 'http') return [state, {}]
     const { request } = input
     if (isHealthCheck(request)) return [state, { response: healthCheckResponse(healthOf(state, host)) }]
-    const forced = STATUS_BY_PATH[pathOf(request)]
+    const forced = own(STATUS_BY_PATH, pathOf(request))
     if (!forced) return [state, { response: textResponse('404 page not found\n', 404) }]
     return [{ ...state, made: forced }, { response: textResponse(`${(host.now() - state.startedAt) / 1000}s`) }]
   },
@@ -146,7 +147,7 @@ function handleGuestbook(book: Guestbook, request: HttpRequest, host: ProgramHos
       return [{ ...book, replicas }, textResponse(JSON.stringify({ data: book.entries }))]
     }
     case '/get':
-      return [book, textResponse(JSON.stringify({ data: key ? (book.entries[key] ?? '') : book.entries }))]
+      return [book, textResponse(JSON.stringify({ data: key ? (own(book.entries, key) ?? '') : book.entries }))]
     case '/set': {
       for (const replica of book.replicas) callPeer(host, replica, `/set?key=${key}&value=${value}`)
       return [{ ...book, entries: { ...book.entries, [key]: value } }, textResponse('{"message":"Updated"}')]
@@ -211,7 +212,7 @@ export const netTest: Program<ReceivedCounts> = {
       case '/write': {
         const source = sourceIn(request)
         const response = textResponse(JSON.stringify({ Hostname: host.hostname }))
-        return [{ ...received, [source]: (received[source] ?? 0) + 1 }, { response }]
+        return [{ ...received, [source]: (own(received, source) ?? 0) + 1 }, { response }]
       }
       default:
         return [received, { response: textResponse('404 page not found\n', 404) }]

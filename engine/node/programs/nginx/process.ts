@@ -17,6 +17,7 @@ import { handleRequest, portsIn } from '../../../images/nginx/request-handler.ts
 import type { ProgramOutput } from '../../../images/program.ts'
 import { isControlCommand, isProbe } from '../../../images/web-server.ts'
 import type { HttpRequest } from '../../../std/http.ts'
+import { own } from '../../../std/own.ts'
 import { slashedTime } from '../../../std/time.ts'
 import type { NodeHost, NodeProgram } from '../node-host.ts'
 import { signalProcess } from '../tools/processes.ts'
@@ -109,7 +110,7 @@ function testConfig(host: NodeHost): ProgramOutput {
 const SIGNALS = { reload: 'SIGHUP', stop: 'SIGTERM', quit: 'SIGQUIT' } as const
 
 function sendSignal(host: NodeHost, value: string): ProgramOutput {
-  const signal = SIGNALS[value as keyof typeof SIGNALS]
+  const signal = own(SIGNALS, value)
   if (!signal) return { stderr: `nginx: invalid option: "-s ${value}"\n`, exit: 1 }
   signalProcess(host, 1, signal)
   return { stderr: errorLogLine(host, 'signal process started', 'notice'), exit: 0 }

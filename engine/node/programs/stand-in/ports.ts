@@ -1,8 +1,10 @@
 /** The ports on which a stand-in listens. */
+
 import type { Container, Pod, Service } from '../../../api/types.generated.ts'
 import type { View } from '../../../client/controller.ts'
 import { standInFor } from '../../../images/stand-in/choice.ts'
 import { boundedWeakCache } from '../../../std/cache.ts'
+import { own } from '../../../std/own.ts'
 import { portNumber } from '../../kubelet/container-ports.ts'
 import { imageOf } from '../../runtime/image-store.ts'
 import type { Kernel } from '../node-host.ts'
@@ -52,7 +54,7 @@ function targetPortsOf(view: View, { metadata: { namespace, labels = {} } }: Pod
   const index = serviceIndexOf(view)
   return Object.entries(labels)
     .flatMap((label) => index.get(`${namespace} ${label.join('=')}`) ?? [])
-    .filter(({ spec }) => Object.entries(spec!.selector!).every(([key, value]) => labels[key] === value))
+    .filter(({ spec }) => Object.entries(spec!.selector!).every(([key, value]) => own(labels, key) === value))
     .flatMap(({ spec }) => spec!.ports ?? [])
     .flatMap(({ port, targetPort = port }) => (typeof targetPort === 'number' ? targetPort : []))
 }

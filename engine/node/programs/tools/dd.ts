@@ -7,6 +7,7 @@
 
 import { type FileTree, isFileError } from '../../../images/file-tree.ts'
 import { absolutePath, type CommandHost, type CommandResult } from '../../../shell/command.ts'
+import { own } from '../../../std/own.ts'
 import type { NodeHost } from '../node-host.ts'
 import { availableBytes, sizeOf } from '../tmpfs-capacity.ts'
 import { isBusybox } from './kernel-view.ts'
@@ -24,7 +25,7 @@ const UNITS: Readonly<Record<string, number>> = {
 
 const parseSize = (text: string): number => {
   const [, digits, unit = ''] = /^(\d+)([a-zA-Z]?)(?:i?B)?$/.exec(text) ?? []
-  return Number(digits ?? 0) * (UNITS[unit] ?? 1)
+  return Number(digits ?? 0) * (own(UNITS, unit) ?? 1)
 }
 
 /** Infinite sources. Only the size of their output is stored. */

@@ -8,6 +8,7 @@
 
 import type { CommandResult } from '../../../shell/command.ts'
 import { joinLines } from '../../../shell/commands/arguments.ts'
+import { own } from '../../../std/own.ts'
 import { type ListOptions, listChain } from '../../network/iptables-list.ts'
 import { chainNames, isHook, printRule } from '../../network/iptables-save.ts'
 import { type Chains, isTable } from '../../network/rule.ts'
@@ -47,12 +48,12 @@ const errorResult = (message: string, code = 2): CommandResult => ({ err: `${VER
 
 function printRules(chains: Chains, names: readonly string[]): CommandResult {
   const heads = names.map((chain) => (isHook(chain) ? `-P ${chain} ACCEPT` : `-N ${chain}`))
-  const rules = names.flatMap((chain) => (chains[chain] ?? []).map((rule) => printRule(chain, rule)))
+  const rules = names.flatMap((chain) => (own(chains, chain) ?? []).map((rule) => printRule(chain, rule)))
   return { out: joinLines([...heads, ...rules]) }
 }
 
 function list(chains: Chains, names: readonly string[], listing: ListOptions): CommandResult {
-  const unlisted = names.find((chain) => chains[chain]?.some(({ text }) => text !== undefined))
+  const unlisted = names.find((chain) => own(chains, chain)?.some(({ text }) => text !== undefined))
   if (unlisted) return errorResult(`kubefold shows the rules of ${unlisted} only with -S`)
   const out = names.map((chain) => listChain(chains, chain, listing)).join('\n')
   return listing.isVerbose ? { out, err: 'iptables: kubefold does not count packets\n' } : { out }

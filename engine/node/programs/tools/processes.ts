@@ -13,6 +13,7 @@ import { compileRegex } from '../../../lang/regexp/regex.ts'
 import type { Command, CommandResult } from '../../../shell/command.ts'
 import { parseArguments } from '../../../shell/commands/arguments.ts'
 import { strftime } from '../../../shell/commands/time.ts'
+import { own } from '../../../std/own.ts'
 import { sortedValues } from '../../../std/sorted.ts'
 import { hours, type Millis, minutes, seconds } from '../../../std/time.ts'
 import { recordsIn } from '../../kubelet/compact-pod.ts'
@@ -130,7 +131,7 @@ export function ps(host: NodeHost, argv: readonly string[]): CommandResult {
   const at = argv.indexOf('-o')
   if (at < 0 && !isBusybox(host)) return listProcesses(host, withTool(host, argv), argv)
   const columnNames = at < 0 ? ['pid', 'user', 'time', 'args'] : (argv[at + 1] ?? '').split(',')
-  const unknown = columnNames.find((name) => !COLUMNS[name])
+  const unknown = columnNames.find((name) => !own(COLUMNS, name))
   if (unknown !== undefined)
     return {
       err: `ps: bad -o argument '${unknown}', supported arguments: ${Object.keys(COLUMNS).join(',')}\n`,
