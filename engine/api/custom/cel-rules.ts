@@ -3,12 +3,13 @@
  * an old value or optionalOldSelf is set.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel
- * Left out: the runtime cost budget.
  */
 import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
+import { type CostBudget, isCancelled, isExhausted, newCostBudget, OUT_OF_BUDGET } from '../../lang/cel/meter.ts'
 import { BOOL, optionalOf, STRING, type Type, typeText } from '../../lang/cel/types.ts'
-import { errorValue, isErrorValue, optionalValue, type Value } from '../../lang/cel/values.ts'
+import { type ErrorValue, errorValue, isErrorValue, optionalValue, type Value } from '../../lang/cel/values.ts'
 import { boundedCache, memoize } from '../../std/cache.ts'
+import { goQuote } from '../../std/go-text.ts'
 import { equalJson } from '../equal.ts'
 import { type Compiled, compile } from '../expressions/cel-environment.ts'
 import { rootSchemaOf, schemaType, schemaValue } from '../expressions/schema-type.ts'
@@ -116,23 +117,45 @@ interface RuleInput {
   readonly before: OldValue
 }
 
+/** The state of validating one object. Reaching a limit stops it. */
+interface Validation {
+  readonly budget: CostBudget
+  readonly errors: FieldError[]
+  isStopped: boolean
+}
+
 const isTransitionRule = ({ rule }: ValidationRule): boolean => /\boldSelf\b/.test(rule)
 
 type Values = Readonly<Record<string, Value>>
 
-function valuesFor({ optionalOldSelf }: ValidationRule, { value, schema, before }: RuleInput): Values {
-  const old = before && schemaValue(before.value, schema)
-  return { self: schemaValue(value, schema), oldSelf: optionalOldSelf ? optionalValue(old) : (old ?? null) }
+/** Converted once for all rules of a value. */
+const convertedValues = memoize(({ value, schema, before }: RuleInput) => ({
+  self: schemaValue(value, schema),
+  old: before && schemaValue(before.value, schema),
+}))
+
+function valuesFor({ optionalOldSelf }: ValidationRule, input: RuleInput): Values {
+  const { self, old } = convertedValues(input)
+  return { self, oldSelf: optionalOldSelf ? optionalValue(old) : (old ?? null) }
 }
 
-function evaluate(rule: ValidationRule, text: string, { schema }: RuleInput, values: Values): Value {
+function evaluate(
+  rule: ValidationRule,
+  text: string,
+  { schema }: RuleInput,
+  values: Values,
+  budget: CostBudget,
+): Value {
   const compiled = programOf(schema, rule, text)
-  return isCompileFailure(compiled) ? errorValue(compiled.problem) : (compiled as Program).evaluateWithCost(values)
+  return isCompileFailure(compiled) ? errorValue(compiled.problem) : compiled.evaluateWithCost(values, budget)
 }
 
-function detailOf(rule: ValidationRule, input: RuleInput, values: Values): string {
-  const messageResult = rule.messageExpression ? evaluate(rule, rule.messageExpression, input, values) : undefined
-  if (typeof messageResult === 'string' && messageResult.trim() !== '') return messageResult
+const MAX_MESSAGE_LENGTH = 5 * 1024
+
+/** An evaluated message is ignored if it is blank, too long or has several lines. */
+function detailOf(rule: ValidationRule, evaluated: Value): string {
+  const text = typeof evaluated === 'string' ? evaluated.trim() : ''
+  if (text !== '' && text.length <= MAX_MESSAGE_LENGTH && !text.includes('\n')) return text
   return rule.message || `failed rule: ${rule.rule.trim()}`
 }
 
@@ -150,18 +173,34 @@ function messageFor(reason: string, value: unknown, detail: string): string {
   return `Invalid value: ${isCompound(value) ? '' : `${formatErrorValue(value)}: `}${detail}`
 }
 
-function evaluateRule(rule: ValidationRule, input: RuleInput): FieldError | undefined {
-  const values = valuesFor(rule, input)
-  const result = evaluate(rule, rule.rule, input, values)
-  if (result === true) return undefined
-  const { reason = 'FieldValueInvalid', fieldPath = '' } = rule
-  const field = (input.place + fieldPath).replace(/^\./, '') || '<nil>'
-  if (isErrorValue(result)) {
-    const detail = `${result.errorMessage} evaluating rule: ${rule.message || rule.rule.trim()}`
-    return invalid(input.place.replace(/^\./, '') || '<nil>', input.schema.type, detail)
+const CALL_TOO_COSTLY = 'no further validation rules will be run due to call cost exceeds limit'
+
+function runtimeErrorDetail(rule: ValidationRule, error: ErrorValue): string {
+  const [name, text] = [(rule.message || rule.rule).trim(), error.errorMessage]
+  if (isCancelled(error)) return `'${text}': ${CALL_TOO_COSTLY} for rule: ${name}`
+  return text.startsWith('no such overload')
+    ? `'${text}': call arguments did not match a supported operator, function or macro signature for rule: ${name}`
+    : `${text} evaluating rule: ${name}`
+}
+
+function evaluateRule(rule: ValidationRule, input: RuleInput, validation: Validation): FieldError | undefined {
+  const { budget } = validation
+  const { reason = 'FieldValueInvalid', fieldPath = '', messageExpression } = rule
+  const fail = (detail: string, isFinal: boolean): FieldError => {
+    validation.isStopped = isFinal
+    return invalid(input.place.replace(/^\./, '') || '<nil>', input.schema.type ?? '', detail)
   }
-  const message = messageFor(reason, input.value, detailOf(rule, input, values))
-  return { type: reason as FieldErrorType, field, message }
+  const values = valuesFor(rule, input)
+  const result = evaluate(rule, rule.rule, input, values, budget)
+  if (isExhausted(budget)) return fail(`validation failed due to ${OUT_OF_BUDGET}`, true)
+  if (result === true) return undefined
+  if (isErrorValue(result)) return fail(runtimeErrorDetail(rule, result), isCancelled(result))
+  const message = messageExpression ? evaluate(rule, messageExpression, input, values, budget) : null
+  if (isExhausted(budget)) return fail(`messageExpression evaluation failed due to ${OUT_OF_BUDGET}`, true)
+  if (isCancelled(message))
+    return fail(`${CALL_TOO_COSTLY} for messageExpression: ${goQuote(messageExpression!)}`, true)
+  const field = (input.place + fieldPath).replace(/^\./, '') || '<nil>'
+  return { type: reason as FieldErrorType, field, message: messageFor(reason, input.value, detailOf(rule, message)) }
 }
 
 /** Ratcheting: a non-transition rule is skipped if the value is unchanged. */
@@ -170,18 +209,19 @@ const shouldEvaluate = (rule: ValidationRule, { value, before }: RuleInput): boo
     ? before !== undefined || rule.optionalOldSelf === true
     : !before || !equalJson(before.value, value)
 
-function evaluateRecursively(input: RuleInput, errors: FieldError[]): void {
+function evaluateRecursively(input: RuleInput, validation: Validation): void {
   const { value, schema, place, before } = input
   if (value === null || value === undefined) return
   const about = place === '' ? { ...input, schema: rootSchemaOf(schema) } : input
   for (const rule of schema['x-kubernetes-validations'] ?? []) {
-    const error = shouldEvaluate(rule, input) ? evaluateRule(rule, about) : undefined
-    if (error) errors.push(error)
+    const error =
+      !validation.isStopped && shouldEvaluate(rule, input) ? evaluateRule(rule, about, validation) : undefined
+    if (error) validation.errors.push(error)
   }
   forEachChild(value, schema, place, (inner, cached, childPath, name) =>
     evaluateRecursively(
       { value: inner, schema: cached, place: childPath, before: oldChildOf(before, schema, inner, name) },
-      errors,
+      validation,
     ),
   )
 }
@@ -191,7 +231,7 @@ const oldChildOf = (before: OldValue, schema: Schema, inner: unknown, name: stri
 
 /** Evaluates all rules in a schema against a value. */
 export function evaluateCelRules(value: unknown, schema: Schema, before: OldValue): readonly FieldError[] {
-  const errors: FieldError[] = []
-  evaluateRecursively({ value, schema, place: '', before }, errors)
-  return errors
+  const validation: Validation = { budget: newCostBudget(), errors: [], isStopped: false }
+  evaluateRecursively({ value, schema, place: '', before }, validation)
+  return validation.errors
 }

@@ -3,6 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go
  */
+import { own, setOwn } from '../../std/own.ts'
 import {
   additionalPropertiesSchema,
   fieldSchema,
@@ -19,9 +20,9 @@ const isUnset = (value: unknown, schema: Schema): boolean => value === undefined
 function withOwnDefaults(map: JsonMap, properties: NonNullable<Schema['properties']>): JsonMap {
   let withSchemaDefaults: Record<string, unknown> | undefined
   for (const [name, schema] of Object.entries(properties)) {
-    if (schema.default === undefined || schema.default === null || !isUnset(map[name], schema)) continue
+    if (schema.default === undefined || schema.default === null || !isUnset(own(map, name), schema)) continue
     withSchemaDefaults ??= { ...map }
-    withSchemaDefaults[name] = schema.default
+    setOwn(withSchemaDefaults, name, schema.default)
   }
   return withSchemaDefaults ?? map
 }

@@ -6,6 +6,7 @@
  * pattern.
  */
 import { parseDuration } from '../../std/duration.ts'
+import { own } from '../../std/own.ts'
 import { familyOfCidr, isIPv4, isIPv6 } from '../validate/ip-families.ts'
 
 const DAYS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
@@ -24,7 +25,7 @@ function isDateTime(text: string): boolean {
   return isDate(date) && TIME.test(time)
 }
 
-const UNITS = /\d+\s*(?:[nuµm]?s|h|hr|d|w|wk|nano|micro|milli|sec|min|hour|day|week)/i
+const UNITS = /\d\s*(?:[nuµm]?s|h|hr|d|w|wk|nano|micro|milli|sec|min|hour|day|week)/i
 
 const isDuration = (text: string): boolean => typeof parseDuration(text) === 'number' || UNITS.test(text)
 
@@ -47,7 +48,7 @@ const uuid = (version = '', variant = ''): ((text: string) => boolean) =>
   )
 
 const FORMATS: Readonly<Record<string, (text: string) => boolean>> = {
-  byte: matching(/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$/),
+  byte: (text) => text.length % 4 === 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(text),
   cidr: (text) => familyOfCidr(text) !== undefined,
   date: isDate,
   datetime: isDateTime,
@@ -84,8 +85,11 @@ const normalizeFormat = (format: string): string => format.replaceAll('-', '')
 /** Whether the format applies to this type. Unrecognised types accept the numeric formats. */
 export function isKnownFormat(type: string | undefined, format: string): boolean {
   if (type === undefined || type === 'string')
-    return normalizeFormat(format) in FORMATS || UNCHECKED_FORMATS.has(normalizeFormat(format))
-  return (NUMERIC_FORMATS[type] ?? (TYPES.includes(type) ? [] : Object.values(NUMERIC_FORMATS).flat())).includes(format)
+    return Object.hasOwn(FORMATS, normalizeFormat(format)) || UNCHECKED_FORMATS.has(normalizeFormat(format))
+  return (own(NUMERIC_FORMATS, type) ?? (TYPES.includes(type) ? [] : Object.values(NUMERIC_FORMATS).flat())).includes(
+    format,
+  )
 }
 
-export const hasFormat = (text: string, format: string): boolean => FORMATS[normalizeFormat(format)]?.(text) ?? true
+export const hasFormat = (text: string, format: string): boolean =>
+  own(FORMATS, normalizeFormat(format))?.(text) ?? true

@@ -5,44 +5,57 @@
  * Upstream: k8s.io/kube-openapi/pkg/validation/validate/{validator,values}.go
  */
 import { goFloat, isGoInteger } from '../../std/go-value.ts'
+import { exactInteger, isInt64, type LargeInteger } from '../../std/int64.ts'
 import type { FieldError } from '../field-error.ts'
 import { invalid } from '../validate/field-errors.ts'
 import type { Schema } from './structural.ts'
 
-const INTEGER_BOUNDS: Readonly<Record<string, number>> = { int32: 2 ** 31, int64: 2 ** 63 }
+type JsonNumber = number | LargeInteger
 
-function isOfFormat(value: number, { type, format = '' }: Schema): boolean {
-  const max = type === 'integer' ? INTEGER_BOUNDS[format] : undefined
-  return max === undefined || (Number.isInteger(value) && value >= -max && value < max)
+function isOfFormat(value: JsonNumber, { type, format }: Schema): boolean {
+  if (type !== 'integer' || (format !== 'int32' && format !== 'int64')) return true
+  const integer = exactInteger(value)
+  return integer !== undefined && (format === 'int64' ? isInt64(integer) : BigInt.asIntN(32, integer) === integer)
+}
+
+/** Comparing a bigint with a number is exact. */
+const exact = (value: JsonNumber): number | bigint => (typeof value === 'number' ? value : BigInt(value))
+
+function isMultiple(value: JsonNumber, factor: number): boolean {
+  const [dividend, divisor] = [exactInteger(value), exactInteger(factor)]
+  if (dividend !== undefined && divisor !== undefined) return dividend % divisor === 0n
+  return Number.isSafeInteger(Number(value) / factor)
 }
 
 /** The exponent from which Go prints floats in scientific notation. */
 const EXPONENT = 6
 
-const textOf = (limit: number, value: number, schema: Schema): string =>
-  isOfFormat(limit, schema) && isGoInteger(value) ? String(Math.trunc(limit)) : goFloat(limit, EXPONENT)
+const textOf = (limit: number, value: JsonNumber, schema: Schema): string =>
+  isOfFormat(limit, schema) && isGoInteger(value) && isGoInteger(Math.trunc(limit))
+    ? String(BigInt(Math.trunc(limit)))
+    : goFloat(limit, EXPONENT)
 
-function checkMultipleOf(value: number, factor: number, schema: Schema, path: string): FieldError | undefined {
+function checkMultipleOf(value: JsonNumber, factor: number, schema: Schema, path: string): FieldError | undefined {
   const field = path.replace(/^\./, '')
   if (factor <= 0)
     return invalid(field, factor, `factor MultipleOf declared for ${path} must be positive: ${goFloat(factor)}`)
-  return Number.isSafeInteger(value / factor)
+  return isMultiple(value, factor)
     ? undefined
     : invalid(field, value, `${path} in body should be a multiple of ${textOf(factor, value, schema)}`)
 }
 
-function checkBounds(value: number, schema: Schema): string | undefined {
+function checkBounds(value: JsonNumber, schema: Schema): string | undefined {
   const { maximum, minimum, exclusiveMaximum, exclusiveMinimum } = schema
-  if (maximum !== undefined && (exclusiveMaximum ? value >= maximum : value > maximum))
+  if (maximum !== undefined && (exclusiveMaximum ? exact(value) >= maximum : exact(value) > maximum))
     return `should be less than ${exclusiveMaximum ? '' : 'or equal to '}${textOf(maximum, value, schema)}`
-  if (minimum !== undefined && (exclusiveMinimum ? value <= minimum : value < minimum))
+  if (minimum !== undefined && (exclusiveMinimum ? exact(value) <= minimum : exact(value) < minimum))
     return `should be greater than ${exclusiveMinimum ? '' : 'or equal to '}${textOf(minimum, value, schema)}`
   return undefined
 }
 
-export function validateNumber(value: number, schema: Schema, path: string): readonly FieldError[] {
+export function validateNumber(value: JsonNumber, schema: Schema, path: string): readonly FieldError[] {
   const { multipleOf, minimum, maximum, type, format } = schema
-  const checkFormat = (label: string, number: number | undefined): readonly FieldError[] =>
+  const checkFormat = (label: string, number: JsonNumber | undefined): readonly FieldError[] =>
     number === undefined || isOfFormat(number, schema)
       ? []
       : [invalid('<nil>', '', `${label} value must be of type ${type} with format ${format} in ${path}`)]

@@ -5,6 +5,7 @@
  */
 import { ITEMS, KEYS, type SizeBound } from '../../lang/cel/cost.ts'
 import { memoize } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
 import { fieldsIn } from '../expressions/schema-type.ts'
 import { additionalPropertiesSchema, itemSchema, type Schema } from './structural.ts'
 
@@ -36,7 +37,7 @@ const minFieldsSize = ({ properties = {}, required = [] }: Schema): number =>
 const minSerializedSize = memoize((schema: Schema): number => {
   const { type = '', format = '' } = schema
   if (schema['x-kubernetes-int-or-string']) return 1
-  const min = (type === 'string' && MIN_FORMAT_SIZES[format]) || (MIN_SIZES[type] ?? 0)
+  const min = (type === 'string' && own(MIN_FORMAT_SIZES, format)) || (MIN_SIZES[type] ?? 0)
   return type === 'object' && !additionalPropertiesSchema(schema) ? min + minFieldsSize(schema) : min
 })
 
@@ -47,9 +48,9 @@ const limit = (max: number): number => Math.max(max, 0)
 
 /** A character takes at most four bytes. */
 function maxStringSize({ format = '', maxLength, enum: enumValues }: Schema): number {
-  if (MAX_FORMAT_SIZES[format]) return MAX_FORMAT_SIZES[format]
+  if (Object.hasOwn(MAX_FORMAT_SIZES, format)) return MAX_FORMAT_SIZES[format]!
   if (maxLength !== undefined) return limit(maxLength) * (format === 'byte' ? 1 : 4)
-  return enumValues ? Math.max(...enumValues.map((word) => String(word).length)) : WHOLE_REQUEST
+  return enumValues ? enumValues.reduce<number>((max, word) => Math.max(max, String(word).length), 0) : WHOLE_REQUEST
 }
 
 function maxElements(schema: Schema): number {

@@ -8,6 +8,7 @@
 
 import { compileRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { isGoInteger } from '../../std/go-value.ts'
+import { isJsonString, isLargeInteger, stringifyJson } from '../../std/int64.ts'
 import { equalJson } from '../equal.ts'
 import type { FieldError } from '../field-error.ts'
 import { formatErrorValue, invalid, notSupported, required, tooLong, tooMany } from '../validate/field-errors.ts'
@@ -31,13 +32,16 @@ interface ValidationResult {
 
 const VALID: ValidationResult = { problems: [], matchCount: 1 }
 
-const containsError = (failed: readonly FieldError[], { field, message }: FieldError): boolean =>
-  failed.some((one) => one.field === field && one.message === message)
+const distinctErrors = (all: readonly ValidationResult[]): readonly FieldError[] => [
+  ...new Map(
+    all.flatMap(({ problems }) => problems).map((error) => [`${error.field} ${error.message}`, error]),
+  ).values(),
+]
 
 /** Merges results and removes duplicate errors. */
 function mergeResults(all: readonly ValidationResult[]): ValidationResult {
-  const errors: FieldError[] = []
-  for (const found of all) for (const error of found.problems) if (!containsError(errors, error)) errors.push(error)
+  const withErrors = all.filter(({ problems }) => problems.length > 0)
+  const errors = withErrors.length > 1 ? distinctErrors(withErrors) : (withErrors[0]?.problems ?? [])
   return { problems: errors, matchCount: all.reduce((sum, { matchCount }) => sum + matchCount, 0) }
 }
 
@@ -55,7 +59,7 @@ const inBody = (path: string, value: unknown, detail: string): FieldError =>
 function typeOf(value: unknown): string {
   if (Array.isArray(value)) return 'array'
   if (value === null) return 'null'
-  if (typeof value === 'number') return isGoInteger(value) ? 'integer' : 'number'
+  if (typeof value === 'number' || isLargeInteger(value)) return isGoInteger(value) ? 'integer' : 'number'
   return typeof value
 }
 
@@ -218,13 +222,13 @@ function validateObject(map: JsonMap, schema: Schema, path: string, before: OldV
 }
 
 function validateByType(value: unknown, schema: Schema, path: string, before: OldValue): readonly ValidationResult[] {
-  if (typeof value === 'string') return [validateString(value, schema, path)]
-  if (typeof value === 'number') return [failed(...validateNumber(value, schema, path))]
+  if (isJsonString(value)) return [validateString(value, schema, path)]
+  if (typeof value === 'number' || isLargeInteger(value)) return [failed(...validateNumber(value, schema, path))]
   if (Array.isArray(value)) return validateList(value, schema, path, before)
   return isJsonMap(value) ? validateObject(value, schema, path, before) : []
 }
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value))
+const textOf = (value: unknown): string => (isJsonString(value) ? value : stringifyJson(value))
 
 const validateEnum = (value: unknown, schema: Schema, path: string): readonly ValidationResult[] =>
   !schema.enum?.length || schema.enum.some((one) => equalJson(one, value))

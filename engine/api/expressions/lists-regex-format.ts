@@ -5,33 +5,48 @@
  */
 import type { FunctionTable } from '../../lang/cel/functions.ts'
 import { withPattern } from '../../lang/cel/patterns.ts'
-import { errorValue, optionalValue, type TaggedValue, type Value, valueEquals } from '../../lang/cel/values.ts'
+import { checkedInt, checkedUint } from '../../lang/cel/stdlib.ts'
+import { checkedDuration } from '../../lang/cel/time.ts'
+import {
+  compareValues,
+  errorValue,
+  isErrorValue,
+  kindOf,
+  NO_OVERLOAD,
+  optionalValue,
+  type TaggedValue,
+  type Value,
+  valueEquals,
+} from '../../lang/cel/values.ts'
 import { hasFormat } from '../custom/formats.ts'
 import type { Format } from '../validate/check.ts'
 import { asPrefix, dns1035Label, dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../validate/formats.ts'
 
 type List = readonly Value[]
 
-const unwrap = (value: Value): bigint =>
-  typeof value === 'object' ? ((value as TaggedValue).is as bigint) : (value as bigint)
-
 const isOrdered = (list: List): boolean =>
-  list.every((value, index) => index === 0 || unwrap(list[index - 1]!) <= unwrap(value))
+  list.every((value, index) => index === 0 || !(compareValues(list[index - 1]!, value) > 0))
 
 const extreme =
-  (functionName: string, isBetter: (one: bigint, other: bigint) => boolean) =>
+  (functionName: string, sign: number) =>
   (list: List): Value => {
     if (list.length === 0) return errorValue(`${functionName} called on empty list`)
-    return list.reduce((best, value) => (isBetter(unwrap(value), unwrap(best)) ? value : best))
+    return list.reduce((best, value) => (sign * compareValues(value, best) > 0 ? value : best))
   }
 
-/** The sum of an empty list is the integer 0. */
-function total(list: List): Value {
-  const [first = 0n] = list
-  if (typeof first === 'number') return (list as readonly number[]).reduce((sum, value) => sum + value, 0)
-  const sum = list.reduce<bigint>((before, value) => before + unwrap(value), 0n)
-  return typeof first === 'object' ? { type: (first as TaggedValue).type, is: sum } : sum
+function add(sum: Value, value: Value): Value {
+  if (isErrorValue(sum)) return sum
+  const kind = kindOf(sum)
+  if (kind !== kindOf(value)) return NO_OVERLOAD
+  if (kind === 'double') return (sum as number) + (value as number)
+  if (kind === 'int') return checkedInt((sum as bigint) + (value as bigint))
+  if (kind !== 'uint' && kind !== 'duration') return NO_OVERLOAD
+  const amount = ((sum as TaggedValue).is as bigint) + ((value as TaggedValue).is as bigint)
+  return kind === 'uint' ? checkedUint(amount) : checkedDuration(amount)
 }
+
+/** The sum of an empty list is the integer 0. */
+const total = (list: List): Value => (list.length === 0 ? 0n : list.reduce(add))
 
 const toCelInt = (index: number): bigint => BigInt(index)
 
@@ -45,16 +60,8 @@ const forEach = (
 
 const LISTS: FunctionTable = {
   ...forEach(COMPARABLE_TYPES, (type) => `list(${type}).isSorted(): bool`, isOrdered),
-  ...forEach(
-    COMPARABLE_TYPES,
-    (type) => `list(${type}).min(): ${type}`,
-    extreme('min', (one, other) => one < other),
-  ),
-  ...forEach(
-    COMPARABLE_TYPES,
-    (type) => `list(${type}).max(): ${type}`,
-    extreme('max', (one, other) => one > other),
-  ),
+  ...forEach(COMPARABLE_TYPES, (type) => `list(${type}).min(): ${type}`, extreme('min', -1)),
+  ...forEach(COMPARABLE_TYPES, (type) => `list(${type}).max(): ${type}`, extreme('max', 1)),
   ...forEach(['int', 'uint', 'double', 'duration'], (type) => `list(${type}).sum(): ${type}`, total),
   'list(A).indexOf(A): int': (list: List, value: Value) => toCelInt(list.findIndex((item) => valueEquals(item, value))),
   'list(A).lastIndexOf(A): int': (list: List, value: Value) =>

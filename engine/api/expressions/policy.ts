@@ -98,19 +98,19 @@ function compileVariables(
   variables: readonly Variable[],
   names: Declarations,
 ): readonly [readonly NamedExpression[], Declarations] {
-  const declared: Record<string, Type> = {}
+  const declared = new Map<string, Type>()
+  const scope = { ...names, variables: { name: 'kubernetes.variables', field: (name: string) => declared.get(name) } }
   const all = variables.map(({ name, expression }, index) => {
-    const scope = { ...names, variables: objectType('kubernetes.variables', { ...declared }) }
     const found = compileExpression({
       path: `spec.variables[${index}].expression`,
       text: expression,
       types: [],
       names: scope,
     })
-    if (/^[A-Za-z_]\w*$/.test(name) && expression) declared[name] = found.program?.type ?? DYN
+    if (/^[A-Za-z_]\w*$/.test(name) && expression) declared.set(name, found.program?.type ?? DYN)
     return { ...found, name }
   })
-  return [all, variables.length > 0 ? { ...names, variables: objectType('kubernetes.variables', declared) } : names]
+  return [all, variables.length > 0 ? scope : names]
 }
 
 const withoutAuthorizer = ({ authorizer: _, ...names }: Declarations): Declarations => names

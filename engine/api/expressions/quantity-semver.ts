@@ -5,6 +5,8 @@
  */
 import type { FunctionTable } from '../../lang/cel/functions.ts'
 import { errorValue, type TaggedValue, type Value } from '../../lang/cel/values.ts'
+import { type Limit, limitMessage } from '../../std/budget.ts'
+import { isInt64 } from '../../std/int64.ts'
 import { type Quantity, readQuantity } from '../../std/quantity.ts'
 
 const NANO = 9
@@ -14,8 +16,11 @@ const nanosOf = ({ amount, exponent }: Quantity): bigint => BigInt(amount) * 10n
 
 const quantityValue = (nanos: bigint): TaggedValue => ({ type: 'kubernetes.Quantity', is: nanos })
 
+const EXPONENT: Limit = { what: 'digits of a quantity in CEL', max: 1_000 }
+
 export function quantityOfText(text: string): Value {
   const quantity = readQuantity(text)
+  if (typeof quantity !== 'string' && quantity.exponent > EXPONENT.max) return errorValue(limitMessage(EXPONENT))
   return typeof quantity === 'string' ? errorValue(quantity) : quantityValue(nanosOf(quantity))
 }
 
@@ -26,13 +31,15 @@ const sizeOf = (value: Value): bigint =>
 
 const sign = (value: bigint): bigint => (value > 0n ? 1n : value < 0n ? -1n : 0n)
 
+const isInteger = (value: Value): boolean => sizeOf(value) % ONE === 0n && isInt64(sizeOf(value) / ONE)
+
 const QUANTITIES: FunctionTable = {
   'isQuantity(string): bool': (text: string) => typeof readQuantity(text) !== 'string',
   'quantity(string): kubernetes.Quantity': quantityOfText,
   'sign(kubernetes.Quantity): int': (one: Value) => sign(sizeOf(one)),
-  'kubernetes.Quantity.isInteger(): bool': (one: Value) => sizeOf(one) % ONE === 0n,
+  'kubernetes.Quantity.isInteger(): bool': isInteger,
   'kubernetes.Quantity.asInteger(): int': (one: Value) =>
-    sizeOf(one) % ONE === 0n ? sizeOf(one) / ONE : errorValue('cannot convert value to integer'),
+    isInteger(one) ? sizeOf(one) / ONE : errorValue('cannot convert value to integer'),
   'kubernetes.Quantity.asApproximateFloat(): double': (one: Value) => Number(sizeOf(one)) / Number(ONE),
   'kubernetes.Quantity.isLessThan(kubernetes.Quantity): bool': (one: Value, other: Value) =>
     sizeOf(one) < sizeOf(other),

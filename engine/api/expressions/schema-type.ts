@@ -4,11 +4,13 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/{common/schemas,common/values,escaping}.go
  */
 
-import { valueFrom } from '../../lang/cel/stdlib.ts'
+import { valueFrom } from '../../lang/cel/time.ts'
 import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
 import { bytesOf, isErrorValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
-import { utf8Bytes } from '../../std/base64.ts'
+import { decodeBase64 } from '../../std/base64.ts'
 import { memoize } from '../../std/cache.ts'
+import { isJsonString, isLargeInteger } from '../../std/int64.ts'
+import { own } from '../../std/own.ts'
 import {
   additionalPropertiesSchema,
   isJsonMap,
@@ -76,8 +78,8 @@ function structType(schema: Schema, name: string): Type {
 export function schemaType(schema: Schema, name: string): Type {
   if (schema['x-kubernetes-int-or-string']) return DYN
   if (schema.type === 'array') return listOf(schemaType(itemSchema(schema) ?? {}, `${name}.@idx`))
-  if (schema.type === 'string') return FORMATS[schema.format ?? ''] ?? STRING
-  if (schema.type !== 'object') return SCALARS[schema.type ?? ''] ?? DYN
+  if (schema.type === 'string') return own(FORMATS, schema.format ?? '') ?? STRING
+  if (schema.type !== 'object') return own(SCALARS, schema.type ?? '') ?? DYN
   if (isResource(schema) || schema.properties) return structType(schema, name)
   const others = additionalPropertiesSchema(schema)
   return others
@@ -91,14 +93,14 @@ export function schemaType(schema: Schema, name: string): Type {
 export const rootSchemaOf = memoize((schema: Schema): Schema => ({ ...schema, 'x-kubernetes-embedded-resource': true }))
 
 const FORMAT_PARSERS: Readonly<Record<string, (text: string) => Value>> = {
-  byte: (text) => bytesOf(utf8Bytes(text)),
+  byte: (text) => bytesOf(decodeBase64(text)),
   date: (text) => valueFrom('timestamp', `${text}T00:00:00Z`),
   'date-time': (text) => valueFrom('timestamp', text),
   duration: (text) => valueFrom('duration', text),
 }
 
 function textValue(text: string, { format = '' }: Schema): Value {
-  const value = FORMAT_PARSERS[format]?.(text) ?? text
+  const value = own(FORMAT_PARSERS, format)?.(text) ?? text
   return isErrorValue(value) ? text : value
 }
 
@@ -115,8 +117,8 @@ function mapValue(map: object, schema: Schema): Value {
 
 /** A value of schema type `number` is always a double, even if it is integral. */
 export function schemaValue(json: unknown, schema: Schema): Value {
-  if (typeof json === 'number' && schema.type === 'number') return json
-  if (typeof json === 'string') return textValue(json, schema)
+  if ((typeof json === 'number' || isLargeInteger(json)) && schema.type === 'number') return Number(json)
+  if (isJsonString(json)) return textValue(json, schema)
   if (Array.isArray(json)) return json.map((item) => schemaValue(item, itemSchema(schema) ?? {}))
   return isJsonMap(json) ? mapValue(json, schema) : valueOfJson(json)
 }

@@ -1,26 +1,7 @@
 /** Helpers for the syntax trees of CEL expressions. */
 import type { Node } from '../../lang/cel/parser.ts'
+import { childrenOf } from '../../lang/cel/tree.ts'
 import { jsonOfValue } from '../../lang/cel/values.ts'
-
-export function childrenOf(node: Node): readonly Node[] {
-  switch (node.is) {
-    case 'field':
-    case 'has':
-      return [node.of]
-    case 'call':
-      return node.target ? [node.target, ...node.args] : node.args
-    case 'walk':
-      return [node.range, ...node.steps]
-    case 'list':
-      return node.items
-    case 'map':
-      return node.entries.flatMap(({ key, value }) => [key, value])
-    case 'object':
-      return node.fields.map(({ value }) => value)
-    default:
-      return []
-  }
-}
 
 /** Children come before their parents. */
 export const allNodes = (node: Node): readonly Node[] => [...childrenOf(node).flatMap(allNodes), node]

@@ -9,8 +9,9 @@ import { check, type Scope } from './checker.ts'
 import { estimateMaxCost, type SizeBound } from './cost.ts'
 import { functionsOf } from './functions.ts'
 import { evaluate } from './interpreter.ts'
-import type { SourceError } from './lexer.ts'
+import { NO_POSITION, type SourceError } from './lexer.ts'
 import { LISTS } from './lists.ts'
+import type { CostBudget } from './meter.ts'
 import { type Node, parse } from './parser.ts'
 import { STANDARD } from './stdlib.ts'
 import { STRINGS } from './strings.ts'
@@ -26,7 +27,8 @@ export const NO_FUNCTIONS = functionsOf()
 
 export interface Program {
   readonly type: Type
-  readonly evaluateWithCost: (names: Readonly<Record<string, Value>>) => Value
+  /** Stops at the cost limit of one expression, and charges what it cost to `budget`. */
+  readonly evaluateWithCost: (names: Readonly<Record<string, Value>>, budget?: CostBudget) => Value
   /** The worst-case cost, given the size limits of the inputs. */
   readonly cost: (of: SizeBound) => number
 }
@@ -39,21 +41,27 @@ export interface CompileFailure {
 const marksUnder = (chars: string, mark: string, wide: string): string =>
   [...chars].map((char) => (char.charCodeAt(0) > 127 ? wide : mark)).join('')
 
+const MAX_QUOTED_LINE = 16_384
+
 /** Formats an error with its source line and a caret. */
 function formatError(source: string, { at, text }: SourceError): string {
+  if (at === NO_POSITION) return `ERROR: <input>:-1:0: ${text}`
   if (source === '') return `ERROR: <input>:1:0: ${text}`
   const before = source.slice(0, at).split('\n')
   const [row, start] = [before.length, before.at(-1)!]
-  const position = `${row}:${[...start].length + 1}`
-  return `ERROR: <input>:${position}: ${text}\n | ${source.split('\n')[row - 1]}\n | ${marksUnder(start, '.', '．')}^`
+  const heading = `ERROR: <input>:${row}:${[...start].length + 1}: ${text}`
+  const line = source.split('\n')[row - 1]!
+  if (line.length > MAX_QUOTED_LINE) return heading
+  return `${heading}\n | ${line.replaceAll('\t', ' ')}\n | ${marksUnder(start, '.', '．')}^`
 }
 
-const compileFailure = (source: string, errors: readonly SourceError[]): CompileFailure => ({
-  problem: [...errors]
-    .sort((one, other) => one.at - other.at)
-    .map((error) => formatError(source, error))
-    .join('\n'),
-})
+const MAX_ERRORS = 100
+
+function compileFailure(source: string, errors: readonly SourceError[]): CompileFailure {
+  const reported = errors.slice(0, MAX_ERRORS).sort((one, other) => one.at - other.at)
+  const rest = errors.length > MAX_ERRORS ? [`${errors.length - MAX_ERRORS} more errors were truncated`] : []
+  return { problem: [...reported.map((error) => formatError(source, error)), ...rest].join('\n') }
+}
 
 const isNode = (parsed: Node | readonly SourceError[]): parsed is Node => 'is' in parsed
 
@@ -65,7 +73,7 @@ export function compile(source: string, scope: Scope): Program | CompileFailure 
   const { functions } = scope
   return {
     type: types.get(node)!,
-    evaluateWithCost: (names) => evaluate(node, { names, functions }),
+    evaluateWithCost: (names, budget) => evaluate(node, { names, functions }, budget),
     cost: (of) => estimateMaxCost(node, { of, types, functions }),
   }
 }

@@ -3,10 +3,12 @@
  *
  * Upstream: github.com/google/cel-go/checker/{checker,errors}.go
  */
+import { type Limit, limitMessage } from '../../std/budget.ts'
 import type { Functions, Overload } from './functions.ts'
 import type { SourceError } from './lexer.ts'
 import type { Call, Comprehension, Node } from './parser.ts'
 import { withPattern } from './patterns.ts'
+import { valueFrom } from './time.ts'
 import {
   BOOL,
   DYN,
@@ -24,7 +26,7 @@ import {
   typeOf,
   typeText,
 } from './types.ts'
-import { kindOf } from './values.ts'
+import { isErrorValue, kindOf } from './values.ts'
 
 /** The declarations available to an expression. */
 export interface Scope {
@@ -52,9 +54,16 @@ const undeclared = (ctx: CheckContext, at: number, name: string): Type =>
 const isOptional = ({ name }: Type): boolean => name === 'optional_type'
 
 const TYPE_NAMES =
-  /^(?:int|uint|double|string|bytes|bool|list|map|null_type|type|dyn|google\.protobuf\.(?:Timestamp|Duration))$/
+  /^(?:int|uint|double|string|bytes|bool|list|map|null_type|type|dyn|optional_type|net\.(?:IP|CIDR)|google\.protobuf\.(?:Timestamp|Duration))$/
 
-const TYPES_OF_NAMES: Readonly<Record<string, string>> = { null_type: 'null', list: 'list(dyn)', map: 'map(dyn, dyn)' }
+const TYPES_OF_NAMES: Readonly<Record<string, string>> = {
+  null_type: 'null',
+  optional_type: 'optional_type(dyn)',
+  'google.protobuf.Timestamp': 'timestamp',
+  'google.protobuf.Duration': 'duration',
+  list: 'list(dyn)',
+  map: 'map(dyn, dyn)',
+}
 
 function nameType(ctx: CheckContext, name: string, at: number): Type {
   if (Object.hasOwn(ctx.variables, name)) return ctx.variables[name]!
@@ -114,18 +123,16 @@ function expectType(ctx: CheckContext, { at }: Node, expected: Type, found: Type
 export const qualifiedNameOf = ({ name, target }: Call, functions: Functions): string | undefined =>
   target?.is === 'name' && functions.has(`${target.name}.${name}`) ? `${target.name}.${name}` : undefined
 
-const LITERALS: Readonly<Record<string, RegExp>> = {
-  timestamp: /^\d{4}-\d\d-\d\d[Tt]\d\d:\d\d:\d\d/,
-  duration: /^[-+]?(?:0|(?:\d*\.?\d+(?:ns|us|µs|ms|s|m|h))+)$/,
-}
-
 const isPattern = (source: string): boolean => withPattern(source, () => true) === true
 
 /** Validates literal timestamps, durations and regular expressions at compile time. */
 function validateLiteral({ validatorErrors }: CheckContext, { name, args }: Call): void {
   const last = args.at(-1)
   if (last?.is !== 'literal' || typeof last.value !== 'string') return
-  const isValid = name === 'matches' ? isPattern(last.value) : (LITERALS[name]?.test(last.value) ?? true)
+  const isValid =
+    name === 'timestamp' || name === 'duration'
+      ? !isErrorValue(valueFrom(name, last.value))
+      : name !== 'matches' || isPattern(last.value)
   if (!isValid) validatorErrors.push({ at: last.at, text: `invalid ${name} argument` })
 }
 
@@ -156,9 +163,7 @@ function commonType(ctx: CheckContext, nodes: readonly Node[], types: readonly T
 const inner = (type: Type): Type => (isOptional(type) ? type.of![0]! : type)
 
 function checkList(ctx: CheckContext, { items, optional }: Extract<Node, { is: 'list' }>): Type {
-  const types = items.map((node, index) =>
-    optional.includes(index) ? inner(checkNode(ctx, node)) : checkNode(ctx, node),
-  )
+  const types = items.map((node, index) => (optional.has(index) ? inner(checkNode(ctx, node)) : checkNode(ctx, node)))
   return listOf(commonType(ctx, items, types))
 }
 
@@ -204,7 +209,10 @@ const ITERATION_TYPES: Readonly<Record<string, (range: Type) => readonly Type[]>
 
 /** The comprehension's variables: one binds the list item or map key, two bind index or key and value. */
 function namesOf(ctx: CheckContext, { range, names, name }: Comprehension, type: Type): Readonly<Record<string, Type>> {
-  if (name.startsWith('opt')) return { [names[0]!]: inner(type) }
+  if (name.startsWith('opt')) {
+    expectType(ctx, range, optionalOf(DYN), type)
+    return { [names[0]!]: isOptional(type) ? inner(type) : DYN }
+  }
   const text = `expression of type '${typeText(type)}' cannot be range of a comprehension (must be list, map, or dynamic)`
   const [key, value] = ITERATION_TYPES[type.name]?.(type) ?? [reportError(ctx, range.at, text), ERROR_TYPE]
   if (names.length === 2) return { [names[0]!]: key!, [names[1]!]: value! }
@@ -232,8 +240,13 @@ function checkComprehension(ctx: CheckContext, walk: Comprehension): Type {
   return result?.(range, types.at(-1)!) ?? BOOL
 }
 
+const TYPE_SIZE: Limit = { what: 'parts of the type of a CEL expression', max: 500 }
+
+const sizeOfType = ({ of = [] }: Type): number => of.reduce((sum, part) => sum + sizeOfType(part), 1)
+
 function checkNode(ctx: CheckContext, node: Node): Type {
-  const type = typeOfNode(ctx, node)
+  const found = typeOfNode(ctx, node)
+  const type = sizeOfType(found) > TYPE_SIZE.max ? reportError(ctx, node.at, limitMessage(TYPE_SIZE)) : found
   ctx.types.set(node, type)
   return type
 }

@@ -5,7 +5,7 @@
  * Upstream: github.com/google/cel-go/common/{decls,stdlib}
  */
 import { splitTypeList, type Type, typeOf } from './types.ts'
-import { errorValue, isErrorValue, kindOf, type Value } from './values.ts'
+import { isErrorValue, kindOf, NO_OVERLOAD, type Value } from './values.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the signature says of which type they are
 type Implementation = (...args: any[]) => Value
@@ -52,5 +52,5 @@ export function callOverload(overloads: readonly Overload[], isMember: boolean, 
       overload.takes.length === args.length &&
       overload.takes.every((type, index) => accepts(type, args[index]!)),
   )
-  return found ? found.implementation(...args) : errorValue('no such overload')
+  return found ? found.implementation(...args) : NO_OVERLOAD
 }

@@ -1,23 +1,34 @@
 /**
  * The CEL interpreter. Errors are values that propagate, except where `&&`, `||`, `all` or `exists` has a result
- * regardless of them.
+ * regardless of them. Reaching a limit ends the whole evaluation.
  *
  * Upstream: github.com/google/cel-go/interpreter
- * Left out: runtime cost tracking.
  */
+import { enforce, isLimitError, type Limit, spend } from '../../std/budget.ts'
+import { memoize } from '../../std/cache.ts'
+import { has, select } from './access.ts'
 import { qualifiedNameOf } from './checker.ts'
 import { callOverload, type Functions } from './functions.ts'
-import type { Call, Comprehension, Node } from './parser.ts'
+import { type Loop, MACROS } from './macros.ts'
+import {
+  CALL_COST,
+  COST_LIMIT_EXCEEDED,
+  type CostBudget,
+  charge,
+  type Meter,
+  newCostBudget,
+  weightOf,
+} from './meter.ts'
+import type { Call, Comprehension, Entry, Node } from './parser.ts'
+import { callCost, callSteps } from './runtime-cost.ts'
 import {
   errorValue,
   isErrorValue,
-  isLazy,
   isList,
   isMap,
   isOptional,
-  kindOf,
+  NO_OVERLOAD,
   optionalValue,
-  type TaggedValue,
   typeValue,
   type Value,
 } from './values.ts'
@@ -27,234 +38,236 @@ export interface Activation {
   readonly functions: Functions
 }
 
-const unwrap = (value: Value): Value | undefined => (value as TaggedValue).is as Value | undefined
-
-function fieldOf(of: Value, name: string): Value | undefined {
-  if (isLazy(of)) return of.lazily(name)
-  return isMap(of) ? of.get(name) : undefined
+/** A comprehension variable. It hides outer variables of the same name. */
+interface Local {
+  readonly name: string
+  readonly value: Value
+  readonly outer: Local | undefined
 }
 
-const isStructured = (value: Value): boolean => isMap(value) || isLazy(value)
-
-function optionalField(of: Value, name: string): Value {
-  const inner = isOptional(of) ? unwrap(of) : of
-  return optionalValue(inner === undefined ? undefined : fieldOf(inner, name))
+interface Run extends Activation, Meter {
+  readonly budget: CostBudget
+  locals: Local | undefined
 }
 
-function field(of: Value, name: string, isOptionalAccess: boolean): Value {
-  if (isErrorValue(of)) return of
-  if (isOptionalAccess || isOptional(of)) return optionalField(of, name)
-  if (!isStructured(of)) return errorValue(`no such key: ${name}`)
-  return fieldOf(of, name) ?? errorValue(`no such key: ${name}`)
+const EVALUATION_DEPTH: Limit = { what: 'levels of CEL expressions and the variables that they use', max: 600 }
+
+function variable(name: string, run: Run): Value {
+  charge(run, 1)
+  for (let local = run.locals; local; local = local.outer) if (local.name === name) return local.value
+  return Object.hasOwn(run.names, name) ? run.names[name]! : typeValue(name)
 }
 
-function has(of: Value, name: string): Value {
-  if (isErrorValue(of)) return of
-  const inner = isOptional(of) ? unwrap(of) : of
-  if (inner === undefined) return false
-  return fieldOf(inner, name) !== undefined
+function evaluateWith(node: Node, run: Run, locals: Local): Value {
+  const outer = run.locals
+  run.locals = locals
+  const value = evaluateNode(node, run)
+  run.locals = outer
+  return value
 }
 
 /** `&&` and `||` are commutative: a decisive value on either side wins over an error. */
-function evaluateLogical(decisive: boolean, [left, right]: readonly Node[], activation: Activation): Value {
-  const first = evaluate(left!, activation)
+function evaluateLogical(decisive: boolean, args: readonly Node[], run: Run): Value {
+  const first = evaluateNode(args[0]!, run)
   if (first === decisive) return decisive
-  const second = evaluate(right!, activation)
+  const second = evaluateNode(args[1]!, run)
   if (second === decisive) return decisive
-  const error = [first, second].find((one) => typeof one !== 'boolean')
-  return error === undefined ? !decisive : isErrorValue(error) ? error : errorValue('no such overload')
+  const other = typeof first === 'boolean' ? second : first
+  return typeof other === 'boolean' || isErrorValue(other) ? other : NO_OVERLOAD
 }
 
-function evaluateConditional([condition, yes, no]: readonly Node[], activation: Activation): Value {
-  const found = evaluate(condition!, activation)
+function evaluateConditional([condition, yes, no]: readonly Node[], run: Run): Value {
+  const found = evaluateNode(condition!, run)
   if (isErrorValue(found)) return found
-  return typeof found === 'boolean' ? evaluate((found ? yes : no)!, activation) : errorValue('no such overload')
+  return typeof found === 'boolean' ? evaluateNode((found ? yes : no)!, run) : NO_OVERLOAD
 }
 
-const SPECIAL: Readonly<Record<string, (args: readonly Node[], activation: Activation) => Value>> = {
-  '_&&_': (args, activation) => evaluateLogical(false, args, activation),
-  '_||_': (args, activation) => evaluateLogical(true, args, activation),
-  '_?_:_': evaluateConditional,
+const isPath = (node: Node): boolean =>
+  node.is === 'name' || node.is === 'field' || (node.is === 'call' && node.name.startsWith('_['))
+
+/** The value that a field or index is read from. Starting a path at a computed value costs one unit. */
+function evaluateParent(node: Node, run: Run): Value {
+  if (!isPath(node)) charge(run, 1)
+  return evaluateNode(node, run)
 }
 
-function evaluateCall(call: Call, activation: Activation): Value {
-  const special = SPECIAL[call.name]
-  if (special) return special(call.args, activation)
-  const qualified = qualifiedNameOf(call, activation.functions)
-  const target = qualified || !call.target ? [] : [call.target]
-  const args = [...target, ...call.args].map((node) => evaluate(node, activation))
-  return callOverload(activation.functions.get(qualified ?? call.name) ?? [], target.length > 0, args)
+function evaluateIndex({ name, args: [parent, key] }: Call, run: Run): Value {
+  if (!isPath(key!)) charge(run, 1)
+  return select(evaluateParent(parent!, run), evaluateNode(key!, run), name === '_[?_]')
 }
 
-function evaluateList({ items, optional }: Extract<Node, { is: 'list' }>, activation: Activation): Value {
-  const values = items.flatMap((node, index): readonly (Value | undefined)[] => {
-    const value = evaluate(node, activation)
-    return [optional.includes(index) && isOptional(value) ? unwrap(value) : value]
-  })
-  return values.find(isErrorValue) ?? values.filter((value) => value !== undefined)
+/** `or` and `orValue` evaluate their argument only if the receiver is empty. */
+function evaluateFallback({ name, target, args }: Call, run: Run): Value {
+  const first = evaluateNode(target!, run)
+  if (!isOptional(first)) return isErrorValue(first) ? first : NO_OVERLOAD
+  if (first.is === undefined) return evaluateNode(args[0]!, run)
+  return name === 'or' ? first : (first.is as Value)
 }
 
-function buildMap(entries: readonly (readonly [key: Value, value: Value, mayMiss: boolean])[]): Value {
-  const map = new Map<Value, Value>()
-  for (const [key, raw, isOptionalAccess] of entries) {
-    const value = isOptionalAccess && isOptional(raw) ? unwrap(raw) : raw
-    if (isErrorValue(key)) return key
+const CONVERSIONS = ['bool', 'bytes', 'double', 'duration', 'dyn', 'int', 'string', 'timestamp', 'type', 'uint']
+
+/** Upstream computes these before the evaluation, so they are free. */
+const isConstant: (node: Node) => boolean = memoize((node: Node): boolean => {
+  if (node.is === 'list') return node.items.every(isConstant)
+  if (node.is === 'map') return node.entries.every(({ key, value }) => isConstant(key) && isConstant(value))
+  return node.is === 'call' ? CONVERSIONS.includes(node.name) && node.args.every(isConstant) : node.is === 'literal'
+})
+
+const isFree = (call: Call): boolean =>
+  call.name === '@in'
+    ? call.args[1]!.is === 'list' && isConstant(call.args[1]!)
+    : CONVERSIONS.includes(call.name) && isConstant(call)
+
+function evaluateFunction(call: Call, run: Run): Value {
+  const qualified = qualifiedNameOf(call, run.functions)
+  const name = qualified ?? call.name
+  const isMember = !qualified && call.target !== undefined
+  const args = isMember ? [evaluateNode(call.target!, run)] : []
+  for (const node of call.args) args.push(evaluateNode(node, run))
+  spend(run.steps, callSteps(name, args))
+  if (!isFree(call)) charge(run, callCost(name, args))
+  return callOverload(run.functions.get(name) ?? [], isMember, args)
+}
+
+function evaluateCall(call: Call, run: Run): Value {
+  switch (call.name) {
+    case '_&&_':
+    case '_||_':
+      return evaluateLogical(call.name === '_||_', call.args, run)
+    case '_?_:_':
+      return evaluateConditional(call.args, run)
+    case '_[_]':
+    case '_[?_]':
+      return evaluateIndex(call, run)
+    case 'or':
+    case 'orValue':
+      return evaluateFallback(call, run)
+    default:
+      return evaluateFunction(call, run)
+  }
+}
+
+/** Undefined for an optional element (`?x`) that has no value. */
+function evaluateElement(node: Node, isOptionalElement: boolean, run: Run): Value | undefined {
+  const value = evaluateNode(node, run)
+  if (!isOptionalElement || isErrorValue(value)) return value
+  return isOptional(value) ? (value.is as Value | undefined) : NO_OVERLOAD
+}
+
+function evaluateList({ items, optional }: Extract<Node, { is: 'list' }>, run: Run): Value {
+  const values: Value[] = []
+  for (let index = 0; index < items.length; index++) {
+    const value = evaluateElement(items[index]!, optional.has(index), run)
     if (isErrorValue(value)) return value
-    if (value !== undefined) map.set(key, value)
+    if (value !== undefined) values.push(value)
+  }
+  return values
+}
+
+function evaluateMap(entries: readonly Entry[], run: Run): Value {
+  const map = new Map<Value, Value>()
+  for (const entry of entries) {
+    const key = evaluateNode(entry.key, run)
+    if (isErrorValue(key)) return key
+    const value = evaluateElement(entry.value, entry.isOptional, run)
+    if (isErrorValue(value)) return value
+    if (value === undefined) map.delete(key)
+    else map.set(key, value)
   }
   return map
 }
 
 /** An object keeps the name of its type. */
-const objectOf = (type: string, fields: Value): Value => (isErrorValue(fields) ? fields : { type, is: fields })
-
-interface Step {
-  readonly key: Value
-  readonly value: Value
+function evaluateObject({ type, fields }: Extract<Node, { is: 'object' }>, run: Run): Value {
+  const entries = fields.map((field): Entry => ({ ...field, key: { is: 'literal', value: field.name, at: field.at } }))
+  const map = evaluateMap(entries, run)
+  return isErrorValue(map) ? map : { type, is: map }
 }
 
-function stepsOf(range: Value): readonly Step[] | undefined {
-  if (isList(range)) return range.map((value, index) => ({ key: BigInt(index), value }))
-  return isMap(range) ? [...range].map(([key, value]) => ({ key, value })) : undefined
-}
-
-type StepEvaluator = (step: Step, which?: number) => Value
-
-/** Stops at the first decisive result. An error counts only if there is none. */
-function search(steps: readonly Step[], evaluateStep: StepEvaluator, decisive: boolean): Value {
-  let error: Value | undefined
-  for (const step of steps) {
-    const found = evaluateStep(step)
-    if (found === decisive) return decisive
-    if (typeof found !== 'boolean') error = isErrorValue(found) ? found : errorValue('no such overload')
-  }
-  return error ?? !decisive
-}
-
-/** Returns the first error, or else `make(values)`. */
-const unlessFailed = <Given extends Value>(
-  values: readonly Given[],
-  make: (values: readonly Given[]) => Value,
-): Value => values.find(isErrorValue) ?? make(values)
-
-const filterSteps = (
-  steps: readonly Step[],
-  evaluateStep: StepEvaluator,
-  make: (steps: readonly Step[]) => Value,
-): Value => {
-  const results = steps.map((step) => evaluateStep(step))
-  return unlessFailed(results, () => make(steps.filter((_step, index) => results[index] === true)))
-}
-
-/** With two expressions, the first is a filter. */
-const transformSteps = (
-  walk: Comprehension,
-  steps: readonly Step[],
-  evaluateStep: StepEvaluator,
-  make: (step: Step, value: Value) => Value,
-): Value => {
-  const all = (some: readonly Step[]) =>
-    unlessFailed(
-      some.map((step) => make(step, evaluateStep(step, walk.steps.length - 1))),
-      (values) => values,
-    )
-  return walk.steps.length === 2 ? filterSteps(steps, evaluateStep, all) : all(steps)
-}
-
-const pairs = (values: Value): Value =>
-  isErrorValue(values)
-    ? values
-    : new Map((values as readonly Value[]).flatMap((map) => [...(map as Map<Value, Value>)]))
-
-const order = (one: Value, other: Value): number => ((one as bigint) < (other as bigint) ? -1 : one === other ? 0 : 1)
-
-function sorted(steps: readonly Step[], evaluateStep: StepEvaluator): Value {
-  const keys = steps.map((step) => evaluateStep(step))
-  return unlessFailed(keys, () =>
-    [...steps.keys()].sort((one, other) => order(keys[one]!, keys[other]!)).map((index) => steps[index]!.value),
-  )
-}
-
-const ofStep = ({ names, range }: { names: readonly string[]; range: Value }, { key, value }: Step): Value =>
-  names.length === 2 || isList(range) ? value : key
-
-const MACROS: Readonly<
-  Record<string, (steps: readonly Step[], evaluateStep: StepEvaluator, walk: Comprehension, range: Value) => Value>
-> = {
-  all: (steps, evaluateStep) => search(steps, evaluateStep, false),
-  exists: (steps, evaluateStep) => search(steps, evaluateStep, true),
-  exists_one: (steps, evaluateStep) => filterSteps(steps, evaluateStep, ({ length }) => length === 1),
-  existsOne: (steps, evaluateStep) => filterSteps(steps, evaluateStep, ({ length }) => length === 1),
-  filter: (steps, evaluateStep, { names }, range) =>
-    filterSteps(steps, evaluateStep, (some) => some.map((step) => ofStep({ names, range }, step))),
-  sortBy: sorted,
-  map: (steps, evaluateStep, walk) => transformSteps(walk, steps, evaluateStep, (_step, value) => value),
-  transformList: (steps, evaluateStep, walk) => transformSteps(walk, steps, evaluateStep, (_step, value) => value),
-  transformMap: (steps, evaluateStep, walk) =>
-    pairs(
-      transformSteps(walk, steps, evaluateStep, ({ key }, value) =>
-        isErrorValue(value) ? value : new Map([[key, value]]),
-      ),
-    ),
-  transformMapEntry: (steps, evaluateStep, walk) =>
-    pairs(transformSteps(walk, steps, evaluateStep, (_step, value) => value)),
-}
-
-function evaluateOptionalMacro({ name, names, steps }: Comprehension, range: Value, activation: Activation): Value {
-  const inner = unwrap(range)
-  if (inner === undefined) return range
-  const found = evaluate(steps[0]!, { ...activation, names: { ...activation.names, [names[0]!]: inner } })
+function evaluateOptionalMacro({ name, names, steps }: Comprehension, range: Value, run: Run): Value {
+  if (!isOptional(range)) return NO_OVERLOAD
+  if (range.is === undefined) return range
+  const found = evaluateWith(steps[0]!, run, { name: names[0]!, value: range.is as Value, outer: run.locals })
   return isErrorValue(found) || name === 'optFlatMap' ? found : optionalValue(found)
 }
 
-function evaluateComprehension(walk: Comprehension, activation: Activation): Value {
-  const range = evaluate(walk.range, activation)
-  if (isErrorValue(range)) return range
-  if (isOptional(range)) return evaluateOptionalMacro(walk, range, activation)
-  const steps = stepsOf(range)
-  if (!steps) return errorValue('no such overload')
-  const [first = '', second] = walk.names
-  const evaluateStep: StepEvaluator = (step, which = 0) => {
-    const bindings = second
-      ? { [first]: step.key, [second]: step.value }
-      : { [first]: isList(range) ? step.value : step.key }
-    return evaluate(walk.steps[which]!, { ...activation, names: { ...activation.names, ...bindings } })
+function loopOver(
+  range: readonly Value[] | ReadonlyMap<Value, Value>,
+  { names, steps }: Comprehension,
+  run: Run,
+): Loop {
+  const items = isList(range) ? range : [...range.keys()]
+  if (!isList(range)) spend(run.steps, items.length)
+  const [first = '', second] = names
+  const outer = run.locals
+  const itemAt = (index: number): Value => items[index]!
+  const keyAt = isList(range) ? BigInt : itemAt
+  const localsAt = (index: number): Local => {
+    if (second === undefined) return { name: first, value: itemAt(index), outer }
+    const value = isList(range) ? itemAt(index) : range.get(itemAt(index))!
+    return { name: second, value, outer: { name: first, value: keyAt(index), outer } }
   }
-  return MACROS[walk.name]!(steps, evaluateStep, walk, range)
+  const evaluator = (node: Node) => (index: number) => evaluateWith(node, run, localsAt(index))
+  const test = steps.length === 2 ? evaluator(steps[0]!) : undefined
+  return { meter: run, length: items.length, itemAt, keyAt, test, body: evaluator(steps.at(-1)!) }
 }
 
-export function evaluate(node: Node, activation: Activation): Value {
+function evaluateComprehension(node: Comprehension, run: Run): Value {
+  const range = evaluateNode(node.range, run)
+  if (isErrorValue(range)) return range
+  if (node.name.startsWith('opt')) return evaluateOptionalMacro(node, range, run)
+  return isList(range) || isMap(range) ? MACROS[node.name]!(loopOver(range, node, run)) : NO_OVERLOAD
+}
+
+function evaluateNode(node: Node, run: Run): Value {
+  spend(run.steps)
+  enforce(EVALUATION_DEPTH, ++run.budget.depth)
+  const value = valueOfNode(node, run)
+  run.budget.depth--
+  return value
+}
+
+function valueOfNode(node: Node, run: Run): Value {
   switch (node.is) {
     case 'literal':
       return node.value
     case 'name':
-      return Object.hasOwn(activation.names, node.name) ? activation.names[node.name]! : typeValue(node.name)
+      return variable(node.name, run)
     case 'field':
-      return field(evaluate(node.of, activation), node.name, node.isOptional)
+      charge(run, 1)
+      return select(evaluateParent(node.of, run), node.name, node.isOptional)
     case 'has':
-      return has(evaluate(node.of, activation), node.name)
+      return has(evaluateParent(node.of, run), node.name)
     case 'call':
-      return evaluateCall(node, activation)
+      return evaluateCall(node, run)
     case 'list':
-      return evaluateList(node, activation)
+      if (!isConstant(node)) charge(run, 10)
+      return evaluateList(node, run)
     case 'map':
-      return buildMap(
-        node.entries.map((one) => [evaluate(one.key, activation), evaluate(one.value, activation), one.isOptional]),
-      )
+      if (!isConstant(node)) charge(run, 30)
+      return evaluateMap(node.entries, run)
     case 'object':
-      return objectOf(
-        node.type,
-        buildMap(node.fields.map((one) => [one.name, evaluate(one.value, activation), one.isOptional])),
-      )
+      charge(run, 40)
+      return evaluateObject(node, run)
     case 'walk':
-      return evaluateComprehension(node, activation)
+      return evaluateComprehension(node, run)
   }
 }
 
-/** The value of `type(value)`. */
-export const typeNamed = (value: Value): Value =>
-  typeValue(
-    { null: 'null_type', timestamp: 'google.protobuf.Timestamp', duration: 'google.protobuf.Duration' }[
-      kindOf(value)
-    ] ?? kindOf(value),
-  )
+/** Evaluates an expression and charges its cost to `budget`. A limit that is reached becomes an error value. */
+export function evaluate(node: Node, { names, functions }: Activation, budget: CostBudget = newCostBudget()): Value {
+  const run: Run = { names, functions, locals: undefined, cost: 0, steps: budget.steps, budget }
+  const { depth } = budget
+  try {
+    const value = evaluateNode(node, run)
+    // The caller may convert or print the whole result.
+    spend(run.steps, weightOf(value))
+    return value
+  } catch (thrown) {
+    if (!isLimitError(thrown)) throw thrown
+    return errorValue(thrown.limit === CALL_COST ? COST_LIMIT_EXCEEDED : `operation cancelled: ${thrown.message}`)
+  } finally {
+    budget.depth = depth
+    budget.remaining -= run.cost
+  }
+}

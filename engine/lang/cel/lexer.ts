@@ -12,6 +12,9 @@ export interface SourceError {
   readonly text: string
 }
 
+/** The offset of an error that concerns the whole expression. */
+export const NO_POSITION = -1
+
 export interface Token {
   readonly is: 'name' | 'int' | 'uint' | 'double' | 'string' | 'bytes' | 'mark' | 'end'
   /** The source text. */
@@ -61,6 +64,14 @@ export interface LexResult {
 /** An unterminated string is reported up to its first invalid escape. */
 const upToInvalidEscape = (text: string): string => /^['"][\s\S]*?\\[^abfnrtv"'\\?xXuU0-3]/.exec(text)?.[0] ?? text
 
+const isCodePoint = (code: number): boolean => code <= 0x10ffff && (code < 0xd800 || code > 0xdfff)
+
+const hasInvalidCodePoint = (is: string, lexeme: string): boolean =>
+  (is === 'string' || is === 'bytes') &&
+  piecesOf(lexeme.replace(/^b/i, '')).some(
+    (piece, index) => index % 2 === 1 && /^u/i.test(piece) && !isCodePoint(Number.parseInt(piece.slice(1), 16)),
+  )
+
 export function tokenize(text: string): LexResult {
   const tokens: Token[] = []
   const errors: SourceError[] = []
@@ -70,7 +81,8 @@ export function tokenize(text: string): LexResult {
     const lexeme = found?.[0] ?? upToInvalidEscape(matchAt(INVALID_TOKEN, text, at)![0])
     const is = found ? PATTERNS[found.slice(1).findIndex((group) => group !== undefined)]![0] : undefined
     if (is === undefined) errors.push({ at, text: `Syntax error: token recognition error at: '${lexeme}'` })
-    else if (is !== 'blank') tokens.push({ is, text: lexeme, at })
+    else if (hasInvalidCodePoint(is, lexeme)) errors.push({ at, text: 'invalid unicode code point' })
+    if (is !== undefined && is !== 'blank') tokens.push({ is, text: lexeme, at })
     at += lexeme.length
   }
   return { tokens: [...tokens, { is: 'end', text: '<EOF>', at: text.length }], errors }
@@ -88,7 +100,7 @@ const SIMPLE_ESCAPES: Readonly<Record<string, string>> = {
 
 const unescaped = (escape: string): string => {
   const [mark = ''] = escape
-  if (/[xXuU]/.test(mark)) return String.fromCodePoint(Number.parseInt(escape.slice(1), 16))
+  if (/[xXuU]/.test(mark)) return String.fromCodePoint(Math.min(Number.parseInt(escape.slice(1), 16), 0x10ffff))
   if (/[0-3]/.test(mark)) return String.fromCodePoint(Number.parseInt(escape, 8))
   return SIMPLE_ESCAPES[mark] ?? mark
 }
@@ -100,7 +112,7 @@ function piecesOf(literal: string): readonly string[] {
   const isRaw = /^[rR]/.test(literal)
   const text = isRaw ? literal.slice(1) : literal
   const quotes = /^("""|''')/.test(text) ? 3 : 1
-  const inside = text.slice(quotes, -quotes)
+  const inside = text.slice(quotes, -quotes).replace(/\r\n?/g, '\n')
   return isRaw ? [inside] : inside.split(ESCAPE_SEQUENCE)
 }
 

@@ -4,7 +4,17 @@
  * Upstream: github.com/google/cel-go/ext/{lists,sets}.go
  */
 import type { FunctionTable } from './functions.ts'
-import { bytesIn, errorValue, isList, optionalValue, type TaggedValue, type Value, valueEquals } from './values.ts'
+import {
+  bytesIn,
+  compareValues,
+  errorValue,
+  isList,
+  kindOf,
+  optionalValue,
+  type TaggedValue,
+  type Value,
+  valueEquals,
+} from './values.ts'
 
 type List = readonly Value[]
 
@@ -15,7 +25,7 @@ const unique = (list: List): List =>
 
 function flat(list: List, depth = 1n): Value {
   if (depth < 0n) return errorValue('level must be non-negative')
-  return list.flatMap((item) => (isList(item) && depth > 0n ? (flat(item, depth - 1n) as List) : [item]))
+  return (list as readonly unknown[]).flat(Number(depth) as 1) as List
 }
 
 function slice(list: List, from: bigint, to: bigint): Value {
@@ -25,11 +35,15 @@ function slice(list: List, from: bigint, to: bigint): Value {
   return list.slice(Number(from), Number(to))
 }
 
-const inner = (value: Value): bigint =>
-  typeof value === 'object' ? ((value as TaggedValue).is as bigint) : (value as bigint)
-
-const sorted = (list: List): List =>
-  [...list].sort((one, other) => (inner(one) < inner(other) ? -1 : inner(one) > inner(other) ? 1 : 0))
+/** The items in the order of their keys. */
+export function sortedBy(keys: List, itemAt: (index: number) => Value): Value {
+  const [first] = keys
+  if (first === undefined) return []
+  if (typeof first !== 'number' && Number.isNaN(compareValues(first, first)))
+    return errorValue('list elements must be comparable')
+  if (keys.some((key) => kindOf(key) !== kindOf(first))) return errorValue('list elements must have the same type')
+  return [...keys.keys()].sort((one, other) => compareValues(keys[one]!, keys[other]!)).map(itemAt)
+}
 
 const size = (of: List | ReadonlyMap<Value, Value>): bigint =>
   BigInt(isList(of) ? of.length : (of as Map<Value, Value>).size)
@@ -52,7 +66,7 @@ export const LISTS: FunctionTable = {
     Array.from({ length: Number(count) }, (_none, index) => BigInt(index)),
   'list(A).distinct(): list(A)': unique,
   'list(A).reverse(): list(A)': (list: List) => [...list].reverse(),
-  'list(A).sort(): list(A)': sorted,
+  'list(A).sort(): list(A)': (list: List) => sortedBy(list, (index) => list[index]!),
   'list(A).first(): optional_type(A)': (list: List) => optionalValue(list[0]),
   'list(A).last(): optional_type(A)': (list: List) => optionalValue(list.at(-1)),
   'sets.contains(list(A), list(A)): bool': includes,

@@ -4,8 +4,12 @@
  * Upstream: github.com/google/cel-go/parser/{parser,macro}.go
  * Left out: syntax errors after the first one that needs more than single-token recovery.
  */
-import { bytesValue, type SourceError, stringValue, type Token, tokenize } from './lexer.ts'
-import { bytesOf, uintOf, type Value } from './values.ts'
+import type { Limit } from '../../std/budget.ts'
+import { bytesValue, NO_POSITION, type SourceError, stringValue, type Token, tokenize } from './lexer.ts'
+import { depthError, RECURSION } from './tree.ts'
+import { bytesOf, codePointCount, uintOf, type Value } from './values.ts'
+
+const EXPRESSION_SIZE: Limit = { what: 'characters in a CEL expression', max: 100_000 }
 
 interface Positioned {
   /** The source offset at which errors are reported. */
@@ -45,7 +49,7 @@ export type Node =
   | (Positioned & { readonly is: 'name'; readonly name: string })
   | (Positioned & { readonly is: 'field'; readonly of: Node; readonly name: string; readonly isOptional: boolean })
   | (Positioned & { readonly is: 'has'; readonly of: Node; readonly name: string })
-  | (Positioned & { readonly is: 'list'; readonly items: readonly Node[]; readonly optional: readonly number[] })
+  | (Positioned & { readonly is: 'list'; readonly items: readonly Node[]; readonly optional: ReadonlySet<number> })
   | (Positioned & { readonly is: 'map'; readonly entries: readonly Entry[] })
   | (Positioned & { readonly is: 'object'; readonly type: string; readonly fields: readonly NamedField[] })
   | Call
@@ -56,6 +60,7 @@ interface Parser {
   readonly tokens: readonly Token[]
   readonly errors: SourceError[]
   next: number
+  depth: number
 }
 
 /** Aborts parsing. Never escapes this file. */
@@ -133,16 +138,46 @@ const PRECEDENCE: readonly (readonly string[])[] = [
 
 const operatorName = (mark: string): string => (mark === 'in' ? '@in' : `_${mark}_`)
 
-function parseBinary(parser: Parser, level = 0): Node {
-  const marks = PRECEDENCE[level]
-  if (!marks) return parseUnary(parser)
-  let left = parseBinary(parser, level + 1)
-  for (let mark = accept(parser, ...marks); mark; mark = accept(parser, ...marks))
-    left = call(operatorName(mark.text), mark.at, [left, parseBinary(parser, level + 1)])
+const levelOf = (token: Token): number => PRECEDENCE.findIndex((marks) => isPunctuation(token, ...marks))
+
+const MAX_CHAIN = 8
+
+/** Joins operands from left to right. A long chain of `&&` or `||` is halved, which keeps the tree shallow. */
+function chain(operands: readonly Node[], marks: readonly Token[]): Node {
+  const join = (left: Node, { text, at }: Token, right: Node) => call(operatorName(text), at, [left, right])
+  if (marks.length <= MAX_CHAIN || !isPunctuation(marks[0]!, '&&', '||'))
+    return marks.reduce<Node>((left, mark, index) => join(left, mark, operands[index + 1]!), operands[0]!)
+  const half = marks.length >> 1
+  const left = chain(operands.slice(0, half + 1), marks.slice(0, half))
+  return join(left, marks[half]!, chain(operands.slice(half + 1), marks.slice(half + 1)))
+}
+
+function parseBinary(parser: Parser, minLevel = 0): Node {
+  let left = parseUnary(parser)
+  for (let level = levelOf(peek(parser)); level >= minLevel; level = levelOf(peek(parser))) {
+    const [operands, marks]: [Node[], Token[]] = [[left], []]
+    while (levelOf(peek(parser)) === level) {
+      marks.push(take(parser))
+      operands.push(parseBinary(parser, level + 1))
+    }
+    left = chain(operands, marks)
+  }
   return left
 }
 
-function parseExpression(parser: Parser): Node {
+function nested(parser: Parser, parseInner: (parser: Parser) => Node): Node {
+  if (++parser.depth > RECURSION.max) {
+    reportError(parser, `expression recursion limit exceeded: ${RECURSION.max}`, NO_POSITION)
+    throw ABORT
+  }
+  const node = parseInner(parser)
+  parser.depth--
+  return node
+}
+
+const parseExpression = (parser: Parser): Node => nested(parser, parseConditional)
+
+function parseConditional(parser: Parser): Node {
   const condition = parseBinary(parser)
   const mark = accept(parser, '?')
   if (!mark) return condition
@@ -154,18 +189,14 @@ function parseExpression(parser: Parser): Node {
 function parseUnary(parser: Parser): Node {
   expectExpressionStart(parser)
   const mark = accept(parser, '!', '-')
-  if (!mark) return parseMember(parser)
+  if (!mark) return parsePostfix(parser, parsePrimary(parser))
   const { is } = peek(parser)
   if (mark.text === '-' && (is === 'int' || is === 'double'))
     return parsePostfix(parser, parseNumber(parser, { ...take(parser), at: mark.at }, '-'))
   let count = 1
   while (accept(parser, mark.text)) count++
-  const operand = parseUnary(parser)
+  const operand = isPunctuation(peek(parser), '!', '-') ? nested(parser, parseUnary) : parseUnary(parser)
   return count % 2 === 0 ? operand : call(`${mark.text}_`, mark.at, [operand])
-}
-
-function parseMember(parser: Parser): Node {
-  return parsePostfix(parser, parsePrimary(parser))
 }
 
 function parsePostfix(parser: Parser, operand: Node): Node {
@@ -271,6 +302,7 @@ const KEYWORDS: Readonly<Record<string, Value>> = { true: true, false: false, nu
 const INT_LIMIT = 2n ** 63n
 
 function parseNumber(parser: Parser, { is, text, at }: Token, sign = ''): Node {
+  if (is === 'double' && !Number.isFinite(Number(text))) reportError(parser, 'invalid double literal', at)
   if (is === 'double') return { is: 'literal', value: Number(sign + text), at }
   const amount = BigInt(text.replace(/u$/i, '')) * (sign ? -1n : 1n)
   const fits = is === 'uint' ? amount < INT_LIMIT * 2n : amount < INT_LIMIT && amount >= -INT_LIMIT
@@ -294,6 +326,8 @@ function parsePrimary(parser: Parser): Node {
 function parseBracketed(parser: Parser, { text, at }: Token): Node {
   if (text === '[') return parseList(parser, at)
   if (text === '{') return parseMap(parser, at)
+  if (text === '.' && peek(parser).is !== 'name')
+    abort(parser, `no viable alternative at input '.${peek(parser).text}'`)
   if (text === '.') return parseIdentifier(parser, take(parser))
   const inside = parseExpression(parser)
   expectToken(parser, ')')
@@ -307,10 +341,25 @@ function typeLength(parser: Parser): number {
   return isPunctuation(peek(parser, length), '{') ? length : -1
 }
 
+const QUALIFIED_TYPES = ['google.protobuf.Timestamp', 'google.protobuf.Duration', 'net.IP', 'net.CIDR'].map((name) =>
+  name.split(/(\.)/),
+)
+
+/** A type name with dots is one identifier, not a field selection. */
+function takeQualifiedTypeName(parser: Parser, first: string): string | undefined {
+  const parts = QUALIFIED_TYPES.find((type) =>
+    type.every((part, index) => part === (index === 0 ? first : peek(parser, index - 1).text)),
+  )
+  if (parts) parser.next += parts.length - 1
+  return parts?.join('')
+}
+
 function parseIdentifier(parser: Parser, { text, at }: Token): Node {
   if (RESERVED.test(text)) reportError(parser, `reserved identifier: ${text}`, at)
   const length = typeLength(parser)
   if (length >= 0) return parseObject(parser, text, length)
+  const typeName = takeQualifiedTypeName(parser, text)
+  if (typeName) return { is: 'name', name: typeName, at }
   const open = accept(parser, '(')
   return open ? expandMacro(parser, call(text, open.at, args(parser))) : { is: 'name', name: text, at }
 }
@@ -339,9 +388,9 @@ function parseObject(parser: Parser, first: string, length: number): Node {
 
 function parseList(parser: Parser, at: number): Node {
   const items: Node[] = []
-  const optional: number[] = []
+  const optional = new Set<number>()
   while (!accept(parser, ']')) {
-    if (accept(parser, '?')) optional.push(items.length)
+    if (accept(parser, '?')) optional.add(items.length)
     items.push(parseExpression(parser))
     if (!isPunctuation(peek(parser), ']')) expectToken(parser, ']', ',')
   }
@@ -370,11 +419,21 @@ function parseRoot(parser: Parser): Node {
 
 /** Returns the syntax tree, or the errors. */
 export function parse(text: string): Node | readonly SourceError[] {
+  const size = codePointCount(text)
+  if (size > EXPRESSION_SIZE.max)
+    return [
+      {
+        at: NO_POSITION,
+        text: `expression code point size exceeds limit: size: ${size}, limit ${EXPRESSION_SIZE.max}`,
+      },
+    ]
   const { tokens, errors } = tokenize(text)
-  const parser: Parser = { text, tokens, errors: [...errors], next: 0 }
+  const parser: Parser = { text, tokens, errors: [...errors], next: 0, depth: 0 }
   try {
     const node = parseRoot(parser)
-    return parser.errors.length > 0 ? parser.errors : node
+    if (parser.errors.length > 0) return parser.errors
+    const tooDeep = depthError(node)
+    return tooDeep ? [{ at: NO_POSITION, text: tooDeep }] : node
   } catch (thrown) {
     if (thrown !== ABORT) throw thrown
     return parser.errors

@@ -67,6 +67,7 @@ function bindTypeParameter(actual: Type, { name }: Type, bindings: TypeBindings)
 export function isAssignable(actual: Type, expected: Type, bindings: TypeBindings): boolean {
   if (isTypeParameter(expected)) return bindTypeParameter(actual, expected, bindings)
   if (isAny(actual) || isAny(expected)) return true
+  if (actual.name === 'type' && expected.name === 'type') return true
   if (actual.name === 'null') return isNullable(expected)
   if (expected.name === 'null') return isNullable(actual)
   if (actual.name !== expected.name || actual.of?.length !== expected.of?.length) return false

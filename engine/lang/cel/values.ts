@@ -4,7 +4,9 @@
  * Upstream: github.com/google/cel-go/common/types
  */
 import { utf8Bytes } from '../../std/base64.ts'
+import { memoize } from '../../std/cache.ts'
 import { isGoInteger } from '../../std/go-value.ts'
+import { isLargeInteger, storedInteger } from '../../std/int64.ts'
 
 /** A tagged value. Only the functions of its type interpret `is`. */
 export interface TaggedValue {
@@ -34,6 +36,8 @@ export type Value =
   | ErrorValue
 
 export const errorValue = (errorMessage: string): ErrorValue => ({ errorMessage })
+
+export const NO_OVERLOAD: ErrorValue = errorValue('no such overload')
 
 const isPlainObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Map)
@@ -73,27 +77,88 @@ const isNumber = (value: unknown): value is number | bigint => typeof value === 
 export const plainNumber = (value: Value): Value =>
   isTaggedValue(value) && value.type === 'uint' ? (value.is as bigint) : value
 
-function mapEquals(one: ReadonlyMap<Value, Value>, other: ReadonlyMap<Value, Value>): boolean {
-  return (
-    one.size === other.size && [...one].every(([key, value]) => other.has(key) && valueEquals(value, other.get(key)!))
-  )
+/** The value of `type(value)`. */
+export function typeNamed(value: Value): Value {
+  const kind = kindOf(value)
+  return typeValue(TYPE_NAMES.get(kind) ?? kind)
 }
 
-function payloadEquals(one: unknown, other: unknown): boolean {
-  if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((item, index) => payloadEquals(item, other[index]))
-  return valueEquals(one as Value, other as Value)
+const TYPE_NAMES: ReadonlyMap<string, string> = new Map([
+  ['null', 'null_type'],
+  ['timestamp', 'google.protobuf.Timestamp'],
+  ['duration', 'google.protobuf.Duration'],
+])
+
+const SURROGATE_PAIRS = /[\ud800-\udbff][\udc00-\udfff]/g
+
+export const codePointCount = (text: string): number => text.length - (text.match(SURROGATE_PAIRS)?.length ?? 0)
+
+/** A map key or list index in an error message. */
+export const keyText = (key: Value): string =>
+  typeof plainNumber(key) === 'object' ? kindOf(key) : String(plainNumber(key))
+
+const byPlainKey = memoize(
+  (map: ReadonlyMap<Value, Value>) => new Map([...map].map(([key, value]) => [plainKey(key), value])),
+)
+
+const plainKey = (key: Value): Value => (Number.isInteger(key) ? BigInt(key as number) : plainNumber(key))
+
+/** A numeric key finds an equal key of any numeric type. */
+export function lookUp(map: ReadonlyMap<Value, Value>, key: Value): Value | undefined {
+  const found = map.get(key)
+  return found !== undefined || !isNumber(plainNumber(key)) ? found : byPlainKey(map).get(plainKey(key))
+}
+
+function mapEquals(one: ReadonlyMap<Value, Value>, other: ReadonlyMap<Value, Value>): boolean {
+  if (one.size !== other.size) return false
+  for (const [key, value] of one) {
+    const found = lookUp(other, key)
+    if (found === undefined || !valueEquals(value, found)) return false
+  }
+  return true
+}
+
+/** An integer is compared with a double as a double. */
+function compareNumbers(one: number | bigint, other: number | bigint): number {
+  const [a, b] = typeof one === typeof other ? [one, other] : [Number(one), Number(other)]
+  return a < b ? -1 : a > b ? 1 : a === b ? 0 : Number.NaN
+}
+
+/** Code point order, which differs from JavaScript's order for surrogate pairs. */
+function compareStrings(one: string, other: string): number {
+  let index = 0
+  while (index < one.length && one.charCodeAt(index) === other.charCodeAt(index)) index++
+  return (one.codePointAt(index) ?? -1) - (other.codePointAt(index) ?? -1)
+}
+
+function compareBytes(one: readonly number[], other: readonly number[]): number {
+  const index = one.findIndex((byte, at) => byte !== other[at])
+  return index < 0 ? one.length - other.length : one[index]! - (other[index] ?? -1)
+}
+
+const ORDERED = ['bool', 'string', 'bytes', 'timestamp', 'duration']
+
+/** Negative, zero or positive. NaN if the two values have no order. */
+export function compareValues(first: Value, second: Value): number {
+  const [one, other] = [plainNumber(first), plainNumber(second)]
+  if (isNumber(one) && isNumber(other)) return compareNumbers(one, other)
+  const kind = kindOf(one)
+  if (kind !== kindOf(other) || !ORDERED.includes(kind)) return Number.NaN
+  if (kind === 'string') return compareStrings(one as string, other as string)
+  if (kind === 'bool') return Number(one) - Number(other)
+  if (kind === 'bytes') return compareBytes(bytesIn(one), bytesIn(other))
+  return compareNumbers((one as TaggedValue).is as bigint, (other as TaggedValue).is as bigint)
 }
 
 /** Values of different types are unequal, except for numbers. */
 export function valueEquals(first: Value, second: Value): boolean {
   const [one, other] = [plainNumber(first), plainNumber(second)]
-  // biome-ignore lint/suspicious/noDoubleEquals: a whole number equals another number of the same size
-  if (isNumber(one) && isNumber(other)) return one == other
+  if (isNumber(one) && isNumber(other)) return compareNumbers(one, other) === 0
   if (isList(one) && isList(other))
     return one.length === other.length && one.every((item, i) => valueEquals(item, other[i]!))
   if (isMap(one) && isMap(other)) return mapEquals(one, other)
-  if (isTaggedValue(one) && isTaggedValue(other)) return one.type === other.type && payloadEquals(one.is, other.is)
+  if (isTaggedValue(one) && isTaggedValue(other))
+    return one.type === other.type && valueEquals(one.is as Value, other.is as Value)
   return one === other
 }
 
@@ -101,6 +166,7 @@ export function valueEquals(first: Value, second: Value): boolean {
 export function valueOfJson(json: unknown): Value {
   if (json === undefined) return null
   if (typeof json === 'number') return isGoInteger(json) ? BigInt(json) : json
+  if (isLargeInteger(json)) return BigInt(json)
   if (Array.isArray(json)) return json.map(valueOfJson)
   if (typeof json !== 'object' || json === null) return json as Value
   return new Map(
@@ -110,9 +176,9 @@ export function valueOfJson(json: unknown): Value {
 
 /** Converts a CEL value to JSON. */
 export function jsonOfValue(value: Value): unknown {
-  if (typeof value === 'bigint') return Number(value)
+  if (typeof value === 'bigint') return storedInteger(value)
   if (isList(value)) return value.map(jsonOfValue)
-  if (isMap(value)) return Object.fromEntries([...value].map(([key, inner]) => [String(key), jsonOfValue(inner)]))
+  if (isMap(value)) return Object.fromEntries([...value].map(([key, inner]) => [keyText(key), jsonOfValue(inner)]))
   return isTaggedValue(value) ? jsonOfValue(value.is as Value) : value
 }
 

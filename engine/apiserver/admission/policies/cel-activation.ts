@@ -13,7 +13,14 @@ import {
 import type { Expression, NamedExpression } from '../../../api/expressions/policy.ts'
 import type { ServedKind } from '../../../api/schema.ts'
 import { getObject, type Store } from '../../../etcd/store.ts'
-import { valueFrom } from '../../../lang/cel/stdlib.ts'
+import {
+  type CostBudget,
+  isExhausted,
+  MATCH_CONDITIONS_COST,
+  newCostBudget,
+  OUT_OF_BUDGET,
+} from '../../../lang/cel/meter.ts'
+import { valueFrom } from '../../../lang/cel/time.ts'
 import {
   errorValue,
   isErrorValue,
@@ -111,8 +118,8 @@ export function activationFor(attrs: AdmissionAttributes, matched: ServedKind): 
 }
 
 /** Evaluates a composited variable. An error surfaces in the expression that uses it. */
-function evaluateVariable({ name, program }: NamedExpression, activation: Activation): Value {
-  const value = program?.evaluateWithCost(activation) ?? errorValue('compilation failed')
+function evaluateVariable({ name, program }: NamedExpression, activation: Activation, budget: CostBudget): Value {
+  const value = program?.evaluateWithCost(activation, budget) ?? errorValue('compilation failed')
   return isErrorValue(value)
     ? errorValue(`composited variable "${name}" fails to evaluate: ${value.errorMessage}`)
     : value
@@ -123,23 +130,28 @@ export function withVariables(
   activation: Activation,
   variables: readonly NamedExpression[],
   params: Value | undefined,
+  budget: CostBudget,
 ): Activation {
   const cache = new Map<string, Value>()
   const scope: Record<string, Value> = {}
   Object.defineProperties(scope, Object.getOwnPropertyDescriptors(activation))
   if (params !== undefined) scope.params = params
   const lazily = (name: string): Value | undefined => {
-    const variable = variables.find((one) => one.name === name)
-    if (variable && !cache.has(name)) cache.set(name, evaluateVariable(variable, scope))
+    const variable = cache.has(name) ? undefined : variables.find((one) => one.name === name)
+    if (variable) cache.set(name, evaluateVariable(variable, scope, budget))
     return cache.get(name)
   }
   scope.variables = { lazily }
   return scope
 }
 
+export const BUDGET_ERROR = `validation failed due to ${OUT_OF_BUDGET}`
+
 /** Evaluates an expression and formats any error as upstream does. */
-export function evaluateExpression({ text, program }: Expression, activation: Activation): Value {
-  const result = program?.evaluateWithCost(activation) ?? errorValue('compilation failed')
+export function evaluateExpression({ text, program }: Expression, activation: Activation, budget: CostBudget): Value {
+  if (isExhausted(budget)) return errorValue(BUDGET_ERROR)
+  const result = program?.evaluateWithCost(activation, budget) ?? errorValue('compilation failed')
+  if (isExhausted(budget)) return errorValue(BUDGET_ERROR)
   return isErrorValue(result)
     ? errorValue(`expression '${text.trim()}' resulted in error: ${result.errorMessage}`)
     : result
@@ -147,7 +159,9 @@ export function evaluateExpression({ text, program }: Expression, activation: Ac
 
 /** Evaluates match conditions. A false condition takes precedence over errors. */
 export function evaluateMatchConditions(conditions: readonly Expression[], activation: Activation): boolean | string {
-  const results = conditions.map((condition) => evaluateExpression(condition, activation))
+  const budget = newCostBudget(MATCH_CONDITIONS_COST)
+  const results = conditions.map((condition) => evaluateExpression(condition, activation, budget))
+  if (isExhausted(budget)) return BUDGET_ERROR
   if (results.includes(false)) return false
   const errors = results.filter(isErrorValue).map(({ errorMessage }) => errorMessage)
   if (errors.length === 0) return true

@@ -61,8 +61,8 @@ function applyMutationResult(attrs: AdmissionAttributes, patchType: string, resu
 }
 
 function runMutation(attrs: AdmissionAttributes, invocation: PolicyInvocation, index: number): RequestContext | Status {
-  const { policy, names } = invocation
-  const result = evaluateExpression(compiledPolicyOf(policy).mutations[index]!, names)
+  const { policy, names, budget } = invocation
+  const result = evaluateExpression(compiledPolicyOf(policy).mutations[index]!, names, budget)
   const output = isErrorValue(result)
     ? result.errorMessage
     : applyMutationResult(attrs, policy.spec.mutations![index]!.patchType, result)

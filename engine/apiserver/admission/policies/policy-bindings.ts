@@ -9,6 +9,7 @@ import type { KubeObject, ResourceName } from '../../../api/object.ts'
 import type { ServedKind } from '../../../api/schema.ts'
 import type { ValidatingAdmissionPolicyBindingSpec } from '../../../api/types.generated.ts'
 import { listObjects } from '../../../etcd/store.ts'
+import { type CostBudget, newCostBudget } from '../../../lang/cel/meter.ts'
 import type { Value } from '../../../lang/cel/values.ts'
 import { memoize } from '../../../std/cache.ts'
 import type { AdmissionAttributes } from './attributes.ts'
@@ -52,6 +53,8 @@ function versionFor({ policy, binding }: BoundPolicy, attrs: AdmissionAttributes
 export interface PolicyInvocation extends BoundPolicy {
   readonly version: ServedKind
   readonly names: Activation
+  /** Shared by the policy's variables and its validations, messages or one mutation. */
+  readonly budget: CostBudget
   readonly params: Value | undefined
 }
 
@@ -78,12 +81,11 @@ export function invocationsFor(
     return [{ ...bound, problem, isOfPolicy }]
   }
   const names = activationFor(attrs, version)
-  return found.map((params) => ({
-    ...bound,
-    version,
-    params,
-    names: withVariables(names, compiledPolicyOf(policy).variables, params),
-  }))
+  const { variables } = compiledPolicyOf(policy)
+  return found.map((params) => {
+    const budget = newCostBudget()
+    return { ...bound, version, params, budget, names: withVariables(names, variables, params, budget) }
+  })
 }
 
 export const failsClosed = ({ spec }: Policy): boolean => spec.failurePolicy !== 'Ignore'

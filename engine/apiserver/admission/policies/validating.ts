@@ -7,11 +7,12 @@
 import type { Expression } from '../../../api/expressions/policy.ts'
 import { failure, type Reason, type Status } from '../../../api/status.ts'
 import type { Validation } from '../../../api/types.generated.ts'
-import { isErrorValue } from '../../../lang/cel/values.ts'
+import { isExhausted } from '../../../lang/cel/meter.ts'
+import { isErrorValue, type Value } from '../../../lang/cel/values.ts'
 import { type RequestContext, withWarnings } from '../../request-context.ts'
 import { forbidden } from '../../status-errors.ts'
 import { type AdmissionAttributes, displayNameOf } from './attributes.ts'
-import { type Activation, evaluateExpression, evaluateMatchConditions } from './cel-activation.ts'
+import { BUDGET_ERROR, evaluateExpression, evaluateMatchConditions } from './cel-activation.ts'
 import {
   type BoundPolicy,
   boundPolicies,
@@ -32,38 +33,42 @@ interface PolicyViolation extends BoundPolicy {
 const MAX_MESSAGE_LENGTH = 5 * 1024
 
 /** Evaluates a messageExpression. Multi-line and overlong results are ignored. */
-function evaluateMessage(expression: Expression, names: Activation): string {
-  const text = expression.program ? evaluateExpression(expression, names) : undefined
+function evaluateMessage(expression: Expression, { names, budget }: PolicyInvocation): string {
+  const text = expression.program ? evaluateExpression(expression, names, budget) : undefined
   if (typeof text !== 'string' || text.includes('\n') || text.length > MAX_MESSAGE_LENGTH) return ''
   return text.trim()
 }
 
-type CompiledValidation = ReturnType<typeof compiledPolicyOf>['validations'][number]
+/** An error denies the request unless the failure policy is Ignore. */
+const errorViolations = ({ policy, binding }: BoundPolicy, message: string): readonly PolicyViolation[] =>
+  failsClosed(policy) ? [{ policy, binding, message }] : []
 
-function evaluateValidation(
+function violationsOf(
   invocation: PolicyInvocation,
-  compiled: CompiledValidation,
-  { message, reason }: Validation,
+  { expression, message, reason }: Validation,
+  result: Value,
+  evaluatedMessage: string,
 ): readonly PolicyViolation[] {
-  const { policy, binding, names } = invocation
-  const result = evaluateExpression(compiled, names)
+  const { policy, binding, budget } = invocation
+  if (isErrorValue(result)) return errorViolations(invocation, result.errorMessage)
+  if (isExhausted(budget)) return errorViolations(invocation, `failed messageExpression: ${BUDGET_ERROR}`)
   if (result === true) return []
-  if (isErrorValue(result)) return failsClosed(policy) ? [{ policy, binding, message: result.errorMessage }] : []
-  const text =
-    evaluateMessage(compiled.message, names) || message?.trim() || `failed expression: ${compiled.text.trim()}`
+  const text = evaluatedMessage || message?.trim() || `failed expression: ${expression.trim()}`
   return [{ policy, binding, message: text, ...(reason && { reason }) }]
 }
 
+/** As upstream, every messageExpression is evaluated, with the budget that the validations leave. */
 function evaluateInvocation(invocation: PolicyInvocation): readonly PolicyViolation[] {
-  const { policy, binding, names } = invocation
+  const { policy, names, budget } = invocation
   const { conditions, validations } = compiledPolicyOf(policy)
   const matches = evaluateMatchConditions(conditions, names)
-  if (typeof matches === 'string') return failsClosed(policy) ? [{ policy, binding, message: matches }] : []
-  return matches
-    ? validations.flatMap((compiled, index) =>
-        evaluateValidation(invocation, compiled, policy.spec.validations![index]!),
-      )
-    : []
+  if (matches !== true) return matches === false ? [] : errorViolations(invocation, matches)
+  const results = validations.map((validation) => evaluateExpression(validation, names, budget))
+  if (isExhausted(budget)) return errorViolations(invocation, BUDGET_ERROR)
+  const messages = validations.map(({ message }) => evaluateMessage(message, invocation))
+  return results.flatMap((result, index) =>
+    violationsOf(invocation, policy.spec.validations![index]!, result, messages[index]!),
+  )
 }
 
 function evaluatePolicy(attrs: AdmissionAttributes, bound: BoundPolicy): readonly PolicyViolation[] {

@@ -1,0 +1,112 @@
+/**
+ * What a call of a CEL function costs at run time, and how many steps it takes. Both are known before the call, so a
+ * result that would be too large is never built.
+ *
+ * Upstream: github.com/google/cel-go/{interpreter/runtimecost,ext/lists,ext/sets}.go,
+ * staging/src/k8s.io/apiserver/pkg/cel/library/cost.go
+ * Left out: the exact cost of containsIP, containsCIDR, validate and the authorizer's selectors, which is small.
+ */
+import { weightOf } from './meter.ts'
+import { codePointCount, isList, isMap, isOptional, isTaggedValue, kindOf, type Value } from './values.ts'
+
+type Measure = (args: readonly Value[]) => number
+
+function sizeOf(value: Value | undefined): number {
+  if (typeof value === 'string') return codePointCount(value)
+  if (typeof value !== 'object') return 1
+  if (isList(value)) return value.length
+  if (isMap(value)) return value.size
+  return isTaggedValue(value) && (value.type === 'bytes' || isOptional(value)) ? sizeOf(value.is as Value) : 1
+}
+
+const isText = (value: Value | undefined): boolean => typeof value === 'string' || kindOf(value ?? null) === 'bytes'
+
+const tenth = (size: number): number => Math.ceil(size * 0.1)
+
+function traversalCost(value: Value): number {
+  if (isText(value)) return Math.floor(sizeOf(value) * 0.1)
+  const children = isMap(value) ? [...value.keys(), ...value.values()] : isList(value) ? value : undefined
+  return children?.reduce<number>((sum, child) => sum + traversalCost(child), 0) ?? 1
+}
+
+const NEW_LIST = 11
+
+const scan: Measure = ([text]) => tenth(sizeOf(text))
+const scanTwice: Measure = ([text]) => tenth(sizeOf(text) * 2)
+const shorter: Measure = ([one, other]) => tenth(Math.min(sizeOf(one), sizeOf(other)))
+const ordering: Measure = (args) => (isText(args[0]) ? shorter(args) : 1)
+const search: Measure = ([text, pattern]) => tenth(1 + sizeOf(text)) * Math.ceil(sizeOf(pattern) * 0.25)
+const allPairs: Measure = ([one, other]) => sizeOf(one) * sizeOf(other)
+const amountOf = (value: Value | undefined): number => (typeof value === 'bigint' ? Math.max(Number(value), 0) : 0)
+
+export const sortCost: Measure = ([list = null]) =>
+  Math.floor(sizeOf(list) ** 2 * (isList(list) && isText(list[0]) ? 2.1 : 2)) + NEW_LIST
+
+const joinedSize: Measure = ([list = null, separator = '']) =>
+  isList(list)
+    ? list.reduce<number>((sum, item) => sum + sizeOf(item), sizeOf(separator) * Math.max(list.length - 1, 0))
+    : 0
+
+const each = (names: string, measure: Measure): readonly (readonly [string, Measure])[] =>
+  names.split(' ').map((name) => [name, measure])
+
+const COSTS: ReadonlyMap<string, Measure> = new Map([
+  ...each('_==_ _!=_', shorter),
+  ...each('_<_ _<=_ _>_ _>=_', ordering),
+  ...each('_+_', ([one, other]) => (isText(one) ? tenth(sizeOf(one) + sizeOf(other)) : 1)),
+  ...each('@in', ([, range]) => (isList(range) ? range.length : 1)),
+  ...each('startsWith endsWith strings.quote format url lowerAscii upperAscii substring trim', scan),
+  ...each('jsonpatch.escapeKey cidr isIP isCIDR ip quantity isQuantity semver isSemver', scan),
+  ...each('replace split ip.isCanonical', scanTwice),
+  ...each('bytes', (args) => (typeof args[0] === 'string' ? scan(args) : 1)),
+  ...each('string', (args) => (kindOf(args[0]!) === 'bytes' ? scan(args) : 1)),
+  ...each('contains', ([text, part]) => tenth(sizeOf(text)) * tenth(sizeOf(part))),
+  ...each('matches find findAll', search),
+  ...each('isSorted sum min max indexOf lastIndexOf', ([value]) => traversalCost(value!)),
+  ...each('join', (args) => tenth(joinedSize(args) * 2)),
+  ...each('sets.contains sets.intersects', (args) => 1 + allPairs(args)),
+  ...each('sets.equivalent', (args) => 1 + 2 * allPairs(args)),
+  ...each('sort distinct', sortCost),
+  ...each('reverse', ([list]) => sizeOf(list) + NEW_LIST),
+  ...each('slice', ([list, from, to]) => Math.max(Math.min(amountOf(to), sizeOf(list)) - amountOf(from), 0) + NEW_LIST),
+  ...each('flatten', ([list, depth = 1n]) => sizeOf(list) * amountOf(depth) + NEW_LIST),
+  ...each('lists.range', ([count]) => amountOf(count) + NEW_LIST),
+  ...each('or orValue', () => 0),
+  ...each('check', () => 350_000),
+])
+
+export const callCost = (name: string, args: readonly Value[]): number => COSTS.get(name)?.(args) ?? 1
+
+const visitAll: Measure = (args) => args.reduce<number>((sum, value) => sum + weightOf(value), 0)
+
+const textWeight = (value: Value | undefined): number => (typeof value === 'string' ? weightOf(value) : 0)
+
+/** Comparing stops at the end of the smaller value. */
+const compareSteps = (one: Value, other: Value): number => Math.min(weightOf(one), weightOf(other))
+
+const containsSteps: Measure = ([value, list]) =>
+  isList(list) ? Math.min(list.length * weightOf(value!), weightOf(list)) : textWeight(value)
+
+function replacedSize([text, old, replacement]: readonly Value[]): number {
+  if (typeof text !== 'string' || typeof old !== 'string') return 0
+  const count = old === '' ? text.length + 1 : text.split(old).length - 1
+  return text.length + count * sizeOf(replacement)
+}
+
+/** Functions that are not listed visit their arguments once. */
+const STEPS: ReadonlyMap<string, Measure> = new Map([
+  ...each('_[_] _[?_] !_ -_ _-_ _*_ _/_ _%_ dyn type first last hasValue value or orValue', () => 0),
+  ...each('optional.of optional.ofNonZeroValue ready rolledOut', () => 0),
+  ...each('size', ([value]) => textWeight(value)),
+  ...each('_==_ _!=_', ([one, other]) => compareSteps(one!, other!) + textWeight(one) + textWeight(other)),
+  ...each('_+_', ([one, other]) => (isList(one) ? one.length + sizeOf(other) : 0)),
+  ...each('@in', containsSteps),
+  ...each('reverse slice labelled', ([list]) => sizeOf(list)),
+  ...each('distinct', ([list]) => sizeOf(list) * weightOf(list!)),
+  ...each('sets.contains sets.intersects sets.equivalent', ([one, other]) => sizeOf(one) * weightOf(other!)),
+  ...each('replace', replacedSize),
+  ...each('format', (args) => 8 * visitAll(args)),
+  ...each('charAt substring indexOf lastIndexOf', (args) => (isText(args[0]) ? 4 : 1) * visitAll(args)),
+])
+
+export const callSteps = (name: string, args: readonly Value[]): number => (STEPS.get(name) ?? visitAll)(args)
