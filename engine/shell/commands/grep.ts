@@ -2,12 +2,162 @@
  * The `grep` command.
  *
  * Upstream: GNU grep 3
- * Left out: back-references and `-P` features that JavaScript lacks, `-r` through symlinks, colors, `-z`.
+ * Left out: `-R` into linked directories, colors unless `--color=always`, warnings about doubtful patterns.
  */
-import { absolutePath, type Command, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
-import { type Arguments, joinLines, linesOf, type NamedText, type OptionSpec, parseArguments } from './arguments.ts'
-import { filter } from './filter.ts'
+import { BACKTRACKING_STEPS } from '../../lang/regexp/matcher.ts'
+import { compileRegex, quoteRegex, type Regex, type RegexOptions } from '../../lang/regexp/regex.ts'
+import { isLimitError, newBudget } from '../../std/budget.ts'
+import {
+  absolutePath,
+  bufferedCommand,
+  type Command,
+  type CommandHost,
+  type CommandResult,
+  isFileFailure,
+} from '../command.ts'
+import { matchesPattern } from '../pattern.ts'
+import { linesOf, readFiles, usageError } from './arguments.ts'
+import { DESCRIPTION, type GrepOptions, helpText, parseGrepOptions } from './grep-options.ts'
+import { type Search, searchText } from './grep-search.ts'
 import { streaming } from './streaming.ts'
+
+/** Returns the matchers or an error message. */
+function compilePatterns(sources: readonly string[], { flags }: GrepOptions): readonly Regex[] | string {
+  const syntax = flags.has('P') ? 'perl' : flags.has('E') || flags.has('F') ? 'egrep' : 'basic'
+  const extent = flags.has('x') ? 'whole' : flags.has('w') ? 'word' : undefined
+  const options: RegexOptions = { ignoreCase: flags.has('i'), ...(extent && { extent }) }
+  const patterns: Regex[] = []
+  for (const source of sources) {
+    const pattern = compileRegex(flags.has('F') ? quoteRegex(source) : source, syntax, options)
+    if ('problem' in pattern) return `grep: ${pattern.problem}`
+    patterns.push(pattern)
+  }
+  return patterns
+}
+
+const isRecursive = ({ flags }: GrepOptions): boolean => flags.has('r') || flags.has('R')
+
+function isExcluded({ long }: GrepOptions, path: string, isDirectory: boolean): boolean {
+  const name = path.slice(path.lastIndexOf('/') + 1)
+  const matches = (option: string) => long.get(option)?.some((glob) => matchesPattern(name, glob.replace(/\/$/, '')))
+  return isDirectory ? matches('exclude-dir') === true : matches('exclude') === true || matches('include') === false
+}
+
+/** Searches a file, or the files under a directory. Returns false if one could not be read. */
+function searchPath(search: Search, { files, directory }: CommandHost, root: string): boolean {
+  const { options } = search
+  let isReadable = true
+  for (const pending = [root]; pending.length > 0; ) {
+    const path = pending.pop()!
+    const absolute = absolutePath(directory, path)
+    const stat = files.stat(absolute)
+    const isDirectory = isRecursive(options) && (stat?.kind === 'directory' || absolute === '/')
+    const isSkippedLink = path !== root && stat?.target !== undefined && (isDirectory || !options.flags.has('R'))
+    if (isSkippedLink || (path !== '' && isExcluded(options, path, isDirectory))) continue
+    const content = isDirectory ? files.list(absolute) : files.read(absolute)
+    if (typeof content === 'string') searchText(search, { name: path, text: content })
+    else if (isFileFailure(content)) {
+      isReadable = false
+      if (!options.flags.has('s')) search.err += `grep: ${path}: ${content.failure}\n`
+    } else
+      for (const name of content.toReversed())
+        pending.push(path === '' || path.endsWith('/') ? path + name : `${path}/${name}`)
+  }
+  return isReadable
+}
+
+function showsNames(options: GrepOptions, { files, directory }: CommandHost): boolean {
+  const { flags, paths } = options
+  if (flags.has('h') || flags.has('H')) return !flags.has('h')
+  return (
+    paths.length > 1 || (isRecursive(options) && files.stat(absolutePath(directory, paths[0] ?? ''))?.kind !== 'file')
+  )
+}
+
+function searchAll(
+  options: GrepOptions,
+  input: string,
+  host: CommandHost,
+): CommandResult & { readonly count?: number } {
+  const { flags, long, paths, patternFiles } = options
+  const { texts, err } = patternFiles.length > 0 ? readFiles(host, patternFiles, input) : { texts: [], err: '' }
+  if (err) return { err, code: 2 }
+  const patterns = compilePatterns([...options.patterns, ...texts.flatMap(({ text }) => linesOf(text))], options)
+  if (typeof patterns === 'string') return usageError(patterns)
+  const budget = newBudget(BACKTRACKING_STEPS)
+  const search: Search = {
+    options,
+    patterns,
+    showsNames: showsNames(options, host),
+    budget,
+    out: '',
+    err: '',
+    count: 0,
+  }
+  let hasFailed = false
+  try {
+    for (const path of paths.length > 0 ? paths : [isRecursive(options) ? '' : '-']) {
+      if (path === '-') searchText(search, { name: long.get('label')?.at(-1) ?? '(standard input)', text: input })
+      else if (!searchPath(search, host, path)) hasFailed = true
+      if (flags.has('q') && search.count > 0) return { err: search.err }
+    }
+  } catch (thrown) {
+    if (!isLimitError(thrown)) throw thrown
+    return usageError(`${search.err}grep: ${thrown.message}`)
+  }
+  return { out: search.out, err: search.err, code: hasFailed ? 2 : search.count > 0 ? 0 : 1, count: search.count }
+}
+
+function run(input: string, host: CommandHost): CommandResult {
+  const options = parseGrepOptions(host.argv)
+  if (typeof options === 'string') return usageError(options)
+  return options.long.has('help') ? { out: helpText() } : searchAll(options, input, host)
+}
+
+function readsInput({ argv }: CommandHost): boolean {
+  const options = parseGrepOptions(argv)
+  if (typeof options === 'string' || options.long.has('help')) return false
+  const { paths, patterns, patternFiles } = options
+  const isNamed = paths.includes('-') || patternFiles.includes('-')
+  return (
+    (isNamed || (paths.length === 0 && !isRecursive(options))) && typeof compilePatterns(patterns, options) !== 'string'
+  )
+}
+
+/** The options of a grep that searches only the lines of its standard input. */
+function streamOptions({ argv }: CommandHost): GrepOptions | undefined {
+  const options = parseGrepOptions(argv)
+  if (typeof options === 'string' || options.paths.length > 0 || options.patternFiles.includes('-')) return undefined
+  return options.context || options.flags.has('z') ? undefined : options
+}
+
+export const grep = streaming(bufferedCommand(readsInput, run, DESCRIPTION) as Command, {
+  /** Line numbers, offsets and counts need the whole input. */
+  isLineByLine: (host) => {
+    const options = streamOptions(host)
+    return options?.maxCount === Infinity && ![...'nbcL'].some((letter) => options.flags.has(letter))
+  },
+  hasEnough: (host, text) => {
+    const options = streamOptions(host)
+    if (!options) return false
+    const isOneEnough = options.flags.has('q') || options.flags.has('l')
+    if (!isOneEnough && options.maxCount === Infinity) return false
+    const { code = 0, count = 1 } = searchAll(options, text.slice(0, text.lastIndexOf('\n') + 1), host)
+    return code === 2 || count >= (isOneEnough ? 1 : options.maxCount)
+  },
+})
+
+/** A variant of grep with an implied option. */
+const withOption = (option: string): Command => ({
+  ...grep,
+  run: (state, input, host) => {
+    const [name = '', ...rest] = host.argv
+    return grep.run(state, input, { ...host, argv: [name, option, ...rest] })
+  },
+})
+
+export const egrep = withOption('-E')
+export const fgrep = withOption('-F')
 
 const CLASSES: Readonly<Record<string, string>> = {
   alpha: 'a-zA-Z',
@@ -35,163 +185,3 @@ export function toRegExpSource(pattern: string, extended: boolean): string {
     .replace(/\\([+?|(){}])|([+?|(){}])/g, (_whole, operator, literal) => operator ?? `\\${literal}`)
     .replace(/^\*/, '\\*')
 }
-
-const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
-
-function patternOf({ flags, values, operands }: Arguments): RegExp | string {
-  const lines = (values.e ?? operands[0] ?? '').split('\n')
-  const source = lines
-    .map((line) => (flags.has('P') ? line.replace(/^(.*)\\K/s, '(?<=$1)') : line))
-    .map((line) => (flags.has('F') ? escapeRegExp(line) : toRegExpSource(line, flags.has('E') || flags.has('P'))))
-    .map((line) => (flags.has('w') ? `\\b(?:${line})\\b` : flags.has('x') ? `^(?:${line})$` : line))
-    .join('|')
-  try {
-    return new RegExp(source, flags.has('i') ? 'gi' : 'g')
-  } catch {
-    return `grep: Invalid regular expression: ${lines.join('|')}`
-  }
-}
-
-interface Hit {
-  readonly line: string
-  readonly number: number
-  readonly hit: boolean
-}
-
-/** Matching lines with their `-A`, `-B` and `-C` context; undefined marks a gap. */
-function withContext(lines: readonly Hit[], before: number, after: number): (Hit | undefined)[] {
-  const shown: (Hit | undefined)[] = []
-  let last = -1
-  for (const [index, { hit }] of lines.entries()) {
-    if (!hit) continue
-    const from = Math.max(last + 1, index - before)
-    if (shown.length > 0 && from > last + 1 && before + after > 0) shown.push(undefined)
-    const to = Math.min(lines.length - 1, index + after)
-    shown.push(...lines.slice(Math.max(from, last + 1), to + 1))
-    last = Math.max(last, to)
-  }
-  return shown
-}
-
-function showLines(hits: readonly Hit[], name: string, pattern: RegExp, args: Arguments): string[] {
-  const { flags, values } = args
-  const prefix = (hit: Hit, mark: string) =>
-    (name ? `${name}${mark}` : '') + (flags.has('n') ? `${hit.number}${mark}` : '')
-  if (flags.has('o'))
-    return hits
-      .filter(({ hit }) => hit)
-      .flatMap((hit) => (hit.line.match(pattern) ?? []).map((found) => prefix(hit, ':') + found))
-  const lines = withContext(hits, Number(values.B ?? values.C ?? 0), Number(values.A ?? values.C ?? 0))
-  return lines.map((hit) => (hit ? prefix(hit, hit.hit ? ':' : '-') + hit.line : '--'))
-}
-
-function searchText(
-  text: NamedText,
-  name: string,
-  pattern: RegExp,
-  args: Arguments,
-): { lines: string[]; found: boolean } {
-  const { flags, values } = args
-  const matches = (line: string) => line.search(pattern) >= 0
-  const all = linesOf(text.text).map((line, at) => ({ line, number: at + 1, hit: matches(line) !== flags.has('v') }))
-  const maxCount = Number(values.m ?? Number.POSITIVE_INFINITY)
-  let seen = 0
-  const hits = all.map((hit) => (hit.hit && ++seen > maxCount ? { ...hit, hit: false } : hit))
-  const count = Math.min(seen, maxCount)
-  const found = count > 0
-  if (flags.has('q')) return { lines: [], found }
-  if (flags.has('c')) return { lines: [`${name ? `${name}:` : ''}${count}`], found }
-  if (flags.has('l')) return { lines: found ? [text.name] : [], found }
-  if (flags.has('L')) return { lines: found ? [] : [text.name], found }
-  return { lines: showLines(hits, name, pattern, args), found }
-}
-
-const isRecursive = ({ flags }: Arguments): boolean => flags.has('r') || flags.has('R')
-
-/** Reads all files under a path, for `-r`. */
-function readRecursively(host: CommandHost, path: string): NamedText[] {
-  const absolute = absolutePath(host.directory, path)
-  const names = host.files.list(absolute)
-  if (!isFileFailure(names))
-    return names.flatMap((name) => readRecursively(host, path === '' ? name : `${path}/${name}`))
-  const text = host.files.read(absolute)
-  return isFileFailure(text) ? [] : [{ name: path, text }]
-}
-
-function search(texts: readonly NamedText[], args: Arguments, host: CommandHost): CommandResult {
-  const pattern = patternOf(args)
-  if (typeof pattern === 'string') return { err: `${pattern}\n`, code: 2 }
-  const recursive = isRecursive(args)
-  const paths = args.operands.slice(args.values.e === undefined ? 1 : 0)
-  const all = recursive ? (paths.length > 0 ? paths : ['']).flatMap((path) => readRecursively(host, path)) : texts
-  const showsNames = (args.flags.has('H') || all.length > 1 || recursive) && !args.flags.has('h')
-  const results = all.map((text) => searchText(text, showsNames ? text.name : '', pattern, args))
-  return { out: joinLines(results.flatMap(({ lines }) => lines)), code: results.some(({ found }) => found) ? 0 : 1 }
-}
-
-const GRAMMAR: OptionSpec = {
-  flags: 'ivnclLoqwxEFPrRhHs',
-  values: 'eABCm',
-  lines: 'e',
-  long: {
-    regexp: 'e',
-    'ignore-case': 'i',
-    'invert-match': 'v',
-    'line-number': 'n',
-    count: 'c',
-    'files-with-matches': 'l',
-    'only-matching': 'o',
-    quiet: 'q',
-    'word-regexp': 'w',
-    'extended-regexp': 'E',
-    'fixed-strings': 'F',
-    'after-context': 'A',
-    'before-context': 'B',
-    context: 'C',
-    'max-count': 'm',
-    recursive: 'r',
-    color: 's',
-  },
-}
-
-const GREP = filter({
-  description: 'Print lines that match PATTERN.',
-  grammar: GRAMMAR,
-  leadingOperands: (args) => (isRecursive(args) ? args.operands.length : args.values.e === undefined ? 1 : 0),
-  findsFiles: isRecursive,
-  unreadable: 2,
-  isSilent: ({ flags }) => flags.has('s'),
-  run: search,
-})
-
-const parsedArgs = ({ argv }: CommandHost): Arguments => {
-  const args = parseArguments(argv, GRAMMAR)
-  return typeof args === 'string' ? { flags: new Set(), values: {}, operands: [] } : args
-}
-
-export const grep = streaming(GREP, {
-  /** Line numbers, counts and context need the whole input. */
-  isLineByLine: (host) => {
-    const { flags, values } = parsedArgs(host)
-    return !/[nclLq]/.test([...flags].join('')) && !/[ABCm]/.test(Object.keys(values).join(''))
-  },
-  hasEnough: (host, _text, end) => {
-    const { flags, values } = parsedArgs(host)
-    const stopsAtFirstMatch = flags.has('q') || flags.has('l')
-    if (!stopsAtFirstMatch && values.m === undefined) return false
-    const { exit, stdout = '' } = end()
-    return exit === 0 && (stopsAtFirstMatch || stdout.split('\n').length > Number(values.m))
-  },
-})
-
-/** A variant of grep with an implied option. */
-const withOption = (option: string): Command => ({
-  ...grep,
-  run: (state, input, host) => {
-    const [name = '', ...rest] = host.argv
-    return grep.run(state, input, { ...host, argv: [name, option, ...rest] })
-  },
-})
-
-export const egrep = withOption('-E')
-export const fgrep = withOption('-F')
