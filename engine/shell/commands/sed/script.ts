@@ -3,15 +3,28 @@
  *
  * Upstream: sed/compile.c of GNU sed 4
  */
-import { toRegExpSource } from '../grep.ts'
+import { compileRegex, type Regex } from '../../../lang/regexp/regex.ts'
+import { decodeEscapes, parseReplacement, type ReplacementPart } from './replacement.ts'
 
-/** `last` is the empty pattern `//`, which reuses the previous regular expression. */
-export type Pattern = RegExp | 'last'
+export interface Pattern {
+  readonly regex: Regex
+  /** Plain text is much cheaper to search for. */
+  readonly isLiteral: boolean
+}
+
+interface Substitution {
+  /** `last` is the empty pattern `//`, which reuses the previous regular expression. */
+  readonly pattern: Pattern | 'last'
+  readonly replacement: readonly ReplacementPart[]
+  /** The number of the first match to replace. */
+  readonly occurrence: number
+  readonly flags: string
+}
 
 export type Address =
   | { readonly line: number }
   | { readonly last: true }
-  | { readonly pattern: Pattern }
+  | { readonly pattern: Pattern | 'last' }
   | { readonly first: number; readonly step: number }
 
 /** A range may also end with `+N` or `~N`. */
@@ -22,10 +35,11 @@ export interface SedCommand {
   readonly to?: End
   readonly isNegated: boolean
   readonly verb: string
-  /** The argument: text, replacement, transliteration sets, label, file name or exit code. */
+  /** The argument: text, label, file to read, or number. */
   readonly text: string
-  readonly pattern?: Pattern
-  readonly flags: string
+  readonly substitution?: Substitution
+  readonly mapping?: ReadonlyMap<string, string>
+  readonly outputFile?: string
   /** The index to continue at when a block is skipped or a branch is taken. */
   jumpTarget: number
 }
@@ -35,6 +49,9 @@ export interface ScriptError {
   readonly sed: string
   readonly code: number
 }
+
+export const isScriptError = (thrown: unknown): thrown is ScriptError =>
+  typeof thrown === 'object' && thrown !== null && 'sed' in thrown
 
 interface Cursor {
   readonly text: string
@@ -59,31 +76,43 @@ function consume(cursor: Cursor, pattern: RegExp): string {
 const BLANKS = /^[ \t]*/
 
 /** `[^/]` */
-const BRACKETS = /^\[\^?\]?[^\]\n]*\]/
+const BRACKETS = /^\[\^?\]?(?:\[:[a-z]+:\]|(?!\[:[a-z]+:\])[^\]\n])*\]/
 
 /** Reads up to an unescaped delimiter. In a pattern, bracket expressions are skipped. */
 function readUntil(cursor: Cursor, delimiter: string, command: string, isPattern = false): string {
   let text = ''
   for (; cursor.at < cursor.text.length; cursor.at++) {
-    if (isPattern) text += consume(cursor, BRACKETS)
     const char = peek(cursor)
+    if (char === '\n' && isPattern) break
     if (char === delimiter) {
       cursor.at++
       return text
     }
+    if (isPattern && char === '[') {
+      const bracket = consume(cursor, BRACKETS)
+      if (bracket === '') cursor.at = cursor.text.length
+      text += bracket
+      cursor.at--
+      continue
+    }
     const next = char === '\\' ? cursor.text.charAt(++cursor.at) : ''
-    text += next === delimiter ? delimiter : char + next
+    text += next === delimiter && (isPattern || next !== '&') ? delimiter : char + next
   }
   throw scriptError(cursor, command === '/' ? 'unterminated address regex' : `unterminated \`${command}' command`)
 }
 
-function patternOf(cursor: Cursor, source: string, flags = ''): Pattern {
+function patternOf(cursor: Cursor, source: string, flags: string): Pattern | 'last' {
   if (source === '') return 'last'
-  try {
-    return new RegExp(toRegExpSource(source, cursor.isExtended), flags)
-  } catch {
-    throw scriptError(cursor, 'Invalid preceding regular expression')
-  }
+  const options = { ignoreCase: /i/i.test(flags), multiline: /m/i.test(flags) }
+  const withNewlines = source.replaceAll('\\n', '\n')
+  const isLiteral = !options.ignoreCase && !/[.*+?^${}()|[\\]/.test(withNewlines)
+  const regex = compileRegex(
+    isLiteral ? withNewlines : source,
+    cursor.isExtended ? 'sed-extended' : 'sed-basic',
+    options,
+  )
+  if ('problem' in regex) throw scriptError(cursor, regex.problem)
+  return { regex, isLiteral }
 }
 
 function parseAddress(cursor: Cursor): Address | undefined {
@@ -96,7 +125,7 @@ function parseAddress(cursor: Cursor): Address | undefined {
   const opening = consume(cursor, /^(\/|\\[^\n])/)
   if (!opening) return undefined
   const source = readUntil(cursor, opening.at(-1)!, '/', true)
-  return { pattern: patternOf(cursor, source, consume(cursor, /^[IM]*/).toLowerCase()) }
+  return { pattern: patternOf(cursor, source, consume(cursor, /^[IM]*/)) }
 }
 
 function parseRangeEnd(cursor: Cursor): End | undefined {
@@ -111,8 +140,6 @@ function parseRangeEnd(cursor: Cursor): End | undefined {
   return end
 }
 
-const ESCAPED: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
-
 /**
  * Reads the text of `i`, `a` or `c`, including continuation lines. A leading backslash preserves leading whitespace.
  */
@@ -122,8 +149,9 @@ function parseText(cursor: Cursor): string | undefined {
   const isKept = consume(cursor, /^\\([ \t]*\n)?/) !== ''
   if (isKept && peek(cursor) === '') return undefined
   const first = isKept ? consume(cursor, /^\w/) : ''
-  const rest = consume(cursor, /^(\\[\s\S]|[^\n\\])*\\?/)
-  return first + rest.replace(/\\([\s\S]?)/g, (_, char: string) => ESCAPED[char] ?? char)
+  const start = cursor.at
+  while (cursor.at < cursor.text.length && peek(cursor) !== '\n') cursor.at += peek(cursor) === '\\' ? 2 : 1
+  return first + decodeEscapes(cursor.text.slice(start, cursor.at))
 }
 
 /** A command must be followed by a newline, `;`, `}` or a comment. */
@@ -135,60 +163,83 @@ function expectCommandEnd(cursor: Cursor): void {
   }
 }
 
-type Body = Pick<SedCommand, 'text'> & Partial<Pick<SedCommand, 'pattern' | 'flags'>>
+type Body = Partial<Pick<SedCommand, 'text' | 'substitution' | 'mapping' | 'outputFile'>>
+
+function parseFileName(cursor: Cursor): string {
+  consume(cursor, BLANKS)
+  const name = consume(cursor, /^[^\n]*/)
+  if (name === '') throw scriptError(cursor, 'missing filename in r/R/w/W commands')
+  return name
+}
 
 function parseSubstitution(cursor: Cursor): Body {
   const delimiter = consume(cursor, /^./s)
   const source = readUntil(cursor, delimiter, 's', true)
-  const text = readUntil(cursor, delimiter, 's')
-  const flags = consume(cursor, /^[gpiImM\d]*/)
-  if (/^[^;\n}# \t]/.test(peek(cursor))) {
-    cursor.at++
-    throw scriptError(cursor, "unknown option to `s'")
-  }
+  const replacement = parseReplacement(readUntil(cursor, delimiter, 's'))
+  const flags = consume(cursor, /^[gpiImM\d \t]*/)
+  if (consume(cursor, /^e/)) throw scriptError(cursor, "kubefold does not model the `e' flag")
+  const outputFile = consume(cursor, /^w/) ? parseFileName(cursor) : undefined
+  if (consume(cursor, /^[^;\n}#]/)) throw scriptError(cursor, "unknown option to `s'")
+  const occurrence = Number(/\d+/.exec(flags)?.[0] ?? 1)
+  if (occurrence === 0) throw scriptError(cursor, "number option to `s' command may not be zero")
   expectCommandEnd(cursor)
-  const regExpFlags = `g${/i/i.test(flags) ? 'i' : ''}${/m/i.test(flags) ? 'm' : ''}`
-  return { pattern: patternOf(cursor, source, regExpFlags), text, flags }
+  const pattern = patternOf(cursor, source, flags)
+  const groups = pattern === 'last' ? 9 : pattern.regex.groupNames.length
+  const missing = replacement.findLast((part) => typeof part === 'number' && part > groups)
+  if (missing) throw scriptError(cursor, `invalid reference \\${missing} on \`s' command's RHS`)
+  return { substitution: { pattern, replacement, occurrence, flags }, ...(outputFile && { outputFile }) }
 }
 
 function parseTransliteration(cursor: Cursor): Body {
   const delimiter = consume(cursor, /^./s)
-  const [from, to] = [readUntil(cursor, delimiter, 'y'), readUntil(cursor, delimiter, 'y')]
-  expectCommandEnd(cursor)
+  const read = (): string[] => [...decodeEscapes(readUntil(cursor, delimiter, 'y'))]
+  const [from, to] = [read(), read()]
   if (from.length !== to.length) throw scriptError(cursor, "strings for `y' command are different lengths")
-  return { text: `${from}\0${to}` }
+  expectCommandEnd(cursor)
+  return { mapping: new Map(from.map((char, at) => [char, to[at]!])) }
 }
 
 function parseBody(cursor: Cursor, verb: string): Body {
   if (verb === 's') return parseSubstitution(cursor)
   if (verb === 'y') return parseTransliteration(cursor)
-  if (verb !== '' && 'iac'.includes(verb)) {
+  if ('rR'.includes(verb)) return { text: parseFileName(cursor) }
+  if ('wW'.includes(verb)) return { outputFile: parseFileName(cursor) }
+  if ('iac'.includes(verb)) {
     const text = parseText(cursor)
     return { text: text === undefined ? '' : `${text}\n` }
   }
+  if (verb === '{') return {}
   consume(cursor, BLANKS)
-  if (verb === '{' || verb === '#') return { text: '' }
-  const text = verb === 'r' ? consume(cursor, /^[^\n]*/) : consume(cursor, /[bt:]/.test(verb) ? /^[^;\n} ]*/ : /^\d*/)
+  if ('btT:v'.includes(verb)) {
+    const text = consume(cursor, /^[^;\s}]*/)
+    if (verb === ':' && text === '') throw scriptError(cursor, '":" lacks a label')
+    return { text }
+  }
+  const text = 'lqQ'.includes(verb) ? consume(cursor, /^\d*/) : ''
   expectCommandEnd(cursor)
-  return { text: text.trimEnd() }
+  return { text }
 }
 
-const VERBS = '{}=abcdDgGhHinNpPqQrstxy:'
+const VERBS = '{}=abcdDFgGhHilnNpPqQrRstTvwWxyz:'
 
 function parseCommand(cursor: Cursor): SedCommand {
   const from = parseAddress(cursor)
   const to = from && parseRangeEnd(cursor)
   consume(cursor, BLANKS)
+  const isFromZero = from !== undefined && 'line' in from && from.line === 0
   const isNegated = consume(cursor, /^!\s*/) !== ''
   const verb = consume(cursor, /^./s)
   if (verb === '') throw scriptError(cursor, 'missing command')
+  if (isFromZero && !(to && 'pattern' in to)) throw scriptError(cursor, 'invalid usage of line address 0')
+  if (to && /q/i.test(verb)) throw scriptError(cursor, 'command only uses one address')
+  if (verb === 'e') throw scriptError(cursor, "kubefold does not model the `e' command")
   if (!VERBS.includes(verb)) throw scriptError(cursor, `unknown command: \`${verb}'`)
   return {
     ...(from && { from }),
     ...(to && { to }),
     isNegated,
     verb,
-    flags: '',
+    text: '',
     jumpTarget: 0,
     ...parseBody(cursor, verb),
   }
@@ -217,6 +268,6 @@ export function compileScript(text: string, isExtended: boolean): readonly SedCo
     block.jumpTarget = commands.length
   }
   if (blocks.length > 0) throw scriptError({ ...cursor, at: 0 }, "unmatched `{'")
-  for (const command of commands) if (/[bt]/.test(command.verb)) command.jumpTarget = branchTarget(commands, command)
+  for (const command of commands) if (/[btT]/.test(command.verb)) command.jumpTarget = branchTarget(commands, command)
   return commands
 }

@@ -2,8 +2,10 @@
  * The `sed` command: options, input files and in-place editing.
  *
  * Upstream: GNU sed 4
- * Left out: the commands e, F, l, v, w, W and z; the different exit codes of busybox sed.
+ * Left out: the `e` command and flag, --debug, --posix; the different exit codes of busybox sed. Errors in several `-e`
+ * options count characters from the start of the first.
  */
+import { isLimitError } from '../../../std/budget.ts'
 import {
   absolutePath,
   bufferedCommand,
@@ -12,132 +14,170 @@ import {
   type CommandResult,
   isFileFailure,
 } from '../../command.ts'
-import { type Arguments, linesOf, type NamedText, parseArguments, readFiles, usageError } from '../arguments.ts'
+import { type NamedText, parseArguments, readFiles, usageError } from '../arguments.ts'
 import { streaming } from '../streaming.ts'
-import { executeScript, type SedState } from './execute.ts'
-import { compileScript, type ScriptError, type SedCommand } from './script.ts'
+import { executeScript, newState, type SedState } from './execute.ts'
+import { compileScript, isScriptError, type SedCommand } from './script.ts'
 
 const GRAMMAR = {
-  flags: 'nErsi',
-  values: 'e',
-  lines: 'e',
-  long: { quiet: 'n', silent: 'n', 'regexp-extended': 'E', expression: 'e', 'in-place': 'i' },
+  flags: 'nErsiuz',
+  values: 'ef',
+  lines: 'ef',
+  long: {
+    quiet: 'n',
+    silent: 'n',
+    'regexp-extended': 'E',
+    expression: 'e',
+    file: 'f',
+    'in-place': 'i',
+    separate: 's',
+    unbuffered: 'u',
+    'null-data': 'z',
+  },
 } as const
 
+const USAGE = 'Usage: sed [-nEsuz] [-i[SUFFIX]] [-e SCRIPT] [-f FILE] [SCRIPT] [FILE]...'
+
 /** `-i.bak` keeps a backup with that suffix. */
-const BACKUP_OPTION = /^(?:-[nErs]*i|--in-place=)(.+)$/
+const BACKUP_OPTION = /^(?:(-[nErsuz]*i)|--in-place=)(.+)$/
 
-/** The suffix of `-i` is optional and attached, so it is parsed separately. */
-function argumentsOf({ argv }: CommandHost): (Arguments & { readonly ending: string }) | string {
-  const [, ending = ''] = argv.map((arg) => BACKUP_OPTION.exec(arg)).find((found) => found) ?? []
-  const words = argv.map((arg) => (BACKUP_OPTION.test(arg) ? '-i' : arg))
-  const args = parseArguments(words, GRAMMAR)
-  return typeof args === 'string' ? args : { ...args, ending }
+const UNMODELLED_OPTION = /^(?:-l|--(?:debug|posix|sandbox|line-length|follow-symlinks|version)\b)/
+
+interface Invocation {
+  readonly commands: readonly SedCommand[]
+  readonly flags: ReadonlySet<string>
+  readonly paths: readonly string[]
+  readonly backupSuffix: string
 }
 
-const filesOf = ({ operands, values }: Arguments): readonly string[] => operands.slice(values.e === undefined ? 1 : 0)
-
-/** Replaces the file with the edited text. */
-function writeInPlace(
-  { files, directory }: CommandHost,
-  old: NamedText,
-  text: string,
-  ending: string,
-): CommandResult | undefined {
-  if (ending) files.write(absolutePath(directory, old.name + ending), old.text)
-  const failed = files.write(absolutePath(directory, old.name), text)
-  const dir = old.name.includes('/') ? old.name.replace(/\/[^/]*$/, '') : '.'
-  return failed && usageError(`sed: couldn't open temporary file ${dir}/sedXXXXXX: ${failed.failure}`, 4)
-}
-
-interface Edited {
-  readonly text: string
-  readonly code: number
-}
-
-/** A missing final newline is preserved. */
-function runScript(
-  edits: readonly SedCommand[],
-  text: string,
-  args: Arguments,
-  { files, directory }: CommandHost,
-): Edited {
-  const state: SedState = {
-    edits,
-    isQuiet: args.flags.has('n'),
-    lines: linesOf(text),
-    number: 0,
-    line: '',
-    held: '',
-    out: '',
-    after: '',
-    open: new Map(),
-    lastPattern: /(?:)/,
-    hasReplaced: false,
-    code: 0,
-    readFile: (name) => {
-      const found = files.read(absolutePath(directory, name))
-      return isFileFailure(found) ? '' : found
-    },
+/** Returns the compiled script and its options, or the result of a command that ends without running it. */
+function prepare(host: CommandHost): Invocation | CommandResult {
+  const { argv } = host
+  if (argv[1] === '--help') return { out: `${USAGE}\n` }
+  const unmodelled = argv.find((arg) => UNMODELLED_OPTION.test(arg))
+  if (unmodelled) return usageError(`sed: kubefold does not model the option ${unmodelled}`, 1)
+  const backupSuffix = argv.map((arg) => BACKUP_OPTION.exec(arg)?.[2]).find(Boolean) ?? ''
+  const args = parseArguments(
+    argv.map((arg) => arg.replace(BACKUP_OPTION, (_all, flags?: string) => flags ?? '-i')),
+    GRAMMAR,
+  )
+  if (typeof args === 'string') return usageError(args, 1)
+  const { flags, values, operands } = args
+  if (values.f === '-') return usageError('sed: kubefold does not model a script on standard input', 1)
+  const { texts, err } = values.f === undefined ? { texts: [], err: '' } : readFiles(host, values.f.split('\n'), '')
+  if (err) return { err: err.replace('sed: ', "sed: couldn't open file "), code: 4 }
+  const pieces = [...(values.e === undefined ? [] : [values.e]), ...texts.map(({ text }) => text.replace(/\n$/, ''))]
+  const script = pieces.length > 0 ? pieces.join('\n') : operands[0]
+  if (script === undefined) return usageError(USAGE, 1)
+  const paths = operands.slice(pieces.length > 0 ? 0 : 1)
+  if (flags.has('i') && paths.length === 0) return usageError('sed: no input files', 4)
+  try {
+    const commands = compileScript(script, flags.has('E') || flags.has('r'))
+    if (flags.has('z') && commands.some(({ substitution }) => /m/i.test(substitution?.flags ?? '')))
+      return usageError('sed: kubefold does not model the M flag together with -z', 1)
+    return { commands, flags: /^#n(\n|$)/.test(script) ? new Set([...flags, 'n']) : flags, paths, backupSuffix }
+  } catch (thrown) {
+    return failure(thrown)
   }
-  executeScript(state)
-  const isOpen = text !== '' && !text.endsWith('\n') && state.out.endsWith(`${state.line}\n`)
-  return { text: isOpen ? state.out.slice(0, -1) : state.out, code: state.code }
 }
 
-function editFiles(
-  script: string,
-  args: Exclude<ReturnType<typeof argumentsOf>, string>,
-  input: string,
-  host: CommandHost,
-): CommandResult {
-  const { flags, ending } = args
-  const edits = compileScript(script, flags.has('E') || flags.has('r'))
-  const { texts, err: readErrors } = readFiles(host, filesOf(args), input)
-  const err = readErrors.replace(/^sed: /gm, "sed: can't read ")
-  const isPerFile = flags.has('i') || flags.has('s')
-  const parts = isPerFile ? texts : [{ name: '-', text: texts.map(({ text }) => text).join('') }]
-  const results = parts.map(({ text }) => runScript(edits, text, args, host))
-  const code = results.find((result) => result.code)?.code ?? (err ? 2 : 0)
-  if (!flags.has('i')) return { out: results.map(({ text }) => text).join(''), err, code }
-  const failed = results.map(({ text }, at) => writeInPlace(host, texts[at]!, text, ending)).find((problem) => problem)
-  return failed ?? { err, code }
+function failure(thrown: unknown): CommandResult {
+  if (isLimitError(thrown)) return usageError(`sed: ${thrown.message}`, 4)
+  if (isScriptError(thrown)) return usageError(`sed: ${thrown.sed}`, thrown.code)
+  throw thrown
+}
+
+function initialState({ commands, flags }: Invocation, { files, directory }: CommandHost, input: string): SedState {
+  const readFile = (name: string): string => {
+    const text = name === '/dev/stdin' ? input : files.read(absolutePath(directory, name))
+    return isFileFailure(text) ? '' : text
+  }
+  return newState({ commands, isQuiet: flags.has('n'), delimiter: flags.has('z') ? '\0' : '\n', readFile })
+}
+
+/** Replaces the file with the output so far. */
+function writeInPlace({ files, directory }: CommandHost, state: SedState, old: NamedText, backupSuffix: string): void {
+  if (backupSuffix) files.write(absolutePath(directory, old.name + backupSuffix), old.text)
+  const failed = files.write(absolutePath(directory, old.name), state.out.text)
+  state.out = { text: '', isOpen: false }
+  const parent = old.name.includes('/') ? old.name.slice(0, old.name.lastIndexOf('/')) : '.'
+  if (failed) throw { sed: `couldn't open temporary file ${parent}/sedXXXXXX: ${failed.failure}`, code: 4 }
+}
+
+function writeOutputFiles({ files, directory }: CommandHost, { written }: SedState): void {
+  for (const [name, { text }] of written) {
+    const failed = /^\/dev\/std(out|err)$/.test(name) ? undefined : files.write(absolutePath(directory, name), text)
+    if (failed) throw { sed: `couldn't open file ${name}: ${failed.failure}`, code: 4 }
+  }
 }
 
 function run(input: string, host: CommandHost): CommandResult {
-  const args = argumentsOf(host)
-  if (typeof args === 'string') return usageError(args, 1)
-  const script = args.values.e ?? args.operands[0]
-  if (script === undefined) return usageError('Usage: sed [-nE] [-i] SCRIPT [FILE]...', 1)
+  const invocation = prepare(host)
+  if (!('commands' in invocation)) return invocation
+  const { flags, paths, backupSuffix } = invocation
+  const { texts, err: readErrors } = readFiles(host, paths, input)
+  const err = readErrors.replace(/^sed: /gm, "sed: can't read ")
+  const state = initialState(invocation, host, input)
   try {
-    return editFiles(script, args, input, host)
+    for (const inputs of flags.has('i') || flags.has('s') ? texts.map((text) => [text]) : [texts]) {
+      executeScript(state, inputs)
+      if (flags.has('i')) writeInPlace(host, state, inputs[0]!, backupSuffix)
+      if (state.exitCode !== undefined) break
+    }
+    writeOutputFiles(host, state)
   } catch (thrown) {
-    const { sed, code } = thrown as ScriptError
-    if (sed === undefined) throw thrown
-    return usageError(`sed: ${sed}`, code)
+    return failure(thrown)
+  }
+  return {
+    out: state.out.text,
+    err: err + (state.written.get('/dev/stderr')?.text ?? ''),
+    code: err ? 2 : (state.exitCode ?? 0),
   }
 }
 
-/** Matches stateless scripts that can be streamed: no line numbers, ranges, branches or hold space. */
-const STATELESS_SCRIPT = /^(\/[^/]*\/)?[ ]*([spd]|s(.).*\3[gIip]*)$/
+function readsInput(host: CommandHost): boolean {
+  const invocation = prepare(host)
+  if (!('commands' in invocation)) return false
+  const { paths, commands } = invocation
+  return (
+    paths.length === 0 ||
+    paths.includes('-') ||
+    commands.some(({ verb, text }) => /r/i.test(verb) && text === '/dev/stdin')
+  )
+}
+
+/** The invocation of a sed that edits only the lines of its standard input. */
+function streamInvocation(host: CommandHost): Invocation | undefined {
+  const invocation = prepare(host)
+  return 'commands' in invocation && invocation.paths.length === 0 && !invocation.flags.has('z')
+    ? invocation
+    : undefined
+}
+
+/** Whether the command treats each line alone: no line numbers, ranges, hold space or files. */
+const isStateless = ({ from, to, verb, outputFile }: SedCommand): boolean =>
+  (!from || 'pattern' in from) && !to && outputFile === undefined && '{}:abcdilpPstTyz'.includes(verb)
+
+/** Each check for `q` runs the script from the first line, so it is only made on the start of a stream. */
+const MAX_EARLY_QUIT_LENGTH = 1_000_000
+
+/** Whether the script quits before the last complete line, which might not be the last of the stream. */
+function quitsEarly(host: CommandHost, text: string): boolean {
+  const invocation = streamInvocation(host)
+  if (!invocation?.commands.some(({ verb }) => /q/i.test(verb)) || text.length > MAX_EARLY_QUIT_LENGTH) return false
+  const state = initialState(invocation, host, '')
+  const usesLast = invocation.commands.some(({ from, to }) =>
+    [from, to].some((address) => address && 'last' in address),
+  )
+  try {
+    executeScript(state, [{ name: '-', text: text.slice(0, text.lastIndexOf('\n') + 1) }])
+  } catch (thrown) {
+    return Boolean(failure(thrown))
+  }
+  return state.exitCode !== undefined && (!usesLast || state.number < state.lines.length)
+}
 
 export const sed = streaming(
-  bufferedCommand(
-    (host) => {
-      const args = argumentsOf(host)
-      return (
-        typeof args !== 'string' &&
-        args.operands.length + Object.keys(args.values).length > 0 &&
-        filesOf(args).length === 0
-      )
-    },
-    run,
-    'Edit a stream of lines: sed s/a/b/, sed -n 2,5p, sed /x/d.',
-  ) as Command,
-  {
-    isLineByLine: (host) => {
-      const args = argumentsOf(host)
-      return typeof args !== 'string' && STATELESS_SCRIPT.test(args.values.e ?? args.operands[0] ?? '')
-    },
-  },
+  bufferedCommand(readsInput, run, 'Edit a stream of lines: sed s/a/b/, sed -n 2,5p, sed /x/d.') as Command,
+  { isLineByLine: (host) => streamInvocation(host)?.commands.every(isStateless) ?? false, hasEnough: quitsEarly },
 )
