@@ -231,6 +231,9 @@ export interface TestResult {
 const literalText = ([part, ...more]: Word = []): string | undefined =>
   part?.is === 'text' && !part.quoted && more.length === 0 ? part.text : undefined
 
+const isExtendedGlob = (pattern: string, quoted: readonly boolean[]): boolean =>
+  [...pattern.matchAll(/[@?*+!]\(/g)].some(({ index }) => !quoted[index + 1])
+
 /** Escapes the quoted characters of a regular expression, except in bracket expressions, where a backslash is literal. */
 function regexSource(pattern: string, quoted: readonly boolean[]): string {
   let [source, openedAt] = ['', -1]
@@ -269,6 +272,8 @@ export function evaluateConditional(
     onExpand?.(words[right]!)
     const { text: pattern, quoted } = expandPattern(words[right]!, expansion)
     texts.set(right, pattern)
+    if (operator !== '=~' && (written(right + 1) === '(' || isExtendedGlob(pattern, quoted)))
+      throw 'kubefold does not model extended patterns such as @(a|b): use =~'
     if (operator !== '=~') return matchesPattern(left, pattern, quoted) !== (operator === '!=')
     const regex = compileRegex(regexSource(pattern, quoted), 'extended')
     failure = 'problem' in regex ? 2 : 1

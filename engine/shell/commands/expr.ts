@@ -3,13 +3,19 @@
  *
  * Upstream: POSIX expr, GNU coreutils 9
  */
+
+import { compileRegex } from '../../lang/regexp/regex.ts'
+import { enforce, type Limit, NESTING_DEPTH } from '../../std/budget.ts'
 import { type CommandResult, simpleCommand } from '../command.ts'
 
-type Value = string | number
+const EXPR_DIGITS: Limit = { what: 'digits of a number in expr', max: 100_000 }
+
+type Value = string | number | bigint
 
 interface Cursor {
   readonly all: readonly string[]
   at: number
+  depth: number
 }
 
 interface ExprError {
@@ -18,9 +24,10 @@ interface ExprError {
 
 const exprError = (expr: string): ExprError => ({ expr })
 
-const numberOf = (value: Value): number => {
+const numberOf = (value: Value): bigint => {
   if (!/^-?\d+$/.test(String(value))) throw exprError('non-integer argument')
-  return Number(value)
+  enforce(EXPR_DIGITS, String(value).length)
+  return BigInt(value)
 }
 
 const isNullOrZero = (value: Value): boolean => value === '' || /^-?0+$/.test(String(value))
@@ -29,17 +36,22 @@ const areNumbers = (...values: readonly Value[]): boolean => values.every((value
 
 /** Compares numerically if both values are integers, and as strings otherwise. */
 const compare = (left: Value, right: Value): number =>
-  areNumbers(left, right) ? Number(left) - Number(right) : String(left) < String(right) ? -1 : Number(left !== right)
+  areNumbers(left, right)
+    ? Number(numberOf(left) - numberOf(right))
+    : String(left) < String(right)
+      ? -1
+      : Number(String(left) !== String(right))
 
 /** The length of the anchored match, or the first capture group if the pattern has one. */
 function matchPattern(text: Value, pattern: Value): Value {
-  const source = String(pattern).replaceAll(/\\([(){}])|([(){}|+?])/g, (_all, open, plain) => open ?? `\\${plain}`)
-  const found = new RegExp(`^(?:${source.replace(/^\^/, '')})`).exec(String(text))
-  return /\\\(/.test(String(pattern)) ? (found?.[1] ?? '') : (found?.[0].length ?? 0)
+  const regex = compileRegex(String(pattern), 'basic', { extent: 'prefix' })
+  if ('problem' in regex) throw exprError(regex.problem)
+  const match = regex.exec(String(text))
+  return regex.groupNames.length > 0 ? (match?.groups[0]?.text ?? '') : [...(match?.text ?? '')].length
 }
 
-const divide = (left: Value, right: Value, by: (a: number, b: number) => number): number => {
-  if (numberOf(right) === 0) throw exprError('division by zero')
+const divide = (left: Value, right: Value, by: (a: bigint, b: bigint) => bigint): bigint => {
+  if (numberOf(right) === 0n) throw exprError('division by zero')
   return by(numberOf(left), numberOf(right))
 }
 
@@ -61,7 +73,7 @@ const PRECEDENCE_LEVELS: readonly Readonly<Record<string, Operator>>[] = [
   { '+': (left, right) => numberOf(left) + numberOf(right), '-': (left, right) => numberOf(left) - numberOf(right) },
   {
     '*': (left, right) => numberOf(left) * numberOf(right),
-    '/': (left, right) => divide(left, right, (a, b) => Math.trunc(a / b)),
+    '/': (left, right) => divide(left, right, (a, b) => a / b),
     '%': (left, right) => divide(left, right, (a, b) => a % b),
   },
   { ':': matchPattern },
@@ -75,7 +87,7 @@ function next(cursor: Cursor): string {
 
 /** Prefix keywords. */
 const FUNCTIONS: Readonly<Record<string, (cursor: Cursor) => Value>> = {
-  length: (cursor) => String(evaluatePrimary(cursor)).length,
+  length: (cursor) => [...String(evaluatePrimary(cursor))].length,
   match: (cursor) => matchPattern(evaluatePrimary(cursor), evaluatePrimary(cursor)),
   index: (cursor) => {
     const [text, letters] = [String(evaluatePrimary(cursor)), String(evaluatePrimary(cursor))]
@@ -84,19 +96,31 @@ const FUNCTIONS: Readonly<Record<string, (cursor: Cursor) => Value>> = {
   substr: (cursor) => {
     const [text, from, length] = [
       String(evaluatePrimary(cursor)),
-      numberOf(evaluatePrimary(cursor)),
-      numberOf(evaluatePrimary(cursor)),
+      Number(evaluatePrimary(cursor)),
+      Number(evaluatePrimary(cursor)),
     ]
-    return from < 1 || length < 1 ? '' : text.slice(from - 1, from - 1 + length)
+    return from >= 1 && length >= 1 ? [...text].slice(from - 1, from - 1 + length).join('') : ''
   },
 }
 
+function evaluateGroup(cursor: Cursor): Value {
+  const value = evaluateLevel(cursor, 0)
+  const token = cursor.all[cursor.at++]
+  if (token === ')') return value
+  throw exprError(
+    `syntax error: expecting ')' ${token === undefined ? `after ‘${cursor.all.at(-1)}’` : `instead of ‘${token}’`}`,
+  )
+}
+
+/** `+` quotes the next word, so that it can be a keyword or an operator. */
 function evaluatePrimary(cursor: Cursor): Value {
   const token = next(cursor)
-  if (Object.hasOwn(FUNCTIONS, token)) return FUNCTIONS[token]!(cursor)
-  if (token !== '(') return token
-  const value = evaluateLevel(cursor, 0)
-  if (next(cursor) !== ')') throw exprError('syntax error: expecting ‘)’')
+  if (token === '+') return next(cursor)
+  if (token === ')') throw exprError("syntax error: unexpected ')'")
+  if (token !== '(' && !Object.hasOwn(FUNCTIONS, token)) return token
+  enforce(NESTING_DEPTH, ++cursor.depth)
+  const value = token === '(' ? evaluateGroup(cursor) : FUNCTIONS[token]!(cursor)
+  cursor.depth--
   return value
 }
 
@@ -116,7 +140,7 @@ function evaluateLevel(cursor: Cursor, level: number): Value {
 }
 
 function evaluate(all: readonly string[]): CommandResult {
-  const cursor: Cursor = { all, at: 0 }
+  const cursor: Cursor = { all, at: 0, depth: 0 }
   const value = evaluateLevel(cursor, 0)
   if (cursor.at < all.length) throw exprError(`syntax error: unexpected argument ‘${all[cursor.at]}’`)
   return { out: `${value}\n`, code: isNullOrZero(value) ? 1 : 0 }
@@ -125,7 +149,7 @@ function evaluate(all: readonly string[]): CommandResult {
 export const expr = simpleCommand(({ argv }) => {
   if (argv.length === 1) return { err: "expr: missing operand\nTry 'expr --help' for more information.\n", code: 2 }
   try {
-    return evaluate(argv.slice(1))
+    return evaluate(argv.slice(argv[1] === '--' && argv.length > 2 ? 2 : 1))
   } catch (thrown) {
     if (typeof (thrown as Partial<ExprError>).expr !== 'string') throw thrown
     return { err: `expr: ${(thrown as ExprError).expr}\n`, code: 2 }

@@ -2,8 +2,12 @@
  * The `find` command: walks directory trees and evaluates an expression for each entry.
  *
  * Upstream: GNU findutils 4
- * Left out: -prune, -printf, -regex, ownership tests, times other than mtime.
+ * Left out: -printf, -ls, -execdir, ownership tests, times other than mtime, following links. -exec is always true, because
+ * its commands run after the walk.
  */
+
+import { compileRegex } from '../../lang/regexp/regex.ts'
+import { enforce, NESTING_DEPTH } from '../../std/budget.ts'
 import { absolutePath, type Command, type CommandHost, type FileStat, isFileFailure, lstatKind } from '../command.ts'
 import { matchesPattern } from '../pattern.ts'
 import { joinLines } from './arguments.ts'
@@ -21,16 +25,22 @@ const namesIn = ({ files }: CommandHost, path: string): readonly string[] => {
   return isFileFailure(names) ? [] : names
 }
 
-function walk(host: CommandHost, path: string, depth: number): Entry[] {
-  const absolute = absolutePath(host.directory, path)
-  const stat = host.files.stat(absolute) ?? (absolute === '/' ? ROOT : undefined)
-  if (!stat) return []
-  const names = lstatKind(stat) === 'directory' ? namesIn(host, absolute) : []
-  const below = names.flatMap((name) => walk(host, `${path === '/' ? '' : path}/${name}`, depth + 1))
-  return [{ path, depth, stat }, ...below]
+/** Calls `visit` for each entry, which returns whether to descend. Returns false if the root does not exist. */
+function walk(host: CommandHost, root: string, visit: (entry: Entry) => boolean): boolean {
+  const statOf = (absolute: string) => host.files.stat(absolute) ?? (absolute === '/' ? ROOT : undefined)
+  for (const pending = [{ path: root, depth: 0 }]; pending.length > 0; ) {
+    const { path, depth } = pending.pop()!
+    const absolute = absolutePath(host.directory, path)
+    const stat = statOf(absolute)
+    if (!stat && depth === 0) return false
+    if (!stat || !visit({ path, depth, stat }) || lstatKind(stat) !== 'directory') continue
+    for (const name of namesIn(host, absolute).toReversed())
+      pending.push({ path: path.endsWith('/') ? path + name : `${path}/${name}`, depth: depth + 1 })
+  }
+  return true
 }
 
-const nameOf = (path: string): string => path.replace(/\/+$/, '').replace(/^.*\//, '') || path
+const nameOf = (path: string): string => path.split('/').findLast((name) => name !== '') ?? path
 
 /** Compares with a numeric argument: `3` is exactly, `+3` more and `-3` less. */
 function matchesCount(spec: string, value: number): boolean {
@@ -50,9 +60,15 @@ const TESTS: Readonly<Record<string, (entry: Entry, value: string, host: Command
   '-name': ({ path }, value) => matchesPattern(nameOf(path), value),
   '-iname': ({ path }, value) => matchesPattern(nameOf(path).toLowerCase(), value.toLowerCase()),
   '-path': ({ path }, value) => matchesPattern(path, value),
-  '-type': ({ stat }, value) => KINDS[value] === lstatKind(stat),
-  '-maxdepth': ({ depth }, value) => depth <= Number(value),
-  '-mindepth': ({ depth }, value) => depth >= Number(value),
+  '-wholename': ({ path }, value) => matchesPattern(path, value),
+  '-ipath': ({ path }, value) => matchesPattern(path.toLowerCase(), value.toLowerCase()),
+  '-type': ({ stat }, value) => value.split(',').some((letter) => KINDS[letter] === lstatKind(stat)),
+  '-perm': ({ stat }, value) => {
+    const [mode, bits] = [stat.mode & 0o7777, Number.parseInt(value.replace(/^[-/]/, ''), 8)]
+    return value.startsWith('/')
+      ? bits === 0 || (mode & bits) !== 0
+      : (value.startsWith('-') ? mode & bits : mode) === bits
+  },
   '-mmin': ({ stat }, value, host) => matchesCount(value, Math.ceil((host.now() - stat.modified) / MINUTE)),
   '-mtime': ({ stat }, value, host) => matchesCount(value, Math.floor((host.now() - stat.modified) / DAY)),
   '-newer': ({ stat }, value, host) =>
@@ -64,11 +80,29 @@ const TESTS: Readonly<Record<string, (entry: Entry, value: string, host: Command
     ),
 }
 
+/** The arguments that each test accepts. */
+const VALID_ARGUMENTS: Readonly<Record<string, RegExp>> = {
+  '-type': /^[bcdpfls](,[bcdpfls])*$/,
+  '-perm': /^[-/]?[0-7]+$/,
+  '-size': /^[-+]?\d+[bckMG]?$/,
+  '-mmin': /^[-+]?\d+$/,
+  '-mtime': /^[-+]?\d+$/,
+  '-maxdepth': /^\d+$/,
+  '-mindepth': /^\d+$/,
+  '-regextype': /^(emacs|findutils-default|(posix-)?(basic|extended|egrep)|sed|grep)$/,
+}
+
+const UNMODELLED =
+  /^-(?:f?printf|fprint0?|f?ls|execdir|ok|depth|no(?:user|group)|user|group|[ug]id|[ac](?:time|min)|newer\w+|links|inum|i?lname|xtype|readable|writable|follow|[HL])$/
+
 /** The actions collected during the walk. */
 interface Actions {
   readonly printed: string[]
   readonly deleted: string[]
   readonly commands: string[][]
+  /** Set by -prune for the current entry. */
+  isPruned: boolean
+  hasQuit: boolean
 }
 
 type Expression = (entry: Entry, actions: Actions) => boolean
@@ -81,12 +115,17 @@ interface Parser {
   readonly host: CommandHost
   /** Whether the expression has an action, which disables the implicit -print. */
   hasAction: boolean
+  depth: number
+  /** Options that apply to the whole expression, such as -maxdepth. */
+  readonly options: Map<string, string>
 }
 
 function parseExec({ words }: Parser): Expression {
   const end = words.findIndex((token, at) => token === ';' || (token === '+' && words[at - 1] === '{}'))
   if (end < 0) throw findError("missing argument to `-exec'")
   const [command, last] = [words.splice(0, end), words.shift()]
+  const following = /^(-o|-or|\)|-exec)$/.test(words[0] ?? ')') ? undefined : words[0]
+  if (last === ';' && following) throw findError(`kubefold does not model -exec as a condition for \`${following}'`)
   const batch: string[] = command.slice(0, -1)
   return ({ path }, { commands }) => {
     if (last === ';') commands.push(command.map((token) => token.replaceAll('{}', path)))
@@ -98,34 +137,74 @@ function parseExec({ words }: Parser): Expression {
   }
 }
 
-const collectInto =
-  (list: keyof Pick<Actions, 'printed' | 'deleted'>): Expression =>
-  ({ path }, actions) =>
-    actions[list].push(path) > 0
+const ACTIONS: Readonly<Record<string, Expression>> = {
+  '-print': ({ path }, { printed }) => printed.push(`${path}\n`) > 0,
+  '-print0': ({ path }, { printed }) => printed.push(`${path}\0`) > 0,
+  '-delete': ({ path }, { deleted }) => path === '.' || deleted.push(path) > 0,
+}
+
+/** Expressions without an argument that leave the implicit -print in place. */
+const SIMPLE_EXPRESSIONS: Readonly<Record<string, Expression>> = {
+  '-true': () => true,
+  '-false': () => false,
+  '-xdev': () => true,
+  '-executable': ({ stat }) => (stat.mode & 0o111) !== 0,
+  '-prune': (_entry, actions) => (actions.isPruned = true),
+  '-quit': (_entry, actions) => !(actions.hasQuit = true),
+}
+
+function argumentOf({ words }: Parser, token: string): string {
+  const value = words.shift()
+  if (value === undefined) throw findError(`missing argument to \`${token}'`)
+  if (token === '-perm' && /^[-/]?[ugoa]*[-+=]\D/.test(value))
+    throw findError('kubefold does not model symbolic modes: give -perm an octal mode')
+  if (VALID_ARGUMENTS[token]?.test(value) === false) throw findError(`invalid argument \`${value}' to \`${token}'`)
+  return value
+}
+
+/** The default syntax, that of Emacs, is the basic one in which `+` and `?` need no backslash. */
+function parseRegex(parser: Parser, token: string): Expression {
+  const type = parser.options.get('-regextype') ?? 'emacs'
+  const written = argumentOf(parser, token)
+  const swap = (found: string): string =>
+    /^[+?]/.test(found) ? `\\${found}` : /^\\[+?{}]/.test(found) ? found.slice(1) : found
+  const source = /emacs|default/.test(type) ? written.replace(/\[\^?\]?[^\]]{0,500}\]|\\.|[+?]/gs, swap) : written
+  const regex = compileRegex(source, /extended|egrep/.test(type) ? 'extended' : 'basic', {
+    extent: 'whole',
+    ignoreCase: token === '-iregex',
+  })
+  if ('problem' in regex) throw findError(`failed to compile regular expression '${written}': ${regex.problem}`)
+  return ({ path }) => regex.test(path)
+}
+
+function parseNested(parser: Parser, token: string): Expression {
+  enforce(NESTING_DEPTH, ++parser.depth)
+  const inner = token === '(' ? parseOr(parser) : parsePrimary(parser)
+  parser.depth--
+  if (token !== '(') return (entry, actions) => !inner(entry, actions)
+  if (parser.words.shift() === ')') return inner
+  throw findError("invalid expression; I was expecting to find a ')' somewhere but did not see one.")
+}
 
 function parsePrimary(parser: Parser): Expression {
   const { words, host } = parser
   const token = words.shift()
   if (token === undefined) throw findError('expected an expression')
-  if (token === '!' || token === '-not') {
-    const inner = parsePrimary(parser)
-    return (entry, actions) => !inner(entry, actions)
-  }
-  if (token === '(') {
-    const inner = parseOr(parser)
-    if (words.shift() !== ')')
-      throw findError("invalid expression; I was expecting to find a ')' somewhere but did not see one.")
-    return inner
-  }
+  if (['!', '-not', '('].includes(token)) return parseNested(parser, token)
+  if (!token.startsWith('-')) throw findError(`paths must precede expression: \`${token}'`)
   if (token === '-empty') return ({ path, stat }) => isEmpty(host, absolutePath(host.directory, path), stat)
-  if (['-print', '-delete', '-exec'].includes(token)) {
-    parser.hasAction = true
-    return token === '-exec' ? parseExec(parser) : collectInto(token === '-print' ? 'printed' : 'deleted')
+  if (token === '-regex' || token === '-iregex') return parseRegex(parser, token)
+  if (['-maxdepth', '-mindepth', '-regextype'].includes(token)) {
+    parser.options.set(token, argumentOf(parser, token))
+    return () => true
   }
+  if (token === '-exec' || ACTIONS[token]) parser.hasAction = true
+  const simple = token === '-exec' ? parseExec(parser) : (ACTIONS[token] ?? SIMPLE_EXPRESSIONS[token])
+  if (simple) return simple
   const test = TESTS[token]
-  if (!test) throw findError(`unknown predicate \`${token}'`)
-  const value = words.shift()
-  if (value === undefined) throw findError(`missing argument to \`${token}'`)
+  if (!test)
+    throw findError(UNMODELLED.test(token) ? `kubefold does not model \`${token}'` : `unknown predicate \`${token}'`)
+  const value = argumentOf(parser, token)
   return (entry) => test(entry, value, host)
 }
 
@@ -163,16 +242,28 @@ function search(host: CommandHost) {
   const args = host.argv.slice(1)
   const first = args.findIndex((arg) => /^([-!(]|-.*)/.test(arg))
   const paths = args.slice(0, first < 0 ? args.length : first)
-  const parser: Parser = { words: first < 0 ? [] : args.slice(first), host, hasAction: false }
+  const parser: Parser = {
+    words: first < 0 ? [] : args.slice(first),
+    host,
+    hasAction: false,
+    depth: 0,
+    options: new Map(),
+  }
   const expression = parser.words.length > 0 ? parseOr(parser) : () => true
   if (parser.words.length > 0) throw findError(`paths must precede expression: \`${parser.words[0]}'`)
-  const actions: Actions = { printed: [], deleted: [], commands: [] }
+  const actions: Actions = { printed: [], deleted: [], commands: [], isPruned: false, hasQuit: false }
   const missing: string[] = []
-  for (const path of paths.length > 0 ? paths : ['.']) {
-    const all = walk(host, path, 0)
-    if (all.length === 0) missing.push(`find: ‘${path}’: No such file or directory`)
-    for (const entry of all) if (expression(entry, actions) && !parser.hasAction) actions.printed.push(entry.path)
+  const [minDepth, maxDepth] = [parser.options.get('-mindepth') ?? 0, parser.options.get('-maxdepth') ?? Infinity].map(
+    Number,
+  )
+  const visit = (entry: Entry): boolean => {
+    actions.isPruned = false
+    const isTested = !actions.hasQuit && entry.depth >= minDepth!
+    if (isTested && expression(entry, actions) && !parser.hasAction) actions.printed.push(`${entry.path}\n`)
+    return !actions.isPruned && !actions.hasQuit && entry.depth < maxDepth!
   }
+  for (const path of paths.length > 0 ? paths : ['.'])
+    if (!walk(host, path, visit)) missing.push(`find: ‘${path}’: No such file or directory`)
   return { ...actions, problems: [...missing, ...remove(host, actions.deleted)] }
 }
 
@@ -183,7 +274,7 @@ export const find: Command<number> = {
     if (input.type === 'ended') return [0, { exit: state ?? 0 }]
     try {
       const { printed, commands, problems } = search(host)
-      const [stdout, stderr, code] = [joinLines(printed), joinLines(problems), problems.length > 0 ? 1 : 0]
+      const [stdout, stderr, code] = [printed.join(''), joinLines(problems), problems.length > 0 ? 1 : 0]
       const output = { ...(stdout && { stdout }), ...(stderr && { stderr }) }
       if (commands.length === 0) return [code, { ...output, exit: code }]
       const script = commands.map((words) => words.map(shellQuote).join(' ')).join('; ')
