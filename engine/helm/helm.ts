@@ -5,6 +5,7 @@
  * Upstream: helm.sh/helm/v4/cmd/helm, pkg/cmd/root.go
  * Left out: plugins, provenance signatures, OCI registries and shell completion.
  */
+
 import type { Client } from '../kubectl/client.ts'
 import type { Progress } from '../kubectl/command.ts'
 import { findCommand } from '../kubectl/find-command.ts'
@@ -12,8 +13,9 @@ import { type FlagValues, parseFlags } from '../kubectl/flags.ts'
 import type { Outcome, RunningCommand } from '../kubectl/outcome.ts'
 import { emptyOutput, writeStdout } from '../kubectl/session.ts'
 import { suggestions } from '../kubectl/suggest.ts'
-import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
+import { fail, isFault, orFault, orFaultOrLimit } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
+import { own } from '../std/own.ts'
 import { CHART_COMMANDS } from './commands/charts.ts'
 import { INSPECT_COMMANDS } from './commands/inspect.ts'
 import { RELEASE_COMMANDS } from './commands/releases.ts'
@@ -43,10 +45,7 @@ function environment({ args, session, flags }: HelmContext): void {
   }
   const [name] = args
   const all = Object.entries(lines).map(([key, value]) => `${key}="${value}"\n`)
-  writeStdout(
-    session,
-    name === undefined ? all.join('') : `${(lines as Readonly<Record<string, string>>)[name] ?? ''}\n`,
-  )
+  writeStdout(session, name === undefined ? all.join('') : `${own<string>(lines, name) ?? ''}\n`)
 }
 
 const COMMANDS: readonly HelmCommand[] = [
@@ -133,7 +132,7 @@ function prepareCommand(argv: readonly string[], client: Client): readonly [Helm
 }
 
 function outcomeOf(ctx: HelmContext, argv: readonly string[], run: () => unknown): Outcome {
-  const result = orFault(() => [run()] as const)
+  const result = orFaultOrLimit(() => [run()] as const)
   const { out, err, errorsFirst } = ctx.session.output
   const first = errorsFirst ? ({ errorsFirst: true } as const) : {}
   if (isFault(result)) return { out, err: `${err}Error: ${result.fault}\n`, code: 1, ...first }

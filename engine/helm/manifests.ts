@@ -3,8 +3,10 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/release/v1/util
  */
+
 import { fail } from '../lang/go-template/fault.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'
+import { own } from '../std/own.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Files } from './chart/chart.ts'
 import { toInt } from './functions/numbers.ts'
@@ -109,7 +111,7 @@ const splitAnnotation = (value: unknown): readonly string[] =>
 function hookOf(manifest: Manifest): Hook | undefined {
   const annotations = jsonAtPath(manifest.object, 'metadata', 'annotations')
   const annotation = (name: string): unknown => jsonAtPath(annotations, `helm.sh/${name}`)
-  const events = splitAnnotation(annotation('hook')).map((word) => EVENT_ALIASES[word] ?? word)
+  const events = splitAnnotation(annotation('hook')).map((word) => own(EVENT_ALIASES, word) ?? word)
   if (!events.every((event) => HOOK_EVENTS.test(event))) return undefined
   const weight = toInt(String(annotation('hook-weight') ?? ''))
   const policies = splitAnnotation(annotation('hook-delete-policy'))

@@ -4,12 +4,16 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/common/util/coalesce.go, pkg/chart/v2/loader
  */
+
 import { isInt, isList, isMap, type Value, type ValueMap } from '../../lang/go-template/values.ts'
+import { own, setOwn } from '../../std/own.ts'
 
 /** A mutable map that is private to the code that merges values. */
 export type Table = Record<string, Value>
 
 export const isTable = (value: Value): value is Table => isMap(value)
+
+export const valueOfKey = (table: Value, key: string): Value => (isMap(table) ? own<Value>(table, key) : undefined)
 
 export const deepCopy = <Copied extends Value>(value: Copied): Copied => {
   if (isList(value)) return value.map(deepCopy) as readonly Value[] as Copied
@@ -21,8 +25,8 @@ export const deepCopy = <Copied extends Value>(value: Copied): Copied => {
 export function mergeMaps(base: ValueMap, overrides: ValueMap): ValueMap {
   const all: Table = { ...base }
   for (const [key, value] of Object.entries(overrides)) {
-    const existing = all[key]
-    all[key] = isTable(value) && isTable(existing) ? mergeMaps(existing, value) : value
+    const existing = own(all, key)
+    setOwn(all, key, isTable(value) && isTable(existing) ? mergeMaps(existing, value) : value)
   }
   return all
 }
@@ -46,7 +50,7 @@ export interface CoalesceOptions {
 export function coalesceTables(overrides: Table, base: Table, options: CoalesceOptions): Table {
   for (const [key, value] of Object.entries(base)) {
     const existing = overrides[key]
-    if (!Object.hasOwn(overrides, key)) overrides[key] = value
+    if (!Object.hasOwn(overrides, key)) setOwn(overrides, key, value)
     else if (existing === null && value !== null && !options.keepsNulls) delete overrides[key]
     else if (isTable(value) && isTable(existing)) coalesceTables(existing, value, options)
   }
@@ -64,7 +68,7 @@ export function coalesceDefaults(
     const existing = overrides[key]
     if (!Object.hasOwn(overrides, key)) {
       if (value === null && !options.keepsNulls) continue
-      overrides[key] = isTable(value) && !options.keepsNulls ? dropNulls(value) : value
+      setOwn(overrides, key, isTable(value) && !options.keepsNulls ? dropNulls(value) : value)
     } else if (existing === null && !options.keepsNulls) delete overrides[key]
     else if (isTable(existing) && isTable(value)) {
       const keepsNulls = options.keepsNulls || subchartNames.includes(key)

@@ -3,8 +3,10 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/dependencies.go, pkg/chart/common/util/coalesce.go
  */
+
 import type { Value, ValueMap } from '../../lang/go-template/values.ts'
 import { isMap } from '../../lang/go-template/values.ts'
+import { setOwn } from '../../std/own.ts'
 import type { Chart, Dependency } from './chart.ts'
 import {
   type CoalesceOptions,
@@ -15,6 +17,7 @@ import {
   mergeMaps,
   type Table,
   valueAt,
+  valueOfKey,
 } from './coalesce.ts'
 import { parseConstraint, parseSemver, satisfies } from './semver.ts'
 
@@ -33,10 +36,10 @@ function coalesce(chart: Chart, over: Table, options: CoalesceOptions): Table {
   coalesceDefaults(over, chart.values, names, options)
   for (const subchart of chart.parts) {
     const { name } = subchart.metadata
-    const inner = over[name] ?? {}
+    const inner = valueOfKey(over, name) ?? {}
     if (!isTable(inner)) continue
     coalesceGlobals(inner, over)
-    over[name] = coalesce(subchart, inner, options)
+    setOwn<Value>(over, name, coalesce(subchart, inner, options))
   }
   return over
 }

@@ -7,26 +7,30 @@
  */
 
 import { BUILT_IN } from '../../lang/go-template/built-in.ts'
-import { type Functions, functions } from '../../lang/go-template/call.ts'
+import { type Functions, functions, withCosts } from '../../lang/go-template/call.ts'
 import {
   addDefinitions,
   addTemplate,
   execute,
   executeDefinition,
+  isTooDeep,
   parseFor,
   type TemplateSet,
 } from '../../lang/go-template/execute.ts'
 import { type Fault, fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { type Cost, newMeter, SCANS_TEXT, TEMPLATE_DEPTH } from '../../lang/go-template/meter.ts'
 import type { Definition } from '../../lang/go-template/parser.ts'
 import { int, isMap, METHODS, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { encodeBase64, utf8Bytes } from '../../std/base64.ts'
+import { limitMessage, spend } from '../../std/budget.ts'
 import { memoizeByString } from '../../std/cache.ts'
 import type { Draw } from '../../std/draw.ts'
 import { goQuote } from '../../std/go-text.ts'
 import type { Millis } from '../../std/time.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { asChartValues } from '../functions/chart-values.ts'
-import { COLLECTIONS } from '../functions/collections.ts'
+import { COLLECTIONS, comparingFunctions } from '../functions/collections.ts'
+import { withHelmCosts } from '../functions/costs.ts'
 import { dateFunctions } from '../functions/dates.ts'
 import { FORMATS } from '../functions/formats.ts'
 import { NUMBERS } from '../functions/numbers.ts'
@@ -34,6 +38,7 @@ import { randomFunctions } from '../functions/random.ts'
 import { REGEX_FUNCTIONS } from '../functions/regex.ts'
 import { STRING_FUNCTIONS } from '../functions/strings.ts'
 import { type Chart, type Files, isLibrary, metadataValue } from './chart.ts'
+import { valueOfKey } from './coalesce.ts'
 import { globPattern } from './glob.ts'
 
 /** The environment that templates can observe. */
@@ -60,9 +65,6 @@ const WARN_END = 'HELM_ERR_END'
 /** Marks an error from `fail` or `required`, so that it is reported without Go's template details. */
 const failWithWarning = (message: string): never => fail(`${WARN_START}${message}${WARN_END}`)
 
-/** Upstream's limit is 1000, which can overflow a JavaScript stack. */
-const MAX_RECURSION = 200
-
 const ROOT = 'gotpl'
 
 const PURE_FUNCTIONS: Functions = {
@@ -87,32 +89,40 @@ function withDefinitions(set: TemplateSet, added: readonly Definition[], run: ()
   }
 }
 
+const PARSE_STEPS = 20
+
+/** The number of characters from the first action on. Text without actions is not parsed. */
+const actionLength = (text: string): number => (text.includes('{{') ? text.length - text.indexOf('{{') : 0)
+
 /** A template set with `include` and `tpl`, the two functions that need the set itself. */
 function createTemplateSet(others: Functions): TemplateSet {
-  const depths = new Map<string, number>()
-  const nested = (name: string, run: () => string): string => {
-    const depth = depths.get(name) ?? 0
-    if (depth > MAX_RECURSION)
-      return fail(`rendering template has a nested reference name: ${name}: unable to execute template`)
-    depths.set(name, depth + 1)
-    const text = run()
-    depths.set(name, depth)
-    return text
+  const meter = newMeter()
+  const checkDepth = (name: string): void => {
+    if (isTooDeep(set))
+      fail(
+        `rendering template has a nested reference name: ${name}: unable to execute template (${limitMessage(TEMPLATE_DEPTH)})`,
+      )
   }
-  const include = (name: string, data: Value): string => nested(name, () => execute(set, name, data))
+  const include = (name: string, data: Value): string => {
+    checkDepth(name)
+    return execute(set, name, data)
+  }
   const parse = memoizeByString((text) => orFault(() => parseFor(set, ROOT, text)))
+  const parsedTexts = new Set<string>()
   /** Renders a string as a template. It sees the chart's named templates; those that it defines end with it. */
   const tpl = (text: string, data: Value): string => {
+    checkDepth(ROOT)
+    if (parsedTexts.size < parsedTexts.add(text).size) spend(meter.steps, PARSE_STEPS + actionLength(text))
     const parsed = parse(text)
     if (isFault(parsed)) return fail(`cannot parse template ${goQuote(text)}: ${parsed.fault}`, parsed)
-    const printed = orFault(() =>
-      nested(ROOT, () => withDefinitions(set, parsed, () => executeDefinition(set, parsed[0]!, data))),
-    )
+    spend(meter.steps, 4 * parsed.length)
+    const printed = orFault(() => withDefinitions(set, parsed, () => executeDefinition(set, parsed[0]!, data)))
     if (!isFault(printed)) return printed.replaceAll('<no value>', '')
     return fail(`error during tpl function execution for ${goQuote(text)}: ${printed.fault}`, printed)
   }
   const own = functions({ 'include(string, any) string': include, 'tpl(string, any) string': tpl })
-  const set: TemplateSet = { definitions: new Map(), functions: { ...others, ...own }, missingKey: 'zero' }
+  const all = withHelmCosts({ ...others, ...comparingFunctions(meter.steps), ...own })
+  const set: TemplateSet = { definitions: new Map(), functions: all, missingKey: 'zero', meter }
   return set
 }
 
@@ -144,10 +154,8 @@ function filesMatching(files: Files, glob: string): Files {
   return pattern ? Object.fromEntries(Object.entries(files).filter(([path]) => pattern.matches(path))) : files
 }
 
-const filesValue = (files: Files): Value => ({
-  ...files,
-  [TYPE]: 'engine.files',
-  [METHODS]: functions({
+const filesMethods = (files: Files): Functions =>
+  functions({
     'Get(string) string': (path: string) => fileText(files, path),
     'GetBytes(string) string': (path: string) => fileText(files, path),
     'Glob(string) any': (glob: string) => filesValue(filesMatching(files, glob)),
@@ -155,8 +163,20 @@ const filesValue = (files: Files): Value => ({
     'AsSecrets() string': () => asTable(files, (text) => encodeBase64(utf8Bytes(text))),
     'Lines(string) strings': (path: string) =>
       fileText(files, path) ? fileText(files, path).replace(/\n$/, '').split('\n') : [],
-  }),
-})
+  })
+
+const GLOB_STEPS = 200
+
+function filesValue(files: Files): Value {
+  const matchesPaths: Cost = (steps, [glob]) =>
+    spend(steps, GLOB_STEPS + String(glob).length + 10 * Object.keys(files).length)
+  const readsContents: Cost = (steps) => SCANS_TEXT(steps, [files])
+  const methods = withCosts(filesMethods(files), [
+    [matchesPaths, ['Glob']],
+    [readsContents, ['AsConfig', 'AsSecrets']],
+  ])
+  return { ...files, [TYPE]: 'engine.files', [METHODS]: methods }
+}
 
 interface Renderable {
   readonly text: string
@@ -172,25 +192,18 @@ function collectTemplates(
   shared: ValueMap,
   into: Map<string, Renderable>,
 ): Value {
-  const subcharts: Record<string, Value> = {}
   const isRoot = path === chart.metadata.name
   const scope: Record<string, Value> = {
     ...shared,
     Chart: metadataValue(chart, isRoot),
     Files: filesValue(chart.files),
     Values: asChartValues(isMap(values) ? values : {}),
-    Subcharts: subcharts,
   }
-  for (const subchart of chart.parts) {
+  const subcharts = chart.parts.map((subchart) => {
     const { name } = subchart.metadata
-    subcharts[name] = collectTemplates(
-      subchart,
-      isMap(values) ? values[name] : {},
-      `${path}/charts/${name}`,
-      shared,
-      into,
-    )
-  }
+    return [name, collectTemplates(subchart, valueOfKey(values, name), `${path}/charts/${name}`, shared, into)]
+  })
+  scope.Subcharts = Object.fromEntries(subcharts)
   for (const [name, text] of Object.entries(chart.templates))
     if (!isLibrary(chart) || baseName(name).startsWith('_'))
       into.set(`${path}/${name}`, { text, folder: `${path}/templates`, scope })

@@ -8,11 +8,13 @@
 
 import { fail, isFault, recovering } from '../../lang/go-template/fault.ts'
 import { isList, isMap, toJson, type Value, type ValueMap } from '../../lang/go-template/values.ts'
+import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend } from '../../std/budget.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'
 import { type JsonValue, jsonEquals } from '../../std/json-value.ts'
 import { matchesPattern } from '../functions/regex.ts'
 import type { Chart } from './chart.ts'
+import { valueOfKey } from './coalesce.ts'
 
 interface Schema {
   readonly [word: string]: unknown
@@ -107,9 +109,17 @@ const unknownProperties = (value: Value, schema: Schema): readonly string[] =>
 interface Context {
   readonly place: string
   readonly root: Schema
+  readonly checks: Budget
+  /** The number of enclosing schemas, which a cycle of references increases without end. */
+  readonly depth: number
 }
 
-const childContext = ({ place, root }: Context, key: string | number): Context => ({ place: `${place}/${key}`, root })
+const SCHEMA_CHECKS: Limit = { what: 'checks of Helm values against values.schema.json', max: 200_000 }
+
+const childContext = (context: Context, key: string | number): Context => ({
+  ...context,
+  place: `${context.place}/${key}`,
+})
 
 function checkItems(list: readonly Value[], schema: Schema, context: Context): readonly SchemaError[] {
   const isTuple = Array.isArray(schema.items)
@@ -183,7 +193,10 @@ function check(value: Value, expected: unknown, outer: Context): readonly Schema
   if (typeof expected !== 'object' || expected === null)
     return expected === false ? [{ place, message: 'false schema' }] : []
   const schema = expected as Schema
-  const context = /^[a-z]+:[^#]+#?$/.test(String(schema.$id)) ? { place, root: schema } : outer
+  spend(outer.checks)
+  enforce(NESTING_DEPTH, outer.depth)
+  const root = /^[a-z]+:[^#]+#?$/.test(String(schema.$id)) ? schema : outer.root
+  const context = { ...outer, root, depth: outer.depth + 1 }
   const referenced = check(value, resolve(schema.$ref, context.root), context)
   if (schema.$ref !== undefined && ignoresRefSiblings(context.root)) return referenced
   const wrongType = validateType(value, schema.type)
@@ -213,7 +226,7 @@ function validate(values: ValueMap, { schema, metadata }: Chart): readonly Schem
   const parsed = parseJson(schema)
   if ('problem' in parsed) return invalid(String(parsed.problem))
   const root = JSON.parse(schema) as Schema
-  const errors = recovering(() => check(values, root, { place: '', root }))
+  const errors = recovering(() => check(values, root, { place: '', root, checks: newBudget(SCHEMA_CHECKS), depth: 0 }))
   return isFault(errors) ? invalid(errors.fault) : errors
 }
 
@@ -226,7 +239,7 @@ export function validateAgainstSchema(chart: Chart, values: ValueMap): string {
   const own =
     errors.length > 0 ? `${chart.metadata.name}:\n${errors.map((problem) => formatError(problem)).join('')}` : ''
   const subchartErrors = chart.parts.map((subchart) => {
-    const inner = values[subchart.metadata.name]
+    const inner = valueOfKey(values, subchart.metadata.name)
     return isMap(inner) ? validateAgainstSchema(subchart, inner) : ''
   })
   return own + subchartErrors.join('')

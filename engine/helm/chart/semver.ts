@@ -3,7 +3,9 @@
  * constraint includes a prerelease.
  *
  * Upstream: github.com/Masterminds/semver/v3
+ * Left out: numbers above 2^53 in a version are rounded.
  */
+import { compileRe2, type Re2 } from '../../lang/regexp/re2.ts'
 
 export interface Version {
   readonly major: number
@@ -68,8 +70,8 @@ const NUMBER = '(?:\\d+|[xX*])'
 const COMPARISON = `(=||!=|>|<|>=|=>|<=|=<|~|~>|\\^)\\s*(v?(${NUMBER})(?:\\.(${NUMBER}))?(?:\\.(${NUMBER}))?(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?)`
 const ONE = new RegExp(`^${COMPARISON}$`)
 const EACH = new RegExp(`${COMPARISON}(?=[\\s,]|$)`, 'g')
-const ALL = new RegExp(`^\\s*(${COMPARISON})(?:(?:\\s*,\\s*|\\s+|\\s*,\\s*)${COMPARISON})*\\s*$`)
-const HYPHENS = /(\S+)\s+-\s+(\S+)/g
+const ALL = `^\\s*(${COMPARISON})(?:(?:\\s*,\\s*|\\s+)${COMPARISON})*\\s*$`
+const HYPHENS = /(?<!\S)(\S+)\s+-\s+(\S+)/g
 
 function parseComparison(text: string): Comparison {
   const [, operator = '', , ...numbers] = ONE.exec(text)!
@@ -83,7 +85,8 @@ function parseComparison(text: string): Comparison {
 /** Returns undefined if the constraint is invalid. */
 export function parseConstraint(text: string): Constraint | undefined {
   const parts = text.replace(HYPHENS, '>=$1 <=$2').split('||')
-  if (parts.some((part) => !ALL.test(part))) return undefined
+  const valid = compileRe2(ALL) as Re2
+  if (parts.some((part) => !valid.test(part))) return undefined
   return parts.map((part) => [...part.trim().matchAll(EACH)].map(([one]) => parseComparison(one)))
 }
 

@@ -6,8 +6,10 @@
 
 import { fail } from '../../lang/go-template/fault.ts'
 import { isList, type Value } from '../../lang/go-template/values.ts'
+import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend } from '../../std/budget.ts'
 import { goQuote } from '../../std/go-text.ts'
 import type { JsonValue } from '../../std/json-value.ts'
+import { setOwn } from '../../std/own.ts'
 import { fromJson } from '../functions/formats.ts'
 import { isTable, type Table } from './coalesce.ts'
 
@@ -17,8 +19,14 @@ export type ValueParser = (text: string) => Value
 interface Scanner {
   readonly letters: readonly string[]
   readonly meaning: ValueParser | 'json'
+  readonly elements: Budget
   at: number
 }
+
+const SET_ELEMENTS: Limit = { what: 'list elements built by one --set flag', max: 2_000_000 }
+
+/** Helm's limit on the dots in a key. */
+const MAX_NESTED_LEVEL = 30
 
 interface Token {
   readonly text: string
@@ -51,10 +59,10 @@ export function typedValue(text: string): Value {
 }
 
 const setKey = (table: Table, key: string, value: Value): void => {
-  if (key !== '') table[key] = value
+  if (key !== '') setOwn(table, key, value)
 }
 
-function readKey(scanner: Scanner, table: Table): void {
+function readKey(scanner: Scanner, table: Table, level = 0, depth = 0): void {
   const { text: key, stop } = readUntil(scanner, '=[,.')
   if (stop === undefined) {
     if (key !== '') fail(`key ${goQuote(key)} has no value`)
@@ -63,9 +71,11 @@ function readKey(scanner: Scanner, table: Table): void {
   if (stop === ',') fail(`key ${goQuote(key)} has no value (cannot end with ,)`)
   if (stop === '=') return setKey(table, key, readValue(scanner))
   const existing = Object.hasOwn(table, key) ? table[key] : undefined
-  if (stop === '[') return setKey(table, key, readItem(scanner, listOr(existing), readIndex(scanner)))
+  if (stop === '[') return setKey(table, key, readItem(scanner, listOr(existing), readIndex(scanner), level, depth + 1))
+  if (level >= MAX_NESTED_LEVEL)
+    fail(`value name nested level is greater than maximum supported nested level of ${MAX_NESTED_LEVEL}`)
   const inner = existing === undefined ? {} : tableOr(existing)
-  readKey(scanner, inner)
+  readKey(scanner, inner, level + 1, depth + 1)
   if (Object.keys(inner).length === 0) fail(`key map ${goQuote(key)} has no value`)
   setKey(table, key, inner)
 }
@@ -97,15 +107,24 @@ function withItem(list: readonly Value[], index: number, value: Value): readonly
   return longer
 }
 
-function readItem(scanner: Scanner, list: readonly Value[], index: number): readonly Value[] {
+function readItem(
+  scanner: Scanner,
+  list: readonly Value[],
+  index: number,
+  level: number,
+  depth: number,
+): readonly Value[] {
+  enforce(NESTING_DEPTH, depth)
+  spend(scanner.elements, Math.max(list.length, index + 1))
   const { text, stop } = readUntil(scanner, '[.=')
   if (text !== '') fail(`unexpected data at end of array index: ${goQuote(text)}`)
   if (stop === undefined) return list
   if (stop === '=') return withItem(list, index, readValue(scanner))
   const existing = list[index]
-  if (stop === '[') return withItem(list, index, readItem(scanner, listOr(existing ?? undefined), readIndex(scanner)))
+  if (stop === '[')
+    return withItem(list, index, readItem(scanner, listOr(existing ?? undefined), readIndex(scanner), level, depth + 1))
   const inner = isTable(existing) ? existing : {}
-  readKey(scanner, inner)
+  readKey(scanner, inner, level, depth + 1)
   return withItem(list, index, inner)
 }
 
@@ -152,7 +171,7 @@ function tryParseJson(text: string): JsonValue | undefined {
 
 /** Parses a --set argument into a table. */
 export function parseInto(table: Table, line: string, meaning: Scanner['meaning']): void {
-  const scanner: Scanner = { letters: [...line], meaning, at: 0 }
+  const scanner: Scanner = { letters: [...line], meaning, elements: newBudget(SET_ELEMENTS), at: 0 }
   while (scanner.at < scanner.letters.length) readKey(scanner, table)
 }
 

@@ -7,6 +7,7 @@
 import { isKubectlError } from '../../kubectl/errors.ts'
 import { type Columns, tableColumns } from '../../kubectl/printers/server-table.ts'
 import { ACCEPT_TABLE, requestObject, writeStdout } from '../../kubectl/session.ts'
+import { fail } from '../../lang/go-template/fault.ts'
 import { toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { compileRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
@@ -55,6 +56,8 @@ function compareReleases({ flags }: HelmContext, a: Release, b: Release): number
 function list(ctx: HelmContext): void {
   const { flags, session } = ctx
   const all = listReleases(ctx, flags.on('all-namespaces') ? undefined : namespaceOf(ctx), flags.text('selector'))
+  const filter = compileRe2(flags.text('filter'))
+  if ('problem' in filter) fail(filter.problem)
   const offset = flags.number('offset')
   const found = latestOf(all)
     .filter((release) => matchesFilters(ctx, release))

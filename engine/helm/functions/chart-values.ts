@@ -3,14 +3,21 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/common/values.go
  */
-import { type Functions, functions } from '../../lang/go-template/call.ts'
+
+import { type Functions, functions, withCosts } from '../../lang/go-template/call.ts'
 import { fail } from '../../lang/go-template/fault.ts'
+import { type Cost, SCANS_TEXT } from '../../lang/go-template/meter.ts'
 import { isMap, METHODS, TYPE, toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { valueAt } from '../chart/coalesce.ts'
 
 export const CHART_VALUES = 'common.Values'
+
+const serializes =
+  (values: ValueMap): Cost =>
+  (steps) =>
+    SCANS_TEXT(steps, [values])
 
 const methodsOf = (values: ValueMap): Functions =>
   functions({
@@ -28,7 +35,7 @@ const methodsOf = (values: ValueMap): Functions =>
 
 /** A view, not a copy: what a subchart sets in `.Values` is visible in its parent's values, where the same map has no methods. */
 export function asChartValues(values: ValueMap): ValueMap {
-  const methods = methodsOf(values)
+  const methods = withCosts(methodsOf(values), [[serializes(values), ['YAML']]])
   return new Proxy(values, {
     get: (target, key) => (key === TYPE ? CHART_VALUES : key === METHODS ? methods : Reflect.get(target, key)),
   })

@@ -4,9 +4,12 @@
  *
  * Upstream: github.com/Masterminds/sprig/v3 (dict.go, list.go, defaults.go, reflect.go), dario.cat/mergo
  */
-import { functions, NIL_MAP } from '../../lang/go-template/call.ts'
+
+import { type Functions, functions, NIL_MAP } from '../../lang/go-template/call.ts'
 import { fail } from '../../lang/go-template/fault.ts'
+import { PER_COPIED_CHAR, VALUE_DEPTH } from '../../lang/go-template/meter.ts'
 import {
+  exactInteger,
   goTypeOf,
   isInt,
   isList,
@@ -19,7 +22,9 @@ import {
   type Value,
   type ValueMap,
 } from '../../lang/go-template/values.ts'
+import { type Budget, enforce, spend } from '../../std/budget.ts'
 import { sortedKeysOf } from '../../std/json-value.ts'
+import { setOwn } from '../../std/own.ts'
 import { asChartValues, CHART_VALUES } from './chart-values.ts'
 import { toInt } from './numbers.ts'
 import { textOf, textsOf } from './strings.ts'
@@ -41,26 +46,30 @@ export function deepCopy(value: Value): Value {
 
 const NIL_POINTER = 'runtime error: invalid memory address or nil pointer dereference'
 
-/** Plain assignment would treat the key `__proto__` as the prototype. */
 function assign(map: Map, key: string, value: Value): Map {
   if (map === NIL_MAP) return fail('assignment to entry in nil map')
-  if (key === '__proto__')
-    return Object.defineProperty(map, key, { value, enumerable: true, writable: true, configurable: true })
-  map[key] = value
+  setOwn(map, key, value)
   return map
 }
 
-function deepEqual(a: Value, b: Value): boolean {
-  if (isList(a)) return isList(b) && a.length === b.length && a.every((item, at) => deepEqual(item, b[at]))
-  if (isInt(a)) return isInt(b) && Number(a) === Number(b)
+function deepEqual(steps: Budget, a: Value, b: Value, depth = 0): boolean {
+  spend(steps, 1 / 4 + (typeof a === 'string' ? a.length * PER_COPIED_CHAR : 0))
+  enforce(VALUE_DEPTH, depth)
+  if (a === b) return true
+  if (isList(a))
+    return isList(b) && a.length === b.length && a.every((item, at) => deepEqual(steps, item, b[at], depth + 1))
+  if (isInt(a)) return isInt(b) && exactInteger(a) === exactInteger(b)
   if (!isMap(a) || !isMap(b)) return (a ?? null) === (b ?? null)
-  const keys = Object.keys(a)
+  const [keys, otherKeys] = [Object.keys(a), Object.keys(b)]
+  spend(steps, keys.length + otherKeys.length)
   return (
-    keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && deepEqual(a[key], b[key]))
+    keys.length === otherKeys.length &&
+    keys.every((key) => Object.hasOwn(b, key) && deepEqual(steps, a[key], b[key], depth + 1))
   )
 }
 
-const includes = (list: readonly Value[], expected: Value): boolean => list.some((item) => deepEqual(item, expected))
+const includes = (steps: Budget, list: readonly Value[], expected: Value): boolean =>
+  list.some((item) => deepEqual(steps, item, expected))
 
 /** The value's Go reflect.Kind. */
 export function kindOf(value: Value): string {
@@ -86,12 +95,17 @@ const withMust = (table: Parameters<typeof functions>[0]): Parameters<typeof fun
   ),
 })
 
-function without(list: readonly Value[], ...unwanted: readonly Value[]): readonly Value[] {
-  return list.filter((item) => !includes(unwanted, item))
+function uniqueOf(steps: Budget, list: readonly Value[]): readonly Value[] {
+  const scalars = new Set<unknown>()
+  const composites: Value[] = []
+  spend(steps, list.length)
+  return list.filter((item) => {
+    if (isList(item) || isMap(item)) return !includes(steps, composites, item) && composites.push(item) > 0
+    const key = typeof item === 'string' ? `string ${item}` : `${goTypeOf(item)} ${textOf(item)}`
+    spend(steps, key.length * PER_COPIED_CHAR)
+    return scalars.size < scalars.add(key).size
+  })
 }
-
-const uniqueOf = (list: readonly Value[]): readonly Value[] =>
-  list.filter((item, at) => !includes(list.slice(0, at), item))
 
 function sliceList(list: readonly Value[], from: Value, to: Value): Value {
   if (list.length === 0) return null
@@ -110,7 +124,8 @@ function chunks(size: number, value: Value): readonly Value[] {
 
 function concatLists(...lists: readonly Value[]): Value {
   if (lists.includes(null)) return fail(NIL_POINTER)
-  return nilIfEmpty(lists.flatMap((list) => (isList(list) ? list : fail(`Cannot concat type ${kindOf(list)} as list`))))
+  const checked = lists.map((list) => (isList(list) ? list : fail(`Cannot concat type ${kindOf(list)} as list`)))
+  return nilIfEmpty(([] as Value[]).concat(...checked))
 }
 
 function dictionary(...pairs: readonly Value[]): Value {
@@ -121,20 +136,23 @@ function dictionary(...pairs: readonly Value[]): Value {
 }
 
 /** Fills the empty entries of `into`, or with `overwrites` replaces entries. As in mergo, nested maps are shared, not copied. */
-function mergeInto(into: Map, from: ValueMap, overwrites: boolean): void {
+function mergeInto(steps: Budget, into: Map, from: ValueMap, overwrites: boolean, depth = 0): void {
   if (into === from) return
+  enforce(VALUE_DEPTH, depth)
   for (const [key, source] of Object.entries(from)) {
+    spend(steps)
     const current = Object.hasOwn(into, key) ? into[key] : undefined
-    if (isMap(current) && isMap(source) && !isObject(current)) mergeInto(current as Map, source, overwrites)
+    if (isMap(current) && isMap(source) && !isObject(current))
+      mergeInto(steps, current as Map, source, overwrites, depth + 1)
     else if (overwrites || (source !== null && !isTrue(current))) assign(into, key, source)
   }
 }
 
 const mergeFunction =
-  (overwrites: boolean) =>
+  (steps: Budget, overwrites: boolean) =>
   (first: Map, ...others: readonly ValueMap[]): Value => {
     const into = first === NIL_MAP ? {} : first
-    for (const other of others) mergeInto(into, other, overwrites)
+    for (const other of others) mergeInto(steps, into, other, overwrites)
     return into
   }
 
@@ -166,16 +184,10 @@ const LISTS = functions(
     ),
     'initial(any) list': listFunction('find initial on type', (list) => list.slice(0, -1)),
     'reverse(any) list': listFunction('find reverse on type', (list) => list.toReversed()),
-    'uniq(any) list': listFunction('find uniq on type', uniqueOf),
     'compact(any) list': listFunction('compact on type', (list) => list.filter(isTrue)),
-    'without(any, ...any) list': listFunction('find without on type', without),
-    'has(any, any) bool': (item: Value, list: Value) =>
-      list != null && listFunction('find has on type', (all) => includes(all, item))(list),
     'slice(any, ...any) any': (list: Value, from: Value, to: Value) =>
       isList(list) ? sliceList(list, from, to) : fail(`list should be type of slice or array but ${kindOf(list)}`),
     'chunk(int, any) any': chunks,
-    'merge(map, ...map) any': mergeFunction(false),
-    'mergeOverwrite(map, ...map) any': mergeFunction(true),
     'deepCopy(any) any': (value: Value) =>
       value === null ? fail('reflect: call of reflect.Value.Type on zero Value') : deepCopy(value),
   }),
@@ -218,7 +230,22 @@ const OTHER_FUNCTIONS = functions({
     isType(expected, value) || isType(`*${expected}`, value),
   'kindOf(any) string': kindOf,
   'kindIs(string, any) bool': (expected: string, value: Value) => expected === kindOf(value),
-  'deepEqual(any, any) bool': deepEqual,
 })
 
 export const COLLECTIONS = { ...LISTS, ...OTHER_FUNCTIONS }
+
+/** The functions whose work depends on how their arguments overlap, and which therefore count it themselves. */
+export const comparingFunctions = (steps: Budget): Functions =>
+  functions({
+    ...withMust({
+      'uniq(any) list': listFunction('find uniq on type', (list) => uniqueOf(steps, list)),
+      'without(any, ...any) list': listFunction('find without on type', (list, ...unwanted) =>
+        list.filter((item) => !includes(steps, unwanted, item)),
+      ),
+      'has(any, any) bool': (item: Value, list: Value) =>
+        list != null && listFunction('find has on type', (all) => includes(steps, all, item))(list),
+      'merge(map, ...map) any': mergeFunction(steps, false),
+      'mergeOverwrite(map, ...map) any': mergeFunction(steps, true),
+    }),
+    'deepEqual(any, any) bool': (a: Value, b: Value) => deepEqual(steps, a, b),
+  })

@@ -22,6 +22,7 @@ import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
 import { sha1, sha256, sha512 } from '../../std/digests.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
+import { isLargeInteger } from '../../std/int64.ts'
 import { parseJson } from '../../std/json.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
@@ -37,7 +38,7 @@ import { mustToToml, toToml } from './toml.ts'
 
 /** Converts JSON to a template value. As in Go, every number becomes a float64. */
 export function fromJson(tree: JsonValue): Value {
-  if (typeof tree === 'bigint') return Number(tree)
+  if (typeof tree === 'bigint' || isLargeInteger(tree)) return Number(tree)
   if (Array.isArray(tree)) return tree.map(fromJson)
   if (typeof tree !== 'object' || tree === null) return tree
   return Object.fromEntries(Object.entries(tree).map(([key, value]) => [key, fromJson(value)]))
@@ -102,7 +103,7 @@ const cleanPath = (path: string): string => {
 }
 
 const baseOf = (path: string): string =>
-  path === '' ? '.' : path.replace(/\/+$/, '').split('/').at(-1) || (path.startsWith('/') ? '/' : '.')
+  path === '' ? '.' : path.split('/').findLast(Boolean) || (path.startsWith('/') ? '/' : '.')
 
 const PATHS = {
   base: baseOf,

@@ -5,13 +5,15 @@
  */
 
 import { functions } from '../../lang/go-template/call.ts'
-import { checkLength, fail } from '../../lang/go-template/fault.ts'
-import { int, isInt, isInteger, printed, type Value } from '../../lang/go-template/values.ts'
+import { fail } from '../../lang/go-template/fault.ts'
+import { checkListLength } from '../../lang/go-template/meter.ts'
+import { hexFloat } from '../../lang/go-template/number-literal.ts'
+import { exactInteger, int, isInteger, printed, type Value } from '../../lang/go-template/values.ts'
+import { isInt64, MAX_INT64, MIN_INT64 } from '../../std/int64.ts'
 
 /** Like cast.ToInt64: a non-numeric value is 0. */
 export function toInt64(value: Value): bigint {
-  if (typeof value === 'bigint') return value
-  if (isInt(value)) return BigInt(Number(value))
+  if (isInteger(value)) return exactInteger(value)
   if (typeof value === 'number') return Math.abs(value) < 2 ** 63 ? BigInt(Math.trunc(value)) : -(2n ** 63n)
   if (typeof value === 'boolean') return value ? 1n : 0n
   return typeof value === 'string' ? parseInt64(value) : 0n
@@ -25,7 +27,15 @@ function parseInt64(text: string): bigint {
     ) ?? []
   if (digits === undefined) return 0n
   const value = BigInt(digits.replace(/^0(?=[0-7])/, '0o'))
-  return sign === '-' ? -value : value
+  return orZero(sign === '-' ? -value : value)
+}
+
+const orZero = (value: bigint): bigint => (isInt64(value) ? value : 0n)
+
+/** strconv.Atoi returns the nearest int for a number that is out of range. */
+function atoi(text: string): bigint {
+  const value = /^[-+]?\d+$/.test(text) ? BigInt(text) : 0n
+  return value < MIN_INT64 ? MIN_INT64 : value > MAX_INT64 ? MAX_INT64 : value
 }
 
 export const toInt = (value: Value): number => Number(toInt64(value))
@@ -33,8 +43,17 @@ export const toInt = (value: Value): number => Number(toInt64(value))
 function toFloat64(value: Value): number {
   if (typeof value === 'boolean') return value ? 1 : 0
   if (typeof value === 'number' || isInteger(value)) return Number(value)
-  const number = typeof value === 'string' && value.trim() === value && value !== '' ? Number(value) : 0
-  return Number.isNaN(number) ? 0 : number
+  return typeof value === 'string' ? parseFloat64(value) : 0
+}
+
+/** Like strconv.ParseFloat, with 0 for an error. */
+function parseFloat64(text: string): number {
+  const sign = text.startsWith('-') ? -1 : 1
+  const digits = text.replace(/^[-+]/, '')
+  if (/^nan$/i.test(text)) return Number.NaN
+  if (/^inf(inity)?$/i.test(digits)) return sign * Infinity
+  const number = hexFloat(digits) ?? (/^(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(digits) ? Number(digits) : Number.NaN)
+  return Number.isFinite(number) ? sign * number : 0
 }
 
 /** Removes floating-point error, because Sprig uses decimal arithmetic. */
@@ -64,11 +83,14 @@ const divide = (a: Value, b: Value, rest: boolean): bigint => {
 }
 
 function steps(from: number, to: number, by: number): readonly number[] {
+  if (![from, to].every(Number.isSafeInteger)) return fail('a sequence with a bound above 2^53 is not modelled')
   if (by === 0 || from === to || to > from !== by > 0) return []
-  return Array.from({ length: checkLength(Math.ceil((to - from) / by)) }, (_item, at) => from + at * by)
+  const length = checkListLength(Math.ceil((to - from) / by))
+  return Array.from({ length }, (_item, at) => from + at * by)
 }
 
-const intRange = (from: number, to: number, by: number): readonly Value[] => steps(from, to, by).map(int)
+const intRange = (from: number, to: number, by: number): readonly Value[] =>
+  steps(from, to, by).map((step) => int(step))
 
 function sequence(...numbers: readonly number[]): string {
   if (numbers.length === 0 || numbers.length > 3) return ''
@@ -87,11 +109,12 @@ function round(value: Value, places: number, from = 0.5): number {
 }
 
 export const NUMBERS = functions({
-  'atoi(string) int': (text: string) => (/^[-+]?\d+$/.test(text) ? Number(text) : 0),
-  'int(any) int': toInt,
+  'atoi(string) int': atoi,
+  'int(any) int': toInt64,
   'int64(any) int64': toInt64,
   'float64(any) float64': toFloat64,
-  'toDecimal(any) int64': (value: Value) => (/^[0-7]+$/.test(printed(value)) ? Number.parseInt(printed(value), 8) : 0),
+  'toDecimal(any) int64': (value: Value) =>
+    /^[0-7]+$/.test(printed(value)) ? orZero(BigInt(`0o${printed(value)}`)) : 0,
   'seq(...int) string': sequence,
   'until(int) ints': (count: number) => intRange(0, count, count < 0 ? -1 : 1),
   'untilStep(int, int, int) ints': intRange,
@@ -100,7 +123,8 @@ export const NUMBERS = functions({
   'sub(any, any) int64': (a: Value, b: Value) => toInt64(a) - toInt64(b),
   'div(any, any) int64': (a: Value, b: Value) => divide(a, b, false),
   'mod(any, any) int64': (a: Value, b: Value) => divide(a, b, true),
-  'mul(any, ...any) int64': (...values: readonly Value[]) => values.map(toInt64).reduce((a, b) => a * b),
+  'mul(any, ...any) int64': (...values: readonly Value[]) =>
+    values.map(toInt64).reduce((a, b) => BigInt.asIntN(64, a * b)),
   'add1f(any) float64': (value: Value) => roundToDecimal(toFloat64(value) + 1),
   'addf(...any) float64': (...values: readonly Value[]) => reduceFloats((a, b) => roundToDecimal(a + b))(0, ...values),
   'subf(any, ...any) float64': reduceFloats((a, b) => roundToDecimal(a - b)),

@@ -3,19 +3,20 @@
  * random draw, so results are deterministic for a given world.
  *
  * Upstream: github.com/Masterminds/sprig/v3 (strings.go, crypto.go)
- * Left out: certificates are not signed (see certificate.ts); `bcrypt` and `htpasswd` return a random string in the
- * format of a bcrypt hash, which no password matches; `derivePassword`, `encryptAES` and `decryptAES` fail as not
- * modelled.
+ * Left out: certificates are not signed (see certificate.ts); `derivePassword`, `encryptAES` and `decryptAES` fail as
+ * not modelled.
  */
 
 import { type Functions, functions } from '../../lang/go-template/call.ts'
-import { checkLength, fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/fault.ts'
 import { isMap, TYPE, type Value } from '../../lang/go-template/values.ts'
 import { encodeBase64, textOfUtf8 } from '../../std/base64.ts'
+import { byteLength } from '../../std/byte-length.ts'
 import { strictBase64 } from '../../std/bytes.ts'
 import { certificateText, pemText, readCertificate } from '../../std/certificate.ts'
 import type { Draw } from '../../std/draw.ts'
 import type { Millis } from '../../std/time.ts'
+import { BCRYPT_ALPHABET, bcrypt } from './bcrypt.ts'
 import { toInt } from './numbers.ts'
 import { textOf, textsOf } from './strings.ts'
 
@@ -33,10 +34,9 @@ interface Rng {
 const randomString =
   ({ roll }: Rng, alphabet: string) =>
   (count: number): string =>
-    Array.from({ length: checkLength(count) }, () => alphabet[roll(alphabet.length)]).join('')
+    Array.from({ length: count }, () => alphabet[roll(alphabet.length)]).join('')
 
-const randomBytes = ({ roll }: Rng, count: number): readonly number[] =>
-  Array.from({ length: checkLength(count) }, () => roll(256))
+const randomBytes = ({ roll }: Rng, count: number): readonly number[] => Array.from({ length: count }, () => roll(256))
 
 function uuid(rng: Rng): string {
   const bytes = [...randomBytes(rng, 16)]
@@ -86,8 +86,13 @@ function customCertificate(cert: string, key: string): Value {
     : fail('unable to decode certificate')
 }
 
-/** The salt and the digest have 53 characters together. */
-const bcryptPlaceholder = (rng: Rng): string => `$2a$10$${randomString(rng, `./${LETTERS}${DIGITS}`)(53)}`
+const MAX_PASSWORD_BYTES = 72
+
+/** Sprig returns an error as the result. */
+const hashPassword = (rng: Rng, password: string): string =>
+  byteLength(password) > MAX_PASSWORD_BYTES
+    ? 'failed to encrypt string with bcrypt: bcrypt: password length exceeds 72 bytes'
+    : bcrypt(password, randomString(rng, BCRYPT_ALPHABET)(22))
 
 const NOT_MODELLED = ['derivePassword', 'encryptAES', 'decryptAES']
 
@@ -126,9 +131,9 @@ export function randomFunctions(draw: Draw, now: Millis): Functions {
     'genSignedCert(string, list, list, int, any) any': signed,
     'genSignedCertWithKey(string, list, list, int, any, string) any': signed,
     'buildCustomCert(string, string) any': customCertificate,
-    'bcrypt(string) string': () => bcryptPlaceholder(rng),
-    'htpasswd(string, string) string': (user: string) =>
-      user.includes(':') ? `invalid username: ${user}` : `${user}:${bcryptPlaceholder(rng)}`,
+    'bcrypt(string) string': (password: string) => hashPassword(rng, password),
+    'htpasswd(string, string) string': (user: string, password: string) =>
+      user.includes(':') ? `invalid username: ${user}` : `${user}:${hashPassword(rng, password)}`,
     ...Object.fromEntries(NOT_MODELLED.map((name) => [`${name}(...any) any`, () => fail(`${name} is not modelled`)])),
   })
 }

@@ -3,17 +3,20 @@
  *
  * Upstream: github.com/Masterminds/sprig/v3/regex.go
  */
+
 import { RE2JS } from 're2js'
 import { functions } from '../../lang/go-template/call.ts'
-import { type Fault, fail, isFault } from '../../lang/go-template/fault.ts'
+import { type Fault, fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { checkTextLength } from '../../lang/go-template/meter.ts'
 import { nilIfEmpty, type Value } from '../../lang/go-template/values.ts'
+import { compileRegex, matchesOf } from '../../lang/regexp/regex.ts'
 import { memoizeByString } from '../../std/cache.ts'
 
 const compile = memoizeByString((source): RE2JS | Fault => {
   try {
     return RE2JS.compile(source)
   } catch (error) {
-    return { fault: (error as Error).message }
+    return orFault(() => fail((error as Error).message))
   }
 })
 
@@ -24,11 +27,30 @@ interface Match {
   readonly groups: readonly string[]
 }
 
+/** The size of the compiled pattern, by which the time per character grows. */
+export function patternSize(source: string): number {
+  const pattern = compile(source)
+  return isFault(pattern) ? source.length : pattern.programSize()
+}
+
+/** With a repetition in a branch, as in `a*b|a`, RE2 may read all the remaining text for each match. */
+const mayRescan = (source: string): boolean => /[*+]|,\}/.test(source) && /\||\)[?*+{]/.test(source)
+
+const MAX_UNCOUNTED_RESCAN = 2_000_000
+
+/** Throws a `LimitError` if finding all matches takes too long. RE2 cannot count its steps, so the backtracking matcher does. */
+function rehearse(source: string, text: string): void {
+  const regex = compileRegex(source, 'perl')
+  if (!('problem' in regex)) Array.from(matchesOf(regex, text))
+}
+
 /** At most `limit` matches, or all if it is negative. Like Go, it skips an empty match that directly follows another match. */
 function findAll(pattern: RE2JS, text: string, limit: number): readonly Match[] {
   const matcher = pattern.matcher(text)
   const matches: Match[] = []
-  while (matches.length !== limit && matcher.find()) {
+  const rehearsesAfter = mayRescan(pattern.pattern()) ? Math.ceil(MAX_UNCOUNTED_RESCAN / text.length) : -1
+  for (let count = 0; matches.length !== limit && matcher.find(); count++) {
+    if (count === rehearsesAfter) rehearse(pattern.pattern(), text)
     const [start, end] = [matcher.start(), matcher.end()]
     if (start === end && start === matches.at(-1)?.end) continue
     const groups = Array.from({ length: pattern.groupCount() + 1 }, (_item, index) => matcher.group(index) ?? '')
@@ -39,9 +61,12 @@ function findAll(pattern: RE2JS, text: string, limit: number): readonly Match[] 
 
 function replaceWith(pattern: RE2JS, text: string, replacement: (match: Match) => string): string {
   const matches = findAll(pattern, text, -1)
-  const parts = matches.map(
-    (match, index) => text.slice(matches[index - 1]?.end ?? 0, match.start) + replacement(match),
-  )
+  let length = 0
+  const parts = matches.map((match, index) => {
+    const part = text.slice(matches[index - 1]?.end ?? 0, match.start) + replacement(match)
+    length = checkTextLength(length + part.length)
+    return part
+  })
   return parts.join('') + text.slice(matches.at(-1)?.end ?? 0)
 }
 

@@ -6,7 +6,8 @@
  */
 
 import { functions } from '../../lang/go-template/call.ts'
-import { checkLength, fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/fault.ts'
+import { checkListLength, checkTextLength, TEMPLATE_STEPS } from '../../lang/go-template/meter.ts'
 import { isList, printed, typed, type Value } from '../../lang/go-template/values.ts'
 import { encodeBase64, textOfUtf8, utf8Bytes } from '../../std/base64.ts'
 import { strictBase64, utf8TextOf } from '../../std/bytes.ts'
@@ -20,15 +21,31 @@ const withoutNils = (values: readonly Value[]): readonly Value[] =>
 export const textsOf = (value: Value): readonly string[] =>
   isList(value) ? withoutNils(value).map(textOf) : withoutNils([value]).map(textOf)
 
-const repeat = (count: number, text: string): string =>
-  count < 0 ? fail('strings: negative Repeat count') : text.repeat(checkLength(count))
+function repeat(count: number, text: string): string {
+  if (count < 0) return fail('strings: negative Repeat count')
+  return checkTextLength(count * text.length) === 0 ? '' : text.repeat(count)
+}
+
+function join(parts: readonly string[], separator: string): string {
+  checkTextLength((parts.length - 1) * separator.length)
+  return parts.join(separator)
+}
+
+/** An empty `old` matches before each code point and at the end. */
+const replace = (old: string, by: string, text: string): string =>
+  join(old === '' ? ['', ...split(text, ''), ''] : split(text, old), by)
 
 /** An empty separator splits between code points. */
-const split = (text: string, separator: string): string[] => (separator === '' ? [...text] : text.split(separator))
+function split(text: string, separator: string): string[] {
+  if (separator === '') checkListLength(text.length)
+  const parts = separator === '' ? [...text] : text.split(separator, TEMPLATE_STEPS.max)
+  checkListLength(parts.length)
+  return parts
+}
 
 const indent = (spaces: number, text: string): string => {
   const pad = repeat(spaces, ' ')
-  return pad + text.replaceAll('\n', `\n${pad}`)
+  return pad + replace('\n', `\n${pad}`, text)
 }
 
 /** Slices by UTF-8 bytes, as Go indexes strings. */
@@ -49,16 +66,16 @@ function substring(from: number, to: number, text: string): string {
 }
 
 const trimChars = (text: string, chars: string): string => {
-  const all = [...text]
-  const from = all.findIndex((char) => !chars.includes(char))
-  return from < 0 ? '' : all.slice(from, all.findLastIndex((char) => !chars.includes(char)) + 1).join('')
+  const [all, cutset] = [[...text], new Set(chars)]
+  const from = all.findIndex((char) => !cutset.has(char))
+  return from < 0 ? '' : all.slice(from, all.findLastIndex((char) => !cutset.has(char)) + 1).join('')
 }
 
 const indexedMap = (parts: readonly string[]): Value =>
   typed(Object.fromEntries(parts.map((part, at) => [`_${at}`, part])), 'map[string]string')
 
 export function splitOnce(text: string, separator: string, count: number): readonly string[] {
-  const parts = text.split(separator)
+  const parts = split(text, separator)
   if (count === 0) return []
   return count < 0 || parts.length <= count
     ? parts
@@ -90,8 +107,13 @@ function wrap(width: number, text: string, separator: string): string {
     if (last !== undefined && last.length + 1 + word.length <= width) lines[lines.length - 1] = `${last} ${word}`
     else lines.push(word)
   }
-  return lines.join(separator)
+  return join(lines, separator)
 }
+
+const breakWord = (word: string, width: number): string =>
+  Array.from({ length: Math.ceil(word.length / width) }, (_item, at) => word.slice(at * width, (at + 1) * width)).join(
+    ' ',
+  )
 
 function base64Decode(text: string): string {
   const bytes = strictBase64(text)
@@ -149,7 +171,11 @@ export const STRING_FUNCTIONS = functions({
       .join(''),
   'wrap(int, string) string': (width: number, text: string) => wrap(width, text, '\n'),
   'wrapWith(int, string, string) string': (width: number, separator: string, text: string) =>
-    wrap(width, text.replace(new RegExp(`[^ ]{${Math.max(1, width)}}(?=[^ ])`, 'g'), '$& '), separator),
+    wrap(
+      width,
+      text.replace(/[^ ]+/g, (word) => breakWord(word, Math.max(1, width))),
+      separator,
+    ),
   'contains(string, string) bool': (part: string, text: string) => text.includes(part),
   'hasPrefix(string, string) bool': (start: string, text: string) => text.startsWith(start),
   'hasSuffix(string, string) bool': (end: string, text: string) => text.endsWith(end),
@@ -164,11 +190,11 @@ export const STRING_FUNCTIONS = functions({
   'cat(...any) string': (...values: readonly Value[]) => withoutNils(values).map(textOf).join(' '),
   'indent(int, string) string': indent,
   'nindent(int, string) string': (spaces: number, text: string) => `\n${indent(spaces, text)}`,
-  'replace(string, string, string) string': (old: string, by: string, text: string) => text.replaceAll(old, () => by),
+  'replace(string, string, string) string': replace,
   'plural(string, string, int) string': (one: string, many: string, count: number) => (count === 1 ? one : many),
   'toString(any) string': textOf,
   'toStrings(any) strings': textsOf,
-  'join(string, any) string': (separator: string, value: Value) => textsOf(value).join(separator),
+  'join(string, any) string': (separator: string, value: Value) => join(textsOf(value), separator),
   'split(string, string) map': (separator: string, text: string) => indexedMap(split(text, separator)),
   'splitn(string, int, string) map': (separator: string, count: number, text: string) =>
     indexedMap(splitOnce(text, separator, count)),

@@ -4,10 +4,14 @@
  * Upstream: text/template/funcs.go
  * Left out: `call`.
  */
+import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
+import { spend } from '../../std/budget.ts'
 import { byteLength } from '../../std/byte-length.ts'
-import { type Functions, functions } from './call.ts'
+import { type Functions, functions, withCosts } from './call.ts'
 import { fail } from './fault.ts'
+import { COPIES_TEXT, type Cost, LISTS_KEYS } from './meter.ts'
 import {
+  exactInteger,
   goTypeOf,
   hasStringValues,
   int,
@@ -41,9 +45,9 @@ function indexArg(index: Value, length: number): number {
 function indexInto(value: Value, key: Value): Value {
   if (value === undefined || value === null) return fail('index of nil pointer')
   if (isList(value) || typeof value === 'string') {
-    const at = indexArg(key, value.length)
-    if (at === value.length) return fail(`reflect: ${isList(value) ? 'slice' : 'string'} index out of range`)
-    return isList(value) ? value[at] : int(value.charCodeAt(at))
+    const at = indexArg(key, sizeOf(value))
+    if (at === sizeOf(value)) return fail(`reflect: ${isList(value) ? 'slice' : 'string'} index out of range`)
+    return isList(value) ? value[at] : int(utf8Bytes(value.slice(0, at + 2))[at]!)
   }
   if (!isMap(value)) return fail(`can't index item of type ${goTypeOf(value)}`)
   if (key === undefined || key === null) return fail('value is nil; should be of type string')
@@ -58,8 +62,10 @@ function sliceOf(value: Value, ...bounds: readonly Value[]): Value {
   if (value === undefined || value === null) return fail('slice of untyped nil')
   if (typeof value !== 'string' && !isList(value)) return fail(`can't slice item of type ${goTypeOf(value)}`)
   if (bounds.length > 3) return fail(`too many slice indexes: ${bounds.length}`)
-  const [from = 0, to = value.length] = bounds.map((bound) => indexArg(bound, value.length))
-  return from > to ? fail(`invalid slice index: ${from} > ${to}`) : value.slice(from, to)
+  const size = sizeOf(value)
+  const [from = 0, to = size] = bounds.map((bound) => indexArg(bound, size))
+  if (from > to) return fail(`invalid slice index: ${from} > ${to}`)
+  return isList(value) ? value.slice(from, to) : textOfUtf8(utf8Bytes(value).slice(from, to))
 }
 
 type BasicKind = 'none' | 'string' | 'bool' | 'int' | 'float' | 'other'
@@ -71,7 +77,7 @@ function basicKindOf(value: Value): BasicKind {
   return typeof value === 'number' ? 'float' : isInteger(value) ? 'int' : 'other'
 }
 
-const plain = (value: Value): unknown => (isInt(value) ? BigInt(Number(value)) : value)
+const plain = (value: Value): unknown => (isInt(value) ? exactInteger(value) : value)
 
 const incompatible = (a: Value, b: Value): never =>
   fail(`incompatible types for comparison: ${goTypeOf(a)} and ${goTypeOf(b)}`)
@@ -105,7 +111,7 @@ const SCRIPT: Readonly<Record<string, string>> = {
   '\t': '\\u0009',
 }
 
-export const BUILT_IN: Functions = functions({
+const TABLE: Functions = functions({
   // Placeholders: the executor handles `and` and `or` itself, because they short-circuit.
   'and(any, ...any) any': () => undefined,
   'or(any, ...any) any': () => undefined,
@@ -130,3 +136,24 @@ export const BUILT_IN: Functions = functions({
   'gt(any, any) bool': (a: Value, b: Value) => !(less(a, b) || isEqual(a, b)),
   'ge(any, any) bool': (a: Value, b: Value) => !less(a, b),
 })
+
+const counts: Cost = (steps, args) => (typeof args[0] === 'string' ? COPIES_TEXT : LISTS_KEYS)(steps, args)
+
+/** A comparison with nil does not look into the other operand. */
+const compares: Cost = (steps, args) => {
+  const isAnyNil = args.length === 2 && args.some((arg) => arg == null)
+  if (!isAnyNil) COPIES_TEXT(steps, args)
+}
+
+const indexes: Cost = (steps, [value]) => spend(steps, typeof value === 'string' ? value.length / 8 : 0)
+
+const slices: Cost = (steps, [value]) => spend(steps, isList(value) || typeof value === 'string' ? value.length / 4 : 0)
+
+export const BUILT_IN: Functions = withCosts(TABLE, [
+  [indexes, ['index']],
+  [slices, ['slice']],
+  [LISTS_KEYS, ['not']],
+  [counts, ['len']],
+  [compares, ['eq', 'ne']],
+  [COPIES_TEXT, ['print', 'println', 'printf', 'lt', 'le', 'gt', 'ge']],
+])

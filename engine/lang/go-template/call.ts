@@ -4,6 +4,7 @@
  *
  * Upstream: text/template/exec.go (evalCall, validateType), text/template/funcs.go
  */
+import type { Cost } from './meter.ts'
 import { goTypeOf, int, isInt, isList, isMap, typed, type Value, type ValueMap } from './values.ts'
 
 export type Kind = 'any' | 'string' | 'int' | 'int64' | 'float64' | 'bool' | 'map' | 'list' | 'strings' | 'ints'
@@ -16,6 +17,8 @@ export interface GoFunction {
   /** Receives integers as plain numbers. */
   readonly run: (...args: readonly never[]) => unknown
   readonly resultKind: Kind
+  /** The default is `SCANS_TEXT`. */
+  readonly cost?: Cost
 }
 
 export type Functions = Readonly<Record<string, GoFunction>>
@@ -37,6 +40,14 @@ export const functions = (table: Readonly<Record<string, GoFunction['run']>>): F
       return [fn.name, fn]
     }),
   )
+
+/** Sets the cost of the named functions. */
+export function withCosts(table: Functions, costs: readonly (readonly [Cost, readonly string[]])[]): Functions {
+  const changed = costs.flatMap(([cost, names]) =>
+    names.filter((name) => Object.hasOwn(table, name)).map((name) => [name, { ...table[name]!, cost }]),
+  )
+  return { ...table, ...Object.fromEntries(changed) }
+}
 
 export const TYPE_OF: Readonly<Record<Kind, string>> = {
   any: 'interface {}',
@@ -79,7 +90,7 @@ export const NIL_MAP: ValueMap = Object.freeze({})
 
 /** Converts an implementation's result to the declared kind. */
 export function fromResult(result: unknown, kind: Kind): Value {
-  if (kind === 'int') return int(result as number)
+  if (kind === 'int') return int(result as number | bigint)
   if (kind === 'int64') return BigInt.asIntN(64, BigInt(result as number | bigint))
   if (kind === 'strings' || kind === 'ints') return typed(result as readonly Value[], TYPE_OF[kind])
   return result as Value

@@ -4,6 +4,7 @@
  * Upstream: text/template/exec.go
  * Left out: channels, and methods other than those declared in `METHODS`.
  */
+import { limitMessage, spend } from '../../std/budget.ts'
 import { byteLength } from '../../std/byte-length.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { sortedKeysOf } from '../../std/json-value.ts'
@@ -17,7 +18,17 @@ import {
   TYPE_OF,
   toArgument,
 } from './call.ts'
-import { checkLength, fail, isFault, recovering } from './fault.ts'
+import { type Fault, fail, isFault, recover, recovering } from './fault.ts'
+import {
+  COPIES_TEXT,
+  checkTextLength,
+  LISTS_KEYS,
+  type Meter,
+  PER_COPIED_CHAR,
+  SCANS_TEXT,
+  spendOnResult,
+  TEMPLATE_DEPTH,
+} from './meter.ts'
 import { numberLiteral } from './number-literal.ts'
 import {
   type Call,
@@ -33,6 +44,7 @@ import {
   textOf,
 } from './parser.ts'
 import {
+  exactInteger,
   goTypeOf,
   hasStringValues,
   int,
@@ -43,7 +55,6 @@ import {
   isTrue,
   METHODS,
   printed,
-  sprint,
   type Value,
   type ValueMap,
 } from './values.ts'
@@ -54,6 +65,7 @@ export interface TemplateSet {
   readonly functions: Functions
   /** Go's `missingkey` option. */
   readonly missingKey: 'invalid' | 'zero' | 'error'
+  readonly meter: Meter
 }
 
 const isEmpty = ({ nodes }: Definition): boolean =>
@@ -96,8 +108,6 @@ interface ExecState {
   readonly definition: Definition
   readonly variables: [name: string, held: TypedValue][]
   readonly printed: Printed
-  /** The number of `template` actions that are in progress. */
-  readonly depth: number
   currentNode: ErrorNode | undefined
 }
 
@@ -137,31 +147,67 @@ export function executeDefinition(
   into: Printed = { out: '' },
 ): string {
   const dot: TypedValue = { value: data ?? undefined, isBoxed: false }
-  const run: ExecState = { set, definition, variables: [['$', dot]], printed: into, depth: 0, currentNode: undefined }
-  const flow = recovering(() => runNodes(run, dot, definition.nodes))
-  if (!isFault(flow)) return into.out
-  return flow.fault.startsWith('template: ') ? fail(flow.fault, flow.cause) : execError(run, flow.fault)
+  const run: ExecState = { set, definition, variables: [['$', dot]], printed: into, currentNode: undefined }
+  if (set.meter.depth === 0) {
+    // Only the outermost template reports an exceeded limit, so that no function can handle it.
+    const flow = recovering(() => runNodes(run, dot, definition.nodes))
+    set.meter.depth = 0
+    return isFault(flow) ? failAt(run, flow) : into.out
+  }
+  try {
+    runNodes(run, dot, definition.nodes)
+    return into.out
+  } catch (thrown) {
+    const fault = recover(thrown)
+    // Each enclosing template copies the message into its own.
+    spend(set.meter.steps, fault.fault.length * PER_COPIED_CHAR)
+    return failAt(run, fault)
+  }
 }
+
+const failAt = (run: ExecState, { fault, cause }: Fault): never =>
+  fault.startsWith('template: ') ? fail(fault, cause) : execError(run, fault)
+
+/** Whether another template must not be invoked. The parser limits the nesting within a template. */
+export const isTooDeep = ({ meter }: TemplateSet): boolean => meter.depth > TEMPLATE_DEPTH.max
 
 /** The control flow result of a node list. */
 type Flow = 'done' | 'break' | 'continue'
 
 function runNodes(run: ExecState, dot: TypedValue, nodes: readonly Node[]): Flow {
-  for (const node of nodes) {
-    const flow = runNode(run, dot, node)
-    if (flow !== 'done') return flow
-  }
-  return 'done'
+  const { meter } = run.set
+  let flow: Flow = 'done'
+  meter.depth++
+  spend(meter.steps)
+  for (let index = 0; index < nodes.length && flow === 'done'; index++) flow = runNode(run, dot, nodes[index]!)
+  meter.depth--
+  return flow
+}
+
+function write({ set, printed }: ExecState, text: string): void {
+  spend(set.meter.steps, 1 + text.length * PER_COPIED_CHAR)
+  checkTextLength(printed.out.length + text.length)
+  printed.out += text
+}
+
+function writeValue(run: ExecState, value: Value): void {
+  if (typeof value === 'object') COPIES_TEXT(run.set.meter.steps, [value])
+  write(run, value === undefined ? '<no value>' : printed(value))
+}
+
+function holds(run: ExecState, value: Value): boolean {
+  LISTS_KEYS(run.set.meter.steps, [value])
+  return isTrue(value)
 }
 
 function runNode(run: ExecState, dot: TypedValue, node: Node): Flow {
   switch (node.is) {
     case 'text':
-      run.printed.out += node.text
+      write(run, node.text)
       return 'done'
     case 'action': {
       const value = evaluatePipeline(run, dot, node.pipeline)
-      if (node.pipeline.declares.length === 0) run.printed.out += value === undefined ? '<no value>' : sprint([value])
+      if (node.pipeline.declares.length === 0) writeValue(run, value)
       return 'done'
     }
     case 'if':
@@ -180,24 +226,32 @@ function runCondition(run: ExecState, dot: TypedValue, node: Control): Flow {
   const depth = run.variables.length
   const value = evaluatePipeline(run, dot, node.pipeline)
   const inner = node.is === 'with' ? { value, isBoxed: false } : dot
-  const flow = isTrue(value) ? runNodes(run, inner, node.body) : runNodes(run, dot, node.otherwise)
+  const flow = holds(run, value) ? runNodes(run, inner, node.body) : runNodes(run, dot, node.otherwise)
   run.variables.length = depth
   return flow
 }
 
 type Item = readonly [key: Value, value: Value]
 
-function* countTo(end: number): Generator<Item, void> {
-  for (let index = 0; index < end; index++) yield [int(index), int(index)]
+function* countTo(end: number, box: (index: number) => Value): Generator<Item, void> {
+  for (let index = 0; index < end; index++) yield [undefined, box(index)]
+}
+
+function* enumerate(list: readonly Value[]): Generator<Item, void> {
+  for (let index = 0; index < list.length; index++) yield [int(index), list[index]]
 }
 
 function itemsOf(run: ExecState, value: Value, declared: number): Iterable<Item> {
   if (value === undefined || value === null) return []
-  if (isList(value)) return value.map((item, index) => [int(index), item])
-  if (isMap(value)) return sortedKeysOf(value).map((key) => [key, value[key]])
+  if (isList(value)) return enumerate(value)
+  if (isMap(value)) {
+    const keys = sortedKeysOf(value)
+    spend(run.set.meter.steps, keys.length * 2)
+    return keys.map((key) => [key, value[key]])
+  }
   if (!isInteger(value)) return execError(run, `range can't iterate over ${printed(value)}`)
   if (declared > 1) return execError(run, `can't use ${printed(value)} to iterate over more than one variable`)
-  return countTo(checkLength(Number(value)))
+  return countTo(Number(value), typeof value === 'bigint' ? BigInt : int)
 }
 
 function runRange(run: ExecState, dot: TypedValue, { pipeline, body, otherwise }: Control): Flow {
@@ -220,29 +274,25 @@ function runRange(run: ExecState, dot: TypedValue, { pipeline, body, otherwise }
   return flow
 }
 
-const variableNamed = (run: ExecState, name: string): [name: string, held: TypedValue] =>
-  run.variables.findLast(([other]) => other === name) ?? execError(run, `undefined variable: ${name}`)
+function variableNamed(run: ExecState, name: string): [name: string, held: TypedValue] {
+  const index = run.variables.findLastIndex((variable) => variable[0] === name)
+  spend(run.set.meter.steps, (run.variables.length - index) / 32)
+  return run.variables[index] ?? execError(run, `undefined variable: ${name}`)
+}
 
 function declare(run: ExecState, name: string, typedValue: TypedValue, assigns: boolean): void {
   if (assigns) variableNamed(run, name)[1] = typedValue
   else run.variables.push([name, typedValue])
 }
 
-/** Go allows 100,000, which no JavaScript stack holds. */
-const MAX_TEMPLATE_DEPTH = 500
-
 function runTemplate(run: ExecState, dot: TypedValue, node: TemplateInvocation): Flow {
   run.currentNode = node
   const definition = run.set.definitions.get(node.name)
   if (!definition) return execError(run, `template ${goQuote(node.name)} not defined`)
-  if (run.depth >= MAX_TEMPLATE_DEPTH) return execError(run, `exceeded maximum template depth (${MAX_TEMPLATE_DEPTH})`)
+  if (isTooDeep(run.set)) return execError(run, `exceeded maximum template depth (${limitMessage(TEMPLATE_DEPTH)})`)
   const value = node.pipeline ? evaluatePipeline(run, dot, node.pipeline) : undefined
   const inner: TypedValue = { value, isBoxed: false }
-  return runNodes(
-    { ...run, definition, variables: [['$', inner]], depth: run.depth + 1, currentNode: undefined },
-    inner,
-    definition.nodes,
-  )
+  return runNodes({ ...run, definition, variables: [['$', inner]], currentNode: undefined }, inner, definition.nodes)
 }
 
 /** The previous result in a pipeline, which is passed as the last argument. */
@@ -250,11 +300,15 @@ type Final = readonly [] | readonly [TypedValue]
 
 function evaluatePipeline(run: ExecState, dot: TypedValue, pipeline: Pipeline): Value {
   run.currentNode = pipeline
+  const { meter } = run.set
   let final: Final = []
+  meter.depth++
   for (const call of pipeline.calls) {
+    spend(meter.steps, call.operands.length)
     const { value } = evaluateCall(run, dot, call, final)
     final = [{ value: value ?? undefined, isBoxed: false }]
   }
+  meter.depth--
   const typedValue = final[0]!
   for (const name of pipeline.declares) declare(run, name, typedValue, pipeline.assigns)
   return typedValue.value
@@ -307,6 +361,7 @@ function followFields(run: ExecState, dot: TypedValue, operand: WithFields, invo
   let typedValue = dot
   if (operand.is === 'variable') typedValue = variableNamed(run, operand.name)[1]
   if (operand.is === 'chain') typedValue = evaluate(run, dot, operand.of)
+  spend(run.set.meter.steps, operand.names.length / 2)
   for (const [index, name] of operand.names.entries()) {
     const isLast = index === operand.names.length - 1
     typedValue = fieldOf(run, dot, typedValue, name, isLast ? invocation : { ...invocation, operands: [], final: [] })
@@ -348,6 +403,8 @@ function checkCount(run: ExecState, { name, takes, rest }: GoFunction, { operand
     execError(run, `wrong number of args for ${name}: want ${takes.length} got ${count}`)
 }
 
+const CALL_STEPS = 3
+
 function callFunction(run: ExecState, dot: TypedValue, fn: GoFunction, invocation: Invocation): TypedValue {
   const { operands, final, node } = invocation
   checkCount(run, fn, invocation)
@@ -355,11 +412,22 @@ function callFunction(run: ExecState, dot: TypedValue, fn: GoFunction, invocatio
   const kindAt = (index: number): Kind => fn.takes[index] ?? fn.rest!
   const args = operands.map((operand, index) => argumentOf(run, dot, operand, kindAt(index)))
   if (final.length > 0) args.push(validateType(run, final[0]!, kindAt(args.length)))
-  const kinds = args.map((_arg, index) => kindAt(index))
-  const result = recovering(() => [fn.run(...(args.map((arg, index) => toArgument(arg, kinds[index]!)) as never[]))])
-  if (!isFault(result)) return { value: fromResult(result[0], fn.resultKind), isBoxed: fn.resultKind === 'any' }
-  run.currentNode = node
-  return execError(run, `error calling ${fn.name}: ${result.fault}`, result)
+  const { steps } = run.set.meter
+  const { cost = SCANS_TEXT, resultKind } = fn
+  spend(steps, CALL_STEPS)
+  cost(steps, args)
+  try {
+    const value = fromResult(
+      fn.run(...(args.map((arg, index) => toArgument(arg, kindAt(index))) as never[])),
+      resultKind,
+    )
+    if (resultKind !== 'any') spendOnResult(steps, value, resultKind === 'list')
+    return { value, isBoxed: resultKind === 'any' }
+  } catch (thrown) {
+    run.currentNode = node
+    const fault = recover(thrown)
+    return execError(run, `error calling ${fn.name}: ${fault.fault}`, fault)
+  }
 }
 
 /** Evaluates `and` and `or` with short-circuiting. */
@@ -367,7 +435,7 @@ function shortCircuit(run: ExecState, dot: TypedValue, expected: boolean, { oper
   let typedValue: TypedValue = { value: undefined, isBoxed: false }
   for (const operand of operands) {
     typedValue = { value: argumentOf(run, dot, operand, 'any'), isBoxed: false }
-    if (isTrue(typedValue.value) === expected) return typedValue
+    if (holds(run, typedValue.value) === expected) return typedValue
   }
   return final[0] ?? typedValue
 }
@@ -388,7 +456,7 @@ function argumentOf(run: ExecState, dot: TypedValue, operand: Operand, kind: Kin
   if (kind === 'any' || matchesKind(value, kind)) return value
   if (operand.is === 'number' && kind === 'float64') return Number(value)
   const isIntegral = operand.is === 'number' && Number.isInteger(Number(value))
-  if (isIntegral && kind === 'int64') return BigInt(Number(value))
+  if (isIntegral && kind === 'int64') return isInteger(value) ? exactInteger(value) : BigInt(Number(value))
   if (isIntegral && kind === 'int') return int(Number(value))
   const expected = CONSTANTS[kind]
   return execError(

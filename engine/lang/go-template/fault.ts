@@ -1,19 +1,26 @@
-/** What goes wrong in a template: thrown from deep within, caught where the template is read or run. */
+/** Template errors, which are thrown and then caught where a template is parsed or executed. */
+import { isLimitError } from '../../std/budget.ts'
 
 export interface Fault {
   readonly fault: string
-  /** What a function said that was called: its words are in `fault`, too. */
+  /** The error of a called function. Its message is also part of `fault`. */
   readonly cause?: Fault
 }
 
+const THROWN = Symbol('fault')
+
 export const fail = (fault: string, cause?: Fault): never => {
-  throw { fault, ...(cause && { cause }) } satisfies Fault
+  throw { fault, ...(cause && { cause }), [THROWN]: true }
 }
 
+/** Tests for the symbol, so that user data with a key named `fault` is not taken for an error. */
 export const isFault = (value: unknown): value is Fault =>
-  typeof value === 'object' && value !== null && 'fault' in value
+  typeof value === 'object' && value !== null && THROWN in value
 
-/** What comes of it, or its fault. */
+const faultOf = ({ message }: Error, prefix = ''): Fault =>
+  Object.assign({ fault: prefix + message }, { [THROWN]: true })
+
+/** Returns the result of `run`, or the fault that it throws. */
 export function orFault<Result>(run: () => Result): Result | Fault {
   try {
     return run()
@@ -23,24 +30,31 @@ export function orFault<Result>(run: () => Result): Result | Fault {
   }
 }
 
-/** Firefox reports a stack overflow as an InternalError. */
-const RUNTIME_ERROR = /^(Type|Range|URI|Syntax|Internal)Error$/
-
-/**
- * Like `orFault`, but a JavaScript runtime error also becomes a fault, as text/template recovers from a panic. A template can overflow
- * the stack with a cyclic map, or build a string that is too long.
- */
-export function recovering<Result>(run: () => Result): Result | Fault {
+/** Like `orFault`, but an exceeded limit also becomes a fault. */
+export function orFaultOrLimit<Result>(run: () => Result): Result | Fault {
   try {
     return orFault(run)
   } catch (thrown) {
-    if (thrown instanceof Error && RUNTIME_ERROR.test(thrown.name)) return { fault: `runtime error: ${thrown.message}` }
+    if (isLimitError(thrown)) return faultOf(thrown)
     throw thrown
   }
 }
 
-const MAX_LENGTH = 5_000_000
+/** Firefox reports a stack overflow as an InternalError. */
+const RUNTIME_ERROR = /^(Type|Range|URI|Syntax|Internal)Error$/
 
-/** Rejects a length that would exhaust memory before the list or string is built. */
-export const checkLength = (length: number): number =>
-  length > MAX_LENGTH ? fail(`${length} elements exceed kubefold's limit of ${MAX_LENGTH}`) : length
+/** Converts a JavaScript runtime error to a fault, as text/template recovers from a panic. Rethrows other errors. */
+export function recover(thrown: unknown): Fault {
+  if (isFault(thrown)) return thrown
+  if (thrown instanceof Error && RUNTIME_ERROR.test(thrown.name)) return faultOf(thrown, 'runtime error: ')
+  throw thrown
+}
+
+/** Like `orFault`, but a runtime error or an exceeded limit also becomes a fault. */
+export function recovering<Result>(run: () => Result): Result | Fault {
+  try {
+    return run()
+  } catch (thrown) {
+    return isLimitError(thrown) ? faultOf(thrown) : recover(thrown)
+  }
+}

@@ -3,6 +3,7 @@
  *
  * Upstream: text/template/parse/parse.go
  */
+import { limitMessage, NESTING_DEPTH } from '../../std/budget.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { lex, parseFault, type Segment, type Source, type Token } from './lexer.ts'
 
@@ -69,10 +70,12 @@ interface Parser {
   readonly isFunction: (name: string) => boolean
   readonly definitions: Definition[]
   /** The variables in scope. */
-  variables: readonly string[]
+  variables: string[]
   /** The number of enclosing ranges, and of enclosing blocks of any kind. */
   ranges: number
   depth: number
+  /** The depth of the parser's recursion, which parentheses and `else if` also increase. */
+  nesting: number
 }
 
 /** A cursor over the tokens of one action. */
@@ -88,6 +91,10 @@ const take = (reader: Reader): Token => reader.words[reader.at++]!
 const isSymbol = (token: Token | undefined, text: string): boolean => token?.is === 'symbol' && token.text === text
 
 const syntaxError = ({ parser }: Reader, at: number, message: string): never => parseFault(parser.source, at, message)
+
+function descend(reader: Reader, at: number): void {
+  if (++reader.parser.nesting > NESTING_DEPTH.max) syntaxError(reader, at, limitMessage(NESTING_DEPTH))
+}
 
 const KEYWORDS = /^(if|with|range|else|end|define|block|template|break|continue|nil)$/
 
@@ -109,6 +116,7 @@ export function parseDefinitions(source: Source, isFunction: Parser['isFunction'
     variables: ['$'],
     ranges: 0,
     depth: 0,
+    nesting: 0,
   }
   const { nodes, ended } = parseList(parser)
   if (ended) parseFault(source, ended.at, `unexpected {{${ended.text}}}`)
@@ -173,13 +181,15 @@ function parseAction(reader: Reader, keyword: string): Node | undefined {
 /** Parses up to the matching `end`, where the block's variables go out of scope. */
 function parseControl(reader: Reader, is: Control['is'], at: number): Node {
   const { parser } = reader
-  const { variables } = parser
+  const outerVariables = parser.variables.length
+  descend(reader, at)
   const pipeline = parsePipeline(reader, is)
   if (is === 'range') parser.ranges++
   const body = parseInner(parser)
   if (is === 'range') parser.ranges--
   const otherwise = body.ended!.text === 'end' ? [] : parseElse(body.reader!, is)
-  parser.variables = variables
+  parser.variables.length = outerVariables
+  parser.nesting--
   return { is, pipeline, body: body.nodes, otherwise, at }
 }
 
@@ -202,6 +212,7 @@ function parseElse(reader: Reader, is: Control['is']): readonly Node[] {
 
 function parseName(reader: Reader, context: string): string {
   const token = take(reader)
+  if (token.is === 'text' && hasInvalidEscape(token.text)) syntaxError(reader, token.at, 'invalid syntax')
   return token.is === 'text' ? unquoted(token.text) : unexpected(reader, token, context)
 }
 
@@ -225,7 +236,9 @@ function parseBlock(reader: Reader): Node {
   const { at } = peek(reader)
   const name = parseName(reader, 'block clause')
   const pipeline = parsePipeline(reader, 'block clause')
+  descend(reader, at)
   parseNamed(reader, name, 'block clause')
+  reader.parser.nesting--
   return { is: 'template', name, pipeline, at }
 }
 
@@ -259,9 +272,12 @@ function parsePipeline(reader: Reader, context: string): Pipeline {
   return { ...declared, calls, at }
 }
 
+/** Enough for three variables, which is one more than is valid. */
+const MAX_DECLARATION_TOKENS = 6
+
 /** `$x := `, `$key, $value := ` and `$x = ` */
 function parseDeclarations(reader: Reader, context: string): Pick<Pipeline, 'declares' | 'assigns'> {
-  const tokens = reader.words.slice(reader.at)
+  const tokens = reader.words.slice(reader.at, reader.at + MAX_DECLARATION_TOKENS)
   const [first] = tokens
   const names = first?.is === 'variable' ? [first.text] : []
   while (isSymbol(tokens[names.length * 2 - 1], ',') && tokens[names.length * 2]?.is === 'variable')
@@ -271,8 +287,7 @@ function parseDeclarations(reader: Reader, context: string): Pick<Pipeline, 'dec
   if (names.length > (context === 'range' ? 2 : 1))
     syntaxError(reader, first!.at, `too many declarations in ${context}`)
   reader.at += names.length * 2
-  const { parser } = reader
-  parser.variables = [...parser.variables, ...names]
+  reader.parser.variables.push(...names)
   return { declares: names, assigns: sign!.text === '=' }
 }
 
@@ -309,13 +324,16 @@ function parseTerm(reader: Reader, context: string): Operand {
     case 'field':
       return { is: 'field', names: [text.slice(1)], at }
     case 'variable':
-      if (!reader.parser.variables.includes(text)) syntaxError(reader, at, `undefined variable ${goQuote(text)}`)
+      if (text !== '$' && reader.parser.variables.lastIndexOf(text) < 0)
+        syntaxError(reader, at, `undefined variable ${goQuote(text)}`)
       return { is: 'variable', name: text, names: [], at }
     case 'text':
+      if (hasInvalidEscape(text)) syntaxError(reader, at, 'invalid syntax')
       if (text.startsWith("'") && [...unquoted(text)].length !== 1)
         syntaxError(reader, at, `malformed character constant: ${text}`)
       return text.startsWith("'") ? { is: 'number', text, at } : { is: 'constant', value: unquoted(text), text, at }
     case 'number':
+      checkNumber(reader, token)
       return { is: 'number', text, at }
     case 'name':
       return parseIdentifier(reader, token)
@@ -325,8 +343,21 @@ function parseTerm(reader: Reader, context: string): Operand {
   }
 }
 
+const INTEGER = /^(?:0x[\da-f]+|0b[01]+|0o?[0-7]+|0|[1-9]\d*)$/i
+
+function checkNumber(reader: Reader, { text, at }: Token): void {
+  const digits = text.replace(/^[-+]|_/g, '')
+  const isFloat = /^0x/i.test(digits) ? /p/i.test(digits) : /^[\d.]*[.e]/i.test(digits)
+  if (isFloat ? Number(digits) === Infinity : !INTEGER.test(digits) && !/^\d+$/.test(digits))
+    syntaxError(reader, at, `illegal number syntax: ${goQuote(text)}`)
+  if (!isFloat && (!INTEGER.test(digits) || BigInt(digits.replace(/^0(?=\d)/, '0o')) >= 2n ** 64n))
+    syntaxError(reader, at, `integer overflow: ${goQuote(text)}`)
+}
+
 function parseInParentheses(reader: Reader): Operand {
+  descend(reader, peek(reader).at)
   const pipeline = parsePipeline(reader, 'parenthesized pipeline')
+  reader.parser.nesting--
   take(reader)
   return { is: 'pipeline', pipeline, at: pipeline.at }
 }
@@ -339,6 +370,11 @@ function parseIdentifier(reader: Reader, { text, at }: Token): Operand {
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\u0007', b: '\b', f: '\f', v: '\v' }
+
+const VALID_ESCAPE = /\\(?:U00(?:0[\da-fA-F]|10)[\da-fA-F]{4}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|[0-3][0-7]{2}|[abfnrtv\\])/g
+
+const hasInvalidEscape = (text: string): boolean =>
+  !text.startsWith('`') && text.replace(VALID_ESCAPE, '').replaceAll(`\\${text[0]}`, '').includes('\\')
 
 export function unquoted(text: string): string {
   if (text.startsWith('`')) return text.slice(1, -1)

@@ -3,13 +3,15 @@
  *
  * Upstream: k8s.io/cli-runtime/pkg/printers/template.go
  */
+
 import { textOfUtf8 } from '../../std/base64.ts'
 import { strictBase64 } from '../../std/bytes.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { BUILT_IN } from './built-in.ts'
-import { functions } from './call.ts'
+import { functions, withCosts } from './call.ts'
 import { addTemplate, execute, type Printed, type TemplateSet } from './execute.ts'
 import { fail, isFault, orFault } from './fault.ts'
+import { CONSTANT, newMeter } from './meter.ts'
 import { fromJson, isInteger, isList, isMap, type Value } from './values.ts'
 
 export interface TemplateParseError {
@@ -31,7 +33,9 @@ function exists(value: Value, ...keys: readonly Value[]): boolean {
   let current = value
   for (const key of keys) {
     const found = isMap(current)
-      ? current[String(key)]
+      ? typeof key === 'string' && Object.hasOwn(current, key)
+        ? current[key]
+        : undefined
       : isList(current) && isInteger(key)
         ? current[Number(key)]
         : undefined
@@ -43,13 +47,15 @@ function exists(value: Value, ...keys: readonly Value[]): boolean {
 
 const FUNCTIONS = {
   ...BUILT_IN,
-  ...functions({ 'exists(any, ...any) bool': exists, 'base64decode(string) string': base64Decode }),
+  ...withCosts(functions({ 'exists(any, ...any) bool': exists, 'base64decode(string) string': base64Decode }), [
+    [CONSTANT, ['exists']],
+  ]),
 }
 
 const NAME = 'output'
 
 export function parseTemplate(source: string): Template | TemplateParseError {
-  const set: TemplateSet = { definitions: new Map(), functions: FUNCTIONS, missingKey: 'invalid' }
+  const set: TemplateSet = { definitions: new Map(), functions: FUNCTIONS, missingKey: 'invalid', meter: newMeter() }
   const fault = orFault(() => addTemplate(set, NAME, source))
   return isFault(fault) ? { problem: fault.fault } : { source, set }
 }
@@ -63,6 +69,6 @@ export interface ExecutionResult {
 export function executeTemplate({ set }: Template, data: JsonValue, missingKeyIsError = false): ExecutionResult {
   const into: Printed = { out: '' }
   const missingKey = missingKeyIsError ? 'error' : 'invalid'
-  const result = orFault(() => execute({ ...set, missingKey }, NAME, fromJson(data), into))
+  const result = orFault(() => execute({ ...set, missingKey, meter: newMeter() }, NAME, fromJson(data), into))
   return isFault(result) ? { out: into.out, problem: result.fault } : { out: result }
 }

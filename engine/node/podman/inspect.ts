@@ -4,10 +4,12 @@
  * Upstream: podman 5.8, github.com/opencontainers/image-spec (config.md)
  * Left out: ports and labels of pulled images.
  */
+
 import { BUILT_IN } from '../../lang/go-template/built-in.ts'
 import { functions } from '../../lang/go-template/call.ts'
 import { addTemplate, execute, type TemplateSet } from '../../lang/go-template/execute.ts'
 import { isFault, orFault } from '../../lang/go-template/fault.ts'
+import { newMeter } from '../../lang/go-template/meter.ts'
 import { fromJson, toJson, type Value } from '../../lang/go-template/values.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import type { JsonValue } from '../../std/json-value.ts'
@@ -128,7 +130,7 @@ export function renderTemplate(
   items: readonly object[],
   format: string,
 ): { readonly out: string } | { readonly problem: string } {
-  const set: TemplateSet = { definitions: new Map(), functions: FUNCTIONS, missingKey: 'error' }
+  const set: TemplateSet = { definitions: new Map(), functions: FUNCTIONS, missingKey: 'error', meter: newMeter() }
   const out = orFault(() => {
     addTemplate(set, name, `{{range .}}${format}\n{{end}}`)
     return execute(set, name, fromJson(items as JsonValue))
