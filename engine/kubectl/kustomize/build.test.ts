@@ -144,3 +144,55 @@ test('a block scalar at the end of a file without a final newline gets none', ()
   })
   expect(out).toContain('  k: v\n')
 })
+
+const MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: v}\n'
+
+/** Directories d0, d1 and so on, each with a kustomization that refers to the next. The last one is empty. */
+function chain(length: number, kustomization: (next: string) => string, last: string): Record<string, string> {
+  const texts = Array.from({ length }, (_item, at) => kustomization(`../d${at + 1}`))
+  return Object.fromEntries([...texts, last].map((text, at) => [`/work/d${at}/kustomization.yaml`, text]))
+}
+
+test('bases that are included exponentially often stop at a limit', () => {
+  const bases = chain(40, (next) => `resources: [${next}, ${next}]`, 'resources: []')
+  expect(build({ ...bases, '/work/kustomization.yaml': 'resources: [d0]' }).err).toContain(
+    'bases and components loaded',
+  )
+})
+
+test('a long chain of bases stops at a limit', () => {
+  const bases = chain(150, (next) => `resources: [${next}]`, 'resources: []')
+  expect(build({ ...bases, '/work/kustomization.yaml': 'resources: [d0]' }).err).toContain('nested bases')
+})
+
+test('the error of a deeply nested component does not double at each level', () => {
+  const components = chain(60, (next) => `kind: Component\ncomponents: [${next}]`, 'kind: Component\nresources: [none]')
+  const { err } = build({ ...components, '/work/kustomization.yaml': 'components: [d0]' })
+  expect(err).toContain('no such file')
+  expect(err.length).toBeLessThan(20_000)
+})
+
+test('replacements that copy a map into itself stop at a limit', () => {
+  const replacements = Array.from({ length: 60 }, (_item, at) => ({
+    source: { name: 'a', fieldPath: 'data' },
+    targets: [{ select: { name: 'a' }, fieldPaths: [`data.k${at}`], options: { create: true } }],
+  }))
+  const kustomization = JSON.stringify({ resources: ['a.yaml'], replacements })
+  expect(build({ '/work/kustomization.yaml': kustomization, '/work/a.yaml': MAP }).err).toContain('bytes of an object')
+})
+
+test('prototype words are keys of a patch like any other', () => {
+  const patch = MAP.replace('{k: v}', '{__proto__: a, constructor: b}')
+  const kustomization = JSON.stringify({ resources: ['a.yaml'], patches: [{ patch }] })
+  expect(build({ '/work/kustomization.yaml': kustomization, '/work/a.yaml': MAP }).out).toContain(
+    'data:\n  __proto__: a\n  constructor: b\n  k: v\n',
+  )
+})
+
+test('a strategic merge patch removes fields without a value, and keeps explicit nulls', () => {
+  const kustomization = JSON.stringify({ resources: ['a.yaml'], patches: [{ patch: MAP }] })
+  const resource = MAP.replace(' {k: v}', '\n  empty:\n  explicit: null')
+  expect(build({ '/work/kustomization.yaml': kustomization, '/work/a.yaml': resource }).out).toContain(
+    'data:\n  explicit: null\n  k: v\n',
+  )
+})

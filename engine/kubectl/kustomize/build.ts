@@ -5,6 +5,7 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/target/kusttarget.go, api/krusty/kustomizer.go
  * Left out: git repositories outside GitHub, which produce an error.
  */
+import { enforce, isLimitError, spend } from '../../std/budget.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
@@ -19,6 +20,7 @@ import { loadConfigFromCrds } from './crds.ts'
 import { absorb, appendNameHash } from './generators.ts'
 import type { ChartOptions } from './helm-charts.ts'
 import { readKustomization } from './kustomization.ts'
+import { type BuildBudget, KUSTOMIZE_DEPTH, newBuildBudget } from './limits.ts'
 import { isWithin, type Loader, loadFile, MALFORMED, missingPathError, parseResources } from './loader.ts'
 import { type MergeSchema, schemaFromOpenApi } from './merge-schema.ts'
 import { fixNameReferences } from './name-references.ts'
@@ -54,6 +56,9 @@ interface BuildContext extends Loader {
   readonly session: Session
   /** The enclosing kustomization directories, for cycle detection. */
   readonly visited: readonly string[]
+  /** The number of enclosing kustomizations, including those of other repositories. */
+  readonly depth: number
+  readonly budget: BuildBudget
   /** The path from the root kustomization, used in origin annotations. */
   readonly way: string
   /** The namespace inherited from overlays, which is the default for Helm charts. */
@@ -174,6 +179,7 @@ function accumulateResource(ctx: BuildContext, all: Accumulator, path: string): 
   }
   const found = readResources(ctx, path)
   if (isKubectlError(found)) return found
+  spend(ctx.budget.objects, found.length)
   return (
     duplicateFromFileError(ctx, all, found, path) ?? {
       ...all,
@@ -276,13 +282,16 @@ function runValidators(
   return isKubectlError(after) ? after : (validateUnmodified(ctx, all, after) ?? after)
 }
 
+/** Each enclosing component quotes an error again, which doubles its backslashes. */
+const MAX_QUOTED_LENGTH = 5000
+
 /** A component operates on the resources that its parent has accumulated. */
 function accumulateComponent(ctx: BuildContext, all: Accumulator, path: string): Accumulator | KubectlError {
   const child = enterDirectory(ctx, path)
   if (child.visited.includes(child.directory))
     return kubectlError(`accumulating components: cycle detected: component '${child.directory}' includes itself`)
   const accumulated = accumulateDirectory(child, all, 'Component')
-  return isKubectlError(accumulated) && accumulated.by === 'kubectl'
+  return isKubectlError(accumulated) && accumulated.by === 'kubectl' && accumulated.message.length < MAX_QUOTED_LENGTH
     ? kubectlError(`accumulating components: accumulateDirectory: ${goQuote(accumulated.message)}`)
     : accumulated
 }
@@ -349,7 +358,9 @@ function accumulateTarget(
   { namespace, ...parent }: BuildContext,
   initial: Accumulator,
 ): Accumulator | KubectlError {
-  const ctx: BuildContext = { ...parent, namespace: kustomization.namespace || namespace }
+  enforce(KUSTOMIZE_DEPTH, parent.depth)
+  spend(parent.budget.directories)
+  const ctx: BuildContext = { ...parent, depth: parent.depth + 1, namespace: kustomization.namespace || namespace }
   const paths = [...textsIn(kustomization.resources), ...textsIn(kustomization.bases)]
   const accumulated = accumulateResources(ctx, initial, paths)
   if (isKubectlError(accumulated)) return withContext(accumulated, 'accumulating resources: ')
@@ -456,6 +467,15 @@ export function buildResources(
   path: string,
   options: BuildOptions = {},
 ): readonly Resource[] | KubectlError {
+  try {
+    return buildRoot(session, path, options)
+  } catch (thrown) {
+    if (isLimitError(thrown)) return kubectlError(`building '${path}': ${thrown.message}`)
+    throw thrown
+  }
+}
+
+function buildRoot(session: Session, path: string, options: BuildOptions): readonly Resource[] | KubectlError {
   if (isRepository(path)) {
     const found = cloneRepository(session, path)
     return isKubectlError(found) ? found : buildResources(found.session, found.directory, options)
@@ -469,6 +489,8 @@ export function buildResources(
     client,
     directory,
     visited: [],
+    depth: 0,
+    budget: newBuildBudget(),
     way: '',
     isFree: options.isFree ?? false,
     charts: options.charts,

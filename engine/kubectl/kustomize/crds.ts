@@ -4,7 +4,9 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/accumulator/loadconfigfromcrds.go
  */
+import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend } from '../../std/budget.ts'
 import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import type { FieldSpec } from './field-spec.ts'
@@ -43,19 +45,24 @@ const fieldsOf = (definition: JsonValue | undefined): JsonObject => {
   return isMap(fields) ? fields : {}
 }
 
+const CRD_FIELDS: Limit = { what: "fields reached through the references in a kustomization's crds", max: 100_000 }
+
 function configForDefinition(
+  budget: Budget,
   all: JsonObject,
   name: string,
   kind: string,
   path: readonly string[],
 ): readonly FieldConfig[] {
-  return Object.entries(fieldsOf(all[name])).flatMap(([key, field]) => {
+  enforce(NESTING_DEPTH, path.length)
+  return Object.entries(fieldsOf(own(all, name))).flatMap(([key, field]) => {
+    spend(budget)
     if (!isMap(field)) return []
     const fieldPath = [...path, key]
     const ref = field.$ref
     return [
       ...configForField(field, kind, fieldPath),
-      ...(typeof ref === 'string' ? configForDefinition(all, ref, kind, fieldPath) : []),
+      ...(typeof ref === 'string' ? configForDefinition(budget, all, ref, kind, fieldPath) : []),
     ]
   })
 }
@@ -69,9 +76,10 @@ export function loadConfigFromCrds(root: Loader, path: string): Partial<Transfor
   const parsed = parseYaml(String(text))
   if (!parsed.ok || !isMap(parsed.value)) return kubectlError(`unable to parse open API definition from '${path}'`)
   const all = parsed.value
+  const budget = newBudget(CRD_FIELDS)
   const found = Object.keys(all)
     .filter((name) => isKind(all[name]!))
-    .flatMap((name) => configForDefinition(all, name, name.slice(name.lastIndexOf('.') + 1), []))
+    .flatMap((name) => configForDefinition(budget, all, name, name.slice(name.lastIndexOf('.') + 1), []))
   const list = <Name extends keyof FieldConfig>(name: Name) =>
     found.flatMap((one) => one[name] ?? []) as NonNullable<FieldConfig[Name]>[]
   return {

@@ -4,7 +4,9 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/fieldspec.go, api/filters/fieldspec
  */
+import { enforce, NESTING_DEPTH } from '../../std/budget.ts'
 import { isList, isMap, type JsonValue } from '../../std/json-value.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { groupVersionOf, kindOf, type Resource, withObject } from './resource.ts'
 
 /** A group, version and kind filter. An empty field matches anything. */
@@ -46,13 +48,14 @@ function updateAt(
   create: boolean,
   change: Change,
 ): JsonValue | undefined {
+  enforce(NESTING_DEPTH, path.length)
   if (isList(value) && path.length > 0) return value.map((item) => updateAt(item, path, create, change) ?? item)
   const [step, ...rest] = path
   if (step === undefined) return change(value)
   if (value !== undefined && value !== null && !isMap(value)) return value
   const name = step.replace(/\[\]$/, '')
-  if (!(create && name === step) && !(value && name in value)) return value
-  const inner = updateAt(value?.[name], rest, create, change)
+  if (!(create && name === step) && !hasOwn(value, name)) return value
+  const inner = updateAt(own(value, name), rest, create, change)
   return inner === undefined ? value : { ...value, [name]: inner }
 }
 

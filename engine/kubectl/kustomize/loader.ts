@@ -4,12 +4,14 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/loader/fileloader.go, api/resource/factory.go
  */
+
 import { goValue } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import type { Client, FileContent } from '../client.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { absolutePath, joinPath, listFiles, readFile } from '../paths.ts'
+import { emptyFieldsOf } from './empty-fields.ts'
 import type { ChartOptions } from './helm-charts.ts'
 import type { MergeSchema } from './merge-schema.ts'
 import { newResource, type Resource } from './resource.ts'
@@ -79,7 +81,8 @@ export function parseResources(text: string, file: string): readonly Resource[] 
     if (parsed.empty || parsed.value === null) continue
     const found = expandDocument(parsed.value)
     if (isKubectlError(found)) return found
-    all.push(...found)
+    const emptyFields = emptyFieldsOf(parsed.value, part.text)
+    for (const resource of found) all.push(emptyFields.length > 0 ? { ...resource, emptyFields } : resource)
   }
   return all
 }

@@ -4,9 +4,11 @@
  *
  * Upstream: sigs.k8s.io/kustomize/kyaml/openapi
  */
+
 import type { Field, FieldType, TypeName } from '../../api/schema.ts'
 import { kindOfObject, typeOf } from '../../api/schema-table.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import { groupVersionIn } from './resource.ts'
 
 export interface MergedField {
@@ -38,7 +40,7 @@ const mergedField = ({ is, patch, patchKey }: Field): MergedField => {
 const fieldsOf =
   (type: TypeName): Fields =>
   (name) => {
-    const field = typeOf(type).fields[name]
+    const field = own(typeOf(type).fields, name)
     return field && mergedField(field)
   }
 

@@ -3,6 +3,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins/PatchTransformer.go, sigs.k8s.io/kustomize/kyaml/yaml/merge2
  */
+
 import {
   isList,
   isMap,
@@ -13,8 +14,11 @@ import {
   withJsonAtPath,
   withoutKey,
 } from '../../std/json-value.ts'
+import { own, setOwn } from '../../std/own.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { applyPatch } from '../local-patch.ts'
+import { withoutEmptyFields } from './empty-fields.ts'
+import { enforceObjectSize } from './limits.ts'
 import { builtInSchema, type Fields, type MergedField, type MergeSchema } from './merge-schema.ts'
 import {
   formatResId,
@@ -43,9 +47,9 @@ function mergeMap(before: JsonObject, patch: JsonObject, fields: Fields | undefi
   if (directive === 'replace') return withoutKey(patch, DIRECTIVE)
   const after: Record<string, JsonValue> = { ...before }
   for (const [key, value] of Object.entries(withoutKey(patch, DIRECTIVE))) {
-    const next = mergeValue(before[key], value, fields?.(key))
+    const next = mergeValue(own(before, key), value, fields?.(key))
     if (next === undefined) delete after[key]
-    else after[key] = next
+    else setOwn(after, key, next)
   }
   return after
 }
@@ -109,12 +113,12 @@ type PatchResult = readonly Resource[] | KubectlError
 function updateSelected(
   all: readonly Resource[],
   isTarget: (one: Resource) => boolean,
-  change: (object: JsonObject) => JsonValue | undefined | KubectlError,
+  change: (resource: Resource) => JsonValue | undefined | KubectlError,
   recordsId = false,
 ): PatchResult {
   const next: Resource[] = []
   for (const resource of all) {
-    const object = isTarget(resource) ? change(resource.object) : resource.object
+    const object = isTarget(resource) ? change(resource) : resource.object
     if (isKubectlError(object)) return object
     if (object !== undefined)
       next.push((recordsId && isTarget(resource) ? storePreviousId : withObject)(resource, object))
@@ -133,8 +137,8 @@ const allowsIdChange = ({ allowNameChange = false, allowKindChange = false }: Pa
 
 const mergeInto =
   (patch: JsonObject, { options: { allowNameChange, allowKindChange } = {}, schema = builtInSchema }: PatchSpec) =>
-  (object: JsonObject): JsonValue | undefined => {
-    const merged = mergeMap(object, patch, schema(object))
+  ({ object, emptyFields = [] }: Resource): JsonValue | undefined => {
+    const merged = mergeMap(withoutEmptyFields(object, emptyFields, schema(object)), patch, schema(object))
     return (
       merged && {
         ...merged,
@@ -146,9 +150,9 @@ const mergeInto =
 
 /** Restores the name unless allowNameChange is set. The namespace is always restored. */
 function restoreIdentity(merged: JsonObject, { metadata }: JsonObject, allowsRename: boolean): JsonObject {
-  const { name, namespace } = metadata as JsonObject
-  const own = withoutKey(merged.metadata as JsonObject, 'namespace')
-  return { ...own, ...(!allowsRename && { name: name! }), ...(namespace !== undefined && { namespace }) }
+  const { name, namespace } = isMap(metadata) ? metadata : {}
+  const kept = isMap(merged.metadata) ? withoutKey(merged.metadata, 'namespace') : {}
+  return { ...kept, ...(!allowsRename && { name: name! }), ...(namespace !== undefined && { namespace }) }
 }
 
 function mergeByName(all: readonly Resource[], patch: JsonObject, spec: PatchSpec): PatchResult {
@@ -187,6 +191,13 @@ const withAnnotations = (object: JsonObject): JsonObject =>
     ? object
     : (withJsonAtPath(object, ['metadata', 'annotations'], {}) as JsonObject)
 
+function applyJsonPatch(object: JsonObject, operations: readonly JsonValue[]): JsonValue | KubectlError {
+  const patched = applyPatch(object, operations, 'json')
+  if (isKubectlError(patched)) return patched
+  if (operations.some((operation) => jsonAtPath(operation, 'op') === 'copy')) enforceObjectSize(patched)
+  return isMap(patched) ? patched : kubectlError('the result of the JSON patch is not an object')
+}
+
 /** Applies one parsed patch. A JSON patch requires a target; a strategic merge patch does not. */
 export function applyResourcePatch(all: readonly Resource[], patch: JsonValue, spec: PatchSpec): PatchResult {
   const { target, source, options, skipsPreviousId } = spec
@@ -203,9 +214,10 @@ export function applyResourcePatch(all: readonly Resource[], patch: JsonValue, s
       : mergeByName(all, patch as JsonObject, spec)
   if (!target) return kubectlError(`must specify a target for JSON patch ${source}`)
   return updateSelected(
-    all,
+    // A JSON patch converts the object to JSON, in which every null is explicit.
+    all.map((one) => (one.emptyFields && isSelected(one, target) ? { ...one, emptyFields: [] } : one)),
     (one) => isSelected(one, target),
-    (object) => applyPatch(skipsPreviousId ? object : withAnnotations(object), patch, 'json'),
+    ({ object }) => applyJsonPatch(skipsPreviousId ? object : withAnnotations(object), patch),
     !skipsPreviousId,
   )
 }

@@ -5,7 +5,9 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/target/kusttarget_configplugin.go, api/internal/plugins/loader
  * Left out: containerized KRM functions and exec plugins (`--enable-alpha-plugins`).
  */
+
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
+import { hasOwn } from '../../std/own.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { isKubectlError, type KubectlError, kubectlError, withContext } from '../errors.ts'
 import { parseFieldSpecs } from './field-spec.ts'
@@ -151,7 +153,7 @@ function validateBuiltin(file: Resource): KubectlError | undefined {
   const kind = kindOf(file)
   if (file.object.apiVersion !== 'builtin')
     return kubectlError(`external plugins disabled; unable to load external plugin '${kind}'`)
-  return kind in ALL_GENERATORS || kind in TRANSFORMERS
+  return hasOwn(ALL_GENERATORS, kind) || hasOwn(TRANSFORMERS, kind)
     ? undefined
     : kubectlError(`unable to load builtin ${formatResourceId(file).split('/')[0]}`)
 }

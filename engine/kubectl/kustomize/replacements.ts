@@ -4,12 +4,16 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/filters/replacement, kyaml/yaml/match.go
  */
-import { matchesRe2 } from '../../lang/regexp/lazy-re2.ts'
+
+import { compileRe2, matchesRe2 } from '../../lang/regexp/lazy-re2.ts'
+import { enforce, NESTING_DEPTH } from '../../std/budget.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { hasOwn, own } from '../../std/own.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
 import { isKubectlError, type KubectlError, kubectlError, reduceUntilError } from '../errors.ts'
 import { matchesGvk } from './field-spec.ts'
+import { enforceObjectSize } from './limits.ts'
 import { type Loader, loadFile } from './loader.ts'
 import { formatResId, identitiesOf, type Resource, withObject } from './resource.ts'
 import { isSelected, validateSelector } from './selector.ts'
@@ -17,8 +21,11 @@ import { isSelected, validateSelector } from './selector.ts'
 /**
  * Splits a path into names, indexes, `*` and `[key=value]` list selectors. A dot in a name is escaped or in brackets.
  */
-const splitPath = (path: string): readonly string[] =>
-  [...path.matchAll(/\[[^\]]*\]|(?:\\.|[^.[])+/g)].map(([step]) => step.replaceAll('\\.', '.'))
+function splitPath(path: string): readonly string[] {
+  const steps = [...path.matchAll(/\[[^\]]*\]|(?:\\.|[^.[])+/g)].map(([step]) => step.replaceAll('\\.', '.'))
+  enforce(NESTING_DEPTH, steps.length)
+  return steps
+}
 
 const parseListSelector = (step: string): readonly [key: string, value: string] | undefined => {
   const [, key, value] = /^\[([^=\]]*)=([^\]]*)\]$/.exec(step) ?? []
@@ -40,7 +47,7 @@ export function valueAt(value: JsonValue | undefined, [step, ...rest]: readonly 
       key === undefined ? value[Number(step)] : value.find((item) => selectorValueOf(item, key) === expected),
       rest,
     )
-  return isMap(value) ? valueAt(value[plainStep(step)], rest) : undefined
+  return isMap(value) ? valueAt(own(value, plainStep(step)), rest) : undefined
 }
 
 type Change = (value: JsonValue | undefined) => JsonValue
@@ -59,8 +66,8 @@ function updateAt(value: JsonValue | undefined, steps: readonly string[], update
     return updateItems((value as readonly JsonValue[] | undefined) ?? [], step, rest, update)
   if (typeof value === 'string') return updateEmbedded(value, steps, update)
   const name = plainStep(step)
-  if (!(isMap(value) ? update.creates || name in value : update.creates && value === undefined)) return undefined
-  const inner = updateAt((value as JsonObject | undefined)?.[name], rest, update)
+  if (!(isMap(value) ? update.creates || hasOwn(value, name) : update.creates && value === undefined)) return undefined
+  const inner = updateAt(own(value as JsonObject | undefined, name), rest, update)
   return inner === undefined ? undefined : { ...(value as JsonObject), [name]: inner }
 }
 
@@ -180,7 +187,13 @@ function replaceIn(resource: Resource, target: JsonObject, value: JsonValue): Re
   const paths = isList(target.fieldPaths) ? target.fieldPaths.map(String) : ['metadata.name']
   const change = (before: JsonValue | undefined): JsonValue => replaceValue(before, value, segment)
   return reduceUntilError(paths, resource, (item, path) => {
-    const next = updateAt(item.object, splitPath(path), { creates, change })
+    const steps = splitPath(path)
+    const invalid = steps
+      .map((step) => compileRe2(parseListSelector(step)?.[1] ?? ''))
+      .find((regex) => 'problem' in regex)
+    if (invalid) return kubectlError(`unable to find field "${path}" in replacement target: ${invalid.problem}`)
+    const next = updateAt(item.object, steps, { creates, change })
+    if (next !== undefined) enforceObjectSize(next)
     return next === undefined
       ? kubectlError(`unable to find ${creates ? 'or create ' : ''}field "${path}" in replacement target`)
       : withObject(item, next)

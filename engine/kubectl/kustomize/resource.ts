@@ -17,6 +17,8 @@ export interface Resource {
   readonly isHashed: boolean
   /** It was rendered from a Helm chart, which has already set its namespace. */
   readonly isInflated?: true
+  /** The names of the fields that its source leaves without a value. See `empty-fields.ts`. */
+  readonly emptyFields?: readonly string[]
   /** Its source and the transformers that ran on it, for build annotations. */
   readonly origin?: JsonObject
   readonly changedBy?: readonly JsonObject[]

@@ -1,0 +1,32 @@
+/** Limits on one kustomize build. Bases that are included several times, and values that are copied into themselves, grow exponentially. */
+import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend } from '../../std/budget.ts'
+import { isList, isMap, type JsonValue } from '../../std/json-value.ts'
+
+export const KUSTOMIZE_DEPTH: Limit = { what: 'nested bases and components of a kustomization', max: 100 }
+
+export const KUSTOMIZE_DIRECTORIES: Limit = { what: 'bases and components loaded by one kustomize build', max: 1_000 }
+
+export const KUSTOMIZE_OBJECTS: Limit = { what: 'objects loaded by one kustomize build', max: 20_000 }
+
+const OBJECT_SIZE: Limit = { what: 'bytes of an object after a kustomize replacement or JSON patch', max: 8_000_000 }
+
+/** What one build has loaded so far. */
+export interface BuildBudget {
+  readonly directories: Budget
+  readonly objects: Budget
+}
+
+export const newBuildBudget = (): BuildBudget => ({
+  directories: newBudget(KUSTOMIZE_DIRECTORIES),
+  objects: newBudget(KUSTOMIZE_OBJECTS),
+})
+
+/** About what a field name and its indentation take in YAML. */
+const BYTES_PER_VALUE = 16
+
+/** Stops at the limit, so it is quick even if the object shares subtrees. */
+export function enforceObjectSize(value: JsonValue, size: Budget = newBudget(OBJECT_SIZE), depth = 0): void {
+  spend(size, BYTES_PER_VALUE + (typeof value === 'string' ? value.length : 0))
+  enforce(NESTING_DEPTH, depth)
+  if (isList(value) || isMap(value)) for (const item of Object.values(value)) enforceObjectSize(item, size, depth + 1)
+}
