@@ -2,29 +2,27 @@
  * The shell builtins. Each receives its task and returns an exit code, or undefined if it pushed a frame that will
  * produce one.
  *
- * Left out: getopts, ulimit, umask, fc, bg, fg. Aliases are implemented as functions.
+ * Left out: ulimit, umask, fc, bg, fg, pushd. Aliases are implemented as functions.
  */
-import { evaluate } from './arithmetic.ts'
-import { withList } from './arrays.ts'
+import { own } from '../std/own.ts'
+import { tryEvaluate } from './arithmetic.ts'
+import { type Builtin, failWith, invalidIdentifier, isIdentifier, withOptions } from './builtins/builtin.ts'
+import { declare, isCall, removeFunction, unset } from './builtins/declare.ts'
+import { getopts } from './builtins/getopts.ts'
+import { mapfile, read } from './builtins/read.ts'
+import { jobs, kill, trap, wait } from './builtins/signals.ts'
 import { absolutePath, type FileFailure, isFileFailure } from './command.ts'
 import { testArguments } from './conditionals.ts'
-import { sprintf } from './format.ts'
+import { decodeEscapes, singleQuoted, sprintf } from './format.ts'
 import type { Interpreter } from './interpreter/context.ts'
 import { endTask } from './interpreter/exit.ts'
 import { isTerminal, printError, write } from './interpreter/pipes.ts'
-import { isRunning, jobsOf, startShell } from './interpreter/tasks.ts'
-import { exportedVariables, getVariable, setVariable } from './interpreter/variables.ts'
+import { leaveFrame, startShell } from './interpreter/tasks.ts'
+import { expansionFor, exportedVariables, getVariable, setVariable } from './interpreter/variables.ts'
 import { type Invocation, parseInvocation } from './invocation.ts'
 import { parseScript } from './parse.ts'
 import { runText } from './run-text.ts'
-import type { ShellOptions, Task } from './state.ts'
-
-export type Builtin = (
-  work: Interpreter,
-  task: Task,
-  args: readonly string[],
-  assignments: Readonly<Record<string, string>>,
-) => number | undefined
+import { MAIN_TASK, type ShellOptions, type Task } from './state.ts'
 
 const source: Builtin = (work, task, [path, ...args]) => {
   if (path === undefined) {
@@ -32,12 +30,20 @@ const source: Builtin = (work, task, [path, ...args]) => {
     return 2
   }
   const text = work.host.files.read(absolutePath(task.scope.directory, path))
-  if (!isFileFailure(text)) return runText(work, task, text, args.length > 0 ? args : undefined)
-  printError(work, task, `${path}: ${text.failure}`)
-  return 1
+  if (isFileFailure(text)) return failWith(work, task, `${path}: ${text.failure}`)
+  // `return` unwinds to this frame.
+  task.frames.push({
+    is: 'call',
+    positional: args.length > 0 ? task.scope.positional : null,
+    locals: {},
+    isSource: true,
+  })
+  if (args.length > 0) task.scope.positional = args
+  return runText(work, task, text)
 }
 
-const cd: Builtin = (work, task, [to]) => {
+const cd: Builtin = (work, task, args) => {
+  const to = args.find((arg) => !/^(--|-[LP])$/.test(arg))
   const home = getVariable(work, task, 'HOME') ?? '/'
   const target = to === '-' ? (getVariable(work, task, 'OLDPWD') ?? home) : (to ?? home)
   const path = absolutePath(task.scope.directory, target)
@@ -46,60 +52,18 @@ const cd: Builtin = (work, task, [to]) => {
     printError(work, task, `cd: ${target}: ${stat ? 'Not a directory' : 'No such file or directory'}`)
     return 1
   }
-  setVariable(task, 'OLDPWD', task.scope.directory)
+  setVariable(work, task, 'OLDPWD', task.scope.directory)
   task.scope.directory = path
   if (to === '-') write(work, task, 1, `${path}\n`)
   return 0
 }
 
-const declare =
-  (exported: boolean): Builtin =>
-  (work, task, args) => {
-    const [, letter] = /^-.*?([aA])/.exec(args[0] ?? '') ?? []
-    for (const arg of args.filter((text) => !text.startsWith('-'))) {
-      if (letter) {
-        task.scope.variables = withList(task.scope.variables, arg, [], { kind: letter === 'A' ? 'keyed' : 'indexed' })
-        continue
-      }
-      const at = arg.indexOf('=')
-      const name = at < 0 ? arg : arg.slice(0, at)
-      setVariable(task, name, at < 0 ? (getVariable(work, task, name) ?? '') : arg.slice(at + 1), exported || undefined)
-    }
-    if (args.length === 0) for (const line of exportLines(task)) write(work, task, 1, line)
-    return 0
-  }
-
-const exportLines = (task: Task): readonly string[] =>
-  Object.entries(exportedVariables(task.scope))
-    .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, value]) => `declare -x ${name}="${value}"\n`)
-
-const local: Builtin = (work, task, args) => {
-  const call = task.frames.findLast((frame) => frame.is === 'call')
-  if (call?.is !== 'call') {
-    printError(work, task, 'local: can only be used in a function')
-    return 1
-  }
-  for (const arg of args) {
-    const name = arg.split('=', 1)[0]!
-    call.locals = { [name]: task.scope.variables[name] ?? null, ...call.locals }
-  }
-  return declare(false)(work, task, args, {})
-}
-
-const unset: Builtin = (_work, task, args) => {
-  for (const name of args.filter((arg) => !arg.startsWith('-'))) {
-    const { [name]: _variable, ...variables } = task.scope.variables
-    const { [name]: _function, ...functions } = task.scope.functions
-    task.scope.variables = variables
-    task.scope.functions = functions
-  }
-  return 0
-}
-
 const OPTIONS: Readonly<Record<string, keyof ShellOptions>> = {
   a: 'allexport',
+  C: 'noclobber',
   e: 'errexit',
+  E: 'errtrace',
+  f: 'noglob',
   u: 'nounset',
   x: 'xtrace',
 }
@@ -109,7 +73,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set<keyof ShellOptions>([...Object
 /** Options that are accepted and ignored, because they do not affect a script's output. */
 const IGNORED_OPTIONS = /^([bhmB]|notify|hashall|monitor|braceexpand|posix)$/
 
-const UNSUPPORTED_OPTIONS = /^([fnvCET]|noglob|noexec|verbose|noclobber|errtrace|functrace)$/
+const UNSUPPORTED_OPTIONS = /^([nvT]|noexec|verbose|functrace)$/
 
 /** Returns an error message, or undefined on success. */
 function setOption(task: Task, name: string, on: boolean): string | undefined {
@@ -119,7 +83,29 @@ function setOption(task: Task, name: string, on: boolean): string | undefined {
   return undefined
 }
 
+const shopt: Builtin = withOptions('shopt', 'qsu', (work, task, names, options) => {
+  const unknown = names.find((name) => !/^(nullglob|dotglob|inherit_errexit|expand_aliases)$/.test(name))
+  if (unknown !== undefined || !(options.has('s') || options.has('u')))
+    return failWith(
+      work,
+      task,
+      'shopt: kubefold models -s and -u with nullglob, dotglob, inherit_errexit and expand_aliases',
+    )
+  for (const name of names) task.scope.options = { ...task.scope.options, [name]: options.has('s') }
+  return 0
+})
+
+function printVariables(work: Interpreter, task: Task): number {
+  for (const name of Object.keys(task.scope.variables).sort()) {
+    const { value, array, isUnset } = task.scope.variables[name]!
+    if (!array && !isUnset)
+      write(work, task, 1, `${name}=${/^[\w@%+=:,./-]*$/.test(value) ? value : singleQuoted(value)}\n`)
+  }
+  return 0
+}
+
 const set: Builtin = (work, task, args) => {
+  if (args.length === 0) return printVariables(work, task)
   const rest = [...args]
   for (let arg = rest[0]; arg !== undefined && /^[-+]/.test(arg); arg = rest[0]) {
     rest.shift()
@@ -136,7 +122,8 @@ const set: Builtin = (work, task, args) => {
   return 0
 }
 
-const shift: Builtin = (_work, task, [count = '1']) => {
+const shift: Builtin = (work, task, [count = '1']) => {
+  if (!/^\d+$/.test(count)) return failWith(work, task, `shift: ${count}: numeric argument required`)
   const by = Number(count)
   if (by > task.scope.positional.length) return 1
   task.scope.positional = task.scope.positional.slice(by)
@@ -149,7 +136,9 @@ const isLoop = (frame: Task['frames'][number]): boolean => frame.is === 'while' 
 const leaveLoop =
   (isBreak: boolean): Builtin =>
   (work, task, [levels = '1']) => {
-    let remaining = Number(levels)
+    if (!/^[1-9]\d*$/.test(levels))
+      return failWith(work, task, `${isBreak ? 'break' : 'continue'}: ${levels}: loop count out of range`)
+    let remaining = Math.min(Number(levels), task.frames.filter(isLoop).length)
     if (!task.frames.some(isLoop)) {
       printError(
         work,
@@ -159,40 +148,32 @@ const leaveLoop =
       return 0
     }
     for (let top = task.frames.at(-1); top && remaining > 0; top = task.frames.at(-1)) {
-      if (top.is === 'restore') task.channels = top.channels
       if (isLoop(top) && --remaining === 0 && !isBreak) {
         if (top.is === 'while') top.condition = false
         break
       }
-      task.frames.pop()
+      leaveFrame(task)
     }
     task.scope.lastCode = 0
     return undefined
   }
 
-const returnFrom: Builtin = (_work, task, [code]) => {
-  const requested = code === undefined ? task.scope.lastCode : Number(code)
-  const at = task.frames.findLastIndex((frame) => frame.is === 'call')
-  for (let top = task.frames.at(-1); top && task.frames.length > Math.max(at + 1, 0); top = task.frames.at(-1)) {
-    if (top.is === 'restore') task.channels = top.channels
-    task.frames.pop()
-  }
-  task.scope.lastCode = requested & 255
-  return undefined
+/** The argument of `exit` or `return`. */
+function requestedCode(work: Interpreter, task: Task, builtin: string, code: string | undefined): number {
+  if (code === undefined) return task.scope.lastCode
+  if (/^\s*[-+]?\d{1,19}\s*$/.test(code)) return Number(BigInt.asUintN(8, BigInt(code)))
+  return failWith(work, task, `${builtin}: ${code}: numeric argument required`, 2)
+}
+
+const returnFrom: Builtin = (work, task, [code]) => {
+  const at = task.frames.findLastIndex(isCall)
+  const requested = requestedCode(work, task, 'return', code)
+  while (task.frames.length > at + 1) leaveFrame(task)
+  return requested
 }
 
 const exit: Builtin = (work, task, [code]) => {
-  endTask(work, task, code === undefined ? task.scope.lastCode : Number(code) & 255)
-  return undefined
-}
-
-const read: Builtin = (work, task, args) => {
-  const names = args.filter(
-    (arg, index) => !arg.startsWith('-') && args[index - 1] !== '-p' && args[index - 1] !== '-t',
-  )
-  const prompt = args.indexOf('-p')
-  if (prompt >= 0) write(work, task, 2, args[prompt + 1] ?? '')
-  task.frames.push({ is: 'read', names: names.length > 0 ? names : ['REPLY'], raw: args.includes('-r') })
+  endTask(work, task, requestedCode(work, task, 'exit', code))
   return undefined
 }
 
@@ -224,63 +205,81 @@ const echo: Builtin = (work, task, args) => {
   const words = flags < 0 ? [] : args.slice(flags)
   const options = args.slice(0, flags < 0 ? args.length : flags).join('')
   const interpretsEscapes = options.includes('e') || (work.host.echoesEscapes && !options.includes('E'))
-  const text = interpretsEscapes ? sprintf('%b', [words.join(' ')]).text : words.join(' ')
-  write(work, task, 1, options.includes('n') ? text : `${text}\n`)
-  return 0
+  const { text, stops } = interpretsEscapes
+    ? decodeEscapes(words.join(' '), work.host.echoesEscapes ? 'argument' : 'echo')
+    : { text: words.join(' '), stops: false }
+  return print(work, task, options.includes('n') || stops ? text : `${text}\n`, 0)
 }
 
-const printf: Builtin = (work, task, [format, ...args]) => {
-  if (format === undefined) {
-    printError(work, task, 'printf: usage: printf format [arguments]')
-    return 2
-  }
-  const { text, problem: error } = sprintf(format, args)
-  write(work, task, 1, text)
-  if (error) printError(work, task, `printf: ${error}`)
-  return error ? 1 : 0
+/** 128 + SIGPIPE */
+const BROKEN_PIPE = 141
+
+/** A builtin that writes to a broken pipe ends its shell, which is what stops `while :; do echo y; done | head`. */
+function print(work: Interpreter, task: Task, text: string, code: number): number {
+  if (write(work, task, 1, text)) return code
+  endTask(work, task, BROKEN_PIPE)
+  return BROKEN_PIPE
 }
+
+const printf: Builtin = withOptions('printf', 'v:', (work, task, [format, ...args], options) => {
+  if (format === undefined) return failWith(work, task, 'printf: usage: printf [-v var] format [arguments]', 2)
+  const name = options.get('v')
+  if (name !== undefined && !isIdentifier(name)) return failWith(work, task, invalidIdentifier('printf', name), 2)
+  work.budget -= args.length + (format.length >> 2)
+  const { text, problem } = sprintf(format, args)
+  const code = problem ? failWith(work, task, `printf: ${problem}`) : 0
+  if (name === undefined) return print(work, task, text, code)
+  setVariable(work, task, name, text)
+  return code
+})
 
 /** Finds a program in the first PATH directory that has it. */
 function programPath({ host }: Interpreter, { scope }: Task, name: string): string | undefined {
-  if (!host.command(name) && BUILTINS[name] !== childShell) return undefined
+  if (!host.command(name) && own(BUILTINS, name) !== childShell) return undefined
   const candidates = (scope.variables.PATH?.value ?? '').split(':').map((at) => `${at}/${name}`)
   return candidates.find((path) => host.files.stat(path)?.kind === 'file') ?? `/usr/bin/${name}`
 }
 
-const typeOf: Builtin = (work, task, args) => {
+/** The answer of `type -t`. */
+function kindOf(work: Interpreter, { scope }: Task, name: string): string | undefined {
+  if (own(scope.aliases, name) !== undefined) return 'alias'
+  if (/^(if|then|else|elif|fi|case|esac|for|while|until|do|done|in|function|[{}!]|\[\[)$/.test(name)) return 'keyword'
+  if (own(scope.functions, name)) return 'function'
+  return own(BUILTINS, name) ? 'builtin' : work.host.command(name) && 'file'
+}
+
+function describeCommand(work: Interpreter, task: Task, name: string, kind: string): string {
+  if (kind === 'alias') return `${name} is aliased to \`${task.scope.aliases![name]}'`
+  if (kind === 'file') return `${name} is ${programPath(work, task, name)}`
+  return `${name} is a ${kind === 'function' ? '' : 'shell '}${kind}`
+}
+
+const typeOf: Builtin = withOptions('type', 'apPt', (work, task, names, options) => {
+  const wantsPath = options.has('p') || options.has('P')
   let code = 0
-  for (const name of args.filter((arg) => !arg.startsWith('-'))) {
-    const aliased = task.scope.aliases?.[name]
-    if (aliased !== undefined) write(work, task, 1, `${name} is aliased to \`${aliased}'\n`)
-    else if (task.scope.functions[name]) write(work, task, 1, `${name} is a function\n`)
-    else if (BUILTINS[name]) write(work, task, 1, `${name} is a shell builtin\n`)
-    else if (work.host.command(name)) write(work, task, 1, `${name} is ${programPath(work, task, name)}\n`)
-    else {
-      printError(work, task, `type: ${name}: not found`)
-      code = 1
-    }
+  for (const name of names) {
+    const kind = kindOf(work, task, name)
+    const answer = wantsPath
+      ? programPath(work, task, name)
+      : options.has('t')
+        ? kind
+        : kind && describeCommand(work, task, name, kind)
+    if (answer) write(work, task, 1, `${answer}\n`)
+    if (!kind) code = wantsPath || options.has('t') ? 1 : failWith(work, task, `type: ${name}: not found`)
   }
   return code
-}
+})
 
-const command: Builtin = (work, task, args, assignments) => {
-  if (args[0] !== '-v' && args[0] !== '-V') return startIgnoringFunction(work, task, args, assignments)
-  const name = args[1] ?? ''
-  if (task.scope.functions[name] || BUILTINS[name]) write(work, task, 1, `${name}\n`)
-  else if (work.host.command(name)) write(work, task, 1, `${programPath(work, task, name)}\n`)
-  else return 1
-  return 0
-}
-
-function startIgnoringFunction(
-  work: Interpreter,
-  task: Task,
-  args: readonly string[],
-  assignments: Readonly<Record<string, string>>,
-): undefined {
-  const { [args[0] ?? '']: _shadowed, ...functions } = task.scope.functions
-  task.scope.functions = functions
-  work.startCommand(work, task, args, assignments)
+const command: Builtin = (work, task, [first, ...rest], assignments) => {
+  if (first === undefined) return 0
+  if (first === '-V') return typeOf(work, task, rest, {})
+  if (first === '-p' || first === '--')
+    return void work.startCommand(work, task, ['command', ...rest], assignments, true)
+  if (first !== '-v') return void work.startCommand(work, task, [first, ...rest], assignments, true)
+  const found = rest.filter((name) => kindOf(work, task, name))
+  for (const name of found)
+    write(work, task, 1, `${kindOf(work, task, name) === 'file' ? programPath(work, task, name) : name}\n`)
+  return found.length > 0 ? 0 : 1
 }
 
 /** `-a` is accepted and changes nothing, because each program has one location. */
@@ -295,115 +294,50 @@ const which: Builtin = (work, task, args) => {
   return found.includes(undefined) ? 1 : 0
 }
 
-/** `alias k=kubectl`. An alias that starts with its own name runs the program instead of recursing. */
+/** `alias k=kubectl`. An alias is a function that passes on its arguments. */
 const alias: Builtin = (work, task, args) => {
   const all = task.scope.aliases ?? {}
   const show = (name: string): void => void write(work, task, 1, `alias ${name}='${all[name]}'\n`)
   if (args.length === 0) for (const name of Object.keys(all).sort()) show(name)
-  let script = ''
+  let code = 0
   for (const arg of args) {
     const at = arg.indexOf('=')
     const name = at < 0 ? arg : arg.slice(0, at)
     const text = arg.slice(at + 1)
-    if (at < 0 && name in all) show(name)
-    else if (at < 0) printError(work, task, `alias: ${name}: not found`)
-    else {
-      task.scope.aliases = { ...task.scope.aliases, [name]: text }
-      script += `${name}() { ${text.split(' ', 1)[0] === name ? 'command ' : ''}${text} "$@"; }\n`
-    }
+    if (at < 0 && Object.hasOwn(all, name)) show(name)
+    else if (at < 0) code = failWith(work, task, `alias: ${name}: not found`)
+    else code = defineAlias(work, task, name, text) || code
   }
-  return script === '' ? 0 : runText(work, task, script)
+  return code
 }
 
-const unalias: Builtin = (work, task, args) => {
-  task.scope.aliases = Object.fromEntries(
-    Object.entries(task.scope.aliases ?? {}).filter(([name]) => !args.includes(name)),
-  )
-  return unset(work, task, args, {})
-}
-
-/** Resolves a job spec (`%1`) or a PID to a task ID. */
-const resolveJob = (work: Interpreter, word: string): number =>
-  word.startsWith('%') ? (jobsOf(work)[Number(word.slice(1)) - 1]?.id ?? -1) : Number(word) - 1000
-
-const wait: Builtin = (work, task, args) => {
-  const requested = args.map((arg) => resolveJob(work, arg))
-  const children = args.length > 0 ? requested : jobsOf(work).map(({ id }) => id)
-  task.frames.push({ is: 'wait', children })
-  return undefined
-}
-
-const jobs: Builtin = (work, task) => {
-  for (const [index, job] of jobsOf(work).entries())
-    write(work, task, 1, `[${index + 1}]   ${(isRunning(job) ? 'Running' : 'Done').padEnd(24)}${job.job}\n`)
+function defineAlias(work: Interpreter, task: Task, name: string, text: string): number {
+  const parsed = parseScript(`${text} "$@"`)
+  if (!('script' in parsed))
+    return failWith(work, task, `alias: ${name}: kubefold models only aliases that are complete commands`)
+  task.scope.aliases = { ...task.scope.aliases, [name]: text }
+  task.scope.functions = { ...task.scope.functions, [name]: { is: 'group', body: parsed.script, redirects: [] } }
   return 0
 }
 
-const SIGNALS: Readonly<Record<string, string>> = {
-  1: 'HUP',
-  2: 'INT',
-  3: 'QUIT',
-  9: 'KILL',
-  10: 'USR1',
-  12: 'USR2',
-  15: 'TERM',
-}
-
-/** `-9`, `-KILL`, `-SIGKILL`, `-s KILL` */
-function parseSignal(args: readonly string[]): string {
-  const at = args.indexOf('-s')
-  const spec = at < 0 ? args.find((text) => text.startsWith('-'))?.slice(1) : args[at + 1]
-  const name = (spec ?? 'TERM').toUpperCase().replace(/^SIG/, '')
-  return `SIG${SIGNALS[name] ?? name}`
-}
-
-/** `kill -0` sends no signal and only checks that the process exists. */
-const PROBE = 'SIG0'
-
-const SUPPORTED_SIGNALS = [PROBE, ...Object.values(SIGNALS).map((name) => `SIG${name}`)]
-
-const kill: Builtin = (work, task, args) => {
-  const signal = parseSignal(args)
-  const targets = args.filter((text, at) => !text.startsWith('-') && args[at - 1] !== '-s')
-  if (!SUPPORTED_SIGNALS.includes(signal) || targets.length === 0) {
-    printError(
-      work,
-      task,
-      'kill: kubefold models "kill [-SIGNAL] PID" with 0, HUP, INT, QUIT, KILL, TERM, USR1 and USR2',
-    )
-    return 2
+const unalias: Builtin = withOptions('unalias', 'a', (work, task, names, options) => {
+  let code = 0
+  for (const name of options.has('a') ? Object.keys(task.scope.aliases ?? {}) : names) {
+    const { [name]: _, ...aliases } = task.scope.aliases ?? {}
+    if (own(task.scope.aliases, name) === undefined) code = failWith(work, task, `unalias: ${name}: not found`)
+    else removeFunction(task.scope, name)
+    task.scope.aliases = aliases
   }
-  const absent = targets.filter((target) => !sendSignal(work, task, target, signal))
-  for (const target of absent) printError(work, task, `kill: (${target}) - No such process`)
-  return absent.length > 0 ? 1 : 0
-}
-
-/** Returns false if there is no such process. */
-function sendSignal(work: Interpreter, task: Task, target: string, signal: string): boolean {
-  const id = resolveJob(work, target)
-  const job = id === task.id ? undefined : work.tasks.get(id)
-  if (!job) return work.host.kill?.(Number(target), signal) ?? false
-  return signal === PROBE ? isRunning(job) : work.tasks.delete(id)
-}
-
-const trap: Builtin = (_work, task, [script = '', ...signals]) => {
-  for (const signal of signals) {
-    const name = signal.replace(/^SIG/, '')
-    task.scope.traps = { ...task.scope.traps, [name === '0' ? 'EXIT' : name]: script === '-' ? '' : script }
-  }
-  return 0
-}
+  return code
+})
 
 const letBuiltin: Builtin = (work, task, args) => {
-  let value: ReturnType<typeof evaluate> = 0
-  for (const arg of args)
-    value = evaluate(arg, {
-      get: (name) => getVariable(work, task, name) ?? '',
-      set: (name, text) => setVariable(task, name, text),
-    })
-  if (typeof value === 'number') return value === 0 ? 1 : 0
-  printError(work, task, `let: ${value.arithmetic}`)
-  return 1
+  let value: bigint | string = 0n
+  for (const arg of args) {
+    value = tryEvaluate(arg, expansionFor(work, task, []))
+    if (typeof value === 'string') return failWith(work, task, `let: ${value}`)
+  }
+  return value === 0n ? 1 : 0
 }
 
 /** The script of a nested shell that reads its commands from stdin. */
@@ -429,6 +363,7 @@ const childShell: Builtin = (work, task, args, assignments) => {
     printError(work, task, from === 'file' ? `${rest[0]}: ${text.failure}` : text.failure)
     return from === 'file' ? 127 : 2
   }
+  work.budget -= text.length >> 2
   const parsed = parseScript(prelude + text)
   if (!('script' in parsed)) return runText(work, task, text)
   const [name = 'bash', ...positional] = from === 'word' ? rest.slice(1) : from === 'file' ? rest : ['bash', ...rest]
@@ -446,11 +381,15 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   /** Does nothing, because the terminal always completes commands, including aliases. */
   complete: () => 0,
   cd,
-  export: declare(true),
-  readonly: declare(false),
-  declare: declare(false),
-  typeset: declare(false),
-  local,
+  export: declare('export', 'x'),
+  readonly: declare('readonly', 'r'),
+  declare: declare('declare'),
+  typeset: declare('typeset'),
+  local: declare('local'),
+  getopts,
+  mapfile,
+  readarray: mapfile,
+  shopt,
   unset,
   set,
   shift,
@@ -462,8 +401,13 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   /** Discards the remaining frames, so that nothing runs after the command. */
   exec: (work, task, args, assignments) => {
     if (args.length === 0) return 0
-    task.frames = []
-    work.startCommand(work, task, args, assignments)
+    // A terminal outlives the command, so it keeps the frames that undo redirections.
+    task.frames = task.frames.filter(
+      ({ is }) => work.host.interactive && task.id === MAIN_TASK && (is === 'restore' || is === 'call'),
+    )
+    const { EXIT: _, ...traps } = task.scope.traps
+    task.scope.traps = traps
+    work.startCommand(work, task, args, assignments, true)
     return undefined
   },
   read,
@@ -480,7 +424,10 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   alias,
   unalias,
   command,
-  builtin: (work, task, [name = '', ...args], assignments) => BUILTINS[name]?.(work, task, args, assignments) ?? 1,
+  builtin: (work, task, args, assignments) =>
+    own(BUILTINS, args[0] ?? ':')
+      ? command(work, task, args, assignments)
+      : failWith(work, task, `builtin: ${args[0]}: not a shell builtin`),
   wait,
   jobs,
   kill,

@@ -2,6 +2,8 @@
 
 import { compileRegex, quoteRegex } from '../lang/regexp/regex.ts'
 import { enforce, NESTING_DEPTH } from '../std/budget.ts'
+import { own } from '../std/own.ts'
+import { evaluate } from './arithmetic.ts'
 import { absolutePath, type ShellFiles } from './command.ts'
 import { type Expansion, expandPattern, expandText, substitutionsIn } from './expand.ts'
 import { matchesPattern } from './pattern.ts'
@@ -234,6 +236,16 @@ const literalText = ([part, ...more]: Word = []): string | undefined =>
 const isExtendedGlob = (pattern: string, quoted: readonly boolean[]): boolean =>
   [...pattern.matchAll(/[@?*+!]\(/g)].some(({ index }) => !quoted[index + 1])
 
+/** In `[[ ]]` the operands of `-eq` and the like are arithmetic expressions. */
+function compareExpressions(
+  compare: (left: bigint, right: bigint) => boolean,
+  left: string,
+  right: string,
+  expansion: Expansion,
+): boolean {
+  return compare(evaluate(left, expansion), evaluate(right, expansion))
+}
+
 /** Escapes the quoted characters of a regular expression, except in bracket expressions, where a backslash is literal. */
 function regexSource(pattern: string, quoted: readonly boolean[]): string {
   let [source, openedAt] = ['', -1]
@@ -268,6 +280,8 @@ export function evaluateConditional(
   let groups: readonly string[] | undefined
   let failure: 1 | 2 = 1
   const compare = (left: string, operator: string, right: number) => {
+    const numeric = own(NUMERIC, operator)
+    if (numeric) return compareExpressions(numeric, left, text(right), expansion)
     if (!['=~', '==', '=', '!='].includes(operator)) return undefined
     onExpand?.(words[right]!)
     const { text: pattern, quoted } = expandPattern(words[right]!, expansion)

@@ -2,10 +2,16 @@
  * Word expansion: parameters, command substitutions (whose output was collected beforehand), arithmetic, field
  * splitting of unquoted text, and globbing.
  */
+import { enforce, type Limit, TEXT_LENGTH } from '../std/budget.ts'
 import { evaluate } from './arithmetic.ts'
-import type { Elements } from './arrays.ts'
+import { type Elements, elementName, splitElement } from './arrays.ts'
+import { expandBraces } from './braces.ts'
 import { absolutePath, isFileFailure, type ShellFiles } from './command.ts'
+import { DEFAULT_IFS, segmentsOf } from './fields.ts'
+import { decodeEscapes, singleQuoted } from './format.ts'
+import { SHELL_WORDS, type Stack } from './limits.ts'
 import { matchesPattern, replacePattern, withoutPrefix, withoutSuffix } from './pattern.ts'
+import type { ShellOptions } from './state.ts'
 import type { Operation, Script, Word, WordPart } from './syntax.ts'
 
 /** The shell state that expansion reads and modifies. */
@@ -13,6 +19,11 @@ export interface Expansion {
   readonly get: (name: string) => string | undefined
   readonly set: (name: string, value: string) => void
   readonly elements: (name: string) => Elements
+  readonly size: (name: string) => number
+  /** Counts work against the step budget. */
+  readonly charge: (steps: number) => void
+  readonly stack: Stack
+  readonly options: ShellOptions
   /** Evaluates an array subscript. */
   readonly keyOf: (name: string, index: string) => string
   readonly positional: readonly string[]
@@ -28,16 +39,38 @@ export interface ExpansionError {
   readonly expansion: string
 }
 
-/** The scripts inside words, in the order in which `expandWords` uses their outputs. */
-export const substitutionsIn = (words: readonly Word[]): readonly Script[] =>
-  words.flatMap((word) => word.flatMap(substitutionsInPart))
+type Parameter = Extract<WordPart, { is: 'parameter' }>
 
-function substitutionsInPart(part: WordPart): readonly Script[] {
+const isMissing = (value: string | undefined, { colon }: Operation): boolean =>
+  value === undefined || (colon && value === '')
+
+const hasCondition = ({ kind }: Operation): boolean => '-=?+'.includes(kind)
+
+/**
+ * The scripts inside words, in the order in which `expandWords` uses their outputs. Given an expansion, it replaces a
+ * script that must not run, as in `${HOME:-$(pwd)}`, with an empty one.
+ */
+export const substitutionsIn = (words: readonly Word[], expansion?: Expansion): readonly Script[] =>
+  words.some((word) => word.some(mayRunScripts))
+    ? words.flatMap((word) => word.flatMap((part) => substitutionsInPart(part, expansion)))
+    : []
+
+const mayRunScripts = (part: WordPart): boolean =>
+  part.is === 'parameter'
+    ? Boolean(part.index || part.operation)
+    : part.is === 'arithmetic'
+      ? part.text.some(mayRunScripts)
+      : part.is !== 'text'
+
+function substitutionsInPart(part: WordPart, expansion?: Expansion): readonly Script[] {
   if (part.is === 'substitution') return [part.script]
-  if (part.is === 'arithmetic') return substitutionsIn([part.text])
+  if (part.is === 'arithmetic') return substitutionsIn([part.text], expansion)
   if (part.is !== 'parameter') return []
-  const { index = [], operation } = part
-  return substitutionsIn([index, operation?.word ?? [], operation?.second ?? []])
+  const { index, operation, isIndirect } = part
+  const scripts = substitutionsIn([index ?? [], operation?.word ?? [], operation?.second ?? []], expansion)
+  if (!expansion || index || isIndirect || !operation || !hasCondition(operation)) return scripts
+  const isUsed = isMissing(parameterText(part.name, expansion), operation) !== (operation.kind === '+')
+  return isUsed ? scripts : scripts.map(() => [])
 }
 
 /** A run of characters with the same quoting. `splits` marks it for field splitting. */
@@ -45,28 +78,53 @@ interface Piece {
   readonly text: string
   readonly quoted: boolean
   readonly splits: boolean
+  /** Set on the second and later elements of a list such as `"$@"`: what joins them where there are no fields. */
+  readonly joiner?: string
 }
 
-const trimmedOutput = (text: string): string => text.replace(/\n+$/, '')
-
-function expandToString(word: Word, expansion: Expansion): string {
-  return word
-    .map((part) =>
-      piecesOf(part, expansion)
-        .map((piece) => piece.text)
-        .join(' '),
-    )
-    .join('')
+function trimmedOutput(text: string): string {
+  let end = text.length
+  while (text.charAt(end - 1) === '\n') end--
+  return text.slice(0, end).replaceAll('\0', '')
 }
+
+function concatenate(pieces: readonly Piece[], expansion: Expansion): string {
+  let text = ''
+  for (const piece of pieces) {
+    text += (piece.joiner ?? '') + piece.text
+    enforce(TEXT_LENGTH, text.length)
+  }
+  expansion.charge(text.length >> 11)
+  return text
+}
+
+function piecesOfWord(word: Word, expansion: Expansion): readonly Piece[] {
+  if (word.length === 1) return piecesOf(word[0]!, expansion)
+  let count = 0
+  return word.flatMap((part) => {
+    const pieces = piecesOf(part, expansion)
+    count += pieces.length
+    enforce(SHELL_WORDS, count)
+    return pieces
+  })
+}
+
+const expandToString = (word: Word, expansion: Expansion): string =>
+  concatenate(piecesOfWord(word, expansion), expansion)
 
 /** Expands a word without field splitting: an assignment value, a redirection target, a `case` subject. */
 export const expandText = (word: Word, expansion: Expansion): string =>
-  expandTilde(expandToString(word, expansion), word, expansion)
+  expandToString(withHome(word, expansion), expansion)
 
-function expandTilde(text: string, word: Word, expansion: Expansion): string {
+/** Replaces a leading `~`. */
+function withHome(word: Word, expansion: Expansion): Word {
   const first = word[0]
-  if (first?.is !== 'text' || first.quoted || !/^~(\/|$)/.test(first.text)) return text
-  return (expansion.get('HOME') ?? '~') + text.slice(1)
+  if (first?.is !== 'text' || first.quoted || !/^~(\/|$)/.test(first.text)) return word
+  return [
+    { is: 'text', text: expansion.get('HOME') ?? '~', quoted: true },
+    { ...first, text: first.text.slice(1) },
+    ...word.slice(1),
+  ]
 }
 
 function parameterText(name: string, expansion: Expansion): string | undefined {
@@ -77,69 +135,77 @@ function parameterText(name: string, expansion: Expansion): string | undefined {
   return expansion.get(name)
 }
 
-function applyOperation(name: string, operation: Operation, expansion: Expansion): string {
-  const value = parameterText(name, expansion)
-  const word = expandToString(operation.word, expansion)
-  const second = operation.second ? expandToString(operation.second, expansion) : ''
-  const missing = value === undefined || (operation.colon && value === '')
-  switch (operation.kind) {
-    case '-':
-      return missing ? word : value
-    case '+':
-      return missing ? '' : word
-    case '=':
-      if (missing) expansion.set(name, word)
-      return missing ? word : value
-    case '?':
-      if (missing) throw { expansion: `${name}: ${word || 'parameter null or not set'}` } satisfies ExpansionError
-      return value
-    default:
-      return transformValue(value ?? '', operation, word, second, expansion)
-  }
+const fail = (message: string): never => {
+  throw { expansion: message } satisfies ExpansionError
 }
 
-function transformValue(
-  value: string,
-  operation: Operation,
-  word: string,
-  second: string,
-  expansion: Expansion,
-): string {
-  switch (operation.kind) {
-    case 'length':
-      return String(value.length)
+/** A glob in which the quoted characters of the operand match only themselves. */
+function patternOf({ word, keepsQuotes }: Operation, expansion: Expansion): string {
+  const literal = (piece: Piece): Piece =>
+    piece.quoted && keepsQuotes ? { ...piece, text: piece.text.replace(/[*?[]/g, '[$&]') } : piece
+  return concatenate(piecesOfWord(word, expansion).map(literal), expansion)
+}
+
+/** `${name/#pattern/word}` and `${name/%pattern/word}`. */
+function replaceEnd(value: string, pattern: string, replacement: string, isPrefix: boolean): string {
+  const rest = (isPrefix ? withoutPrefix : withoutSuffix)(value, pattern, true)
+  if (rest === value && !matchesPattern('', pattern)) return value
+  return isPrefix ? replacement + rest : rest + replacement
+}
+
+const withFirst = (value: string, change: (char: string) => string): string => change(value.charAt(0)) + value.slice(1)
+
+const TRANSFORMS: Readonly<Record<string, (value: string) => string>> = {
+  Q: singleQuoted,
+  E: (value) => decodeEscapes(value, 'format').text,
+  U: (value) => value.toUpperCase(),
+  L: (value) => value.toLowerCase(),
+  u: (value) => withFirst(value, (char) => char.toUpperCase()),
+}
+
+/** Expands the operands once, and returns the function that changes each value. */
+function transformOf(operation: Operation, expansion: Expansion): (value: string) => string {
+  const { kind } = operation
+  if (kind === 'slice') {
+    const slice = sliceOf(operation, expansion)
+    return (value) => value.slice(...slice(value.length))
+  }
+  const pattern = patternOf(operation, expansion)
+  const second = expandToString(operation.second ?? [], expansion)
+  switch (kind) {
     case '#':
     case '##':
-      return withoutPrefix(value, word, operation.kind === '##')
+      return (value) => withoutPrefix(value, pattern, kind === '##')
     case '%':
     case '%%':
-      return withoutSuffix(value, word, operation.kind === '%%')
+      return (value) => withoutSuffix(value, pattern, kind === '%%')
     case '/':
     case '//':
-      return replacePattern(value, word, second, operation.kind === '//')
-    case '^':
-      return value.charAt(0).toUpperCase() + value.slice(1)
-    case ',':
-      return value.charAt(0).toLowerCase() + value.slice(1)
-    case '^^':
-      return value.toUpperCase()
-    case ',,':
-      return value.toLowerCase()
-    default:
-      return substring(value, calculate(word, expansion), operation.second ? calculate(second, expansion) : undefined)
+      return (value) => (pattern === '' ? value : replacePattern(value, pattern, second, kind === '//'))
+    case '/#':
+    case '/%':
+      return (value) => replaceEnd(value, pattern, second, kind === '/#')
+    case '@':
+      return TRANSFORMS[pattern]!
+    default: {
+      const convert = TRANSFORMS[kind.startsWith('^') ? 'U' : 'L']!
+      const change = (char: string): string => (pattern === '' || matchesPattern(char, pattern) ? convert(char) : char)
+      if (kind.length === 1) return (value) => withFirst(value, change)
+      return pattern === '' ? convert : (value) => value.replace(/./gs, change)
+    }
   }
 }
 
-function substring(value: string, offset: number, length: number | undefined): string {
-  const start = offset < 0 ? Math.max(0, value.length + offset) : offset
-  if (length === undefined) return value.slice(start)
-  return value.slice(start, length < 0 ? value.length + length : start + length)
-}
-
-function calculate(text: string, expansion: Expansion): number {
-  const value = evaluate(text, { get: (name) => expansion.get(name) ?? '', set: expansion.set })
-  if (typeof value === 'number') return value
-  throw { expansion: value.arithmetic } satisfies ExpansionError
+/** Evaluates `:offset:length`, and returns a function from the size of a text or list to the bounds. */
+function sliceOf({ word, second }: Operation, expansion: Expansion): (size: number) => [number, number] {
+  const calculate = (operand: Word): number => Number(evaluate(expandToString(operand, expansion), expansion))
+  const [offset, length] = [calculate(word), second && calculate(second)]
+  return (size) => {
+    const start = offset < 0 ? size + offset : offset
+    if (start < 0 || start > size) return [0, 0]
+    if (length !== undefined && length < 0 && size + length < start) fail(`${length}: substring expression < 0`)
+    return [start, length === undefined ? size : length < 0 ? size + length : start + length]
+  }
 }
 
 /** bash numbers process substitutions downward from this descriptor. */
@@ -153,100 +219,158 @@ function writeProcessSubstitution(text: string, expansion: Expansion): string {
   return path
 }
 
-/** Expands `${name[@]}` to the array's values, keys, count or a slice. */
-function allElements(part: Parameter, expansion: Expansion): readonly string[] {
-  const { name, operation, keys } = part
-  const texts = expansion.elements(name).map(([key, value]) => (keys ? key : value))
-  if (!operation) return texts
-  if (operation.kind === 'length') return [String(texts.length)]
-  const [word, second] = [operation.word, operation.second ?? []].map((operand) =>
-    expandToString(operand, expansion),
-  ) as [string, string]
-  if (operation.kind !== 'slice') return texts.map((text) => transformValue(text, operation, word, second, expansion))
-  const from = calculate(word, expansion)
-  return texts.slice(from, second === '' ? undefined : from + calculate(second, expansion))
+/** What a parameter refers to: one value, or a list if `list` is `@` or `*`. */
+interface Reference {
+  readonly name: string
+  readonly list?: string
 }
 
-type Parameter = Extract<WordPart, { is: 'parameter' }>
+function referenceTo(name: string, index: string | undefined, expansion: Expansion): Reference {
+  if (index === '@' || index === '*') return { name, list: index }
+  if (index !== undefined) return { name: elementName(name, expansion.keyOf(name, index)) }
+  return name === '@' || name === '*' ? { name, list: name } : { name }
+}
 
-function elementTexts(part: Parameter, index: string, expansion: Expansion): readonly string[] {
-  const { name, operation, quoted } = part
-  if (index === '*' && quoted) return [allElements(part, expansion).join(' ')]
-  if (index === '@' || index === '*') return allElements(part, expansion)
-  const element = `${name}[${expansion.keyOf(name, index)}]`
-  return [operation ? applyOperation(element, operation, expansion) : (expansion.get(element) ?? '')]
+function resolve({ name, index, isIndirect }: Parameter, expansion: Expansion): Reference {
+  const direct = referenceTo(name, index && expandToString(index, expansion), expansion)
+  if (!isIndirect) return direct
+  const target = parameterText(direct.name, expansion) ?? fail(`${name}: invalid indirect expansion`)
+  return referenceTo(...splitElement(target), expansion)
+}
+
+function valuesOf({ name, list }: Reference, part: Parameter, expansion: Expansion): readonly string[] {
+  if (list && name !== list) return expansion.elements(name).map(([key, value]) => (part.keys ? key : value))
+  if (list)
+    return part.operation?.kind === 'slice' ? [expansion.get('0')!, ...expansion.positional] : expansion.positional
+  const value = parameterText(name, expansion)
+  if (value !== undefined) return [value]
+  if (part.operation && hasCondition(part.operation)) return []
+  return expansion.options.nounset ? fail(`${/^\d/.test(name) ? '$' : ''}${name}: unbound variable`) : ['']
+}
+
+function listPieces(
+  values: readonly string[],
+  list: string | undefined,
+  quoted: boolean,
+  expansion: Expansion,
+): readonly Piece[] {
+  const joiner = list === '*' ? (expansion.get('IFS') ?? ' ').charAt(0) : ' '
+  const pieces = values.map(
+    (text, at): Piece => (at > 0 ? { text, quoted, splits: !quoted, joiner } : { text, quoted, splits: !quoted }),
+  )
+  expansion.charge(values.length >> 2)
+  return quoted && list !== '@' ? [{ text: concatenate(pieces, expansion), quoted, splits: false }] : pieces
+}
+
+/** `${name:-word}`, `${name:=word}`, `${name:?word}` and `${name:+word}`. Returns undefined if the value itself is used. */
+function alternative(
+  name: string,
+  values: readonly string[],
+  part: Parameter,
+  expansion: Expansion,
+): readonly Piece[] | undefined {
+  const { quoted, operation } = part
+  const { kind, word } = operation!
+  const empty: Piece = { text: '', quoted, splits: false }
+  if ((values.length <= 1 && isMissing(values[0], operation!)) === (kind === '+')) {
+    expansion.outputs.splice(0, substitutionsIn([word]).length)
+    return kind === '+' ? (part.index && values.length === 0 ? [] : [empty]) : undefined
+  }
+  const pieces = piecesOfWord(withHome(word, expansion), expansion)
+  if (kind === '?')
+    fail(`${name}: ${concatenate(pieces, expansion) || `parameter ${operation!.colon ? 'null or ' : ''}not set`}`)
+  if (kind === '=') expansion.set(name, concatenate(pieces, expansion))
+  return [empty, ...pieces.map((piece) => ({ ...piece, splits: !piece.quoted }))]
+}
+
+function parameterPieces(part: Parameter, expansion: Expansion): readonly Piece[] {
+  const { operation, quoted } = part
+  const reference = resolve(part, expansion)
+  const { name, list } = reference
+  const from = (texts: readonly string[]) => listPieces(texts, list, quoted, expansion)
+  if (operation?.kind === 'length' && list)
+    return from([String(name === list ? expansion.positional.length : expansion.size(name))])
+  const values = valuesOf(reference, part, expansion)
+  if (!operation) return from(values)
+  if (operation.kind === 'length') return from([String(values[0]!.length)])
+  if (hasCondition(operation)) return alternative(name, values, part, expansion) ?? from(values)
+  if (operation.kind === 'slice' && list) return from(values.slice(...sliceOf(operation, expansion)(values.length)))
+  for (const value of values) expansion.charge(operation.kind === 'slice' ? 0 : 2 + (value.length >> 5))
+  return from(values.map(transformOf(operation, expansion)))
 }
 
 function piecesOf(part: WordPart, expansion: Expansion): readonly Piece[] {
   const { quoted } = part
-  const piece = (text: string, splits: boolean): Piece => ({ text, quoted, splits: splits && !quoted })
   switch (part.is) {
     case 'text':
-      return [piece(part.text, false)]
-    case 'substitution':
-      if (part.isFile) return [piece(writeProcessSubstitution(expansion.outputs.shift() ?? '', expansion), false)]
-      return [piece(trimmedOutput(expansion.outputs.shift() ?? ''), true)]
-    case 'arithmetic':
-      return [piece(String(calculate(expandToString(part.text, expansion), expansion)), true)]
-    case 'parameter':
-      if (part.index)
-        return elementTexts(part, expandToString(part.index, expansion), expansion).map((text) => piece(text, true))
-      if (part.name === '@' && !part.operation) return expansion.positional.map((text) => piece(text, true))
+      return [{ text: part.text, quoted, splits: false }]
+    case 'substitution': {
+      const output = expansion.outputs.shift() ?? ''
       return [
-        piece(
-          part.operation
-            ? applyOperation(part.name, part.operation, expansion)
-            : (parameterText(part.name, expansion) ?? ''),
-          true,
-        ),
+        {
+          text: part.isFile ? writeProcessSubstitution(output, expansion) : trimmedOutput(output),
+          quoted,
+          splits: !quoted,
+        },
       ]
+    }
+    case 'arithmetic':
+      return [{ text: String(evaluate(expandToString(part.text, expansion), expansion)), quoted, splits: false }]
+    case 'parameter':
+      return parameterPieces(part, expansion)
   }
 }
 
-/** A field under construction, with a quoting flag for each character. */
-interface Field {
-  text: string
-  quoted: boolean[]
-  /** Whether the field exists, even if it is only `""`. */
-  present: boolean
-}
-
-const newField = (): Field => ({ text: '', quoted: [], present: false })
-
-function append(field: Field, text: string, quoted: boolean): void {
-  field.text += text
-  for (let i = 0; i < text.length; i++) field.quoted.push(quoted)
-  if (text !== '' || quoted) field.present = true
-}
-
-function fieldsOf(word: Word, expansion: Expansion): Field[] {
-  const fields = [newField()]
-  for (const part of word) {
-    const pieces = piecesOf(part, expansion)
-    if (pieces.length === 0) continue
-    for (const [index, piece] of pieces.entries()) {
-      if (index > 0) fields.push(newField())
-      if (piece.splits) appendSplit(fields, piece.text)
-      else append(fields.at(-1)!, piece.text, piece.quoted)
+/** Splits the pieces of a word into the pieces of each field. */
+function splitFields(pieces: readonly Piece[], expansion: Expansion): readonly (readonly Piece[])[] {
+  const fields: (readonly Piece[])[] = []
+  let field: Piece[] = []
+  const finish = (keepsEmpty: boolean): void => {
+    if (keepsEmpty || field.some(({ text, quoted }) => quoted || text !== '')) enforce(SHELL_WORDS, fields.push(field))
+    field = []
+  }
+  for (const { text, quoted, splits, joiner } of pieces) {
+    if (joiner !== undefined) finish(false)
+    if (!splits) {
+      field.push({ text, quoted, splits })
+      continue
+    }
+    expansion.charge(text.length >> 5)
+    for (const { start, end, separator } of segmentsOf(text, expansion.get('IFS') ?? DEFAULT_IFS)) {
+      field.push({ text: text.slice(start, end), quoted, splits })
+      if (separator !== 'none') finish(separator === 'hard')
     }
   }
-  return fields.filter((field) => field.present)
+  finish(false)
+  return fields
 }
 
-function appendSplit(fields: Field[], text: string): void {
-  const parts = text.split(/[ \t\n]+/)
-  for (const [index, part] of parts.entries()) {
-    if (index > 0) fields.push(newField())
-    append(fields.at(-1)!, part, false)
+/** A glob with a quoting flag for each character. */
+interface Field {
+  readonly text: string
+  readonly quoted: readonly boolean[]
+}
+
+function toField(pieces: readonly Piece[], expansion: Expansion): Field {
+  const text = concatenate(pieces, expansion)
+  enforce(PATTERN_LENGTH, text.length)
+  expansion.charge(2 + (text.length >> 3))
+  return {
+    text,
+    quoted: pieces.flatMap((piece) => Array(piece.text.length + (piece.joiner?.length ?? 0)).fill(piece.quoted)),
   }
 }
 
-const hasPattern = (field: Field): boolean =>
-  [...field.text].some((char, index) => '*?['.includes(char) && !field.quoted[index])
+const PATTERN_LENGTH: Limit = { what: 'characters in a shell pattern', max: 1_000_000 }
+
+const isPattern = (pieces: readonly Piece[]): boolean =>
+  pieces.some(
+    ({ text, quoted }) =>
+      !quoted && (/[*?]/.test(text) || (text.includes('[') && pieces.some((piece) => piece.text.includes(']')))),
+  )
 
 /** Expands a glob to sorted paths, or to the pattern itself if nothing matches. */
 function expandGlob(field: Field, expansion: Expansion): readonly string[] {
-  if (!hasPattern(field)) return [field.text]
   const parts = field.text.split('/')
   let found = [field.text.startsWith('/') ? '/' : '']
   let from = 0
@@ -255,76 +379,56 @@ function expandGlob(field: Field, expansion: Expansion): readonly string[] {
     from += part.length + 1
     if (index === 0 && part === '') continue
     found = found.flatMap((path) => matchesIn(path, part, quoted, expansion))
+    enforce(SHELL_WORDS, found.length)
   }
-  return found.length > 0 ? found : [field.text]
+  return found.length > 0 || expansion.options.nullglob ? found : [field.text]
 }
 
 function matchesIn(path: string, part: string, quoted: readonly boolean[], expansion: Expansion): readonly string[] {
   const prefix = path === '' || path.endsWith('/') ? path : `${path}/`
+  expansion.charge(10)
+  if (part === '')
+    return expansion.files.stat(absolutePath(expansion.directory, prefix))?.kind === 'directory' ? [prefix] : []
   if (!/[*?[]/.test(part))
     return [prefix + part].filter((name) => expansion.files.stat(absolutePath(expansion.directory, name)))
   const names = expansion.files.list(absolutePath(expansion.directory, path || '.'))
   if (isFileFailure(names)) return []
   return names
-    .filter((name) => (part.startsWith('.') || !name.startsWith('.')) && matchesPattern(name, part, quoted))
+    .filter(
+      (name) =>
+        (part.startsWith('.') || expansion.options.dotglob || !name.startsWith('.')) &&
+        matchesPattern(name, part, quoted),
+    )
     .toSorted()
     .map((name) => prefix + name)
 }
 
-const RANGE = /^(-?\d+|[a-zA-Z])\.\.(-?\d+|[a-zA-Z])(?:\.\.(-?\d+))?$/
-const BRACES = /^(.*?)\{([^{}]*,[^{}]*|(?:-?\d+\.\.-?\d+|[a-zA-Z]\.\.[a-zA-Z])(?:\.\.-?\d+)?)\}(.*)$/s
-
-/**
- * Brace expansion (`a{b,c}d`, `{1..3}`, `{a..e..2}`). It runs first, and only on words without quotes or other
- * expansions.
- */
-function expandBraces(word: Word): readonly Word[] {
-  const [only, ...more] = word
-  if (only?.is !== 'text' || only.quoted || more.length > 0) return [word]
-  return expandBraceText(only.text).map((text) => [{ ...only, text }])
-}
-
-function expandBraceText(text: string): readonly string[] {
-  const match = BRACES.exec(text)
-  if (!match) return [text]
-  const [, before = '', inside = '', after = ''] = match
-  return choices(inside).flatMap((choice) => expandBraceText(`${before}${choice}${after}`))
-}
-
-function choices(inside: string): readonly string[] {
-  const [, first = '', last = '', step = '1'] = RANGE.exec(inside) ?? []
-  const isNumber = /\d$/.test(first)
-  if (first === '') return inside.split(',')
-  const [from, to] = [first, last].map((text) => (isNumber ? Number(text) : text.charCodeAt(0))) as [number, number]
-  const stride = Math.abs(Number(step)) || 1
-  const count = Math.min(Math.floor(Math.abs(to - from) / stride) + 1, 10_000)
-  return Array.from({ length: count }, (_, i) => {
-    const value = from + (to < from ? -i : i) * stride
-    return isNumber ? String(value) : String.fromCharCode(value)
-  })
-}
-
 /** Expands words to arguments. */
-export const expandWords = (words: readonly Word[], expansion: Expansion): readonly string[] =>
-  words
-    .flatMap(expandBraces)
-    .flatMap((word) =>
-      fieldsOf(word, expansion).flatMap((field) =>
-        expandGlob({ ...field, ...expandTildeInField(field, word, expansion) }, expansion),
-      ),
-    )
-
-function expandTildeInField(field: Field, word: Word, expansion: Expansion): Partial<Field> {
-  const text = expandTilde(field.text, word, expansion)
-  if (text === field.text) return {}
-  return { text, quoted: Array.from({ length: text.length }, () => true) }
+export function expandWords(words: readonly Word[], expansion: Expansion): readonly string[] {
+  const texts: string[] = []
+  let length = 0
+  const add = (text: string): void => {
+    length += text.length
+    enforce(TEXT_LENGTH, length)
+    enforce(SHELL_WORDS, texts.push(text))
+  }
+  for (const word of words) {
+    const variants = expandBraces(word)
+    // Each variant of a word uses the outputs of its substitutions.
+    const outputs = variants.length > 1 ? expansion.outputs.splice(0, substitutionsIn([word]).length) : undefined
+    if (outputs && outputs.length > 1)
+      fail('kubefold does not model brace expansion of a word with several command substitutions')
+    for (const variant of variants) {
+      const own = outputs?.length ? { ...expansion, outputs: [...outputs] } : expansion
+      for (const field of splitFields(piecesOfWord(withHome(variant, own), own), own))
+        if (expansion.options.noglob || !isPattern(field)) add(concatenate(field, own))
+        else for (const path of expandGlob(toField(field, own), own)) add(path)
+    }
+  }
+  expansion.charge(texts.length >> 1)
+  return texts
 }
 
 /** Expands a glob or a regular expression, and records which characters are quoted and so literal. */
-export const expandPattern = (word: Word, expansion: Expansion): Field => mergedField(word, expansion)
-
-function mergedField(word: Word, expansion: Expansion): Field {
-  const field = newField()
-  for (const part of word) for (const piece of piecesOf(part, expansion)) append(field, piece.text, piece.quoted)
-  return field
-}
+export const expandPattern = (word: Word, expansion: Expansion): Field =>
+  toField(piecesOfWord(word, expansion), expansion)

@@ -1,4 +1,9 @@
-/** Formatting for `printf` and `echo -e`. The format is reused until all arguments are consumed. */
+/**
+ * Formatting for `printf`, `echo -e` and `$'…'`.
+ *
+ * Left out: `%a` and `%(…)T`; floating-point numbers have double precision.
+ */
+import { enforce, TEXT_LENGTH } from '../std/budget.ts'
 
 const ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',
@@ -7,43 +12,148 @@ const ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
   b: '\b',
   e: '\x1b',
+  E: '\x1b',
   f: '\f',
   v: '\v',
   '\\': '\\',
-  '"': '"',
 }
 
-const decodeEscapes = (text: string): string =>
-  text.replace(/\\(?:x([0-9a-fA-F]{1,2})|0?([0-7]{1,3})|(.))/g, (whole, hexadecimal, octal, char) => {
-    if (hexadecimal) return String.fromCharCode(Number.parseInt(hexadecimal, 16))
-    if (octal) return String.fromCharCode(Number.parseInt(octal, 8))
-    return ESCAPES[char] ?? whole
-  })
+/** The three syntaxes differ in their octal escapes. */
+const ESCAPE = {
+  format: /\\(?:(x[\da-fA-F]{1,2}|u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})|([0-7]{1,3})|(.))/g,
+  argument: /\\(?:(x[\da-fA-F]{1,2}|u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})|(0?[0-7]{1,3})|(.))/g,
+  echo: /\\(?:(x[\da-fA-F]{1,2}|u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})|(0[0-7]{0,3})|(.))/g,
+} as const
 
-const SPECIFIER = /%(%|([-+ 0#]*)(\d*)(?:\.(\d+))?([diouxXcsbqeEfgG]))/g
-
-function pad(text: string, flags: string, width: string): string {
-  const size = Number(width)
-  if (flags.includes('-')) return text.padEnd(size)
-  return flags.includes('0') ? text.padStart(size, '0') : text.padStart(size)
+/** `stops` is set by `\c`, which ends the output. */
+export function decodeEscapes(source: string, syntax: keyof typeof ESCAPE): { text: string; stops: boolean } {
+  let stops = false
+  let text = ''
+  let from = 0
+  for (const { 0: whole, 1: hexadecimal, 2: octal, 3: char = '', index } of source.matchAll(ESCAPE[syntax])) {
+    text += source.slice(from, index)
+    from = index + whole.length
+    stops = char === 'c' && syntax !== 'format'
+    if (stops) return { text, stops }
+    if (hexadecimal) text += String.fromCodePoint(Math.min(Number.parseInt(hexadecimal.slice(1), 16), 0x10ffff))
+    else if (octal) text += String.fromCharCode(Number.parseInt(octal, 8) & 255)
+    else text += ESCAPES[char] ?? (syntax === 'format' && `"'?`.includes(char) ? char : whole)
+  }
+  return { text: text + source.slice(from), stops }
 }
 
-function formatNumber(argument: string, kind: string, precision: string | undefined): string {
-  const value = argument.startsWith("'") ? argument.charCodeAt(1) : Number(argument || 0)
-  if (kind === 'x') return Math.trunc(value).toString(16)
-  if (kind === 'X') return Math.trunc(value).toString(16).toUpperCase()
-  if (kind === 'o') return Math.trunc(value).toString(8)
-  if (kind === 'f') return value.toFixed(precision === undefined ? 6 : Number(precision))
-  if (kind === 'e' || kind === 'E' || kind === 'g' || kind === 'G') return String(value)
-  return String(Math.trunc(value))
+export const singleQuoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
+
+/** `%q` */
+function backslashQuoted(text: string): string {
+  if (text === '') return "''"
+  if (!/[\n\t\r]/.test(text)) return text.replace(/[ !"$&'()*,;<>?[\\\]^`{|}]|^[#~]/g, '\\$&')
+  return `$'${text.replace(/[\\']/g, '\\$&').replace(/[\n\t\r]/g, (char) => JSON.stringify(char).slice(1, -1))}'`
 }
 
-function formatArgument(kind: string, argument: string, precision: string | undefined): string {
-  if (kind === 's') return precision === undefined ? argument : argument.slice(0, Number(precision))
-  if (kind === 'b') return decodeEscapes(argument)
+interface Specifier {
+  readonly flags: string
+  readonly width: number
+  readonly precision: number | undefined
+  readonly kind: string
+}
+
+interface Printer {
+  readonly args: readonly string[]
+  at: number
+  problem?: string
+  stops: boolean
+}
+
+function toInteger(printer: Printer, argument: string): bigint {
+  if (/^['"]/.test(argument)) return BigInt(argument.codePointAt(1) ?? 0)
+  const [whole = '', sign, digits = '0'] =
+    /^\s*([-+]?)(0[xX][\da-fA-F]{1,40}|0[0-7]{0,40}|\d{1,40})/.exec(argument) ?? []
+  if (whole !== argument) printer.problem = `${argument}: invalid ${/^0\d/.test(argument) ? 'octal ' : ''}number`
+  const value = BigInt(digits.replace(/^0(?=\d)/, '0o'))
+  return sign === '-' ? -value : value
+}
+
+function toFloat(printer: Printer, argument: string): number {
+  if (Number.isNaN(Number(argument))) printer.problem = `${argument}: invalid number`
+  return Number(argument) || Number.parseFloat(argument) || 0
+}
+
+const INT64_MAX = 2n ** 63n - 1n
+
+/** Returns the sign or prefix, and the digits. */
+function formatInteger(value: bigint, { flags, precision = 0, kind }: Specifier): readonly [string, string] {
+  if (kind === 'd' || kind === 'i') {
+    const magnitude = value < 0n ? -value : value
+    const most = value < 0n ? INT64_MAX + 1n : INT64_MAX
+    return [signOf(value < 0n, flags), String(magnitude > most ? most : magnitude).padStart(precision, '0')]
+  }
+  const digits = BigInt.asUintN(64, value).toString(kind === 'u' ? 10 : kind === 'o' ? 8 : 16)
+  const prefix = flags.includes('#') && value !== 0n && kind !== 'u' ? `0${kind.replace('o', '')}` : ''
+  return [prefix, (kind === 'X' ? digits.toUpperCase() : digits).padStart(precision, '0')]
+}
+
+const signOf = (isNegative: boolean, flags: string): string =>
+  isNegative ? '-' : (['+', ' '].find((flag) => flags.includes(flag)) ?? '')
+
+/** Like C, and unlike `toFixed`, it rounds an exact tie to the even digit. */
+function fixed(value: number, precision: number): string {
+  if (value >= 1e21) return `${BigInt(value)}${precision > 0 ? '.' : ''}${'0'.repeat(precision)}`
+  if (precision >= 70) return value.toFixed(70) + '0'.repeat(precision - 70)
+  const exact = value.toFixed(precision + 30)
+  const truncated = exact.slice(0, -30).replace(/\.$/, '')
+  return /50{29}$/.test(exact) && /[02468]$/.test(truncated) ? truncated : value.toFixed(precision)
+}
+
+const exponential = (value: number, precision: number): string =>
+  value.toExponential(Math.min(precision, 100)).replace(/e([-+])(\d)$/, 'e$10$2')
+
+function formatFloat(value: number, { precision = 6, kind }: Specifier): string {
+  if (!Number.isFinite(value)) return 'inf'
+  if ('fF'.includes(kind)) return fixed(value, precision)
+  if ('eE'.includes(kind)) return exponential(value, precision)
+  const digits = Math.min(Math.max(precision, 1), 100)
+  const scientific = exponential(value, digits - 1)
+  const exponent = Number(scientific.split('e')[1])
+  const text = exponent < -4 || exponent >= digits ? scientific : fixed(value, digits - 1 - exponent)
+  return text.includes('.') ? text.replace(/\.?0*(?=e|$)/, '') : text
+}
+
+function formatText(printer: Printer, argument: string, { kind, precision }: Specifier): string {
   if (kind === 'c') return argument.charAt(0)
-  if (kind === 'q') return /^[\w./:-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", "'\\''")}'`
-  return formatNumber(argument, kind, precision)
+  if (kind !== 'b') return (kind === 'q' ? backslashQuoted(argument) : argument).slice(0, precision)
+  const { text, stops } = decodeEscapes(argument, 'argument')
+  printer.stops = stops
+  return text.slice(0, precision)
+}
+
+function formatNumber(printer: Printer, argument: string, specifier: Specifier): readonly [string, string] {
+  if ('diouxX'.includes(specifier.kind)) return formatInteger(toInteger(printer, argument), specifier)
+  const value = toFloat(printer, argument)
+  const text = formatFloat(Math.abs(value), specifier)
+  return [signOf(value < 0, specifier.flags), /[EFG]/.test(specifier.kind) ? text.toUpperCase() : text]
+}
+
+const nextArgument = (printer: Printer): string => printer.args[printer.at++] ?? ''
+
+function convert(printer: Printer, [whole, flags = '', width, precision, kind = '']: RegExpExecArray): string {
+  if (whole === '%%') return '%'
+  if (!/[diouxXcsbqeEfFgG]/.test(kind)) {
+    const problem = /[aA(]/.test(kind) ? `kubefold does not model %${kind}` : `\`${kind}': invalid format character`
+    Object.assign(printer, { stops: true, problem: kind ? problem : `\`${whole}': missing format character` })
+    return ''
+  }
+  const amount = (text = ''): number => Number(text === '*' ? toInteger(printer, nextArgument(printer)) : text)
+  const [size, digits] = [amount(width), precision === undefined ? -1 : amount(precision)]
+  enforce(TEXT_LENGTH, Math.max(Math.abs(size), digits))
+  const specifier: Specifier = { flags, width: Math.abs(size), precision: digits < 0 ? undefined : digits, kind }
+  const isText = 'csbq'.includes(kind)
+  const argument = nextArgument(printer)
+  const [sign, text] = isText
+    ? ['', formatText(printer, argument, specifier)]
+    : formatNumber(printer, argument, specifier)
+  if (flags.includes('-') || size < 0) return (sign + text).padEnd(specifier.width)
+  return flags.includes('0') && !isText ? sign + text.padStart(size - sign.length, '0') : (sign + text).padStart(size)
 }
 
 export interface PrintfResult {
@@ -51,22 +161,21 @@ export interface PrintfResult {
   readonly problem?: string
 }
 
+const PIECE = /%([-+ 0#']*)(\*|\d*)(?:\.(\*|\d*))?[hlLjz]*(.?)|[^%]+/gs
+
+/** The format is reused until all arguments are consumed. */
 export function sprintf(format: string, args: readonly string[]): PrintfResult {
-  const remaining = [...args]
+  const pieces = [...format.matchAll(PIECE)].map((piece) =>
+    piece[0].startsWith('%') ? piece : decodeEscapes(piece[0], 'format').text,
+  )
+  const printer: Printer = { args, at: 0, stops: false }
   let text = ''
-  let problem: string | undefined
-  const plain = decodeEscapes(format)
   do {
-    const before = remaining.length
-    text += plain.replace(SPECIFIER, (_whole, percent, flags, width, precision, kind) => {
-      if (percent === '%') return '%'
-      const argument = remaining.shift() ?? ''
-      if ('diouxX'.includes(kind) && argument !== '' && Number.isNaN(Number(argument)) && !argument.startsWith("'"))
-        problem = `${argument}: invalid number`
-      const value = problem === undefined ? formatArgument(kind, argument, precision) : '0'
-      return pad(value, flags, width)
-    })
-    if (remaining.length === before) break
-  } while (remaining.length > 0)
-  return problem === undefined ? { text } : { text, problem }
+    for (const piece of pieces) {
+      if (printer.stops) break
+      text += typeof piece === 'string' ? piece : convert(printer, piece)
+      enforce(TEXT_LENGTH, text.length)
+    }
+  } while (printer.at > 0 && printer.at < args.length && !printer.stops)
+  return printer.problem === undefined ? { text } : { text, problem: printer.problem }
 }

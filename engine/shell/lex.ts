@@ -2,7 +2,10 @@
  * The shell tokenizer: words, operators and newlines. Words record which parts were quoted, because quoting controls
  * field splitting and globbing.
  */
-import type { Operation, Script, Word, WordPart } from './syntax.ts'
+import { exceed, NESTING_DEPTH } from '../std/budget.ts'
+import { decodeEscapes } from './format.ts'
+import { nested, type Stack } from './limits.ts'
+import type { Operation, ParseResult, Script, Word, WordPart } from './syntax.ts'
 
 export type Token =
   | { readonly is: 'word'; readonly word: Word; readonly raw: string; readonly at: number; readonly line: number }
@@ -12,6 +15,8 @@ export type Token =
       readonly at: number
       readonly line: number
       readonly descriptor?: number
+      /** The expression of `(( … ))`, which is a single token. */
+      readonly arithmetic?: string
     }
   | { readonly is: 'newline'; readonly at: number; readonly line: number }
   | { readonly is: 'end'; readonly at: number; readonly line: number }
@@ -27,6 +32,10 @@ export const syntaxError = (problem: string): ShellSyntaxError => ({ problem })
 const OPERATORS = [
   '<<<',
   '<<-',
+  '&>>',
+  ';;&',
+  ';&',
+  '|&',
   '&&',
   '||',
   ';;',
@@ -37,7 +46,6 @@ const OPERATORS = [
   '&>',
   '>|',
   '<>',
-  '((',
   '|',
   '&',
   ';',
@@ -55,9 +63,10 @@ interface PendingHereDocument {
 }
 
 /** Parses the script inside a command substitution. The parser passes itself, because it imports this file. */
-export type ScriptParser = (
-  text: string,
-) => { readonly script: Script } | { readonly error: string } | typeof INCOMPLETE
+export interface ScriptParser {
+  (text: string): ParseResult
+  readonly stack: Stack
+}
 
 interface Reader {
   readonly parseScript: ScriptParser
@@ -91,28 +100,12 @@ function readSingleQuoted(reader: Reader, parts: WordPart[]): void {
   reader.at = end + 1
 }
 
-const ESCAPES: Readonly<Record<string, string>> = {
-  n: '\n',
-  t: '\t',
-  r: '\r',
-  '\\': '\\',
-  "'": "'",
-  '"': '"',
-  a: '\x07',
-  e: '\x1b',
-  0: '\0',
-}
-
 /** `$'…'` */
 function readAnsiQuoted(reader: Reader, parts: WordPart[]): void {
-  let text = ''
-  for (reader.at += 2; peek(reader) !== "'"; reader.at++) {
+  const start = reader.at + 2
+  for (reader.at = start; peek(reader) !== "'"; reader.at += peek(reader) === '\\' ? 2 : 1)
     if (reader.at >= reader.text.length) throw INCOMPLETE
-    if (peek(reader) !== '\\') text += peek(reader)
-    else text += ESCAPES[peek(reader, 1)] ?? `\\${peek(reader, 1)}`
-    if (peek(reader) === '\\') reader.at++
-  }
-  addText(parts, text, true)
+  addText(parts, decodeEscapes(reader.text.slice(start, reader.at), 'format').text, true)
   reader.at++
 }
 
@@ -167,7 +160,7 @@ function findClosingBracket(text: string, from: number, open: string, close: str
 function skipQuoted(text: string, from: number): number {
   const quote = text.charAt(from)
   for (let i = from + 1; i < text.length; i++) {
-    if (text.charAt(i) === '\\' && quote === '"') i++
+    if (text.charAt(i) === '\\' && quote !== "'") i++
     else if (text.charAt(i) === quote) return i
   }
   throw INCOMPLETE
@@ -182,13 +175,17 @@ function parseSubstitutionBody(parseScript: ScriptParser, text: string): Script 
 }
 
 /** Reads an expansion that starts with `$` or a backquote. */
-function readExpansion(reader: Reader, parts: WordPart[], quoted: boolean): void {
+const readExpansion = (reader: Reader, parts: WordPart[], quoted: boolean): void =>
+  nested(reader.parseScript.stack, () => readDollar(reader, parts, quoted))
+
+function readDollar(reader: Reader, parts: WordPart[], quoted: boolean): void {
   if (peek(reader) === '`') return readBackQuoted(reader, parts, quoted)
   if (startsWith(reader, '$((')) return readArithmetic(reader, parts, quoted)
   if (startsWith(reader, '$(')) return readSubstitution(reader, parts, quoted)
   if (startsWith(reader, '${')) return readBraced(reader, parts, quoted)
   if (startsWith(reader, "$'") && !quoted) return readAnsiQuoted(reader, parts)
   reader.at++
+  if (peek(reader) === '"' && !quoted) return
   const name = matchAt(NAME, reader) || matchAt(/[0-9@*#?$!-]/y, reader)
   if (name === '') addText(parts, '$', quoted)
   else parts.push({ is: 'parameter', name, quoted })
@@ -199,7 +196,10 @@ function readBackQuoted(reader: Reader, parts: WordPart[], quoted: boolean): voi
   const end = skipQuoted(reader.text, reader.at)
   parts.push({
     is: 'substitution',
-    script: parseSubstitutionBody(reader.parseScript, reader.text.slice(reader.at + 1, end)),
+    script: parseSubstitutionBody(
+      reader.parseScript,
+      reader.text.slice(reader.at + 1, end).replace(/\\([$`\\])/g, '$1'),
+    ),
     quoted,
   })
   reader.at = end + 1
@@ -207,11 +207,17 @@ function readBackQuoted(reader: Reader, parts: WordPart[], quoted: boolean): voi
 
 function readSubstitution(reader: Reader, parts: WordPart[], quoted: boolean): void {
   const isFile = isProcessSubstitution(reader)
-  const end = findClosingBracket(reader.text, reader.at + 2, '(', ')')
+  let end = findClosingBracket(reader.text, reader.at + 2, '(', ')')
+  // The patterns of `case` end with a parenthesis that closes nothing.
+  while (hasOpenCase(reader.text.slice(reader.at + 2, end))) end = findClosingBracket(reader.text, end + 1, '(', ')')
   const script = parseSubstitutionBody(reader.parseScript, reader.text.slice(reader.at + 2, end))
   parts.push({ is: 'substitution', script, quoted: quoted || isFile, ...(isFile && { isFile }) })
   reader.at = end + 1
 }
+
+const hasOpenCase = (text: string): boolean =>
+  (text.match(/(?:^|[;&|({\n]|\b(?:do|then|else)) {0,40}case \S+ in\s/g)?.length ?? 0) >
+  (text.match(/\besac\b/g)?.length ?? 0)
 
 /** `<(…)` */
 const isProcessSubstitution = (reader: Reader): boolean => startsWith(reader, '<(')
@@ -231,63 +237,74 @@ export function quotedWord(parseScript: ScriptParser, text: string): Word {
 }
 
 /** Parses the operand of a parameter expansion, such as the text after `:-`. */
-function innerWord(parseScript: ScriptParser, text: string, quoted: boolean): Word {
-  if (quoted) return quotedWord(parseScript, text)
+export function innerWord(parseScript: ScriptParser, text: string, quoted: boolean): Word {
   const reader = { text, at: 0, line: 1, parseScript }
   const parts: WordPart[] = []
-  while (reader.at < text.length) readPart(reader, parts)
+  while (reader.at < text.length) {
+    if (!quoted || peek(reader) === '"') readPart(reader, parts)
+    else if (peek(reader) === '\\') readEscapeInQuotes(reader, parts, true)
+    else if ('$`'.includes(peek(reader))) readExpansion(reader, parts, true)
+    else addText(parts, reader.text.charAt(reader.at++), true)
+  }
   return parts
 }
 
-const OPERATION = /^(:?[-=?+]|##?|%%?|\/\/?|\^\^?|,,?|:)/
+const OPERATION = /^(:?[-=?+]|##?|%%?|\/[/#%]?|\^\^?|,,?|:|@(?=[QULuE]$))/
+
+/** Splits at the first separator that is outside quotes and brackets. */
+function splitOperands(text: string, separator: string): readonly [string, string | undefined] {
+  for (let at = 0; at < text.length; at++) {
+    const char = text.charAt(at)
+    if (char === separator) return [text.slice(0, at), text.slice(at + 1)]
+    if (char === '\\') at++
+    else if (char === '"' || char === "'") at = skipQuoted(text, at)
+    else if (text.startsWith('${', at)) at = findClosingBracket(text, at + 2, '{', '}')
+    else if (text.startsWith('$(', at)) at = findClosingBracket(text, at + 2, '(', ')')
+  }
+  return [text, undefined]
+}
 
 function parseOperation(parseScript: ScriptParser, text: string, quoted: boolean): Operation | undefined {
   const kind = OPERATION.exec(text)?.[1]
   if (!kind) return undefined
   const rest = text.slice(kind.length)
-  if (kind === ':') {
-    const [offset = '', length] = rest.split(':')
-    return {
-      kind: 'slice',
-      colon: false,
-      word: quotedWord(parseScript, offset),
-      ...(length !== undefined && { second: quotedWord(parseScript, length) }),
-    }
+  if (/[-=?+]/.test(kind))
+    return { kind: kind.at(-1) as '-', colon: kind.startsWith(':'), word: innerWord(parseScript, rest, quoted) }
+  const [first, second] = /^[:/]/.test(kind) ? splitOperands(rest, kind.charAt(0)) : [rest]
+  return {
+    kind: kind === ':' ? 'slice' : (kind as '#'),
+    colon: false,
+    keepsQuotes: true,
+    word: innerWord(parseScript, first, kind === ':'),
+    ...(second !== undefined && { second: innerWord(parseScript, second, kind === ':') }),
   }
-  if (kind.startsWith('/')) {
-    const slash = rest.indexOf('/')
-    const pattern = slash < 0 ? rest : rest.slice(0, slash)
-    const second = innerWord(parseScript, slash < 0 ? '' : rest.slice(slash + 1), quoted)
-    return { kind: kind as '/', colon: false, word: innerWord(parseScript, pattern, quoted), second }
-  }
-  return { kind: kind.replace(':', '') as '-', colon: kind.startsWith(':'), word: innerWord(parseScript, rest, quoted) }
 }
 
-const ELEMENT = /^([#!]?)([A-Za-z_]\w*)\[([^\]]+)\]/
+const PARAMETER = /^([#!](?=[\w@*]))?([A-Za-z_]\w*|\d+|[@*#?$!-])/
 
-/** `${name[2]}`, `${name[@]}`, `${#name[@]}`, `${!name[@]}`. */
-function parseArrayElement(parseScript: ScriptParser, inside: string, quoted: boolean): WordPart | undefined {
-  const [whole = '', mark, name = '', index = ''] = ELEMENT.exec(inside) ?? []
-  if (whole === '') return undefined
-  const operation = mark === '#' ? LENGTH : parseOperation(parseScript, inside.slice(whole.length), quoted)
-  const modifiers = { ...(operation && { operation }), ...(mark === '!' && { keys: true as const }) }
-  return { is: 'parameter', name, quoted, index: quotedWord(parseScript, index), ...modifiers }
-}
-
+/** `${name}` with a prefix (`#`, `!`), a subscript and an operation. */
 function readBraced(reader: Reader, parts: WordPart[], quoted: boolean): void {
+  const { parseScript } = reader
   const end = findClosingBracket(reader.text, reader.at + 2, '{', '}')
   const inside = reader.text.slice(reader.at + 2, end)
   reader.at = end + 1
-  const element = parseArrayElement(reader.parseScript, inside, quoted)
-  if (element) return void parts.push(element)
-  const length = /^#([A-Za-z_]\w*|[0-9@*])$/.exec(inside)
-  if (length) return void parts.push({ is: 'parameter', name: length[1]!, quoted, operation: LENGTH })
-  const name = /^([A-Za-z_]\w*|[0-9]+|[@*#?$!-])/.exec(inside)?.[0]
-  const operation =
-    name === undefined ? undefined : parseOperation(reader.parseScript, inside.slice(name.length), quoted)
-  if (name === undefined || (inside.length > name.length && !operation))
+  const [head = '', mark, name] = PARAMETER.exec(inside) ?? []
+  const close =
+    inside[head.length] === '[' && inside.includes(']') ? findClosingBracket(inside, head.length + 1, '[', ']') : -1
+  const index = close < 0 ? undefined : inside.slice(head.length + 1, close)
+  const rest = inside.slice(close < 0 ? head.length : close + 1)
+  if (mark === '!' && /^[@*]$/.test(rest)) throw syntaxError(`\${${inside}}: kubefold does not model this expansion`)
+  const operation = mark === '#' ? LENGTH : parseOperation(parseScript, rest, quoted)
+  if (name === undefined || (rest !== '' && (!operation || mark === '#')))
     throw syntaxError(`\${${inside}}: bad substitution`)
-  parts.push({ is: 'parameter', name, quoted, ...(operation && { operation }) })
+  parts.push({
+    is: 'parameter',
+    name,
+    quoted,
+    ...(operation && { operation }),
+    ...(index !== undefined && { index: innerWord(parseScript, index, false) }),
+    ...(mark === '!' && (index === '@' || index === '*' ? { keys: true } : { isIndirect: true })),
+  })
 }
 
 const LENGTH: Operation = { kind: 'length', colon: false, word: [] }
@@ -298,10 +315,12 @@ function readPart(reader: Reader, parts: WordPart[]): void {
   if (char === "'") return readSingleQuoted(reader, parts)
   if (char === '"') return readDoubleQuoted(reader, parts)
   if (char === '$' || char === '`') return readExpansion(reader, parts, false)
-  if (isProcessSubstitution(reader)) return readSubstitution(reader, parts, true)
+  if (isProcessSubstitution(reader))
+    return nested(reader.parseScript.stack, () => readSubstitution(reader, parts, true))
   if (char !== '\\') {
-    addText(parts, char, false)
-    reader.at++
+    const text = matchAt(/[\w./-]+/y, reader) || char
+    addText(parts, text, false)
+    reader.at += text.length
     return
   }
   if (reader.at + 1 >= reader.text.length) throw INCOMPLETE
@@ -309,7 +328,7 @@ function readPart(reader: Reader, parts: WordPart[]): void {
   reader.at += 2
 }
 
-const ENDS_WORD = /[\s;&|<>()]/
+const ENDS_WORD = /[ \t\n;&|<>()]/
 
 function readWord(reader: Reader): Token {
   const { at, line } = reader
@@ -321,9 +340,9 @@ function readWord(reader: Reader): Token {
 
 function skipBlank(reader: Reader): void {
   for (;;) {
-    if (peek(reader) === ' ' || peek(reader) === '\t') reader.at++
+    if (peek(reader) === ' ' || peek(reader) === '\t' || startsWith(reader, '\r\n')) reader.at++
     else if (startsWith(reader, '\\\n')) reader.at += 2
-    else if (peek(reader) === '#' && /(^|[\s;&|(])$/.test(reader.text.slice(0, reader.at))) {
+    else if (peek(reader) === '#' && /^[\s;&|(]?$/.test(peek(reader, -1))) {
       const end = reader.text.indexOf('\n', reader.at)
       reader.at = end < 0 ? reader.text.length : end
     } else return
@@ -340,6 +359,7 @@ function readHereDocuments(reader: Reader, pending: PendingHereDocument[], token
       const whole = reader.text.slice(reader.at, stop < 0 ? reader.text.length : stop)
       reader.at = stop < 0 ? reader.text.length : stop + 1
       const line = stripTabs ? whole.replace(/^\t+/, '') : whole
+      reader.line++
       if (line === end) break
       lines.push(`${line}\n`)
     }
@@ -351,7 +371,21 @@ function readHereDocuments(reader: Reader, pending: PendingHereDocument[], token
 
 const plainText = (word: Word): string => word.map((part) => (part.is === 'text' ? part.text : '')).join('')
 
+/** Reads `(( … ))`. Returns false if the parentheses are those of two subshells. */
+function readArithmeticCommand(reader: Reader, tokens: Token[]): boolean {
+  const { text, at, line } = reader
+  const end = findClosingBracket(text, at + 2, '(', ')')
+  if (text.charAt(end + 1) !== ')') return false
+  tokens.push({ is: 'operator', text: text.slice(at, end + 2), arithmetic: text.slice(at + 2, end), at, line })
+  reader.at = end + 2
+  return true
+}
+
 function readOperator(reader: Reader, tokens: Token[]): void {
+  if (startsWith(reader, '('.repeat(NESTING_DEPTH.max))) exceed(NESTING_DEPTH)
+  if (startsWith(reader, '((') && readArithmeticCommand(reader, tokens)) return
+  if (startsWith(reader, '>('))
+    throw syntaxError('kubefold does not model output process substitution, >(…): use a pipe')
   const { at, line } = reader
   const last = tokens.at(-1)
   const text = OPERATORS.find((operator) => startsWith(reader, operator))!

@@ -1,14 +1,33 @@
 /** A recursive-descent parser for shell scripts, with one function per grammar construct. */
-import { INCOMPLETE, quotedWord, type ShellSyntaxError, syntaxError, type Token, tokenize } from './lex.ts'
-import type { Assignment, Item, Node, ParseResult, Pipeline, Redirect, Script, Word } from './syntax.ts'
+import { type Budget, isLimitError, type Limit, newBudget, spend } from '../std/budget.ts'
+import { own } from '../std/own.ts'
+import {
+  INCOMPLETE,
+  innerWord,
+  type ScriptParser,
+  type ShellSyntaxError,
+  syntaxError,
+  type Token,
+  tokenize,
+} from './lex.ts'
+import { nested } from './limits.ts'
+import type { Assignment, CaseClause, Item, Node, ParseResult, Pipeline, Redirect, Script, Word } from './syntax.ts'
+
+/** The text of a substitution counts again for each level that encloses it. */
+const SCRIPT_LENGTH: Limit = { what: 'characters parsed for one shell script', max: 4_000_000 }
 
 interface Cursor {
+  readonly parseScript: ScriptParser
   readonly text: string
   readonly tokens: readonly Token[]
   at: number
 }
 
-const peek = (cursor: Cursor): Token => cursor.tokens[cursor.at]!
+const peek = (cursor: Cursor, ahead = 0): Token => cursor.tokens[cursor.at + ahead] ?? cursor.tokens.at(-1)!
+
+const isArithmetic = (token: Token): boolean => token.is === 'operator' && token.arithmetic !== undefined
+
+const endsClause = (token: Token): boolean => token.is === 'operator' && /^;[;&]/.test(token.text)
 
 const isOperator = (token: Token, text: string): boolean => token.is === 'operator' && token.text === text
 
@@ -41,7 +60,7 @@ function expectOperator(cursor: Cursor, text: string): void {
 const CLOSERS = new Set(['then', 'else', 'elif', 'fi', 'do', 'done', 'esac', '}'])
 
 const endsList = (token: Token): boolean =>
-  token.is === 'end' || isOperator(token, ')') || isOperator(token, ';;') || CLOSERS.has(plainWord(token) ?? '')
+  token.is === 'end' || isOperator(token, ')') || endsClause(token) || CLOSERS.has(plainWord(token) ?? '')
 
 function parseList(cursor: Cursor): Script {
   const items: Item[] = []
@@ -76,11 +95,15 @@ function parseItem(cursor: Cursor): Item {
   return { pipelines, background: isOperator(peek(cursor), '&'), text }
 }
 
+const STDERR_TO_STDOUT: Redirect = { descriptor: 2, kind: '>&', target: [{ is: 'text', text: '1', quoted: true }] }
+
 function parsePipeline(cursor: Cursor): Pipeline {
   const negated = plainWord(peek(cursor)) === '!'
   if (negated) cursor.at++
   const commands = [parseCommand(cursor)]
-  while (isOperator(peek(cursor), '|')) {
+  while (isOperator(peek(cursor), '|') || isOperator(peek(cursor), '|&')) {
+    if (isOperator(peek(cursor), '|&'))
+      commands.push({ is: 'group', body: [singleCommandItem(commands.pop()!)], redirects: [STDERR_TO_STDOUT] })
     cursor.at++
     skipNewlines(cursor)
     commands.push(parseCommand(cursor))
@@ -97,23 +120,31 @@ const COMPOUND: Readonly<Record<string, (cursor: Cursor) => Node>> = {
   '{': parseGroup,
   '[[': parseTest,
   function: parseFunctionKeyword,
+  select: () => notModelled('select'),
+  coproc: () => notModelled('coproc'),
 }
 
-function parseCommand(cursor: Cursor): Node {
+function notModelled(keyword: string): never {
+  throw syntaxError(`kubefold does not model ${keyword}`)
+}
+
+const parseCommand = (cursor: Cursor): Node => nested(cursor.parseScript.stack, () => parseAnyCommand(cursor))
+
+function parseAnyCommand(cursor: Cursor): Node {
   const token = peek(cursor)
-  const compound = COMPOUND[plainWord(token) ?? '']
+  const compound = own(COMPOUND, plainWord(token) ?? '')
   if (compound) {
     cursor.at++
     return compound(cursor)
   }
-  if (isOperator(token, '((')) return parseArithmeticCommand(cursor)
+  if (isArithmetic(token)) return parseArithmeticCommand(cursor)
   if (isOperator(token, '(')) return parseSubshell(cursor)
   if (isFunctionDefinition(cursor)) return parseFunction(cursor)
   return parseSimple(cursor)
 }
 
 const isFunctionDefinition = ({ tokens, at }: Cursor): boolean =>
-  /^[A-Za-z_][\w-]*$/.test(plainWord(tokens[at]!) ?? '') &&
+  /^[^=]+$/.test(plainWord(tokens[at]!) ?? '') &&
   isOperator(tokens[at + 1]!, '(') &&
   tokens[at + 2] !== undefined &&
   isOperator(tokens[at + 2]!, ')')
@@ -173,8 +204,8 @@ const singleCommandItem = (node: Node, text = ''): Item => ({
   background: false,
 })
 
-const arithmeticItem = (text: string): Item =>
-  singleCommandItem({ is: 'arithmetic', text: [{ is: 'text', text, quoted: true }], redirects: [] }, `((${text}))`)
+const arithmeticItem = ({ parseScript }: Cursor, text: string): Item =>
+  singleCommandItem({ is: 'arithmetic', text: innerWord(parseScript, text, true), redirects: [] }, `((${text}))`)
 
 /**
  * Rewrites `for ((i = 0; i < 3; i++))` as a `while` loop. The initializer and the step always succeed, so that they do
@@ -182,8 +213,9 @@ const arithmeticItem = (text: string): Item =>
  */
 function parseArithmeticFor(cursor: Cursor): Node {
   const [first = '', condition = '', step = ''] = consumeArithmetic(cursor).split(';')
-  const alwaysSucceeding = (text: string): readonly Item[] => (text.trim() ? [arithmeticItem(`${text}, 1`)] : [])
-  const test = arithmeticItem(condition.trim() || '1')
+  const alwaysSucceeding = (text: string): readonly Item[] =>
+    text.trim() ? [arithmeticItem(cursor, `${text}, 1`)] : []
+  const test = arithmeticItem(cursor, condition.trim() || '1')
   if (isOperator(peek(cursor), ';')) cursor.at++
   const body = parseDo(cursor)
   const loop = singleCommandItem({
@@ -198,7 +230,7 @@ function parseArithmeticFor(cursor: Cursor): Node {
 }
 
 function parseFor(cursor: Cursor): Node {
-  if (isOperator(peek(cursor), '((')) return parseArithmeticFor(cursor)
+  if (isArithmetic(peek(cursor))) return parseArithmeticFor(cursor)
   const name = plainWord(peek(cursor)) ?? unexpected(peek(cursor))
   cursor.at++
   skipNewlines(cursor)
@@ -219,7 +251,7 @@ function parseFor(cursor: Cursor): Node {
 function parseCase(cursor: Cursor): Node {
   const subject = consumeWord(cursor)
   expectWord(cursor, 'in')
-  const clauses: { patterns: Word[]; body: Script }[] = []
+  const clauses: CaseClause[] = []
   for (skipNewlines(cursor); plainWord(peek(cursor)) !== 'esac'; skipNewlines(cursor)) {
     if (isOperator(peek(cursor), '(')) cursor.at++
     const patterns = [consumeWord(cursor)]
@@ -228,8 +260,10 @@ function parseCase(cursor: Cursor): Node {
       patterns.push(consumeWord(cursor))
     }
     expectOperator(cursor, ')')
-    clauses.push({ patterns, body: parseList(cursor) })
-    if (isOperator(peek(cursor), ';;')) cursor.at++
+    const body = parseList(cursor)
+    const next = ([';&', ';;&'] as const).find((operator) => isOperator(peek(cursor), operator))
+    clauses.push({ patterns, body, ...(next && { next }) })
+    if (endsClause(peek(cursor))) cursor.at++
   }
   cursor.at++
   return { is: 'case', subject, clauses, redirects: parseRedirects(cursor) }
@@ -266,7 +300,7 @@ const endOf = (token: Token): number =>
 /** After `=~`, adjacent tokens form one regular expression, including parentheses. */
 function parseRegExp(cursor: Cursor): Word {
   const word = [...wordOf(peek(cursor))]
-  while (cursor.tokens[cursor.at + 1]!.at === endOf(peek(cursor)) && cursor.tokens[cursor.at + 1]!.is !== 'newline') {
+  while (peek(cursor, 1).at === endOf(peek(cursor)) && !['newline', 'end'].includes(peek(cursor, 1).is)) {
     cursor.at++
     word.push(...wordOf(peek(cursor)))
   }
@@ -287,17 +321,10 @@ function parseTest(cursor: Cursor): Node {
   return { is: 'test', words, redirects: parseRedirects(cursor) }
 }
 
-/** Reads `(( … ))` from the source text, because its operators differ from the shell's. */
-function consumeArithmetic(cursor: Cursor): string {
-  const from = peek(cursor).at + 2
-  const end = cursor.text.indexOf('))', from)
-  if (end < 0) throw INCOMPLETE
-  while (peek(cursor).is !== 'end' && peek(cursor).at < end + 2) cursor.at++
-  return cursor.text.slice(from, end)
-}
+const consumeArithmetic = (cursor: Cursor): string => (cursor.tokens[cursor.at++] as { arithmetic: string }).arithmetic
 
 function parseArithmeticCommand(cursor: Cursor): Node {
-  const text: Word = [{ is: 'text', text: consumeArithmetic(cursor), quoted: true }]
+  const text = innerWord(cursor.parseScript, consumeArithmetic(cursor), true)
   return { is: 'arithmetic', text, redirects: parseRedirects(cursor) }
 }
 
@@ -310,7 +337,7 @@ function parseRedirects(cursor: Cursor): readonly Redirect[] {
 const KINDS: Readonly<Record<string, Redirect['kind']>> = {
   '<': '<',
   '>': '>',
-  '>|': '>',
+  '>|': '>|',
   '>>': '>>',
   '>&': '>&',
   '<&': '<&',
@@ -322,14 +349,11 @@ const KINDS: Readonly<Record<string, Redirect['kind']>> = {
 function parseRedirect(cursor: Cursor): readonly Redirect[] {
   const token = peek(cursor)
   if (token.is !== 'operator') return []
-  if (token.text === '&>') {
+  if (token.text === '&>' || token.text === '&>>') {
     cursor.at++
-    const one: Word = [{ is: 'text', text: '1', quoted: true }]
-    return [
-      { descriptor: 1, kind: '>', target: consumeWord(cursor) },
-      { descriptor: 2, kind: '>&', target: one },
-    ]
+    return [{ descriptor: 1, kind: token.text === '&>' ? '>' : '>>', target: consumeWord(cursor) }, STDERR_TO_STDOUT]
   }
+  if (token.text === '<>') notModelled('the redirection <>')
   const kind = KINDS[token.text]
   if (!kind) return []
   cursor.at++
@@ -339,26 +363,25 @@ function parseRedirect(cursor: Cursor): readonly Redirect[] {
 const ASSIGNMENT = /^([A-Za-z_]\w*)(\+?)=/
 
 /** `name[2]=value` */
-const ELEMENT = /^([A-Za-z_]\w*)\[([^\]]+)\](\+?)=(.*)$/s
+const ELEMENT = /^([A-Za-z_]\w*)\[(.+?)\](\+?)=(.*)$/s
 
-function elementAssignment(raw: string): Assignment | undefined {
+function elementAssignment({ parseScript }: Cursor, raw: string): Assignment | undefined {
   const [, name, index = '', plus, rest = ''] = ELEMENT.exec(raw) ?? []
   if (name === undefined) return undefined
-  const [value] = tokenize(parseScript, rest)
   return {
     name,
-    index: quotedWord(parseScript, index),
-    value: value?.is === 'word' ? value.word : [],
+    index: innerWord(parseScript, index, false),
+    value: innerWord(parseScript, rest, false),
     ...(plus && { adds: true as const }),
   }
 }
 
-function assignmentOf(token: Token): Assignment | undefined {
+function assignmentOf(cursor: Cursor, token: Token): Assignment | undefined {
   if (token.is !== 'word') return undefined
   const [first, ...rest] = token.word
   if (first?.is !== 'text' || first.quoted) return undefined
   const match = ASSIGNMENT.exec(first.text)
-  if (!match) return elementAssignment(token.raw)
+  if (!match) return elementAssignment(cursor, token.raw)
   const left = first.text.slice(match[0].length)
   const value = left === '' ? rest : [{ ...first, text: left }, ...rest]
   return { name: match[1]!, value, ...(match[2] && { adds: true as const }) }
@@ -375,7 +398,7 @@ function parseElements(cursor: Cursor, token: Token): readonly Word[] | undefine
 }
 
 /** Builtins whose arguments may be array assignments. */
-const DECLARATION_BUILTINS = /^(?:declare|local|readonly|typeset)$/
+export const DECLARATION_BUILTINS = /^(?:declare|export|local|readonly|typeset)$/
 
 const isKeyed = ([part]: Word): boolean => part?.is === 'text' && part.text === '-A'
 
@@ -391,7 +414,7 @@ function parseSimple(cursor: Cursor): Node {
   const redirects: Redirect[] = []
   for (;;) {
     const token = peek(cursor)
-    const assignment = mayAssign(words) ? assignmentOf(token) : undefined
+    const assignment = mayAssign(words) ? assignmentOf(cursor, token) : undefined
     const list = assignment && parseElements(cursor, token)
     if (assignment && list && words.length > 0) words.push([{ is: 'text', text: assignment.name, quoted: true }])
     if (assignment && list) assignments.push({ ...assignment, list, ...(words.some(isKeyed) && { keyed: true }) })
@@ -411,13 +434,23 @@ function parseSimple(cursor: Cursor): Node {
 
 /** Parses a complete script. */
 export function parseScript(text: string): ParseResult {
+  const budget = newBudget(SCRIPT_LENGTH)
+  const parser: ScriptParser = Object.assign((inner: string) => parseWithin(parser, budget, inner), {
+    stack: { depth: 0 },
+  })
+  return parser(text)
+}
+
+function parseWithin(parseScript: ScriptParser, budget: Budget, text: string): ParseResult {
   try {
-    const cursor: Cursor = { text, tokens: tokenize(parseScript, text), at: 0 }
+    spend(budget, text.length)
+    const cursor: Cursor = { parseScript, text, tokens: tokenize(parseScript, text), at: 0 }
     const script = parseList(cursor)
     if (peek(cursor).is !== 'end') unexpected(peek(cursor))
     return { script }
   } catch (thrown) {
     if (thrown === INCOMPLETE) return { incomplete: true }
+    if (isLimitError(thrown)) return { error: thrown.message }
     const { problem } = thrown as Partial<ShellSyntaxError>
     if (problem === undefined) throw thrown
     return { error: problem }

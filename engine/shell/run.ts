@@ -6,32 +6,40 @@
  * Left out: job control beyond `&`, `jobs` and `wait`; output process substitution, `>(…)`.
  */
 
+import { enforce, type Limit } from '../std/budget.ts'
 import type { Millis } from '../std/time.ts'
+import { advanceRead } from './builtins/read.ts'
 import { advanceNode } from './interpreter/commands.ts'
-import type { Interpreter, ShellHost, ShellInput, ShellOutput } from './interpreter/context.ts'
 import {
-  advanceCall,
+  type Interpreter,
+  type ShellHost,
+  type ShellInput,
+  type ShellOutput,
+  STEP_BUDGET,
+} from './interpreter/context.ts'
+import {
   advanceFor,
   advanceIf,
+  advanceLeaving,
   advancePipeline,
-  advanceRead,
-  advanceRestore,
   advanceScript,
   advanceSubshell,
   advanceWait,
   advanceWhile,
 } from './interpreter/control-flow.ts'
-import { runExitTrap } from './interpreter/exit.ts'
-import { failCommand } from './interpreter/failure.ts'
+import { advanceStatus, runExitTrap } from './interpreter/exit.ts'
+import { failCommand, stopRunaway } from './interpreter/failure.ts'
 import { startCommand } from './interpreter/lookup.ts'
-import { hasReader, hasWriter, isCapture, isTerminal } from './interpreter/pipes.ts'
+import { hasReader, hasWriter, isCapture, isOutputFull, isTerminal } from './interpreter/pipes.ts'
 import { advanceProgram, interruptProgram } from './interpreter/programs.ts'
-import { abandon, isRunning, jobsOf, scriptFrame, topOf } from './interpreter/tasks.ts'
+import { abandon, groupOf, isRunning, jobsOf, pushTrap, reap, topOf } from './interpreter/tasks.ts'
+import { SHELL_FRAMES, SHELL_MEMORY, SHELL_STEPS, SHELL_VARIABLES } from './limits.ts'
 import { type Frame, MAIN_TASK, type Shell, type Task } from './state.ts'
 
-/** The step budget of one time slice, and the simulated time that the slice takes. */
-const STEP_BUDGET = 20_000
+/** The steps that a task takes before the next one gets its turn, so that a busy loop starves no other task. */
+const TURN = 2_000
 
+/** The simulated time that one time slice takes. */
 export const TIME_FOR_STEPS: Millis = 10
 
 const copyTask = (task: Task): Task => ({
@@ -53,10 +61,18 @@ function createInterpreter(shell: Shell, host: ShellHost): Interpreter {
     typed: shell.typed,
     typedEnd: shell.typedEnd,
     budget: STEP_BUDGET,
+    steps: 0,
+    stack: { depth: 0 },
+    active: new Set(),
+    holders: new Map(),
   }
 }
 
-function snapshot(interpreter: Interpreter): Shell {
+function snapshot(interpreter: Interpreter, busySteps: number): Shell {
+  for (const { scope } of interpreter.tasks.values()) {
+    delete scope.ownsVariables
+    delete scope.unpaid
+  }
   const { nextId, typed, typedEnd, name } = interpreter
   const openPipes = [...interpreter.pipes].filter(
     ([id]) => isCapture(id) || hasReader(interpreter, id) || hasWriter(interpreter, id),
@@ -68,6 +84,7 @@ function snapshot(interpreter: Interpreter): Shell {
     typed,
     typedEnd,
     name,
+    ...(busySteps > 0 && { busySteps }),
   }
 }
 
@@ -82,7 +99,7 @@ function advanceTop(interpreter: Interpreter, task: Task, frame: Frame): boolean
     case 'if':
       return advanceIf(interpreter, task, frame)
     case 'while':
-      return advanceWhile(interpreter, task, frame)
+      return !isOutputFull(interpreter, task) && advanceWhile(interpreter, task, frame)
     case 'for':
       return advanceFor(interpreter, task, frame)
     case 'subshell':
@@ -90,20 +107,23 @@ function advanceTop(interpreter: Interpreter, task: Task, frame: Frame): boolean
     case 'read':
       return advanceRead(interpreter, task, frame)
     case 'restore':
-      return advanceRestore(interpreter, task, frame)
     case 'call':
-      return advanceCall(interpreter, task, frame)
+      return advanceLeaving(interpreter, task, frame)
+    case 'status':
+      return advanceStatus(interpreter, task, frame)
     case 'wait':
       return advanceWait(interpreter, task, frame)
     case 'program':
-      return advanceProgram(interpreter, task, frame)
+      return !isOutputFull(interpreter, task) && advanceProgram(interpreter, task, frame)
   }
 }
 
 function advanceOrFail(interpreter: Interpreter, task: Task, frame: Frame): boolean {
   try {
+    if (frame.is === 'node') enforce(SHELL_FRAMES, task.frames.length)
     return advanceTop(interpreter, task, frame)
   } catch (thrown) {
+    interpreter.active.add(task.id)
     failCommand(interpreter, task, frame, thrown)
     return true
   }
@@ -112,11 +132,15 @@ function advanceOrFail(interpreter: Interpreter, task: Task, frame: Frame): bool
 /** Runs one task until it blocks. Returns whether it made progress. */
 function advanceTask(interpreter: Interpreter, task: Task): boolean {
   let progressed = false
-  while (isRunning(task) && interpreter.budget > 0) {
+  const turnEnds = Math.max(0, interpreter.budget - TURN)
+  while (isRunning(task) && interpreter.budget > turnEnds && interpreter.tasks.has(task.id)) {
     const frame = topOf(task)
     if (!frame) break
     if (!advanceOrFail(interpreter, task, frame)) return progressed
-    interpreter.budget--
+    interpreter.budget -= 1 + (task.scope.unpaid ?? 0)
+    task.scope.unpaid = 0
+    interpreter.steps++
+    if (!progressed) interpreter.active.add(task.id)
     progressed = true
   }
   const isOver = task.frames.length === 0 && isRunning(task) && interpreter.exitCode === undefined
@@ -128,43 +152,73 @@ function advanceTask(interpreter: Interpreter, task: Task): boolean {
   return progressed
 }
 
-function advanceAll(interpreter: Interpreter): void {
+/** The tasks in the order of their turns. After a busy slice, a different task starts. */
+function inTurn({ tasks }: Interpreter, busySteps: number): readonly Task[] {
+  const all = [...tasks.values()]
+  const first = Math.floor(busySteps / STEP_BUDGET) % all.length
+  return first === 0 ? all : [...all.slice(first), ...all.slice(0, first)]
+}
+
+function advanceAll(interpreter: Interpreter, busySteps: number): void {
   for (let progressed = true; progressed && interpreter.budget > 0; ) {
     progressed = false
-    for (const task of [...interpreter.tasks.values()]) {
+    for (const task of inTurn(interpreter, busySteps)) {
       // An earlier task may have killed this one.
       const exists = interpreter.tasks.has(task.id) && isRunning(task)
       if (exists && advanceTask(interpreter, task)) progressed = true
     }
+    // Polling the blocked tasks is work too.
+    if (progressed) interpreter.budget -= interpreter.tasks.size >> 3
   }
 }
 
+/** Returns the limit on memory that the shell exceeds, if any. */
+function exceededMemory({ tasks, pipes }: Interpreter): Limit | undefined {
+  let length = 0
+  for (const text of pipes.values()) length += text.length
+  for (const variables of new Set([...tasks.values()].map(({ scope }) => scope.variables))) {
+    const all = Object.values(variables)
+    if (all.length > SHELL_VARIABLES.max) return SHELL_VARIABLES
+    for (const { value } of all) length += value.length
+  }
+  return length > SHELL_MEMORY.max ? SHELL_MEMORY : undefined
+}
+
+/** Stops a runaway. Returns the steps since all tasks were last blocked. */
+function checkLimits(interpreter: Interpreter, before: number): number {
+  const spent = STEP_BUDGET - interpreter.budget
+  const busySteps = interpreter.budget <= 0 ? before + spent : 0
+  const limit = busySteps > SHELL_STEPS.max ? SHELL_STEPS : spent > TURN ? exceededMemory(interpreter) : undefined
+  // A command line that has ended leaves nothing to stop.
+  if (!limit || (doneCode(interpreter) !== undefined && interpreter.tasks.size === 1)) return limit ? 0 : busySteps
+  stopRunaway(interpreter, limit)
+  return 0
+}
+
+function interruptTask(interpreter: Interpreter, task: Task): number | undefined {
+  const top = topOf(task)
+  if (top?.is !== 'program' || top.waits === 'start') return 130
+  try {
+    return interruptProgram(interpreter, task, top)
+  } catch (thrown) {
+    failCommand(interpreter, task, top, thrown)
+    return 130
+  }
+}
+
+/** Ctrl-C ends the foreground tasks, unless one of their programs handles it. */
 function interrupt(interpreter: Interpreter): void {
   interpreter.typed = ''
-  for (const task of [...interpreter.tasks.values()]) {
-    const top = topOf(task)
-    if (task.job !== undefined) continue
-    const code = top?.is === 'program' ? interruptProgram(interpreter, task, top) : 130
-    if (code === undefined) continue
-    if (task.id === MAIN_TASK) abandon(interpreter, task, code)
-    else interpreter.tasks.delete(task.id)
-  }
+  const group = groupOf(interpreter, MAIN_TASK).flatMap((id) => interpreter.tasks.get(id) ?? [])
+  const codes = group.filter(isRunning).map((task) => interruptTask(interpreter, task))
+  if (!codes.includes(undefined)) abandon(interpreter, group[0]!, codes[0]!)
 }
 
 function applyInput(interpreter: Interpreter, input: ShellInput): void {
   if (input.type === 'typed') interpreter.typed += input.text
   if (input.type === 'endOfInput') interpreter.typedEnd = true
   if (input.type === 'interrupt') interrupt(interpreter)
-  if (input.type === 'trapped') {
-    const main = interpreter.tasks.get(MAIN_TASK)!
-    main.frames.splice(trapFrameIndex(main), 0, scriptFrame(input.script))
-  }
-}
-
-/** A trap runs after the foreground command, so its frame goes between that command and the enclosing script. */
-function trapFrameIndex(task: Task): number {
-  const script = task.frames.findLastIndex((frame) => frame.is === 'script')
-  return script < 0 ? task.frames.length : script + 1
+  if (input.type === 'trapped') pushTrap(interpreter.tasks.get(MAIN_TASK)!, input.script)
 }
 
 const waitsForTerminal = (task: Task): boolean => {
@@ -178,7 +232,8 @@ function wakeAtOf(interpreter: Interpreter): Millis | undefined {
   let earliest: Millis | undefined
   for (const task of interpreter.tasks.values()) {
     const top = topOf(task)
-    if (!isRunning(task) || top?.is !== 'program' || top.wakeAt <= 0) continue
+    if (!isRunning(task) || (top?.is !== 'program' && top?.is !== 'read') || !top.wakeAt) continue
+    if (top.is === 'program' && isOutputFull(interpreter, task)) continue
     earliest = Math.min(earliest ?? top.wakeAt, top.wakeAt)
   }
   return earliest
@@ -194,8 +249,10 @@ function announceJobs(interpreter: Interpreter): void {
   if (!interpreter.host.interactive) return
   for (const [index, task] of jobsOf(interpreter).entries()) {
     if (isRunning(task)) continue
-    interpreter.printed.push({ stream: 'stdout', text: `[${index + 1}]+  Done                    ${task.job}\n` })
-    interpreter.tasks.delete(task.id)
+    const isAnnounced = (task.parent ?? MAIN_TASK) === MAIN_TASK
+    if (isAnnounced)
+      interpreter.printed.push({ stream: 'stdout', text: `[${index + 1}]+  Done                    ${task.job}\n` })
+    reap(interpreter, task)
   }
 }
 
@@ -203,7 +260,9 @@ function announceJobs(interpreter: Interpreter): void {
 export function resume(shell: Shell, input: ShellInput, host: ShellHost): readonly [Shell, ShellOutput] {
   const interpreter = createInterpreter(shell, host)
   applyInput(interpreter, input)
-  advanceAll(interpreter)
+  const before = input.type === 'interrupt' ? 0 : (shell.busySteps ?? 0)
+  advanceAll(interpreter, before)
+  const busySteps = checkLimits(interpreter, before)
   announceJobs(interpreter)
   const output: ShellOutput = {
     printed: interpreter.printed,
@@ -212,5 +271,5 @@ export function resume(shell: Shell, input: ShellInput, host: ShellHost): readon
     isBusy: interpreter.budget <= 0,
     done: doneCode(interpreter),
   }
-  return [snapshot(interpreter), output]
+  return [snapshot(interpreter, busySteps), output]
 }

@@ -10,6 +10,13 @@ export interface Variable {
   readonly exported?: true
   /** The kind of array. Its elements are separate variables; see `arrays.ts`. */
   readonly array?: 'indexed' | 'keyed'
+  /** The number of elements of an array, and one more than its highest index. They are counted again if absent. */
+  readonly size?: number
+  readonly end?: number
+  /** Declared without a value, as by `local name`. */
+  readonly isUnset?: true
+  /** The letters of `declare -i`, `-l`, `-r` and `-u`. */
+  readonly attributes?: string
 }
 
 export interface ShellOptions {
@@ -18,6 +25,12 @@ export interface ShellOptions {
   readonly nounset?: boolean
   readonly xtrace?: boolean
   readonly pipefail?: boolean
+  readonly noglob?: boolean
+  readonly noclobber?: boolean
+  readonly errtrace?: boolean
+  readonly nullglob?: boolean
+  readonly dotglob?: boolean
+  readonly inherit_errexit?: boolean
 }
 
 /** The execution environment that a subshell inherits a copy of. */
@@ -35,11 +48,32 @@ export interface Scope {
   traps: Readonly<Record<string, string>>
   /** The nesting depth of command substitutions. */
   depth?: number
+  /** The number of ancestors of the task. */
+  level?: number
+  /** The task of the shell that `$$` names; the main task if absent. */
+  shellTask?: number
+  /** `$!` */
+  lastJob?: number
+  /** `$_` */
+  lastArgument?: string
+  /** `$LINENO` */
+  line?: number
+  /** `$PIPESTATUS` */
+  pipeStatus?: readonly number[]
+  /** The exit codes of the latest jobs that were removed before `wait` asked for them, by task ID. */
+  jobCodes?: Readonly<Record<number, number>>
+  /** Where `getopts` is inside a group of options such as `-abc`. */
+  optionCursor?: { readonly index: number; readonly offset: number }
+  /** Whether `variables` may be changed in place. Like `unpaid`, it exists only during `resume`. */
+  ownsVariables?: boolean
+  /** Steps that the current step costs in addition. */
+  unpaid?: number
 }
 
 export type Channel =
   | { readonly to: 'terminal'; readonly stream: 'stdout' | 'stderr' }
-  | { readonly to: 'pipe'; readonly pipe: number }
+  | { readonly to: 'pipe'; readonly pipe: number; readonly isInput?: true }
+  | { readonly to: 'device'; readonly path: string }
   | { readonly to: 'file'; readonly path: string }
   | { readonly to: 'nothing' }
 
@@ -72,9 +106,33 @@ export type Frame =
       readonly is: 'call'
       readonly positional: readonly string[] | null
       locals: Readonly<Record<string, Variable | null>>
+      /** The function or alias. */
+      readonly name?: string
+      /** The frame only undoes the assignments before a command, as in `IFS=, read`. */
+      readonly isTemporary?: true
+      /** The frame of `source`, which has no local variables. */
+      readonly isSource?: true
     }
-  | { readonly is: 'wait'; readonly children: readonly number[] }
-  | { readonly is: 'read'; readonly names: readonly string[]; readonly raw: boolean }
+  | { readonly is: 'wait'; readonly children: readonly number[]; readonly mode?: 'all' | 'any' }
+  /** Restores `$?` after a trap. */
+  | { readonly is: 'status'; readonly code: number; readonly exits: boolean }
+  | {
+      readonly is: 'read'
+      readonly names: readonly string[]
+      readonly raw: boolean
+      readonly delimiter?: string
+      readonly descriptor?: number
+      /** `-n` and `-N`: the number of characters. */
+      readonly count?: number
+      readonly isExact?: boolean
+      /** `-a`, or the target of `mapfile`. */
+      readonly array?: string
+      /** `-t` */
+      readonly wakeAt?: Millis
+      readonly mapfile?: { readonly trims: boolean; readonly skip: number; readonly max: number }
+      /** The input so far. */
+      buffer?: string
+    }
   | {
       readonly is: 'program'
       readonly name: string
@@ -85,6 +143,8 @@ export type Frame =
       wakeAt: Millis
       child: number | null
       capture: number | null
+      /** The amount of input that the program has taken since its last output. */
+      held?: number
     }
 
 export interface Task {
@@ -96,6 +156,8 @@ export interface Task {
   code: number | null
   /** The command text of a background job. */
   readonly job?: string
+  /** The task that started the job. */
+  readonly parent?: number
 }
 
 export interface Shell {
@@ -106,6 +168,8 @@ export interface Shell {
   /** Unread terminal input. */
   readonly typed: string
   readonly typedEnd: boolean
+  /** The steps since all tasks were last blocked. */
+  readonly busySteps?: number
   readonly name: string
 }
 

@@ -17,6 +17,8 @@ export type WordPart =
       readonly index?: Word
       /** `${!name[@]}`: expands to the keys instead of the values. */
       readonly keys?: true
+      /** `${!name}`: the value of `name` is the name of the parameter. */
+      readonly isIndirect?: true
     }
   /** `isFile` marks process substitution, `<(…)`, which expands to a file name. */
   | { readonly is: 'substitution'; readonly script: Script; readonly quoted: boolean; readonly isFile?: true }
@@ -35,6 +37,9 @@ export interface Operation {
     | '%%'
     | '/'
     | '//'
+    | '/#'
+    | '/%'
+    | '@'
     | 'length'
     | 'slice'
     | '^'
@@ -45,13 +50,15 @@ export interface Operation {
   readonly colon: boolean
   readonly word: Word
   readonly second?: Word
+  /** Whether quoted parts of the pattern are literal. Scripts that earlier versions parsed lack it. */
+  readonly keepsQuotes?: true
 }
 
 export type Word = readonly WordPart[]
 
 export interface Redirect {
   readonly descriptor: number
-  readonly kind: '<' | '>' | '>>' | '>&' | '<&' | '<<' | '<<<'
+  readonly kind: '<' | '>' | '>|' | '>>' | '>&' | '<&' | '<<' | '<<<'
   /** The file, the other descriptor, or the text of a here-document. */
   readonly target: Word
 }
@@ -66,6 +73,13 @@ export interface Assignment {
   readonly keyed?: true
   /** `+=` */
   readonly adds?: true
+}
+
+export interface CaseClause {
+  readonly patterns: readonly Word[]
+  readonly body: Script
+  /** `;&` runs the next body too, and `;;&` tests the remaining patterns. */
+  readonly next?: ';&' | ';;&'
 }
 
 export type Node =
@@ -103,7 +117,7 @@ export type Node =
   | {
       readonly is: 'case'
       readonly subject: Word
-      readonly clauses: readonly { readonly patterns: readonly Word[]; readonly body: Script }[]
+      readonly clauses: readonly CaseClause[]
       readonly redirects: readonly Redirect[]
     }
   | { readonly is: 'function'; readonly name: string; readonly body: Node }

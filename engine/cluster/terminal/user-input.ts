@@ -166,7 +166,7 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
   const files = toShellFiles(tree, () => OWNER)
   const now = () => ctx.world.now
   return {
-    files: { ...files, read: (path) => readDevice(path, draw, now) ?? files.read(path) },
+    files: { ...files, read: (path) => readDevice(path) ?? files.read(path) },
     now,
     draw,
     command: (name) => (Object.hasOwn(commands, name) ? commands[name] : undefined),

@@ -95,7 +95,7 @@ export function shellFiles(host: NodeHost): ShellFiles {
     ...base,
     read: (path) =>
       own(VIRTUAL_FILES, path)?.(host) ??
-      readDevice(path, host.draw, host.now) ??
+      readDevice(path) ??
       (INIT_OUTPUT_PATHS.has(path) ? '' : base.read(path)),
     chown: (path, uid, gid) => {
       if (host.user.uid !== 0) return { failure: 'Operation not permitted' }

@@ -158,6 +158,7 @@ const createShellHost = (host: NodeHost): ShellHost => ({
   notFound: (name) => notFound(host, name),
   notOpened: (path, failure, mode) => notOpened(host, path, failure, mode),
   echoesEscapes: errorStyleOf(host) === DASH,
+  inheritsErrexit: errorStyleOf(host) !== undefined,
   files: shellFiles(host),
   now: host.now,
   draw: host.draw,
@@ -231,7 +232,7 @@ function finishSlice(
   const next = { ...state, shell }
   const produced = toProgramOutput(output, !state.interactive)
   if (!output.isBusy) return [next, produced]
-  const text = isPure && output.printed.length === 0 ? JSON.stringify(shell) : ''
+  const text = isPure && output.printed.length === 0 ? JSON.stringify({ ...shell, busySteps: 0 }) : ''
   if (text !== '' && text === loop?.text) return [{ ...next, isBusy: true }, {}]
   const detector = advanceDetector(loop ?? NO_LOOP, text)
   return [

@@ -2,6 +2,7 @@
 import type { Command } from '../command.ts'
 import { CHECKSUM_COMMANDS } from './checksums.ts'
 import { chown } from './chown.ts'
+import { chunkedBase64, chunkedCat, chunkedTr } from './chunked.ts'
 import { base64, gunzip, gzip } from './encode.ts'
 import { expr } from './expr.ts'
 import { basename, chmod, cp, dirname, ls, mkdir, mv, rm, rmdir, tee, touch } from './files.ts'
@@ -16,9 +17,9 @@ import { date, env, printenv, seq, sleep, timeCommand, timeout, watch, xargs, ye
 export const COMMANDS: Readonly<Record<string, Command>> = {
   ...CHECKSUM_COMMANDS,
   awk: lazyTool('awk'),
-  base64,
+  base64: chunkedBase64(base64 as Command),
   basename,
-  cat,
+  cat: chunkedCat(cat),
   chmod,
   chown,
   cmp: lazyTool('cmp'),
@@ -66,7 +67,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   time: timeCommand,
   timeout,
   touch,
-  tr,
+  tr: chunkedTr(tr),
   uniq,
   watch,
   wc,

@@ -1,18 +1,19 @@
 /** Expands a simple or compound command and starts it. */
-
-import { evaluate } from '../arithmetic.ts'
-import { withElement, withList } from '../arrays.ts'
+import { tryEvaluate } from '../arithmetic.ts'
+import { putList, putVariable, variableOf } from '../arrays.ts'
 import { evaluateConditional, wordsTested } from '../conditionals.ts'
 import { type Expansion, expandPattern, expandText, expandWords, substitutionsIn } from '../expand.ts'
+import { DECLARATION_BUILTINS } from '../parse.ts'
 import { matchesPattern } from '../pattern.ts'
 import type { Task } from '../state.ts'
-import type { Assignment, Node, Word } from '../syntax.ts'
+import type { Assignment, Node, Script, Word } from '../syntax.ts'
+import { type Prepared, prepareAssignment } from './assignments.ts'
 import type { Interpreter } from './context.ts'
 import { startCommand } from './lookup.ts'
 import { printError, write } from './pipes.ts'
 import { applyRedirects, wordsOf } from './redirects.ts'
 import { type Advance, scriptFrame, spawn } from './tasks.ts'
-import { expansionFor, runSubstitutions, setVariable } from './variables.ts'
+import { expansionFor, runSubstitutions } from './variables.ts'
 
 const wordsAssigned = ({ index = [], value, list = [] }: Assignment): readonly Word[] => [index, value, ...list]
 
@@ -25,7 +26,9 @@ const wordsNeeded = (node: Node): readonly Word[] => {
     case 'for':
       return [...(node.words ?? []), ...wordsOf(node.redirects)]
     case 'case':
-      return [node.subject, ...wordsOf(node.redirects)]
+      return [node.subject, ...wordsOf(node.redirects), ...node.clauses.flatMap(({ patterns }) => patterns)]
+    case 'arithmetic':
+      return [node.text, ...wordsOf(node.redirects)]
     case 'test':
       return [...node.words, ...wordsOf(node.redirects)]
     default:
@@ -106,69 +109,92 @@ function prepareCompound(task: Task, node: Compound, expansion: Expansion, work:
       const { code, asked, groups } = evaluateConditional(node.words, expansion)
       for (const question of asked) trace(work, task, `[[ ${question} ]]`)
       return () => {
-        if (groups) task.scope.variables = withList(task.scope.variables, 'BASH_REMATCH', groups)
+        if (groups) putList(task.scope, 'BASH_REMATCH', groups)
         task.scope.lastCode = code
       }
     }
     case 'arithmetic': {
-      const value = evaluate(expandText(node.text, expansion), {
-        get: (name) => expansion.get(name) ?? '',
-        set: expansion.set,
-      })
-      return () => void (task.scope.lastCode = value !== 0 && typeof value === 'number' ? 0 : 1)
+      const value = tryEvaluate(expandText(node.text, expansion), expansion)
+      return () => {
+        if (typeof value === 'string') failWithError(work, task, `((: ${value}`)
+        else task.scope.lastCode = value === 0n ? 1 : 0
+      }
     }
   }
 }
 
 function startCase(task: Task, node: Extract<Node, { is: 'case' }>, subject: string, expansion: Expansion): void {
-  const clause = node.clauses.find(({ patterns }) =>
-    patterns.some((pattern) => {
-      const { text, quoted } = expandPattern(pattern, expansion)
-      return matchesPattern(subject, text, quoted)
-    }),
-  )
-  task.scope.lastCode = 0
-  if (clause) task.frames.push(scriptFrame(clause.body))
-}
-
-/**
- * Expands an assignment and returns a function that applies it, so that the rest of the command still sees the old
- * value.
- */
-function prepareAssignment(task: Task, one: Assignment, expansion: Expansion): readonly [string, string, () => void] {
-  const { name, adds, index, list } = one
-  const { scope } = task
-  const key = index && expansion.keyOf(name, expandText(index, expansion))
-  const old = adds ? (expansion.get(key === undefined ? name : `${name}[${key}]`) ?? '') : ''
-  const text = list ? '' : old + expandText(one.value, expansion)
-  const values = list && expandWords(list, expansion)
-  const assign = () => {
-    if (values)
-      scope.variables = withList(scope.variables, name, values, {
-        adds: adds ?? false,
-        ...(one.keyed && { kind: 'keyed' }),
-      })
-    else if (key !== undefined) scope.variables = withElement(scope.variables, name, key, text)
-    else setVariable(task, name, text)
+  const matches = (pattern: Word): boolean => {
+    const { text, quoted } = expandPattern(pattern, expansion)
+    return matchesPattern(subject, text, quoted)
   }
-  return [name, text, assign]
+  const bodies: Script[] = []
+  let fallsThrough = false
+  for (const { patterns, body, next } of node.clauses) {
+    if (!fallsThrough && !patterns.some(matches)) continue
+    bodies.push(body)
+    if (!next) break
+    fallsThrough = next === ';&'
+  }
+  if (bodies.every((body) => body.length === 0)) task.scope.lastCode = 0
+  else task.frames.push(scriptFrame(bodies.flat()))
 }
 
-function startSimple(work: Interpreter, task: Task, node: Extract<Node, { is: 'simple' }>, expansion: Expansion): void {
-  const assignments = node.assignments.map((one) => prepareAssignment(task, one, expansion))
-  const argv = expandWords(node.words, expansion)
+type Simple = Extract<Node, { is: 'simple' }>
+
+const leadingText = ([part]: Word = []): string => (part?.is === 'text' && !part.quoted ? part.text : '')
+
+const isDeclaration = ({ words }: Simple): boolean => DECLARATION_BUILTINS.test(leadingText(words[0]))
+
+/** The `name=value` arguments of `export`, `local` and the like are expanded as assignments, without field splitting. */
+function expandArguments(node: Simple, expansion: Expansion): readonly string[] {
+  if (!isDeclaration(node)) return expandWords(node.words, expansion)
+  return node.words.flatMap((word) => {
+    const [name] = /^\w+\+?=/.exec(leadingText(word)) ?? []
+    if (name === undefined) return expandWords([word], expansion)
+    return [
+      name +
+        expandText(word.with(0, { is: 'text', text: leadingText(word).slice(name.length), quoted: false }), expansion),
+    ]
+  })
+}
+
+function startSimple(work: Interpreter, task: Task, node: Simple, expansion: Expansion): void {
+  const { scope } = task
+  scope.line = node.line
+  const assignments = node.assignments.map((assignment) => {
+    const prepared = prepareAssignment(task, assignment, expansion)
+    if (node.words.length === 0) prepared.assign()
+    return prepared
+  })
+  const argv = expandArguments(node, expansion)
   const channels = applyRedirects(work, task, node.redirects, expansion)
   task.frames.pop()
   if (typeof channels === 'string') return failWithError(work, task, channels)
-  for (const [name, value] of assignments) trace(work, task, `${name}=${quoteForTrace(value)}`)
-  if (argv.length > 0) trace(work, task, argv.map(quoteForTrace).join(' '))
+  if (scope.options.xtrace) {
+    for (const { name, value } of assignments) trace(work, task, `${name}=${quoteForTrace(value)}`)
+    if (argv.length > 0) trace(work, task, argv.map(quoteForTrace).join(' '))
+  }
   if (argv.length === 0) {
-    for (const [, , assign] of assignments) assign()
-    if (substitutionsIn(wordsNeeded(node)).length === 0) task.scope.lastCode = 0
+    if (node.words.length > 0) for (const { assign } of assignments) assign()
+    if (substitutionsIn(wordsNeeded(node)).length === 0) scope.lastCode = 0
     return
   }
-  if (node.redirects.length > 0) task.frames.push({ is: 'restore', channels: task.channels })
+  scope.lastArgument = argv.at(-1)!
+  // `exec` without a command keeps its redirections.
+  if (node.redirects.length > 0 && !(argv.length === 1 && argv[0] === 'exec'))
+    task.frames.push({ is: 'restore', channels: task.channels })
   task.channels = channels
-  startCommand(work, task, argv, Object.fromEntries(assignments))
-  for (const [at, [, , assign]] of assignments.entries()) if (node.assignments[at]!.list) assign()
+  const scalars = assignments.filter((_, at) => !node.assignments[at]!.list)
+  startCommand(work, task, argv, Object.fromEntries(scalars.map(({ name, value }) => [name, value])))
+  if (isDeclaration(node) && scope.lastCode === 0)
+    for (const prepared of assignments) if (!scalars.includes(prepared)) initializeArray(task, prepared)
+}
+
+/** Fills an array that the command has just declared, even if it has declared it read-only. */
+function initializeArray({ scope }: Task, { name, assign }: Prepared): void {
+  const { attributes = '', ...declared } = variableOf(scope, name) ?? { value: '', isUnset: true }
+  putVariable(scope, name, { ...declared, attributes: attributes.replace('r', '') })
+  assign()
+  putVariable(scope, name, { ...variableOf(scope, name)!, attributes })
 }

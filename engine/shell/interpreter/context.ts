@@ -2,8 +2,12 @@
 import type { Draw } from '../../std/draw.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Command, ShellFiles } from '../command.ts'
+import type { Stack } from '../limits.ts'
 import type { Task } from '../state.ts'
 import type { Script } from '../syntax.ts'
+
+/** The steps of one time slice. */
+export const STEP_BUDGET = 20_000
 
 export interface ShellHost {
   readonly files: ShellFiles
@@ -17,6 +21,8 @@ export interface ShellHost {
   readonly notFound?: (name: string) => string | undefined
   /** Whether `echo` interprets escapes without `-e`, as in dash. */
   readonly echoesEscapes?: boolean
+  /** Whether `set -e` applies inside command substitutions, as in dash and ash. */
+  readonly inheritsErrexit?: boolean
   /** The message for a failed redirection in a shell other than bash. */
   readonly notOpened?: (path: string, failure: string, mode: 'read' | 'write') => string | undefined
   /** Signals a process that this shell did not start. Returns false if the PID does not exist. */
@@ -60,6 +66,7 @@ export interface Interpreter {
     task: Task,
     argv: readonly string[],
     assignments: Readonly<Record<string, string>>,
+    ignoresFunctions?: boolean,
   ) => void
   readonly host: ShellHost
   readonly name: string
@@ -71,5 +78,13 @@ export interface Interpreter {
   nextId: number
   typed: string
   typedEnd: boolean
+  /** What is left of the time slice. A step costs one or more. */
   budget: number
+  readonly stack: Stack
+  /** The steps taken in this time slice. */
+  steps: number
+  /** The tasks that have taken a step in this time slice. */
+  readonly active: Set<number>
+  /** The task that was last seen holding an end of a pipe. It is asked first. */
+  readonly holders: Map<number, number>
 }

@@ -2,8 +2,8 @@
 import { type Channel, type Frame, MAIN_TASK, type Task } from '../state.ts'
 import type { Interpreter } from './context.ts'
 import { failFast } from './exit.ts'
-import { inputOf, write } from './pipes.ts'
-import { type Advance, isRunning, jobsOf, nodeFrame, popWith, scriptFrame, spawn } from './tasks.ts'
+import { write } from './pipes.ts'
+import { type Advance, isRunning, jobsOf, leaveFrame, nodeFrame, popWith, reap, scriptFrame, spawn } from './tasks.ts'
 import { setVariable } from './variables.ts'
 
 export const advanceScript: Advance<'script'> = (work, task, frame) => {
@@ -28,17 +28,25 @@ function endScript(task: Task): boolean {
   return true
 }
 
+/** Above this number of tasks, starting a job removes the finished ones. */
+const KEPT_JOBS = 100
+
 function startJob(work: Interpreter, task: Task, frame: Extract<Frame, { is: 'script' }>): boolean {
   const item = frame.script[frame.item]!
   const channels = { ...task.channels, 0: { to: 'nothing' } as const }
+  if (work.tasks.size > KEPT_JOBS) for (const old of jobsOf(work)) if (!isRunning(old)) reap(work, old)
   const job = spawn(work, task, [scriptFrame([{ ...item, background: false }])], channels, item.text)
   if (work.host.interactive && task.id === MAIN_TASK)
     write(work, task, 2, `[${jobsOf(work).length}] ${1000 + job.id}\n`)
+  task.scope.lastJob = job.id
   task.scope.lastCode = 0
   frame.item++
   frame.pipeline = 0
   return true
 }
+
+/** Commands whose exit code is that of a command inside them, which `set -e` has already seen. */
+const COMPOUNDS: ReadonlySet<string> = new Set(['group', 'if', 'while', 'for', 'case'])
 
 export const advancePipeline: Advance<'pipeline'> = (work, task, frame) => {
   const { commands, negated } = frame.pipeline
@@ -47,9 +55,12 @@ export const advancePipeline: Advance<'pipeline'> = (work, task, frame) => {
   if (children.some(isRunning)) return false
   if (children.length > 0) task.scope.lastCode = pipelineCode(task, children)
   for (const { id } of children) work.tasks.delete(id)
+  const isCompound = commands.length === 1 && COMPOUNDS.has(commands[0]!.is)
+  if (children.length > 0) task.scope.pipeStatus = children.map(({ code }) => code!)
+  else if (!isCompound) task.scope.pipeStatus = [task.scope.lastCode]
   if (negated) task.scope.lastCode = task.scope.lastCode === 0 ? 1 : 0
   task.frames.pop()
-  if (task.scope.lastCode !== 0 && !negated && commands.length > 0) return failFast(work, task)
+  if (task.scope.lastCode !== 0 && !negated && !isCompound) return failFast(work, task)
   return true
 }
 
@@ -67,13 +78,13 @@ function startPipeline(work: Interpreter, task: Task, frame: Extract<Frame, { is
   }
   let input = task.channels[0]!
   const children: number[] = []
+  frame.children = children
   for (const [index, command] of commands.entries()) {
     const last = index === commands.length - 1
     const pipe: Channel = last ? task.channels[1]! : { to: 'pipe', pipe: work.nextId++ }
     children.push(spawn(work, task, [nodeFrame(command)], { ...task.channels, 0: input, 1: pipe }).id)
-    input = pipe
+    input = pipe.to === 'pipe' ? { ...pipe, isInput: true } : pipe
   }
-  frame.children = children
   return true
 }
 
@@ -102,7 +113,7 @@ export const advanceIf: Advance<'if'> = (_work, task, frame) => {
 
 export const advanceWhile: Advance<'while'> = (_work, task, frame) => {
   if (!frame.condition) {
-    frame.code = task.scope.lastCode
+    if (frame.isAgain) frame.code = task.scope.lastCode
     frame.condition = true
     const { condition, again = condition } = frame.node
     task.frames.push(scriptFrame(frame.isAgain ? again : condition))
@@ -115,14 +126,14 @@ export const advanceWhile: Advance<'while'> = (_work, task, frame) => {
   return true
 }
 
-export const advanceFor: Advance<'for'> = (_work, task, frame) => {
+export const advanceFor: Advance<'for'> = (work, task, frame) => {
   const value = frame.values[frame.index++]
   if (value === undefined) {
     if (frame.values.length === 0) task.scope.lastCode = 0
     task.frames.pop()
     return true
   }
-  setVariable(task, frame.node.name, value)
+  setVariable(work, task, frame.node.name, value)
   task.frames.push(scriptFrame(frame.node.body))
   return true
 }
@@ -132,46 +143,19 @@ export const advanceSubshell: Advance<'subshell'> = (work, task, frame) => {
   if (isRunning(child)) return false
   work.tasks.delete(child.id)
   popWith(task, child.code!)
-  return task.scope.lastCode === 0 || failFast(work, task)
-}
-
-export const advanceWait: Advance<'wait'> = (work, task, frame) => {
-  const children = frame.children.flatMap((id) => work.tasks.get(id) ?? [])
-  if (children.some(isRunning)) return false
-  for (const { id } of children) work.tasks.delete(id)
-  popWith(task, children.at(-1)?.code ?? 0)
   return true
 }
 
-export const advanceRead: Advance<'read'> = (work, task, frame) => {
-  const { text, end, leave } = inputOf(work, task)
-  const at = text.indexOf('\n')
-  if (at < 0 && !end) return false
-  const line = at < 0 ? text : text.slice(0, at)
-  leave(at < 0 ? '' : text.slice(at + 1))
-  const words = (frame.raw ? line : line.replace(/\\(.)/g, '$1')).trim().split(/[ \t]+/)
-  for (const [index, name] of frame.names.entries()) {
-    const last = index === frame.names.length - 1
-    setVariable(task, name, last ? words.slice(index).join(' ') : (words[index] ?? ''))
-  }
-  popWith(task, at < 0 && text === '' ? 1 : 0)
+export const advanceWait: Advance<'wait'> = (work, task, { children, mode }) => {
+  const jobs = children.flatMap((id) => work.tasks.get(id) ?? [])
+  const ended = mode === 'any' ? children.filter((id) => work.tasks.get(id)?.code !== null).slice(0, 1) : children
+  if (jobs.some(isRunning) && (mode !== 'any' || ended.length === 0)) return false
+  for (const job of jobs) if (job.job !== undefined && ended.includes(job.id)) reap(work, job)
+  popWith(task, mode === 'all' ? 0 : (task.scope.jobCodes?.[ended.at(-1) ?? -1] ?? 127))
   return true
 }
 
-export const advanceRestore: Advance<'restore'> = (_work, task, frame) => {
-  task.channels = frame.channels
-  task.frames.pop()
-  return true
-}
-
-export const advanceCall: Advance<'call'> = (_work, task, frame) => {
-  if (frame.positional) task.scope.positional = frame.positional
-  const variables = { ...task.scope.variables }
-  for (const [name, old] of Object.entries(frame.locals)) {
-    if (old) variables[name] = old
-    else delete variables[name]
-  }
-  task.scope.variables = variables
-  task.frames.pop()
+export const advanceLeaving: Advance<'restore' | 'call'> = (_work, task) => {
+  leaveFrame(task)
   return true
 }

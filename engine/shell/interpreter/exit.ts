@@ -1,27 +1,31 @@
-/** Ends a task, and runs its EXIT trap. */
+/** Ends a task, and runs its EXIT and ERR traps. */
 import { runText } from '../run-text.ts'
 import { MAIN_TASK, type Task } from '../state.ts'
 import type { Interpreter } from './context.ts'
+import { type Advance, abandon, isInCondition, popWith } from './tasks.ts'
 
-/** `set -e`: exits the task if a command fails outside a condition or an `&&`/`||` list. */
+/** Runs the ERR trap and applies `set -e`, unless the failed command is in a condition or an `&&`/`||` list. */
 export function failFast(work: Interpreter, task: Task): boolean {
-  if (!task.scope.options.errexit || isInCondition(task)) return true
-  endTask(work, task, task.scope.lastCode)
+  const { options, traps, lastCode } = task.scope
+  if ((!options.errexit && !traps.ERR) || isInCondition(task)) return true
+  const isTrapped = traps.ERR && (options.errtrace || !task.frames.some((frame) => frame.is === 'call' && frame.name))
+  task.frames.push({ is: 'status', code: lastCode, exits: options.errexit ?? false })
+  if (isTrapped) runText(work, task, traps.ERR!)
   return true
 }
 
-const isInCondition = (task: Task): boolean =>
-  task.frames.some((frame) => {
-    if (frame.is === 'if' || frame.is === 'while') return frame.condition
-    if (frame.is !== 'script') return false
-    const item = frame.script[frame.item]
-    return item !== undefined && frame.pipeline < item.pipelines.length
-  })
+export const advanceStatus: Advance<'status'> = (work, task, frame) => {
+  popWith(task, frame.code)
+  if (frame.exits) endTask(work, task, frame.code)
+  return true
+}
 
 /** Ends a task after running its EXIT trap. The main task stays alive so that an interactive shell can continue. */
 export function endTask(work: Interpreter, task: Task, code: number): void {
-  task.frames = []
-  task.scope.lastCode = code
+  const isTerminal = task.id === MAIN_TASK && work.host.interactive
+  // The EXIT trap still sees the local variables, but not the redirections.
+  if (!isTerminal) task.frames = task.frames.filter(({ is }) => is !== 'call')
+  abandon(work, task, code)
   if (runExitTrap(work, task)) return
   if (task.id !== MAIN_TASK) task.code = code
   else work.exitCode = code
@@ -33,7 +37,7 @@ export function runExitTrap(work: Interpreter, task: Task): boolean {
   if (!trap) return false
   const code = task.scope.lastCode
   task.scope.traps = { ...task.scope.traps, EXIT: '' }
-  runText(work, task, `${trap}\nexit ${code}`)
-  task.scope.lastCode = code
+  task.frames.push({ is: 'status', code, exits: true })
+  runText(work, task, trap)
   return true
 }

@@ -1,11 +1,12 @@
 /** Turns an exception from a command or an expansion into an error message and an exit code. */
-import { isLimitError } from '../../std/budget.ts'
+import { isLimitError, type Limit, limitMessage } from '../../std/budget.ts'
 import { isMissingPart } from '../../std/part.ts'
+import { SHELL_LEVELS, SHELL_PROCESSES, SHELL_STEPS } from '../limits.ts'
 import { type Frame, MAIN_TASK, type Task } from '../state.ts'
 import type { Interpreter } from './context.ts'
 import { endTask } from './exit.ts'
-import { printError, write } from './pipes.ts'
-import { abandon, endGroup, popWith } from './tasks.ts'
+import { write } from './pipes.ts'
+import { abandon, endGroup, groupOf, jobsOf, popWith } from './tasks.ts'
 
 /** EX_SOFTWARE of sysexits.h. */
 const INTERNAL_ERROR_CODE = 70
@@ -21,20 +22,51 @@ function describe(thrown: unknown): readonly [message: string, code: number] {
   ]
 }
 
+/** Writes to stderr, or to the terminal if stderr is full. An internal error cannot be redirected. */
+function report(work: Interpreter, task: Task, text: string, code: number): void {
+  try {
+    if (code !== INTERNAL_ERROR_CODE) return void write(work, task, 2, text)
+  } catch (thrown) {
+    if (!isLimitError(thrown)) throw thrown
+  }
+  work.printed.push({ stream: 'stderr', text })
+}
+
+/** A program that reaches its own limit has done much work. Counting it ends a loop of such programs early. */
+const COST_OF_LIMIT = SHELL_STEPS.max / 3
+
+/**
+ * Stops a runaway as a whole, because killing one process of a fork bomb changes nothing. A script fails. At a
+ * terminal, the command line and the jobs end if they ran in this time slice.
+ */
+export function stopRunaway(work: Interpreter, limit: Limit): void {
+  const advice = limit === SHELL_STEPS ? '. Add a sleep to a loop that should keep running' : ''
+  work.printed.push({ stream: 'stderr', text: `${work.name}: ${limitMessage(limit)}${advice}\n` })
+  const isInvolved = (id: number): boolean =>
+    !work.host.interactive || groupOf(work, id).some((member) => work.active.has(member))
+  for (const { id } of jobsOf(work)) if (isInvolved(id)) endGroup(work, id)
+  if (isInvolved(MAIN_TASK) || limit === SHELL_PROCESSES) abandon(work, work.tasks.get(MAIN_TASK)!, 1)
+  if (!work.host.interactive) work.exitCode = 1
+}
+
 /**
  * A program fails alone. A failure of the shell itself ends the task, or the command line of an interactive shell.
  * A missing part or page is thrown on, because the caller loads it and repeats the fact.
  */
 export function failCommand(work: Interpreter, task: Task, frame: Frame, thrown: unknown): void {
   if (isMissingPart(thrown)) throw thrown
+  const limit = isLimitError(thrown) ? thrown.limit : undefined
+  task.scope.unpaid = 0
+  if (limit === SHELL_PROCESSES || limit === SHELL_LEVELS || limit === SHELL_STEPS) return stopRunaway(work, limit)
+  if (limit) work.budget -= Math.ceil(COST_OF_LIMIT)
   const [message, code] = describe(thrown)
   if (frame.is === 'program') {
     if (frame.child !== null) endGroup(work, frame.child)
-    write(work, task, 2, `${frame.name}: ${message}\n`)
+    report(work, task, `${frame.name}: ${message}\n`, code)
     popWith(task, code)
     return
   }
-  printError(work, task, message)
+  report(work, task, `${work.name}: ${message}\n`, code)
   if (work.host.interactive && task.id === MAIN_TASK) abandon(work, task, code)
   else endTask(work, task, code)
 }

@@ -1,6 +1,10 @@
 /** Finds what a command name refers to (function, builtin, program or script) and starts it. */
+import { own } from '../../std/own.ts'
+import { putVariable, variableOf } from '../arrays.ts'
 import { BUILTINS } from '../builtins.ts'
 import { absolutePath } from '../command.ts'
+import { isDevice } from '../devices.ts'
+import { nested } from '../limits.ts'
 import type { Task } from '../state.ts'
 import type { Node } from '../syntax.ts'
 import type { Interpreter } from './context.ts'
@@ -13,23 +17,58 @@ export function startCommand(
   task: Task,
   argv: readonly string[],
   assignments: Readonly<Record<string, string>>,
+  ignoresFunctions = false,
 ): void {
   const [name = '', ...rest] = argv
-  const body = task.scope.functions[name]
-  if (body) return callFunction(task, body, rest)
-  const builtin = BUILTINS[BUILTINS_WITH_BINARIES.has(commandName(name)) ? commandName(name) : name]
+  const body = ignoresFunctions || isExpandingAlias(task, name) ? undefined : own(task.scope.functions, name)
+  const builtin = own(BUILTINS, BUILTINS_WITH_BINARIES.has(commandName(name)) ? commandName(name) : name)
+  if (body || builtin) assignTemporarily(task, assignments)
+  if (body) return callFunction(task, name, body, rest)
   if (builtin) {
-    const code = builtin(work, task, rest, assignments)
+    const code = nested(work.stack, () => builtin(work, task, rest, assignments))
     if (code !== undefined) task.scope.lastCode = code
     return
   }
   if (!work.host.command(commandName(name))) {
     const script = findScript(work, task, name)
-    return script ? startCommand(work, task, ['sh', script, ...rest], assignments) : notFound(work, task, name)
+    return script ? startCommand(work, task, ['sh', script, ...rest], assignments, true) : notFound(work, task, name)
   }
   const environment = { ...exportedVariables(task.scope), PWD: task.scope.directory, ...assignments }
   const idle = { state: undefined, waits: 'start', wakeAt: 0, child: null, capture: null } as const
-  task.frames.push({ is: 'program', name: commandName(name), argv, environment, ...idle, state: null })
+  const args = withDeviceAsInput(task, argv)
+  task.frames.push({ is: 'program', name: commandName(name), argv: args, environment, ...idle, state: null })
+}
+
+const FILTERS = /^(awk|base64|cat|cut|fold|grep|head|hexdump|od|sed|strings|xxd)$/
+
+/** A file is read at once, which an endless device cannot be. A filter therefore reads such an operand from stdin. */
+function withDeviceAsInput(task: Task, argv: readonly string[]): readonly string[] {
+  const path = argv.find(isDevice)
+  if (path === undefined || !FILTERS.test(commandName(argv[0]!))) return argv
+  task.frames.push({ is: 'restore', channels: task.channels })
+  task.channels = { ...task.channels, 0: { to: 'device', path } }
+  return argv.map((arg) => (arg === path ? '-' : arg))
+}
+
+/** An alias is not expanded inside its own expansion. */
+function isExpandingAlias({ scope, frames }: Task, name: string): boolean {
+  if (own(scope.aliases, name) === undefined) return false
+  const stop = frames.findLast(
+    (frame) =>
+      frame.is === 'call' &&
+      frame.name !== undefined &&
+      (frame.name === name || own(scope.aliases, frame.name) === undefined),
+  )
+  return stop?.is === 'call' && stop.name === name
+}
+
+/** The assignments before a function or a builtin last until it ends. */
+function assignTemporarily({ scope, frames }: Task, assignments: Readonly<Record<string, string>>): void {
+  const entries = Object.entries(assignments).filter(([name]) => !variableOf(scope, name)?.array)
+  if (entries.length === 0) return
+  const locals = Object.fromEntries(entries.map(([name]) => [name, variableOf(scope, name) ?? null]))
+  frames.push({ is: 'call', positional: null, locals, isTemporary: true })
+  for (const [name, value] of entries) putVariable(scope, name, { value, exported: true })
 }
 
 /** Builtins that can also be invoked by path, such as `/bin/echo`. */
@@ -48,7 +87,9 @@ const BUILTINS_WITH_BINARIES: ReadonlySet<string> = new Set([
 const commandName = (name: string): string => name.replace(/^\/(usr\/)?(local\/)?s?bin\//, '')
 
 export const isThere = (work: Interpreter, task: Task, name: string): boolean =>
-  name in BUILTINS || work.host.command(commandName(name)) !== undefined || findScript(work, task, name) !== undefined
+  Object.hasOwn(BUILTINS, name) ||
+  work.host.command(commandName(name)) !== undefined ||
+  findScript(work, task, name) !== undefined
 
 /** Finds an executable script by its path or on the PATH. */
 function findScript({ host: { files } }: Interpreter, { scope }: Task, name: string): string | undefined {
@@ -73,8 +114,8 @@ function notFound(work: Interpreter, task: Task, name: string): void {
   task.scope.lastCode = stat ? 126 : 127
 }
 
-function callFunction(task: Task, body: Node, positional: readonly string[]): void {
-  task.frames.push({ is: 'call', positional: task.scope.positional, locals: {} })
+function callFunction(task: Task, name: string, body: Node, positional: readonly string[]): void {
+  task.frames.push({ is: 'call', positional: task.scope.positional, locals: {}, name })
   task.scope.positional = positional
   task.frames.push(nodeFrame(body))
 }

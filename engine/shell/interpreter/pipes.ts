@@ -1,47 +1,79 @@
 /** Reading from and writing to file descriptors: pipes, files and the terminal. */
+import { enforce, type Limit, TEXT_LENGTH } from '../../std/budget.ts'
 import { isFileFailure } from '../command.ts'
+import { deviceChunk } from '../devices.ts'
 import type { Channel, Channels, Task } from '../state.ts'
 import type { Interpreter } from './context.ts'
-import { isRunning } from './tasks.ts'
+import { FIRST_CAPTURE, isRunning } from './tasks.ts'
 
-const channelsHeld = (task: Task): readonly Channels[] => [
-  task.channels,
-  ...task.frames.flatMap((frame) => (frame.is === 'restore' ? [frame.channels] : [])),
-]
+function includes(channels: Channels, pipe: number, writing: boolean): boolean {
+  for (const descriptor in channels) {
+    const channel = channels[descriptor]!
+    if (channel.to === 'pipe' && channel.pipe === pipe && (descriptor !== '0' && !channel.isInput) === writing)
+      return true
+  }
+  return false
+}
 
-const holds = (task: Task, pipe: number, writing: boolean): boolean =>
-  channelsHeld(task).some((channels) =>
-    Object.entries(channels).some(
-      ([descriptor, channel]) => (descriptor !== '0') === writing && channel.to === 'pipe' && channel.pipe === pipe,
-    ),
-  )
+const holds = (task: Task | undefined, pipe: number, writing: boolean): boolean =>
+  task !== undefined &&
+  isRunning(task) &&
+  (includes(task.channels, pipe, writing) ||
+    task.frames.some((frame) => frame.is === 'restore' && includes(frame.channels, pipe, writing)))
 
-export const hasWriter = (work: Interpreter, pipe: number): boolean =>
-  [...work.tasks.values()].some((task) => isRunning(task) && holds(task, pipe, true))
+function isHeld(work: Interpreter, pipe: number, writing: boolean): boolean {
+  const end = writing ? pipe : -pipe
+  if (holds(work.tasks.get(work.holders.get(end) ?? -1), pipe, writing)) return true
+  for (const task of work.tasks.values()) {
+    if (!holds(task, pipe, writing)) continue
+    work.holders.set(end, task.id)
+    return true
+  }
+  return false
+}
 
-export const hasReader = (work: Interpreter, pipe: number): boolean =>
-  [...work.tasks.values()].some((task) => isRunning(task) && holds(task, pipe, false))
+export const hasWriter = (work: Interpreter, pipe: number): boolean => isHeld(work, pipe, true)
+
+export const hasReader = (work: Interpreter, pipe: number): boolean => isHeld(work, pipe, false)
+
+const PIPE_CAPACITY = 65_536
+
+/** Whether stdout is a pipe that its reader has to drain before a loop or a program continues. */
+export function isOutputFull(work: Interpreter, task: Task): boolean {
+  const channel = task.channels[1]
+  if (channel?.to !== 'pipe' || isCapture(channel.pipe)) return false
+  return (work.pipes.get(channel.pipe)?.length ?? 0) > PIPE_CAPACITY && hasReader(work, channel.pipe)
+}
+
+const WRITE_LENGTH: Limit = { what: 'characters that a command writes to a terminal or a log at once', max: 16_000_000 }
 
 /** Writes to a task's file descriptor. Returns false on a broken pipe. */
 export function write(work: Interpreter, task: Task, descriptor: number, text: string): boolean {
   if (text === '') return true
   const channel = task.channels[descriptor] ?? { to: 'nothing' }
-  if (channel.to === 'terminal') work.printed.push({ stream: channel.stream, text })
+  work.budget -= text.length >> 7
+  if (channel.to === 'terminal') {
+    enforce(WRITE_LENGTH, text.length)
+    work.budget -= 20 + (text.length >> 2)
+    work.printed.push({ stream: channel.stream, text })
+  }
   if (channel.to === 'file') appendFile(work, channel.path, text)
   if (channel.to !== 'pipe') return true
-  if (!hasReader(work, channel.pipe) && !isCapture(channel.pipe)) return false
-  work.pipes.set(channel.pipe, (work.pipes.get(channel.pipe) ?? '') + text)
+  if (!isCapture(channel.pipe) && !hasReader(work, channel.pipe)) return false
+  const pending = work.pipes.get(channel.pipe) ?? ''
+  enforce(TEXT_LENGTH, pending.length + text.length)
+  work.pipes.set(channel.pipe, pending + text)
   return true
 }
-
-/** Pipes with IDs from this value up capture substitution output and are read by the shell itself. */
-export const FIRST_CAPTURE = 1_000_000
 
 export const isCapture = (pipe: number): boolean => pipe >= FIRST_CAPTURE
 
 function appendFile(work: Interpreter, path: string, text: string): void {
   const old = work.host.files.read(path)
-  work.host.files.write(path, (isFileFailure(old) ? '' : old) + text)
+  const content = (isFileFailure(old) ? '' : old) + text
+  enforce(TEXT_LENGTH, content.length)
+  work.budget -= 10 + (content.length >> 10)
+  work.host.files.write(path, content)
 }
 
 export const printError = (work: Interpreter, task: Task, text: string): void =>
@@ -50,12 +82,26 @@ export const printError = (work: Interpreter, task: Task, text: string): void =>
 export function textPipe(work: Interpreter, text: string): Channel {
   const pipe = work.nextId++
   work.pipes.set(pipe, text)
-  return { to: 'pipe', pipe }
+  return { to: 'pipe', pipe, isInput: true }
 }
 
+function readChunk(work: Interpreter, path: string, length: number): string {
+  const seed = path === '/dev/zero' ? 0 : work.host.draw('random', work.host.now(), work.nextId++)
+  work.budget -= length >> 6
+  return deviceChunk(path, length, seed)
+}
+
+/** A multiple of the 57 bytes in a line of base64. */
+const CHUNK_LENGTH = 57 * 1024
+
 /** Returns a task's pending input, whether it is at EOF, and a function that puts back the unread rest. */
-export function inputOf(work: Interpreter, task: Task): { text: string; end: boolean; leave: (rest: string) => void } {
-  const channel = task.channels[0] ?? { to: 'nothing' }
+export function inputOf(
+  work: Interpreter,
+  task: Task,
+  descriptor = 0,
+): { text: string; end: boolean; leave: (rest: string) => void } {
+  const channel = task.channels[descriptor] ?? { to: 'nothing' }
+  if (channel.to === 'device') return { text: readChunk(work, channel.path, 4096), end: false, leave: () => {} }
   if (channel.to === 'pipe') {
     const leave = (rest: string) => void work.pipes.set(channel.pipe, rest)
     return { text: work.pipes.get(channel.pipe) ?? '', end: !hasWriter(work, channel.pipe), leave }
@@ -70,8 +116,11 @@ export function inputOf(work: Interpreter, task: Task): { text: string; end: boo
 }
 
 /** Consumes the pending input of a program. Returns undefined if the read would block. */
-export function takeInput(work: Interpreter, task: Task): { text: string; end: boolean } | undefined {
+export function takeInput(work: Interpreter, task: Task, held: number): { text: string; end: boolean } | undefined {
   const channel = task.channels[0] ?? { to: 'nothing' }
+  // The chunks grow, so that a program which rereads its pending input each time stays linear.
+  if (channel.to === 'device')
+    return { text: readChunk(work, channel.path, Math.max(CHUNK_LENGTH, held >> 2)), end: false }
   if (channel.to === 'pipe') {
     const text = work.pipes.get(channel.pipe) ?? ''
     const end = !hasWriter(work, channel.pipe)

@@ -1,10 +1,11 @@
 /** Runs an external program: feeds it input, writes its output and starts its child processes. */
+import { enforce, TEXT_LENGTH } from '../../std/budget.ts'
 import type { Command, CommandHost, CommandInput } from '../command.ts'
 import { type Frame, type Task, variablesOf } from '../state.ts'
 import type { Interpreter } from './context.ts'
 import { isThere, startCommand } from './lookup.ts'
-import { FIRST_CAPTURE, isTerminal, takeInput, textPipe, write } from './pipes.ts'
-import { type Advance, endGroup, isRunning, popWith, spawn } from './tasks.ts'
+import { isTerminal, takeInput, textPipe, write } from './pipes.ts'
+import { type Advance, endGroup, FIRST_CAPTURE, isRunning, popWith, spawn } from './tasks.ts'
 
 type ProgramFrame = Extract<Frame, { is: 'program' }>
 
@@ -17,7 +18,7 @@ function nextInput(work: Interpreter, task: Task, frame: ProgramFrame): CommandI
     case 'child':
       return endedChild(work, frame) ?? killChildOnTimeout(work, frame)
     case 'input': {
-      const taken = takeInput(work, task)
+      const taken = takeInput(work, task, frame.held ?? 0)
       if (taken) return { type: 'input', ...taken }
       return frame.wakeAt > 0 && work.host.now() >= frame.wakeAt ? { type: 'woke' } : undefined
     }
@@ -55,13 +56,21 @@ const hostFor = (work: Interpreter, task: Task, frame: ProgramFrame): CommandHos
   rows: work.host.rows,
 })
 
+/** The steps that one call of a program counts as. */
+const PROGRAM_COST = 30
+
 export const advanceProgram: Advance<'program'> = (work, task, frame) => {
   const input = nextInput(work, task, frame)
   if (!input) return false
   const command = work.host.command(frame.name)!
   const started = frame.waits !== 'start'
+  const taken = input.type === 'input' ? input.text.length : 0
+  if (taken > 0) frame.held = (frame.held ?? 0) + taken
+  enforce(TEXT_LENGTH, frame.held ?? 0)
+  work.budget -= PROGRAM_COST + (taken >> 6)
   const [state, output] = command.run(started ? frame.state : undefined, input, hostFor(work, task, frame))
   frame.state = state === undefined ? null : state
+  if (output.stdout) delete frame.held
   if (output.errorsFirst) write(work, task, 2, output.stderr ?? '')
   const heard = write(work, task, 1, output.stdout ?? '')
   if (!output.errorsFirst) write(work, task, 2, output.stderr ?? '')
@@ -91,12 +100,12 @@ function runChild(
     ...(capture !== null && { 1: { to: 'pipe', pipe: capture } as const }),
     ...(runs.input !== undefined && { 0: textPipe(work, runs.input) }),
   })
-  if (runs.environment) child.scope.variables = variablesOf(runs.environment)
-  if (runs.mayBeMissing && !isThere(work, child, runs.argv[0]!)) child.scope.lastCode = 127
-  else startCommand(work, child, runs.argv, runs.environment ? {} : frame.environment)
   frame.waits = 'child'
   frame.child = child.id
   frame.capture = capture
+  if (runs.environment) child.scope.variables = variablesOf(runs.environment)
+  if (runs.mayBeMissing && !isThere(work, child, runs.argv[0]!)) child.scope.lastCode = 127
+  else startCommand(work, child, runs.argv, runs.environment ? {} : frame.environment)
 }
 
 /**

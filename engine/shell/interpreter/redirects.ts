@@ -1,5 +1,6 @@
 /** Redirections: opens their targets and returns the file descriptors of a command. */
 import { absolutePath, type FileFailure, isFileFailure } from '../command.ts'
+import { isDevice } from '../devices.ts'
 import { type Expansion, expandText } from '../expand.ts'
 import type { Channel, Channels, Task } from '../state.ts'
 import type { Redirect, Word } from '../syntax.ts'
@@ -8,12 +9,21 @@ import { textPipe } from './pipes.ts'
 
 export const wordsOf = (redirects: readonly Redirect[]): readonly Word[] => redirects.map(({ target }) => target)
 
+function duplicate(task: Task, { kind }: Redirect, target: string): Channel | string {
+  const channel = task.channels[Number(target)] ?? `${target}: Bad file descriptor`
+  return typeof channel !== 'string' && channel.to === 'pipe' && kind === '<&' ? { ...channel, isInput: true } : channel
+}
+
 function openRedirect(work: Interpreter, task: Task, redirect: Redirect, target: string): Channel | string {
   const path = absolutePath(task.scope.directory, target)
   if (redirect.kind === '<<') return textPipe(work, target)
   if (redirect.kind === '<<<') return textPipe(work, `${target}\n`)
   if (redirect.kind === '>&' || redirect.kind === '<&')
-    return target === '-' ? { to: 'nothing' } : (task.channels[Number(target)] ?? `${target}: Bad file descriptor`)
+    return target === '-' ? { to: 'nothing' } : duplicate(task, redirect, target)
+  if (isDevice(path)) return redirect.kind === '<' ? { to: 'device', path } : { to: 'nothing' }
+  if (path === '/dev/stdin') return task.channels[0]!
+  if (redirect.kind === '>' && task.scope.options.noclobber && work.host.files.stat(path)?.kind === 'file')
+    return `${target}: cannot overwrite existing file`
   if (path === '/dev/null') return redirect.kind === '<' ? textPipe(work, '') : { to: 'nothing' }
   if (path === '/dev/stdout' || path === '/dev/stderr') return task.channels[path === '/dev/stdout' ? 1 : 2]!
   return redirect.kind === '<' ? openForReading(work, path, target) : openForWriting(work, path, target, redirect.kind)
@@ -29,7 +39,8 @@ function openForReading(work: Interpreter, path: string, target: string): Channe
 
 function openForWriting(work: Interpreter, path: string, target: string, kind: string): Channel | string {
   const { files } = work.host
-  const old = kind === '>' || !files.stat(path) ? '' : files.read(path)
+  work.budget -= 10
+  const old = kind !== '>>' || !files.stat(path) ? '' : files.read(path)
   const failed = isFileFailure(old) ? old : files.write(path, old)
   return failed ? notOpened(work, target, failed, 'write') : { to: 'file', path }
 }
@@ -44,8 +55,11 @@ export function applyRedirects(
   let { channels } = task
   for (const redirect of redirects) {
     const target = expandText(redirect.target, expansion)
-    const channel = openRedirect(work, { ...task, channels }, redirect, target)
+    // `>& FILE` is `&> FILE`.
+    const isBoth = redirect.kind === '>&' && redirect.descriptor === 1 && !/^(\d+|-)$/.test(target)
+    const channel = openRedirect(work, { ...task, channels }, isBoth ? { ...redirect, kind: '>' } : redirect, target)
     if (typeof channel === 'string') return channel
+    if (isBoth) channels = { ...channels, 2: channel }
     channels = { ...channels, [redirect.descriptor]: channel }
   }
   return channels

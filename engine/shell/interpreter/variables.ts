@@ -1,12 +1,35 @@
 /** Shell variables, and the values that expansion and command substitution need. */
 import { evaluate } from '../arithmetic.ts'
-import { elementsOf, keyOf, valueOf } from '../arrays.ts'
+import {
+  charge,
+  type Elements,
+  elementsOf,
+  keyOf,
+  putElement,
+  putVariable,
+  sizeOf,
+  splitElement,
+  valueOf,
+  variableNames,
+  variableOf,
+} from '../arrays.ts'
 import { type Expansion, substitutionsIn } from '../expand.ts'
-import type { Frame, Scope, Task } from '../state.ts'
+import { DEFAULT_IFS } from '../fields.ts'
+import { nested } from '../limits.ts'
+import { type Frame, MAIN_TASK, type Scope, type Task } from '../state.ts'
 import type { Word } from '../syntax.ts'
-import type { Interpreter } from './context.ts'
-import { FIRST_CAPTURE } from './pipes.ts'
-import { isRunning, scriptFrame, spawn } from './tasks.ts'
+import { type Interpreter, STEP_BUDGET } from './context.ts'
+import { FIRST_CAPTURE, isRunning, scriptFrame, spawn } from './tasks.ts'
+
+/** The arrays that the shell maintains itself. */
+function specialArray({ scope, frames }: Task, name: string): readonly string[] | undefined {
+  if (name === 'PIPESTATUS') return (scope.pipeStatus ?? [scope.lastCode]).map(String)
+  if (name === 'BASH_SOURCE') return [scope.name]
+  if (name !== 'FUNCNAME') return undefined
+  return frames.flatMap((frame) => (frame.is === 'call' && frame.name ? [frame.name] : [])).reverse()
+}
+
+const OPTION_LETTERS = { a: 'allexport', e: 'errexit', f: 'noglob', u: 'nounset', x: 'xtrace' } as const
 
 export function getVariable(work: Interpreter, task: Task, name: string): string | undefined {
   const { scope } = task
@@ -14,56 +37,88 @@ export function getVariable(work: Interpreter, task: Task, name: string): string
     case '?':
       return String(scope.lastCode)
     case '$':
+      return String(1000 + (scope.shellTask ?? MAIN_TASK))
+    case 'BASHPID':
       return String(1000 + task.id)
     case '!':
-      return String(1000 + lastJob(work))
+      return String(1000 + (scope.lastJob ?? lastJob(work)))
+    case '_':
+      return scope.lastArgument
+    case 'LINENO':
+      return String(scope.line ?? 1)
     case '0':
       return scope.name
     case '-':
-      return scope.options.errexit ? 'e' : ''
+      return Object.entries(OPTION_LETTERS)
+        .map(([letter, option]) => (scope.options[option] ? letter : ''))
+        .join('')
     case 'PWD':
       return scope.directory
     case 'RANDOM':
-      return String(Math.floor(work.host.draw('RANDOM', work.host.now(), work.budget) * 32768))
+      return String(Math.floor(work.host.draw('RANDOM', work.host.now(), STEP_BUDGET - work.steps++) * 32768))
     case 'SECONDS':
-      return String(Math.floor(work.host.now() / 1000))
-    default:
-      return valueOf(scope.variables, name)
+      return String(Math.floor(work.host.now() / 1000) + Number(valueOf(scope, name) ?? 0))
+    case 'IFS':
+      return variableOf(scope, name) ? valueOf(scope, name) : DEFAULT_IFS
+    case 'OPTIND':
+      return valueOf(scope, name) ?? '1'
+    default: {
+      const value = valueOf(scope, name)
+      if (value !== undefined) return value
+      const [array, key = '0'] = splitElement(name)
+      return specialArray(task, array)?.at(Number(key))
+    }
   }
 }
 
 const lastJob = (work: Interpreter): number =>
   Math.max(0, ...[...work.tasks.values()].filter((task) => task.job).map(({ id }) => id))
 
-export function setVariable(task: Task, name: string, value: string, exported?: boolean): void {
-  const old = task.scope.variables[name]
-  const keep = exported ?? old?.exported ?? task.scope.options.allexport ?? false
-  task.scope.variables = { ...task.scope.variables, [name]: keep ? { value, exported: true } : { value } }
+export function assertWritable(scope: Scope, name: string): void {
+  if (variableOf(scope, name)?.attributes?.includes('r')) throw { expansion: `${name}: readonly variable` }
 }
 
-/** Evaluates an array subscript. */
-function evaluateSubscript(text: string, get: (name: string) => string | undefined): number {
-  const value = evaluate(text, { get: (name) => get(name) ?? '', set: () => undefined })
-  return typeof value === 'number' ? value : 0
+/** Applies `declare -i`, `-l` and `-u`. */
+function withAttributes(work: Interpreter, task: Task, value: string, attributes: string): string {
+  if (attributes.includes('i')) return String(evaluate(value, expansionFor(work, task, [])))
+  return attributes.includes('l') ? value.toLowerCase() : attributes.includes('u') ? value.toUpperCase() : value
+}
+
+/** Assigns to a variable, or to an element whose subscript has been evaluated. */
+export function setVariable(work: Interpreter, task: Task, target: string, text: string): void {
+  const { scope } = task
+  const [name, key] = splitElement(target)
+  assertWritable(scope, name)
+  const { array, attributes, exported = scope.options.allexport } = variableOf(scope, name) ?? {}
+  const value = attributes ? nested(work.stack, () => withAttributes(work, task, text, attributes)) : text
+  if (key !== undefined || array) return putElement(scope, name, key ?? '0', value)
+  // SECONDS is stored as its difference from the clock.
+  const stored = name === 'SECONDS' ? String((Number(value) || 0) - Math.floor(work.host.now() / 1000)) : value
+  if (name === 'OPTIND') delete scope.optionCursor
+  putVariable(scope, name, { value: stored, ...(exported && { exported }), ...(attributes && { attributes }) })
 }
 
 export function expansionFor(work: Interpreter, task: Task, outputs: readonly string[]): Expansion {
-  const get = (name: string) => {
-    const value = getVariable(work, task, name)
-    if (value === undefined && task.scope.options.nounset) throw { expansion: `${name}: unbound variable` }
-    return value
-  }
-  return {
-    get,
-    set: (name, value) => setVariable(task, name, value),
-    elements: (name) => elementsOf(task.scope.variables, name),
-    keyOf: (name, index) => keyOf(task.scope.variables, name, index, (text) => evaluateSubscript(text, get)),
-    positional: task.scope.positional,
+  const { scope } = task
+  const expansion: Expansion = {
+    get: (name) => getVariable(work, task, name),
+    set: (name, value) => setVariable(work, task, name, value),
+    elements: (name): Elements =>
+      specialArray(task, name)?.map((value, at) => [String(at), value]) ?? elementsOf(scope, name),
+    size: (name) => specialArray(task, name)?.length ?? sizeOf(scope, name),
+    keyOf: (name, index) => keyOf(scope, name, index, (text) => evaluate(text, expansion)),
+    charge: (steps) => {
+      if (steps > 0) charge(scope, steps)
+    },
+    stack: work.stack,
+    options: scope.options,
+    positional: scope.positional,
     outputs: [...outputs],
     processSubstitutionCount: 0,
     files: work.host.files,
-    directory: task.scope.directory,
+    directory: scope.directory,
   }
+  return expansion
 }
 
 /** Runs a frame's command substitutions in order. Returns their outputs once all have exited. */
@@ -76,29 +131,33 @@ export function runSubstitutions(
   if (frame.child !== null) {
     const child = work.tasks.get(frame.child)!
     if (isRunning(child)) return undefined
-    const pipe = captureOf(child)
+    const pipe = FIRST_CAPTURE + child.id
     frame.outputs = [...frame.outputs, work.pipes.get(pipe) ?? '']
     task.scope.lastCode = child.code!
     work.pipes.delete(pipe)
     work.tasks.delete(child.id)
     frame.child = null
   }
-  const scripts = substitutionsIn(wordsFor(frame.outputs))
-  if (frame.outputs.length === scripts.length) return frame.outputs
+  const words = wordsFor(frame.outputs)
+  if (frame.outputs.length >= substitutionsIn(words).length) return frame.outputs
+  const scripts = substitutionsIn(words, expansionFor(work, task, []))
+  charge(task.scope, scripts.length >> 1)
   const pipe = FIRST_CAPTURE + work.nextId
   const channels = { ...task.channels, 1: { to: 'pipe', pipe } as const }
   const child = spawn(work, task, [scriptFrame(scripts[frame.outputs.length]!)], channels)
   child.scope.depth = (task.scope.depth ?? 0) + 1
+  // Unlike ash and dash, bash turns off `set -e` in a command substitution.
+  const { options } = child.scope
+  if (options.errexit && !options.inherit_errexit && !work.host.inheritsErrexit)
+    child.scope.options = { ...options, errexit: false }
   frame.child = child.id
   return undefined
 }
 
-const captureOf = (task: Task): number => {
-  const channel = task.channels[1]!
-  return channel.to === 'pipe' ? channel.pipe : -1
-}
-
 export const exportedVariables = (scope: Scope): Record<string, string> =>
   Object.fromEntries(
-    Object.entries(scope.variables).flatMap(([name, { value, exported }]) => (exported ? [[name, value]] : [])),
+    variableNames(scope).flatMap((name) => {
+      const { value, exported, isUnset, array } = scope.variables[name]!
+      return exported && !isUnset && !array ? [[name, value]] : []
+    }),
   )

@@ -1,0 +1,58 @@
+/** The interface of a builtin, and the parsing of its options. */
+import type { Interpreter } from '../interpreter/context.ts'
+import { printError } from '../interpreter/pipes.ts'
+import type { Task } from '../state.ts'
+
+/** Returns an exit code, or undefined if it pushed a frame that will produce one. */
+export type Builtin = (
+  work: Interpreter,
+  task: Task,
+  args: readonly string[],
+  assignments: Readonly<Record<string, string>>,
+) => number | undefined
+
+export function failWith(work: Interpreter, task: Task, message: string, code = 1): number {
+  printError(work, task, message)
+  return code
+}
+
+export const isIdentifier = (name: string): boolean => /^[A-Za-z_]\w*(\[.+\])?$/s.test(name)
+
+export const invalidIdentifier = (builtin: string, name: string): string =>
+  `${builtin}: \`${name}': not a valid identifier`
+
+export type Options = ReadonlyMap<string, string>
+
+function parseOptions(letters: string, args: readonly string[]): readonly [Options, readonly string[]] | string {
+  const options = new Map<string, string>()
+  let at = 0
+  for (; /^-./.test(args[at] ?? ''); at++) {
+    const group = args[at]!
+    if (group === '--') return [options, args.slice(at + 1)]
+    for (let offset = 1; offset < group.length; offset++) {
+      const letter = group.charAt(offset)
+      if (letter === ':' || !letters.includes(letter))
+        return `-${letter}: invalid option, or one that kubefold does not model`
+      const takesValue = letters.includes(`${letter}:`)
+      const value = takesValue ? group.slice(offset + 1) || args[++at] : ''
+      if (value === undefined) return `-${letter}: option requires an argument`
+      options.set(letter, value)
+      if (takesValue) break
+    }
+  }
+  return [options, args.slice(at)]
+}
+
+/** Builds a builtin whose options are `letters`, in the notation of `getopts`. */
+export const withOptions =
+  (
+    name: string,
+    letters: string,
+    run: (work: Interpreter, task: Task, operands: readonly string[], options: Options) => number | undefined,
+  ): Builtin =>
+  (work, task, args) => {
+    const parsed = parseOptions(letters, args)
+    return typeof parsed === 'string'
+      ? failWith(work, task, `${name}: ${parsed}`, 2)
+      : run(work, task, parsed[1], parsed[0])
+  }
