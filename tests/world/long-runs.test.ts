@@ -63,3 +63,14 @@ test('a log is rotated at the first check after it has reached 10 MiB', () => {
   expect(allPieces(appendOutput(large, seconds(9), 'stderr', 'a\n'))).toHaveLength(2)
   expect(outputText(appendOutput(large, seconds(10), 'stderr', 'a\n'))).toBe('a\n')
 })
+
+test.each(['--tail=2', '--since=2s'])('kubectl logs --follow %s goes on after the selected lines', (flag) => {
+  const { run, advance } = cluster({ nodes: 1 })
+  run("kubectl run a --image=busybox -- sh -c 'i=100; while true; do i=$((i+1)); echo $i; sleep 1; done'; sleep 20")
+  run(`kubectl logs --follow ${flag} a > followed &`)
+  advance('10s')
+  const numbers = run('cat followed').out.trim().split('\n').map(Number)
+  expect(numbers[0]).toBeGreaterThan(110)
+  expect(numbers.length).toBeGreaterThan(10)
+  expect(numbers).toEqual(numbers.map((_, index) => numbers[0]! + index))
+})

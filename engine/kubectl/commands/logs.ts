@@ -173,12 +173,13 @@ function scheduleRetry({ flags, session }: Invocation, stream: LogStream, reason
 function readStream(invocation: Invocation, stream: LogStream, selecting: boolean): LogStream | KubectlError {
   const { flags, session } = invocation
   if (stream.retry && session.client.now < stream.retry.at) return stream
-  const response = send(session, {
-    method: 'GET',
-    path: stream.path,
-    query: queryFor(invocation, stream.container, selecting),
-    accept: 'application/json, */*',
-  })
+  const query = queryFor(invocation, stream.container, selecting)
+  // The end of the log that --tail and --since select moves, so a follower keeps its position in the whole log.
+  const isMoving = Boolean(query.follow && (query.tailLines ?? query.sinceSeconds) && !query.limitBytes)
+  const wholeLog = { ...query, tailLines: undefined, sinceSeconds: undefined }
+  const get = (selection: typeof query) =>
+    send(session, { method: 'GET', path: stream.path, query: selection, accept: 'application/json, */*' })
+  const response = get(isMoving && stream.isOpen ? wholeLog : query)
   if (isKubectlError(response)) return response
   if (response.code >= 400) {
     const error = serverError(statusOf(response))
@@ -191,7 +192,9 @@ function readStream(invocation: Invocation, stream: LogStream, selecting: boolea
   writeStdout(session, prefixLines(unreadText(text, stream.shown), stream.prefix))
   const ended = response.headers?.['x-stream-ended'] === 'true'
   const { retry: _, ...open } = stream
-  return { ...open, isOpen: true, shown: text.length, ...(ended && { done: true as const }) }
+  const whole = isMoving && !stream.isOpen && !ended ? get(wholeLog) : response
+  const shown = !isKubectlError(whole) && typeof whole.body === 'string' ? whole.body.length : text.length
+  return { ...open, isOpen: true, shown, ...(ended && { done: true as const }) }
 }
 
 function readAll(invocation: Invocation, streams: readonly LogStream[], selecting: boolean): CommandResult {
