@@ -1,6 +1,7 @@
 /** Chooses nodes on which a set of manifests fits, for when the user has not described any. */
 
 import type { NodeSelectorRequirement, PersistentVolume } from '../../api/types.generated.ts'
+import type { Limit } from '../../std/budget.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { own } from '../../std/own.ts'
 import type { NodePool } from '../config/config.ts'
@@ -88,8 +89,15 @@ interface Sizing extends InferOptions {
   readonly daemons: readonly Placement[]
 }
 
-const podCount = ({ workload, isDaemon }: Placement, { hasSpareCapacity }: InferOptions): number =>
-  isDaemon ? 0 : hasSpareCapacity ? workload.maxReplicas + Math.ceil(workload.maxReplicas / 4) : workload.replicas
+/** An autoscaler's maximum and a CronJob's parallelism can be any number. Nodes are not added beyond these. */
+const SIZED_PODS: Limit = { what: 'Pods of one workload for which the checker adds nodes', max: 10_000 }
+const SIZED_DOMAINS: Limit = { what: 'topology domains for which the checker adds nodes', max: 5000 }
+
+function podCount({ workload, isDaemon }: Placement, { hasSpareCapacity }: InferOptions): number {
+  if (isDaemon) return 0
+  const pods = Math.min(hasSpareCapacity ? workload.maxReplicas : workload.replicas, SIZED_PODS.max)
+  return hasSpareCapacity ? pods + Math.ceil(pods / 4) : pods
+}
 
 /** The nodes that remain when a zone is lost. */
 const usable = (count: number, { hasSpareCapacity }: InferOptions): number =>
@@ -126,7 +134,11 @@ function sizeOf(placements: readonly Placement[], sizing: Sizing): Size {
 }
 
 const domainCount = (placements: readonly Placement[], keys: readonly string[]): number =>
-  maximum(placements.flatMap(({ domains }) => keys.map((key) => domains.get(key) ?? 0)))
+  maximum(
+    placements
+      .flatMap(({ domains }) => keys.map((key) => domains.get(key) ?? 0))
+      .filter((count) => count <= SIZED_DOMAINS.max),
+  )
 
 const numbered = (prefix: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_item, index) => `${prefix}-${index < 26 ? String.fromCharCode(97 + index) : index}`)
