@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { buildSync } from 'esbuild'
 import { startProgress } from '../cli/progress.ts'
+import { LONG_RUNS } from '../tests/bench/long-run-workloads.ts'
 import { CHECK_GOALS } from './bench-check.ts'
 import { build } from './build/main.ts'
 
@@ -27,6 +28,8 @@ Benchmarks the engine and compares the results with its goals:
   G5    400 Pods on 3 nodes: CPU of the peer @ngrok/webernetes against ours, both bundled, both started cold
   G7    heap for each running Pod of the large cluster, everything included
   G9    property runs a second: 3 nodes, 10 Pods, 200 facts, every invariant
+  long  CPU time of the last quarter of a simulated day or week against the second quarter, for the worst of six workloads
+  long-heap  the heap at the end of those runs against the heap halfway
   size  what a lesson downloads in Chromium until the first kubectl command is answered: compressed bytes and requests
   requests  the number of those requests alone
 
@@ -252,6 +255,24 @@ async function propertyRuns({ rounds }: Sizes, onProgress: OnProgress): Promise<
   return { value: best!.runsPerSecond!, details: `${best!.factsPerRun} facts a run` }
 }
 
+/** Compares the last quarter of each long run with the second. The worst ratio counts. */
+async function longRuns(ratio: 'cpuRatio' | 'heapRatio', onProgress: OnProgress): Promise<Measured> {
+  const figures: (readonly [string, number])[] = []
+  for (const name of Object.keys(LONG_RUNS)) {
+    onProgress(name)
+    const args = ['--expose-gc', bundled(bench('long-run')), name]
+    const metrics = longRunMetrics.get(name) ?? (await runChild({ name, args, cost: metric(ratio) }))
+    longRunMetrics.set(name, metrics)
+    figures.push([
+      `${name} ${metrics[ratio]!.toFixed(2)} (${ratio === 'cpuRatio' ? formatSeconds(metrics.cpuMs!) : `${metrics.heapMb} MB`})`,
+      metrics[ratio]!,
+    ])
+  }
+  return { value: Math.max(...figures.map(([, value]) => value)), details: figures.map(([text]) => text).join(', ') }
+}
+
+const longRunMetrics = new Map<string, Metrics>()
+
 let firstLoad: Promise<Metrics> | undefined
 
 /** Builds the site if necessary, and opens a lesson in Chromium. Both figures come from one visit. */
@@ -301,6 +322,24 @@ const GOALS: readonly Goal[] = [
     stretch: 3000,
     better: 'higher',
     measure: propertyRuns,
+  },
+  {
+    name: 'long',
+    title: 'CPU time late in a long run against early',
+    unit: 'x',
+    must: 1.5,
+    stretch: 1.1,
+    better: 'lower',
+    measure: (_sizes, onProgress) => longRuns('cpuRatio', onProgress),
+  },
+  {
+    name: 'long-heap',
+    title: 'heap after a long run against halfway',
+    unit: 'x',
+    must: 1.5,
+    stretch: 1.1,
+    better: 'lower',
+    measure: (_sizes, onProgress) => longRuns('heapRatio', onProgress),
   },
   {
     name: 'size',
