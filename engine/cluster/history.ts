@@ -135,7 +135,7 @@ const isInstant = (value: unknown): value is Millis => typeof value === 'number'
 
 const isUserAction = (value: unknown): value is UserAction => {
   const { at, happened, fact } = (value ?? {}) as Partial<UserAction>
-  return isInstant(at) && typeof happened === 'number' && typeof fact?.type === 'string'
+  return isInstant(at) && Number.isSafeInteger(happened) && typeof fact?.type === 'string'
 }
 
 /** Parses a record from a share link or browser storage. */
@@ -148,23 +148,32 @@ export function readShared(text: string): Shared | Unreadable {
   }
   if (![1, 2].includes(value.version as number)) return 'other-version'
   const { preset, seed, until, deeds: actions } = value
-  const isValid = typeof preset === 'string' && typeof seed === 'number' && isInstant(until)
+  const isValid = typeof preset === 'string' && typeof seed === 'number' && Number.isFinite(seed) && isInstant(until)
   if (!isValid || !Array.isArray(actions) || !actions.every(isUserAction)) return 'edited'
+  if (actions.some(({ at }, index) => at < (actions[index - 1]?.at ?? 0))) return 'edited'
   return { version: 2, preset, seed, until, deeds: actions }
 }
 
+type FactValidator = (world: World, fact: Fact) => boolean
+
 /**
  * Replays a shared record from its preset. A later release may need more or fewer facts for the same time span, so the recorded count
- * only orders an action among the facts of its own instant.
+ * only orders an action among the facts of its own instant. With `isValid`, a record is 'edited' if that rejects one of its facts.
  */
-export function openShared(shared: Shared, initial: World): History {
+export function openShared(shared: Shared, initial: World): History
+export function openShared(shared: Shared, initial: World, isValid: FactValidator): History | 'edited'
+export function openShared(shared: Shared, initial: World, isValid?: FactValidator): History | 'edited' {
   let history = beginHistory(shared.preset, shared.seed, initial)
   let drift = 0
   for (const action of shared.deeds) {
     history = advanceHistory(history, action.at - 1)
     history = advanceHistory(history, action.at, action.happened + drift - history.world.happened)
+    if (isValid && !isValid(history.world, action.fact)) return 'edited'
     drift = history.world.happened - action.happened
-    history = applyAction({ ...history, world: { ...history.world, now: action.at } }, action.fact)
+    history = applyAction(
+      { ...history, world: { ...history.world, now: Math.max(history.world.now, action.at) } },
+      action.fact,
+    )
   }
   return advanceHistory(history, shared.until)
 }

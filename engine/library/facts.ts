@@ -4,11 +4,11 @@ import type { Fact } from '../cluster/fact.ts'
 import type { World } from '../cluster/world.ts'
 import { sortedKeys } from '../std/sorted.ts'
 import {
-  ARRAY,
   BOOLEAN,
   type Fields,
   fail,
   integer,
+  isRecord,
   MILLISECONDS,
   NAME,
   OBJECT,
@@ -18,7 +18,9 @@ import {
   requireKnown,
   requireType,
   STRING,
+  STRING_MAP,
   STRINGS,
+  type Type,
   type,
 } from './arguments.ts'
 
@@ -135,18 +137,35 @@ function requireTargets(call: string, world: World, fact: Fact): void {
   if ('between' in fact) for (const end of fact.between) if (end !== OUTSIDE) requireNode(call, world, end)
 }
 
+const QUANTITY = optional(type('a non-negative number', MILLISECONDS.accepts))
+
+const SPECIFICATION: Fields = {
+  name: NAME,
+  address: type('an IPv4 address', (value) => typeof value === 'string' && /^\d{1,3}(\.\d{1,3}){3}$/.test(value)),
+  ...{ milliCpu: QUANTITY, memoryBytes: QUANTITY, ephemeralBytes: QUANTITY, pods: QUANTITY },
+  ...{ labels: optional(STRING_MAP), files: optional(STRING_MAP), extendedResources: optional(OBJECT) },
+  taints: optional(listOf('an array of taints', 'key', 'effect')),
+  mirror: optional(listOf('an array of images')),
+}
+
+function listOf(description: string, ...names: readonly string[]): Type {
+  const accepts = (item: unknown): boolean => isRecord(item) && names.every((name) => STRING.accepts(item[name]))
+  return type(description, (value) => Array.isArray(value) && value.every(accepts))
+}
+
 function requireNested(call: string, world: World, fact: Fact): void {
   const need = (field: string, value: unknown, expected = NAME): void =>
     requireType(`${call}: field "${field}"`, value, expected)
   if (fact.type === 'machine/added') {
-    need('specification.name', fact.specification.name)
-    need('specification.address', fact.specification.address)
+    for (const [name, expected] of Object.entries(SPECIFICATION))
+      need(`specification.${name}`, fact.specification[name as 'name'], expected)
   } else if (fact.type === 'http/arrived') {
     need('request.method', fact.request.method)
     need('request.path', fact.request.path)
     need('request.headers', fact.request.headers, OBJECT)
+    need('request.body', fact.request.body, optional(STRING))
   } else if (fact.type === 'images/configured') {
-    need('settings.rules', fact.settings.rules, ARRAY)
+    need('settings.rules', fact.settings.rules, listOf('an array of rules with "match"', 'match'))
   } else if (fact.type === 'control-plane/happened' && !world.controlPlane) {
     fail(`${call}: the cluster has no control plane nodes. Create it with the option "controlPlanes".`)
   } else if (fact.type === 'cloud/touched') {
@@ -168,4 +187,14 @@ export function validFact(world: World, fact: Fact): Fact {
   requireTargets(call, world, copy)
   requireNested(call, world, copy)
   return copy
+}
+
+/** For the facts of a share link, which may have been edited. */
+export function isValidFact(world: World, fact: Fact): boolean {
+  try {
+    validFact(world, fact)
+    return true
+  } catch {
+    return false
+  }
 }

@@ -1,7 +1,7 @@
 /** Resolves resource names as kubectl does, and keys to API paths. */
 import type { ServedKind } from '../api/schema.ts'
 import { kindsIn } from '../apiserver/resources.ts'
-import { didYouMean } from '../check/schema/problems.ts'
+import { didYouMean } from '../check/schema/did-you-mean.ts'
 import type { World } from '../cluster/world.ts'
 import { fail, NAME, optional, requireType } from './arguments.ts'
 

@@ -3,10 +3,11 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import type { Deployment, Pod } from '../../engine/api/types.generated.ts'
-import { openShared, readShared, type Shared } from '../../engine/cluster/history.ts'
+import { type History, openShared, readShared, type Shared } from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { terminalOf } from '../../engine/cluster/world.ts'
 import { clusterFrom, loadWorld, minutes, type World } from '../../engine/index.ts'
+import { isValidFact } from '../../engine/library/facts.ts'
 import { sortedValues } from '../../engine/std/sorted.ts'
 import { sessionInUrl } from '../../lessons/site/page/link.ts'
 
@@ -27,7 +28,7 @@ test.each(entriesOf('world-1-pods.json'))('a %s world of format 1 opens and runs
 
 test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', async (_preset, link) => {
   const shared = readShared((await sessionInUrl(String(link)))!) as Shared
-  const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!)
+  const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History
   const printed = sortedValues(terminalOf(world, 'main').printed).map(({ text }) => text)
   expect(printed.join('')).toMatch(/pod "shop-\S+" deleted/)
 })

@@ -1,6 +1,6 @@
 /** The catalogue of lints, and how users turn them on and off by name or by group. */
 import { own } from '../../std/own.ts'
-import { didYouMean } from '../schema/problems.ts'
+import { didYouMean } from '../schema/did-you-mean.ts'
 import { AVAILABILITY } from './availability.ts'
 import { CONFIGURATION } from './configuration.ts'
 import { IMAGES } from './images.ts'

@@ -1,9 +1,9 @@
 /** Validates a value against a zod schema, and explains each issue with its field, cause and fix. */
 
 import type { z } from 'zod'
-import { editDistance } from '../../kubectl/suggest.ts'
 import { own } from '../../std/own.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
+import { didYouMean } from './did-you-mean.ts'
 import {
   allowedValues,
   alternativesOf,
@@ -34,19 +34,6 @@ const pathText = (path: Path): string =>
 function problem(path: Path, cause: string, fix: string | undefined, field: Path = path): FieldProblem {
   const message = field.length > 0 ? `${pathText(field)}: ${cause}` : cause
   return { path: path.map(String), message, ...(fix && { fix }) }
-}
-
-/** `Did you mean "memory"?`, if one of `names` is close to what was typed. */
-export function didYouMean(typed: string, names: readonly string[]): string | undefined {
-  const letters = (text: string): string => [...text].sort().join('')
-  // Two swapped letters count as one edit.
-  const distanceTo = (name: string): number =>
-    editDistance(typed.toLowerCase(), name.toLowerCase()) - Number(name !== typed && letters(name) === letters(typed))
-  const nearest = names.toSorted((a, b) => distanceTo(a) - distanceTo(b))[0]
-  const isClose = nearest !== undefined && distanceTo(nearest) <= (typed.length > 3 ? 2 : 1)
-  const isPrefix = (name: string): boolean => typed.length > 2 && (name.startsWith(typed) || typed.startsWith(name))
-  const meant = isClose ? nearest : names.find(isPrefix)
-  return meant && `Did you mean "${meant}"?`
 }
 
 /** Reports a problem from a refinement or a transform. `path` is relative to the value. */

@@ -5,7 +5,7 @@ import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { hasSorted } from '../../std/sorted.ts'
-import { didYouMean } from '../schema/problems.ts'
+import { didYouMean } from '../schema/did-you-mean.ts'
 import { type Fault, type FaultKind, targetsOf, targetTypeOf } from './faults.ts'
 import type { Problem } from './problem.ts'
 

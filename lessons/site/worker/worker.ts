@@ -7,6 +7,7 @@ import { openShared, readShared, sharedFrom } from '../../../engine/cluster/hist
 import { urlOfMissingPage, withInternet, withoutInternet } from '../../../engine/cluster/internet.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import type { World } from '../../../engine/cluster/world.ts'
+import { isValidFact } from '../../../engine/library/facts.ts'
 import { EXERCISE_PREFIX, fetchExercise, registerExercise } from './exercise-store.ts'
 import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
@@ -89,13 +90,14 @@ function begin({ preset, seed, manifests }: StageOrigin): void {
 function open(text: string, fallback: StageOrigin): void {
   const shared = readShared(text)
   const world = typeof shared === 'string' ? undefined : initialWorldOf(shared.preset, shared.seed, fallback.manifests)
-  if (typeof shared !== 'string' && world) {
-    // The replay is offline: it gets only the responses that the record contains.
-    startSession(online(newSession(openShared(shared, world))), world)
+  // The replay is offline: it gets only the responses that the record contains.
+  const history = typeof shared === 'string' ? shared : world && openShared(shared, world, isValidFact)
+  if (typeof history === 'object' && world) {
+    startSession(online(newSession(history)), world)
     return
   }
   begin(fallback)
-  post({ type: 'refused', reason: typeof shared === 'string' ? shared : 'no-such-cluster' })
+  post({ type: 'refused', reason: typeof history === 'string' ? history : 'no-such-cluster' })
 }
 
 type Transition = {

@@ -1,0 +1,90 @@
+/** The record in a share link is replayed or refused, however it was edited. */
+import '../../engine/parts/index.ts'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { deploy } from '../../engine/check/cluster/deploy.ts'
+import { DEFAULT_CONFIG } from '../../engine/check/config/config.ts'
+import { readManifests } from '../../engine/check/manifests/manifest.ts'
+import type { Fact } from '../../engine/cluster/fact.ts'
+import { openShared, readShared, type Shared } from '../../engine/cluster/history.ts'
+import { presetWorld } from '../../engine/cluster/presets/presets.ts'
+import { isValidFact } from '../../engine/library/facts.ts'
+import { fuzz, HARD_WORDS, mutations } from './fuzz.ts'
+
+const WORLD = presetWorld('cloud', 1)!
+const client = 'deployment-controller'
+const taints = [{ key: 'a', effect: 'NoSchedule' }] as const
+
+const FACTS: readonly Fact[] = [
+  { type: 'images/configured', settings: { unknownImages: 'stand-in', rules: [{ match: 'a*', startup: 5 }] } },
+  { type: 'machine/added', specification: { name: 'b', address: '10.0.0.99', pods: 5, labels: { a: 'b' }, taints } },
+  { type: 'line/entered', terminal: 'main', line: 'kubectl run a --image=a' },
+  { type: 'key/pressed', terminal: 'main', press: 'interrupt' },
+  { type: 'file/saved', terminal: 'main', path: '/tmp/a', text: 'a' },
+  { type: 'page/fetched', address: 'https://example.com/', page: { code: 200, headers: {}, body: 'a' } },
+  { type: 'http/arrived', request: { method: 'GET', path: '/api', headers: { accept: '*/*' }, body: '' } },
+  { type: 'component/crashed', client, restartAfter: 100 },
+  { type: 'requests/lost', client, count: 1 },
+  { type: 'watch/dropped', client },
+  { type: 'machine/crashed', machine: 'node-1' },
+  { type: 'link/cut', between: ['node-1', 'node-2'] },
+  { type: 'cloud/touched', deed: { do: 'stop', machine: 'node-2' } },
+  { type: 'calm/restored' },
+]
+
+const recordOf = (facts: readonly Fact[]) => ({
+  ...{ version: 2, preset: 'cloud', seed: 1, until: WORLD.now + 3000 },
+  deeds: facts.map((fact, index) => ({ at: WORLD.now + index * 100, happened: WORLD.happened + index, fact })),
+})
+
+function open(text: string): string {
+  const shared = readShared(text)
+  const opened = typeof shared === 'string' ? shared : openShared(shared, WORLD, isValidFact)
+  return typeof opened === 'string' ? opened : 'opened'
+}
+
+const expectOutcome = (text: string): void => expect(['opened', 'cut', 'edited', 'other-version']).toContain(open(text))
+
+test('the unedited record opens', () => expect(open(JSON.stringify(recordOf(FACTS)))).toBe('opened'))
+
+test('the record of an application on inferred nodes opens', () => {
+  const container = '{name: c, image: acme/web, resources: {limits: {example.com/gpu: 1}}}'
+  const { manifests } = readManifests(
+    `{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [${container}]}}`,
+    'a.yaml',
+  )
+  const { shared } = deploy(manifests, { seed: 1, environment: { config: DEFAULT_CONFIG, existing: [] } })
+  const read = readShared(JSON.stringify(shared)) as Shared
+  expect(openShared(read, presetWorld(read.preset, read.seed)!, isValidFact)).toHaveProperty('world.now', read.until)
+})
+
+test.each([
+  { type: 'no/such' },
+  { type: 'line/entered', terminal: 'main' },
+  { type: 'machine/crashed', machine: 'constructor' },
+])('a record with the fact %j is refused', (fact) => {
+  expect(open(JSON.stringify(recordOf([fact as Fact])))).toBe('edited')
+})
+
+const TEXTS = FACTS.map((fact) => JSON.stringify(recordOf([fact])))
+
+fuzz('edited text', mutations(TEXTS, [...'[]{},":-0', 'null']), expectOutcome)
+
+/** Replaces the value that JSON.stringify visits at this position. The shell has its own fuzz test for command lines. */
+function withValue(record: object, position: number, replacement: unknown): string {
+  let count = 0
+  JSON.stringify(record, (_key, value) => {
+    count++
+    return value
+  })
+  let remaining = position % count
+  return JSON.stringify(record, (key, value) => (remaining-- === 0 && key !== 'line' ? replacement : value)) ?? ''
+}
+
+const values = fc.constantFrom<unknown>(undefined, null, true, -1, 0, 0.5, 1e300, '', [], [null], {}, ...HARD_WORDS)
+
+fuzz(
+  'a value of another type',
+  fc.tuple(fc.subarray([...FACTS], { maxLength: 4 }), fc.nat(), values),
+  ([facts, position, value]) => expectOutcome(withValue(recordOf(facts), position, value)),
+)
