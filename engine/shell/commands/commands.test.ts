@@ -167,7 +167,7 @@ const JQ_ERRORS: readonly (readonly [filter: string, code: number, err: string])
   [
     '.items[',
     3,
-    'jq: error: syntax error, unexpected $end (Unix shell quoting issues?) at <top-level>, line 1:\n.items[      \njq: 1 compile error\n',
+    'jq: error: syntax error, unexpected end of file (Unix shell quoting issues?) at <top-level>, line 1:\n.items[      \njq: 1 compile error\n',
   ],
 ]
 
@@ -178,7 +178,7 @@ for (const [filter, code, err] of JQ_ERRORS)
 
 test('jq reports the position of invalid JSON input', () => {
   expect(runCommand(['jq', '.'], 'Error from server\n')).toMatchObject({
-    code: 4,
-    err: 'parse error: Invalid numeric literal at line 1, column 6\n',
+    code: 5,
+    err: 'jq: parse error: Invalid numeric literal at line 1, column 6\n',
   })
 })

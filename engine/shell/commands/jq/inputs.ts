@@ -1,97 +1,155 @@
-/** Parses jq's input, a stream of concatenated JSON values, with jq's error messages. */
-import type { Json } from './json.ts'
+/** Parses jq's input, a stream of concatenated JSON values, with jq's error messages. It does not recurse. */
+import { type Budget, spend } from '../../../std/budget.ts'
+import { byteLength } from '../../../std/byte-length.ts'
+import { isJqError, type Json, jqError } from './json.ts'
+import { parseNumber } from './numbers.ts'
 
-/** A value and the number of lines read when it was complete. */
-export interface Input {
-  readonly value: Json
-  readonly line: number
+interface Container {
+  readonly members: Json[] | Map<string, Json>
+  /** The key whose value is being read. */
+  key?: string | undefined
 }
 
-export interface InputError {
-  readonly parseError: string
+export interface JsonReader {
+  readonly text: string
+  readonly budget: Budget
+  at: number
 }
 
-const BLANK = /\s*/y
-
-/** A scalar extends to the next punctuation or whitespace. */
-const SCALAR = /[^\s"[\]{},:]+/y
-
-const STRING = /"(?:[^"\\]|\\.)*"/sy
-
-const matchAt = (pattern: RegExp, text: string, at: number): string | undefined => {
-  pattern.lastIndex = at
-  return pattern.exec(text)?.[0]
+/** A value in progress. `pending` is complete, but not yet added to its container. */
+interface Parse {
+  readonly reader: JsonReader
+  readonly open: Container[]
+  pending: Json | undefined
 }
 
-/** Finds the end of the value that starts at `from`. Returns undefined if it is unterminated. */
-function endOf(text: string, from: number): number | undefined {
-  const first = text.charAt(from)
-  if (first === '"') {
-    const string = matchAt(STRING, text, from)
-    return string === undefined ? undefined : from + string.length
-  }
-  if (first !== '{' && first !== '[') return from + (matchAt(SCALAR, text, from)?.length ?? 1)
-  let depth = 0
-  for (let at = from; at < text.length; at++) {
-    const char = text.charAt(at)
-    if (char === '"') {
-      const string = matchAt(STRING, text, at)
-      if (string === undefined) return undefined
-      at += string.length - 1
-    } else if (char === '{' || char === '[') depth++
-    else if ((char === '}' || char === ']') && --depth === 0) return at + 1
-  }
-  return undefined
+/** jq's own limit. An object takes two levels: one for itself and one for the key. */
+const MAX_DEPTH = 256
+
+function syntaxError({ text, at }: JsonReader, message: string): unknown {
+  const lines = text.slice(0, at).split('\n')
+  const position = `line ${lines.length}, column ${byteLength(lines.at(-1)!)}`
+  return jqError(`${message}${at > text.length ? ' at EOF' : ''} at ${position}`)
 }
 
-/** Formats a position as jq does. */
-function formatPosition(text: string, at: number): string {
-  const before = text.slice(0, at).split('\n')
-  return `line ${before.length}, column ${before.at(-1)!.length}`
+function stringProblem(quoted: string): string {
+  for (const [, escaped] of quoted.matchAll(/\\(u[\da-fA-F]{4}|.)/gs))
+    if (escaped === 'u') return 'Invalid characters in \\uXXXX escape'
+    else if (!/^["\\/bfnrtu]/.test(escaped!)) return 'Invalid escape'
+  return 'Invalid string: control characters from U+0000 through U+001F must be escaped'
 }
 
-/** Finds the position after the first invalid literal. */
-function findInvalidLiteral(text: string, from: number): number {
-  for (let at = from; at < text.length; ) {
-    const string = text.charAt(at) === '"' ? matchAt(STRING, text, at) : undefined
-    const word = string ?? matchAt(SCALAR, text, at)
-    if (word !== undefined && string === undefined && !/^(true|false|null|-?\d[\d.eE+-]*)$/.test(word))
-      return at + word.length + 1
-    at += word?.length ?? 1
-  }
-  return text.length
-}
-
-function parseOne(text: string, from: number, to: number): { readonly value: Json } | InputError {
+function readString(reader: JsonReader): string {
+  const { text } = reader
+  const start = reader.at - 1
+  while (reader.at < text.length && text[reader.at] !== '"') reader.at += text[reader.at] === '\\' ? 2 : 1
+  if (++reader.at > text.length) throw syntaxError(reader, 'Unfinished string')
+  const quoted = text.slice(start, reader.at)
   try {
-    return { value: JSON.parse(text.slice(from, to)) as Json }
+    const value = JSON.parse(quoted) as string
+    return quoted.includes('\\u') ? value.replace(/\p{Cs}/gu, '\ufffd') : value
   } catch {
-    return {
-      parseError: `parse error: Invalid numeric literal at ${formatPosition(text, findInvalidLiteral(text, from))}`,
-    }
+    throw syntaxError(reader, stringProblem(quoted))
   }
 }
 
-const linesUpTo = (text: string, end: number): number => {
-  const newline = text.indexOf('\n', end - 1)
-  return text.slice(0, newline < 0 ? text.length : newline + 1).split('\n').length - 1
+const SCALAR = /[^ \t\r\n"[\]{},:]+/y
+
+function readScalar(reader: JsonReader): Json {
+  SCALAR.lastIndex = reader.at - 1
+  const word = SCALAR.exec(reader.text)![0]
+  reader.at += word.length - 1
+  if (word === 'null') return null
+  if (word === 'true' || word === 'false') return word === 'true'
+  const number = parseNumber(word)
+  if (number !== undefined) return number
+  reader.at++
+  throw syntaxError(reader, /^(t|f|nu)/.test(word) ? 'Invalid literal' : 'Invalid numeric literal')
 }
 
-/** Parses all values. The last entry may be a parse error. */
-export function parseInputs(text: string): readonly (Input | InputError)[] {
-  const inputs: (Input | InputError)[] = []
-  for (let at = 0; ; ) {
-    at += matchAt(BLANK, text, at)!.length
-    if (at >= text.length) return inputs
-    const end = endOf(text, at)
-    if (end === undefined)
-      return [
-        ...inputs,
-        { parseError: `parse error: Unfinished JSON term at EOF at ${formatPosition(text, text.length)}` },
-      ]
-    const parsed = parseOne(text, at, end)
-    if ('parseError' in parsed) return [...inputs, parsed]
-    inputs.push({ ...parsed, line: linesUpTo(text, end) })
-    at = end
+function fail({ reader }: Parse, message: string): never {
+  throw syntaxError(reader, message)
+}
+
+function addPending(parse: Parse, container: Container, value: Json, problem: string): void {
+  if (Array.isArray(container.members)) container.members.push(value)
+  else container.members.set(container.key ?? fail(parse, problem), value)
+  container.key = undefined
+  parse.pending = undefined
+}
+
+function close(parse: Parse, char: string): void {
+  const container = parse.open.pop()
+  const isArray = char === ']'
+  const problem = isArray || !container ? `Unmatched '${char}'` : 'Objects must consist of key:value pairs'
+  if (!container || Array.isArray(container.members) !== isArray)
+    fail(parse, parse.pending === undefined ? `Unmatched '${char}'` : problem)
+  const { members } = container
+  if (parse.pending !== undefined) addPending(parse, container, parse.pending, problem)
+  else if (container.key !== undefined) fail(parse, "Unmatched '}'")
+  else if ((Array.isArray(members) ? members.length : members.size) > 0)
+    fail(parse, isArray ? 'Expected another array element' : 'Expected another key-value pair')
+  parse.pending = members
+}
+
+function separate(parse: Parse, char: string): void {
+  const container = parse.open.at(-1)
+  const { pending } = parse
+  if (pending === undefined) fail(parse, char === ',' ? "Expected value before ','" : "Expected string key before ':'")
+  if (char === ',') return void addPending(parse, container!, pending, 'Objects must consist of key:value pairs')
+  if (Array.isArray(container!.members) || container!.key !== undefined) fail(parse, "':' not as part of an object")
+  if (typeof pending !== 'string') fail(parse, 'Object keys must be strings')
+  container!.key = pending
+  parse.pending = undefined
+}
+
+const depthOf = ({ open }: Parse): number =>
+  open.length < MAX_DEPTH / 2 ? open.length : open.length + open.filter(({ key }) => key !== undefined).length
+
+function readToken(parse: Parse, char: string): void {
+  if (char === ',' || char === ':') return void separate(parse, char)
+  if (char === ']' || char === '}') return void close(parse, char)
+  const opens = char === '[' || char === '{'
+  const value = opens ? undefined : char === '"' ? readString(parse.reader) : readScalar(parse.reader)
+  spend(parse.reader.budget, opens ? 5 : 1)
+  if (parse.pending !== undefined) {
+    if (!opens && char !== '"') parse.reader.at++
+    fail(parse, 'Expected separator between values')
+  }
+  parse.pending = value
+  if (!opens) return
+  if (depthOf(parse) >= MAX_DEPTH) fail(parse, 'Exceeds depth limit for parsing')
+  parse.open.push({ members: char === '[' ? [] : new Map() })
+}
+
+/** Reads the next value; undefined at the end of the text. Throws a JqError for invalid JSON. */
+export function readValue(reader: JsonReader): Json | undefined {
+  const parse: Parse = { reader, open: [], pending: undefined }
+  if (reader.at === 0 && reader.text.startsWith('\ufeff')) reader.at++
+  while (reader.at < reader.text.length) {
+    const char = reader.text[reader.at++]!
+    if (char === ' ' || char === '\n' || char === '\t' || char === '\r') continue
+    readToken(parse, char)
+    if (parse.open.length === 0) return parse.pending
+  }
+  reader.at++
+  return parse.open.length > 0 ? fail(parse, 'Unfinished JSON term') : undefined
+}
+
+export function parseAll(text: string, budget: Budget): readonly Json[] {
+  const reader: JsonReader = { text, budget, at: 0 }
+  const values: Json[] = []
+  for (let value = readValue(reader); value !== undefined; value = readValue(reader)) values.push(value)
+  return values
+}
+
+/** Parses a text that holds exactly one value, as `fromjson` does. */
+export function parseOne(text: string, budget: Budget): Json {
+  try {
+    const values = parseAll(text, budget)
+    if (values.length === 1) return values[0]!
+    throw jqError(values.length === 0 ? 'Expected JSON value' : 'Unexpected extra JSON values')
+  } catch (thrown) {
+    throw isJqError(thrown) ? jqError(`${thrown.jq} (while parsing '${text}')`) : thrown
   }
 }

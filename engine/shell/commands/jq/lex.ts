@@ -1,7 +1,10 @@
 /** The jq tokenizer. */
+import { enforce, NESTING_DEPTH } from '../../../std/budget.ts'
+import type { Json } from './json.ts'
+import { parseNumber } from './numbers.ts'
 
 export type Token =
-  | { readonly is: 'number'; readonly value: number; readonly at: number }
+  | { readonly is: 'number'; readonly value: Json; readonly at: number }
   | { readonly is: 'text'; readonly parts: readonly TextPart[]; readonly format?: string; readonly at: number }
   | { readonly is: 'field' | 'name' | 'keyword' | 'variable' | 'format'; readonly text: string; readonly at: number }
   | { readonly is: 'operator' | 'wrong'; readonly text: string; readonly at: number }
@@ -16,14 +19,15 @@ export interface JqSyntaxError {
   readonly at: number
 }
 
-const syntaxError = (syntax: string, at: number): JqSyntaxError => ({ syntax, at })
+export const syntaxError = (syntax: string, at: number): JqSyntaxError => ({ syntax, at })
+
+const QUOTING_HINT = ' (Unix shell quoting issues?)'
 
 const KEYWORDS: ReadonlySet<string> = new Set(
-  'def if then elif else end as reduce foreach try catch label import include and or __loc__'.split(' '),
+  'def if then elif else end as reduce foreach try catch label break import include module and or'.split(' '),
 )
 
 const OPERATORS = [
-  '?//=',
   '?//',
   '//=',
   '|=',
@@ -49,7 +53,16 @@ const TOKEN_PATTERNS: readonly (readonly ['number' | 'field' | 'name' | 'format'
   ['name', /[a-zA-Z_]\w*(?:::\w+)*/y],
 ]
 
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' }
+const ESCAPES: Readonly<Record<string, string>> = {
+  '"': '"',
+  '\\': '\\',
+  '/': '/',
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  b: '\b',
+  f: '\f',
+}
 
 const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' }
 
@@ -58,7 +71,11 @@ interface Scanned<Value> {
   readonly to: number
 }
 
-function readString(source: string, from: number): Scanned<readonly TextPart[]> {
+function invalidEscape(source: string, at: number): never {
+  throw syntaxError(`Invalid escape at line 1, column 4 (while parsing '"${source.slice(at, at + 2)}"')`, at)
+}
+
+function readString(source: string, from: number, depth: number): Scanned<readonly TextPart[]> {
   const parts: TextPart[] = []
   let text = ''
   for (let at = from + 1; at < source.length; at++) {
@@ -66,17 +83,17 @@ function readString(source: string, from: number): Scanned<readonly TextPart[]> 
     if (char === '"') return { value: [...parts, text], to: at + 1 }
     if (char !== '\\') text += char
     else if (source.charAt(at + 1) === '(') {
-      const inner = tokenize(source, at + 2, true)
+      const inner = tokenize(source, at + 2, depth + 1)
       parts.push(text, inner.value)
       text = ''
       at = inner.to - 1
-    } else if (source.charAt(at + 1) === 'u') {
+    } else if (/^u[\da-fA-F]{4}/.test(source.slice(at + 1, at + 6))) {
       text += String.fromCharCode(Number.parseInt(source.slice(at + 2, at + 6), 16))
       at += 5
-    } else text += ESCAPES[source.charAt(++at)] ?? source.charAt(at)
+    } else text += ESCAPES[source.charAt(++at)] ?? invalidEscape(source, at - 1)
   }
   const expected = 'QQSTRING_TEXT or QQSTRING_INTERP_START or QQSTRING_END'
-  throw syntaxError(`syntax error, unexpected $end, expecting ${expected}`, from + 1)
+  throw syntaxError(`syntax error, unexpected end of file, expecting ${expected}${QUOTING_HINT}`, from + 1)
 }
 
 function readWord(source: string, at: number): Scanned<Token> | undefined {
@@ -85,16 +102,16 @@ function readWord(source: string, at: number): Scanned<Token> | undefined {
     const text = pattern.exec(source)?.[0]
     if (text === undefined) continue
     const to = at + text.length
-    if (is === 'number') return { value: { is, value: Number(text), at }, to }
+    if (is === 'number') return { value: { is, value: parseNumber(text)!, at }, to }
     if (is === 'name') return { value: { is: KEYWORDS.has(text) ? 'keyword' : 'name', text, at }, to }
     return { value: { is, text: text.slice(1), at }, to }
   }
   return undefined
 }
 
-function readToken(source: string, at: number, open: string[]): Scanned<Token> {
+function readToken(source: string, at: number, open: string[], depth: number): Scanned<Token> {
   if (source.charAt(at) === '"') {
-    const { value, to } = readString(source, at)
+    const { value, to } = readString(source, at, depth)
     return { value: { is: 'text', parts: value, at }, to }
   }
   const word = readWord(source, at)
@@ -108,19 +125,23 @@ function readToken(source: string, at: number, open: string[]): Scanned<Token> {
   return { value: { is: 'operator', text, at }, to: at + text.length }
 }
 
-const BLANK = /(?:\s|#[^\n]*)*/y
+const BLANK = /\s+|#[^\n]*/y
 
 /** Tokenizes to the end of the source, or to the parenthesis that closes an interpolation. */
-export function tokenize(source: string, from = 0, inInterpolation = false): Scanned<readonly Token[]> {
+export function tokenize(source: string, from = 0, depth = 0): Scanned<readonly Token[]> {
+  enforce(NESTING_DEPTH, depth)
   const tokens: Token[] = []
   const open: string[] = []
   let last = 0
   for (let at = from; ; ) {
     BLANK.lastIndex = at
-    at += BLANK.exec(source)![0].length
-    if (at >= source.length || (inInterpolation && open.length === 0 && source.charAt(at) === ')'))
+    if (BLANK.test(source)) {
+      at = BLANK.lastIndex
+      continue
+    }
+    if (at >= source.length || (depth > 0 && open.length === 0 && source.charAt(at) === ')'))
       return { value: [...tokens, { is: 'end', at: last }], to: at + 1 }
-    const { value, to } = readToken(source, at, open)
+    const { value, to } = readToken(source, at, open, depth)
     tokens.push(value)
     last = value.is === 'text' ? to - 1 : value.at
     at = to
@@ -132,10 +153,10 @@ const TERMINALS: Partial<Record<Token['is'], string>> = {
   text: 'QQSTRING_START',
   field: 'FIELD',
   name: 'IDENT',
-  variable: "'$'",
+  variable: 'BINDING',
   format: 'FORMAT',
   wrong: 'INVALID_CHARACTER',
-  end: '$end',
+  end: 'end of file',
 }
 
 /** The name of a token in Bison's error messages. */
@@ -146,4 +167,7 @@ function terminalOf(token: Token): string {
 }
 
 export const unexpected = (token: Token, expecting?: string): JqSyntaxError =>
-  syntaxError(`syntax error, unexpected ${terminalOf(token)}${expecting ? `, expecting ${expecting}` : ''}`, token.at)
+  syntaxError(
+    `syntax error, unexpected ${terminalOf(token)}${expecting ? `, expecting ${expecting}` : ''}${QUOTING_HINT}`,
+    token.at,
+  )

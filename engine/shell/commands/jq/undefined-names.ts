@@ -1,5 +1,6 @@
-/** The compile-time check for undefined functions and variables in a jq program. */
-import type { Definition, Filter, Pattern } from './syntax.ts'
+/** The compile-time check for undefined functions, variables and labels in a jq program. */
+import { variablesOf } from './patterns.ts'
+import type { Filter, Pattern } from './syntax.ts'
 
 export interface UndefinedName {
   /** `foo/0`, `$x`. */
@@ -7,71 +8,63 @@ export interface UndefinedName {
   readonly at: number
 }
 
-interface NameScope {
-  readonly functions: ReadonlySet<string>
-  readonly variables: ReadonlySet<string>
-}
+/** A filter to check, or names whose scope begins (+1) or ends (-1). */
+type Task = Filter | undefined | { readonly is: 'scope'; readonly names: readonly string[]; readonly change: 1 | -1 }
 
-const variablesOf = (pattern: Pattern): readonly string[] => {
-  if (pattern.is === 'variable') return [pattern.name]
-  return pattern.is === 'list'
-    ? pattern.items.flatMap(variablesOf)
-    : pattern.fields.flatMap(({ value }) => variablesOf(value))
-}
+const within = (names: readonly string[], tasks: readonly Task[]): readonly Task[] => [
+  { is: 'scope', names, change: 1 },
+  ...tasks,
+  { is: 'scope', names, change: -1 },
+]
 
-const withVariables = (scope: NameScope, names: readonly string[]): NameScope => ({
-  ...scope,
-  variables: new Set([...scope.variables, ...names]),
-})
+/** A computed key sees only the variables of the enclosing scope. */
+const keysOf = (pattern: Pattern): readonly Filter[] =>
+  pattern.is === 'variable' ? [] : pattern.parts.flatMap(({ key, value }) => [key, ...keysOf(value)])
 
-function definitionScope(definition: Definition, scope: NameScope): NameScope {
-  const own = `${definition.name}/${definition.parameters.length}`
-  const parameters = definition.parameters.map((name) => `${name.replace('$', '')}/0`)
-  const names = definition.parameters.filter((name) => name.startsWith('$')).map((name) => name.slice(1))
-  return withVariables({ ...scope, functions: new Set([...scope.functions, own, ...parameters]) }, names)
-}
+const withPatterns = (patterns: readonly Pattern[], tasks: readonly Task[]): readonly Task[] => [
+  ...patterns.flatMap(keysOf),
+  ...within(patterns.flatMap(variablesOf), tasks),
+]
 
-const isFilter = (value: unknown): value is Filter => typeof value === 'object' && value !== null && 'is' in value
-
-/** The direct children of a filter. */
-function innerFilters(filter: Filter): readonly Filter[] {
-  return Object.values(filter).flatMap((value) => {
-    if (isFilter(value)) return [value]
-    if (!Array.isArray(value)) return []
-    return value.flatMap((item) =>
-      isFilter(item) ? [item] : typeof item === 'object' ? Object.values(item as object).filter(isFilter) : [],
-    )
-  })
-}
-
-/** `isBuiltIn` identifies the functions that need no definition. */
-export function undefinedNames(
-  filter: Filter,
-  isBuiltIn: (name: string) => boolean,
-  variables: readonly string[],
-): readonly UndefinedName[] {
-  const search = (inner: Filter, scope: NameScope): readonly UndefinedName[] => {
-    const inside = (filters: readonly Filter[], childScope: NameScope) =>
-      filters.flatMap((child) => search(child, childScope))
-    if (inner.is === 'variable')
-      return scope.variables.has(inner.name) ? [] : [{ name: `$${inner.name}`, at: inner.at }]
-    if (inner.is === 'define') {
-      const within = definitionScope(inner.definition, scope)
-      const name = `${inner.definition.name}/${inner.definition.parameters.length}`
-      const rest = { ...scope, functions: new Set([...scope.functions, name]) }
-      return [...search(inner.definition.body, within), ...search(inner.rest, rest)]
+function childrenOf(filter: Filter): readonly Task[] {
+  switch (filter.is) {
+    case 'define': {
+      const { name, parameters, body } = filter.definition
+      const names = parameters.flatMap((parameter) => [parameter, `${parameter.replace('$', '')}/0`])
+      return within([name], [...within(names, [body]), filter.rest])
     }
-    if (inner.is === 'bind' || inner.is === 'reduce' || inner.is === 'foreach') {
-      const { source, pattern, ...rest } = inner
-      const bodies = innerFilters(rest as Filter)
-      return [...search(source, scope), ...inside(bodies, withVariables(scope, variablesOf(pattern)))]
-    }
-    const unknown =
-      inner.is === 'call' &&
-      !scope.functions.has(`${inner.name}/${inner.args.length}`) &&
-      !isBuiltIn(`${inner.name}/${inner.args.length}`)
-    const own = unknown ? [{ name: `${inner.name}/${inner.args.length}`, at: inner.at }] : []
-    return [...own, ...inside(innerFilters(inner), scope)]
+    case 'bind':
+      return [filter.source, ...withPatterns(filter.patterns, [filter.body])]
+    case 'reduce':
+    case 'foreach':
+      return [filter.source, filter.start, ...withPatterns(filter.patterns, [filter.update, filter.extract])]
+    case 'label':
+      return within([filter.name], [filter.body])
+    case 'call':
+      return filter.args
+    case 'text':
+      return filter.parts.filter((part) => typeof part !== 'string')
+    case 'object':
+      return filter.entries.flatMap(({ key, value }) => [key, value])
+    case 'value':
+      return []
+    default:
+      return Object.values(filter).filter((field): field is Filter => typeof field === 'object')
   }
-  return search(filter, { functions: new Set(), variables: new Set(['ENV', ...variables]) })
+}
+
+/** `isGlobal` identifies the names that need no definition. */
+export function undefinedNames(filter: Filter, isGlobal: (name: string) => boolean): readonly UndefinedName[] {
+  const found: UndefinedName[] = []
+  const definitionCounts = new Map<string, number>()
+  for (const tasks: Task[] = [filter]; tasks.length > 0; ) {
+    const task = tasks.pop()
+    if (task?.is === 'scope')
+      for (const name of task.names) definitionCounts.set(name, (definitionCounts.get(name) ?? 0) + task.change)
+    else if (task) {
+      if ('at' in task && !definitionCounts.get(task.name) && !isGlobal(task.name)) found.push(task)
+      for (const child of [...childrenOf(task)].reverse()) tasks.push(child)
+    }
+  }
+  return found
 }
