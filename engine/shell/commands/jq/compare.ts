@@ -56,7 +56,7 @@ export function compare(a: Json, b: Json, budget: Budget, depth = 0): number {
   spend(budget)
   if (typeof a === 'number' && typeof b === 'number') return compareDoubles(a, b)
   if (typeof a === 'string' && typeof b === 'string') {
-    spend(budget, (a.length + b.length) >> 6)
+    spend(budget, (a.length + b.length) >> 5)
     return compareStrings(a, b)
   }
   if (rank(a) !== rank(b)) return rank(a) - rank(b)

@@ -6,12 +6,12 @@ import { describeValue, stringify, textOf } from './stringify.ts'
 
 type Format = (value: Json, budget: Budget) => string
 
-/** A format that encodes the value's text character by character. */
+/** A format that encodes the value's text character by character, which is slow and takes much memory. */
 const encoding =
   (encode: (text: string) => string): Format =>
   (value, budget) => {
     const text = textOf(value, budget)
-    spend(budget, 1 + text.length)
+    spend(budget, 1 + 2 * text.length)
     return encode(text)
   }
 
@@ -72,7 +72,5 @@ export function applyFormat(name: string, value: Json, budget: Budget): string {
   if (!format) throw jqError(`${name} is not a valid format`)
   const text = format(value, budget)
   enforce(TEXT_LENGTH, text.length)
-  // Encoders hold several times the size of their result in memory.
-  if (name !== 'text') spend(budget, text.length)
   return text
 }

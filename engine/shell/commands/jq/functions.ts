@@ -34,8 +34,9 @@ const length: NativeFunction = (input, _args, { budget }) => {
   return codePointCount(value)
 }
 
-function has(value: Json, key: Json): boolean {
+function has(value: Json, key: Json, budget: Budget): boolean {
   if (value === null) return false
+  if (typeof key === 'string') spendOnText(budget, key.length)
   if (isObject(value) && typeof key === 'string') return value.has(key)
   if (isList(value) && typeof key === 'number') return key > -1 && key < value.length
   throw jqError(`Cannot check whether ${kindOf(value)} has a ${kindOf(key)} key`)
@@ -68,7 +69,7 @@ const delpaths: NativeFunction = (input, [paths = null], { budget }) => {
 
 const VALUE_FUNCTIONS: NativeFunctions = {
   'length/0': length,
-  'has/1': (input, [key]) => has(input, plain(key!)),
+  'has/1': (input, [key], { budget }) => has(input, plain(key!), budget),
   'contains/1': (input, [part], { budget }) => checkContains(input, part!, budget),
   'inside/1': (input, [whole], { budget }) => checkContains(whole!, input, budget),
   'type/0': kindOf,

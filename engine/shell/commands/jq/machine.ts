@@ -4,7 +4,7 @@
  */
 import { type Budget, enforce, spend } from '../../../std/budget.ts'
 import { isJqError, type Json, jqError } from './json.ts'
-import { JQ_ARRAY_LENGTH } from './limits.ts'
+import { JQ_ARRAY_LENGTH, JQ_FORKS } from './limits.ts'
 import type { Runtime } from './native.ts'
 import { elementOf, type Path } from './paths.ts'
 import { abbreviate } from './stringify.ts'
@@ -89,7 +89,7 @@ export const emitValue = (next: Next, value: Json, input: Item): Step => emit(ne
 
 export function fork(machine: Machine, resume: () => Step): void {
   spend(machine.budget)
-  machine.forks.push({ resume, handler: machine.handler })
+  enforce(JQ_FORKS, machine.forks.push({ resume, handler: machine.handler }))
 }
 
 /** Discards the forks that were added since there were `forkCount` of them. */
