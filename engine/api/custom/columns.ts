@@ -6,6 +6,7 @@
 
 import { findResults, isJsonPathError, type JsonPath, parseJsonPath, printOne } from '../../lang/jsonpath/jsonpath.ts'
 import { humanDuration } from '../../std/human-duration.ts'
+import { isJsonString, isLargeInteger } from '../../std/int64.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
 import type { AnyStrategy, Cell, Column } from '../kind.ts'
@@ -23,7 +24,7 @@ export function firstAt(object: KubeObject, path: JsonPath): JsonValue | undefin
 }
 
 function formatAge(value: JsonValue, nowUnix: Millis): string | null {
-  if (typeof value !== 'string') return null
+  if (!isJsonString(value)) return null
   if (value === '') return '<unknown>'
   const then = parseUnix(value)
   return then === undefined ? '<invalid>' : humanDuration(nowUnix - then)
@@ -31,8 +32,8 @@ function formatAge(value: JsonValue, nowUnix: Millis): string | null {
 
 const CELLS: Readonly<Record<string, (value: JsonValue, nowUnix: Millis) => Cell>> = {
   string: printOne,
-  integer: (value) => (typeof value === 'number' ? Math.trunc(value) : null),
-  number: (value) => (typeof value === 'number' ? value : null),
+  integer: (value) => (typeof value === 'number' ? Math.trunc(value) : isLargeInteger(value) ? value : null),
+  number: (value) => (typeof value === 'number' || isLargeInteger(value) ? Number(value) : null),
   boolean: (value) => (typeof value === 'boolean' ? value : null),
   date: formatAge,
 }

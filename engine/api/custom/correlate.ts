@@ -3,9 +3,9 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/common/equality.go
  */
+import { memoizeWithDependency } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
-import { equalJson } from '../equal.ts'
-import { isJsonMap, type Schema } from './structural.ts'
+import { isJsonMap, type JsonMap, type Schema } from './structural.ts'
 
 /** Undefined if there is no correlatable old value. */
 export type OldValue = { readonly value: unknown } | undefined
@@ -15,12 +15,23 @@ export function oldFieldOf(before: OldValue, name: string, schema: Schema): OldV
   return isJsonMap(before.value) && Object.hasOwn(before.value, name) ? { value: before.value[name] } : undefined
 }
 
+const identityOf = (item: JsonMap, schema: Schema): string =>
+  JSON.stringify((schema['x-kubernetes-list-map-keys'] ?? []).map((key) => own(item, key)))
+
+/** The first of several items with the same keys wins. */
+const itemsByKey = memoizeWithDependency(
+  (list: readonly unknown[], schema: Schema) =>
+    new Map(
+      list
+        .filter(isJsonMap)
+        .map((item) => [identityOf(item, schema), item] as const)
+        .reverse(),
+    ),
+)
+
 /** Only items of map-type lists can be correlated. */
 export function oldItemOf(before: OldValue, item: unknown, schema: Schema): OldValue {
   if (schema['x-kubernetes-list-type'] !== 'map' || !Array.isArray(before?.value) || !isJsonMap(item)) return undefined
-  const keys = schema['x-kubernetes-list-map-keys'] ?? []
-  const same = before.value.find(
-    (other) => isJsonMap(other) && keys.every((key) => equalJson(own(other, key), own(item, key))),
-  )
+  const same = itemsByKey(before.value, schema).get(identityOf(item, schema))
   return same === undefined ? undefined : { value: same }
 }

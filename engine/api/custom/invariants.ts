@@ -15,7 +15,7 @@ import { forEachChild, isJsonMap, isResource, type JsonMap, type Schema } from '
 function nameOf(item: unknown, schema: Schema): unknown {
   if (schema['x-kubernetes-list-type'] !== 'map') return item
   const map = isJsonMap(item) ? item : {}
-  const keys = (schema['x-kubernetes-list-map-keys'] ?? []).filter((key) => key in map)
+  const keys = (schema['x-kubernetes-list-map-keys'] ?? []).filter((key) => Object.hasOwn(map, key))
   return Object.fromEntries(keys.map((key) => [key, map[key]]))
 }
 
@@ -33,7 +33,8 @@ function findDuplicates(list: readonly unknown[], schema: Schema, path: string):
 
 function collectListErrors(value: unknown, schema: Schema, path: string, errors: FieldError[]): void {
   const type = schema['x-kubernetes-list-type']
-  if (Array.isArray(value) && (type === 'set' || type === 'map')) errors.push(...findDuplicates(value, schema, path))
+  if (Array.isArray(value) && (type === 'set' || type === 'map'))
+    for (const error of findDuplicates(value, schema, path)) errors.push(error)
   forEachChild(value, schema, path, (inner, childSchema, childPath) =>
     collectListErrors(inner, childSchema, childPath, errors),
   )

@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go
  */
 import { goValue } from '../../std/go-value.ts'
+import { exactInteger } from '../../std/int64.ts'
 import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 import type { FieldError } from '../field-error.ts'
 import type { Draft, KubeObject } from '../object.ts'
@@ -31,12 +32,13 @@ const goType = (value: unknown): string => {
 function validateReplicas(object: KubeObject, path: string): readonly FieldError[] {
   const count = atPath(object, path)
   if (count === undefined || count === null) return []
-  if (typeof count !== 'number' || !Number.isInteger(count))
+  const integer = exactInteger(count)
+  if (integer === undefined)
     return [
       invalid(path, 0, `${path} accessor error: ${goValue(count)} is of the type ${goType(count)}, expected int64`),
     ]
-  if (count < 0) return [invalid(path, count, 'should be a non-negative integer')]
-  return count > MAX_REPLICAS ? [invalid(path, count, `should be less than or equal to ${MAX_REPLICAS}`)] : []
+  if (integer < 0) return [invalid(path, count, 'should be a non-negative integer')]
+  return integer > MAX_REPLICAS ? [invalid(path, count, `should be less than or equal to ${MAX_REPLICAS}`)] : []
 }
 
 export const validateScalePaths = (object: KubeObject & Draft, paths: ScalePaths | undefined): readonly FieldError[] =>

@@ -117,7 +117,7 @@ const URL_PARTS =
 const partsOf = (text: string): readonly (string | undefined)[] => URL_PARTS.exec(text)?.slice(1) ?? []
 
 const isUrl = (text: string): boolean =>
-  URL_PARTS.test(text) && !/[\s]/.test(text) && (partsOf(text)[0] !== undefined || text.startsWith('/'))
+  !/\s/.test(text) && URL_PARTS.test(text) && (partsOf(text)[0] !== undefined || text.startsWith('/'))
 
 const readUrl = (text: string): Value =>
   isUrl(text)
@@ -143,7 +143,9 @@ function query(url: TaggedValue): Value {
   const parameters = new Map<string, string[]>()
   for (const pair of part(4)(url).split('&').filter(Boolean)) {
     const [name, value] = pair.split(/=(.*)/s)
-    parameters.set(queryUnescape(name), [...(parameters.get(queryUnescape(name)) ?? []), queryUnescape(value)])
+    const values = parameters.get(queryUnescape(name)) ?? []
+    values.push(queryUnescape(value))
+    parameters.set(queryUnescape(name), values)
   }
   return parameters
 }

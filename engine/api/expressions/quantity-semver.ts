@@ -76,7 +76,7 @@ const versionIn = (text: string, isNormalized = false): string => (isNormalized 
 
 export function versionOfText(text: string, isNormalized = false): Value {
   const version = versionIn(text, isNormalized)
-  if (SEMVER.test(version)) return { type: 'kubernetes.Semver', is: version }
+  if (SEMVER.test(version)) return { type: 'kubernetes.Semver', is: version.replace(/\+.*/, '') }
   return errorValue(version === '' ? 'Version string empty' : 'No Major.Minor.Patch elements found')
 }
 

@@ -56,12 +56,14 @@ const META_PROPERTIES: NonNullable<Schema['properties']> = {
 }
 
 /** Accessible fields by escaped name, with their schema and original name. */
-export const fieldsIn = (schema: Schema): ReadonlyMap<string, readonly [Schema, string]> =>
-  new Map(
-    Object.entries({ ...schema.properties, ...(isResource(schema) && META_PROPERTIES) }).map(
-      ([name, inner]) => [escapeName(name), [inner, name]] as const,
+export const fieldsIn = memoize(
+  (schema: Schema): ReadonlyMap<string, readonly [Schema, string]> =>
+    new Map(
+      Object.entries({ ...schema.properties, ...(isResource(schema) && META_PROPERTIES) }).map(
+        ([name, inner]) => [escapeName(name), [inner, name]] as const,
+      ),
     ),
-  )
+)
 
 function structType(schema: Schema, name: string): Type {
   const fields = fieldsIn(schema)

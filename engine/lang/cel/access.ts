@@ -40,6 +40,7 @@ const unwrap = (value: Value): Value | undefined => (isOptional(value) ? (value.
 export function select(parent: Value, key: Value, isOptionalAccess: boolean): Value {
   if (isErrorValue(parent)) return parent
   if (isErrorValue(key)) return key
+  if (typeof key === 'object' && kindOf(key) !== 'uint') return errorValue(`invalid qualifier type: ${kindOf(key)}`)
   const inner = unwrap(parent)
   const child = inner === undefined ? undefined : childOf(inner, key)
   if (isErrorValue(child)) return child

@@ -67,3 +67,34 @@ test.each([
   "timestamp('2024-01-01T12:00:00Z').getMinutes('-02:20') == 40",
   "optional.of(1) != null && duration('1s') != null",
 ])('%s is true', (expression) => expect(evaluateText(expression)).toBe(true))
+
+test.each([
+  '9007199254740993 != 9007199254740992 && 18446744073709551615u - 1u == 18446744073709551614u',
+  "{1u: 'a'}[1u] == 'a' && {true: 1}[true] == 1 && dyn(1.0) in {1u: 2} && {1u: 1, 1u: 2}.size() == 1",
+  "type(1) != type('a') && type(timestamp(0)) == google.protobuf.Timestamp && type(optional.none()) == optional_type",
+  "{'a': null}.a == null && [null][0] == null",
+  '[optional.none(), optional.of(1)].unwrapOpt() == [1] && optional.of(1).orValue(1 / 0) == 1',
+  "[1].all(__proto__, {'constructor': __proto__}.constructor == 1) && !has(object.toString)",
+  "string(duration('2562047h47m16.854775807s')) == '9223372036.854775807s'",
+  "string(timestamp('2020-01-01T10:00:00+02:00') + duration('1h')) == '2020-01-01T11:00:00+02:00'",
+  "'%.2f %.0f %e'.format([1234567.891, 2.5, 0.00012]) == '1,234,567.89 2 1.200000×10⁻⁰⁴'",
+  "'abc'.replace('', 'x', 2) == 'xaxbc' && 'abc'.lastIndexOf('c', 3) == -1",
+  "[b'b', b'a'].sort() == [b'a', b'b']",
+])('%s holds as in cel-go', (expression) => expect(evaluateText(expression)).toBe(true))
+
+test.each([
+  ['9223372036854775807 + 1', 'integer overflow'],
+  ['-9223372036854775808 % -1', 'integer overflow'],
+  ['0u - 1u', 'unsigned integer overflow'],
+  ["uint(double('NaN'))", 'unsigned integer overflow'],
+  ["timestamp('9999-12-31T23:59:59Z') + duration('1s')", 'timestamp overflow'],
+  ["duration('2000000h') + duration('2000000h')", 'integer overflow'],
+  ["timestamp('2023-02-29T00:00:00Z')", 'invalid timestamp argument'],
+  [String.raw`string(b'\xff')`, 'invalid UTF-8'],
+  [String.raw`'\U00110000'`, 'invalid unicode code point'],
+  ["double('NaN') < 1.0", 'NaN values cannot be ordered'],
+  ["'%d'.format([1, 2])", 'too many arguments supplied to string.format (expected 1, got 2)'],
+  ["'%f'.format([1])", 'fixed-point clause can only be used on doubles, was given int'],
+  ["constructor('a')", "undeclared reference to 'constructor'"],
+  ['object.constructor', 'no such key: constructor'],
+])('%s fails with "%s"', (expression, message) => expect(evaluateText(expression)).toContain(message))

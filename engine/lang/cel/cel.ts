@@ -68,12 +68,12 @@ const isNode = (parsed: Node | readonly SourceError[]): parsed is Node => 'is' i
 export function compile(source: string, scope: Scope): Program | CompileFailure {
   const node = parse(source)
   if (!isNode(node)) return compileFailure(source, node)
-  const { types, errors } = check(node, scope)
+  const { types, resolved, errors } = check(node, scope)
   if (errors.length > 0) return compileFailure(source, errors)
   const { functions } = scope
   return {
     type: types.get(node)!,
-    evaluateWithCost: (names, budget) => evaluate(node, { names, functions }, budget),
+    evaluateWithCost: (names, budget) => evaluate(node, { names, functions, resolved }, budget),
     cost: (of) => estimateMaxCost(node, { of, types, functions }),
   }
 }

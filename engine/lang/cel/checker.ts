@@ -6,9 +6,8 @@
 import { type Limit, limitMessage } from '../../std/budget.ts'
 import type { Functions, Overload } from './functions.ts'
 import type { SourceError } from './lexer.ts'
+import { literalError } from './literals.ts'
 import type { Call, Comprehension, Node } from './parser.ts'
-import { withPattern } from './patterns.ts'
-import { valueFrom } from './time.ts'
 import {
   BOOL,
   DYN,
@@ -25,8 +24,10 @@ import {
   type TypeBindings,
   typeOf,
   typeText,
+  UNDETERMINED,
+  unify,
 } from './types.ts'
-import { isErrorValue, kindOf } from './values.ts'
+import { kindOf } from './values.ts'
 
 /** The declarations available to an expression. */
 export interface Scope {
@@ -41,6 +42,7 @@ interface CheckContext extends Scope {
   /** Findings of the AST validators, reported only if there are no type errors. */
   readonly validatorErrors: SourceError[]
   readonly types: Map<Node, Type>
+  readonly resolved: Set<number>
 }
 
 function reportError({ errors }: CheckContext, at: number, text: string): Type {
@@ -54,7 +56,7 @@ const undeclared = (ctx: CheckContext, at: number, name: string): Type =>
 const isOptional = ({ name }: Type): boolean => name === 'optional_type'
 
 const TYPE_NAMES =
-  /^(?:int|uint|double|string|bytes|bool|list|map|null_type|type|dyn|optional_type|net\.(?:IP|CIDR)|google\.protobuf\.(?:Timestamp|Duration))$/
+  /^(?:int|uint|double|string|bytes|bool|list|map|null_type|type|optional_type|net\.(?:IP|CIDR)|google\.protobuf\.(?:Timestamp|Duration))$/
 
 const TYPES_OF_NAMES: Readonly<Record<string, string>> = {
   null_type: 'null',
@@ -102,6 +104,7 @@ function callType(ctx: CheckContext, { name, at }: Call, argTypes: readonly Type
     .filter((one) => one.isMember === isMember)
     .flatMap((overload) => resultOf(overload, argTypes) ?? [])
   const [first] = results
+  if (results.length === 1) ctx.resolved.add(at)
   if (!first) {
     const text = `found no matching overload for '${name}' applied to '${argsText(argTypes, isMember)}'`
     return reportError(ctx, at, text)
@@ -123,55 +126,49 @@ function expectType(ctx: CheckContext, { at }: Node, expected: Type, found: Type
 export const qualifiedNameOf = ({ name, target }: Call, functions: Functions): string | undefined =>
   target?.is === 'name' && functions.has(`${target.name}.${name}`) ? `${target.name}.${name}` : undefined
 
-const isPattern = (source: string): boolean => withPattern(source, () => true) === true
-
-/** Validates literal timestamps, durations and regular expressions at compile time. */
-function validateLiteral({ validatorErrors }: CheckContext, { name, args }: Call): void {
-  const last = args.at(-1)
-  if (last?.is !== 'literal' || typeof last.value !== 'string') return
-  const isValid =
-    name === 'timestamp' || name === 'duration'
-      ? !isErrorValue(valueFrom(name, last.value))
-      : name !== 'matches' || isPattern(last.value)
-  if (!isValid) validatorErrors.push({ at: last.at, text: `invalid ${name} argument` })
-}
-
 function checkCall(ctx: CheckContext, call: Call): Type {
   if (call.name === '_&&_' || call.name === '_||_') return checkLogical(ctx, call)
   const qualified = qualifiedNameOf(call, ctx.functions)
   const target = qualified || !call.target ? [] : [checkNode(ctx, call.target)]
   const within = call.name === 'format' ? { ...ctx, validatorErrors: [] } : ctx
   const argTypes = [...target, ...call.args.map((node) => checkNode(within, node))]
-  validateLiteral(ctx, call)
+  const invalid = literalError(call, ctx.functions, ctx.types)
+  if (invalid) ctx.validatorErrors.push(invalid)
   return callType(ctx, qualified ? { ...call, name: qualified } : call, argTypes, target.length > 0)
 }
 
-const isEmpty = (node: Node): boolean =>
-  (node.is === 'list' && node.items.length === 0) || (node.is === 'map' && node.entries.length === 0)
-
 /** The common type of the elements; `dyn` if they differ. */
 function commonType(ctx: CheckContext, nodes: readonly Node[], types: readonly Type[]): Type {
-  const nonEmpty = types.filter((_type, index) => !isEmpty(nodes[index]!))
-  const first = nonEmpty[0] ?? types[0] ?? DYN
-  const other = types.findIndex((type, index) => !isEmpty(nodes[index]!) && !sameType(type, first))
-  if (other < 0) return first
-  const text = `expected type '${typeText(first)}' but found '${typeText(types[other]!)}'`
-  ctx.validatorErrors.push({ at: nodes[other]!.at, text })
-  return DYN
+  let common = UNDETERMINED
+  for (const [index, type] of types.entries()) {
+    const unified = unify(common, type)
+    if (!unified) {
+      const text = `expected type '${typeText(common)}' but found '${typeText(type)}'`
+      ctx.validatorErrors.push({ at: nodes[index]!.at, text })
+      return DYN
+    }
+    common = unified
+  }
+  return common
 }
 
 const inner = (type: Type): Type => (isOptional(type) ? type.of![0]! : type)
 
+/** The type of an element of a list, map or object. An optional one (`?x`) is unwrapped. */
+function checkElement(ctx: CheckContext, node: Node, isOptionalElement: boolean): Type {
+  const type = checkNode(ctx, node)
+  if (isOptionalElement && !isOptional(type)) expectType(ctx, node, optionalOf(type), type)
+  return isOptionalElement ? inner(type) : type
+}
+
 function checkList(ctx: CheckContext, { items, optional }: Extract<Node, { is: 'list' }>): Type {
-  const types = items.map((node, index) => (optional.has(index) ? inner(checkNode(ctx, node)) : checkNode(ctx, node)))
+  const types = items.map((node, index) => checkElement(ctx, node, optional.has(index)))
   return listOf(commonType(ctx, items, types))
 }
 
 function checkMap(ctx: CheckContext, { entries }: Extract<Node, { is: 'map' }>): Type {
   const keys = entries.map(({ key }) => checkNode(ctx, key))
-  const values = entries.map(({ value, isOptional: isOptionalEntry }) =>
-    isOptionalEntry ? inner(checkNode(ctx, value)) : checkNode(ctx, value),
-  )
+  const values = entries.map(({ value, isOptional: isOptionalEntry }) => checkElement(ctx, value, isOptionalEntry))
   return mapOf(
     commonType(
       ctx,
@@ -190,7 +187,7 @@ function checkObject(ctx: CheckContext, { type, fields, at }: Extract<Node, { is
   const objectType = ctx.objects?.(type)
   if (!objectType) return undeclared(ctx, at, type)
   for (const { name, value, isOptional: isOptionalEntry, at: colon } of fields) {
-    const found = isOptionalEntry ? inner(checkNode(ctx, value)) : checkNode(ctx, value)
+    const found = checkElement(ctx, value, isOptionalEntry)
     const expected = fieldType(ctx, objectType, name, colon)
     if (!isAssignable(found, expected, new Map())) {
       const text = `expected type of field '${name}' is '${typeText(expected)}' but provided type is '${typeText(found)}'`
@@ -235,6 +232,7 @@ function checkComprehension(ctx: CheckContext, walk: Comprehension): Type {
   const inside = { ...ctx, variables: { ...ctx.variables, ...namesOf(ctx, walk, range) } }
   const types = walk.steps.map((step) => checkNode(inside, step))
   const result = RESULTS[walk.name]
+  if (!isAny(types[0]!)) ctx.resolved.add(walk.at)
   const hasPredicate = !result || walk.name === 'filter' || walk.steps.length === 2
   if (hasPredicate) expectType(ctx, walk.steps[0]!, BOOL, types[0]!)
   return result?.(range, types.at(-1)!) ?? BOOL
@@ -280,11 +278,14 @@ function typeOfNode(ctx: CheckContext, node: Node): Type {
 export interface Checked {
   /** The type of every subexpression. */
   readonly types: ReadonlyMap<Node, Type>
+  /** The source offsets of the calls that only one overload matches. */
+  readonly resolved: ReadonlySet<number>
   readonly errors: readonly SourceError[]
 }
 
 export function check(node: Node, scope: Scope): Checked {
   const [errors, validatorErrors, types]: [SourceError[], SourceError[], Map<Node, Type>] = [[], [], new Map()]
-  checkNode({ ...scope, errors, validatorErrors, types }, node)
-  return { types, errors: errors.length > 0 ? errors : validatorErrors }
+  const resolved = new Set<number>()
+  checkNode({ ...scope, errors, validatorErrors, types, resolved }, node)
+  return { types, resolved, errors: errors.length > 0 ? errors : validatorErrors }
 }

@@ -20,15 +20,17 @@ import {
   weightOf,
 } from './meter.ts'
 import type { Call, Comprehension, Entry, Node } from './parser.ts'
-import { callCost, callSteps } from './runtime-cost.ts'
+import { callCost, callSteps, compileSteps } from './runtime-cost.ts'
 import {
   errorValue,
   isErrorValue,
   isList,
   isMap,
   isOptional,
+  kindOf,
   NO_OVERLOAD,
   optionalValue,
+  plainNumber,
   typeValue,
   type Value,
 } from './values.ts'
@@ -36,6 +38,8 @@ import {
 export interface Activation {
   readonly names: Readonly<Record<string, Value>>
   readonly functions: Functions
+  /** The source offsets of the calls whose overload the type checker has determined. */
+  readonly resolved?: ReadonlySet<number>
 }
 
 /** A comprehension variable. It hides outer variables of the same name. */
@@ -53,9 +57,11 @@ interface Run extends Activation, Meter {
 const EVALUATION_DEPTH: Limit = { what: 'levels of CEL expressions and the variables that they use', max: 600 }
 
 function variable(name: string, run: Run): Value {
+  let local = run.locals
+  while (local && local.name !== name) local = local.outer
+  if (!local && !Object.hasOwn(run.names, name)) return typeValue(name)
   charge(run, 1)
-  for (let local = run.locals; local; local = local.outer) if (local.name === name) return local.value
-  return Object.hasOwn(run.names, name) ? run.names[name]! : typeValue(name)
+  return local ? local.value : run.names[name]!
 }
 
 function evaluateWith(node: Node, run: Run, locals: Local): Value {
@@ -92,8 +98,14 @@ function evaluateParent(node: Node, run: Run): Value {
 }
 
 function evaluateIndex({ name, args: [parent, key] }: Call, run: Run): Value {
-  if (!isPath(key!)) charge(run, 1)
-  return select(evaluateParent(parent!, run), evaluateNode(key!, run), name === '_[?_]')
+  return access(evaluateParent(parent!, run), evaluateNode(key!, run), name === '_[?_]', run, isPath(key!) ? 0 : 1)
+}
+
+/** An optional access that finds nothing is free. */
+function access(parent: Value, key: Value, isOptionalAccess: boolean, run: Run, cost = 1): Value {
+  const value = select(parent, key, isOptionalAccess)
+  if (!isOptional(value) || value.is !== undefined) charge(run, cost)
+  return value
 }
 
 /** `or` and `orValue` evaluate their argument only if the receiver is empty. */
@@ -118,6 +130,14 @@ const isFree = (call: Call): boolean =>
     ? call.args[1]!.is === 'list' && isConstant(call.args[1]!)
     : CONVERSIONS.includes(call.name) && isConstant(call)
 
+const PATTERN_FUNCTIONS = ['matches', 'find', 'findAll']
+
+function countCompilation(pattern: Value | undefined, { budget: { patterns, steps } }: Run): void {
+  if (typeof pattern !== 'string' || patterns.has(pattern)) return
+  patterns.add(pattern)
+  spend(steps, compileSteps(pattern))
+}
+
 function evaluateFunction(call: Call, run: Run): Value {
   const qualified = qualifiedNameOf(call, run.functions)
   const name = qualified ?? call.name
@@ -125,7 +145,8 @@ function evaluateFunction(call: Call, run: Run): Value {
   const args = isMember ? [evaluateNode(call.target!, run)] : []
   for (const node of call.args) args.push(evaluateNode(node, run))
   spend(run.steps, callSteps(name, args))
-  if (!isFree(call)) charge(run, callCost(name, args))
+  if (PATTERN_FUNCTIONS.includes(name) && call.args[isMember ? 0 : 1]?.is !== 'literal') countCompilation(args[1], run)
+  if (!isFree(call)) charge(run, callCost(name, args, run.resolved?.has(call.at) === true))
   return callOverload(run.functions.get(name) ?? [], isMember, args)
 }
 
@@ -164,10 +185,18 @@ function evaluateList({ items, optional }: Extract<Node, { is: 'list' }>, run: R
   return values
 }
 
+/** Equal uint keys must be the same object to be the same key. */
+function interned(key: Value, uints: Map<Value, Value>): Value {
+  if (kindOf(key) !== 'uint') return key
+  if (!uints.has(plainNumber(key))) uints.set(plainNumber(key), key)
+  return uints.get(plainNumber(key))!
+}
+
 function evaluateMap(entries: readonly Entry[], run: Run): Value {
   const map = new Map<Value, Value>()
+  const uints = new Map<Value, Value>()
   for (const entry of entries) {
-    const key = evaluateNode(entry.key, run)
+    const key = interned(evaluateNode(entry.key, run), uints)
     if (isErrorValue(key)) return key
     const value = evaluateElement(entry.value, entry.isOptional, run)
     if (isErrorValue(value)) return value
@@ -193,7 +222,7 @@ function evaluateOptionalMacro({ name, names, steps }: Comprehension, range: Val
 
 function loopOver(
   range: readonly Value[] | ReadonlyMap<Value, Value>,
-  { names, steps }: Comprehension,
+  { names, steps, at }: Comprehension,
   run: Run,
 ): Loop {
   const items = isList(range) ? range : [...range.keys()]
@@ -209,7 +238,8 @@ function loopOver(
   }
   const evaluator = (node: Node) => (index: number) => evaluateWith(node, run, localsAt(index))
   const test = steps.length === 2 ? evaluator(steps[0]!) : undefined
-  return { meter: run, length: items.length, itemAt, keyAt, test, body: evaluator(steps.at(-1)!) }
+  const isResolved = run.resolved?.has(at) === true
+  return { meter: run, isResolved, length: items.length, itemAt, keyAt, test, body: evaluator(steps.at(-1)!) }
 }
 
 function evaluateComprehension(node: Comprehension, run: Run): Value {
@@ -234,8 +264,7 @@ function valueOfNode(node: Node, run: Run): Value {
     case 'name':
       return variable(node.name, run)
     case 'field':
-      charge(run, 1)
-      return select(evaluateParent(node.of, run), node.name, node.isOptional)
+      return access(evaluateParent(node.of, run), node.name, node.isOptional, run)
     case 'has':
       return has(evaluateParent(node.of, run), node.name)
     case 'call':
@@ -255,8 +284,8 @@ function valueOfNode(node: Node, run: Run): Value {
 }
 
 /** Evaluates an expression and charges its cost to `budget`. A limit that is reached becomes an error value. */
-export function evaluate(node: Node, { names, functions }: Activation, budget: CostBudget = newCostBudget()): Value {
-  const run: Run = { names, functions, locals: undefined, cost: 0, steps: budget.steps, budget }
+export function evaluate(node: Node, activation: Activation, budget: CostBudget = newCostBudget()): Value {
+  const run: Run = { ...activation, locals: undefined, cost: 0, steps: budget.steps, budget }
   const { depth } = budget
   try {
     const value = evaluateNode(node, run)

@@ -3,14 +3,17 @@
  *
  * Upstream: github.com/google/cel-go/{parser/macro,ext/comprehensions,ext/lists}.go
  */
+import { spend } from '../../std/budget.ts'
 import { sortedBy } from './lists.ts'
 import { charge, type Meter } from './meter.ts'
-import { sortCost } from './runtime-cost.ts'
+import { callCost, sortSteps } from './runtime-cost.ts'
 import { errorValue, isErrorValue, isMap, keyText, NO_OVERLOAD, plainNumber, type Value } from './values.ts'
 
 export interface Loop {
   readonly meter: Meter
   readonly length: number
+  /** Whether the type of the body is known at compile time. */
+  readonly isResolved: boolean
   /** The index or map key of an iteration. */
   readonly keyAt: (index: number) => Value
   /** The list item or map key of an iteration. */
@@ -85,7 +88,8 @@ function transformMap(loop: Loop): Value {
 
 const sortBy = (loop: Loop): Value =>
   andThen(collect(loop, 12, loop.body), (keys) => {
-    charge(loop.meter, sortCost([keys]) + 2)
+    charge(loop.meter, callCost('sort', [keys], loop.isResolved) + 2)
+    spend(loop.meter.steps, sortSteps([keys]))
     return sortedBy(keys, loop.itemAt)
   })
 

@@ -26,11 +26,14 @@ export interface CostBudget {
   /** The nesting of the evaluation, which continues into the variables of a policy. */
   depth: number
   readonly steps: Budget
+  /** The computed regular expressions whose compilation has been counted. */
+  readonly patterns: Set<string>
 }
 
 export const newCostBudget = ({ max }: Limit = TOTAL_COST): CostBudget => ({
   remaining: max,
   depth: 0,
+  patterns: new Set(),
   steps: newBudget(STEPS),
 })
 

@@ -216,7 +216,8 @@ function parseIndex(parser: Parser, of: Node, { at }: Token): Node {
 function parseSelectOrCall(parser: Parser, of: Node, dot: Token): Node {
   const isOptional = accept(parser, '?') !== undefined
   const name = take(parser)
-  if (name.is !== 'name') {
+  if (Object.hasOwn(KEYWORDS, name.text)) abort(parser, `mismatched input '${name.text}' expecting IDENTIFIER`, name.at)
+  if (name.is !== 'name' || name.text === 'in') {
     const end = name.is === 'end' ? parser.text.length : name.at + name.text.length
     abort(parser, `no viable alternative at input '${parser.text.slice(dot.at, end)}'`, name.at)
   }
@@ -270,9 +271,12 @@ const MACROS: Readonly<Record<string, readonly (readonly [number, number])[]>> =
   optFlatMap: [[1, 1]],
 }
 
-function simpleName(parser: Parser, node: Node): string {
+function simpleName(parser: Parser, node: Node, macro: string): string {
+  if (node.is === 'name' && node.name === '__result__')
+    reportError(parser, 'iteration variable overwrites accumulator variable', node.at)
   if (node.is === 'name') return node.name
-  reportError(parser, 'argument must be a simple name', node.at)
+  const isListMacro = macro === 'map' || macro === 'filter'
+  reportError(parser, isListMacro ? 'argument is not an identifier' : 'argument must be a simple name', node.at)
   return ''
 }
 
@@ -284,7 +288,8 @@ function expandMacro(parser: Parser, callNode: Call): Node {
     ([names, steps]) => names + steps === callArgs.length,
   )
   if (!form) return callNode
-  const names = callArgs.slice(0, form[0]).map((node) => simpleName(parser, node))
+  const names = callArgs.slice(0, form[0]).map((node) => simpleName(parser, node, name))
+  if (names[0] && names[0] === names[1]) reportError(parser, `duplicate variable name: ${names[0]}`, callArgs[1]!.at)
   return { is: 'walk', name, range: target, names, steps: callArgs.slice(form[0]), at }
 }
 

@@ -39,7 +39,7 @@ const search: Measure = ([text, pattern]) => tenth(1 + sizeOf(text)) * Math.ceil
 const allPairs: Measure = ([one, other]) => sizeOf(one) * sizeOf(other)
 const amountOf = (value: Value | undefined): number => (typeof value === 'bigint' ? Math.max(Number(value), 0) : 0)
 
-export const sortCost: Measure = ([list = null]) =>
+const sortCost: Measure = ([list = null]) =>
   Math.floor(sizeOf(list) ** 2 * (isList(list) && isText(list[0]) ? 2.1 : 2)) + NEW_LIST
 
 const joinedSize: Measure = ([list = null, separator = '']) =>
@@ -75,7 +75,11 @@ const COSTS: ReadonlyMap<string, Measure> = new Map([
   ...each('check', () => 350_000),
 ])
 
-export const callCost = (name: string, args: readonly Value[]): number => COSTS.get(name)?.(args) ?? 1
+/** Upstream finds these costs by overload, so a call whose overload is chosen at run time costs one unit. */
+const BY_OVERLOAD: ReadonlySet<string> = new Set('_<_ _<=_ _>_ _>=_ _+_ @in bytes string sort'.split(' '))
+
+export const callCost = (name: string, args: readonly Value[], isResolved: boolean): number =>
+  !isResolved && BY_OVERLOAD.has(name) ? 1 : (COSTS.get(name)?.(args) ?? 1)
 
 const visitAll: Measure = (args) => args.reduce<number>((sum, value) => sum + weightOf(value), 0)
 
@@ -93,19 +97,37 @@ function replacedSize([text, old, replacement]: readonly Value[]): number {
   return text.length + count * sizeOf(replacement)
 }
 
+export const sortSteps: Measure = ([list]) => weightOf(list!) * Math.ceil(Math.log2(sizeOf(list) + 1))
+
+const MAX_REPEAT = 1000
+
+/** An estimate for compiling a regular expression, in which `x{n}` becomes n copies of `x`. */
+export function compileSteps(pattern: string): number {
+  const counts = pattern.match(/\d{1,4}(?=,?\})/g) ?? []
+  const copies = counts.reduce((product, count) => Math.min(product * Math.max(Number(count), 1), MAX_REPEAT), 1)
+  return 2000 + pattern.length * (100 + 10 * copies)
+}
+
+/** Looking up a time zone is slow. */
+const zoneSteps: Measure = ([, zone]) => (zone === undefined ? 0 : 200 + weightOf(zone))
+
 /** Functions that are not listed visit their arguments once. */
 const STEPS: ReadonlyMap<string, Measure> = new Map([
   ...each('_[_] _[?_] !_ -_ _-_ _*_ _/_ _%_ dyn type first last hasValue value or orValue', () => 0),
   ...each('optional.of optional.ofNonZeroValue ready rolledOut', () => 0),
   ...each('size', ([value]) => textWeight(value)),
   ...each('_==_ _!=_', ([one, other]) => compareSteps(one!, other!) + textWeight(one) + textWeight(other)),
-  ...each('_+_', ([one, other]) => (isList(one) ? one.length + sizeOf(other) : 0)),
+  ...each('_+_', ([one, other]) => (isList(one) || isText(one) ? sizeOf(one) + sizeOf(other) : 0)),
   ...each('@in', containsSteps),
   ...each('reverse slice labelled', ([list]) => sizeOf(list)),
   ...each('distinct', ([list]) => sizeOf(list) * weightOf(list!)),
   ...each('sets.contains sets.intersects sets.equivalent', ([one, other]) => sizeOf(one) * weightOf(other!)),
   ...each('replace', replacedSize),
-  ...each('format', (args) => 8 * visitAll(args)),
+  ...each('bytes', ([text]) => 4 * sizeOf(text)),
+  ...each('sort', sortSteps),
+  ...each('getFullYear getMonth getDate getDayOfMonth getDayOfWeek getDayOfYear', zoneSteps),
+  ...each('getHours getMinutes getSeconds getMilliseconds', zoneSteps),
+  ...each('format', (args) => 64 * visitAll(args)),
   ...each('charAt substring indexOf lastIndexOf', (args) => (isText(args[0]) ? 4 : 1) * visitAll(args)),
 ])
 

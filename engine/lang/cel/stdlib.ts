@@ -176,7 +176,7 @@ const CONVERSIONS: FunctionTable = {
   'string(string): string': (text: string) => text,
   'string(int): string': String,
   'string(uint): string': (value: TaggedValue) => String(value.is),
-  'string(double): string': (value: number) => goFloat(value, 6),
+  'string(double): string': (value: number) => (Object.is(value, -0) ? '-0' : goFloat(value, 6)),
   'string(bool): string': String,
   'string(bytes): string': decodeUtf8,
   'int(int): int': (value: bigint) => value,

@@ -1,18 +1,16 @@
 /**
- * CEL's string functions and `format`.
+ * CEL's string functions.
  *
- * Upstream: github.com/google/cel-go/ext/{strings,formatting}.go
+ * Upstream: github.com/google/cel-go/ext/strings.go
  */
-import { goQuote } from '../../std/go-text.ts'
-import { goFloat } from '../../std/go-value.ts'
+import { format } from './format.ts'
 import type { FunctionTable } from './functions.ts'
 import { withPattern } from './patterns.ts'
-import { STANDARD } from './stdlib.ts'
-import { bytesIn, errorValue, isErrorValue, isList, isMap, kindOf, type TaggedValue, type Value } from './values.ts'
+import { codePointCount, errorValue, NO_OVERLOAD, type Value } from './values.ts'
 
 const codePointsOf = (text: string): readonly string[] => [...text]
 
-const length = (text: string): bigint => BigInt(codePointsOf(text).length)
+const length = (text: string): bigint => BigInt(codePointCount(text))
 
 /** Converts a UTF-16 index to a code point index; keeps -1. */
 const toCodePointIndex = (text: string, unit: number): bigint => (unit < 0 ? -1n : length(text.slice(0, unit)))
@@ -34,9 +32,9 @@ function split(text: string, separator: string, limit = -1n): readonly string[] 
 }
 
 function replace(text: string, from: string, to: string, limit = -1n): string {
-  if (from === '' && limit < 0n) return `${to}${codePointsOf(text).join(to)}${to}`
-  const parts = limit < 0n ? split(text, from) : split(text, from, limit + 1n)
-  return parts.join(to)
+  const parts = from === '' ? ['', ...codePointsOf(text), ''] : text.split(from)
+  if (limit < 0n || limit >= parts.length - 1) return parts.join(to)
+  return [parts.slice(0, Number(limit) + 1).join(to), ...parts.slice(Number(limit) + 1)].join(from)
 }
 
 const ascii =
@@ -45,7 +43,7 @@ const ascii =
     text.replace(pattern, change)
 
 function join(list: readonly Value[], separator = ''): Value {
-  return list.every((item) => typeof item === 'string') ? list.join(separator) : errorValue('no such overload')
+  return list.every((item) => typeof item === 'string') ? list.join(separator) : NO_OVERLOAD
 }
 
 function charAt(text: string, index: bigint): Value {
@@ -53,90 +51,29 @@ function charAt(text: string, index: bigint): Value {
   return codePointsOf(text)[Number(index)] ?? ''
 }
 
-/** Inside lists and maps, strings are quoted and doubles have six decimals. */
-function formatElement(value: Value): string {
-  if (typeof value === 'string') return goQuote(value)
-  return typeof value === 'number' ? value.toFixed(6) : formatValue(value)
+/** `search` gets and returns a UTF-16 index. */
+function searchFrom(text: string, part: string, offset: bigint, search: (start: number) => number): Value {
+  if (offset < 0n) return errorValue(`index out of range: ${offset}`)
+  if (part === '') return offset
+  if (offset >= length(text)) return -1n
+  return toCodePointIndex(text, search(codePointsOf(text).slice(0, Number(offset)).join('').length))
 }
 
-const pairText = ([key, value]: readonly [Value, Value]): string => `${formatElement(key)}:${formatElement(value)}`
+const SPACE = /\p{White_Space}/u
 
-/** Formats a value for `%s`. */
-function formatValue(value: Value): string {
-  if (value === null) return 'null'
-  if (typeof value === 'string') return value
-  if (typeof value === 'number') return goFloat(value)
-  if (isList(value)) return `[${value.map(formatElement).join(', ')}]`
-  if (isMap(value)) return `{${[...value].map(pairText).sort().join(', ')}}`
-  if (typeof value !== 'object') return String(value)
-  const text = CONVERSIONS[`string(${kindOf(value)}): string`]?.(value)
-  return typeof text === 'string' ? text : String((value as TaggedValue).is)
+function trim(text: string): string {
+  let [start, end] = [0, text.length]
+  while (start < end && SPACE.test(text[start]!)) start++
+  while (end > start && SPACE.test(text[end - 1]!)) end--
+  return text.slice(start, end)
 }
 
-const CONVERSIONS = Object.assign({}, ...STANDARD) as FunctionTable
+const [SPECIAL, ESCAPED] = ['\x07\b\f\n\r\t\v\\"', 'abfnrtv\\"']
 
-const asNumber = (value: Value): number | bigint | undefined => {
-  const plain = kindOf(value) === 'uint' ? ((value as TaggedValue).is as bigint) : value
-  return typeof plain === 'number' || typeof plain === 'bigint' ? plain : undefined
-}
-
-const inBase = (base: number) => (value: Value) => {
-  if (typeof value === 'boolean') return value ? '1' : '0'
-  if (typeof value === 'string' || kindOf(value) === 'bytes')
-    return bytesIn(value)
-      .map((byte) => byte.toString(base).padStart(2, '0'))
-      .join('')
-  return asNumber(value)?.toString(base)
-}
-
-const exponent = (text: string): string => text.replace(/e([-+])(\d)$/, 'e$10$2')
-
-const CLAUSES: Readonly<Record<string, (value: Value, digits: number) => string | undefined>> = {
-  s: formatValue,
-  d: (value) => (typeof value === 'number' ? undefined : asNumber(value)?.toString()),
-  f: (value, digits) => (asNumber(value) === undefined ? undefined : Number(asNumber(value)).toFixed(digits)),
-  e: (value, digits) =>
-    asNumber(value) === undefined ? undefined : exponent(Number(asNumber(value)).toExponential(digits)),
-  b: inBase(2),
-  o: inBase(8),
-  x: inBase(16),
-  X: (value) => inBase(16)(value)?.toUpperCase(),
-}
-
-const CLAUSE = /%(?:%|(?:\.(\d+))?([\s\S]?))/g
-
-const CLAUSE_ERRORS: Readonly<Record<string, string>> = {
-  d: 'decimal clause can only be used on integers, was given ',
-  f: 'fixed-point clause can only be used on doubles, was given ',
-  e: 'scientific clause can only be used on doubles, was given ',
-  b: 'only integers and bools can be formatted as binary, was given ',
-  o: 'octal clause can only be used on integers, was given ',
-  x: 'only integers, byte buffers, and strings can be formatted as hex, was given ',
-  X: 'only integers, byte buffers, and strings can be formatted as hex, was given ',
-}
-
-function format(text: string, args: readonly Value[]): Value {
-  let next = 0
-  let error: Value | undefined
-  const reportError = (message: string) => {
-    error ??= errorValue(message)
-    return ''
-  }
-  const result = text.replace(CLAUSE, (all, digits = '6', verb: string | undefined) => {
-    if (all === '%%') return '%'
-    const clause = CLAUSES[verb ?? '']
-    if (!clause)
-      return reportError(`could not parse formatting clause: unrecognized formatting clause ${goQuote(verb ?? '')}`)
-    if (next >= args.length) return reportError(`index ${next} out of range`)
-    const value = args[next++]!
-    return (
-      clause(value, Number(digits)) ?? reportError(`error during formatting: ${CLAUSE_ERRORS[verb!]}${kindOf(value)}`)
-    )
-  })
-  return error && isErrorValue(error) ? error : result
-}
-
-const SPACE = /^[\s\u0085]+|[\s\u0085]+$/g
+const quote = (text: string): string =>
+  `"${codePointsOf(text)
+    .map((char) => (SPECIAL.includes(char) ? `\\${ESCAPED[SPECIAL.indexOf(char)]}` : char))
+    .join('')}"`
 
 export const STRINGS: FunctionTable = {
   'string.startsWith(string): bool': (text: string, start: string) => text.startsWith(start),
@@ -150,15 +87,11 @@ export const STRINGS: FunctionTable = {
   'size(string): int': length,
   'string.charAt(int): string': charAt,
   'string.indexOf(string): int': (text: string, inner: string) => toCodePointIndex(text, text.indexOf(inner)),
-  'string.indexOf(string, int): int': (text: string, inner: string, from: bigint) => {
-    const skipped = codePointsOf(text).slice(0, Number(from)).join('').length
-    return toCodePointIndex(text, text.indexOf(inner, skipped))
-  },
+  'string.indexOf(string, int): int': (text: string, part: string, from: bigint) =>
+    searchFrom(text, part, from, (start) => text.indexOf(part, start)),
   'string.lastIndexOf(string): int': (text: string, inner: string) => toCodePointIndex(text, text.lastIndexOf(inner)),
-  'string.lastIndexOf(string, int): int': (text: string, inner: string, to: bigint) => {
-    const skipped = codePointsOf(text).slice(0, Number(to)).join('').length
-    return toCodePointIndex(text, text.lastIndexOf(inner, skipped))
-  },
+  'string.lastIndexOf(string, int): int': (text: string, part: string, to: bigint) =>
+    searchFrom(text, part, to, (start) => text.lastIndexOf(part, start)),
   'string.lowerAscii(): string': ascii(/[A-Z]/g, (char) => char.toLowerCase()),
   'string.upperAscii(): string': ascii(/[a-z]/g, (char) => char.toUpperCase()),
   'string.replace(string, string): string': replace,
@@ -167,9 +100,9 @@ export const STRINGS: FunctionTable = {
   'string.split(string, int): list(string)': split,
   'string.substring(int): string': substring,
   'string.substring(int, int): string': substring,
-  'string.trim(): string': (text: string) => text.replace(SPACE, ''),
+  'string.trim(): string': trim,
   'string.format(list(dyn)): string': format,
-  'strings.quote(string): string': goQuote,
+  'strings.quote(string): string': quote,
   'list(string).join(): string': join,
   'list(string).join(string): string': join,
 }

@@ -7,7 +7,7 @@ import { isInt64 } from '../../std/int64.ts'
 import { parseUnix, unixTimestamp } from '../../std/time.ts'
 import { loadTimeZone } from '../../std/time-zone.ts'
 import type { FunctionTable } from './functions.ts'
-import { durationValue, errorValue, type TaggedValue, timestampValue, type Value } from './values.ts'
+import { durationValue, errorValue, isTaggedValue, type TaggedValue, timestampValue, type Value } from './values.ts'
 
 const MILLISECOND = 1_000_000n
 const SECOND = 1_000_000_000n
@@ -29,13 +29,23 @@ export const checkedDuration = (nanos: bigint): Value =>
 const conversionError = (type: string): Value =>
   errorValue(`type conversion error from 'string' to 'google.protobuf.${type}'`)
 
+/** A timestamp keeps the offset that it was written with. Only `string()` shows it. */
+interface Timestamp extends TaggedValue {
+  readonly zone?: { readonly text: string; readonly seconds: bigint }
+}
+
+const withZone = (time: Value, zone: Timestamp['zone']): Value =>
+  zone && isTaggedValue(time) && time.type === 'timestamp' ? ({ ...time, zone } as Timestamp) : time
+
 const RFC3339 = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:[.,](\d+))?(Z|[-+](?:[01]\d|2[0-4]):[0-6]\d)$/
 
 function readTime(text: string): Value {
   const [, clock, decimals = '', zone] = RFC3339.exec(text) ?? []
   const local = parseUnix(`${clock}Z`)
   if (local === undefined || unixTimestamp(local) !== `${clock}Z`) return conversionError('Timestamp')
-  return checkedTime(BigInt(parseUnix(`${clock}${zone}`)!) * MILLISECOND + BigInt(decimals.slice(0, 9).padEnd(9, '0')))
+  const unix = parseUnix(`${clock}${zone}`)!
+  const time = checkedTime(BigInt(unix) * MILLISECOND + BigInt(decimals.slice(0, 9).padEnd(9, '0')))
+  return local === unix ? time : withZone(time, { text: zone!, seconds: BigInt((local - unix) / 1000) })
 }
 
 const UNITS: Readonly<Record<string, bigint>> = {
@@ -75,8 +85,10 @@ const secondsOf = (time: TaggedValue): bigint => (nanosOf(time) - modulo(nanosOf
 
 const textOf = (seconds: bigint): string => unixTimestamp(Number(seconds) * 1000)
 
-const timeText = (time: TaggedValue): string =>
-  textOf(secondsOf(time)).replace('Z', `${fraction(modulo(nanosOf(time), SECOND))}Z`)
+function timeText(time: Timestamp): string {
+  const { text = 'Z', seconds = 0n } = time.zone ?? {}
+  return textOf(secondsOf(time) + seconds).replace('Z', fraction(modulo(nanosOf(time), SECOND)) + text)
+}
 
 /** Always in seconds: `1.5s`. */
 function durationText(span: TaggedValue): string {
@@ -90,7 +102,7 @@ function localSeconds(time: TaggedValue, zone = 'UTC'): bigint | undefined {
   const unix = secondsOf(time)
   const [, sign, hours, minutes] = /^([-+]?)(\d\d?):(\d\d?)$/.exec(zone) ?? []
   if (sign !== undefined) return unix + BigInt(`${sign}${Number(hours) * 3600 + Number(minutes) * 60}`)
-  const offset = loadTimeZone(zone || 'UTC')?.(Number(unix) * 1000)
+  const offset = loadTimeZone(zone === '' || zone === 'Local' ? 'UTC' : zone)?.(Number(unix) * 1000)
   return offset === undefined ? undefined : unix + BigInt(offset / 1000)
 }
 
@@ -130,8 +142,8 @@ const inZone =
     return seconds === undefined ? errorValue(`unknown time zone ${zone}`) : getter(seconds, time)
   }
 
-const adding = (checked: (nanos: bigint) => Value, sign: bigint) => (one: TaggedValue, other: TaggedValue) =>
-  checked(nanosOf(one) + sign * nanosOf(other))
+const adding = (checked: (nanos: bigint) => Value, sign: bigint) => (one: Timestamp, other: Timestamp) =>
+  withZone(checked(nanosOf(one) + sign * nanosOf(other)), one.zone ?? other.zone)
 
 export const TIME_FUNCTIONS: FunctionTable = {
   '_+_(timestamp, duration): timestamp': adding(checkedTime, 1n),
@@ -149,7 +161,6 @@ export const TIME_FUNCTIONS: FunctionTable = {
   'timestamp(int): timestamp': (seconds: bigint) => checkedTime(seconds * SECOND),
   'duration(duration): duration': (value: TaggedValue) => value,
   'duration(string): duration': readDuration,
-  'duration(int): duration': durationValue,
   ...Object.fromEntries(
     Object.entries(GETTERS).flatMap(([name, getter]) => [
       [`timestamp.${name}(): int`, inZone(getter)],

@@ -27,6 +27,8 @@ export const typeOf: (text: string) => Type = memoizeByString((text): Type => {
 })
 
 export const DYN = typeOf('dyn')
+/** A type that nothing determines, such as the item type of `[]`. It acts as `dyn` until it meets another type. */
+export const UNDETERMINED: Type = { name: 'dyn' }
 export const BOOL = typeOf('bool')
 export const STRING = typeOf('string')
 export const INT = typeOf('int')
@@ -55,10 +57,20 @@ const NULLABLE: readonly string[] = ['timestamp', 'duration', 'optional_type', '
 
 const isNullable = ({ name, field }: Type): boolean => NULLABLE.includes(name) || field !== undefined
 
+/** The type that both are, once their undetermined parts are filled in. Undefined if they differ. */
+export function unify(one: Type, other: Type): Type | undefined {
+  if (one === UNDETERMINED || other === UNDETERMINED) return one === UNDETERMINED ? other : one
+  if (one.name !== other.name || one.of?.length !== other.of?.length) return undefined
+  const parts = one.of?.map((part, index) => unify(part, other.of![index]!))
+  if (!parts) return one
+  return parts.every((part) => part !== undefined) ? { ...one, of: parts } : undefined
+}
+
 function bindTypeParameter(actual: Type, { name }: Type, bindings: TypeBindings): boolean {
   const bound = bindings.get(name)
-  if (!bound) bindings.set(name, actual)
-  if (!bound || isAssignable(actual, bound, bindings)) return true
+  const unified = bound ? unify(bound, actual) : actual
+  if (unified) bindings.set(name, unified)
+  if (!bound || unified || isAssignable(actual, bound, bindings)) return true
   if (!isAssignable(bound, actual, bindings)) return false
   bindings.set(name, actual)
   return true
@@ -76,7 +88,7 @@ export function isAssignable(actual: Type, expected: Type, bindings: TypeBinding
 
 /** Replaces type parameters with their bindings. */
 export function substitute(type: Type, bindings: TypeBindings): Type {
-  if (isTypeParameter(type)) return bindings.get(type.name) ?? DYN
+  if (isTypeParameter(type)) return bindings.get(type.name) ?? UNDETERMINED
   return type.of ? { ...type, of: type.of.map((inner) => substitute(inner, bindings)) } : type
 }
 

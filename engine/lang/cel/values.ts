@@ -78,10 +78,9 @@ export const plainNumber = (value: Value): Value =>
   isTaggedValue(value) && value.type === 'uint' ? (value.is as bigint) : value
 
 /** The value of `type(value)`. */
-export function typeNamed(value: Value): Value {
-  const kind = kindOf(value)
-  return typeValue(TYPE_NAMES.get(kind) ?? kind)
-}
+export const typeNamed = (value: Value): Value => typeValue(typeNameOf(kindOf(value)))
+
+export const typeNameOf = (kind: string): string => TYPE_NAMES.get(kind) ?? kind
 
 const TYPE_NAMES: ReadonlyMap<string, string> = new Map([
   ['null', 'null_type'],

@@ -50,3 +50,28 @@ test('a webhook at a cluster IP is called, including for requests from controlle
   const silent = run('kubectl run three --image=nginx').err
   expect(silent).toContain(`Post "https://${address}:444/pods?timeout=10s": `)
 })
+
+test('a policy is stopped at the cost limit of an expression and at its budgets', () => {
+  const { run } = cluster({ nodes: 1 })
+  const apply = (kind: string, spec: object) =>
+    run(
+      `echo '${JSON.stringify({ apiVersion: HOOK.apiVersion, kind, metadata: { name: 'p' }, spec })}' | kubectl apply -f -`,
+    )
+  const errorWith = (spec: object) => {
+    apply('ValidatingAdmissionPolicy', { matchConstraints: { resourceRules: HOOK.webhooks[0]!.rules }, ...spec })
+    return run(`kubectl create configmap a --from-literal=a=${'a'.repeat(9_000)}`).err
+  }
+  apply('ValidatingAdmissionPolicyBinding', { policyName: 'p', validationActions: ['Deny'] })
+  const costly = 'object.data.a.contains(object.data.a)'
+  const named = (count: number) =>
+    Array.from({ length: count }, (_, index) => ({ name: `v${index}`, expression: costly }))
+  const twice = [{ expression: `${costly} && ${costly}` }]
+  const outOfBudget = 'denied request: validation failed due to running out of cost budget'
+  expect(errorWith({ validations: twice })).toContain(
+    'resulted in error: operation cancelled: actual cost limit exceeded',
+  )
+  expect(errorWith({ matchConditions: named(4), validations: [{ expression: 'true' }] })).toContain(outOfBudget)
+  const validations = named(13).map(({ name }) => ({ expression: `variables.${name}` }))
+  expect(errorWith({ variables: named(13), validations })).toContain(outOfBudget)
+  expect(errorWith({ validations: twice, failurePolicy: 'Ignore' })).toBe('')
+})
