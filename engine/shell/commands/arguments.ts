@@ -7,7 +7,14 @@ import { absolutePath, type CommandHost, type CommandResult, isFileFailure } fro
 export interface Arguments {
   readonly flags: ReadonlySet<string>
   readonly values: Readonly<Record<string, string>>
+  /** Every value of each option, in order. */
+  readonly lists: Readonly<Record<string, readonly string[]>>
   readonly operands: readonly string[]
+}
+
+interface ParsedValues {
+  readonly values: Record<string, string>
+  readonly lists: Record<string, string[]>
 }
 
 export interface OptionSpec {
@@ -31,12 +38,12 @@ export function parseArguments(
   maxOperands = Number.POSITIVE_INFINITY,
 ): Arguments | string {
   const flags = new Set<string>()
-  const values: Record<string, string> = {}
+  const values: ParsedValues = { values: {}, lists: {} }
   const operands: string[] = []
-  const rest = argv.slice(1)
-  for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
-    if (arg === '--') {
-      operands.push(...rest)
+  const rest = argv.slice(1).values()
+  for (const arg of rest) {
+    if (arg === '--' && operands.length < maxOperands) {
+      for (const operand of rest) operands.push(operand)
       break
     }
     if (!arg.startsWith('-') || arg === '-' || operands.length >= maxOperands) operands.push(arg)
@@ -47,40 +54,48 @@ export function parseArguments(
       if (error) return `${argv[0]}: ${error}\nTry '${argv[0]} --help' for more information.`
     }
   }
-  return { flags, values, operands }
+  return { flags, ...values, operands }
 }
 
-function storeValue({ lines }: OptionSpec, values: Record<string, string>, option: string, value: string): void {
+function storeValue({ lines }: OptionSpec, { values, lists }: ParsedValues, option: string, value: string): void {
+  lists[option] ??= []
+  lists[option].push(value)
   const before = lines?.includes(option) ? values[option] : undefined
   values[option] = before === undefined ? value : `${before}\n${value}`
 }
 
 function parseLongOption(
   arg: string,
-  rest: string[],
+  rest: Iterator<string, undefined>,
   spec: OptionSpec,
   flags: Set<string>,
-  values: Record<string, string>,
+  values: ParsedValues,
 ): string | undefined {
   const [name = '', value] = arg.slice(2).split(/=(.*)/s)
-  const option = spec.long?.[name]
+  const option = spec.long && Object.hasOwn(spec.long, name) ? spec.long[name] : undefined
   if (option === undefined) return `unrecognized option '${arg}'`
-  if (spec.values?.includes(option)) storeValue(spec, values, option, value ?? rest.shift() ?? '')
-  else flags.add(option)
+  if (!spec.values?.includes(option)) {
+    flags.add(option)
+    if (value !== undefined) storeValue(spec, values, option, value)
+    return undefined
+  }
+  const given = value ?? rest.next().value
+  if (given === undefined) return `option '${arg}' requires an argument`
+  storeValue(spec, values, option, given)
   return undefined
 }
 
 function parseShortOptions(
   arg: string,
-  rest: string[],
+  rest: Iterator<string, undefined>,
   spec: OptionSpec,
   flags: Set<string>,
-  values: Record<string, string>,
+  values: ParsedValues,
 ): string | undefined {
   for (let i = 1; i < arg.length; i++) {
     const option = arg.charAt(i)
     if (spec.values?.includes(option)) {
-      const value = arg.slice(i + 1) || rest.shift()
+      const value = arg.slice(i + 1) || rest.next().value
       if (value === undefined) return `option requires an argument -- '${option}'`
       storeValue(spec, values, option, value)
       return undefined
@@ -115,7 +130,7 @@ export function readFiles(
   const texts: NamedText[] = []
   let err = ''
   for (const name of operands.length > 0 ? operands : ['-']) {
-    const text = name === '-' ? input : host.files.read(absolutePath(host.directory, name))
+    const text = name === '-' || name === '/dev/stdin' ? input : host.files.read(absolutePath(host.directory, name))
     if (isFileFailure(text)) err += `${host.argv[0]}: ${unreadable(host.argv[0]!, name)}: ${text.failure}\n`
     else texts.push({ name, text })
   }

@@ -26,7 +26,10 @@ function needsInput(filter: Filter, host: CommandHost): boolean {
   const args = parseArguments(host.argv, filter.grammar)
   if (typeof args === 'string' || isHelp(host) || filter.findsFiles?.(args)) return false
   const files = args.operands.slice(leadingOf(filter, args))
-  return args.operands.length >= leadingOf(filter, args) && (files.length === 0 || files.includes('-'))
+  return (
+    args.operands.length >= leadingOf(filter, args) &&
+    (files.length === 0 || files.includes('-') || files.includes('/dev/stdin'))
+  )
 }
 
 const isHelp = (host: CommandHost): boolean => host.argv[1] === '--help'
