@@ -13,7 +13,7 @@ import {
   type CommandOutput,
   type CommandResult,
 } from '../shell/command.ts'
-import { strftime } from '../shell/commands/time.ts'
+import { strftime } from '../shell/commands/strftime.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import { type FetchFailure, isFetchFailure, type ProgramHost } from './program.ts'

@@ -7,7 +7,7 @@
  */
 import { absolutePath, bufferedCommand, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
 import { joinLines, parseArguments } from '../shell/commands/arguments.ts'
-import { bytesOf } from '../shell/commands/hexdump.ts'
+import { bytesOf } from '../shell/commands/bytes.ts'
 import { matchesPattern } from '../shell/pattern.ts'
 import { textOfUtf8 } from '../std/base64.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'

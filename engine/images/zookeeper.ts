@@ -8,7 +8,7 @@
  */
 
 import type { CommandResult as Finished } from '../shell/command.ts'
-import { strftime } from '../shell/commands/time.ts'
+import { strftime } from '../shell/commands/strftime.ts'
 import type { HttpRequest } from '../std/http.ts'
 import { own } from '../std/own.ts'
 import type { Millis } from '../std/time.ts'

@@ -88,6 +88,8 @@ export interface CommandHost {
   readonly draw: Draw
   /** Whether stdin and stdout are a TTY. */
   readonly isTerminal: { readonly input: boolean; readonly output: boolean }
+  /** Whether stdout is a pipe. */
+  readonly isPiped?: boolean
   readonly columns: number
   readonly rows: number
 }

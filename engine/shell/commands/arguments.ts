@@ -2,7 +2,9 @@
  * getopt-style option parsing for the shell's utilities: short options, combined or with values, and long options.
  * Unknown options produce the GNU error message.
  */
+import { enforce, type Limit, TEXT_LENGTH } from '../../std/budget.ts'
 import { absolutePath, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
+import { isNotModelled } from './not-modelled.ts'
 
 export interface Arguments {
   readonly flags: ReadonlySet<string>
@@ -51,6 +53,10 @@ export function parseArguments(
       const error = arg.startsWith('--')
         ? parseLongOption(arg, rest, spec, flags, values)
         : parseShortOptions(arg, rest, spec, flags, values)
+      const [, letter, name] = /^(?:invalid option -- '(.)|unrecognized option '(--[^=']+))/.exec(error ?? '') ?? []
+      const unknown = name ?? (letter && `-${letter}`)
+      if (unknown && isNotModelled(argv[0]!, unknown))
+        return `${argv[0]}: option ${unknown} is not modelled by kubefold`
       if (error) return `${argv[0]}: ${error}\nTry '${argv[0]} --help' for more information.`
     }
   }
@@ -128,22 +134,54 @@ export function readFiles(
   input: string,
 ): { readonly texts: readonly NamedText[]; readonly err: string } {
   const texts: NamedText[] = []
-  let err = ''
+  let [err, length] = ['', 0]
   for (const name of operands.length > 0 ? operands : ['-']) {
     const text = name === '-' || name === '/dev/stdin' ? input : host.files.read(absolutePath(host.directory, name))
     if (isFileFailure(text)) err += `${host.argv[0]}: ${unreadable(host.argv[0]!, name)}: ${text.failure}\n`
-    else texts.push({ name, text })
+    else {
+      length += text.length
+      enforce(TEXT_LENGTH, length)
+      texts.push({ name, text })
+    }
   }
   return { texts, err }
 }
 
 export const usageError = (error: string, code = 2): CommandResult => ({ err: `${error}\n`, code })
 
-/** Splits text into lines. The final newline is optional. */
-export const linesOf = (text: string): string[] => {
-  const lines = text.split('\n')
-  if (lines.at(-1) === '') lines.pop()
-  return lines
+/** Names the first of the given options whose value is not a natural number. */
+export function numberProblem({ values }: Arguments, options: string): string | undefined {
+  const option = [...options].find((letter) => !/^\d+$/.test(values[letter] ?? '0'))
+  return option && `invalid number for -${option}: ‘${values[option]}’`
 }
+
+/** Writes a result to a file, or to stdout if no file is named. */
+export function writeOutput(host: CommandHost, name: string | undefined, out: string): CommandResult {
+  if (name === undefined || name === '-') return { out }
+  const failed = host.files.write(absolutePath(host.directory, name), out)
+  return failed ? usageError(`${host.argv[0]}: ${name}: ${failed.failure}`) : {}
+}
+
+/** Decodes `\n`, `\t` and octal escapes in the value of an option. Any other escaped character stands for itself. */
+export const decodeEscapes = (text: string): string =>
+  text.replace(/\\(?:([0-7]{1,3})|(.))/gs, (_whole, octal, char) =>
+    octal ? String.fromCharCode(Number.parseInt(octal, 8)) : ('\n\t\r\f\v\b\x07'['ntrfvba'.indexOf(char)] ?? char),
+  )
+
+const LINES: Limit = { what: 'lines that a text tool holds at once', max: 4_000_000 }
+
+/** Splits text at a terminator. The final one is optional. */
+export function recordsOf(text: string, terminator: string): string[] {
+  const records = text.split(terminator, LINES.max + 2)
+  if (records.at(-1) === '') records.pop()
+  enforce(LINES, records.length)
+  return records
+}
+
+export const linesOf = (text: string): string[] => recordsOf(text, '\n')
+
+export const allText = (texts: readonly NamedText[]): string => texts.map(({ text }) => text).join('')
+
+export const allLines = (texts: readonly NamedText[]): string[] => texts.flatMap(({ text }) => linesOf(text))
 
 export const joinLines = (lines: readonly string[]): string => (lines.length === 0 ? '' : `${lines.join('\n')}\n`)

@@ -6,8 +6,8 @@
 import { md5, sha1, sha256, sha512 } from '../../std/digests.ts'
 import { absolutePath, type Command, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
 import { joinLines } from './arguments.ts'
+import { bytesOf } from './bytes.ts'
 import { filter } from './filter.ts'
-import { bytesOf } from './hexdump.ts'
 
 type Digest = (bytes: readonly number[]) => string
 
@@ -42,7 +42,13 @@ const checksumCommand = (name: string, digest: Digest): Command =>
     run: (texts, { flags }, host) =>
       flags.has('c')
         ? verifyList(digest, texts.map(({ text }) => text).join(''), host)
-        : { out: joinLines(texts.map(({ text, name: file }) => `${digest(bytesOf(text))}  ${file || '-'}`)) },
+        : {
+            out: joinLines(
+              texts.map(
+                ({ text, name: file }) => `${digest(bytesOf(text))} ${flags.has('b') ? '*' : ' '}${file || '-'}`,
+              ),
+            ),
+          },
   })
 
 export const CHECKSUM_COMMANDS: Readonly<Record<string, Command>> = {

@@ -2,72 +2,18 @@
  * `diff` and `cmp`: compare two files or directories.
  *
  * Upstream: GNU diffutils 3
- * Left out: options that ignore whitespace or case, side-by-side output.
+ * Left out: side-by-side output. With -B, the context of a hunk does not show the blank lines that differ.
  */
+
+import { enforce, type Limit } from '../../std/budget.ts'
 import { EPOCH, unixTimestamp } from '../../std/time.ts'
-import { fileDiff } from '../../std/unified-diff.ts'
 import { absolutePath, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
-import { type Arguments, type NamedText, usageError } from './arguments.ts'
+import { type Arguments, linesOf, type NamedText, numberProblem, usageError } from './arguments.ts'
+import { bytesOf } from './bytes.ts'
 import { filter } from './filter.ts'
+import { changesBetween, contextFormat, normalFormat, unifiedFormat } from './line-diff.ts'
 
-const HUNK = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@$/
-
-const rangeText = (start: number, size: number): string => (size > 1 ? `${start},${start + size - 1}` : String(start))
-
-/** The line ranges of a hunk in both files. */
-function rangesOf(hunk: string): readonly (readonly [start: number, size: number])[] {
-  const [, from, removed = '1', to, added = '1'] = HUNK.exec(hunk)!
-  return [
-    [Number(from), Number(removed)],
-    [Number(to), Number(added)],
-  ]
-}
-
-/** The change command of the normal format: `2c2`, `3a4`, `5d4`. */
-function editHeader(hunk: string): string {
-  const [[from, removedCount], [to, rest]] = rangesOf(hunk) as [[number, number], [number, number]]
-  const verb = removedCount === 0 ? 'a' : rest === 0 ? 'd' : 'c'
-  return `${rangeText(from, removedCount)}${verb}${rangeText(to, rest)}`
-}
-
-/** The default format: removed lines, then added lines. */
-function normalDiff(before: string, after: string): string {
-  const lines = fileDiff(before, after, 0).split('\n').slice(0, -1)
-  return lines
-    .map((line, at) => {
-      if (HUNK.test(line)) return `${editHeader(line)}\n`
-      const startsAdditions = line.startsWith('+') && lines[at - 1]?.startsWith('-')
-      return `${startsAdditions ? '---\n' : ''}${line.startsWith('-') ? '<' : '>'} ${line.slice(1)}\n`
-    })
-    .join('')
-}
-
-/** One side of a hunk for -c. It is empty if that side has only context lines. */
-function contextSide(lines: readonly string[], side: '-' | '+'): string {
-  if (!lines.some((line) => line.startsWith(side))) return ''
-  const changed = lines.map((line, at) => {
-    const near = (step: number): string => {
-      let position = at
-      while (lines[position]?.startsWith(side)) position += step
-      return lines[position] ?? ''
-    }
-    const other = side === '-' ? near(1).startsWith('+') : near(-1).startsWith('-')
-    return `${line.startsWith(' ') ? ' ' : other ? '!' : side} ${line.slice(1)}\n`
-  })
-  return changed.filter((_, at) => lines[at]!.startsWith(' ') || lines[at]!.startsWith(side)).join('')
-}
-
-/** The context format (-c). */
-function contextDiff(before: string, after: string, context: number): string {
-  const hunks = fileDiff(before, after, context).split(/^(?=@@ )/m)
-  return hunks
-    .map((hunk) => {
-      const [title = '', ...lines] = hunk.split('\n').slice(0, -1)
-      const [from, to] = rangesOf(title).map(([start, size]) => rangeText(start, size))
-      return `***************\n*** ${from} ****\n${contextSide(lines, '-')}--- ${to} ----\n${contextSide(lines, '+')}`
-    })
-    .join('')
-}
+const DIFF_LINES: Limit = { what: 'lines in a file that diff compares', max: 500_000 }
 
 function fileHeader(host: CommandHost, mark: string, name: string): string {
   const modified = name === '-' ? host.now() : (host.files.stat(absolutePath(host.directory, name))?.modified ?? 0)
@@ -84,16 +30,37 @@ interface DiffContext {
   readonly input: string
 }
 
+function wholeLines(text: string): readonly string[] {
+  const lines = linesOf(text)
+  enforce(DIFF_LINES, lines.length)
+  return lines.map((line, at) => (at < lines.length - 1 || text.endsWith('\n') ? `${line}\n` : line))
+}
+
+/** A line without what -i, -w, -b and -Z ignore. */
+function comparable(line: string, flags: ReadonlySet<string>): string {
+  const text = flags.has('i') ? line.toLowerCase() : flags.has('R') ? line.replace(/\r\n$/, '\n') : line
+  if (flags.has('w')) return text.replace(/\s+/g, '')
+  return flags.has('b') ? text.trimEnd().replace(/\s+/g, ' ') : flags.has('Z') ? text.trimEnd() : text
+}
+
 function textDiff({ args: { flags, values }, host }: DiffContext, first: NamedText, other: NamedText): CommandResult {
-  if (first.text === other.text) return {}
-  if (flags.has('q')) return { out: `Files ${first.name} and ${other.name} differ\n`, code: 1 }
+  const [a, b] = [wholeLines(first.text), wholeLines(other.text)]
+  const isBlank = (lines: readonly string[]) => lines.every((line) => comparable(line, flags).replace('\n', '') === '')
+  const changes = changesBetween(
+    a.map((line) => comparable(line, flags)),
+    b.map((line) => comparable(line, flags)),
+  ).filter(([removed, added]) => !(flags.has('B') && isBlank(a.slice(...removed)) && isBlank(b.slice(...added))))
+  const names = `Files ${first.name} and ${other.name}`
+  if (changes.length === 0) return flags.has('s') ? { out: `${names} are identical\n` } : {}
+  if (flags.has('q')) return { out: `${names} differ\n`, code: 1 }
   const heading = (from: string, to: string): string =>
     fileHeader(host, from, first.name) + fileHeader(host, to, other.name)
+  const context = Number(values.U ?? values.u ?? values.C ?? values.c ?? 3)
   if (flags.has('c') || values.C !== undefined)
-    return { out: heading('***', '---') + contextDiff(first.text, other.text, Number(values.C ?? 3)), code: 1 }
+    return { out: heading('***', '---') + contextFormat(a, b, changes, context), code: 1 }
   if (flags.has('u') || values.U !== undefined)
-    return { out: heading('---', '+++') + fileDiff(first.text, other.text, Number(values.U ?? 3)), code: 1 }
-  return { out: normalDiff(first.text, other.text), code: 1 }
+    return { out: heading('---', '+++') + unifiedFormat(a, b, changes, context), code: 1 }
+  return { out: normalFormat(a, b, changes), code: 1 }
 }
 
 const isDirectory = ({ host }: DiffContext, name: string): boolean =>
@@ -152,6 +119,8 @@ function diffOperands(ctx: DiffContext): CommandResult {
   if (first === undefined || other === undefined)
     return usageError(`${host.argv[0]}: missing operand after '${first ?? host.argv.at(-1)}'${helpHint}`)
   if (rest.length > 0) return usageError(`${host.argv[0]}: extra operand '${rest[0]}'${helpHint}`)
+  const problem = numberProblem(args, 'UuCc')
+  if (problem) return usageError(`diff: ${problem}`)
   const [left, right] = [isDirectory(ctx, first), isDirectory(ctx, other)]
   if (left && right) return diffDirectories(ctx, [first, other])
   if ((left || right) && isFileFailure(textOf(ctx, left ? other : first))) return diffFiles(ctx, [left ? other : first])
@@ -161,9 +130,22 @@ function diffOperands(ctx: DiffContext): CommandResult {
 export const diff = filter({
   description: 'Compare two files or directories; -u unified format, -q brief, -r recursive.',
   grammar: {
-    flags: 'uqNrbwBc',
+    flags: 'uqNrbwBcisZR',
     values: 'UC',
-    long: { unified: 'u', context: 'c', brief: 'q', 'new-file': 'N', recursive: 'r' },
+    long: {
+      unified: 'u',
+      context: 'c',
+      brief: 'q',
+      'new-file': 'N',
+      recursive: 'r',
+      'ignore-case': 'i',
+      'ignore-all-space': 'w',
+      'ignore-space-change': 'b',
+      'ignore-blank-lines': 'B',
+      'ignore-trailing-space': 'Z',
+      'strip-trailing-cr': 'R',
+      'report-identical-files': 's',
+    },
   },
   leadingOperands: ({ operands }) => operands.length,
   findsFiles: ({ operands }) => !operands.includes('-'),
@@ -173,15 +155,17 @@ export const diff = filter({
 export const cmp = filter({
   description: 'Report the first byte at which two files differ.',
   grammar: { flags: 's', long: { quiet: 's', silent: 's' } },
-  run: ([first, other], { flags }) => {
-    if (!first || !other) return { code: 2 }
-    if (first.text === other.text) return {}
-    const at = [...first.text].findIndex((char, index) => char !== other.text[index])
-    const position = at < 0 ? first.text.length : at
-    const line = first.text.slice(0, position).split('\n').length
-    return {
-      ...(!flags.has('s') && { out: `${first.name} ${other.name} differ: byte ${position + 1}, line ${line}\n` }),
-      code: 1,
-    }
+  unreadable: 2,
+  run: ([first, other], { flags, operands }) => {
+    if (operands.length < 2) return usageError('cmp: missing operand')
+    if (!first || !other || first.text === other.text) return {}
+    if (flags.has('s')) return { code: 1 }
+    const [left, right] = [bytesOf(first.text), bytesOf(other.text)]
+    const at = left.findIndex((byte, index) => byte !== right[index])
+    const position = at < 0 ? left.length : at
+    if (position === Math.min(left.length, right.length))
+      return { err: `cmp: EOF on ${at < 0 ? first.name : other.name} after byte ${position}\n`, code: 1 }
+    const line = left.slice(0, position).filter((byte) => byte === 10).length + 1
+    return { out: `${first.name} ${other.name} differ: byte ${position + 1}, line ${line}\n`, code: 1 }
   },
 })

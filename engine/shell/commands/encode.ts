@@ -1,74 +1,55 @@
-/**
- * `base64`, used to encode and decode Secret values, and `gzip`.
- *
- * Left out: gzip on files; it works only on stdin.
- */
+/** `base64`, used to encode and decode Secret values. */
 import { decodeBase64, encodeBase64, textOfUtf8 } from '../../std/base64.ts'
-import { isGzip, gzip as pack, gunzip as unpack } from '../../std/gzip.ts'
-import { bufferedCommand, type Command, type CommandResult } from '../command.ts'
-import { joinLines, parseArguments, readFiles, usageError } from './arguments.ts'
-import { bytesOf } from './hexdump.ts'
+import { enforce } from '../../std/budget.ts'
+import type { CommandResult } from '../command.ts'
+import { allText, joinLines, numberProblem, parseArguments, usageError } from './arguments.ts'
+import { BINARY_SIZE, bytesOf, chunksOf } from './bytes.ts'
+import { filter } from './filter.ts'
+import { streaming } from './streaming.ts'
 
-const GRAMMAR = { flags: 'di', values: 'w', long: { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' } } as const
-
-const wrapLines = (text: string, width: number): string =>
-  width === 0
-    ? text
-    : joinLines(
-        Array.from({ length: Math.ceil(text.length / width) }, (_, line) =>
-          text.slice(line * width, (line + 1) * width),
-        ),
-      )
-
-function decode(text: string): CommandResult {
-  const compact = text.replace(/\s+/g, '')
-  if (!/^[A-Za-z0-9+/]*={0,2}$/.test(compact)) return { err: 'base64: invalid input\n', code: 1 }
-  return { out: textOfUtf8(decodeBase64(compact.padEnd(Math.ceil(compact.length / 4) * 4, '='))) }
+function encode(text: string, width: number): string {
+  const encoded = chunksOf(bytesOf(text), 3 * 1024)
+    .map((chunk) => encodeBase64(chunk))
+    .join('')
+  return width === 0 ? encoded : joinLines(chunksOf(encoded, width))
 }
 
-export const base64 = bufferedCommand(
-  (host) => {
-    const args = parseArguments(host.argv, GRAMMAR)
-    return typeof args !== 'string' && (args.operands.length === 0 || args.operands[0] === '-')
-  },
-  (input, host) => {
-    const args = parseArguments(host.argv, GRAMMAR)
-    if (typeof args === 'string') return usageError(args, 1)
-    const { texts, err } = readFiles(host, args.operands, input)
-    if (err) return { err, code: 1 }
-    const text = texts.map((file) => file.text).join('')
-    return args.flags.has('d')
-      ? decode(text)
-      : { out: wrapLines(encodeBase64(bytesOf(text)), Number(args.values.w ?? 76)) }
-  },
-  'Encode in base64, or decode with -d.',
-) as Command
-
-const GZIP_OPTIONS = { flags: 'cdfkq', long: { decompress: 'd', stdout: 'c' } } as const
-
-function runGzip(name: string, input: string, decompresses: boolean): CommandResult {
-  if (!decompresses) return { out: textOfUtf8(pack(bytesOf(input))) }
-  const bytes = bytesOf(input)
-  if (!isGzip(bytes)) return { err: `${name}: stdin: not in gzip format\n`, code: 1 }
-  const unpacked = unpack(bytes)
-  return unpacked
-    ? { out: textOfUtf8(unpacked) }
-    : { err: `${name}: stdin: invalid compressed data--format violated\n`, code: 1 }
+/** Like GNU base64, it prints what it decoded before an error. Padded pieces may follow each other. */
+function decode(text: string, ignoresGarbage: boolean): CommandResult {
+  enforce(BINARY_SIZE, text.length)
+  const compact = text.replace(ignoresGarbage ? /[^A-Za-z0-9+/=]+/g : /[\r\n]+/g, '')
+  const pieces = /^[A-Za-z0-9+/=]*/.exec(compact)![0].match(/[^=]+={0,2}|=/g) ?? []
+  const invalid = pieces.findIndex(({ length }) => length % 4 !== 0)
+  const decoded = pieces.slice(0, invalid < 0 ? undefined : invalid + 1).flatMap((piece) => {
+    const digits = piece.replace(/=+$/, '')
+    const usable = digits.length % 4 === 1 ? digits.slice(0, -1) : digits
+    return decodeBase64(usable.padEnd(Math.ceil(usable.length / 4) * 4, '='))
+  })
+  const isValid = invalid < 0 && pieces.join('') === compact
+  return { out: textOfUtf8(decoded), ...(!isValid && { err: 'base64: invalid input\n', code: 1 }) }
 }
 
-/** `gunzip` and `zcat` are `gzip -d`. */
-const gzipCommand = (alwaysDecompresses: boolean, description: string): Command =>
-  bufferedCommand(
-    () => true,
-    (input, { argv }) => {
-      const args = parseArguments(argv, GZIP_OPTIONS)
-      if (typeof args === 'string') return usageError(args, 1)
-      if (args.operands.some((operand) => operand !== '-'))
-        return { err: `${argv[0]}: kubefold supports only standard input\n`, code: 1 }
-      return runGzip(argv[0]!, input, alwaysDecompresses || args.flags.has('d'))
-    },
-    description,
-  ) as Command
+const OPTIONS = { flags: 'di', values: 'w', long: { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' } }
 
-export const gzip = gzipCommand(false, 'Compress standard input, or decompress it with -d.')
-export const gunzip = gzipCommand(true, 'Decompress standard input.')
+const buffered = filter({
+  description: 'Encode in base64, or decode with -d.',
+  grammar: OPTIONS,
+  usageCode: 1,
+  run: (texts, args) => {
+    const { flags, values, operands } = args
+    const problem = operands.length > 1 ? `extra operand ‘${operands[1]}’` : numberProblem(args, 'w')
+    if (problem) return usageError(`base64: ${problem}`, 1)
+    return flags.has('d')
+      ? decode(allText(texts), flags.has('i'))
+      : { out: encode(allText(texts), Number(values.w ?? 76)) }
+  },
+})
+
+/** ASCII input is encoded as it arrives, in pieces that fill whole lines. */
+export const base64 = streaming(buffered, {
+  readyLength: ({ argv }, text) => {
+    const args = parseArguments(argv, OPTIONS)
+    if (typeof args === 'string' || args.flags.has('d') || /[^\0-\x7f]/.test(text)) return 0
+    return text.length - (text.length % (3 * (Number(args.values.w ?? 76) || 1)))
+  },
+})

@@ -4,20 +4,21 @@
  * Left out: multi-column `ls` output.
  */
 
+import { enforce, NESTING_DEPTH, TEXT_LENGTH } from '../../std/budget.ts'
 import type { Millis } from '../../std/time.ts'
 import {
   absolutePath,
-  bufferedCommand,
   type Command,
   type CommandHost,
   type CommandResult,
+  type FileFailure,
   type FileStat,
   isFileFailure,
   lstatKind,
   simpleCommand,
 } from '../command.ts'
 import { type Arguments, joinLines, type OptionSpec, parseArguments, usageError } from './arguments.ts'
-import { strftime } from './time.ts'
+import { strftime } from './strftime.ts'
 
 export const commandWithOptions = (
   description: string,
@@ -42,6 +43,18 @@ export function forEachOperand(
   return errors.length > 0 ? { err: joinLines(errors.map((problem) => `${host.argv[0]}: ${problem}`)), code: 1 } : {}
 }
 
+/** Like `forEachOperand`, and prints what `act` reports if -v is given. */
+function forEachVerbosely(
+  host: CommandHost,
+  operands: readonly string[],
+  flags: ReadonlySet<string>,
+  act: (path: string, name: string, report: (line: string) => void) => string | undefined,
+): CommandResult {
+  const lines: string[] = []
+  const result = forEachOperand(host, operands, (path, name) => act(path, name, (line) => lines.push(line)))
+  return flags.has('v') ? { ...result, out: joinLines(lines) } : result
+}
+
 export const TYPE_CHARS = { file: '-', directory: 'd', link: 'l' } as const
 
 export const formatPermissions = (mode: number): string =>
@@ -64,32 +77,72 @@ const HALF_A_YEAR: Millis = 15_778_476_000
 const longTime = (modified: Millis, now: Millis): string =>
   strftime(modified, now - modified > HALF_A_YEAR ? '%b %e  %Y' : '%b %e %H:%M')
 
+/** A size as `ls -h` shows it, rounded up. */
+function humanSize(bytes: number): string {
+  if (bytes < 1024) return String(bytes)
+  const power = Math.floor(Math.log2(bytes) / 10)
+  const tenths = Math.ceil((10 * bytes) / 1024 ** power)
+  return (tenths < 100 ? (tenths / 10).toFixed(1) : Math.ceil(tenths / 10)) + ' KMGTPE'.charAt(power)
+}
+
 /** Formats `ls -l` lines with aligned sizes. */
-function longLines(names: readonly string[], stats: readonly FileStat[], now: Millis): readonly string[] {
-  const width = Math.max(0, ...stats.map((stat) => String(sizeOf(stat)).length))
+function longLines(
+  names: readonly string[],
+  stats: readonly FileStat[],
+  now: Millis,
+  { flags }: Arguments,
+): readonly string[] {
+  const sizes = stats.map(sizeOf).map(flags.has('h') ? humanSize : String)
+  const width = sizes.reduce((max, { length }) => Math.max(max, length), 0)
   return names.map((name, at) => {
     const { mode, owner = 'root root', modified, target } = stats[at]!
     const kind = lstatKind(stats[at]!)
     const links = kind === 'directory' ? 2 : 1
-    const size = String(sizeOf(stats[at]!)).padStart(width)
+    const size = sizes[at]!.padStart(width)
     const end = target ? ` -> ${target}` : ''
     return `${TYPE_CHARS[kind]}${formatPermissions(mode)} ${links} ${owner} ${size} ${longTime(modified, now)} ${name}${end}`
   })
 }
 
+/** Orders names as -t, -S and -r ask. */
+function inListOrder(host: CommandHost, path: string, names: readonly string[], { flags }: Arguments): string[] {
+  const rank = (name: string) =>
+    (host.files.stat(absolutePath(path, name)) ?? DIRECTORY)[flags.has('S') ? 'size' : 'modified']
+  const sorted = flags.has('t') || flags.has('S') ? names.toSorted((a, b) => rank(b) - rank(a)) : [...names]
+  return flags.has('r') ? sorted.reverse() : sorted
+}
+
 function listDirectory(host: CommandHost, path: string, names: readonly string[], args: Arguments): string[] {
   const visible = names.filter((name) => args.flags.has('a') || args.flags.has('A') || !name.startsWith('.'))
-  const shown = args.flags.has('a') ? ['.', '..', ...visible] : visible
+  const shown = inListOrder(host, path, args.flags.has('a') ? ['.', '..', ...visible] : visible, args)
   if (!args.flags.has('l')) return shown
   const stats = shown.map((name) => host.files.stat(absolutePath(path, name)) ?? DIRECTORY)
   const total = stats.reduce((sum, stat) => sum + diskUsageOf(stat), 0)
-  return [`total ${total}`, ...longLines(shown, stats, host.now())]
+  return [
+    `total ${args.flags.has('h') ? humanSize(total * 1024) : total}`,
+    ...longLines(shown, stats, host.now(), args),
+  ]
+}
+
+/** The listings that -R adds for the directories below one. */
+function listSubdirectories(host: CommandHost, name: string, names: readonly string[], args: Arguments): string[][] {
+  const visible = names.filter((child) => args.flags.has('a') || args.flags.has('A') || !child.startsWith('.'))
+  return inListOrder(host, pathIn(host, name), visible, args).flatMap((child) => {
+    const shown = `${name.replace(/\/$/, '')}/${child}`
+    const path = pathIn(host, shown)
+    const children = host.files.list(path)
+    if (isFileFailure(children) || host.files.stat(path)?.target !== undefined) return []
+    return [
+      [`${shown}:`, ...listDirectory(host, path, children, args)],
+      ...listSubdirectories(host, shown, children, args),
+    ]
+  })
 }
 
 const DIRECTORY: FileStat = { kind: 'directory', mode: 0o755, size: 0, modified: 0 }
 
 /** Prints files first, then each directory under a heading. */
-export const ls = commandWithOptions('List a directory.', { flags: 'laA1hRtrd', long: { all: 'a' } }, (args, host) => {
+export const ls = commandWithOptions('List a directory.', { flags: 'laA1hRtrdS', long: { all: 'a' } }, (args, host) => {
   const errors: string[] = []
   const files: string[] = []
   const directories: string[][] = []
@@ -98,14 +151,19 @@ export const ls = commandWithOptions('List a directory.', { flags: 'laA1hRtrd', 
     const path = pathIn(host, name)
     const names = host.files.list(path)
     const stat = host.files.stat(path)
-    if (!isFileFailure(names) && !args.flags.has('d'))
-      directories.push([...(operands.length > 1 ? [`${name}:`] : []), ...listDirectory(host, path, names, args)])
-    else if (stat || !isFileFailure(names)) files.push(name)
+    if (!isFileFailure(names) && !args.flags.has('d')) {
+      const isRecursive = args.flags.has('R')
+      directories.push([
+        ...(operands.length > 1 || isRecursive ? [`${name}:`] : []),
+        ...listDirectory(host, path, names, args),
+      ])
+      if (isRecursive) directories.push(...listSubdirectories(host, name, names, args))
+    } else if (stat || !isFileFailure(names)) files.push(name)
     else errors.push(`ls: cannot access '${name}': No such file or directory`)
   }
-  files.sort()
-  const stats = files.map((name) => host.files.stat(pathIn(host, name)) ?? DIRECTORY)
-  const shown = args.flags.has('l') ? longLines(files, stats, host.now()) : files
+  const sorted = inListOrder(host, host.directory, files.sort(), args)
+  const stats = sorted.map((name) => host.files.stat(pathIn(host, name)) ?? DIRECTORY)
+  const shown = args.flags.has('l') ? longLines(sorted, stats, host.now(), args) : sorted
   const blocks = files.length > 0 ? [shown, ...directories] : directories
   const lines = blocks.flatMap((block, i) => (i > 0 ? ['', ...block] : block))
   return { out: joinLines(lines), err: joinLines(errors), code: errors.length > 0 ? 2 : 0 }
@@ -113,6 +171,7 @@ export const ls = commandWithOptions('List a directory.', { flags: 'laA1hRtrd', 
 
 function makeWithParents(host: CommandHost, path: string): string | undefined {
   const parts = path.split('/').filter(Boolean)
+  enforce(NESTING_DEPTH, parts.length)
   for (let count = 1; count <= parts.length; count++) {
     const at = `/${parts.slice(0, count).join('/')}`
     const failed = host.files.stat(at) ? undefined : host.files.makeDirectory(at)
@@ -130,10 +189,11 @@ export const mkdir = commandWithOptions(
   { flags: 'pv', values: 'm', long: { parents: 'p', mode: 'm' } },
   ({ flags, values, operands }, host) => {
     const mode = values.m === undefined ? undefined : modeBits(values.m, 0o755)
-    return forEachOperand(host, operands, (path, name) => {
+    return forEachVerbosely(host, operands, flags, (path, name, report) => {
       const exists = host.files.stat(path) !== undefined
       const failed = flags.has('p') ? makeWithParents(host, path) : host.files.makeDirectory(path)?.failure
       if (!failed && !exists && mode !== undefined) host.files.chmod?.(path, mode)
+      if (!failed && !exists) report(`mkdir: created directory '${name}'`)
       return failed && `cannot create directory ‘${name}’: ${failed}`
     })
   },
@@ -150,14 +210,17 @@ export const rm = commandWithOptions(
   'Remove files; -r removes directories, -f ignores missing files.',
   { flags: 'rfRv', long: { recursive: 'r', force: 'f' } },
   (args, host) =>
-    forEachOperand(host, args.operands, (path, name) => {
-      const stat = host.files.stat(path)
-      if (!stat) return args.flags.has('f') ? undefined : `cannot remove '${name}': No such file or directory`
-      const deep = args.flags.has('r') || args.flags.has('R')
-      if (lstatKind(stat) === 'directory' && !deep) return `cannot remove '${name}': Is a directory`
-      const failed = removeTree(host, path)
-      return failed && `cannot remove '${name}': ${failed}`
-    }),
+    args.flags.has('f') && args.operands.length === 0
+      ? {}
+      : forEachVerbosely(host, args.operands, args.flags, (path, name, report) => {
+          const stat = host.files.stat(path)
+          if (!stat) return args.flags.has('f') ? undefined : `cannot remove '${name}': No such file or directory`
+          const deep = args.flags.has('r') || args.flags.has('R')
+          if (lstatKind(stat) === 'directory' && !deep) return `cannot remove '${name}': Is a directory`
+          const failed = removeTree(host, path)
+          if (!failed) report(`removed ${lstatKind(stat) === 'directory' ? 'directory ' : ''}'${name}'`)
+          return failed && `cannot remove '${name}': ${failed}`
+        }),
 )
 
 export const rmdir = commandWithOptions('Remove empty directories.', {}, (args, host) =>
@@ -169,7 +232,7 @@ export const rmdir = commandWithOptions('Remove empty directories.', {}, (args, 
 
 export const touch = commandWithOptions('Create empty files if they do not exist.', { flags: 'c' }, (args, host) =>
   forEachOperand(host, args.operands, (path, name) => {
-    const failed = host.files.stat(path) ? undefined : host.files.write(path, '')
+    const failed = host.files.stat(path) || args.flags.has('c') ? undefined : host.files.write(path, '')
     return failed && `cannot touch '${name}': ${failed.failure}`
   }),
 )
@@ -182,6 +245,7 @@ function copyTree(host: CommandHost, from: string, to: string): string | undefin
     const text = host.files.read(from)
     return isFileFailure(text) ? text.failure : host.files.write(to, text)?.failure
   }
+  enforce(NESTING_DEPTH, to.split('/').length)
   if (!host.files.stat(to)) host.files.makeDirectory(to)
   return names.map((name) => copyTree(host, `${from}/${name}`, `${to}/${name}`)).find((failed) => failed !== undefined)
 }
@@ -190,16 +254,25 @@ function transfer(host: CommandHost, { operands, flags }: Arguments, moving: boo
   const target = operands.at(-1)
   if (target === undefined || operands.length < 2) return usageError(`${host.argv[0]}: missing file operand`, 1)
   const into = host.files.stat(pathIn(host, target))?.kind === 'directory'
-  return forEachOperand(host, operands.slice(0, -1), (path, name) => {
+  if (!into && operands.length > 2) return usageError(`${host.argv[0]}: target '${target}': Not a directory`, 1)
+  return forEachVerbosely(host, operands.slice(0, -1), flags, (path, name, report) => {
     const stat = host.files.stat(path)
     if (!stat) return `cannot stat '${name}': No such file or directory`
-    if (stat.kind === 'directory' && !moving && !flags.has('r') && !flags.has('a'))
+    if (stat.kind === 'directory' && !moving && ![...'rRa'].some((flag) => flags.has(flag)))
       return `-r not specified; omitting directory '${name}'`
     const to = into ? `${target.replace(/\/$/, '')}/${baseName(path)}` : target
     const exists = host.files.stat(pathIn(host, to)) !== undefined
     if (flags.has('i') && exists) return `kubefold cannot prompt to overwrite '${to}': omit -i`
     if (flags.has('n') && exists) return undefined
+    if (flags.has('u') && exists && host.files.stat(pathIn(host, to))!.modified >= stat.modified) return undefined
+    if (pathIn(host, to) === path) return `'${name}' and '${to}' are the same file`
+    if (pathIn(host, to).startsWith(path === '/' ? path : `${path}/`))
+      return `cannot ${moving ? 'move' : 'copy'} a directory, '${name}', into itself, '${to}'`
     const failed = copyTree(host, path, pathIn(host, to)) ?? (moving ? removeTree(host, path) : undefined)
+    const keepsMode = moving || flags.has('p') || flags.has('a')
+    if (!failed && (keepsMode || (!exists && stat.mode & 0o100)))
+      host.files.chmod?.(pathIn(host, to), stat.mode & (keepsMode ? 0o7777 : 0o755))
+    if (!failed) report(`${moving ? 'renamed ' : ''}'${name}' -> '${to}'`)
     return failed && `cannot ${moving ? `move '${name}' to` : 'create regular file'} '${to}': ${failed}`
   })
 }
@@ -232,51 +305,78 @@ function applySymbolicMode(clauses: string, mode: number): number | undefined {
   }, mode)
 }
 
+function changeMode(host: CommandHost, name: string, mode: string, isRecursive: boolean): string | undefined {
+  const path = pathIn(host, name)
+  const stat = host.files.stat(path)
+  if (!stat) return `cannot access '${name}': No such file or directory`
+  const bits = modeBits(mode, stat.mode)
+  if (bits === undefined) return `invalid mode: ‘${mode}’\nTry 'chmod --help' for more information.`
+  const children = isRecursive ? host.files.list(path) : []
+  const failed = host.files.chmod?.(path, bits)
+  if (failed || isFileFailure(children)) return failed && `changing permissions of '${name}': ${failed.failure}`
+  const withoutLinks = children.filter((child) => host.files.stat(`${path}/${child}`)?.target === undefined)
+  return withoutLinks.map((child) => changeMode(host, `${name}/${child}`, mode, true)).find(Boolean)
+}
+
 export const chmod = commandWithOptions(
   'Change permissions, in octal or as u+x.',
-  { flags: 'R' },
-  ({ operands: [mode = '', ...names] }, host) =>
-    forEachOperand(host, names, (path, name) => {
-      const stat = host.files.stat(path)
-      if (!stat) return `cannot access '${name}': No such file or directory`
-      const bits = modeBits(mode, stat.mode)
-      if (bits === undefined) return `invalid mode: ‘${mode}’\nTry 'chmod --help' for more information.`
-      const failed = host.files.chmod?.(path, bits)
-      return failed && `changing permissions of '${name}': ${failed.failure}`
-    }),
+  { flags: 'R', long: { recursive: 'R' } },
+  ({ operands: [mode = '', ...names], flags }, host) =>
+    forEachOperand(host, names, (_path, name) => changeMode(host, name, mode, flags.has('R'))),
 )
+
+function lastComponent(path: string, suffix: string): string {
+  const name = baseName(path.replace(/(?<=[^/])\/+$/, '')) || path.slice(0, 1)
+  return suffix !== '' && name.endsWith(suffix) && name !== suffix ? name.slice(0, -suffix.length) : name
+}
 
 export const basename = commandWithOptions(
   'Print the last component of a path.',
-  {},
-  ({ operands: [path = '', suffix = ''] }) => {
-    const name = baseName(path.replace(/\/+$/, ''))
-    return {
-      out: `${suffix !== '' && name.endsWith(suffix) && name !== suffix ? name.slice(0, -suffix.length) : name}\n`,
-    }
+  { flags: 'a', values: 's', long: { multiple: 'a', suffix: 's' } },
+  ({ operands, flags, values }) => {
+    if (operands.length === 0) return usageError('basename: missing operand', 1)
+    if (flags.has('a') || values.s !== undefined)
+      return { out: joinLines(operands.map((path) => lastComponent(path, values.s ?? ''))) }
+    if (operands.length > 2) return usageError(`basename: extra operand ‘${operands[2]}’`, 1)
+    return { out: `${lastComponent(operands[0]!, operands[1] ?? '')}\n` }
   },
 )
 
-export const dirname = commandWithOptions(
-  'Print a path without its last component.',
-  {},
-  ({ operands: [path = ''] }) => {
-    const at = path.replace(/\/+$/, '').lastIndexOf('/')
-    return { out: `${at < 0 ? '.' : at === 0 ? '/' : path.slice(0, at)}\n` }
-  },
+function parentOf(path: string): string {
+  const at = path.replace(/(?<=[^/])\/+$/, '').lastIndexOf('/')
+  return at < 0 ? '.' : at === 0 ? '/' : path.slice(0, at)
+}
+
+export const dirname = commandWithOptions('Print a path without its last component.', {}, ({ operands }) =>
+  operands.length > 0 ? { out: joinLines(operands.map(parentOf)) } : usageError('dirname: missing operand', 1),
 )
 
-export const tee = bufferedCommand(
-  () => true,
-  (input, host) => {
+/** The state is `true` once the files are open. Earlier versions saved the unwritten input instead. */
+export const tee: Command<true | string> = {
+  description: 'Copy standard input to files and to standard output.',
+  run: (state, input, host) => {
+    if (input.type === 'signal') return ['', { exit: 130 }]
     const args = parseArguments(host.argv, { flags: 'a', long: { append: 'a' } })
-    if (typeof args === 'string') return usageError(args)
-    const result = forEachOperand(host, args.operands.length > 0 ? args.operands : ['/dev/null'], (path, name) => {
-      const old = args.flags.has('a') ? host.files.read(path) : ''
-      const failed = path === '/dev/null' ? undefined : host.files.write(path, (isFileFailure(old) ? '' : old) + input)
-      return failed && `${name}: ${failed.failure}`
-    })
-    return { ...result, out: input }
+    if (typeof args === 'string') return ['', { stderr: `${args}\n`, exit: 2 }]
+    if (input.type !== 'input') return ['', { reads: true }]
+    const text = (state === true ? '' : (state ?? '')) + input.text
+    let [stdout, stderr, exit] = [text, '', 0]
+    for (const name of args.operands) {
+      if (name === '/dev/stderr') stderr += text
+      else if (name === '/dev/stdout') stdout += text
+      else if (name !== '/dev/null') {
+        const failed = appendTo(host, name, text, state === true || args.flags.has('a'))
+        if (failed) exit = 1
+        if (failed && input.end) stderr += `tee: ${name}: ${failed.failure}\n`
+      }
+    }
+    return [true, { stdout, stderr, ...(input.end ? { exit } : { reads: true }) }]
   },
-  'Copy standard input to files and to standard output.',
-) as Command
+}
+
+function appendTo(host: CommandHost, name: string, text: string, keepsContent: boolean): FileFailure | undefined {
+  const old = keepsContent ? host.files.read(pathIn(host, name)) : ''
+  const content = (isFileFailure(old) ? '' : old) + text
+  enforce(TEXT_LENGTH, content.length)
+  return host.files.write(pathIn(host, name), content)
+}

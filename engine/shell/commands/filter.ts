@@ -10,6 +10,10 @@ export interface Filter {
   readonly grammar: OptionSpec
   /** How many operands come before the files: 1 for `grep PATTERN`. */
   readonly leadingOperands?: number | ((args: Arguments) => number)
+  /** How many operands name input files; all by default. */
+  readonly maxFiles?: number
+  /** The exit code for an invalid option; 2 by default. */
+  readonly usageCode?: number
   /** Whether the command opens its files itself and never reads stdin. */
   readonly findsFiles?: (args: Arguments) => boolean
   /** The exit code if a file cannot be read; 1 by default. */
@@ -25,7 +29,7 @@ const leadingOf = ({ leadingOperands = 0 }: Filter, args: Arguments): number =>
 function needsInput(filter: Filter, host: CommandHost): boolean {
   const args = parseArguments(host.argv, filter.grammar)
   if (typeof args === 'string' || isHelp(host) || filter.findsFiles?.(args)) return false
-  const files = args.operands.slice(leadingOf(filter, args))
+  const files = args.operands.slice(leadingOf(filter, args)).slice(0, filter.maxFiles)
   return (
     args.operands.length >= leadingOf(filter, args) &&
     (files.length === 0 || files.includes('-') || files.includes('/dev/stdin'))
@@ -47,10 +51,10 @@ function formatHelp(filter: Filter, host: CommandHost): string {
 function run(filter: Filter, input: string, host: CommandHost): CommandResult {
   if (isHelp(host)) return { out: formatHelp(filter, host) }
   const args = parseArguments(host.argv, filter.grammar)
-  if (typeof args === 'string') return usageError(args)
+  if (typeof args === 'string') return usageError(args, filter.usageCode)
   const leadingOperands = leadingOf(filter, args)
   if (args.operands.length < leadingOperands) return usageError(`${host.argv[0]}: missing operand`)
-  const { texts, err } = readFiles(host, args.operands.slice(leadingOperands), input)
+  const { texts, err } = readFiles(host, args.operands.slice(leadingOperands).slice(0, filter.maxFiles), input)
   const result = filter.run(texts, args, host)
   if (err === '') return result
   const readErrors = filter.isSilent?.(args) ? '' : err

@@ -3,10 +3,12 @@
  *
  * Left out: other formats.
  */
-import { utf8Bytes } from '../../std/base64.ts'
-import { bytesIn } from '../../std/ustar.ts'
-import { joinLines } from './arguments.ts'
+import { enforce, type Limit } from '../../std/budget.ts'
+import { allText, joinLines, numberProblem, usageError } from './arguments.ts'
+import { bytesOf } from './bytes.ts'
 import { filter } from './filter.ts'
+
+const DUMP_SIZE: Limit = { what: 'bytes shown by hexdump', max: 2_000_000 }
 
 const WIDTH = 16
 
@@ -20,18 +22,14 @@ function formatRow(bytes: readonly number[]): string {
   return `${numbers.padEnd(3 * WIDTH)}  |${bytes.map(printableChar).join('')}|`
 }
 
-/** Archives are binary strings with one character per byte; other text is UTF-8. */
-const isArchive = (text: string): boolean => text.includes('\0') && !/[^\0-\xff]/.test(text)
-
-export const bytesOf = (text: string): readonly number[] => (isArchive(text) ? bytesIn(text) : utf8Bytes(text))
-
-/** Repeated rows are collapsed into `*`. */
-function formatDump(bytes: readonly number[]): readonly string[] {
+/** Repeated rows are collapsed into `*`, except with -v. */
+function formatDump(bytes: readonly number[], showsAll: boolean): readonly string[] {
+  enforce(DUMP_SIZE, bytes.length)
   const lines: string[] = []
   let last = ''
   for (let at = 0; at < bytes.length; at += WIDTH) {
     const text = formatRow(bytes.slice(at, at + WIDTH))
-    if (text !== last) lines.push(`${hex(at, 8)}  ${text}`)
+    if (showsAll || text !== last) lines.push(`${hex(at, 8)}  ${text}`)
     else if (lines.at(-1) !== '*') lines.push('*')
     last = text
   }
@@ -41,9 +39,14 @@ function formatDump(bytes: readonly number[]): readonly string[] {
 export const hexdump = filter({
   description: 'Show bytes in hexadecimal and ASCII: hexdump -C.',
   grammar: { flags: 'Cv', values: 'n' },
-  run: (texts, { flags, values }) => {
+  run: (texts, args) => {
+    const { flags, values } = args
+    const problem = numberProblem(args, 'n')
+    if (problem) return usageError(`hexdump: ${problem}`, 1)
     if (!flags.has('C')) return { err: 'hexdump: kubefold supports only `hexdump -C`\n', code: 1 }
-    const bytes = texts.flatMap(({ text }) => bytesOf(text))
-    return { out: joinLines(formatDump(values.n === undefined ? bytes : bytes.slice(0, Number(values.n)))) }
+    const bytes = bytesOf(allText(texts))
+    return {
+      out: joinLines(formatDump(values.n === undefined ? bytes : bytes.slice(0, Number(values.n)), flags.has('v'))),
+    }
   },
 })

@@ -2,28 +2,33 @@
 import type { Command } from '../command.ts'
 import { CHECKSUM_COMMANDS } from './checksums.ts'
 import { chown } from './chown.ts'
-import { chunkedBase64, chunkedCat, chunkedTr } from './chunked.ts'
-import { base64, gunzip, gzip } from './encode.ts'
+import { date } from './date.ts'
+import { base64 } from './encode.ts'
 import { expr } from './expr.ts'
 import { basename, chmod, cp, dirname, ls, mkdir, mv, rm, rmdir, tee, touch } from './files.ts'
+import { seq, yes } from './generators.ts'
 import { egrep, fgrep, grep } from './grep.ts'
+import { head, tail } from './head-tail.ts'
 import { hexdump } from './hexdump.ts'
 import { lazyTool } from './lazy-tools.ts'
 import { ln, mktemp, readlink, realpath, stat } from './paths.ts'
 import { sudo } from './sudo.ts'
-import { cat, column, cut, head, less, nl, paste, rev, sort, tac, tail, tr, uniq, wc } from './text.ts'
-import { date, env, printenv, seq, sleep, timeCommand, timeout, watch, xargs, yes } from './time.ts'
+import { cat, cut, less, rev, tac, uniq, wc } from './text.ts'
+import { env, printenv, sleep, timeCommand, timeout, watch } from './time.ts'
+import { tr } from './tr.ts'
+import { xargs } from './xargs.ts'
 
 export const COMMANDS: Readonly<Record<string, Command>> = {
   ...CHECKSUM_COMMANDS,
   awk: lazyTool('awk'),
-  base64: chunkedBase64(base64 as Command),
+  base64,
   basename,
-  cat: chunkedCat(cat),
+  cat,
   chmod,
   chown,
   cmp: lazyTool('cmp'),
-  column,
+  column: lazyTool('column'),
+  comm: lazyTool('comm'),
   cp,
   cut,
   date,
@@ -32,9 +37,10 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   env,
   expr,
   find: lazyTool('find'),
+  fold: lazyTool('fold'),
   grep,
-  gunzip,
-  gzip,
+  gunzip: lazyTool('gunzip'),
+  gzip: lazyTool('gzip'),
   egrep,
   fgrep,
   head,
@@ -47,8 +53,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   mktemp,
   more: less,
   mv,
-  nl,
-  paste,
+  nl: lazyTool('nl'),
+  paste: lazyTool('paste'),
   printenv,
   readlink,
   realpath,
@@ -58,7 +64,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   sed: lazyTool('sed'),
   seq,
   sleep,
-  sort,
+  sort: lazyTool('sort'),
   stat,
   sudo,
   tac,
@@ -67,11 +73,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   time: timeCommand,
   timeout,
   touch,
-  tr: chunkedTr(tr),
+  tr,
   uniq,
   watch,
   wc,
   xargs,
   yes,
-  zcat: gunzip,
+  zcat: lazyTool('zcat'),
 } as Readonly<Record<string, Command>>

@@ -14,9 +14,9 @@ import {
   lstatKind,
   simpleCommand,
 } from '../command.ts'
-import { joinLines, parseArguments, usageError } from './arguments.ts'
+import { decodeEscapes, joinLines, parseArguments, usageError } from './arguments.ts'
 import { baseName, commandWithOptions, forEachOperand, formatPermissions, pathIn, TYPE_CHARS } from './files.ts'
-import { strftime } from './time.ts'
+import { strftime } from './strftime.ts'
 
 const linkAt = ({ files }: CommandHost, path: string): string | undefined => files.stat(path)?.target
 
@@ -37,23 +37,41 @@ function realPath(host: CommandHost, path: string, links = 0): string | undefine
   return at || '/'
 }
 
-const pathsFound = (found: readonly (string | undefined)[]): CommandResult => ({
-  out: joinLines(found.filter((path) => path !== undefined)),
+/** With -e the file must exist, and -s keeps symlinks. */
+function resolvePath(host: CommandHost, name: string, flags: ReadonlySet<string>): string | undefined {
+  const path = flags.has('s') && host.argv[0] === 'realpath' ? pathIn(host, name) : realPath(host, pathIn(host, name))
+  return path !== undefined && flags.has('e') && !host.files.stat(path) ? undefined : path
+}
+
+const pathsFound = (found: readonly (string | undefined)[], flags: ReadonlySet<string>): CommandResult => ({
+  out: found
+    .map((path) => (path === undefined ? '' : path + (flags.has('z') ? '\0' : flags.has('n') ? '' : '\n')))
+    .join(''),
   code: found.includes(undefined) ? 1 : 0,
 })
 
 export const realpath = commandWithOptions(
   'Print the resolved absolute path.',
   { flags: 'emsqz' },
-  ({ operands }, host) => pathsFound(operands.map((name) => realPath(host, pathIn(host, name)))),
+  ({ operands, flags }, host) => {
+    const found = operands.map((name) => resolvePath(host, name, flags))
+    const missing = operands.filter((_name, at) => found[at] === undefined && !flags.has('q'))
+    return {
+      ...pathsFound(found, flags),
+      err: joinLines(missing.map((name) => `realpath: ${name}: No such file or directory`)),
+    }
+  },
 )
 
 export const readlink = commandWithOptions(
   'Print the target of a symlink; -f resolves all symlinks.',
   { flags: 'fenmqsv' },
   ({ operands, flags }, host) => {
-    const follow = flags.has('f') ? realPath : linkAt
-    return pathsFound(operands.map((name) => follow(host, pathIn(host, name))))
+    const follows = [...'fem'].some((flag) => flags.has(flag))
+    return pathsFound(
+      operands.map((name) => (follows ? resolvePath(host, name, flags) : linkAt(host, pathIn(host, name)))),
+      flags,
+    )
   },
 )
 
@@ -65,7 +83,9 @@ export const ln = commandWithOptions(
     const [target = '', name = baseName(target)] = operands
     const namePath = pathIn(host, name)
     const path =
-      files.stat(namePath)?.kind === 'directory' && !flags.has('n') ? `${namePath}/${baseName(target)}` : namePath
+      files.stat(namePath)?.kind === 'directory' && !flags.has('n') && !flags.has('T')
+        ? `${namePath}/${baseName(target)}`
+        : namePath
     if (files.stat(path) && !flags.has('f'))
       return { err: `ln: failed to create symbolic link '${name}': File exists\n`, code: 1 }
     if (files.stat(path)) files.remove(path)
@@ -77,7 +97,7 @@ export const ln = commandWithOptions(
           err: `ln: failed to create ${flags.has('s') ? 'symbolic' : 'hard'} link '${name}': ${failed.failure}\n`,
           code: 1,
         }
-      : {}
+      : { out: flags.has('v') ? `'${name}' ${flags.has('s') ? '->' : '=>'} '${target}'\n` : '' }
   },
 )
 
@@ -96,8 +116,8 @@ export const mktemp = commandWithOptions(
   { flags: 'duqt', values: 'p' },
   ({ operands: [template = '/tmp/tmp.XXXXXXXXXX'], flags, values }, host) => {
     const path = pathIn(host, fillTemplate(values.p ? `${values.p}/${template.replace(/^.*\//, '')}` : template, host))
-    const make = flags.has('d') ? host.files.makeDirectory(path) : host.files.write(path, '')
-    const failed = flags.has('u') ? undefined : make
+    const make = () => (flags.has('d') ? host.files.makeDirectory(path) : host.files.write(path, ''))
+    const failed = flags.has('u') ? undefined : make()
     const kind = flags.has('d') ? 'directory' : 'file'
     if (failed)
       return { err: `mktemp: failed to create ${kind} via template '${template}': ${failed.failure}\n`, code: 1 }
@@ -139,14 +159,17 @@ Access: (0%a/%A)  Uid: ( %U)   Gid: ( %G)
 Modify: %y`
 
 function runStat(host: CommandHost): CommandResult {
-  const args = parseArguments(host.argv, { flags: 'L', values: 'c', long: { format: 'c', printf: 'c' } })
+  const args = parseArguments(host.argv, { flags: 'L', values: 'cP', long: { format: 'c', printf: 'P' } })
   if (typeof args === 'string') return usageError(args)
+  const format = args.values.P === undefined ? `${args.values.c ?? DEFAULT_FORMAT}\n` : decodeEscapes(args.values.P)
+  const unknown = format.match(/%\w/g)?.find((specifier) => !FIELDS[specifier.charAt(1)])
+  if (unknown) return usageError(`stat: the format ${unknown} is not modelled by kubefold`, 1)
   let out = ''
   const done = forEachOperand(host, args.operands, (path, name) => {
     const found = host.files.stat(path)
     if (!found) return `cannot statx '${name}': No such file or directory`
     const fill = (all: string, specifier: string) => String(FIELDS[specifier]?.(found, name) ?? all)
-    out += `${(args.values.c ?? DEFAULT_FORMAT).replaceAll(/%(\w)/g, fill)}\n`
+    out += format.replaceAll(/%(\w)/g, fill)
     return undefined
   })
   return { ...done, out }

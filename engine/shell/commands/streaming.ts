@@ -14,6 +14,8 @@ interface StreamState {
 export interface StreamingOptions {
   /** Whether each line can be processed independently. */
   readonly isLineByLine?: (host: CommandHost) => boolean
+  /** The length of the input that can be processed without the rest, for commands that do not work by lines. */
+  readonly readyLength?: (host: CommandHost, text: string) => number
   /** Whether more input would not change the result. `end` returns the result for the input so far. */
   readonly hasEnough?: (host: CommandHost, text: string, end: () => CommandOutput) => boolean
 }
@@ -24,7 +26,10 @@ const NEVER = (): boolean => false
 const bestCode = (previous: number | undefined, current: number): number => Math.min(previous ?? current, current)
 
 /** Adds streaming to a command that buffers all of its input. */
-export function streaming(command: Command, { isLineByLine = NEVER, hasEnough = NEVER }: StreamingOptions): Command {
+export function streaming(
+  command: Command,
+  { isLineByLine = NEVER, hasEnough = NEVER, readyLength }: StreamingOptions,
+): Command {
   const endWith = (text: string, host: CommandHost): CommandOutput =>
     command.run(text, { type: 'input', text: '', end: true }, host)[1]
   const atEnd = ({ text, code }: StreamState, host: CommandHost): CommandOutput => {
@@ -36,11 +41,13 @@ export function streaming(command: Command, { isLineByLine = NEVER, hasEnough = 
     ...command,
     run: (state, input, host) => {
       if (input.type !== 'input') return command.run(undefined, input, host)
-      const { text: before = '', code } = (state || {}) as Partial<StreamState>
+      const { text: before = '', code } = (
+        typeof state === 'string' ? { text: state } : (state ?? {})
+      ) as Partial<StreamState>
       const text = before + input.text
       const pending = code === undefined ? { text } : { text, code }
       if (input.end || hasEnough(host, text, () => endWith(text, host))) return [null, atEnd(pending, host)]
-      const completeLength = isLineByLine(host) ? text.lastIndexOf('\n') + 1 : 0
+      const completeLength = isLineByLine(host) ? text.lastIndexOf('\n') + 1 : (readyLength?.(host, text) ?? 0)
       if (completeLength === 0) return [pending, { reads: true }]
       const { exit = 0, ...output } = endWith(text.slice(0, completeLength), host)
       return [

@@ -52,6 +52,7 @@ const hostFor = (work: Interpreter, task: Task, frame: ProgramFrame): CommandHos
     input: work.host.interactive && isTerminal(task.channels[0]),
     output: work.host.interactive && isTerminal(task.channels[1]),
   },
+  isPiped: task.channels[1]?.to === 'pipe',
   columns: work.host.columns,
   rows: work.host.rows,
 })

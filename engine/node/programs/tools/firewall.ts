@@ -6,7 +6,7 @@
  */
 
 import type { CommandResult } from '../../../shell/command.ts'
-import { strftime } from '../../../shell/commands/time.ts'
+import { strftime } from '../../../shell/commands/strftime.ts'
 import { iptablesSave } from '../../network/iptables-save.ts'
 import { POLICY_TABLE, policyTable } from '../../network/policy-table.ts'
 import { isTable } from '../../network/rule.ts'

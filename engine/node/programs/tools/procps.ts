@@ -7,7 +7,7 @@
  */
 
 import type { CommandResult } from '../../../shell/command.ts'
-import { strftime } from '../../../shell/commands/time.ts'
+import { strftime } from '../../../shell/commands/strftime.ts'
 import type { NodeHost } from '../node-host.ts'
 import type { ProcessRow } from './processes.ts'
 

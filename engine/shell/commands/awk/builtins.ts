@@ -2,7 +2,7 @@
 import { matchesOf, type Regex } from '../../../lang/regexp/regex.ts'
 import { enforce, spend, TEXT_LENGTH } from '../../../std/budget.ts'
 import { EPOCH } from '../../../std/time.ts'
-import { strftime } from '../time.ts'
+import { strftime } from '../strftime.ts'
 import { close, flushFiles, runCommand } from './io.ts'
 import { fail } from './lex.ts'
 import {

@@ -24,7 +24,7 @@ import {
   type CommandResult,
   isFileFailure,
 } from '../../command.ts'
-import { strftime } from '../time.ts'
+import { strftime } from '../strftime.ts'
 import { decodePem, newKey } from './keys.ts'
 import { fail, writeFile } from './options.ts'
 

@@ -3,7 +3,7 @@ import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from '../../../std/
 import { pemText } from '../../../std/certificate.ts'
 import { md5, sha1, sha256, sha512 } from '../../../std/digests.ts'
 import type { CommandHost, CommandResult } from '../../command.ts'
-import { bytesOf } from '../hexdump.ts'
+import { bytesOf } from '../bytes.ts'
 import { fail, hasOption, isFailure, optionValue, readOptionFile, writeOutput } from './options.ts'
 
 const KEY_BYTES = 32

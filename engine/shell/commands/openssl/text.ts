@@ -1,7 +1,7 @@
 /** The `-text` output for certificates and CSRs. */
 import type { Certificate, CertificateRequest, Subject } from '../../../std/certificate.ts'
 import { instantOf } from '../../../std/time.ts'
-import { strftime } from '../time.ts'
+import { strftime } from '../strftime.ts'
 
 export const certificateDate = (timestamp: string): string => strftime(instantOf(timestamp) ?? 0, '%b %e %T %Y GMT')
 

@@ -1,0 +1,24 @@
+/** Conversions between the text of files and pipes and its bytes. */
+import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
+import { enforce, type Limit } from '../../std/budget.ts'
+import { byteLength } from '../../std/byte-length.ts'
+import { bytesIn } from '../../std/ustar.ts'
+
+export const BINARY_SIZE: Limit = { what: 'bytes to encode, compress, archive or checksum', max: 12_000_000 }
+
+/** Archives are binary strings with one character per byte; other text is UTF-8. */
+const isArchive = (text: string): boolean => text.includes('\0') && !/[^\0-\xff]/.test(text)
+
+export function bytesOf(text: string): readonly number[] {
+  enforce(BINARY_SIZE, text.length)
+  return isArchive(text) ? bytesIn(text) : utf8Bytes(text)
+}
+
+export const sizeInBytes = (text: string): number => (isArchive(text) ? text.length : byteLength(text))
+
+export const sliceBytes = (text: string, start: number, end?: number): string =>
+  sizeInBytes(text) === text.length ? text.slice(start, end) : textOfUtf8(bytesOf(text).slice(start, end))
+
+/** Cuts a text or a list into pieces of one size. The last piece may be shorter. */
+export const chunksOf = <Whole extends string | readonly unknown[]>(whole: Whole, size: number): Whole[] =>
+  Array.from({ length: Math.ceil(whole.length / size) }, (_, at) => whole.slice(at * size, (at + 1) * size) as Whole)
