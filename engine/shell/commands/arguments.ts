@@ -26,6 +26,8 @@ export interface OptionSpec {
   readonly values?: string
   /** Repeatable options, whose values are joined with newlines. */
   readonly lines?: string
+  /** Whether everything after the first operand is an operand. */
+  readonly stopsAtOperand?: boolean
   /** Long options, mapped to their short forms. */
   readonly long?: Readonly<Record<string, string>>
 }
@@ -37,7 +39,7 @@ export interface OptionSpec {
 export function parseArguments(
   argv: readonly string[],
   spec: OptionSpec,
-  maxOperands = Number.POSITIVE_INFINITY,
+  maxOperands = spec.stopsAtOperand ? 1 : Number.POSITIVE_INFINITY,
 ): Arguments | string {
   const flags = new Set<string>()
   const values: ParsedValues = { values: {}, lists: {} }

@@ -62,6 +62,7 @@ function parseDate(given: string, now: Millis): Millis | undefined {
     : day
       ? parseTime(`${day}T${clock}${second}${zone}`) + Number(fraction) * 1000
       : now
+  if (day && !(isInRange(time) && strftime(parseTime(`${day}T00:00:00z`), '%F') === day)) return undefined
   let rest = text.slice(whole.length).trim()
   while (rest !== '' && isInRange(time)) {
     const [span = '', digits = '1', unit = '', ago] = SPAN.exec(rest) ?? []

@@ -14,12 +14,12 @@ function encode(text: string, width: number): string {
   return width === 0 ? encoded : joinLines(chunksOf(encoded, width))
 }
 
-/** Like GNU base64, it prints what it decoded before an error. Padded pieces may follow each other. */
+/** Like GNU base64, it prints what it decoded before an error. Padded pieces may follow each other, and the last needs no padding. */
 function decode(text: string, ignoresGarbage: boolean): CommandResult {
   enforce(BINARY_SIZE, text.length)
   const compact = text.replace(ignoresGarbage ? /[^A-Za-z0-9+/=]+/g : /[\r\n]+/g, '')
   const pieces = /^[A-Za-z0-9+/=]*/.exec(compact)![0].match(/[^=]+={0,2}|=/g) ?? []
-  const invalid = pieces.findIndex(({ length }) => length % 4 !== 0)
+  const invalid = pieces.findIndex((piece) => (piece.endsWith('=') ? piece.length % 4 !== 0 : piece.length % 4 === 1))
   const decoded = pieces.slice(0, invalid < 0 ? undefined : invalid + 1).flatMap((piece) => {
     const digits = piece.replace(/=+$/, '')
     const usable = digits.length % 4 === 1 ? digits.slice(0, -1) : digits

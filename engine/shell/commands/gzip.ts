@@ -38,8 +38,8 @@ function decompress(bytes: readonly number[]): string | undefined {
     for (const byte of chunk) output.push(byte)
   })
   try {
-    const chunks = chunksOf(bytes, 16_384)
-    for (const [at, chunk] of chunks.entries()) stream.push(Uint8Array.from(chunk), at === chunks.length - 1)
+    for (const chunk of chunksOf(bytes, 16_384)) stream.push(Uint8Array.from(chunk))
+    stream.push(new Uint8Array(), true)
   } catch (thrown) {
     if (isLimitError(thrown)) throw thrown
     return undefined

@@ -2,6 +2,7 @@
  * Text filters: cat, less, tac, rev, wc, uniq, cut.
  *
  * Upstream: GNU coreutils 9
+ * Left out: the narrower columns of `wc` when standard input is a file.
  */
 import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
 import type { CommandResult } from '../command.ts'

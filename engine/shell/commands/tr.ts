@@ -99,7 +99,11 @@ function translate(text: string, args: Arguments, previous = ''): CommandResult 
   return { out: chunksOf(text, 65_536).map(convert).join('') }
 }
 
-const OPTIONS = { flags: 'dscCt', long: { delete: 'd', 'squeeze-repeats': 's', complement: 'c', 'truncate-set1': 't' } }
+const OPTIONS = {
+  stopsAtOperand: true,
+  flags: 'dscCt',
+  long: { delete: 'd', 'squeeze-repeats': 's', complement: 'c', 'truncate-set1': 't' },
+}
 
 const buffered = filter({
   description: 'Translate (SET1 SET2), delete (-d SET1) or squeeze (-s) characters of standard input.',
