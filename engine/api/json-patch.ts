@@ -4,9 +4,11 @@
  *
  * Upstream: gopkg.in/evanphx/json-patch.v4
  */
+import { withPlainNumbers } from '../std/json.ts'
 import { hasOwn, own } from '../std/own.ts'
 import { equalJson } from './equal.ts'
 import { isMap } from './merge-patch.ts'
+import { patchGuard } from './patch-limits.ts'
 
 type Json = unknown
 
@@ -115,7 +117,7 @@ function applyCopy(document: Json, { from, path }: Operation): PatchResult {
 
 function applyTest(document: Json, { path, value = null }: Operation): PatchResult {
   const found = path === '' ? document : valueAt(document, path)
-  return found !== undefined && equalJson(found, value) ? document : undefined
+  return found !== undefined && equalJson(withPlainNumbers(found), withPlainNumbers(value)) ? document : undefined
 }
 
 const OPERATIONS: Readonly<Record<string, (document: Json, operation: Operation) => PatchResult>> = {
@@ -127,10 +129,17 @@ const OPERATIONS: Readonly<Record<string, (document: Json, operation: Operation)
   test: applyTest,
 }
 
-/** The patched document; undefined if one of the operations does not apply. */
+const isOperation = (item: Json): boolean =>
+  isMap(item) && [item.op, item.path, item.from].every((part) => part === undefined || typeof part === 'string')
+
+/** The patched document; undefined if one of the operations does not apply or exceeds a limit. */
 export function jsonPatch(document: Json, operations: readonly Operation[]): Json | undefined {
   let result: PatchResult = document
+  const exceededLimit = patchGuard()
   for (const operation of operations) {
+    if (!isOperation(operation)) return undefined
+    const { op, path, from, value } = operation
+    if (exceededLimit(op, path, op === 'copy' || op === 'move' ? valueAt(result, from) : value)) return undefined
     result = own(OPERATIONS, operation.op ?? '')?.(result, operation)
     if (result === undefined) return undefined
   }

@@ -5,6 +5,7 @@
  */
 
 import { memoize } from '../std/cache.ts'
+import { isInt64 } from '../std/int64.ts'
 import { own } from '../std/own.ts'
 
 export type Operator = 'in' | 'notin' | '=' | '==' | '!=' | 'gt' | 'lt' | 'exists' | '!'
@@ -34,11 +35,12 @@ export const EVERYTHING: Selector = []
 
 export const INTEGER = /^[+-]?\d+$/
 
-export const isInteger = (text: string | undefined): boolean => text !== undefined && INTEGER.test(text)
+export const isInteger = (text: string | undefined): boolean =>
+  text !== undefined && INTEGER.test(text) && isInt64(BigInt(text))
 
 function compares(operator: 'gt' | 'lt', value: string | undefined, bound: string | undefined): boolean {
   if (!isInteger(value) || !isInteger(bound)) return false
-  return operator === 'gt' ? Number(value) > Number(bound) : Number(value) < Number(bound)
+  return operator === 'gt' ? BigInt(value!) > BigInt(bound!) : BigInt(value!) < BigInt(bound!)
 }
 
 function matchesRequirement({ key, operator, values }: Requirement, labels: Labels): boolean {

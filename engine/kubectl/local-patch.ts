@@ -6,8 +6,10 @@
  */
 
 import { mergePatch } from '../api/merge-patch.ts'
+import { PATCH_OPERATIONS, patchGuard } from '../api/patch-limits.ts'
 import { kindOfObject } from '../api/schema-table.ts'
 import { isPatchError, strategicMerge } from '../api/strategic-merge.ts'
+import { limitMessage } from '../std/budget.ts'
 import { goQuote } from '../std/go-text.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonEquals } from '../std/json-value.ts'
 import { hasOwn, own } from '../std/own.ts'
@@ -157,14 +159,20 @@ function applyJsonPatch(document: JsonObject, patch: JsonValue): JsonValue | Kub
   if (!isList(patch))
     return kubectlError(`json: cannot unmarshal ${goKind(patch)} into Go value of type jsonpatch.Patch`)
   let result: JsonValue = document
+  const exceededLimit = patchGuard()
+  if (patch.length > PATCH_OPERATIONS.max) return kubectlError(limitMessage(PATCH_OPERATIONS))
   for (const item of patch) {
     const step = isMap(item) ? item : {}
-    const next = applyOperation(result, {
+    const operation = {
       op: String(step.op ?? 'unknown'),
       path: step.path === undefined ? undefined : String(step.path),
       from: String(step.from ?? ''),
       value: step.value,
-    })
+    }
+    const { op, path, from, value } = operation
+    const limit = exceededLimit(op, path, op === 'copy' || op === 'move' ? valueAt(result, parsePointer(from)) : value)
+    if (limit) return kubectlError(limitMessage(limit))
+    const next = applyOperation(result, operation)
     if (isKubectlError(next)) return next
     result = next
   }

@@ -7,6 +7,7 @@
  * levels (upstream 10,000) to fit any stack.
  */
 
+import type { Limit } from './budget.ts'
 import { type ExactNumber, isExactNumber } from './exact-number.ts'
 import { type LargeInteger, storedInteger } from './int64.ts'
 import { setOwn } from './own.ts'
@@ -24,7 +25,7 @@ export type ParsedJson =
   /** `invalid character 'x' looking for beginning of value` */
   | { readonly problem: string }
 
-const MAX_DEPTH = 1000
+export const DOCUMENT_DEPTH: Limit = { what: 'levels of nesting in JSON, YAML or protobuf', max: 1000 }
 
 interface Reader {
   readonly text: string
@@ -241,7 +242,7 @@ function consume(reader: Reader, char: string): boolean {
 
 function readNested(reader: Reader, read: (reader: Reader) => unknown): unknown {
   reader.at++
-  if (++reader.depth > MAX_DEPTH) {
+  if (++reader.depth > DOCUMENT_DEPTH.max) {
     reader.problem ??= 'exceeded max depth'
     return undefined
   }

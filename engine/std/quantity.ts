@@ -5,7 +5,9 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go
  */
+import { type Limit, limitMessage } from './budget.ts'
 import { memoizeByString } from './cache.ts'
+import { isInt64, MAX_INT64 } from './int64.ts'
 
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent'
 
@@ -39,13 +41,14 @@ const SUFFIXES: ReadonlyMap<string, Suffix> = new Map<string, Suffix>([
 function suffixOf(text: string): Suffix | undefined {
   const cached = SUFFIXES.get(text)
   if (cached) return cached
-  return /^[eE][+-]?\d+$/.test(text) ? { power: Number(text.slice(1)), format: 'DecimalExponent' } : undefined
+  return /^[eE][+-]?\d+$/.test(text) && isInt64(BigInt(text.slice(1)))
+    ? { power: Number(text.slice(1)), format: 'DecimalExponent' }
+    : undefined
 }
 
 /** Every group may be empty, even the number: `m` parses as zero. */
-const QUANTITY_PATTERN = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[+-]?\d*)$/
+const QUANTITY_PATTERN = /^([+-]?)(\d*)(?!\d)(?:\.(\d*)(?!\d))?([eEinumkKMGTP]*[+-]?\d*)$/
 
-const MAX_INT64 = 9_223_372_036_854_775_807n
 /** The smallest exponent. Smaller values round up to 1n. */
 const NANO = -9
 
@@ -107,12 +110,17 @@ function parseBig({ negative, digits, decimals, suffix }: QuantityParts): Quanti
 
 const stripLeadingZeros = (digits: string): string => digits.replace(/^0+/, '') || '0'
 
+/** Upstream has no limit, but it computes with every digit of a value such as `1e999999999`. */
+const QUANTITY_DIGITS: Limit = { what: 'digits in a quantity, written or implied by its exponent', max: 2000 }
+
 function parse(text: string): Quantity | string {
   const match = QUANTITY_PATTERN.exec(text)
   if (!match || text === '') return FORMAT_ERROR
   const [, sign, digits, decimals = '', suffixText] = match
   const suffix = suffixOf(suffixText!)
   if (!suffix) return SUFFIX_ERROR
+  if (digits!.length + decimals.length + Math.abs(suffix.power) > QUANTITY_DIGITS.max)
+    return limitMessage(QUANTITY_DIGITS)
   const parts = { negative: sign === '-', digits: stripLeadingZeros(digits!), decimals, suffix }
   return parseInt64(parts, text) ?? parseBig(parts)
 }
@@ -172,13 +180,16 @@ function scaledBy(from: Quantity, exponent: number): bigint {
   return roundedUp(BigInt(from.amount), 10n ** BigInt(exponent - from.exponent))
 }
 
+/** Keeps sums and products of converted quantities finite, because a world cannot hold Infinity. */
+const LARGEST_NUMBER = 1e100
+
 const POWERS = [1, 10, 100, 1000, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9]
 
 function scaledNumber(from: Quantity, exponent: number): number {
   const { amount } = from
   const power = POWERS[from.exponent - exponent]
   if (typeof amount === 'number' && power !== undefined && Number.isSafeInteger(amount * power)) return amount * power
-  return Number(scaledBy(from, exponent))
+  return Math.max(-LARGEST_NUMBER, Math.min(Number(scaledBy(from, exponent)), LARGEST_NUMBER))
 }
 
 /** Upstream's `Value()`: rounds up to an integer. */

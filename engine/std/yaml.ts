@@ -4,6 +4,7 @@
  *
  * Upstream: sigs.k8s.io/yaml over go.yaml.in/yaml/v2
  */
+import type { Limit } from './budget.ts'
 import type { JsonValue } from './json-value.ts'
 import { type DuplicateKey, decodeDocument } from './yaml/decode.ts'
 import { parseJsonStream } from './yaml/json-stream.ts'
@@ -17,7 +18,9 @@ export { splitYaml, type YamlPart } from './yaml/split.ts'
 const MEBIBYTE = 1024 * 1024
 
 /** Larger documents are rejected before they are parsed. */
-export const YAML_LIMIT = 8 * MEBIBYTE
+const YAML_LENGTH: Limit = { what: 'characters in a YAML document', max: 8_388_608 }
+
+export const YAML_LIMIT: number = YAML_LENGTH.max
 
 export type YamlResult = { readonly ok: true; readonly value: JsonValue; readonly empty: boolean } | YamlFailure
 

@@ -8,7 +8,9 @@
 import type { Draft } from '../../api/object.ts'
 import type { Field, FieldType, TypeName } from '../../api/schema.ts'
 import { allServed, joinGroupVersion } from '../../api/schema-table.ts'
+import { limitMessage } from '../../std/budget.ts'
 import { weakCache } from '../../std/cache.ts'
+import { DOCUMENT_DEPTH } from '../../std/json.ts'
 import { own, setOwn } from '../../std/own.ts'
 import { type MessagePlan, messagePlan } from './protobuf-plan.ts'
 import { type DecodeResult, SCALAR_CODECS, type ScalarCodec } from './protobuf-scalars.ts'
@@ -43,8 +45,8 @@ function objectCodec(type: TypeName): Codec {
   if (!served) return codec
   const head = { kind: served.kind, apiVersion: joinGroupVersion(served.group, served.version) }
   return {
-    read: (wire) => {
-      const read = codec.read(wire)
+    read: (wire, depth = 0) => {
+      const read = codec.read(wire, depth)
       return 'problem' in read ? read : { value: { ...head, ...(read.value as Draft) } }
     },
     write: codec.write,
@@ -54,9 +56,9 @@ function objectCodec(type: TypeName): Codec {
 /** With `only`, the message is unwrapped to that field's value. */
 function struct(plan: () => MessagePlan, only?: string): Codec {
   return {
-    read: (wire) => {
+    read: (wire, depth = 0) => {
       if (!('bytes' in wire)) return { problem: 'proto: wrong wireType = 0 for field Message' }
-      const read = readStruct(plan(), wire.bytes)
+      const read = readStruct(plan(), wire.bytes, depth + 1)
       return only !== undefined && 'value' in read ? { value: own(read.value as Draft, only) ?? [] } : read
     },
     write: (value) => ({ bytes: writeStruct(plan(), only === undefined ? (value as Draft) : { [only]: value }) }),
@@ -75,12 +77,12 @@ const KEY: FieldType = { scalar: 'string' }
 const emptyOf = (is: FieldType): unknown => ('scalar' in is ? '' : 'list' in is ? [] : {})
 
 /** A map entry is a message with a key and a value. */
-function readEntry(values: FieldType, wire: WireValue, into: Mutable): string | undefined {
+function readEntry(values: FieldType, wire: WireValue, into: Mutable, depth: number): string | undefined {
   const message = readMessage('bytes' in wire ? wire.bytes : '')
   if ('problem' in message) return message.problem
   let [key, value]: [unknown, unknown] = ['', emptyOf(values)]
   for (const { number, value: piece } of message.fields) {
-    const read = codecOf(number === 1 ? KEY : values).read(piece)
+    const read = codecOf(number === 1 ? KEY : values).read(piece, depth + 1)
     if ('problem' in read) return read.problem
     if (number === 1) key = read.value
     else value = read.value
@@ -92,32 +94,33 @@ function readEntry(values: FieldType, wire: WireValue, into: Mutable): string | 
 type Mutable = { [name: string]: unknown }
 
 /** Reads one occurrence of a field into the object. Returns an error message on failure. */
-function readField(name: string, field: Field, wire: WireValue, into: Mutable): string | undefined {
+function readField(name: string, field: Field, wire: WireValue, into: Mutable, depth: number): string | undefined {
   const { is } = field
-  if ('map' in is) return readEntry(is.map, wire, (into[name] ??= {}) as Mutable)
-  const read = codecOf('list' in is ? is.list : is).read(wire)
+  if ('map' in is) return readEntry(is.map, wire, (into[name] ??= {}) as Mutable, depth)
+  const read = codecOf('list' in is ? is.list : is).read(wire, 'list' in is ? depth + 1 : depth)
   if ('problem' in read) return read.problem
   if ('list' in is) ((into[name] ??= []) as unknown[]).push(read.value)
   else if (read.value !== undefined && isWritten(read.value, field)) setOwn(into, name, read.value)
   return undefined
 }
 
-function readPart(plan: MessagePlan, { number, value }: WireField, into: Mutable): string | undefined {
+function readPart(plan: MessagePlan, { number, value }: WireField, into: Mutable, depth: number): string | undefined {
   const part = plan.find((candidate) => candidate.number === number)
   if (!part) return undefined
-  if ('name' in part) return readField(part.name, part.field, value, into)
-  const inner = struct(() => part.embedded).read(value)
+  if ('name' in part) return readField(part.name, part.field, value, into, depth)
+  const inner = struct(() => part.embedded).read(value, depth)
   if ('problem' in inner) return inner.problem
   Object.assign(into, inner.value)
   return undefined
 }
 
-function readStruct(plan: MessagePlan, bytes: string): DecodeResult {
+function readStruct(plan: MessagePlan, bytes: string, depth: number): DecodeResult {
+  if (depth >= DOCUMENT_DEPTH.max) return { problem: limitMessage(DOCUMENT_DEPTH) }
   const message = readMessage(bytes)
   if ('problem' in message) return message
   const value: Mutable = {}
   for (const field of message.fields) {
-    const problem = readPart(plan, field, value)
+    const problem = readPart(plan, field, value, depth)
     if (problem !== undefined) return { problem }
   }
   for (const part of plan)
@@ -171,8 +174,8 @@ function union(schemaNumber: number, otherNumber: number, other: FieldType): Cod
   ]
   const codec = struct(() => plan)
   return {
-    read: (wire) => {
-      const read = codec.read(wire)
+    read: (wire, depth = 0) => {
+      const read = codec.read(wire, depth)
       if ('problem' in read) return read
       const { schema, other: alternative } = read.value as Draft
       return { value: schema ?? alternative }
@@ -188,6 +191,6 @@ const UNIONS: Readonly<Record<string, Codec>> = {
   'v1.JSONSchemaPropsOrStringArray': union(1, 2, STRINGS),
 }
 
-export const readTyped = (type: TypeName, bytes: string): DecodeResult => readStruct(messagePlan(type), bytes)
+export const readTyped = (type: TypeName, bytes: string): DecodeResult => readStruct(messagePlan(type), bytes, 0)
 
 export const writeTyped = (type: TypeName, object: Draft): string => writeStruct(messagePlan(type), object)

@@ -15,7 +15,8 @@ import { byteList, bytesOfText, readMessage, textOfBytes, type WireValue, writeF
 export type DecodeResult = { readonly value: unknown } | { readonly problem: string }
 
 export interface ScalarCodec {
-  readonly read: (wire: WireValue) => DecodeResult
+  /** `depth` counts the messages around the value. */
+  readonly read: (wire: WireValue, depth?: number) => DecodeResult
   readonly write: (value: unknown) => WireValue
 }
 

@@ -8,6 +8,7 @@ import type { Operation } from '../../api/json-patch.ts'
 import { jsonPatch } from '../../api/json-patch.ts'
 import { mergePatch } from '../../api/merge-patch.ts'
 import type { Draft } from '../../api/object.ts'
+import { PATCH_OPERATIONS } from '../../api/patch-limits.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { isPatchError, strategicMerge } from '../../api/strategic-merge.ts'
 import type { PatchType } from '../request.ts'
@@ -16,9 +17,18 @@ import { conflict, MODIFIED, notFound, rejected } from '../status-errors.ts'
 
 type Patched = { readonly draft: Draft } | Status
 
+const tooManyOperations = (count: number): Status =>
+  failure(
+    413,
+    'RequestEntityTooLarge',
+    `Request entity too large: The allowed maximum operations in a JSON patch is ${PATCH_OPERATIONS.max}, got ${count}`,
+  )
+
 const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, ctx: RequestContext) => Patched>> = {
   json: (original, { request }) => {
-    const patched = jsonPatch(original, request.body as readonly Operation[])
+    const operations = request.body as readonly Operation[]
+    if (operations.length > PATCH_OPERATIONS.max) return tooManyOperations(operations.length)
+    const patched = jsonPatch(original, operations)
     return patched === undefined ? rejected() : { draft: patched as Draft }
   },
   merge: (original, { request }) => ({ draft: mergePatch(original, request.body) as Draft }),

@@ -4,6 +4,7 @@
  * Upstream: go.yaml.in/yaml/v2 (decode.go), sigs.k8s.io/yaml (YAMLToJSON)
  */
 
+import type { Limit } from '../budget.ts'
 import { goFloat } from '../go-value.ts'
 import { isList, isMap, type JsonValue } from '../json-value.ts'
 import { setOwn } from '../own.ts'
@@ -29,7 +30,7 @@ interface Decoder {
   aliasedCharacters: number
 }
 
-const MAX_ALIASED_CHARACTERS = 64 * 1024 * 1024
+const ALIASED_TEXT: Limit = { what: 'characters that aliases add to a YAML document', max: 16_000_000 }
 
 /** The share of nodes that may come from aliases falls from 99% at 400,000 nodes to 10% at 4,000,000. */
 const allowedAliasShare = (nodes: number): number =>
@@ -41,7 +42,7 @@ function countNode(decoder: Decoder, node: YamlNode): void {
   decoder.aliasedNodes++
   decoder.aliasedCharacters += node.text.length
   const hasTooMany = decoder.nodes > 1000 && decoder.aliasedNodes / decoder.nodes > allowedAliasShare(decoder.nodes)
-  if (hasTooMany || decoder.aliasedCharacters > MAX_ALIASED_CHARACTERS)
+  if (hasTooMany || decoder.aliasedCharacters > ALIASED_TEXT.max)
     fail('document contains excessive aliasing', [...decoder.openAliases][0]!)
 }
 

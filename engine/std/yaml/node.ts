@@ -1,4 +1,5 @@
 /** The syntax tree of a YAML or JSON document, with the position of every node. */
+import { DOCUMENT_DEPTH } from '../json.ts'
 import type { Position } from './problem.ts'
 
 export interface YamlNode extends Position {
@@ -13,7 +14,7 @@ export interface YamlNode extends Position {
 }
 
 /** go-yaml allows 10,000 levels. This limit is the JSON reader's, and fits on every stack. */
-export const MAX_DEPTH = 1000
+export const MAX_DEPTH: number = DOCUMENT_DEPTH.max
 
 export const TOO_DEEP = `exceeded max depth of ${MAX_DEPTH}`
 
