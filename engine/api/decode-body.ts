@@ -10,7 +10,7 @@ import { utf8Bytes } from '../std/base64.ts'
 import { isExactNumber } from '../std/exact-number.ts'
 import { goQuote } from '../std/go-text.ts'
 import { stringifyJson } from '../std/int64.ts'
-import { type Duplicates, parseJson } from '../std/json.ts'
+import { type Duplicates, overflowingNumber, parseJson } from '../std/json.ts'
 import { own } from '../std/own.ts'
 import { readCustom } from './custom/coerce.ts'
 import { type Decoded, decode, type FieldValidation } from './decode.ts'
@@ -242,6 +242,16 @@ function templateGenerationError({ metadata }: Draft): string | undefined {
     : `strconv.ParseInt: parsing ${goQuote(count)}: invalid syntax`
 }
 
+function decodeCustom(value: unknown, kind: CustomKind, mode: FieldValidation, duplicates?: Duplicates): Decoded {
+  const overflow = overflowingNumber(value)
+  if (overflow === undefined) return readCustom(value, kind, mode, duplicates)
+  return {
+    object: {},
+    strictErrors: [],
+    error: `json: cannot unmarshal number ${overflow} into Go value of type float64`,
+  }
+}
+
 /** A value as an object of the expected kind. */
 export function decodeAs(
   { type, custom: kind }: Pick<ExpectedKind, 'type' | 'custom'>,
@@ -250,7 +260,7 @@ export function decodeAs(
   duplicates?: Duplicates,
 ): Decoded {
   const input = preserveManagedFieldsReset(value)
-  if (kind) return readCustom(input, kind, mode, duplicates)
+  if (kind) return decodeCustom(input, kind, mode, duplicates)
   const decoded = decode(input, type, mode, duplicates)
   const error = type === 'apps.v1.DaemonSet' ? (decoded.error ?? templateGenerationError(decoded.object)) : undefined
   return error === undefined ? decoded : { ...decoded, error }

@@ -11,7 +11,7 @@ import { encodeBase64 } from '../std/base64.ts'
 import { lazyTable } from '../std/cache.ts'
 import { isExactNumber } from '../std/exact-number.ts'
 import { integerText, isJsonString, isLargeInteger, type LargeInteger, storedInteger } from '../std/int64.ts'
-import { type Duplicates, withPlainNumbers } from '../std/json.ts'
+import { type Duplicates, overflowingNumber, withPlainNumbers } from '../std/json.ts'
 import { own, setOwn } from '../std/own.ts'
 import { quantityText, readQuantity } from '../std/quantity.ts'
 import { readBase64 } from './decode-bytes.ts'
@@ -194,7 +194,12 @@ function readIntOrString(value: unknown, state: DecodeState): unknown {
   return saveFatalError(state, mismatch(state, text === undefined ? jsonTypeName(value) : `number ${text}`, 'int32'), 0)
 }
 
-const readAny = (value: unknown): unknown => withPlainNumbers(value)
+function readAny(value: unknown, state: DecodeState): unknown {
+  const overflow = overflowingNumber(value)
+  return overflow === undefined
+    ? withPlainNumbers(value)
+    : saveFatalError(state, mismatch(state, `number ${overflow}`, 'float64'), null)
+}
 
 const SCHEMA_TYPE = 'apiextensions.v1.JSONSchemaProps'
 

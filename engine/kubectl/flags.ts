@@ -8,7 +8,7 @@
 
 import { parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
-import { storedInteger } from '../std/int64.ts'
+import { isLargeInteger, storedInteger } from '../std/int64.ts'
 import { own } from '../std/own.ts'
 
 export type FlagKind =
@@ -225,7 +225,7 @@ const valuesOf = (flags: Flags, values: ReadonlyMap<string, FlagValue>, given: r
   return {
     text: (name) => String(value(name)),
     on: (name) => value(name) === true,
-    number: (name) => Number(value(name)),
+    number: (name) => (isLargeInteger(value(name)) ? (value(name) as number) : Number(value(name))),
     list: (name) => value(name) as readonly string[],
     isSet: (name) => given.includes(name),
     names: given,

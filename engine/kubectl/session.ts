@@ -6,7 +6,7 @@
 import { isFailure, type Status } from '../api/status.ts'
 import { formatDuration, parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
-import { stringifyJson } from '../std/int64.ts'
+import { stringifyJson, unpackInteger } from '../std/int64.ts'
 import type { JsonObject, JsonValue } from '../std/json-value.ts'
 import { jsonAtPath, toPlainJson } from '../std/json-value.ts'
 import type { Client, HttpRequest, HttpResponse, RequestHeaders } from './client.ts'
@@ -93,7 +93,11 @@ export function timeoutQuery({ flags }: Session): Record<string, string> {
 }
 
 const queryOf = (query: RestRequest['query']): Record<string, string> =>
-  Object.fromEntries(Object.entries(query ?? {}).filter((entry): entry is [string, string] => entry[1] !== undefined))
+  Object.fromEntries(
+    Object.entries(query ?? {}).flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, String(unpackInteger(value))]],
+    ),
+  )
 
 function checkServerVersion(session: Session): KubectlError | 'same' {
   // The request below must not trigger the check again.

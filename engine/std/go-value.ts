@@ -1,5 +1,7 @@
 /** Formats values as Go's fmt and encoding/json do, for kubectl's templates and JSONPath errors. */
 
+import { enforce, TEXT_LENGTH } from './budget.ts'
+import { isExactNumber } from './exact-number.ts'
 import { goJson, goQuote } from './go-text.ts'
 import { integerText, isLargeInteger } from './int64.ts'
 import { isList, isMap, type JsonValue, sortedKeysOf } from './json-value.ts'
@@ -32,6 +34,7 @@ export const goNumber = (value: number | bigint): string =>
 /** fmt's %v. */
 export function goValue(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'
+  if (isExactNumber(value)) return value.text
   if (typeof value === 'string') return isLargeInteger(value) ? integerText(value) : value
   if (typeof value === 'number' || typeof value === 'bigint') return goNumber(value)
   if (isList(value)) return `[${value.map(goValue).join(' ')}]`
@@ -85,8 +88,13 @@ function jsonAt(value: JsonValue, style: JsonStyle, newline: string): string {
   return jsonBlock('{', entries, '}', newline, inner)
 }
 
-const jsonBlock = (open: string, items: string[], close: string, newline: string, inner: string): string =>
-  items.length === 0 ? open + close : open + inner + items.join(`,${inner}`) + newline + close
+/** Concatenates instead of joining, because `join` would copy a nested value once for each level around it. */
+function jsonBlock(open: string, items: string[], close: string, newline: string, inner: string): string {
+  if (items.length === 0) return open + close
+  const body = items.reduce((text, item) => `${text},${inner}${item}`)
+  enforce(TEXT_LENGTH, body.length)
+  return open + inner + body + newline + close
+}
 
 export function goType(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'

@@ -3,6 +3,7 @@
  * take their stored form (int64.ts) when sent to the API server.
  */
 
+import { isExactNumber } from './exact-number.ts'
 import { exactInteger, storedInteger } from './int64.ts'
 import { own } from './own.ts'
 
@@ -13,7 +14,7 @@ export interface JsonObject {
 }
 
 export const isMap = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !isExactNumber(value)
 
 export const isList = (value: unknown): value is readonly JsonValue[] => Array.isArray(value)
 

@@ -289,6 +289,17 @@ export function withPlainNumbers(value: unknown): unknown {
   return plain.every(([, inner], i) => inner === entries[i]![1]) ? value : Object.fromEntries(plain)
 }
 
+/** The text of the first number that is too large for a float64. */
+export function overflowingNumber(value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null) return undefined
+  if (isExactNumber(value)) return Number.isFinite(value.valueOf()) ? undefined : value.text
+  for (const inner of Object.values(value)) {
+    const found = overflowingNumber(inner)
+    if (found !== undefined) return found
+  }
+  return undefined
+}
+
 /** `JSON.parse` that keeps int64 values exact and limits nesting. Undefined if the text is not JSON. */
 export function parsePlainJson(text: string): unknown {
   const parsed = parseJson(text)

@@ -53,18 +53,21 @@ const formatScalar = (value: JsonValue, indent: string): string => {
 
 const isCollection = (value: JsonValue): boolean => isList(value) || isMap(value)
 
+/** `join` would copy a nested value once for each level around it. */
+const concatenated = (lines: readonly string[]): string => lines.reduce((text, line) => text + line)
+
 function formatList(values: readonly JsonValue[], indent: string, keepOrder: boolean): string {
   if (values.length === 0) return '[]'
   if (values.every(isCollection)) return `[${values.map((value) => formatValue(value, indent, keepOrder)).join(', ')}]`
   const inner = `${indent}  `
-  return `[\n${values.map((value) => `${inner}${formatValue(value, inner, keepOrder)},\n`).join('')}${indent}]`
+  return `[\n${concatenated(values.map((value) => `${inner}${formatValue(value, inner, keepOrder)},\n`))}${indent}]`
 }
 
 function formatMap(value: JsonObject, indent: string, keepOrder: boolean): string {
   const keys = keepOrder ? Object.keys(value) : sortedKeysOf(value)
   if (keys.length === 0) return '{}'
   const inner = `${indent}  `
-  return `{\n${keys.map((key) => `${inner}${keyText(key)}: ${formatValue(value[key]!, inner, keepOrder)},\n`).join('')}${indent}}`
+  return `{\n${concatenated(keys.map((key) => `${inner}${keyText(key)}: ${formatValue(value[key]!, inner, keepOrder)},\n`))}${indent}}`
 }
 
 function formatValue(value: JsonValue, indent: string, keepOrder: boolean): string {

@@ -6,7 +6,7 @@
  */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { type Millis, seconds } from '../../std/time.ts'
+import { type Millis, seconds, wrappedSeconds } from '../../std/time.ts'
 import { type NodeContext, record as recordEvent, scheduleAt } from '../node-context.ts'
 import type { ContainerRecord } from '../runtime/cri.ts'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar } from './container-kind.ts'
@@ -44,7 +44,7 @@ function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKil
   recordEvent(ctx, record.pod, 'Normal', 'Killing', kill.message, fieldPathOf(record.pod, name))
   const container = containerNamed(record.pod, name)
   const graceSeconds = graceFor(record, container, kill)
-  const deadline = ctx.at.now + seconds(graceSeconds)
+  const deadline = ctx.at.now + Math.max(0, wrappedSeconds(graceSeconds))
   const hook = graceSeconds > 0 ? container?.lifecycle?.preStop : undefined
   const stopping: Stopping = { since: ctx.at.now, graceSeconds, stage: hook ? 'hook' : 'waiting', deadline }
   const updated = withStopping(record, id, stopping)
@@ -72,7 +72,7 @@ function signalInOrder(ctx: NodeContext, record: PodRecord, container: Container
   const stopping = record.stopping[container.id]!
   if (!mayStop(record, container)) return withStopping(record, container.id, { ...stopping, stage: 'waiting' })
   const spent = Math.floor((ctx.at.now - stopping.since) / 1000)
-  const remaining = Math.max(MIN_GRACE_SECONDS, stopping.graceSeconds - spent)
+  const remaining = Math.max(MIN_GRACE_SECONDS, Math.trunc(wrappedSeconds(stopping.graceSeconds) / 1000) - spent)
   const deadline = ctx.at.now + seconds(remaining)
   scheduleStageDeadline(ctx, record, container.id, deadline)
   const signalled = withStopping(record, container.id, { ...stopping, stage: 'signalled', deadline })

@@ -6,6 +6,7 @@
  * Left out: keys longer than 128 characters are written like shorter ones.
  */
 
+import { enforce, TEXT_LENGTH } from '../budget.ts'
 import { goFloat, isGoInteger } from '../go-value.ts'
 import { integerText, isLargeInteger } from '../int64.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../json-value.ts'
@@ -152,7 +153,7 @@ function literal(text: string, indent: number): string {
 
 function textScalar(text: string, place: Place): string {
   const { plain, single, block } = analyze(text)
-  if (text.includes('\n') && !place.key) return block ? literal(text, place.indent) : doubleQuoted(text, place)
+  if (text.includes('\n')) return block && !place.key ? literal(text, place.indent) : doubleQuoted(text, place)
   if (readsAsOther(text)) return doubleQuoted(text, place)
   if (plain) return folded([...text], place, false, false)
   return single ? singleQuoted(text, place) : doubleQuoted(text, place)
@@ -198,10 +199,10 @@ function listLines(list: readonly JsonValue[], indent: number, out: string[], st
   for (const value of list) {
     if (isEmpty(value)) out.push(dash + emptyText(value))
     else if (isMap(value) || isList(value)) {
-      const inner: string[] = []
-      if (isMap(value)) mapLines(value, indent + 2, inner, style)
-      else listLines(value, indent + 2, inner, style)
-      out.push(dash + inner[0]!.slice(indent + 2), ...inner.slice(1))
+      const first = out.length
+      if (isMap(value)) mapLines(value, indent + 2, out, style)
+      else listLines(value, indent + 2, out, style)
+      out[first] = dash + out[first]!.slice(indent + 2)
     } else out.push(dash + scalar(value, { column: indent + 2, indent: indent + 2 }))
   }
 }
@@ -213,5 +214,9 @@ export function formatYaml(value: JsonValue, style: YamlStyle = {}): string {
   else if (isMap(value)) mapLines(value, 0, out, style)
   else if (isList(value)) listLines(value, 0, out, style)
   else out.push(scalar(value, { column: 0, indent: 2 }))
+  enforce(
+    TEXT_LENGTH,
+    out.reduce((length, line) => length + line.length + 1, 0),
+  )
   return `${out.join('\n')}\n`
 }

@@ -76,7 +76,7 @@ function scopes(spec: ResourceQuotaSpec): readonly FieldError[] {
   const errorWith = (detail: string) => () => invalid('spec.scopes', list, detail)
   return [
     ...list.flatMap((scope) => [
-      ...times(scope in SCOPES ? 0 : 1, errorWith('unsupported scope')),
+      ...times(hasOwn(SCOPES, scope) ? 0 : 1, errorWith('unsupported scope')),
       ...times(misapplied(spec, scope), errorWith(MISAPPLIED)),
     ]),
     ...times(conflicts(list), errorWith('conflicting scopes')),
