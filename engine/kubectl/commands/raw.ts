@@ -7,7 +7,7 @@
 import { inServerFieldOrder } from '../../api/typed.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
-import { parseJson } from '../../std/json.ts'
+import { overflowingNumber, parseJson, withPlainNumbers } from '../../std/json.ts'
 import { isMap, type JsonValue } from '../../std/json-value.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { type CommandResult, continueWith, type Invocation } from '../command.ts'
@@ -119,7 +119,9 @@ export function rawWithFile(invocation: Invocation, method: RestRequest['method'
     invocation,
     method,
     flags.text('raw'),
-    'problem' in parsed ? String(text) : (parsed.value as JsonValue),
+    'problem' in parsed || overflowingNumber(parsed.value)
+      ? String(text)
+      : (withPlainNumbers(parsed.value) as JsonValue),
   )
 }
 
