@@ -8,6 +8,7 @@
  */
 
 import { LATEST } from '../../images/registry/releases.ts'
+import { compileRegex, type Regex } from '../../lang/regexp/regex.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { MONTHS } from '../../std/months.ts'
@@ -258,6 +259,8 @@ interface JournalOptions {
   readonly follows: boolean
   readonly newestFirst: boolean
   readonly isBare: boolean
+  /** The pattern of --grep. */
+  readonly pattern: Regex
 }
 
 const UNITS: Readonly<Record<string, Millis>> = {
@@ -295,16 +298,19 @@ const FLAGS: Readonly<Record<string, string>> = {
   '--catalog': 'x',
   '--quiet': 'q',
   '--boot': 'b',
+  '--grep': 'g',
 }
 
-const WITH_VALUE = 'unSo'
+const WITH_VALUE = 'unSog'
 
 /** Parses flags into a map from short name to values. */
 function parseFlags(argv: readonly string[]): ReadonlyMap<string, readonly string[]> | string {
   const found = new Map<string, readonly string[]>()
   for (let at = 1; at < argv.length; at++) {
     const arg = argv[at]!
-    const [long, value] = arg.startsWith('--') ? [arg.split('=', 1)[0]!, arg.split('=')[1]] : [undefined, undefined]
+    const [long, value] = arg.startsWith('--')
+      ? [arg.split('=', 1)[0]!, arg.split(/=(.*)/s)[1]]
+      : [undefined, undefined]
     const letters = long === undefined ? arg.slice(1) : own(FLAGS, long)
     if (letters === undefined) return `journalctl: unrecognized option '${arg}'\n`
     for (let i = 0; i < letters.length; i++) {
@@ -330,7 +336,12 @@ function parseOptions(argv: readonly string[], now: Millis): JournalOptions | st
   const instant = since === undefined ? 0 : parseTime(since, now)
   if (instant === undefined) return `Failed to parse timestamp: ${since}\n`
   const follows = flags.has('f')
+  const source = flags.get('g')?.at(-1) ?? ''
+  // A pattern without capital letters ignores case.
+  const pattern = compileRegex(source, 'perl', { ignoreCase: source !== '' && !/[A-Z]/.test(source) })
+  if ('problem' in pattern) return `Bad pattern "${source}": ${pattern.problem}\n`
   return {
+    pattern,
     units: units.filter(isService),
     maxLines: Number(flags.get('n')?.[0] || (follows || flags.has('n') ? 10 : Number.POSITIVE_INFINITY)),
     since: instant,
@@ -341,7 +352,9 @@ function parseOptions(argv: readonly string[], now: Millis): JournalOptions | st
 }
 
 function formatJournal({ ctx }: ReturnType<NodeHost['kernel']>, options: JournalOptions): string {
-  const lines = journalOf(ctx, options.units).filter(({ at }) => at >= options.since)
+  const lines = journalOf(ctx, options.units).filter(
+    ({ at, text }) => at >= options.since && options.pattern.test(text),
+  )
   const shown =
     options.maxLines === Number.POSITIVE_INFINITY ? lines : options.maxLines === 0 ? [] : lines.slice(-options.maxLines)
   const ordered = options.newestFirst ? shown.toReversed() : shown
