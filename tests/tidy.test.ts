@@ -71,6 +71,37 @@ test('the engine has no clock, randomness, promise, class or locale', () => {
   expect(found).toEqual([])
 })
 
+/** The files that may build a JavaScript regular expression inside a function, and why that is safe. */
+const DYNAMIC_REGEXPS: Readonly<Record<string, string>> = {
+  'engine/api/validate/formats.ts': 'constant sources',
+  'engine/check/sources/classify.ts': 'constant keys',
+  'engine/check/spec/commands.ts': 'escaped text',
+  'engine/helm/chart/render.ts': 'constant markers',
+  'engine/images/http-clients.ts': 'constant option letters',
+  'engine/node/programs/container-commands.ts': 'constant command names',
+}
+
+/** Whether a function in the file calls `RegExp`. Module-level constants cannot depend on input. */
+function buildsRegExp(path: string): boolean {
+  const text = readFileSync(join(ROOT, path), 'utf8')
+  const offsets = [...text.matchAll(/\bRegExp\(/g)].map(({ index }) => index)
+  if (offsets.length === 0) return false
+  let isFound = false
+  const check = ({ start, end }: ESTree.Function | ESTree.ArrowFunctionExpression) => {
+    isFound ||= offsets.some((offset) => start < offset && offset < end)
+  }
+  const { program } = parseSync(path, text)
+  new Visitor({ FunctionDeclaration: check, FunctionExpression: check, ArrowFunctionExpression: check }).visit(program)
+  return isFound
+}
+
+test('user input never becomes a JavaScript regular expression, which can take exponential time', () => {
+  const found = [...engine, ...files('cli', isSource)].filter(buildsRegExp)
+  const unlisted = found.filter((path) => !Object.hasOwn(DYNAMIC_REGEXPS, path))
+  expect(found.length).toBeGreaterThan(0)
+  expect(unlisted, 'use engine/lang/regexp, or a glob of engine/shell/pattern.ts').toEqual([])
+})
+
 const STATEFUL_FILES = ['engine/std/cache.ts', 'engine/std/part.ts']
 
 test('only the cache module and the registry of parts have module-level mutable state', () => {

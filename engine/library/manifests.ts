@@ -7,7 +7,7 @@ import type { Manifests } from './types.ts'
 function dedent(text: string): string {
   const indents = text.match(/^ *(?=\S)/gm) ?? []
   const common = indents.reduce((least, { length }) => Math.min(least, length), indents[0]?.length ?? 0)
-  return common === 0 ? text : text.replace(new RegExp(`^ {1,${common}}`, 'gm'), '')
+  return common === 0 ? text : text.replace(/^ +/gm, (indent) => indent.slice(common))
 }
 
 function documentOf(call: string, item: unknown, pathHint: string): string {

@@ -169,7 +169,8 @@ function timestampIn(value: DerValue | undefined): string {
 
 /** Parses the first PEM block of type `title`. */
 function bodyIn(text: string, title: string): readonly DerValue[] {
-  const encoded = new RegExp(`-----BEGIN ${title}-----([^-]*)-----END ${title}-----`).exec(text)?.[1] ?? ''
+  const encoded =
+    [...text.matchAll(/-----BEGIN ([^-]+)-----([^-]*)-----END \1-----/g)].find(([, type]) => type === title)?.[2] ?? ''
   return childrenOf(childrenOf(derValues(decodeBase64(encoded.replaceAll(/\s/g, '')))[0])[0])
 }
 

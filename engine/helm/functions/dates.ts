@@ -8,6 +8,7 @@
 import { type Functions, functions } from '../../lang/go-template/call.ts'
 import { fail } from '../../lang/go-template/fault.ts'
 import { isInteger, isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
+import { compileRegex } from '../../lang/regexp/regex.ts'
 import { formatDuration, parseDuration } from '../../std/duration.ts'
 import { MONTHS } from '../../std/months.ts'
 import { type Millis, parseUnix, unixTimestamp } from '../../std/time.ts'
@@ -149,6 +150,9 @@ function parseTime(layout: string, text: string): Millis | undefined {
   const pattern = layout
     .replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
     .replace(/2006|01|02|15|04|05/g, (element) => NUMBERS[element]!)
+  const regex = compileRegex(pattern.replace('Z07:00', '(?:Z|\\+00:00)'), 'perl', { extent: 'whole' })
+  if ('problem' in regex) return undefined
+  const groups = regex.exec(text)?.groups ?? []
   const {
     year,
     month = '01',
@@ -156,7 +160,7 @@ function parseTime(layout: string, text: string): Millis | undefined {
     hour = '00',
     minute = '00',
     second = '00',
-  } = new RegExp(`^${pattern.replace('Z07:00', '(?:Z|\\+00:00)')}$`).exec(text)?.groups ?? {}
+  } = Object.fromEntries(groups.map((group, at) => [regex.groupNames[at] ?? '', group?.text]))
   return year === undefined ? undefined : parseUnix(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`)
 }
 

@@ -38,8 +38,8 @@ export const expandVariables = (text: string, variables: Variables): string =>
 
 /** Splits text into words, honoring and removing quotes. */
 export const splitWords = (text: string): readonly string[] =>
-  [...text.matchAll(/(?:"(?:\\.|[^"])*"|'[^']*'|[^\s"'])+/g)].map(([word]) =>
-    word.replace(/"((?:\\.|[^"])*)"|'([^']*)'/g, (_, double, single) => double ?? single),
+  [...text.matchAll(/(?:"(?:\\.|[^"\\])*"|'[^']*'|[^\s"'])+/g)].map(([word]) =>
+    word.replace(/"((?:\\.|[^"\\])*)"|'([^']*)'/g, (_, double, single) => double ?? single),
   )
 
 /** Parses the JSON form `["a", "b"]`, or returns undefined. */
