@@ -297,14 +297,17 @@ const wordOf = (token: Token): Word => {
 const endOf = (token: Token): number =>
   token.at + (token.is === 'word' ? token.raw : token.is === 'operator' ? token.text : '').length
 
-/** After `=~`, adjacent tokens form one regular expression, including parentheses. */
+/** After `=~`, adjacent tokens form one regular expression, including parentheses and the spaces inside them. */
 function parseRegExp(cursor: Cursor): Word {
-  const word = [...wordOf(peek(cursor))]
-  while (peek(cursor, 1).at === endOf(peek(cursor)) && !['newline', 'end'].includes(peek(cursor, 1).is)) {
-    cursor.at++
-    word.push(...wordOf(peek(cursor)))
+  const word: Word[number][] = []
+  for (let depth = 0; ; cursor.at++) {
+    const [token, next] = [peek(cursor), peek(cursor, 1)]
+    word.push(...wordOf(token))
+    if (token.is === 'operator') depth += token.text.split('(').length - token.text.split(')').length
+    const gap = next.at - endOf(token)
+    if (['newline', 'end'].includes(next.is) || (gap > 0 && (depth <= 0 || plainWord(next) === ']]'))) return word
+    if (gap > 0) word.push({ is: 'text', text: ' '.repeat(gap), quoted: false })
   }
-  return word
 }
 
 /** Parses `[[ … ]]`, where `&&`, `||`, `<`, `>` and parentheses are ordinary words. */

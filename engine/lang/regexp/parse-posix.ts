@@ -197,6 +197,8 @@ function parseRepeats(parser: Parser, atom: Node): Node {
   let body = atom
   for (let depth = parser.depth, bounds = parseQuantifier(parser); bounds; bounds = parseQuantifier(parser)) {
     checkDepth(++depth)
+    const isRepeatedTwice = lookingAt(parser, '*') || lookingAt(parser, '\\{')
+    if (isRepeatedTwice && parser.syntax === 'sed-basic') fail(NOTHING_TO_REPEAT)
     body = { is: 'repeat', min: bounds[0], max: bounds[1], isLazy: false, body }
   }
   return body

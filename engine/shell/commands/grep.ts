@@ -158,30 +158,3 @@ const withOption = (option: string): Command => ({
 
 export const egrep = withOption('-E')
 export const fgrep = withOption('-F')
-
-const CLASSES: Readonly<Record<string, string>> = {
-  alpha: 'a-zA-Z',
-  digit: '0-9',
-  alnum: 'a-zA-Z0-9',
-  upper: 'A-Z',
-  lower: 'a-z',
-  space: '\\s',
-  blank: ' \\t',
-  punct: '!-\\/:-@\\[-`{-~',
-}
-
-/**
- * In a basic regular expression, `^` is an anchor only at the start of a subexpression, and `$` only at the end of one.
- */
-const ANCHORS = /\\[(|]\^|\[\^?|\\.|\^|\$(?!$|\\[)|])/g
-
-/** Translates a POSIX regular expression to JavaScript. In basic syntax, `\+ \? \| \( \) \{ \}` are the operators. */
-export function toRegExpSource(pattern: string, extended: boolean): string {
-  const classes = pattern.replace(/\[:(\w+):\]/g, (whole, name) => CLASSES[name] ?? whole)
-  const words = classes.replace(/\\[<>]/g, '\\b')
-  if (extended) return words
-  return words
-    .replace(ANCHORS, (found, at) => ((found === '^' && at > 0) || found === '$' ? `\\${found}` : found))
-    .replace(/\\([+?|(){}])|([+?|(){}])/g, (_whole, operator, literal) => operator ?? `\\${literal}`)
-    .replace(/^\*/, '\\*')
-}

@@ -13,7 +13,7 @@ import type { Address, End, Pattern, ScriptError, SedCommand } from './script.ts
 /** Each line that is read earns steps back, so only a loop reaches the limit. A command on long text counts several steps. */
 const SED_STEPS: Limit = { what: 'steps of a sed script', max: 5_000_000 }
 
-const STEPS_PER_LINE = 500
+const STEPS_PER_LINE = 20_000
 
 export interface Settings {
   readonly commands: readonly SedCommand[]
@@ -183,7 +183,7 @@ function substitute(state: SedState, command: SedCommand): undefined {
   const { line } = state
   let [result, at, count] = ['', 0, 0]
   for (const match of matchesOf(usePattern(state, pattern).regex, line, 'skip', state.backtracking)) {
-    spend(state.steps, 2 + replacement.length / 4)
+    spend(state.steps, 2 + replacement.length / 4 + match.text.length)
     if (++count < occurrence) continue
     result += line.slice(at, match.start) + expandReplacement(replacement, match)
     enforce(TEXT_LENGTH, result.length)
