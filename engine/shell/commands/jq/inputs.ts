@@ -45,12 +45,15 @@ function readString(reader: JsonReader): string {
   while (reader.at < text.length && text[reader.at] !== '"') reader.at += text[reader.at] === '\\' ? 2 : 1
   if (++reader.at > text.length) throw syntaxError(reader, 'Unfinished string')
   const quoted = text.slice(start, reader.at)
+  let value: string
   try {
-    const value = JSON.parse(quoted) as string
-    return quoted.includes('\\u') ? value.replace(/\p{Cs}/gu, '\ufffd') : value
+    value = JSON.parse(quoted) as string
   } catch {
     throw syntaxError(reader, stringProblem(quoted))
   }
+  if (!quoted.includes('\\u')) return value
+  if (/[\ud800-\udbff]/u.test(value)) throw syntaxError(reader, 'Invalid \\uXXXX\\uXXXX surrogate pair escape')
+  return value.replace(/\p{Cs}/gu, '\ufffd')
 }
 
 const SCALAR = /[^ \t\r\n"[\]{},:]+/y

@@ -60,8 +60,7 @@ function parseStages(parser: Parser): Filter {
   const stages: (Filter | Definition)[] = []
   do {
     while (accept(parser, 'def')) stages.push(parseDefinition(parser))
-    const onlyDefinitions = peek(parser).is === 'end' && stages.every((stage) => !('is' in stage)) && parser.depth === 1
-    stages.push(onlyDefinitions ? IDENTITY : parseComma(parser))
+    stages.push(parseComma(parser))
   } while (accept(parser, '|'))
   const last = stages.pop() as Filter
   return stages.reduceRight<Filter>(
@@ -146,7 +145,7 @@ function parseUnary(parser: Parser): Filter {
   if (isToken(peek(parser), 'def')) return parsePipe(parser)
   if (accept(parser, 'label')) {
     const name = parseLabelName(parser)
-    expect(parser, '|')
+    expect(parser, '|', "'|'")
     return { is: 'label', name, body: parsePipe(parser) }
   }
   // Negation has the precedence of subtraction, so its operand is a product.
@@ -155,7 +154,7 @@ function parseUnary(parser: Parser): Filter {
   const term = parsePostfix(parser)
   if (!accept(parser, 'as')) return term
   const patterns = parsePatterns(parser)
-  expect(parser, '|')
+  expect(parser, '|', "'|'")
   return { is: 'bind', source: term, patterns, body: parsePipe(parser) }
 }
 

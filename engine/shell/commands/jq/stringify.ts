@@ -13,7 +13,18 @@ export interface FormatOptions {
   readonly color?: boolean
 }
 
+/** An escape takes up to six characters, so a long string is measured before it is quoted. */
+function enforceQuotedLength(text: string, ascii: boolean): void {
+  let length = text.length
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at)
+    if (code < 8 || (code > 13 && code < 32) || code === 127 || (ascii && code > 127)) length += 5
+  }
+  enforce(TEXT_LENGTH, length)
+}
+
 function quote(text: string, ascii = false): string {
+  if (text.length * 6 > TEXT_LENGTH.max) enforceQuotedLength(text, ascii)
   const escaped = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`
   return JSON.stringify(text).replace(ascii ? /[\u007f-\uffff]/g : /\u007f/g, escaped)
 }
