@@ -196,3 +196,31 @@ test('a strategic merge patch removes fields without a value, and keeps explicit
     'data:\n  explicit: null\n  k: v\n',
   )
 })
+
+const POD = `apiVersion: v1
+kind: Pod
+metadata: {name: a}
+spec: {containers: [{name: c, args: [x$(NAME), $$(NAME)]}]}
+`
+
+test('a var can refer to a list item by index, and $$ escapes a reference', () => {
+  const vars = [
+    {
+      name: 'NAME',
+      objref: { apiVersion: 'v1', kind: 'Pod', name: 'a' },
+      fieldref: { fieldpath: 'spec.containers[0].name' },
+    },
+  ]
+  const kustomization = JSON.stringify({ resources: ['a.yaml'], vars })
+  expect(build({ '/work/kustomization.yaml': kustomization, '/work/a.yaml': POD }).out).toContain(
+    '    - xc\n    - $(NAME)\n',
+  )
+})
+
+test('a patch that removes the metadata is an error', () => {
+  const patches = [{ target: { kind: 'Pod' }, patch: '- {op: remove, path: /metadata}' }]
+  const kustomization = JSON.stringify({ resources: ['a.yaml'], patches })
+  expect(build({ '/work/kustomization.yaml': kustomization, '/work/a.yaml': POD }).err).toContain(
+    'removed the field metadata.name',
+  )
+})

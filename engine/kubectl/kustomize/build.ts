@@ -249,6 +249,13 @@ function runGenerators(ctx: BuildContext, all: readonly Resource[], kustomizatio
 const recordTransformer = (all: readonly Resource[], { origin, config }: Plugin): readonly Resource[] =>
   all.map((item) => ({ ...withRevision(item, origin, config), changedBy: [...(item.changedBy ?? []), origin] }))
 
+function missingMetadataError(all: readonly Resource[], { kind }: Plugin): KubectlError | undefined {
+  const broken = all.find(({ object }) => !jsonAtPath(object, 'metadata', 'name'))
+  return (
+    broken && kubectlError(`${formatResourceId(broken)}: ${kind} removed the field metadata.name, which is required`)
+  )
+}
+
 /** Configures all transformers before it runs the first. */
 function applyTransformers(ctx: BuildContext, all: readonly Resource[], plugins: readonly Plugin[]) {
   const changes = plugins.map((plugin) => configureTransformer(ctx, plugin))
@@ -257,7 +264,7 @@ function applyTransformers(ctx: BuildContext, all: readonly Resource[], plugins:
     reduceUntilError(plugins, all, (before, plugin) => {
       const change = changes[plugins.indexOf(plugin)]!
       const after = isKubectlError(change) ? change : change(before)
-      return isKubectlError(after) ? after : recordTransformer(after, plugin)
+      return isKubectlError(after) ? after : (missingMetadataError(after, plugin) ?? recordTransformer(after, plugin))
     })
   )
 }

@@ -55,11 +55,16 @@ const addPairs =
 const metadataTransformer =
   (field: 'labels' | 'annotations'): Transformer =>
   (_root, { [field]: pairs, fieldSpecs }) =>
-    each((resource) =>
-      isMap(pairs) && Object.keys(pairs).length > 0
-        ? updateFieldSpecs(resource, parseFieldSpecs(fieldSpecs), addPairs(pairs), true)
-        : resource,
-    )
+  (all) => {
+    if (!isMap(pairs) || Object.keys(pairs).length === 0) return all
+    const isValid = (value: JsonValue | undefined): boolean => value === undefined || value === null || isMap(value)
+    const invalid = all.find(({ object }) => !isValid(jsonAtPath(object, 'metadata', field)))
+    return invalid
+      ? kubectlError(
+          `considering field 'metadata/${field}' of object ${formatResourceId(invalid)}: wrong node kind: expected MappingNode`,
+        )
+      : all.map((resource) => updateFieldSpecs(resource, parseFieldSpecs(fieldSpecs), addPairs(pairs), true))
+  }
 
 /** The `setRoleBindingSubjects` modes: which subjects of a binding get the new namespace. */
 const SUBJECT_MODES: Readonly<Record<string, (subject: JsonObject) => boolean>> = {

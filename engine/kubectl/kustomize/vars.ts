@@ -25,7 +25,7 @@ function resolveVars(
     const fieldPath = jsonAtPath(fieldref, 'fieldpath') ?? jsonAtPath(fieldref, 'fieldPath') ?? 'metadata.name'
     const { apiVersion, ...target } = isMap(objref) ? objref : {}
     const kind = { ...groupVersionIn(String(apiVersion ?? '')), ...target }
-    const value = sourceValue(all, { ...kind, fieldPath })
+    const value = sourceValue(all, { ...kind, fieldPath: String(fieldPath).replace(/\[(\d+)\]/g, '.$1') })
     if (isKubectlError(value)) return unresolvedVarError(String(name), kind, String(fieldPath), value)
     values.set(String(name), value)
   }
@@ -38,7 +38,7 @@ export interface Expanded {
   readonly unused: readonly string[]
 }
 
-/** Expands vars. A string that consists of a single var takes the value with its type. */
+/** Expands vars. A string that consists of a single var takes the value with its type, and `$$` becomes `$`. */
 export function expandVars(
   all: readonly Resource[],
   variables: readonly JsonObject[],
@@ -55,7 +55,9 @@ export function expandVars(
     if (typeof text !== 'string') return text
     const [, only] = /^\$\(([^)]+)\)$/.exec(text) ?? []
     if (only !== undefined) return valueOf(only) ?? text
-    return text.replace(/\$\(([^)]+)\)/g, (whole, name: string) => String(valueOf(name) ?? whole))
+    return text.replace(/\$\$|\$\(([^)]+)\)/g, (whole, name?: string) =>
+      name === undefined ? '$' : String(valueOf(name) ?? whole),
+    )
   }
   const change = (value: JsonValue | undefined): JsonValue | undefined => {
     if (isList(value)) return value.map(expand)
