@@ -88,6 +88,11 @@ test.each([
   expect(render('', ['--set', assignment])).toContain(cause)
 })
 
+test('a chart that renders too many documents is an error', () => {
+  const many = { 'c/templates/b.yaml': '{{ range 30000 }}\n---\na: 1{{ end }}' }
+  expect(render('', [], many)).toContain('YAML documents rendered by a Helm chart')
+})
+
 test('a schema that refers to itself without end is an error', () => {
   expect(render('', [], { 'c/values.schema.json': '{"$ref": "#"}' })).toContain('levels of nesting')
 })

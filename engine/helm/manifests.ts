@@ -5,6 +5,7 @@
  */
 
 import { fail } from '../lang/go-template/fault.ts'
+import { type Limit, limitMessage } from '../std/budget.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'
 import { own } from '../std/own.ts'
 import { parseYaml } from '../std/yaml.ts'
@@ -82,7 +83,7 @@ function byKind(a: string, b: string): number {
 export const splitManifests = (text: string): readonly string[] =>
   text
     .trimStart()
-    .split(/(?:^|\s*\n)---\s*/)
+    .split(/(?:^|(?<!\s)\s*\n)---\s*/)
     .filter((part) => part.trim() !== '')
     .map((part) => part.trimStart())
 
@@ -135,11 +136,17 @@ export interface SortedManifests {
   readonly hooks: readonly Hook[]
 }
 
+const CHART_DOCUMENTS: Limit = { what: 'YAML documents rendered by a Helm chart', max: 20_000 }
+
 /** Parses rendered files into sorted manifests and hooks. */
 export function sortManifests(files: Files): SortedManifests {
-  const all = Object.keys(files)
+  const documents = Object.keys(files)
     .sort()
-    .flatMap((path) => splitManifests(files[path]!).map((text) => readManifest(path, text)))
+    .flatMap((path) => splitManifests(files[path]!).map((text) => ({ path, text })))
+  if (documents.length > CHART_DOCUMENTS.max)
+    fail(`the chart renders ${documents.length} documents: ${limitMessage(CHART_DOCUMENTS)}`)
+  const all = documents
+    .map(({ path, text }) => readManifest(path, text))
     .toSorted((a, b) => byKind(kindOf(a), kindOf(b)))
   return {
     manifests: all.filter((manifest) => !isHook(manifest)),

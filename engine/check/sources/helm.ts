@@ -6,7 +6,7 @@ import { mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { missingDependencies, processDependencies } from '../../helm/chart/dependencies.ts'
 import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
 import { capabilitiesWith, renderRelease } from '../../helm/render-release.ts'
-import { isFault, orFault } from '../../lang/go-template/fault.ts'
+import { isFault, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
@@ -35,7 +35,7 @@ function readGivenValues(files: FileTree, { values, set }: Release): ValueMap {
   }
   const table = values.map(read).reduce<ValueMap>(mergeMaps, {}) as Table
   for (const line of set) {
-    const problem = orFault(() => parseInto(table, line, typedValue))
+    const problem = orFaultOrLimit(() => parseInto(table, line, typedValue))
     if (isFault(problem)) files.reject(`--set "${line}" is invalid: ${problem.fault}. Write it as key=value`)
   }
   return table
