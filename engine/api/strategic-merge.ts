@@ -265,6 +265,10 @@ function mergeInOrder(original: List, patch: List, rule: PatchMeta, sink: ErrorS
     reportError(sink, `cannot merge lists without merge key for ${rule.inside ?? ''}`)
     return original
   }
+  if (![...original, ...patch].every(isMap)) {
+    reportError(sink, `list element types are not identical: ${goValue([original, patch])}`)
+    return original
+  }
   const [left, rest] = applyListDirectives(original, patch, key, sink)
   const items = mergeItems(left, rest, key, rule.inside, sink)
   const keyless = items.find((item) => !hasOwn(item as JsonMap, key))
@@ -273,25 +277,35 @@ function mergeInOrder(original: List, patch: List, rule: PatchMeta, sink: ErrorS
   return merged.length === original.length && merged.every((item, i) => item === original[i]) ? original : merged
 }
 
-const positionIn = (order: List, item: Json, key: string | undefined): number =>
-  order.findIndex((candidate) => equalJson(keyIn(candidate, key), keyIn(item, key)))
+type PositionOf = (item: Json) => number
 
-const sortedBy = (items: List, order: List, key: string | undefined): List =>
-  [...items].sort((a, b) => positionIn(order, a, key) - positionIn(order, b, key))
+/** Finds the first item of `order` with the same merge key, or returns -1. */
+function positionsIn(order: List, key: string | undefined): PositionOf {
+  const positions = new Map<Json, number>()
+  for (let at = order.length - 1; at >= 0; at--) positions.set(keyIn(order[at], key), at)
+  return (item) => {
+    const wanted = keyIn(item, key)
+    return typeof wanted === 'object'
+      ? order.findIndex((candidate) => equalJson(keyIn(candidate, key), wanted))
+      : (positions.get(wanted) ?? -1)
+  }
+}
+
+const sortedBy = (items: List, positionOf: PositionOf): List => items.toSorted((a, b) => positionOf(a) - positionOf(b))
 
 /** Patched items follow the patch's order. The others are interleaved by the server's order. */
 function inOrder(merged: List, patchOrder: List, server: List, key: string | undefined): List {
-  const isInPatch = (item: Json) => positionIn(patchOrder, item, key) >= 0
-  const named = sortedBy(merged.filter(isInPatch), patchOrder, key)
+  const [inPatch, onServer] = [positionsIn(patchOrder, key), positionsIn(server, key)]
+  const isInPatch = (item: Json) => inPatch(item) >= 0
+  const named = sortedBy(merged.filter(isInPatch), inPatch)
   const others = sortedBy(
     merged.filter((item) => !isInPatch(item)),
-    server,
-    key,
+    onServer,
   )
-  return interleaved(others, named, (item) => positionIn(server, item, key))
+  return interleaved(others, named, onServer)
 }
 
-function interleaved(left: List, right: List, positionOf: (item: Json) => number): List {
+function interleaved(left: List, right: List, positionOf: PositionOf): List {
   const result: Json[] = []
   let i = 0
   let j = 0
@@ -315,7 +329,10 @@ function applyOrders(
     const name = directive.slice(ORDER_PREFIX.length)
     done.add(name)
     const order = (patch[directive] ?? []) as List
-    applyOrder(result, name, own(patch, name) as List | undefined, order, ruleFor(type, name), sink)
+    const items = own(patch, name) as List | undefined
+    if ([order, items ?? [], own(result, name) ?? []].every(Array.isArray))
+      applyOrder(result, name, items, order, ruleFor(type, name), sink)
+    else reportError(sink, 'invalid patch format of setElementOrder list', 400)
   }
   return done
 }

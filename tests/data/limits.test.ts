@@ -1,6 +1,7 @@
-/** Small inputs that describe huge values end with an error. */
+/** Malformed inputs, and small ones that describe huge values, end with an error. */
 import { expect, test } from 'vitest'
 import { jsonPatch } from '../../engine/api/json-patch.ts'
+import { strategicMerge } from '../../engine/api/strategic-merge.ts'
 import { readTyped } from '../../engine/apiserver/http/protobuf-message.ts'
 import { messagePlan } from '../../engine/apiserver/http/protobuf-plan.ts'
 import { writeField } from '../../engine/apiserver/http/protobuf-wire.ts'
@@ -20,6 +21,14 @@ test.each(['1e999999999', '1e-999999999', '9'.repeat(3000)])(
     expect(readQuantity(text)).toContain('digits in a quantity')
   },
 )
+
+test.each([
+  [{ '$setElementOrder/containers': 5 }, 'invalid patch format of setElementOrder list'],
+  [{ containers: [null] }, 'list element types are not identical'],
+])('a malformed strategic merge patch is an error (%#)', (patch, message) => {
+  const merged = strategicMerge({ containers: [{ name: 'c' }] }, patch, 'core.v1.PodSpec')
+  expect(merged).toMatchObject({ patchError: expect.stringContaining(message) })
+})
 
 test('protobuf nesting is limited', () => {
   const type = 'apiextensions.v1.JSONSchemaProps'

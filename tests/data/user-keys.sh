@@ -107,6 +107,7 @@ kubectl create cronjob j --image=busybox --schedule=WORD
 kubectl create cronjob j2 --image=busybox --schedule='* * * WORD *'
 kubectl create deployment WORD --image=nginx --port=80
 kubectl expose deployment WORD
+kubectl patch deployment WORD -p '{"spec":{"selector":{"matchLabels":{"WORD":"a"}},"template":{"metadata":{"labels":{"WORD":"b"}}}}}'
 kubectl set env deployment/WORD WORD=a --dry-run=client -o jsonpath='{..env}'
 kubectl set resources deployment/WORD --limits=WORD=1
 kubectl run p --image=nginx --env=WORD=a --labels=a=b

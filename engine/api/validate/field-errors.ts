@@ -16,7 +16,7 @@ const INT64_LIMIT = 2 ** 63
 export function formatErrorValue(value: unknown): string {
   if (value === undefined || value === null) return 'null'
   if (typeof value === 'string') return isLargeInteger(value) ? integerText(value) : goQuote(value)
-  if ((value as number) >= INT64_LIMIT) return (value as number).toExponential()
+  if (typeof value === 'number' && value >= INT64_LIMIT) return value.toExponential()
   return typeof value === 'object' ? goJson(value) : String(value)
 }
 
