@@ -315,6 +315,7 @@ function defineAlias(work: Interpreter, task: Task, name: string, text: string):
   const parsed = parseScript(`${text} "$@"`)
   if (!('script' in parsed))
     return failWith(work, task, `alias: ${name}: kubefold models only aliases that are complete commands`)
+  work.budget -= 2 * Object.keys(task.scope.functions).length + (text.length >> 2)
   task.scope.aliases = { ...task.scope.aliases, [name]: text }
   task.scope.functions = { ...task.scope.functions, [name]: { is: 'group', body: parsed.script, redirects: [] } }
   return 0

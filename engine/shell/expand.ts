@@ -335,7 +335,7 @@ function splitFields(pieces: readonly Piece[], expansion: Expansion): readonly (
       field.push({ text, quoted, splits })
       continue
     }
-    expansion.charge(text.length >> 5)
+    expansion.charge(text.length >> 4)
     for (const { start, end, separator } of segmentsOf(text, expansion.get('IFS') ?? DEFAULT_IFS)) {
       field.push({ text: text.slice(start, end), quoted, splits })
       if (separator !== 'none') finish(separator === 'hard')

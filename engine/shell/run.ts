@@ -48,6 +48,8 @@ const copyTask = (task: Task): Task => ({
   frames: task.frames.map((frame) => ({ ...frame })),
 })
 
+const sliceOf = ({ extraSteps = 0 }: Shell): number => STEP_BUDGET + extraSteps
+
 function createInterpreter(shell: Shell, host: ShellHost): Interpreter {
   const tasks = Object.values(shell.tasks).map((task): [number, Task] => [task.id, copyTask(task)])
   return {
@@ -60,7 +62,7 @@ function createInterpreter(shell: Shell, host: ShellHost): Interpreter {
     nextId: shell.nextId,
     typed: shell.typed,
     typedEnd: shell.typedEnd,
-    budget: STEP_BUDGET,
+    budget: sliceOf(shell),
     steps: 0,
     stack: { depth: 0 },
     active: new Set(),
@@ -68,7 +70,7 @@ function createInterpreter(shell: Shell, host: ShellHost): Interpreter {
   }
 }
 
-function snapshot(interpreter: Interpreter, busySteps: number): Shell {
+function snapshot(interpreter: Interpreter, load: Load): Shell {
   for (const { scope } of interpreter.tasks.values()) {
     delete scope.ownsVariables
     delete scope.unpaid
@@ -84,7 +86,7 @@ function snapshot(interpreter: Interpreter, busySteps: number): Shell {
     typed,
     typedEnd,
     name,
-    ...(busySteps > 0 && { busySteps }),
+    ...load,
   }
 }
 
@@ -172,27 +174,39 @@ function advanceAll(interpreter: Interpreter, busySteps: number): void {
   }
 }
 
-/** Returns the limit on memory that the shell exceeds, if any. */
-function exceededMemory({ tasks, pipes }: Interpreter): Limit | undefined {
-  let length = 0
-  for (const text of pipes.values()) length += text.length
+/** The characters in all variables and pipes, and the largest number of variables in one task. */
+function measureMemory({ tasks, pipes }: Interpreter): { length: number; count: number } {
+  const memory = { length: 0, count: 0 }
+  for (const text of pipes.values()) memory.length += text.length
   for (const variables of new Set([...tasks.values()].map(({ scope }) => scope.variables))) {
     const all = Object.values(variables)
-    if (all.length > SHELL_VARIABLES.max) return SHELL_VARIABLES
-    for (const { value } of all) length += value.length
+    memory.count = Math.max(memory.count, all.length)
+    for (const { value } of all) memory.length += value.length
   }
-  return length > SHELL_MEMORY.max ? SHELL_MEMORY : undefined
+  return memory
 }
 
-/** Stops a runaway. Returns the steps since all tasks were last blocked. */
-function checkLimits(interpreter: Interpreter, before: number): number {
-  const spent = STEP_BUDGET - interpreter.budget
+/** What a busy shell carries over to its next time slice. */
+type Load = Pick<Shell, 'busySteps' | 'extraSteps'>
+
+const MANY_VARIABLES = 2_000
+
+function exceededLimit(busySteps: number, { length, count }: { length: number; count: number }): Limit | undefined {
+  if (count > SHELL_VARIABLES.max) return SHELL_VARIABLES
+  if (length > SHELL_MEMORY.max) return SHELL_MEMORY
+  return busySteps > SHELL_STEPS.max ? SHELL_STEPS : undefined
+}
+
+/** Stops a runaway after a time slice in which it spent `spent` steps. */
+function checkLimits(interpreter: Interpreter, before: number, spent: number): Load {
+  const hasEnded = doneCode(interpreter) !== undefined && interpreter.tasks.size === 1
+  if (spent < TURN || hasEnded) return {}
   const busySteps = interpreter.budget <= 0 ? before + spent : 0
-  const limit = busySteps > SHELL_STEPS.max ? SHELL_STEPS : spent > TURN ? exceededMemory(interpreter) : undefined
-  // A command line that has ended leaves nothing to stop.
-  if (!limit || (doneCode(interpreter) !== undefined && interpreter.tasks.size === 1)) return limit ? 0 : busySteps
-  stopRunaway(interpreter, limit)
-  return 0
+  const memory = measureMemory(interpreter)
+  const limit = exceededLimit(busySteps, memory)
+  if (limit) stopRunaway(interpreter, limit)
+  if (limit || busySteps === 0) return {}
+  return { busySteps, ...(memory.count > MANY_VARIABLES && { extraSteps: 3 * memory.count }) }
 }
 
 function interruptTask(interpreter: Interpreter, task: Task): number | undefined {
@@ -262,7 +276,7 @@ export function resume(shell: Shell, input: ShellInput, host: ShellHost): readon
   applyInput(interpreter, input)
   const before = input.type === 'interrupt' ? 0 : (shell.busySteps ?? 0)
   advanceAll(interpreter, before)
-  const busySteps = checkLimits(interpreter, before)
+  const load = checkLimits(interpreter, before, sliceOf(shell) - interpreter.budget)
   announceJobs(interpreter)
   const output: ShellOutput = {
     printed: interpreter.printed,
@@ -271,5 +285,5 @@ export function resume(shell: Shell, input: ShellInput, host: ShellHost): readon
     isBusy: interpreter.budget <= 0,
     done: doneCode(interpreter),
   }
-  return [snapshot(interpreter, busySteps), output]
+  return [snapshot(interpreter, load), output]
 }

@@ -170,6 +170,8 @@ export interface Shell {
   readonly typedEnd: boolean
   /** The steps since all tasks were last blocked. */
   readonly busySteps?: number
+  /** Extra steps for the next time slice, so that copying many variables stays a small part of it. */
+  readonly extraSteps?: number
   readonly name: string
 }
 

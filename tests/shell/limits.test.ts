@@ -86,3 +86,9 @@ test('Ctrl-C ends a busy loop, undoes its redirections and spares background pip
   const [, { printed }] = enter(idle, 'echo "$? [$x]"; jobs')
   expect(printed.map(({ text }) => text).join('')).toMatch(/^130 \[\]\n\[1\] +Running +sleep 9 \| cat\n$/)
 })
+
+test('a fork bomb at a terminal is stopped once, and the terminal goes on', () => {
+  const { stdout, stderr } = runScript(':(){ :|:& };:; sleep 9; jobs; echo alive', { host: { interactive: true } })
+  expect(stderr.match(/limit of/g)).toHaveLength(1)
+  expect(stdout).toMatch(/(^|Done.*\n)alive\n$/)
+})

@@ -1,6 +1,6 @@
 /** Expands a simple or compound command and starts it. */
 import { tryEvaluate } from '../arithmetic.ts'
-import { putList, putVariable, variableOf } from '../arrays.ts'
+import { charge, putList, putVariable, variableOf } from '../arrays.ts'
 import { evaluateConditional, wordsTested } from '../conditionals.ts'
 import { type Expansion, expandPattern, expandText, expandWords, substitutionsIn } from '../expand.ts'
 import { DECLARATION_BUILTINS } from '../parse.ts'
@@ -57,6 +57,7 @@ function startNode(work: Interpreter, task: Task, node: Node, expansion: Expansi
   if (node.is === 'simple') return startSimple(work, task, node, expansion)
   task.frames.pop()
   if (node.is === 'function') {
+    charge(task.scope, Object.keys(task.scope.functions).length)
     task.scope.functions = { ...task.scope.functions, [node.name]: node.body }
     task.scope.lastCode = 0
     return
@@ -107,7 +108,10 @@ function prepareCompound(task: Task, node: Compound, expansion: Expansion, work:
     }
     case 'test': {
       const { code, asked, groups } = evaluateConditional(node.words, expansion)
-      for (const question of asked) trace(work, task, `[[ ${question} ]]`)
+      for (const question of asked) {
+        charge(task.scope, question.length >> 5)
+        trace(work, task, `[[ ${question} ]]`)
+      }
       return () => {
         if (groups) putList(task.scope, 'BASH_REMATCH', groups)
         task.scope.lastCode = code
@@ -126,6 +130,7 @@ function prepareCompound(task: Task, node: Compound, expansion: Expansion, work:
 function startCase(task: Task, node: Extract<Node, { is: 'case' }>, subject: string, expansion: Expansion): void {
   const matches = (pattern: Word): boolean => {
     const { text, quoted } = expandPattern(pattern, expansion)
+    charge(task.scope, subject.length >> 5)
     return matchesPattern(subject, text, quoted)
   }
   const bodies: Script[] = []

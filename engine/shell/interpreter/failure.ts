@@ -37,15 +37,15 @@ const COST_OF_LIMIT = SHELL_STEPS.max / 3
 
 /**
  * Stops a runaway as a whole, because killing one process of a fork bomb changes nothing. A script fails. At a
- * terminal, the command line and the jobs end if they ran in this time slice.
+ * terminal, the command line and the jobs end if they ran in this time slice; at the process limit all jobs end.
  */
 export function stopRunaway(work: Interpreter, limit: Limit): void {
   const advice = limit === SHELL_STEPS ? '. Add a sleep to a loop that should keep running' : ''
   work.printed.push({ stream: 'stderr', text: `${work.name}: ${limitMessage(limit)}${advice}\n` })
   const isInvolved = (id: number): boolean =>
     !work.host.interactive || groupOf(work, id).some((member) => work.active.has(member))
-  for (const { id } of jobsOf(work)) if (isInvolved(id)) endGroup(work, id)
-  if (isInvolved(MAIN_TASK) || limit === SHELL_PROCESSES) abandon(work, work.tasks.get(MAIN_TASK)!, 1)
+  for (const { id } of jobsOf(work)) if (limit === SHELL_PROCESSES || isInvolved(id)) endGroup(work, id)
+  if (isInvolved(MAIN_TASK)) abandon(work, work.tasks.get(MAIN_TASK)!, 1)
   if (!work.host.interactive) work.exitCode = 1
 }
 

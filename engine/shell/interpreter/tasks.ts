@@ -55,6 +55,7 @@ export function spawn(work: Interpreter, parent: Task, frames: Frame[], channels
     ...(job !== undefined && { job, parent: parent.id }),
   }
   work.tasks.set(task.id, task)
+  work.active.add(task.id)
   return task
 }
 
