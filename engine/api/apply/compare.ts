@@ -5,7 +5,7 @@
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go
  */
 
-import { memoizeByString } from '../../std/cache.ts'
+import { memoizeByString, memoizeWithDependency } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
 import { equalJson } from '../equal.ts'
 import type { FieldsV1 } from '../object.ts'
@@ -107,11 +107,20 @@ const NO_ITEMS: readonly Json[] = []
 const isSameItem = (a: Json, b: Json, shape: KeyedShape | SetShape): boolean =>
   shape.is === 'keyed' && shape.keys.every((key) => own(a as JsonMap, key) === own(b as JsonMap, key))
 
+const MIN_INDEXED_LENGTH = 32
+
+/** The first of several items with the same name wins. */
+const itemsByName = memoizeWithDependency(
+  (items: readonly Json[], shape: KeyedShape | SetShape) =>
+    new Map(items.map((item) => [nameOf(item, shape), item] as const).reverse()),
+)
+
 /** Checks the same index first, because items rarely move. */
 function counterpart(old: readonly Json[], index: number, item: Json, shape: KeyedShape | SetShape): Json | undefined {
   const same = old[index]
   if (same !== undefined && isSameItem(same, item, shape)) return same
   const element = nameOf(item, shape)
+  if (old.length >= MIN_INDEXED_LENGTH) return itemsByName(old, shape).get(element)
   return old.find((candidate) => nameOf(candidate, shape) === element)
 }
 

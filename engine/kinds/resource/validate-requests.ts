@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */
-import { deviceSelectorError } from '../../api/expressions/device.ts'
+import { deviceSelectorError, isSelectorTooComplex } from '../../api/expressions/device.ts'
 import type {
   Device,
   DeviceClaim,
@@ -19,7 +19,7 @@ import type {
   OpaqueDeviceConfiguration,
 } from '../../api/types.generated.ts'
 import { all, at, type Check, each, itemsOf, join, like, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
-import { duplicate, invalid, required, tooLong } from '../../api/validate/field-errors.ts'
+import { duplicate, forbidden, invalid, required, tooLong } from '../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, labelValue, patternText, qualifiedName } from '../../api/validate/formats.ts'
 
 export const positive: Check<number> = must((value) => value > 0, 'must be greater than zero')
@@ -105,11 +105,16 @@ const fullAttributeName: Check<string> = (name, path) => [
     : [invalid(path, name, 'a fully qualified name must be a domain and a name separated by a slash')]),
 ]
 
+const MAX_SELECTOR_LENGTH = 10 * 1024
+
 export const selector: Check<DeviceSelector | null> = (item, path) => {
   if (!item?.cel) return [required(`${path}.cel`)]
   const { expression = '' } = item.cel
+  const field = `${path}.cel.expression`
+  if (expression.length > MAX_SELECTOR_LENGTH) return [tooLong(field, MAX_SELECTOR_LENGTH)]
   const error = deviceSelectorError(expression)
-  return error === undefined ? NO_ERRORS : [invalid(`${path}.cel.expression`, expression, error)]
+  if (error !== undefined) return [invalid(field, expression, error)]
+  return isSelectorTooComplex(expression) ? [forbidden(field, 'too complex, exceeds cost limit')] : NO_ERRORS
 }
 
 const opaque: Check<OpaqueDeviceConfiguration> = ({ driver = '', parameters }, path) => {

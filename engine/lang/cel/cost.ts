@@ -122,8 +122,10 @@ const mayBe = (type: Type, ...names: readonly string[]): boolean => isAny(type) 
 
 const STRING_TYPES = ['string', 'bytes']
 
-const equalityCost: CostEstimator = ({ lengths: [one, other] }) => ({
-  cost: traversalCost(upTo(Math.min(one!.max, other!.max))),
+const LIBRARY_TYPE = /^(?:net\.|kubernetes\.(?:Quantity|Semver)$)/
+
+const equalityCost: CostEstimator = ({ types: [type], lengths: [one, other] }) => ({
+  cost: LIBRARY_TYPE.test(type!.name) ? 1 : traversalCost(upTo(Math.min(one!.max, other!.max))),
 })
 
 const orderingCost: CostEstimator = (args) =>
