@@ -1,3 +1,4 @@
+import { enforce, type Limit, NESTING_DEPTH } from '../../std/budget.ts'
 import { hasOwn, own, setOwn } from '../../std/own.ts'
 
 /**
@@ -36,6 +37,8 @@ export type Block = readonly Statement[]
 export interface UnsupportedSyntax {
   readonly line: string
 }
+
+const PYTHON_LINE: Limit = { what: 'characters in a line of Python', max: 20_000 }
 
 interface Line {
   readonly indent: number
@@ -76,9 +79,10 @@ interface Cursor {
   readonly line: string
   readonly tokens: readonly Token[]
   at: number
+  depth: number
 }
 
-const peek = ({ tokens, at }: Cursor): Token => tokens[at]!
+const peek = ({ tokens, at }: Cursor): Token => tokens[at] ?? tokens.at(-1)!
 
 function accept(cursor: Cursor, text: string): boolean {
   const { kind, text: found } = peek(cursor)
@@ -121,6 +125,14 @@ const ZERO: Expression = { is: 'value', value: 0 }
 const TRUE: Expression = { is: 'value', value: true }
 
 function parseUnary(cursor: Cursor): Expression {
+  const { depth } = cursor
+  enforce(NESTING_DEPTH, ++cursor.depth)
+  const expression = parseOperand(cursor)
+  cursor.depth = depth
+  return expression
+}
+
+function parseOperand(cursor: Cursor): Expression {
   if (accept(cursor, '-')) return { is: 'operation', operator: '-', left: ZERO, right: parseUnary(cursor) }
   if (accept(cursor, 'not')) return { is: 'operation', operator: 'not', left: TRUE, right: parseBinary(cursor, 2) }
   return parsePostfix(cursor, parseAtom(cursor))
@@ -168,6 +180,7 @@ function parseList(cursor: Cursor, end: string) {
 
 /** Calls, indexes and attributes. */
 function parsePostfix(cursor: Cursor, of: Expression): Expression {
+  if (/^[(.[]$/.test(peek(cursor).text)) enforce(NESTING_DEPTH, ++cursor.depth)
   if (accept(cursor, '(')) return parsePostfix(cursor, { is: 'call', of, ...parseList(cursor, ')') })
   if (accept(cursor, '.')) return parsePostfix(cursor, { is: 'attribute', of, name: cursor.tokens[cursor.at++]!.text })
   if (!accept(cursor, '[')) return of
@@ -177,7 +190,7 @@ function parsePostfix(cursor: Cursor, of: Expression): Expression {
 }
 
 export function parseExpression(line: string): Expression {
-  const cursor: Cursor = { line, tokens: tokenize(line), at: 0 }
+  const cursor: Cursor = { line, tokens: tokenize(line), at: 0, depth: 0 }
   const found = parseBinary(cursor)
   if (peek(cursor).kind !== 'end') throw { line } satisfies UnsupportedSyntax
   return found
@@ -193,10 +206,12 @@ function logicalLines(program: string): readonly Line[] {
   let open = ''
   for (const raw of program.split('\n')) {
     const whole = open + (open ? ` ${raw.trim()}` : raw.replace(/(^|\s)#.*$/, '').trimEnd())
+    enforce(PYTHON_LINE, whole.length)
     open = hasOpenBracket(whole) ? whole : ''
     if (open || whole.trim() === '') continue
     lines.push({ indent: whole.length - whole.trimStart().length, text: whole.trim() })
   }
+  if (open) throw { line: open } satisfies UnsupportedSyntax
   return lines
 }
 
@@ -225,6 +240,7 @@ const parseSimpleStatements = (text: string): Block =>
 interface Reader {
   readonly lines: readonly Line[]
   at: number
+  depth: number
 }
 
 const COMPOUND = /^(if|elif|else|while|for)\b(.*?):(?!=)\s*((?:[^:'"]|'[^']*'|"[^"]*")*)$/s
@@ -242,6 +258,13 @@ function parseElse(reader: Reader, indent: number): Block {
 
 /** `elif` is parsed as an `if` nested in `else`. */
 function parseCompound(reader: Reader): Block {
+  enforce(NESTING_DEPTH, ++reader.depth)
+  const block = parseLine(reader)
+  reader.depth--
+  return block
+}
+
+function parseLine(reader: Reader): Block {
   const line = reader.lines[reader.at++]!
   const [, word, head = '', rest = ''] = COMPOUND.exec(line.text) ?? []
   if (word === undefined) return parseSimpleStatements(line.text)
@@ -262,4 +285,4 @@ function parseBlock(reader: Reader, minIndent: number): Block {
   return found
 }
 
-export const parseProgram = (text: string): Block => parseBlock({ lines: logicalLines(text), at: 0 }, 0)
+export const parseProgram = (text: string): Block => parseBlock({ lines: logicalLines(text), at: 0, depth: 0 }, 0)

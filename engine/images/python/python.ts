@@ -4,10 +4,11 @@
  * Upstream: Python 3.13
  * Left out: the REPL; modules other than the few that scripts use to inspect their environment.
  */
+import { isLimitError } from '../../std/budget.ts'
 import { isFileError } from '../file-tree.ts'
 import { defaultSignalAction, type Program, type ProgramHost, type ProgramOutput } from '../program.ts'
 import { type Block, parseProgram, type UnsupportedSyntax } from './parse.ts'
-import { runProgram } from './run.ts'
+import { runProgram, type SleepingProgram } from './run.ts'
 
 const VERSION = 'Python 3.13.7\n'
 
@@ -33,6 +34,7 @@ function tryParse(text: string): Block | string {
   try {
     return parseProgram(text)
   } catch (thrown) {
+    if (isLimitError(thrown)) return `python3: ${thrown.message}\n`
     const { line } = thrown as Partial<UnsupportedSyntax>
     if (line === undefined) throw thrown
     return `python3: kubefold does not support this syntax: ${line}\n`
@@ -45,28 +47,37 @@ export function isSupportedScript(host: ProgramHost): boolean {
   return typeof script === 'string' ? !host.argv.includes('-m') : typeof tryParse(script.text) !== 'string'
 }
 
-function resume(host: ProgramHost, sleeps: number): ProgramOutput {
-  const script = loadScript(host)
-  if (typeof script === 'string') return { stderr: script, exit: 2 }
-  const program = tryParse(script.text)
-  if (typeof program === 'string') return { stderr: program, exit: 1 }
-  const { hostname } = host
-  const context = { environment: new Map(host.environment), hostname, argv: script.argv }
-  const [stdout, rest] = runProgram(program, context, sleeps)
-  const output = stdout && { stdout }
-  if ('sleep' in rest) return { ...output, wakeAt: host.now() + rest.sleep }
-  const isTrace = /^\w+Error: /.test(rest.error ?? '')
-  const stderr = rest.error && `${isTrace ? 'Traceback (most recent call last):\n' : ''}${rest.error}\n`
-  return { ...output, ...(stderr && { stderr }), exit: rest.exit }
+/** A running program keeps its script, even if the file changes. */
+interface Sleeping {
+  readonly script: Script
+  readonly saved: SleepingProgram
 }
 
-/** The state is the number of completed sleeps. */
-export const python: Program<number> = {
-  run: (sleeps = 0, input, host) => {
-    if (input.type === 'signal') return [sleeps, defaultSignalAction(input.signal, host)]
-    if (input.type !== 'start' && input.type !== 'woke') return [sleeps, {}]
+function resume(host: ProgramHost, from: Sleeping | number): readonly [Sleeping | number, ProgramOutput] {
+  const script = typeof from === 'number' ? loadScript(host) : from.script
+  if (typeof script === 'string') return [0, { stderr: script, exit: 2 }]
+  const program = tryParse(script.text)
+  if (typeof program === 'string') return [0, { stderr: program, exit: 1 }]
+  const { hostname } = host
+  const context = { environment: new Map(host.environment), hostname, argv: script.argv }
+  const [stdout, rest] = runProgram(program, context, typeof from === 'number' ? from : from.saved)
+  const output = stdout && { stdout }
+  if ('sleep' in rest)
+    return [
+      { script, saved: rest.saved },
+      { ...output, wakeAt: host.now() + rest.sleep },
+    ]
+  const isTrace = /^\w+Error: /.test(rest.error ?? '')
+  const stderr = rest.error && `${isTrace ? 'Traceback (most recent call last):\n' : ''}${rest.error}\n`
+  return [0, { ...output, ...(stderr && { stderr }), exit: rest.exit }]
+}
+
+/** Earlier versions saved the number of completed sleeps as the state. */
+export const python: Program<Sleeping | number> = {
+  run: (state = 0, input, host) => {
+    if (input.type === 'signal') return [state, defaultSignalAction(input.signal, host)]
+    if (input.type !== 'start' && input.type !== 'woke') return [state, {}]
     if (/^(?:--version|-V)$/.test(host.argv[1] ?? '')) return [0, { stdout: VERSION, exit: 0 }]
-    const now = input.type === 'woke' ? sleeps + 1 : 0
-    return [now, resume(host, now)]
+    return resume(host, input.type === 'start' ? 0 : typeof state === 'number' ? state + 1 : state)
   },
 }

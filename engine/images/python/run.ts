@@ -1,7 +1,18 @@
 /**
- * Interprets a Python program until it sleeps or exits. To resume, it replays the program from the start up to the next
- * sleep, which is safe because the program's inputs cannot change.
+ * Interprets a Python program until it sleeps or exits. A sleeping program is saved as its variables and its position.
+ *
+ * Left out: the difference between `int` and `float` (`4 / 2` prints `2`); integers beyond 2^53, which are an error.
  */
+import {
+  type Budget,
+  enforce,
+  isLimitError,
+  type Limit,
+  NESTING_DEPTH,
+  newBudget,
+  spend,
+  TEXT_LENGTH,
+} from '../../std/budget.ts'
 import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { Block, Expression, Statement } from './parse.ts'
@@ -17,17 +28,42 @@ export interface ProcessContext {
 interface Interpreter extends ProcessContext {
   readonly names: Map<string, Value>
   printed: string
-  /** The number of sleeps still to skip during replay. */
+  /** The sleeps still to skip, for a program that an earlier version saved as its number of sleeps. */
   sleeps: number
-  steps: number
+  /** The time to sleep after the current statement. */
+  sleep: Millis | undefined
+  /** The rest of the way to the position at which the program resumes, innermost first. */
+  readonly path: Position[]
+  readonly budget: Budget
+  depth: number
+}
+
+/** What a `for` loop iterates over. A range is never built as a list. */
+type Sequence =
+  | { readonly items: readonly Value[] }
+  | { readonly from: number; readonly step: number; readonly length: number }
+
+/** The index of a statement in its block, of a branch in its `if`, or of an item in its sequence. */
+interface Position {
+  readonly index: number
+  readonly sequence?: Sequence
+}
+
+export interface SleepingProgram {
+  readonly names: readonly (readonly [string, Value])[]
+  readonly path: readonly Position[]
 }
 
 /** Why execution stopped. */
-export type Outcome = { readonly exit: number; readonly error?: string } | { readonly sleep: Millis }
+export type Outcome =
+  | { readonly exit: number; readonly error?: string }
+  | { readonly sleep: Millis; readonly saved: SleepingProgram }
 
-type ControlFlow = Outcome | { readonly leaves: 'break' | 'continue' }
+type Jump = 'break' | 'continue' | 'sleep' | undefined
 
-const MAX_STEPS = 100_000
+const PYTHON_STEPS: Limit = { what: 'steps of a Python program between two sleeps', max: 5_000_000 }
+
+const PYTHON_LIST: Limit = { what: 'items in a Python list', max: 1_000_000 }
 
 const fail = (error: string): never => {
   throw { exit: 1, error } satisfies Outcome
@@ -44,6 +80,42 @@ export function formatValue(value: Value, isRepr = false): string {
     : `[${value.map((element) => formatValue(element, true)).join(', ')}]`
 }
 
+/** Charges for the size of a value, which bounds whatever is done with it later. */
+function charged(run: Interpreter, value: Value, depth = 0): Value {
+  if (typeof value === 'string') spend(run.budget, value.length >> 4)
+  if (!Array.isArray(value)) return value
+  enforce(NESTING_DEPTH, depth)
+  spend(run.budget, value.length)
+  for (const element of value) charged(run, element, depth + 1)
+  return value
+}
+
+function repeat(value: string | readonly Value[], count: number): Value {
+  const times = value.length === 0 ? 0 : Math.max(0, count)
+  enforce(typeof value === 'string' ? TEXT_LENGTH : PYTHON_LIST, value.length * times)
+  return typeof value === 'string'
+    ? value.repeat(times)
+    : Array.from({ length: value.length * times }, (_, at) => value[at % value.length]!)
+}
+
+function multiply(left: Value, right: Value): Value {
+  if (typeof left === 'string' || Array.isArray(left)) return repeat(left, Number(right))
+  return typeof right === 'string' || Array.isArray(right) ? repeat(right, Number(left)) : Number(left) * Number(right)
+}
+
+const divisor = (value: number): number => (Number(value) === 0 ? fail('ZeroDivisionError: division by zero') : value)
+
+function rangeOf(args: readonly Value[]): Sequence {
+  const [from = 0, to = 0, step = 1] = (args.length === 1 ? [0, args[0]] : args).map(Number)
+  if (step === 0) fail('ValueError: range() arg 3 must not be zero')
+  return { from, step, length: Math.max(0, Math.ceil((to - from) / step)) || 0 }
+}
+
+const lengthOf = (sequence: Sequence): number => ('items' in sequence ? sequence.items : sequence).length
+
+const itemOf = (sequence: Sequence, index: number): Value =>
+  'items' in sequence ? sequence.items[index]! : sequence.from + index * sequence.step
+
 const equalityKey = (value: Value): string => JSON.stringify(value)
 
 const contains = (all: Value, element: Value): boolean =>
@@ -51,15 +123,14 @@ const contains = (all: Value, element: Value): boolean =>
     ? all.includes(String(element))
     : (all as readonly Value[]).some((it) => equalityKey(it) === equalityKey(element))
 
-const remainder = (left: number, right: number): number => ((left % right) + right) % right
+const remainder = (left: number, right: number): number => ((left % divisor(right)) + right) % right
 
 const OPERATIONS: Readonly<Record<string, (left: never, right: never) => Value>> = {
-  '+': (left: number, right: number) => left + right,
+  '+': (left: number, right: number) => (Array.isArray(left) ? left.concat(right) : left + right),
   '-': (left: number, right: number) => left - right,
-  '*': (left: number | string, right: number) =>
-    typeof left === 'string' ? left.repeat(Math.max(0, right)) : left * right,
-  '/': (left: number, right: number) => left / right,
-  '//': (left: number, right: number) => Math.floor(left / right),
+  '*': multiply,
+  '/': (left: number, right: number) => left / divisor(right),
+  '//': (left: number, right: number) => Math.floor(left / divisor(right)),
   '%': remainder,
   '==': (left: Value, right: Value) => equalityKey(left) === equalityKey(right),
   '!=': (left: Value, right: Value) => equalityKey(left) !== equalityKey(right),
@@ -93,6 +164,7 @@ function toNumber(_run: Interpreter, [value = 0]: readonly Value[]): Value {
 
 const FUNCTIONS: Readonly<Record<string, Builtin>> = {
   print: (run, args, { sep = ' ', end = '\n' }) => {
+    enforce(TEXT_LENGTH, run.printed.length + args.length * String(sep).length)
     run.printed += args.map((arg) => formatValue(arg)).join(String(sep)) + String(end)
     return null
   },
@@ -101,8 +173,9 @@ const FUNCTIONS: Readonly<Record<string, Builtin>> = {
   str: (_run, [value = '']) => formatValue(value),
   len: (_run, [value = '']) => (value as string).length,
   range: (_run, args) => {
-    const [from, to, step = 1] = (args.length === 1 ? [0, args[0]] : args) as number[]
-    return Array.from({ length: Math.max(0, Math.ceil((to! - from!) / step)) }, (_, at) => from! + at * step)
+    const range = rangeOf(args)
+    enforce(PYTHON_LIST, lengthOf(range))
+    return Array.from({ length: lengthOf(range) }, (_, at) => itemOf(range, at))
   },
   exit: end,
   quit: end,
@@ -113,9 +186,10 @@ const FUNCTIONS: Readonly<Record<string, Builtin>> = {
   'socket.gethostname': ({ hostname }) => hostname,
   'sys.stdout.flush': () => null,
   'time.sleep': (run, [time = 0]) => {
-    if (run.sleeps === 0) throw { sleep: seconds(Number(time)) } satisfies Outcome
-    run.sleeps--
-    run.printed = ''
+    if (!(Number(time) >= 0)) fail('ValueError: sleep length must be non-negative')
+    if (run.sleeps > 0) Object.assign(run, { sleeps: run.sleeps - 1, printed: '' })
+    // At least a millisecond passes, so that a loop around `sleep(0)` lets the simulation advance.
+    else run.sleep = Math.max(seconds(Number(time)), 1)
     return null
   },
 }
@@ -125,7 +199,10 @@ const METHODS: Readonly<Record<string, (text: string, args: readonly Value[]) =>
   lower: (text) => text.toLowerCase(),
   strip: (text) => text.trim(),
   split: (text, [by]) => (by === undefined ? text.trim().split(/\s+/) : text.split(String(by))),
-  join: (text, [all]) => (all as readonly Value[]).join(text),
+  join: (text, [all]) => {
+    enforce(TEXT_LENGTH, text.length * (all as readonly Value[]).length)
+    return (all as readonly Value[]).join(text)
+  },
   startswith: (text, [start]) => text.startsWith(String(start)),
   endswith: (text, [last]) => text.endsWith(String(last)),
 }
@@ -173,15 +250,27 @@ function operation(run: Interpreter, { operator, left, right }: Extract<Expressi
   if (operator === '+' && (typeof first === 'string') !== (typeof second === 'string'))
     return fail('TypeError: can only concatenate str (not "int") to str')
   if (operator === '%' && typeof first === 'string') return percentFormat(first, second)
-  return OPERATIONS[operator]!(first as never, second as never)
+  const result = OPERATIONS[operator]!(first as never, second as never)
+  const isInexact = typeof result === 'number' && Math.abs(result) > Number.MAX_SAFE_INTEGER
+  return isInexact ? fail('OverflowError: kubefold does not model numbers beyond 2**53') : result
 }
 
 function evaluate(run: Interpreter, expression: Expression): Value {
+  spend(run.budget)
+  enforce(NESTING_DEPTH, ++run.depth)
+  const value = charged(run, evaluateNode(run, expression))
+  run.depth--
+  return value
+}
+
+function evaluateNode(run: Interpreter, expression: Expression): Value {
   switch (expression.is) {
     case 'value':
       return expression.value
     case 'name':
-      return run.names.get(expression.name) ?? fail(`NameError: name '${expression.name}' is not defined`)
+      return run.names.has(expression.name)
+        ? (run.names.get(expression.name) as Value)
+        : fail(`NameError: name '${expression.name}' is not defined`)
     case 'list':
       return expression.items.map((item) => evaluate(run, item))
     case 'text':
@@ -197,68 +286,84 @@ function evaluate(run: Interpreter, expression: Expression): Value {
   }
 }
 
-/** Runs one iteration and returns whether the loop continues. */
-function runIteration(run: Interpreter, body: Block): boolean {
-  try {
-    executeBlock(run, body)
-  } catch (signal) {
-    if (!('leaves' in (signal as ControlFlow))) throw signal
-    return (signal as { readonly leaves: string }).leaves === 'continue'
-  }
-  return true
+function sequenceOf(run: Interpreter, over: Expression): Sequence {
+  if (over.is === 'call' && dottedName(over.of) === 'range') return rangeOf(over.words.map((arg) => evaluate(run, arg)))
+  return { items: [...(evaluate(run, over) as Iterable<Value>)] }
 }
 
-function executeStatement(run: Interpreter, statement: Statement): void {
-  if (run.steps++ > MAX_STEPS) fail('kubefold stopped the program: step limit exceeded')
-  switch (statement.is) {
-    case 'do':
-      return void evaluate(run, statement.what)
-    case 'set':
-      return void run.names.set(statement.name, evaluate(run, statement.value))
-    case 'if':
-      return executeBlock(run, isTruthy(evaluate(run, statement.test)) ? statement.body : statement.otherwise)
-    case 'while':
-      while (isTruthy(evaluate(run, statement.test)) && runIteration(run, statement.body)) run.steps++
-      return
-    case 'for':
-      for (const value of evaluate(run, statement.over) as readonly Value[]) {
-        run.names.set(statement.name, value)
-        if (!runIteration(run, statement.body)) return
-      }
-      return
-    case 'pass':
-      return
-    default:
-      throw { leaves: statement.is } satisfies ControlFlow
+/** Records a position while the interpreter unwinds for a sleep. */
+function passing(run: Interpreter, jump: Jump, position: Position): Jump {
+  if (jump === 'sleep') run.path.push(position)
+  return jump
+}
+
+function executeLoop(run: Interpreter, loop: Extract<Statement, { is: 'while' | 'for' }>): Jump {
+  const resumed = run.path.pop()
+  const sequence = loop.is === 'for' ? (resumed?.sequence ?? sequenceOf(run, loop.over)) : { items: [] }
+  for (let index = resumed?.index ?? 0; ; index++) {
+    spend(run.budget)
+    if (index !== resumed?.index) {
+      if (loop.is === 'for' ? index >= lengthOf(sequence) : !isTruthy(evaluate(run, loop.test))) return undefined
+      if (loop.is === 'for') run.names.set(loop.name, itemOf(sequence, index))
+    }
+    const jump = executeBlock(run, loop.body)
+    if (jump === 'break') return undefined
+    if (jump === 'sleep') return passing(run, jump, { index, sequence })
   }
 }
 
-const executeBlock = (run: Interpreter, body: Block): void => {
-  for (const statement of body) executeStatement(run, statement)
+function executeStatement(run: Interpreter, statement: Statement): Jump {
+  spend(run.budget)
+  if (statement.is === 'while' || statement.is === 'for') return executeLoop(run, statement)
+  if (statement.is === 'if') {
+    const index = run.path.pop()?.index ?? Number(isTruthy(evaluate(run, statement.test)))
+    return passing(run, executeBlock(run, index ? statement.body : statement.otherwise), { index })
+  }
+  if (statement.is === 'do') evaluate(run, statement.what)
+  if (statement.is === 'set') run.names.set(statement.name, evaluate(run, statement.value))
+  return statement.is === 'break' || statement.is === 'continue' ? statement.is : undefined
+}
+
+function executeBlock(run: Interpreter, body: Block): Jump {
+  for (let index = run.path.pop()?.index ?? 0; index < body.length; index++) {
+    const jump = executeStatement(run, body[index]!)
+    if (jump) return passing(run, jump, { index })
+    if (run.sleep !== undefined) return passing(run, 'sleep', { index: index + 1 })
+  }
+  return undefined
 }
 
 const OUTSIDE_LOOP_ERRORS = { break: "'break' outside loop", continue: "'continue' not properly in loop" } as const
 
-/**
- * Converts a thrown value to an exit. Operands are not type-checked, so a JavaScript error stands in for Python's
- * TypeError.
- */
-function toOutcome(thrown: ControlFlow | Error): Outcome {
-  if (thrown instanceof Error) return { exit: 1, error: `TypeError: kubefold: ${thrown.message}` }
-  return 'leaves' in thrown ? { exit: 1, error: `SyntaxError: ${OUTSIDE_LOOP_ERRORS[thrown.leaves]}` } : thrown
+/** Operands are not type-checked, so a JavaScript error stands in for Python's TypeError. */
+function toOutcome(thrown: Outcome | Error): Outcome {
+  if (!(thrown instanceof Error)) return thrown
+  const { message } = thrown
+  return { exit: 1, error: isLimitError(thrown) ? `python3: ${message}` : `TypeError: kubefold: ${message}` }
 }
 
-/** Returns the output printed after the given number of sleeps, and the outcome. */
+/** Runs a program from a saved position, or from its start while skipping a number of sleeps. */
 export function runProgram(
   program: Block,
   context: ProcessContext,
-  sleeps: number,
+  from: SleepingProgram | number,
 ): readonly [printed: string, Outcome] {
-  const run: Interpreter = { ...context, names: new Map([['__name__', '__main__']]), printed: '', sleeps, steps: 0 }
+  const saved = typeof from === 'number' ? undefined : from
+  const run: Interpreter = {
+    ...context,
+    names: new Map<string, Value>(saved?.names ?? [['__name__', '__main__']]),
+    path: [...(saved?.path ?? [])],
+    printed: '',
+    sleeps: typeof from === 'number' ? from : 0,
+    sleep: undefined,
+    budget: newBudget(PYTHON_STEPS),
+    depth: 0,
+  }
   try {
-    executeBlock(run, program)
-    return [run.printed, { exit: 0 }]
+    const jump = executeBlock(run, program)
+    if (jump === 'sleep') return [run.printed, { sleep: run.sleep!, saved: { names: [...run.names], path: run.path } }]
+    return [run.printed, jump ? { exit: 1, error: `SyntaxError: ${OUTSIDE_LOOP_ERRORS[jump]}` } : { exit: 0 }]
   } catch (thrown) {
-    return [run.printed, toOutcome(thrown as ControlFlow | Error)]
+    return [run.printed, toOutcome(thrown as Outcome | Error)]
   }
 }

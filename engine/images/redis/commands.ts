@@ -6,6 +6,8 @@
  */
 
 import { matchesPattern } from '../../shell/pattern.ts'
+import { limitMessage, TEXT_LENGTH } from '../../std/budget.ts'
+import { isInt64 } from '../../std/int64.ts'
 import { hasOwn, own } from '../../std/own.ts'
 import { matchSettings, type Settings, withSetting } from './settings.ts'
 
@@ -16,7 +18,7 @@ export interface RedisState {
 
 export type Reply =
   | { readonly is: 'status' | 'text' | 'error'; readonly text: string }
-  | { readonly is: 'number'; readonly number: number }
+  | { readonly is: 'number'; readonly number: number | bigint }
   | { readonly is: 'list'; readonly items: readonly string[] }
   | { readonly is: 'nothing' }
 
@@ -32,7 +34,7 @@ interface Command {
 const OK: Reply = { is: 'status', text: 'OK' }
 const NIL: Reply = { is: 'nothing' }
 const text = (message: string): Reply => ({ is: 'text', text: message })
-const number = (count: number): Reply => ({ is: 'number', number: count })
+const number = (count: number | bigint): Reply => ({ is: 'number', number: count })
 const error = (message: string): Reply => ({ is: 'error', text: message })
 
 const WRONG_TYPE = error('WRONGTYPE Operation against a key holding the wrong kind of value')
@@ -77,12 +79,28 @@ const pop = (items: readonly string[], at: 0 | -1): readonly [readonly string[],
 /** Converts an inclusive stop index to a `slice` end; `-1` is the last element. */
 const sliceEnd = (last: number): number | undefined => (last === -1 ? undefined : last + 1)
 
-function increment(state: RedisState, key: string, by: number): CommandResult {
+function increment(state: RedisState, key: string, by: bigint): CommandResult {
+  if (isList(own(state.values, key))) return [state, WRONG_TYPE]
   const value = textAt(state, key) ?? '0'
-  if (!/^-?\d+$/.test(value)) return [state, error('ERR value is not an integer or out of range')]
-  const sum = Number(value) + by
+  if (!/^(0|-?[1-9]\d{0,18})$/.test(value) || !isInt64(BigInt(value)))
+    return [state, error('ERR value is not an integer or out of range')]
+  const sum = BigInt(value) + by
+  if (!isInt64(sum)) return [state, error('ERR increment or decrement would overflow')]
   return [withValue(state, key, String(sum)), number(sum)]
 }
+
+/** SET with the options NX, XX and GET. */
+function set(state: RedisState, [key = '', value = '', ...rest]: readonly string[]): CommandResult {
+  const options = rest.map((option) => option.toUpperCase())
+  if (!options.join(' ').match(SET_OPTIONS)) return [state, error('ERR syntax error')]
+  const old = own(state.values, key)
+  if (options.includes('GET') && isList(old)) return [state, WRONG_TYPE]
+  const isSkipped = options.includes(old === undefined ? 'XX' : 'NX')
+  const reply = options.includes('GET') ? (typeof old === 'string' ? text(old) : NIL) : isSkipped ? NIL : OK
+  return [isSkipped ? state : withValue(state, key, value), reply]
+}
+
+const SET_OPTIONS = /^((NX|XX|GET|KEEPTTL|(EX|PX)(AT)? \d+)( |$))*$/
 
 function configure(state: RedisState, [subcommand = '', name = '', value]: readonly string[]): CommandResult {
   if (/^get$/i.test(subcommand)) return [state, { is: 'list', items: matchSettings(state.settings, name) }]
@@ -121,6 +139,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     maxArguments: 2,
     run: stringCommand((state, key, value, [more = '']) => {
       const whole = value + more
+      if (whole.length > TEXT_LENGTH.max) return [state, error(`ERR ${limitMessage(TEXT_LENGTH)}`)]
       return [withValue(state, key, whole), number(whole.length)]
     }),
   },
@@ -128,7 +147,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   BRPOP: blockingPopCommand(-1),
   CONFIG: { minArguments: 1, run: configure },
   DBSIZE: { minArguments: 0, maxArguments: 0, run: (state) => [state, number(Object.keys(state.values).length)] },
-  DECR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, -1) },
+  DECR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, -1n) },
   DEL: { minArguments: 1, run: deleteKeys },
   EXISTS: {
     minArguments: 1,
@@ -140,7 +159,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     maxArguments: 1,
     run: stringCommand((state, key, value) => [state, hasOwn(state.values, key) ? text(value) : NIL]),
   },
-  INCR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, 1) },
+  INCR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, 1n) },
   KEYS: {
     minArguments: 1,
     maxArguments: 1,
@@ -167,7 +186,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   RPOP: popCommand(-1),
   RPUSH: { minArguments: 2, run: listCommand((items, more) => pushed([...items, ...more])) },
-  SET: { minArguments: 2, run: (state, [key = '', value = '']) => [withValue(state, key, value), OK] },
+  SET: { minArguments: 2, run: set },
 }
 
 const WORDS = /"([^"]*)"|'([^']*)'|(\S+)/g
