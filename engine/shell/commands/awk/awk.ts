@@ -7,6 +7,7 @@
  * Left out: locales; the extensions of gawk other than `nextfile`, `RT`, `systime` and `strftime`.
  */
 import { enforce, isLimitError, spend, TEXT_LENGTH } from '../../../std/budget.ts'
+import type { Millis } from '../../../std/time.ts'
 import type { Command, CommandHost, CommandInput, CommandOutput } from '../../command.ts'
 import { parseArguments, readFiles } from '../arguments.ts'
 import { type Checkpoint, fromCheckpoint, newMachine, toCheckpoint } from './checkpoint.ts'
@@ -27,6 +28,7 @@ interface AwkState {
   /** The lengths of the output that was already written. */
   readonly written?: readonly [out: number, err: number]
   readonly steps?: number
+  readonly startedAt?: Millis
 }
 
 function matches(machine: Machine, { pattern, until }: Rule, index: number): boolean {
@@ -110,14 +112,14 @@ function loadMachine({ checkpoint }: AwkState, host: CommandHost): Machine {
   return machine
 }
 
-function withInput(state: AwkState, input: CommandInput): AwkState {
+function withInput(state: AwkState, input: CommandInput, endedAt: Millis): AwkState {
   if (input.type === 'input') return { ...state, text: (state.text ?? '') + input.text, isComplete: input.end }
   if (input.type !== 'ended') return state
-  return { ...state, effects: [...(state.effects ?? []), { code: input.code, output: input.output }] }
+  return { ...state, effects: [...(state.effects ?? []), { code: input.code, output: input.output, endedAt }] }
 }
 
 function resume(state: AwkState, host: CommandHost): readonly [AwkState, CommandOutput] {
-  const { text = '', isComplete = false, effects = [], written = [0, 0], steps = 0 } = state
+  const { text = '', isComplete = false, effects = [], written = [0, 0], steps = 0, startedAt = host.now() } = state
   let machine: Machine | undefined
   const output = (error = ''): CommandOutput => ({
     stdout: machine?.out.slice(written[0]) ?? '',
@@ -128,6 +130,7 @@ function resume(state: AwkState, host: CommandHost): readonly [AwkState, Command
     machine.stdin = { text: machine.stdin.text + text, at: 0, isComplete }
     enforce(TEXT_LENGTH, machine.stdin.text.length)
     machine.effects.push(...effects)
+    machine.now = startedAt
     spend(machine.budget, steps)
     if (runProgram(machine)) return [{}, { ...output(), exit: machine.exitCode }]
     return [{ checkpoint: toCheckpoint(machine) }, { ...output(), reads: true }]
@@ -136,7 +139,7 @@ function resume(state: AwkState, host: CommandHost): readonly [AwkState, Command
     if (waitsFor && machine) {
       const { effects, out, err, budget } = machine
       return [
-        { ...state, effects, written: [out.length, err.length], steps: budget.spent },
+        { ...state, effects, written: [out.length, err.length], steps: budget.spent, startedAt },
         { ...output(), ...waitsFor },
       ]
     }
@@ -151,6 +154,6 @@ export const awk: Command<AwkState | string | null> = {
   description: "Run a program on each input line: awk '{print $1}'.",
   run: (saved, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    return resume(withInput(typeof saved === 'string' ? { text: saved } : (saved ?? {}), input), host)
+    return resume(withInput(typeof saved === 'string' ? { text: saved } : (saved ?? {}), input, host.now()), host)
   },
 }

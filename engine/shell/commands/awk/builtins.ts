@@ -108,7 +108,7 @@ function match(call: Call): number {
   return found ? found.start + 1 : 0
 }
 
-const systime = ({ machine }: Call): number => Math.floor((EPOCH + machine.host.now()) / 1000)
+const systime = ({ machine }: Call): number => Math.floor((EPOCH + machine.now) / 1000)
 
 function srand(call: Call): number {
   const { seed } = call.machine

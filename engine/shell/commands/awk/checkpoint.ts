@@ -103,6 +103,7 @@ export function fromCheckpoint(checkpoint: Checkpoint, program: Program, host: C
     budget: newBudget(AWK_STEPS),
     effects: [],
     replayed: 0,
+    now: host.now(),
     locals: undefined,
     returned: UNINITIALIZED,
     depth: 0,

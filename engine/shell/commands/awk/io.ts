@@ -33,7 +33,9 @@ function suspend(waitsFor: Suspension['waitsFor']): never {
 function once(machine: Machine, perform: () => Effect): Effect {
   enforce(AWK_EFFECTS, machine.replayed + 1)
   if (machine.replayed === machine.effects.length) machine.effects.push(perform())
-  return machine.effects[machine.replayed++]!
+  const effect = machine.effects[machine.replayed++]!
+  machine.now = effect.endedAt ?? machine.now
+  return effect
 }
 
 export const runCommand = (

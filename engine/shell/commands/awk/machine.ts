@@ -1,6 +1,7 @@
 /** The state of a running awk program (variables, arrays, the record, open files) and its limits. */
 import { compileRegex, matchesOf, type Regex } from '../../../lang/regexp/regex.ts'
 import { type Budget, enforce, type Limit, spend, TEXT_LENGTH } from '../../../std/budget.ts'
+import type { Millis } from '../../../std/time.ts'
 import type { CommandHost } from '../../command.ts'
 import { fail } from './lex.ts'
 import type { Program } from './syntax.ts'
@@ -61,6 +62,8 @@ export interface Progress {
 export interface Effect {
   readonly code: number
   readonly output: string
+  /** When a command ended. */
+  readonly endedAt?: Millis
 }
 
 export interface Machine extends Progress {
@@ -74,6 +77,8 @@ export interface Machine extends Progress {
   /** The effects since the last checkpoint, and how many of them this run has passed. */
   readonly effects: Effect[]
   replayed: number
+  /** The time that the program sees, which must be the same in a replay. */
+  now: Millis
   locals: Map<string, Cell> | undefined
   returned: Value
   depth: number
