@@ -87,3 +87,5 @@ export function runLine(line: string, isSaved = false): LineResult {
   }
   return result
 }
+
+export const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
