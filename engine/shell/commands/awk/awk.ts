@@ -118,8 +118,17 @@ function withInput(state: AwkState, input: CommandInput, endedAt: Millis): AwkSt
   return { ...state, effects: [...(state.effects ?? []), { code: input.code, output: input.output, endedAt }] }
 }
 
+const LARGE_STATE = 1_000_000
+
+/** Restoring large arrays is costly, so their program waits for an amount of input in proportion to them. */
+function waitsForMore({ checkpoint, text = '', isComplete, effects }: AwkState): boolean {
+  const memory = checkpoint?.progress.memory ?? 0
+  return memory > LARGE_STATE && !isComplete && !effects && text.length < memory / 4
+}
+
 function resume(state: AwkState, host: CommandHost): readonly [AwkState, CommandOutput] {
   const { text = '', isComplete = false, effects = [], written = [0, 0], steps = 0, startedAt = host.now() } = state
+  if (waitsForMore(state)) return [state, { reads: true }]
   let machine: Machine | undefined
   const output = (error = ''): CommandOutput => ({
     stdout: machine?.out.slice(written[0]) ?? '',
