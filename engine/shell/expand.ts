@@ -142,7 +142,7 @@ const fail = (message: string): never => {
 /** A glob in which the quoted characters of the operand match only themselves. */
 function patternOf({ word, keepsQuotes }: Operation, expansion: Expansion): string {
   const literal = (piece: Piece): Piece =>
-    piece.quoted && keepsQuotes ? { ...piece, text: piece.text.replace(/[*?[]/g, '[$&]') } : piece
+    piece.quoted && keepsQuotes ? { ...piece, text: piece.text.replace(/[*?[\]\\!^-]/g, '\\$&') } : piece
   return concatenate(piecesOfWord(word, expansion).map(literal), expansion)
 }
 

@@ -87,7 +87,7 @@ function parseBracket(
 const ANY_CHARACTER: Token = () => true
 
 /** The pieces between the stars. There is at least one. */
-function parse(pattern: string, quoted: Quoted): Piece[] {
+function parse(pattern: string, quoted: Quoted = []): Piece[] {
   const characters = charactersOf(pattern, quoted)
   const pieces: Token[][] = [[]]
   let mayClose = true
@@ -178,32 +178,22 @@ export function matchesPathPattern(path: string, pattern: string): boolean {
 }
 
 /** `${name#pattern}` and `${name##pattern}`. */
-export function withoutPrefix(text: string, pattern: string, longest: boolean, quoted: Quoted = []): string {
+export function withoutPrefix(text: string, pattern: string, longest: boolean): string {
   const subject = subjectOf(text)
-  return sliceOf(subject, Math.max(0, matchEnd(subject, parse(pattern, quoted), 0, longest)))
+  return sliceOf(subject, Math.max(0, matchEnd(subject, parse(pattern), 0, longest)))
 }
 
 /** `${name%pattern}` and `${name%%pattern}`. */
-export function withoutSuffix(text: string, pattern: string, longest: boolean, quoted: Quoted = []): string {
+export function withoutSuffix(text: string, pattern: string, longest: boolean): string {
   const subject = subjectOf(text)
-  const start = suffixStart(subject, parse(pattern, quoted), longest)
+  const start = suffixStart(subject, parse(pattern), longest)
   return start < 0 ? text : sliceOf(subject, 0, start)
 }
 
-/** `${name/#pattern/word}` and `${name/%pattern/word}`. */
-function replaceAnchored(text: string, pattern: string, word: string, quoted: Quoted): string {
-  const [subject, pieces] = [subjectOf(text), parse(pattern.slice(1), quoted.slice(1))]
-  const isPrefix = pattern.startsWith('#')
-  const at = isPrefix ? matchEnd(subject, pieces, 0, true) : suffixStart(subject, pieces, true)
-  if (at < 0) return text
-  return isPrefix ? word + sliceOf(subject, at) : sliceOf(subject, 0, at) + word
-}
-
 /** `${name/pattern/word}` and `${name//pattern/word}`, which replace the longest match. */
-export function replacePattern(text: string, pattern: string, word: string, all: boolean, quoted: Quoted = []): string {
+export function replacePattern(text: string, pattern: string, word: string, all: boolean): string {
   if (pattern === '') return text
-  if (!all && !quoted[0] && /^[#%]/.test(pattern)) return replaceAnchored(text, pattern, word, quoted)
-  const [subject, pieces] = [subjectOf(text), parse(pattern, quoted)]
+  const [subject, pieces] = [subjectOf(text), parse(pattern)]
   const { length } = subject.chars
   let [result, at] = ['', 0]
   do {
