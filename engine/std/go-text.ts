@@ -1,9 +1,9 @@
-import { stringifyJson } from './int64.ts'
-
 /**
  * Quotes strings as Go's `%q` and encoding/json do. They differ from JavaScript in a few characters, which shows in
  * error messages that quote user input.
  */
+import { stringifyJson } from './int64.ts'
+
 const QUOTED: Readonly<Record<string, string>> = {
   '"': '\\"',
   '\\': '\\\\',

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isExactNumber } from './exact-number.ts'
+import { stringifyJson } from './int64.ts'
 import { exactNumber, parseJson, withPlainNumbers } from './json.ts'
 
 const parsedValue = (text: string): unknown => {
@@ -13,7 +14,7 @@ test('every JSON text reads as JSON.parse reads it', () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = JSON.stringify(value)
-      expect(withPlainNumbers(parsedValue(text))).toEqual(JSON.parse(text))
+      expect(stringifyJson(withPlainNumbers(parsedValue(text)))).toBe(text)
     }),
   )
 })

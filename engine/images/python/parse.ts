@@ -1,12 +1,12 @@
-import { enforce, type Limit, NESTING_DEPTH } from '../../std/budget.ts'
-import { hasOwn, own, setOwn } from '../../std/own.ts'
-
 /**
  * Parses the subset of Python that manifests pass to `python3 -c` into a plain-data AST.
  *
  * Left out: functions, classes, exceptions, comprehensions, tuples, dictionaries, slices, format specifiers in
  * f-strings.
  */
+import { enforce, type Limit, NESTING_DEPTH } from '../../std/budget.ts'
+import { hasOwn, own, setOwn } from '../../std/own.ts'
+
 export type Expression =
   | { readonly is: 'value'; readonly value: string | number | boolean | null }
   | { readonly is: 'name'; readonly name: string }

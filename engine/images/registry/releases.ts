@@ -1,11 +1,11 @@
-import { own } from '../../std/own.ts'
-
 /**
  * The Kubernetes releases that can be installed, and the etcd, CoreDNS and pause versions that kubeadm pairs with each.
  *
  * Upstream: https://dl.k8s.io/release/stable.txt, cmd/kubeadm/app/constants
  * Left out: behavior of earlier releases. A cluster reports its version but behaves like the latest.
  */
+import { own } from '../../std/own.ts'
+
 export const LATEST = 'v1.36.3'
 
 interface Series {

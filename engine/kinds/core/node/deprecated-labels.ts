@@ -1,10 +1,10 @@
-import { own } from '../../../std/own.ts'
-
 /**
  * Deprecated node labels and their replacements.
  *
  * Upstream: pkg/api/node/util.go
  */
+import { own } from '../../../std/own.ts'
+
 const DEPRECATED_LABELS: Readonly<Record<string, string>> = {
   'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
   'beta.kubernetes.io/os': 'deprecated since v1.14; use "kubernetes.io/os" instead',
