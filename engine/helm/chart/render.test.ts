@@ -8,6 +8,7 @@ import { capabilitiesWith } from '../render-release.ts'
 import { loadChart } from './chart.ts'
 import { coalesceValues } from './dependencies.ts'
 import { render } from './render.ts'
+import '../../parts/index.ts'
 
 const VALUES = `"n": 3
 big: 12345678
