@@ -392,7 +392,7 @@ function parseKey(parser: Parser): Filter {
   const key = parsePipe(parser)
   expect(parser, ')')
   if (key.is === 'value' && typeof key.value !== 'string')
-    throw syntaxError(`Cannot use ${describeValue(key.value)} as object key`, token.at + 1)
+    throw syntaxError(`Cannot use ${describeValue(key.value)} as object key`, token.at)
   return key
 }
 
