@@ -20,6 +20,7 @@ export default defineConfig({
     ],
     exclude: ['tests/browser/**', 'tests/package/**', 'node_modules/**'],
     testTimeout: 180_000,
+    hookTimeout: 180_000,
     maxWorkers: 2,
     sequence: { sequencer: ExercisesFirst },
   },
