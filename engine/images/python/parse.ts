@@ -6,9 +6,10 @@
  */
 import { enforce, type Limit, NESTING_DEPTH } from '../../std/budget.ts'
 import { hasOwn, own, setOwn } from '../../std/own.ts'
+import { toFloat, type WholeFloat } from './float.ts'
 
 export type Expression =
-  | { readonly is: 'value'; readonly value: string | number | boolean | null }
+  | { readonly is: 'value'; readonly value: string | number | WholeFloat | boolean | null }
   | { readonly is: 'name'; readonly name: string }
   | { readonly is: 'list'; readonly items: readonly Expression[] }
   | { readonly is: 'attribute'; readonly of: Expression; readonly name: string }
@@ -149,7 +150,7 @@ function parseAtom(cursor: Cursor): Expression {
   cursor.at++
   if (kind === 'text') return { is: 'value', value: text }
   if (kind === 'template') return parseFString(text)
-  if (kind === 'number') return { is: 'value', value: Number(text) }
+  if (kind === 'number') return { is: 'value', value: text.includes('.') ? toFloat(Number(text)) : Number(text) }
   if (kind === 'word')
     return hasOwn(CONSTANTS, text) ? { is: 'value', value: CONSTANTS[text]! } : { is: 'name', name: text }
   throw { line: cursor.line } satisfies UnsupportedSyntax

@@ -1,7 +1,7 @@
 /**
  * Interprets a Python program until it sleeps or exits. A sleeping program is saved as its variables and its position.
  *
- * Left out: the difference between `int` and `float` (`4 / 2` prints `2`); integers beyond 2^53, which are an error.
+ * Left out: negative zero; numbers beyond 2^53, which are an error.
  */
 import {
   type Budget,
@@ -15,9 +15,10 @@ import {
 } from '../../std/budget.ts'
 import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
+import { formatFloat, isFloat, isWholeFloat, toFloat, unwrapFloat, type WholeFloat } from './float.ts'
 import type { Block, Expression, Statement } from './parse.ts'
 
-export type Value = string | number | boolean | null | readonly Value[]
+export type Value = string | number | WholeFloat | boolean | null | readonly Value[]
 
 export interface ProcessContext {
   readonly environment: ReadonlyMap<string, string>
@@ -69,15 +70,15 @@ const fail = (error: string): never => {
   throw { exit: 1, error } satisfies Outcome
 }
 
-const isTruthy = (value: Value): boolean => (Array.isArray(value) ? value.length > 0 : Boolean(value))
+const isTruthy = (value: Value): boolean => (Array.isArray(value) ? value.length > 0 : Boolean(unwrapFloat(value)))
 
 export function formatValue(value: Value, isRepr = false): string {
   if (value === null) return 'None'
   if (typeof value === 'boolean') return value ? 'True' : 'False'
   if (typeof value === 'string') return isRepr ? `'${value}'` : value
-  return typeof value === 'number'
-    ? String(value)
-    : `[${value.map((element) => formatValue(element, true)).join(', ')}]`
+  if (isWholeFloat(value)) return formatFloat(value.float)
+  if (typeof value === 'number') return isFloat(value) ? formatFloat(value) : String(value)
+  return `[${value.map((element) => formatValue(element, true)).join(', ')}]`
 }
 
 /** Charges for the size of a value, which bounds whatever is done with it later. */
@@ -106,6 +107,7 @@ function multiply(left: Value, right: Value): Value {
 const divisor = (value: number): number => (Number(value) === 0 ? fail('ZeroDivisionError: division by zero') : value)
 
 function rangeOf(args: readonly Value[]): Sequence {
+  if (args.some(isFloat)) fail("TypeError: 'float' object cannot be interpreted as an integer")
   const [from = 0, to = 0, step = 1] = (args.length === 1 ? [0, args[0]] : args).map(Number)
   if (step === 0) fail('ValueError: range() arg 3 must not be zero')
   return { from, step, length: Math.max(0, Math.ceil((to - from) / step)) || 0 }
@@ -116,7 +118,7 @@ const lengthOf = (sequence: Sequence): number => ('items' in sequence ? sequence
 const itemOf = (sequence: Sequence, index: number): Value =>
   'items' in sequence ? sequence.items[index]! : sequence.from + index * sequence.step
 
-const equalityKey = (value: Value): string => JSON.stringify(value)
+const equalityKey = (value: Value): string => JSON.stringify(value, (_key, part) => unwrapFloat(part))
 
 const contains = (all: Value, element: Value): boolean =>
   typeof all === 'string'
@@ -148,15 +150,23 @@ type KeywordArgs = Readonly<Record<string, Value>>
 type Builtin = (run: Interpreter, args: readonly Value[], named: KeywordArgs) => Value
 
 const end: Builtin = (_run, [code = 0]) => {
+  if (isFloat(code)) throw { exit: 1, error: formatValue(code) } satisfies Outcome
   throw (typeof code === 'string' ? { exit: 1, error: code } : { exit: Number(code) & 255 }) satisfies Outcome
 }
 
 const getVariable: Builtin = ({ environment }, [name, otherwise = null]) => environment.get(String(name)) ?? otherwise
 
+const numberOf = (value: Value): number => Number(unwrapFloat(value))
+
+const convertToFloat: Builtin = (_run, [value = 0]) =>
+  Number.isNaN(numberOf(value)) || value === ''
+    ? fail(`ValueError: could not convert string to float: ${formatValue(value, true)}`)
+    : toFloat(numberOf(value))
+
 function toNumber(_run: Interpreter, [value = 0]: readonly Value[]): Value {
   if (value === null)
     return fail("TypeError: int() argument must be a string, a bytes-like object or a real number, not 'NoneType'")
-  const number = Math.trunc(Number(value))
+  const number = Math.trunc(numberOf(value))
   return Number.isNaN(number)
     ? fail(`ValueError: invalid literal for int() with base 10: ${formatValue(value, true)}`)
     : number
@@ -169,7 +179,7 @@ const FUNCTIONS: Readonly<Record<string, Builtin>> = {
     return null
   },
   int: toNumber,
-  float: (_run, [value = 0]) => Number(value),
+  float: convertToFloat,
   str: (_run, [value = '']) => formatValue(value),
   len: (_run, [value = '']) => (value as string).length,
   range: (_run, args) => {
@@ -186,10 +196,10 @@ const FUNCTIONS: Readonly<Record<string, Builtin>> = {
   'socket.gethostname': ({ hostname }) => hostname,
   'sys.stdout.flush': () => null,
   'time.sleep': (run, [time = 0]) => {
-    if (!(Number(time) >= 0)) fail('ValueError: sleep length must be non-negative')
+    if (!(numberOf(time) >= 0)) fail('ValueError: sleep length must be non-negative')
     if (run.sleeps > 0) Object.assign(run, { sleeps: run.sleeps - 1, printed: '' })
     // At least a millisecond passes, so that a loop around `sleep(0)` lets the simulation advance.
-    else run.sleep = Math.max(seconds(Number(time)), 1)
+    else run.sleep = Math.max(seconds(numberOf(time)), 1)
     return null
   },
 }
@@ -230,15 +240,17 @@ function call(run: Interpreter, { of, words: args, named }: Extract<Expression, 
 function elementOf(run: Interpreter, of: Expression, key: Value): Value {
   if (dottedName(of) === 'os.environ')
     return run.environment.get(String(key)) ?? fail(`KeyError: ${formatValue(key, true)}`)
+  if (isFloat(key)) return fail('TypeError: list indices must be integers or slices, not float')
   const all = dottedName(of) === 'sys.argv' ? run.argv : (evaluate(run, of) as readonly Value[])
   return all.at(Number(key)) ?? fail('IndexError: list index out of range')
 }
 
 function percentFormat(format: string, value: Value): string {
   const values = (Array.isArray(value) ? value : [value]).values()
-  return format.replace(/%[sd]/g, () => {
+  return format.replace(/%[sd]/g, (verb) => {
     const { done, value: next } = values.next()
-    return done ? fail('TypeError: not enough arguments for format string') : formatValue(next)
+    if (done) return fail('TypeError: not enough arguments for format string')
+    return formatValue(verb === '%d' && isFloat(next) ? Math.trunc(numberOf(next)) : next)
   })
 }
 
@@ -250,9 +262,12 @@ function operation(run: Interpreter, { operator, left, right }: Extract<Expressi
   if (operator === '+' && (typeof first === 'string') !== (typeof second === 'string'))
     return fail('TypeError: can only concatenate str (not "int") to str')
   if (operator === '%' && typeof first === 'string') return percentFormat(first, second)
-  const result = OPERATIONS[operator]!(first as never, second as never)
+  const result = OPERATIONS[operator]!(unwrapFloat(first) as never, unwrapFloat(second) as never)
   const isInexact = typeof result === 'number' && Math.abs(result) > Number.MAX_SAFE_INTEGER
-  return isInexact ? fail('OverflowError: kubefold does not model numbers beyond 2**53') : result
+  if (isInexact) return fail('OverflowError: kubefold does not model numbers beyond 2**53')
+  return typeof result === 'number' && (operator === '/' || isFloat(first) || isFloat(second))
+    ? toFloat(result)
+    : result
 }
 
 function evaluate(run: Interpreter, expression: Expression): Value {
