@@ -2,18 +2,21 @@
  * Redis commands, each a pure function from the server state to a new state and a reply.
  *
  * Upstream: src/commands of redis 7.4, src/t_list.c
- * Left out: hashes, sets, streams, transactions, scripts, key expiry. Blocking commands return immediately.
+ * Left out: hashes, sets, streams, transactions, scripts, the conditions of EXPIRE. Blocking commands return immediately.
  */
 
 import { matchesPattern } from '../../shell/pattern.ts'
 import { limitMessage, TEXT_LENGTH } from '../../std/budget.ts'
 import { isInt64 } from '../../std/int64.ts'
 import { hasOwn, own } from '../../std/own.ts'
+import { EPOCH, type Millis } from '../../std/time.ts'
 import { matchSettings, type Settings, withSetting } from './settings.ts'
 
 export interface RedisState {
   readonly values: Readonly<Record<string, string | readonly string[]>>
   readonly settings: Settings
+  /** When each key that has a time to live expires. */
+  readonly expiries?: Readonly<Record<string, Millis>>
 }
 
 export type Reply =
@@ -28,7 +31,7 @@ interface Command {
   /** The minimum and maximum number of arguments. */
   readonly minArguments: number
   readonly maxArguments?: number
-  readonly run: (state: RedisState, args: readonly string[]) => CommandResult
+  readonly run: (state: RedisState, args: readonly string[], now: Millis) => CommandResult
 }
 
 const OK: Reply = { is: 'status', text: 'OK' }
@@ -44,9 +47,19 @@ const withValue = (state: RedisState, key: string, value: string | readonly stri
   values: { ...state.values, [key]: value },
 })
 
+function withExpiry(state: RedisState, key: string, at: Millis | undefined): RedisState {
+  if (at !== undefined) return { ...state, expiries: { ...state.expiries, [key]: at } }
+  if (!state.expiries) return state
+  const { [key]: _gone, ...expiries } = state.expiries
+  return { ...state, expiries }
+}
+
+const withoutExpired = (state: RedisState, now: Millis): RedisState =>
+  Object.entries(state.expiries ?? {}).reduce((rest, [key, at]) => (at <= now ? without(rest, key) : rest), state)
+
 function without(state: RedisState, key: string): RedisState {
   const { [key]: _gone, ...values } = state.values
-  return { ...state, values }
+  return withExpiry({ ...state, values }, key, undefined)
 }
 
 const textAt = ({ values }: RedisState, key: string): string | undefined =>
@@ -89,15 +102,33 @@ function increment(state: RedisState, key: string, by: bigint): CommandResult {
   return [withValue(state, key, String(sum)), number(sum)]
 }
 
-/** SET with the options NX, XX and GET. */
-function set(state: RedisState, [key = '', value = '', ...rest]: readonly string[]): CommandResult {
+/** SET with the options NX, XX, GET, KEEPTTL, EX, PX, EXAT and PXAT. */
+function set(state: RedisState, [key = '', value = '', ...rest]: readonly string[], now: Millis): CommandResult {
   const options = rest.map((option) => option.toUpperCase())
   if (!options.join(' ').match(SET_OPTIONS)) return [state, error('ERR syntax error')]
+  const [, unit, isAbsolute, amount] = /(EX|PX)(AT)? (\d+)/.exec(options.join(' ')) ?? []
+  const time = Number(amount) * (unit === 'EX' ? 1000 : 1)
+  if (unit && !(time > 0 && time < 2 ** 63)) return [state, error("ERR invalid expire time in 'set' command")]
+  const expiry = unit ? time + (isAbsolute ? -EPOCH : now) : undefined
   const old = own(state.values, key)
   if (options.includes('GET') && isList(old)) return [state, WRONG_TYPE]
   const isSkipped = options.includes(old === undefined ? 'XX' : 'NX')
   const reply = options.includes('GET') ? (typeof old === 'string' ? text(old) : NIL) : isSkipped ? NIL : OK
-  return [isSkipped ? state : withValue(state, key, value), reply]
+  if (isSkipped) return [state, reply]
+  const stored = withValue(state, key, value)
+  return [options.includes('KEEPTTL') ? stored : withExpiry(stored, key, expiry), reply]
+}
+
+function expire(state: RedisState, [key = '', time = '', condition]: readonly string[], now: Millis): CommandResult {
+  if (condition) return [state, error('ERR kubefold does not model the conditions of EXPIRE')]
+  if (!/^-?\d{1,15}$/.test(time)) return [state, error('ERR value is not an integer or out of range')]
+  return hasOwn(state.values, key) ? [withExpiry(state, key, now + Number(time) * 1000), number(1)] : [state, number(0)]
+}
+
+function timeToLive(state: RedisState, [key = '']: readonly string[], now: Millis): CommandResult {
+  const at = own(state.expiries ?? {}, key)
+  if (at === undefined) return [state, number(hasOwn(state.values, key) ? -1 : -2)]
+  return [state, number(Math.round((at - now) / 1000))]
 }
 
 const SET_OPTIONS = /^((NX|XX|GET|KEEPTTL|(EX|PX)(AT)? \d+)( |$))*$/
@@ -126,9 +157,9 @@ const popCommand = (at: 0 | -1): Command => ({
 /** BLPOP and BRPOP, whose reply also names the list. */
 const blockingPopCommand = (at: 0 | -1): Command => ({
   minArguments: 2,
-  run: (state, args) => {
+  run: (state, args, now) => {
     const key = args.slice(0, -1).find((name) => isList(own(state.values, name))) ?? ''
-    const [after, reply] = popCommand(at).run(state, [key])
+    const [after, reply] = popCommand(at).run(state, [key], now)
     return [after, reply.is === 'text' ? { is: 'list', items: [key, reply.text] } : reply]
   },
 })
@@ -153,7 +184,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     minArguments: 1,
     run: (state, keys) => [state, number(keys.filter((key) => hasOwn(state.values, key)).length)],
   },
-  FLUSHALL: { minArguments: 0, run: (state) => [{ ...state, values: {} }, OK] },
+  EXPIRE: { minArguments: 2, run: expire },
+  FLUSHALL: { minArguments: 0, run: ({ settings }) => [{ values: {}, settings }, OK] },
   GET: {
     minArguments: 1,
     maxArguments: 1,
@@ -187,6 +219,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   RPOP: popCommand(-1),
   RPUSH: { minArguments: 2, run: listCommand((items, more) => pushed([...items, ...more])) },
   SET: { minArguments: 2, run: set },
+  TTL: { minArguments: 1, maxArguments: 1, run: timeToLive },
 }
 
 const WORDS = /"([^"]*)"|'([^']*)'|(\S+)/g
@@ -194,14 +227,14 @@ const WORDS = /"([^"]*)"|'([^']*)'|(\S+)/g
 const quoted = (args: readonly string[]): string => args.map((word) => `'${word}' `).join('')
 
 /** Parses and executes one command line. */
-export function executeCommand(state: RedisState, line: string): CommandResult {
+export function executeCommand(state: RedisState, line: string, now: Millis = 0): CommandResult {
   const [name = '', ...args] = [...line.matchAll(WORDS)].map(([, double, single, plain]) => double ?? single ?? plain!)
   const command = own(COMMANDS, name.toUpperCase())
   if (!command) return [state, error(`ERR unknown command '${name}', with args beginning with: ${quoted(args)}`)]
   const { minArguments, maxArguments = Number.POSITIVE_INFINITY, run } = command
   return args.length < minArguments || args.length > maxArguments
     ? [state, error(`ERR wrong number of arguments for '${name.toLowerCase()}' command`)]
-    : run(state, args)
+    : run(withoutExpired(state, now), args, now)
 }
 
 /** The raw reply format, used when stdout is not a TTY. */

@@ -60,7 +60,7 @@ function step(state: RedisState | undefined, input: ProgramInput, host: ProgramH
     return [state, { stdout: '1:signal-handler Received SIGTERM scheduling shutdown...\n', exit: 0 }]
   if (input.type !== 'http') return [state, {}]
   const query = queryOf(input.request)
-  const [next, reply] = executeCommand(state, query.get('c') ?? 'PING')
+  const [next, reply] = executeCommand(state, query.get('c') ?? 'PING', host.now())
   return [next, { response: textResponse(`${(query.has('t') ? formatTtyReply : formatRawReply)(reply)}\n`) }]
 }
 
