@@ -47,7 +47,8 @@ export type CommandInput =
   | { readonly type: 'start' }
   /** Data on stdin; `end` marks EOF. Delivered only after the command has set `reads`. */
   | { readonly type: 'input'; readonly text: string; readonly end: boolean }
-  | { readonly type: 'woke' }
+  /** `traps` names the shell traps of a child that was killed without running them. */
+  | { readonly type: 'woke'; readonly traps?: readonly string[] }
   /** A child command has exited. `output` is its stdout, if it was captured. */
   | { readonly type: 'ended'; readonly code: number; readonly output: string }
   /** Ctrl-C, termination or a closed output pipe. */

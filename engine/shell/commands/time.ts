@@ -81,18 +81,46 @@ export const timeCommand: Command<Millis> = {
   },
 }
 
-const TIMED_OUT_CODE = 124
+const [TIMED_OUT_CODE, KILLED_CODE] = [124, 137]
+
+const TIMEOUT = { values: 'sk', flags: 'v', long: { signal: 's', 'kill-after': 'k', verbose: 'v' } }
+
+/** The signals that end a process by default. */
+const SIGNALS = Object.entries({ HUP: 1, INT: 2, QUIT: 3, ABRT: 6, KILL: 9, USR1: 10, USR2: 12, ALRM: 14, TERM: 15 })
+
+const signalOf = ({ values: { s = 'TERM' } }: Arguments): string | undefined =>
+  SIGNALS.find(([name, number]) => s === String(number) || s.toUpperCase().replace(/^SIG/, '') === name)?.[0]
+
+/** The command always ends at the first signal, so -k has nothing to do. A trap that could catch it is reported. */
+function timedOut(args: Arguments, traps: readonly string[]): CommandOutput {
+  const signal = signalOf(args)
+  const trap = signal === 'KILL' ? undefined : traps.find((name) => name === signal || name === 'EXIT')
+  const stderr = joinLines([
+    ...(args.flags.has('v') ? [`timeout: sending signal ${signal} to command ‘${args.operands[1]}’`] : []),
+    ...(trap ? [`timeout: kubefold does not model the command's ${trap} trap; the command was killed`] : []),
+  ])
+  return { ...(stderr && { stderr }), exit: signal === 'KILL' ? KILLED_CODE : TIMED_OUT_CODE }
+}
+
+function timeoutProblem(args: Arguments): string | undefined {
+  const { s, k = '0' } = args.values
+  if (parseInterval(k) === undefined) return `invalid time interval '${k}'`
+  if (signalOf(args)) return undefined
+  return `kubefold does not model the signal '${s}': use one of ${SIGNALS.map(([name]) => name).join(', ')}`
+}
 
 export const timeout: Command<null> = {
   description: 'Run a command with a time limit: timeout 10 COMMAND.',
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    if (input.type === 'woke') return [null, { exit: TIMED_OUT_CODE }]
     if (input.type === 'ended') return [null, { exit: input.code }]
-    const args = parseArguments(host.argv, { values: 'sk', flags: 'v', long: { signal: 's', 'kill-after': 'k' } }, 2)
+    const args = parseArguments(host.argv, TIMEOUT, 2)
     const [time = '', ...argv] = typeof args === 'string' ? [] : args.operands
     const interval = parseInterval(time)
     if (typeof args === 'string') return [null, { stderr: `${args}\n`, exit: 125 }]
+    if (input.type === 'woke') return [null, timedOut(args, input.traps ?? [])]
+    const problem = timeoutProblem(args)
+    if (problem) return [null, { stderr: `timeout: ${problem}\n`, exit: 125 }]
     if (interval === undefined) return [null, { stderr: `timeout: invalid time interval '${time}'\n`, exit: 125 }]
     if (argv.length === 0) return [null, { stderr: 'timeout: missing operand\n', exit: 125 }]
     return [null, { runs: { argv }, ...(interval > 0 && { wakeAt: host.now() + interval }) }]

@@ -5,7 +5,7 @@ import { type Frame, type Task, variablesOf } from '../state.ts'
 import type { Interpreter } from './context.ts'
 import { isThere, startCommand } from './lookup.ts'
 import { isTerminal, takeInput, textPipe, write } from './pipes.ts'
-import { type Advance, endGroup, FIRST_CAPTURE, isRunning, popWith, spawn } from './tasks.ts'
+import { type Advance, endGroup, FIRST_CAPTURE, groupOf, isRunning, popWith, spawn } from './tasks.ts'
 
 type ProgramFrame = Extract<Frame, { is: 'program' }>
 
@@ -37,8 +37,9 @@ function endedChild(work: Interpreter, frame: ProgramFrame): CommandInput | unde
 /** Kills the child if the parent's timer has expired. */
 function killChildOnTimeout(work: Interpreter, frame: ProgramFrame): CommandInput | undefined {
   if (frame.wakeAt <= 0 || work.host.now() < frame.wakeAt) return undefined
+  const traps = [...groupOf(work, frame.child!)].flatMap((id) => Object.keys(work.tasks.get(id)?.scope.traps ?? {}))
   endGroup(work, frame.child!)
-  return { type: 'woke' }
+  return { type: 'woke', traps }
 }
 
 const hostFor = (work: Interpreter, task: Task, frame: ProgramFrame): CommandHost => ({
