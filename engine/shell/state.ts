@@ -218,6 +218,12 @@ export function withScript(shell: Shell, script: Script): Shell {
   return { ...shell, tasks: { ...shell.tasks, [MAIN_TASK]: { ...main, frames } } }
 }
 
+/** A line that cannot be parsed sets `$?` to 2. */
+export function withSyntaxError(shell: Shell): Shell {
+  const main = shell.tasks[MAIN_TASK]!
+  return { ...shell, tasks: { ...shell.tasks, [MAIN_TASK]: { ...main, scope: { ...main.scope, lastCode: 2 } } } }
+}
+
 export const directoryOf = (shell: Shell): string => shell.tasks[MAIN_TASK]!.scope.directory
 
 export const isIdle = (shell: Shell): boolean => shell.tasks[MAIN_TASK]!.frames.length === 0

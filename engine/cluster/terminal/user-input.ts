@@ -26,7 +26,7 @@ import { readDevice } from '../../shell/devices.ts'
 import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
-import { isIdle, takeTypeAhead, withScript } from '../../shell/state.ts'
+import { isIdle, takeTypeAhead, withScript, withSyntaxError } from '../../shell/state.ts'
 import { part } from '../../std/part.ts'
 import { isEgressCall, performEgressCall } from '../apiserver-egress.ts'
 import type { ExternalCommand } from '../external-client.ts'
@@ -218,7 +218,11 @@ function onLine(world: World, name: string, line: string): World {
   if ('incomplete' in parsed) return withTerminal(world, name, { ...echoed, pending: `${text}\n` })
   if ('error' in parsed) {
     const errorOutput: PrintedText = { at: world.now, stream: 'stderr', text: `bash: ${parsed.error}\n` }
-    return withTerminal(world, name, { ...withPrinted(echoed, [errorOutput]), pending: '' })
+    return withTerminal(world, name, {
+      ...withPrinted(echoed, [errorOutput]),
+      pending: '',
+      shell: withSyntaxError(echoed.shell),
+    })
   }
   return resumeShell(
     world,

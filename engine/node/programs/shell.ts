@@ -19,7 +19,16 @@ import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter
 import { parseInvocation } from '../../shell/invocation.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
-import { type Frame, isIdle, MAIN_TASK, newShell, type Shell, takeTypeAhead, withScript } from '../../shell/state.ts'
+import {
+  type Frame,
+  isIdle,
+  MAIN_TASK,
+  newShell,
+  type Shell,
+  takeTypeAhead,
+  withScript,
+  withSyntaxError,
+} from '../../shell/state.ts'
 import type { Script } from '../../shell/syntax.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
 import { own } from '../../std/own.ts'
@@ -308,7 +317,8 @@ function onStdin(state: ShellState, text: string, host: NodeHost): readonly [She
   if (typed.includes(END_OF_INPUT)) return onEndOfInput(state, typed.slice(0, typed.indexOf(END_OF_INPUT)), host)
   const parsed = parseScript(typed)
   if ('incomplete' in parsed) return [{ ...state, unfinished: typed }, {}]
-  if ('error' in parsed) return [{ ...state, unfinished: '' }, { stderr: `sh: ${parsed.error}\n` }]
+  if ('error' in parsed)
+    return [{ ...state, unfinished: '', shell: withSyntaxError(state.shell) }, { stderr: `sh: ${parsed.error}\n` }]
   const ready = { ...state, unfinished: '', shell: withScript(state.shell, parsed.script) }
   const resumed = resume(ready.shell, { type: 'go' }, createShellHost(withProcessRoots(host)))
   const { done } = resumed[1]
