@@ -2,8 +2,8 @@
  * The `find` command: walks directory trees and evaluates an expression for each entry.
  *
  * Upstream: GNU findutils 4
- * Left out: -printf, -ls, -execdir, ownership tests, times other than mtime, following links. -exec is always true, because
- * its commands run after the walk.
+ * Left out: -printf, -ls, -execdir, ownership tests, times other than mtime, following links. -exec as a condition is an
+ * error, because its commands run after the walk.
  */
 
 import { compileRegex } from '../../lang/regexp/regex.ts'
@@ -124,8 +124,9 @@ function parseExec({ words }: Parser): Expression {
   const end = words.findIndex((token, at) => token === ';' || (token === '+' && words[at - 1] === '{}'))
   if (end < 0) throw findError("missing argument to `-exec'")
   const [command, last] = [words.splice(0, end), words.shift()]
-  const following = /^(-o|-or|\)|-exec)$/.test(words[0] ?? ')') ? undefined : words[0]
-  if (last === ';' && following) throw findError(`kubefold does not model -exec as a condition for \`${following}'`)
+  const following = words.find((word) => word !== ')')
+  if (last === ';' && following && following !== '-exec')
+    throw findError(`kubefold does not model -exec as a condition for \`${following}'`)
   const batch: string[] = command.slice(0, -1)
   return ({ path }, { commands }) => {
     if (last === ';') commands.push(command.map((token) => token.replaceAll('{}', path)))
