@@ -2,7 +2,7 @@
  * `gzip`, `gunzip` and `zcat`.
  *
  * Upstream: GNU gzip 1.12
- * Left out: the file name and the time in the header, as with `gzip -n`; the check of the CRC.
+ * Left out: the file name and the time in the header, as with `gzip -n`; the warning about trailing bytes.
  */
 import { type DeflateOptions, Gunzip, gzipSync } from 'fflate'
 import { textOfUtf8 } from '../../std/base64.ts'
@@ -30,13 +30,28 @@ const OPTIONS = {
   },
 }
 
+/** A member ends with the CRC and the length of its content. fflate computes them only when it compresses. */
+function matchesTrailer(content: readonly number[], tail: readonly number[]): boolean {
+  const trailer = gzipSync(Uint8Array.from(content), { mtime: 0, level: 0 }).subarray(-8)
+  return tail.some((_byte, start) => trailer.every((byte, at) => byte === tail[start + at]))
+}
+
+/** The trailer, and room for stray bytes after it, such as a newline. */
+const TAIL_LENGTH = 16
+
 /** Decompresses in small steps, so that the size limit applies before the memory is taken. */
-function decompress(bytes: readonly number[]): string | undefined {
+function decompress(bytes: readonly number[]): { readonly output: number[]; readonly isIntact: boolean } | undefined {
   const output: number[] = []
+  let [memberStart, isIntact] = [0, true]
+  const endMember = (end: number) => {
+    isIntact &&= matchesTrailer(output.slice(memberStart), bytes.slice(end - TAIL_LENGTH, end))
+    memberStart = output.length
+  }
   const stream = new Gunzip((chunk) => {
     enforce(BINARY_SIZE, output.length + chunk.length)
     for (const byte of chunk) output.push(byte)
   })
+  stream.onmember = endMember
   try {
     for (const chunk of chunksOf(bytes, 16_384)) stream.push(Uint8Array.from(chunk))
     stream.push(new Uint8Array(), true)
@@ -44,7 +59,8 @@ function decompress(bytes: readonly number[]): string | undefined {
     if (isLimitError(thrown)) throw thrown
     return undefined
   }
-  return textOfUtf8(output)
+  endMember(bytes.length)
+  return { output, isIntact }
 }
 
 const failure = (problem: string, code = 1): CommandResult => ({ err: `gzip: ${problem}\n`, code })
@@ -54,9 +70,10 @@ function convert(text: string, name: string, flags: ReadonlySet<string>): Comman
   const level = Number([...flags].findLast((flag) => /\d/.test(flag)) ?? 6) as NonNullable<DeflateOptions['level']>
   if (!flags.has('d')) return { out: textOfUtf8([...gzipSync(Uint8Array.from(bytes), { mtime: 0, level })]) }
   if (!isGzip(bytes)) return flags.has('f') && flags.has('c') ? { out: text } : failure(`${name}: not in gzip format`)
-  const out = decompress(bytes)
-  if (out === undefined) return failure(`${name}: invalid compressed data--format violated`)
-  return flags.has('t') ? {} : { out }
+  const result = decompress(bytes)
+  if (result === undefined) return failure(`${name}: invalid compressed data--format violated`)
+  if (!result.isIntact) return failure(`${name}: invalid compressed data--crc error`)
+  return flags.has('t') ? {} : { out: textOfUtf8(result.output) }
 }
 
 const SUFFIX = /\.(t?)gz$/
