@@ -41,3 +41,15 @@ test.each([0.3, 1, 4, 30])('following a log returns all output when polled every
   const request = { ...where, door: 'log', parameters: { follow: 'true' } }
   expect(followToEnd(request, testCluster.world(), seconds(pace))).toBe('one\ntwo\nthree\n')
 })
+
+test('following a log continues after the kubelet rotates it', () => {
+  const testCluster = cluster({ nodes: 1 })
+  testCluster.run(
+    "kubectl run talker --image=busybox --restart=Never -- sh -c 'sleep 5; seq 250000; sleep 20; echo rotated; sleep 9'",
+  )
+  testCluster.run('kubectl wait --for=condition=Ready pod/talker')
+  const { nodeName } = testCluster.get<{ spec: { nodeName: string } }>('pods', 'default/talker')!.spec
+  const where = { namespace: 'default', pod: 'talker', container: 'talker', node: nodeName }
+  const request = { ...where, door: 'log', parameters: { follow: 'true' } }
+  expect(followToEnd(request, testCluster.world(), seconds(10)).slice(-15)).toBe('250000\nrotated\n')
+})

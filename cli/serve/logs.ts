@@ -6,6 +6,7 @@ import { isFollowing, logOptions, logText, uidOf } from '../../engine/cluster/ku
 import type { World } from '../../engine/cluster/world.ts'
 import { recordIn } from '../../engine/node/kubelet/compact-pod.ts'
 import type { LogOptions } from '../../engine/node/log.ts'
+import { unreadText } from '../../engine/std/copy-suffix.ts'
 import { getSorted } from '../../engine/std/sorted.ts'
 import type { LiveWorld } from '../live-world.ts'
 
@@ -46,8 +47,9 @@ export function streamLog(sink: LogSink, request: KubeletRequest, snapshot: Worl
   const flush = () => {
     const world = live.now()
     const text = textIn(world, request, options)
-    if (text.length > sentLength) sink.write(text.slice(sentLength))
-    sentLength = Math.max(sentLength, text.length)
+    const unread = unreadText(text, sentLength)
+    if (unread) sink.write(unread)
+    if (text) sentLength = text.length
     if (!isRunning(world, request)) sink.end()
   }
   sink.onClose(live.listen(flush))
