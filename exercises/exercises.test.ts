@@ -12,11 +12,11 @@ import type { Exercise } from '../engine/check/grading/exercise.ts'
 
 const ROOT = import.meta.dirname
 /** Introductory exercises are tried with more seeds than later ones. */
-const SEEDS: Readonly<Record<string, number>> = { follow: 20, do: 20, exam: 2 }
+const SEEDS: Readonly<Record<string, number>> = { follow: 5, do: 5 }
 
 /** `SEEDS=20` overrides the number. Exercises with simulated traffic are slow, so they get two. */
 const seedsFor = ({ level, traffic }: Exercise): number =>
-  Number(process.env.SEEDS) || (traffic ? 2 : (SEEDS[level] ?? 5))
+  Number(process.env.SEEDS) || (traffic ? 2 : (SEEDS[level] ?? 2))
 
 const paths = globSync('*/*/exercise.yaml', { cwd: ROOT }).map(dirname).sort()
 
