@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import '../../parts/extras.ts'
 import { placeText } from '../manifests/finding.ts'
 import { fieldPath } from '../manifests/manifest.ts'
 import { configMap, deployment, findingsOf, layoutOf, load, type Repository } from './fixtures.ts'
