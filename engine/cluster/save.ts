@@ -5,13 +5,16 @@
 import { memoize } from '../std/cache.ts'
 import type { World } from './world.ts'
 
-const FORMAT = 'kubefold world 2'
+const FORMAT = 'kubefold world 3'
 
 /** For each format that can be loaded, the migration of its worlds to the current one. */
 const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
   // Format 2 added optional fields to machines and processes: image settings, stand-in nodes and extended resources. Their
   // absence means what it meant in format 1.
   ['kubefold world 1', (world: World): World => world],
+  // Format 3 added optional fields to shells, programs, logs and the Event store, and marked strings for integers above 2^53.
+  // The programs whose state has a new shape also read the old one.
+  ['kubefold world 2', (world: World): World => world],
   [FORMAT, (world: World): World => world],
 ])
 

@@ -26,6 +26,15 @@ test.each(entriesOf('world-1-pods.json'))('a %s world of format 1 opens and runs
   expect(cluster.get<Deployment>('deployments.apps', 'default/shop')?.status?.readyReplicas).toBe(5)
 })
 
+test.each([1, 2])('scripts and pipelines that were running in a world of format %i continue', (format) => {
+  const saved = gunzipSync(fixture(`world-${format}-running-programs.json.gz`)).toString()
+  const { advance, run } = clusterFrom(loadWorld(saved) as World)
+  advance(minutes(5))
+  expect(run('kubectl logs counter --tail=1').out).toBe('35 tock 35\n')
+  expect(run('kubectl logs py --tail=1').out).toBe('33\n')
+  expect(run('echo $list $X; g; tail -qn1 seen copy').out).toBe('a 1\ng\n20\n20\n')
+})
+
 test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', async (_preset, link) => {
   const shared = readShared((await sessionInUrl(String(link)))!) as Shared
   const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History
