@@ -154,7 +154,6 @@ function applyTransition(command: WorkerCommand): void {
 
 function handleCommand(command: WorkerCommand): void {
   const own = 'origin' in command ? command.origin.exercise : undefined
-  if (command.type === 'enter') forgetDenials()
   if (own) registerExercise(own.exercise.id, own)
   if (command.type === 'start') begin(command.origin)
   else if (command.type === 'open') open(command.text, command.origin)
@@ -219,6 +218,7 @@ function runSlice(): void {
 
 function serveStage(): void {
   addEventListener('message', ({ data }: MessageEvent<WorkerCommand>) => {
+    if (data.type === 'enter') forgetDenials()
     // Other commands wait while the user is being asked, so the answer must not queue behind them.
     if (data.type === 'fetch-answer') answerFetchRequest(data.answer)
     else guarded(() => handleCommand(data), data.type === 'query' ? data.id : undefined)
