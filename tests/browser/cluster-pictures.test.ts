@@ -16,7 +16,7 @@ afterAll(() => site.close())
 
 async function showPicture(page: Page, name: string): Promise<Locator> {
   await page.locator('.stage').getByText('Pictures', { exact: true }).first().click()
-  await page.locator('.pictures-pane .picture-head select').selectOption(name)
+  await page.locator('.pictures-pane select[aria-label="Picture"]').selectOption(name)
   return page.locator(`.pictures-pane [data-picture="${name}"]`)
 }
 
