@@ -94,9 +94,7 @@ export function shellFiles(host: NodeHost): ShellFiles {
   return {
     ...base,
     read: (path) =>
-      own(VIRTUAL_FILES, path)?.(host) ??
-      readDevice(path) ??
-      (INIT_OUTPUT_PATHS.has(path) ? '' : base.read(path)),
+      own(VIRTUAL_FILES, path)?.(host) ?? readDevice(path) ?? (INIT_OUTPUT_PATHS.has(path) ? '' : base.read(path)),
     chown: (path, uid, gid) => {
       if (host.user.uid !== 0) return { failure: 'Operation not permitted' }
       return base.chown!(path, uid, gid)
