@@ -1,4 +1,5 @@
 /** Runs a script in a shell with the common commands and files in memory, without a cluster. */
+import '../../engine/parts/extras.ts'
 import type { ShellFiles } from '../../engine/shell/command.ts'
 import { COMMANDS } from '../../engine/shell/commands/index.ts'
 import { readDevice } from '../../engine/shell/devices.ts'
