@@ -23,7 +23,7 @@ const exact = (value: JsonNumber): number | bigint => (typeof value === 'number'
 
 function isMultiple(value: JsonNumber, factor: number): boolean {
   const [dividend, divisor] = [exactInteger(value), exactInteger(factor)]
-  if (dividend !== undefined && divisor !== undefined) return dividend % divisor === 0n
+  if (isGoInteger(value) && dividend !== undefined && divisor !== undefined) return dividend % divisor === 0n
   return Number.isSafeInteger(Number(value) / factor)
 }
 
