@@ -1,5 +1,7 @@
 /** Compares an API response with the recorded one, after normalizing the values that differ between runs. */
+
 import type { HttpResponse } from '../../../engine/apiserver/http/message.ts'
+import { stringifyJson } from '../../../engine/std/int64.ts'
 import type { ReplayedItem } from '../replay.ts'
 import { expandLongStrings, type Fields, type Item, type Json } from './recording.ts'
 
@@ -82,7 +84,7 @@ export function normalizeResponse(object: Fields, request: Fields): Fields {
   const stripped =
     object.kind === 'Status' ? (withPlainMessages(object) as Fields) : withSortedRules(withoutServerMetadata(object))
   const isAllocated = (address: string): boolean => object.kind === 'Status' && !requestText.includes(address)
-  const text = JSON.stringify(object.kind === 'Service' ? withoutAllocated(stripped, requestText) : stripped)
+  const text = stringifyJson(object.kind === 'Service' ? withoutAllocated(stripped, requestText) : stripped)
     .replace(UID, (uid) => (requestText.includes(uid) ? uid : '<uid>'))
     .replace(TOKEN_VOLUME, 'kube-api-access-<suffix>')
     .replace(ADDRESS, (address) => (isAllocated(address) ? '<allocated>' : address))
