@@ -2,6 +2,7 @@
 import type { Command } from '../command.ts'
 import { CHECKSUM_COMMANDS } from './checksums.ts'
 import { basename, chmod, cp, dirname, ls, mkdir, mv, rm, rmdir, tee, touch } from './files.ts'
+import { seq, yes } from './generators.ts'
 import { head, tail } from './head-tail.ts'
 import { lazyTool } from './lazy-tools.ts'
 import { sudo } from './sudo.ts'
@@ -52,7 +53,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   rm,
   rmdir,
   sed: lazyTool('sed'),
-  seq: lazyTool('seq'),
+  seq,
   sleep,
   sort: lazyTool('sort'),
   stat: lazyTool('stat'),
@@ -68,6 +69,6 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   watch,
   wc,
   xargs: lazyTool('xargs'),
-  yes: lazyTool('yes'),
+  yes,
   zcat: lazyTool('zcat'),
 } as Readonly<Record<string, Command>>
