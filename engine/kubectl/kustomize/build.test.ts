@@ -224,3 +224,13 @@ test('a patch that removes the metadata is an error', () => {
     'removed the field metadata.name',
   )
 })
+
+test('a prefix for a fieldSpec without a path is an error', () => {
+  const { err } = build({
+    '/work/kustomization.yaml': 'resources: [a.yaml]\ntransformers: [t.yaml]\n',
+    '/work/a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\n',
+    '/work/t.yaml':
+      'apiVersion: builtin\nkind: PrefixSuffixTransformer\nmetadata: {name: p}\nprefix: a-\nfieldSpecs: [{kind: ConfigMap}]\n',
+  })
+  expect(err).toContain('cannot set or create an empty field name')
+})

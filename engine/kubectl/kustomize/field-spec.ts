@@ -81,4 +81,6 @@ export function updateFieldSpecs(
 
 /** Reads FieldSpecs from a configuration file's value. */
 export const parseFieldSpecs = (value: JsonValue | undefined): readonly FieldSpec[] =>
-  isList(value) ? value.flatMap((item) => (isMap(item) ? (item as FieldSpec) : [])) : []
+  isList(value)
+    ? value.flatMap((item) => (isMap(item) ? ({ ...item, path: String(item.path ?? '') } as FieldSpec) : []))
+    : []

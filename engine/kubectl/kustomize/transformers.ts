@@ -123,6 +123,8 @@ const affixTransformer =
   (field: 'prefix' | 'suffix'): Transformer =>
   (_root, config) => {
     if (!isList(config.fieldSpecs)) return kubectlError('fieldSpecs is not expected to be nil')
+    if (parseFieldSpecs(config.fieldSpecs).some(({ path }) => path === ''))
+      return kubectlError('fieldSpecs: cannot set or create an empty field name')
     const extra = text(config[field])
     const put = (value: JsonValue | undefined): JsonValue | undefined =>
       value === undefined ? value : field === 'prefix' ? `${extra}${String(value)}` : `${String(value)}${extra}`
