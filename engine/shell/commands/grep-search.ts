@@ -1,6 +1,8 @@
 /** Searches one text for `grep`, and formats the selected lines. */
+
 import { matchesOf, type Regex, type Span } from '../../lang/regexp/regex.ts'
 import { type Budget, enforce, TEXT_LENGTH } from '../../std/budget.ts'
+import { byteLength } from '../../std/byte-length.ts'
 import type { NamedText } from './arguments.ts'
 import type { GrepOptions } from './grep-options.ts'
 
@@ -27,8 +29,6 @@ function print(search: Search, text: string): void {
   search.out += text
   enforce(TEXT_LENGTH, search.out.length)
 }
-
-const byteLength = (text: string): number => new TextEncoder().encode(text).length
 
 /** The non-empty matches of all patterns, leftmost and then longest first, without overlaps. */
 function matchesIn({ patterns, budget }: Search, line: string): readonly Span[] {

@@ -3,8 +3,10 @@
  *
  * Upstream: sed/execute.c of GNU sed 4
  */
+
 import { BACKTRACKING_STEPS } from '../../../lang/regexp/matcher.ts'
 import { matchesOf } from '../../../lang/regexp/regex.ts'
+import { utf8Bytes } from '../../../std/base64.ts'
 import { type Budget, enforce, type Limit, newBudget, spend, TEXT_LENGTH } from '../../../std/budget.ts'
 import type { NamedText } from '../arguments.ts'
 import { expandReplacement } from './replacement.ts'
@@ -218,7 +220,7 @@ function list(state: SedState, { text }: SedCommand): undefined {
   const width = text === '' ? 70 : Number(text)
   spend(state.steps, state.line.length)
   let [result, column] = ['', 0]
-  for (const byte of new TextEncoder().encode(state.line)) {
+  for (const byte of utf8Bytes(state.line)) {
     const escaped = LISTED[byte] ?? (byte < 32 || byte > 126 ? byte.toString(8).padStart(3, '0') : undefined)
     const shown = escaped === undefined ? String.fromCharCode(byte) : `\\${escaped}`
     if (width > 0 && column + shown.length >= width) [result, column] = [`${result}\\\n`, 0]
