@@ -26,7 +26,7 @@ interface Due {
 
 type Action =
   | { readonly do: 'propose' | 'crash' | 'start' | 'restart' | 'transfer' | 'change'; readonly who: string }
-  | { readonly do: 'cut' | 'mend'; readonly who: string; readonly other: string }
+  | { readonly do: 'cut' | 'heal'; readonly who: string; readonly other: string }
   | { readonly do: 'wait'; readonly millis: number }
 
 /** Transforms a member on restart, to inject a bug. */
@@ -166,7 +166,7 @@ function perform(sim: Simulation, planned: Action, onRestart: RestartHook): void
     sim.members = setSorted(members, action.who, onRestart(restarted(getSorted(members, action.who)!)))
   }
   if (action.do === 'cut' && action.who !== action.other) sim.cut.add(linkOf(action.who, action.other))
-  if (action.do === 'mend') sim.cut.delete(linkOf(action.who, action.other))
+  if (action.do === 'heal') sim.cut.delete(linkOf(action.who, action.other))
   applyResult(sim, checkConnectivity(sim.members, networkOf(sim)))
 }
 
@@ -197,7 +197,7 @@ const actions = (size: number): fc.Arbitrary<Action> => {
       arbitrary: fc.record({ do: fc.constantFrom('crash' as const, 'transfer' as const, 'change' as const), who }),
     },
     { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('start' as const, 'restart' as const), who }) },
-    { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('cut' as const, 'mend' as const), who, other: who }) },
+    { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('cut' as const, 'heal' as const), who, other: who }) },
     {
       weight: 8,
       arbitrary: fc.record({
