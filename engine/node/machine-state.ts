@@ -17,6 +17,7 @@ import type { StoredPod } from './kubelet/compact-pod.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { type MachineNetwork, machineNetwork, NODE_NETWORK } from './network/machine-network.ts'
 import type { ImageOnDisk } from './runtime/image-store.ts'
+import type { RuntimeName } from './runtime/runtimes.ts'
 
 export interface MachineIdentity {
   readonly machineId: string
@@ -58,6 +59,8 @@ export interface Machine {
   readonly labels: Readonly<Record<string, string>>
   readonly taints: readonly { readonly key: string; readonly value?: string; readonly effect: string }[]
   readonly kubelet: Kubelet
+  /** The runtime that the kubelet last connected to. Absent for containerd. */
+  readonly runtime?: RuntimeName
   /** Whether the kubelet can reach the container runtime. */
   readonly runtimeUp: boolean
   /** By digest. */
@@ -130,6 +133,8 @@ export interface MachineSpecification {
   /** Initial file contents by path, such as `/etc/kubernetes/manifests/web.yaml`. */
   readonly files?: Readonly<Record<string, string>>
   readonly bare?: true
+  /** The container runtime. The default is containerd. */
+  readonly runtime?: RuntimeName
   readonly extendedResources?: Capacity['extended']
   readonly isStandIn?: true
 }
@@ -180,6 +185,7 @@ export const newMachine = (specification: MachineSpecification, draw: Draw): Mac
     statusDue: false,
     nodeUid: null,
   },
+  ...(specification.runtime && specification.runtime !== 'containerd' && { runtime: specification.runtime }),
   runtimeUp: true,
   images: emptySorted(),
   pulls: [],
