@@ -5,7 +5,7 @@
 import { memoize } from '../std/cache.ts'
 import type { World } from './world.ts'
 
-const FORMAT = 'kubefold world 3'
+const FORMAT = 'kubefold world 4'
 
 /** For each format that can be loaded, the migration of its worlds to the current one. */
 const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
@@ -15,6 +15,9 @@ const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
   // Format 3 added optional fields to shells, programs, logs and the Event store, and marked strings for integers above 2^53.
   // The programs whose state has a new shape also read the old one.
   ['kubefold world 2', (world: World): World => world],
+  // Format 4 added optional fields to machines, their networks and their files. Their absence means containerd, Flannel with
+  // VXLAN, no rules or limits of the user's, and no resource pressure.
+  ['kubefold world 3', (world: World): World => world],
   [FORMAT, (world: World): World => world],
 ])
 
