@@ -7,9 +7,11 @@
  */
 
 import { absolutePath, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
+import { base64OfText } from '../std/base64.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { hasOwn, own } from '../std/own.ts'
 import { type Millis, seconds } from '../std/time.ts'
+import { cookieHeader, jarText } from './curl-cookies.ts'
 import {
   addressOf,
   buildHttpRequest,
@@ -30,6 +32,8 @@ const WITH_VALUE: Readonly<Record<string, string | null>> = {
   cacert: null,
   cert: 'E',
   'connect-timeout': null,
+  cookie: 'b',
+  'cookie-jar': 'c',
   data: 'd',
   'data-raw': null,
   header: 'H',
@@ -119,12 +123,20 @@ function parseOptions(argv: readonly string[]): Options {
   return read
 }
 
-function buildRequest({ values, headers }: Options, url: Url, certificate: string | undefined): HttpRequest {
+function buildRequest(
+  { values, headers }: Options,
+  url: Url,
+  certificate: string | undefined,
+  command: CommandHost,
+): HttpRequest {
+  const [user, cookie] = [values.get('user'), cookieHeader(values.get('cookie'), url, command)]
   const body = values.get('data') ?? values.get('data-raw') ?? ''
   const defaultMethod = values.has('head') ? 'HEAD' : body ? 'POST' : 'GET'
   const defaultHeaders = [
+    ...(user ? [['Authorization', `Basic ${base64OfText(user)}`] as const] : []),
     ['User-Agent', values.get('user-agent') ?? 'curl/7.88.1'],
     ['Accept', '*/*'],
+    ...(cookie ? [['Cookie', cookie] as const] : []),
   ] as const
   const request = buildHttpRequest(url, {
     method: values.get('request') ?? defaultMethod,
@@ -230,15 +242,18 @@ const formatHeaders = ({ values }: Options, response: HttpResponse, { now }: Com
 function handleResponse(options: Options, url: Url, response: HttpResponse, command: CommandHost): CommandResult {
   const { values } = options
   const { files, directory } = command
+  const jar = values.get('cookie-jar')
+  const cookies = jar === undefined ? '' : jarText(values.get('cookie'), url, response, command)
+  if (jar !== undefined && jar !== '-') files.write(absolutePath(directory, jar), cookies)
   if ((values.has('fail') || values.has('fail-with-body')) && response.code >= 400) {
     const err = `curl: (22) The requested URL returned error: ${response.code}\n`
     return { err, code: 22, ...(values.has('fail-with-body') && { out: response.body }) }
   }
   const text = formatHeaders(options, response, command) + (values.has('head') ? '' : response.body)
   const target = values.has('remote-name') ? url.path.slice(url.path.lastIndexOf('/') + 1) : values.get('output')
-  if (target === undefined || target === '-') return { out: text }
+  if (target === undefined || target === '-') return { out: jar === '-' ? text + cookies : text }
   const failed = target === '/dev/null' ? undefined : files.write(absolutePath(directory, target), text)
-  return failed ? writeError(target, failed.failure) : {}
+  return failed ? writeError(target, failed.failure) : jar === '-' ? { out: cookies } : {}
 }
 
 /** `-s` suppresses error messages unless `-S` is also set. */
@@ -324,7 +339,7 @@ function transfer(options: Options, url: Url, host: Caller, command: CommandHost
   if (hops < 0) return { err: `curl: (47) Maximum (${MAX_REDIRECTS}) redirects followed\n`, code: 47 }
   const certificate = url.isSecure ? loadClientCertificate(options, command) : undefined
   if (typeof certificate === 'object') return certificate
-  const request = buildRequest(options, url, certificate)
+  const request = buildRequest(options, url, certificate, command)
   const target = resolveOverride(options, url)
   const fetchedFrom = host.fetch(target, url.port, request)
   const response = target === url.host ? fetchedFrom : { address: target, ...fetchedFrom }
