@@ -28,7 +28,7 @@ interface StoreView extends View {
   readonly observedStore: Store
 }
 
-const storeOf = (view: View): Store => (view as StoreView).store
+export const storeOf = (view: View): Store => (view as StoreView).store
 
 /** A view is created for every fact, so views share their methods and read state from `this`. */
 function heard(this: View): View {

@@ -134,7 +134,7 @@ export const controllers: readonly Controller[] = withUniformShape<Controller>([
   skipWhileIdle(serviceCidrController, 'servicecidrs.networking.k8s.io', { any: ['ipaddresses.networking.k8s.io'] }),
   skipWhileIdle(aggregationController, 'clusterroles.rbac.authorization.k8s.io'),
   skipWhileIdle(cloudControllerManager, 'nodes', { always: ['services'] }),
-  skipWhileIdle(ingressController, 'ingresses.networking.k8s.io', { any: ['services'] }),
+  skipWhileIdle(ingressController, 'ingresses.networking.k8s.io', { always: ['services', 'configmaps'] }),
   skipWhileIdle(gatewayController, 'customresourcedefinitions.apiextensions.k8s.io', {
     any: [CUSTOM, 'services', 'secrets', 'namespaces', 'deployments.apps'],
   }),

@@ -2,7 +2,7 @@
  * The reverse proxy shared by Ingress controllers and Gateways. It forwards each request to a Pod or returns an error
  * that explains why it cannot.
  *
- * Left out: retries on another endpoint; propagation delay (cluster changes apply immediately).
+ * Left out: connection reuse; the delay of a configuration reload (only endpoints lag, see backends.ts).
  */
 import type { UpstreamServer } from '../controllers/ingress/backends.ts'
 import { withoutPort } from '../std/host.ts'
@@ -28,6 +28,42 @@ const withForwardedHeaders = (request: HttpRequest): HttpRequest => {
 
 const CONNECT_TIMEOUT = seconds(5)
 
+export interface UpstreamFailure {
+  readonly code: 502 | 504
+  readonly why: string
+  readonly after: Millis
+  /** Whether the endpoint received the request. */
+  readonly wasSent: boolean
+}
+
+export const isUpstreamFailure = (result: HttpResponse | UpstreamFailure): result is UpstreamFailure => 'why' in result
+
+interface CallOptions {
+  readonly connectTimeout?: Millis | undefined
+  readonly readTimeout?: Millis | undefined
+  /** Whether the endpoint serves HTTPS. */
+  readonly isSecure?: boolean
+}
+
+export function callServer(
+  { address, port }: UpstreamServer,
+  request: HttpRequest,
+  host: ProgramHost,
+  { connectTimeout = CONNECT_TIMEOUT, readTimeout = Number.POSITIVE_INFINITY, isSecure }: CallOptions,
+): HttpResponse | UpstreamFailure {
+  const result = host.fetch(address, port, { ...withForwardedHeaders(request), ...(isSecure && { isSecure }) })
+  const { after = 0 } = result
+  const timedOut = { code: 504, why: `${address}:${port} did not answer` } as const
+  if (!isFetchFailure(result)) return after > readTimeout ? { ...timedOut, after: readTimeout, wasSent: true } : result
+  if (result.error === 'timeout' || after > connectTimeout)
+    return { ...timedOut, after: Math.min(after, connectTimeout), wasSent: false }
+  const why = `${address}:${port} ${result.error === 'refused' ? 'refused the connection' : 'is unreachable'}`
+  return { code: 502, why, after, wasSent: false }
+}
+
+export const randomIndex = (servers: readonly UpstreamServer[], request: HttpRequest, host: ProgramHost): number =>
+  Math.floor(host.draw('endpoint', request.remote, pathOf(request)) * servers.length)
+
 /** Proxies the request to a random endpoint. `timeout` limits the wait for the response. */
 export function proxyTo(
   servers: readonly UpstreamServer[],
@@ -35,13 +71,9 @@ export function proxyTo(
   host: ProgramHost,
   timeout: Millis = Number.POSITIVE_INFINITY,
 ): HttpResponse {
-  const { address, port } =
-    servers[Math.floor(host.draw('endpoint', request.remote, pathOf(request)) * servers.length)]!
-  const handle = host.fetch(address, port, withForwardedHeaders(request))
-  const gatewayTimeout = { ...errorResponse(504, `${address}:${port} did not answer`) }
-  if (!isFetchFailure(handle)) return (handle.after ?? 0) > timeout ? { ...gatewayTimeout, after: timeout } : handle
-  if (handle.error === 'refused') return errorResponse(502, `${address}:${port} refused the connection`)
-  return { ...gatewayTimeout, after: Math.min(handle.after ?? 0, CONNECT_TIMEOUT, timeout) }
+  const timeouts = { connectTimeout: Math.min(CONNECT_TIMEOUT, timeout), readTimeout: timeout }
+  const result = callServer(servers[randomIndex(servers, request, host)]!, request, host, timeouts)
+  return isUpstreamFailure(result) ? { ...errorResponse(result.code, result.why), after: result.after } : result
 }
 
 interface ProxyOptions {

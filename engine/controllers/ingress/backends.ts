@@ -1,11 +1,33 @@
 /**
  * Resolves an Ingress backend to Pod addresses. Like real Ingress controllers, it reads the EndpointSlices and bypasses
- * the cluster IP.
+ * the cluster IP, and it learns of a change with a delay.
  *
- * Left out: ExternalName Services and resource backends.
+ * Upstream: rootfs/etc/nginx/lua/balancer.lua of github.com/kubernetes/ingress-nginx (BACKENDS_SYNC_INTERVAL)
+ * Left out: ExternalName Services and resource backends (the 503 says so); the delay before a first endpoint is used.
  */
 import type { Endpoint, EndpointSlice, IngressServiceBackend, Service } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
+import { previousVersionOf } from '../../client/history.ts'
+import { instantOf, type Millis, seconds } from '../../std/time.ts'
+
+/**
+ * The longest time for which a proxy uses an outdated EndpointSlice. It syncs every second, and each sync applies the
+ * changes that its controller had passed on by the one before.
+ */
+export const ENDPOINT_SYNC_DELAY: Millis = seconds(2)
+
+const SLICES = 'endpointslices.discovery.k8s.io'
+
+/** Timestamps are rounded down to seconds, which makes the delay one to two seconds. */
+const isRecent = ({ metadata }: EndpointSlice, now: Millis): boolean =>
+  (metadata.managedFields ?? []).some(({ time }) => time && now < instantOf(time)! + ENDPOINT_SYNC_DELAY)
+
+/** The version of a slice that the proxy knows, if it knows any. */
+function asSynced(view: View, slice: EndpointSlice): EndpointSlice | undefined {
+  let version: EndpointSlice | undefined = slice
+  while (version && isRecent(version, view.now)) version = previousVersionOf<EndpointSlice>(view, SLICES, version)
+  return version
+}
 
 export interface UpstreamServer {
   readonly address: string
@@ -28,11 +50,16 @@ export function serversOf(
 ): readonly UpstreamServer[] | string {
   const service = view.get<Service>('services', `${namespace}/${name}`)
   if (!service) return `there is no Service ${namespace}/${name}`
+  if (service.spec.type === 'ExternalName')
+    return `kubefold does not model the ExternalName backend ${namespace}/${name}`
   const servicePort = service.spec.ports?.find((candidate) =>
     port?.name ? candidate.name === port.name : candidate.port === port?.number,
   )
   if (!servicePort) return `the Service ${namespace}/${name} has no port ${port?.name ?? port?.number}`
-  const slices = view.by<EndpointSlice>('endpointslices.discovery.k8s.io', 'service', `${namespace}/${name}`)
-  const servers = slices.flatMap((slice) => serversIn(slice, servicePort.name ?? ''))
+  const slices = view.by<EndpointSlice>(SLICES, 'service', `${namespace}/${name}`)
+  const serversAmong = (known: readonly EndpointSlice[]) =>
+    known.flatMap((slice) => serversIn(slice, servicePort.name ?? ''))
+  const synced = serversAmong(slices.flatMap((slice) => asSynced(view, slice) ?? []))
+  const servers = synced.length > 0 ? synced : serversAmong(slices)
   return servers.length > 0 ? servers : `the Service ${namespace}/${name} has no endpoint that is ready`
 }

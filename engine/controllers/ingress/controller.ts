@@ -1,20 +1,24 @@
 /**
- * The status updater of the Ingress controllers, which publishes their addresses in each Ingress. It acts as the
- * controller's ServiceAccount, and only while its Pods are ready.
+ * The status updater of the Ingress controllers, which publishes their addresses in each Ingress, and records Events
+ * for the settings that have no effect. It acts as the controller's ServiceAccount, and only while its Pods are ready.
  *
  * Upstream: internal/ingress/status of github.com/kubernetes/ingress-nginx
  * Left out: updating the status when controller Pods move (it follows at the next Ingress or Service change), and
  * ingress-nginx in a non-default namespace.
  */
-import type { Key } from '../../api/object.ts'
-import type { Ingress, IngressLoadBalancerIngress, Pod, Service } from '../../api/types.generated.ts'
+import type { Key, KubeObject } from '../../api/object.ts'
+import type { ConfigMap, Ingress, IngressLoadBalancerIngress, Pod, Service } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, EventSpec, View } from '../../client/controller.ts'
 import type { EventSource } from '../../kinds/core/event/compact.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { part } from '../../std/part.ts'
 import { seconds } from '../../std/time.ts'
 import { updateStatus } from '../requests.ts'
 import { certificateInSecret } from './certificates.ts'
-import { INGRESSES, isManagedBy, NGINX_CONTROLLER, OWN_CONTROLLER } from './ingress-class.ts'
+import { INGRESSES, isManagedBy, NGINX_CONTROLLER, OWN_CONFIG_MAP, OWN_CONTROLLER } from './ingress-class.ts'
+import type { SettingWarning } from './warnings.ts'
+
+const programs = part<typeof import('./warnings.ts')>('programs')
 
 /** The settings of one installable Ingress controller. */
 interface Implementation {
@@ -23,9 +27,10 @@ interface Implementation {
   readonly account?: string
   /** The `spec.controller` of its IngressClasses. */
   readonly controller: string
-  /** The Pod label and Service from its manifest. */
+  /** The Pod label, Service and ConfigMap from its manifest. */
   readonly pods: string
   readonly service: Key
+  readonly configMap: Key
   readonly addressesOf: (service: Service, pods: readonly Pod[]) => readonly IngressLoadBalancerIngress[]
   /** Whether it records an Event for a missing certificate. */
   readonly warnsOnMissingCertificate: boolean
@@ -41,7 +46,7 @@ function balancerOrNodes(service: Service, pods: readonly Pod[]): readonly Ingre
   return [...new Set(pods.flatMap(({ status }) => status?.hostIP ?? []))].sort().map((ip) => ({ ip }))
 }
 
-const recordEvent = (about: Ingress, type: EventSpec['type'], reason: string, message: string) =>
+const recordEvent = (about: KubeObject, type: EventSpec['type'], reason: string, message: string) =>
   ({ do: 'record', about, type, reason, message }) as const
 
 /** The Events for a new generation of an Ingress. */
@@ -62,22 +67,63 @@ function syncEvents(
   ]
 }
 
-function reconcile(view: View, key: Key, syncedGeneration: unknown): readonly Command[] {
+/** What was last reported for an object. A bare number is a generation without warnings. */
+type Memory = number | { readonly generation: number; readonly warnings: readonly string[] } | undefined
+
+const generationIn = (memory: Memory): number | undefined => (typeof memory === 'object' ? memory.generation : memory)
+
+/** Records the warnings that are new, and remembers them with the generation. */
+function reportWarnings(
+  about: KubeObject,
+  found: readonly SettingWarning[],
+  memory: Memory,
+  { source, account: as }: Implementation,
+): readonly Command[] {
+  const known = typeof memory === 'object' ? memory.warnings : []
+  const { generation = 0 } = about.metadata
+  const events = found
+    .filter(({ message }) => !known.includes(message))
+    .map(({ reason, message }) => ({
+      ...recordEvent(about, 'Warning', reason, message),
+      ...(source && { source }),
+      ...(as && { as }),
+    }))
+  if (events.length === 0 && found.length === known.length && generationIn(memory) === generation) return []
+  const value: Memory = found.length === 0 ? generation : { generation, warnings: found.map(({ message }) => message) }
+  return [...events, { do: 'remember', value }]
+}
+
+const readyPods = (view: View, { pods }: Implementation): readonly Pod[] =>
+  view.by<Pod>('pods', 'label', pods).filter((pod) => isPodReady(pod))
+
+const WAIT_FOR_PODS: readonly Command[] = [{ do: 'lookAgain', after: seconds(5) }]
+
+/** Marks the keys of ConfigMaps in the workqueue. */
+const CONFIG_MAP = 'configmap:'
+
+function reconcileConfigMap(view: View, key: Key, memory: Memory): readonly Command[] {
+  const implementation = IMPLEMENTATIONS.find(({ configMap }) => configMap === key)!
+  const configMap = view.get<ConfigMap>('configmaps', key)
+  if (!configMap || !view.get('services', implementation.service)) return [{ do: 'remember', value: undefined }]
+  if (readyPods(view, implementation).length === 0) return WAIT_FOR_PODS
+  return reportWarnings(configMap, programs().ingressConfigWarnings(configMap), memory, implementation)
+}
+
+function reconcileIngress(view: View, key: Key, memory: Memory): readonly Command[] {
   const ingress = view.get<Ingress>(INGRESSES, key)
   const implementation = ingress && IMPLEMENTATIONS.find(({ controller }) => isManagedBy(controller, view, ingress))
   const service = implementation && view.get<Service>('services', implementation.service)
-  if (!service) return []
-  const pods = view.by<Pod>('pods', 'label', implementation.pods).filter((pod) => isPodReady(pod))
-  if (pods.length === 0) return [{ do: 'lookAgain', after: seconds(5) }]
-  const { generation } = ingress.metadata
+  if (!service) return memory === undefined ? [] : [{ do: 'remember', value: undefined }]
+  const pods = readyPods(view, implementation)
+  if (pods.length === 0) return WAIT_FOR_PODS
+  const warnings = programs().ingressWarnings(view, ingress, implementation.controller)
   const reported = ingress.status?.loadBalancer?.ingress ?? []
   const addresses = implementation.addressesOf(service, pods)
   const status = { loadBalancer: { ingress: addresses } }
   const statusUpdate = updateStatus(INGRESSES, { ...ingress, status } as Ingress)
   return [
-    ...(syncedGeneration === generation
-      ? []
-      : [...syncEvents(view, ingress, implementation), { do: 'remember', value: generation } as const]),
+    ...(generationIn(memory) === ingress.metadata.generation ? [] : syncEvents(view, ingress, implementation)),
+    ...reportWarnings(ingress, warnings, memory, implementation),
     ...(JSON.stringify(reported) === JSON.stringify(addresses)
       ? []
       : [implementation.account ? { ...statusUpdate, as: implementation.account } : statusUpdate]),
@@ -102,6 +148,7 @@ const IMPLEMENTATIONS: readonly Implementation[] = [
     controller: OWN_CONTROLLER,
     pods: 'kube-system/app=ingress-controller',
     service: 'kube-system/ingress-controller',
+    configMap: OWN_CONFIG_MAP,
     addressesOf: balancerOrNodes,
     warnsOnMissingCertificate: true,
   },
@@ -112,14 +159,28 @@ const IMPLEMENTATIONS: readonly Implementation[] = [
     controller: NGINX_CONTROLLER,
     pods: 'ingress-nginx/app.kubernetes.io/component=controller',
     service: 'ingress-nginx/ingress-nginx-controller',
+    configMap: 'ingress-nginx/ingress-nginx-controller',
     addressesOf: publishedAddresses,
     warnsOnMissingCertificate: false,
   },
 ]
 
+/** The ConfigMap of the controller whose ConfigMap or Service has changed. */
+const configMapKeys = ({ key, resource }: Change, view: View): readonly Key[] =>
+  IMPLEMENTATIONS.filter(({ configMap, service }) =>
+    resource === 'configmaps' ? key === configMap : key === service && view.get('configmaps', configMap),
+  ).map(({ configMap }) => CONFIG_MAP + configMap)
+
 export const ingressController: Controller = {
   name: 'ingress-controller',
   workers: 1,
-  watches: { [INGRESSES]: ({ key }) => [key], services: allIngressKeys },
-  reconcile,
+  watches: {
+    [INGRESSES]: ({ key }) => [key],
+    services: (change, view) => [...allIngressKeys(change, view), ...configMapKeys(change, view)],
+    configmaps: configMapKeys,
+  },
+  reconcile: (view, key, memory) =>
+    key.startsWith(CONFIG_MAP)
+      ? reconcileConfigMap(view, key.slice(CONFIG_MAP.length), memory as Memory)
+      : reconcileIngress(view, key, memory as Memory),
 }

@@ -8,6 +8,9 @@ export const CLASSES = 'ingressclasses.networking.k8s.io'
 /** The `spec.controller` of kubefold's built-in Ingress controller. */
 export const OWN_CONTROLLER = 'kubefold.example/ingress-controller'
 
+/** Its ConfigMap, which need not exist. */
+export const OWN_CONFIG_MAP = 'kube-system/ingress-controller'
+
 /** The `spec.controller` of ingress-nginx. */
 export const NGINX_CONTROLLER = 'k8s.io/ingress-nginx'
 

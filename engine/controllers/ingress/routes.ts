@@ -12,6 +12,8 @@ export interface Route {
   readonly ingress: Ingress
   /** The matched rule's path. Absent for a default backend. */
   readonly path?: string
+  /** Identifies the host, path and path type, as in `shop.example/api (Prefix)`. */
+  readonly title: string
   readonly backend: IngressBackend
 }
 
@@ -20,6 +22,24 @@ export type PathMatcher = (rule: HTTPIngressPath, requestPath: string, ingress: 
 
 export const matchesPath: PathMatcher = ({ path = '/', pathType }, requestPath) =>
   pathType === 'Exact' ? path === requestPath : matchesPrefix(requestPath, path)
+
+const ruleRoute = (ingress: Ingress, host: string, { path = '/', pathType, backend }: HTTPIngressPath): Route => ({
+  ingress,
+  path,
+  title: `${host || '*'}${path} (${pathType})`,
+  backend,
+})
+
+const defaultRoutes = (ingress: Ingress): readonly Route[] =>
+  ingress.spec.defaultBackend ? [{ ingress, title: 'the default backend', backend: ingress.spec.defaultBackend }] : []
+
+/** Every path of an Ingress, and its default backend. */
+export const locationsOf = (ingress: Ingress): readonly Route[] => [
+  ...(ingress.spec.rules ?? []).flatMap(({ host = '', http }) =>
+    (http?.paths ?? []).map((path) => ruleRoute(ingress, host, path)),
+  ),
+  ...defaultRoutes(ingress),
+]
 
 interface Candidate extends Route {
   readonly rank: number
@@ -42,19 +62,14 @@ function routeAt(
   if (paths.length === 0) return undefined
   const candidates = paths
     .filter(({ ingress, path }) => matches(path, requestPath, ingress))
-    .map(({ ingress, path }): Candidate => {
-      return { ingress, path: path.path ?? '/', backend: path.backend, rank: rankOf(path) }
-    })
+    .map(({ ingress, path }): Candidate => ({ ...ruleRoute(ingress, host, path), rank: rankOf(path) }))
   return candidates.reduce<Candidate | null>(
     (best, candidate) => (best && best.rank >= candidate.rank ? best : candidate),
     null,
   )
 }
 
-function defaultBackendRoute(ingresses: readonly Ingress[]): Route | undefined {
-  const ingress = ingresses.find(({ spec }) => spec.defaultBackend)
-  return ingress && { ingress, backend: ingress.spec.defaultBackend! }
-}
+const defaultBackendRoute = (ingresses: readonly Ingress[]): Route | undefined => ingresses.flatMap(defaultRoutes)[0]
 
 /** `path` excludes the query string. */
 export function routeFor(
