@@ -7,7 +7,7 @@
 
 import type { Pod, ServiceCIDR } from '../api/types.generated.ts'
 import { SERVER_HOST, SERVER_PORT } from '../apiserver/address.ts'
-import { collectionOf, getObject } from '../etcd/store.ts'
+import { getObject } from '../etcd/store.ts'
 import type { DnsResponse, Query } from '../images/dns/message.ts'
 import { lookUp, parseResolvConf } from '../images/dns/resolver.ts'
 import type { FetchFailure } from '../images/program.ts'
@@ -17,7 +17,6 @@ import { dnsViewOf } from '../node/dns/view-from-store.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import { hostsFile, resolvConf } from '../node/kubelet/pod-dns.ts'
 import { HOST, type Machine } from '../node/machine-state.ts'
-import { leasesOf, withFlannelLeases } from '../node/network/cni/flannel.ts'
 import { type Echo, echo } from '../node/network/echo.ts'
 import { type MachineNetwork, NODE_NETWORK } from '../node/network/machine-network.ts'
 import type { NetworkLocation } from '../node/network/packet.ts'
@@ -37,6 +36,7 @@ import { getSorted, hasSorted, type Sorted, visitSorted } from '../std/sorted.ts
 import { type Millis, seconds } from '../std/time.ts'
 import { pickBackendNode } from './load-balancer.ts'
 import { policyEvaluator, policySelectedIps } from './network-policies.ts'
+import { podNetworkOf } from './pod-network.ts'
 import { atOf, linkName, machineOf, sharedInformerOf, storeOf, type World } from './world.ts'
 
 /** Machine names by node IP. */
@@ -46,14 +46,11 @@ const namesByAddress = memoize((machines: Sorted<Machine>): ReadonlyMap<string, 
   return names
 })
 
-/** A machine's network, with routes to the Pod CIDRs that its flanneld knows. */
+/** Undefined if the machine is off. */
 function networkOf(world: World, name: string): MachineNetwork | undefined {
   const machine = getSorted(world.machines, name)
   if (!machine || hasSorted(world.faults.down, name)) return undefined
-  return withFlannelLeases(
-    machine.network,
-    leasesOf(collectionOf(sharedInformerOf(world, 'kube-proxies').seen, 'nodes').objects),
-  )
+  return podNetworkOf(world, machine)
 }
 
 /** The hostNetwork Pod that listens on this port. */

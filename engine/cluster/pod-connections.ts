@@ -15,6 +15,7 @@ import { part } from '../std/part.ts'
 import { getSorted, sortedValues } from '../std/sorted.ts'
 import { applyEffects, machineEnvironment } from './effects.ts'
 import { arrivedAt, destinationOf, echoFrom, placeOfPod, queryNameserver, rulesOf } from './network.ts'
+import { podNetworkOf } from './pod-network.ts'
 import { fetchBundled } from './presets/bundled-urls.ts'
 import { type ClusterContext, newClusterContext, type Routes, type Server } from './routes.ts'
 import { atOf, machineOf, storeOf, type World, withMachine } from './world.ts'
@@ -109,6 +110,7 @@ export const networkOf = (ctx: ClusterContext): ClusterAccess => ({
   resolve: (from, nameserver, query) => queryNameserver(ctx.world, placeOfPod(ctx.world, from), nameserver, query),
   echo: (from, host, protocol) => echoFrom(ctx.world, from, host, protocol),
   rules: (machine) => rulesOf(ctx.world, machine),
+  network: (machine) => podNetworkOf(ctx.world, machine),
   view: () => viewOf(storeOf(ctx.world), atOf(ctx.world)),
   component: (machine, component, request) =>
     component === 'etcd'

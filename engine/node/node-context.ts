@@ -17,6 +17,7 @@ import { recordIn, toStoredPod } from './kubelet/compact-pod.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { HOST, type Machine, relistPhase } from './machine-state.ts'
 import type { Echo } from './network/echo.ts'
+import type { MachineNetwork } from './network/machine-network.ts'
 import type { Protocol, Tables } from './network/rule.ts'
 import type { ProxyState } from './proxy/config.ts'
 
@@ -62,6 +63,8 @@ export interface ClusterAccess {
   /** The cluster state, for programs that watch the API server. */
   readonly view: () => View
   readonly rules: (machine: string) => KernelRules
+  /** A machine's network, with the routes that its CNI agents have learned. */
+  readonly network: (machine: Machine) => MachineNetwork
   /** Sends a request to a control plane component on a machine. */
   readonly component: (machine: string, component: 'etcd' | 'kube-apiserver', request: HttpRequest) => HttpResponse
   /** The files of the other machine that most recently had this path. */

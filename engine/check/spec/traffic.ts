@@ -9,6 +9,7 @@ import { sharedInformerOf, type World } from '../../cluster/world.ts'
 import { collectionOf, getObject, listObjects, type Store } from '../../etcd/store.ts'
 import { podAt, podLink } from '../../node/network/machine-network.ts'
 import type { NetworkLocation } from '../../node/network/packet.ts'
+import { innerPacket } from '../../node/network/packet.ts'
 import type { NetworkTopology } from '../../node/network/topology.ts'
 import { type Connection, connect } from '../../node/network/trace.ts'
 import { getSorted, hasSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
@@ -145,7 +146,7 @@ const podClients = (world: World, isClient: (pod: Pod) => boolean, host: string)
 function failureOf(client: string, dialled: string, { error = '', hops, turn, verdict }: Connection): Failure {
   const packets = hops
     .slice(0, turn)
-    .flatMap((hop) => (hop.hop === 'interface' ? [hop.vxlan?.packet ?? hop.packet] : []))
+    .flatMap((hop) => (hop.hop === 'interface' ? [innerPacket(hop) ?? hop.packet] : []))
   const translated = /--to-destination ([\d.]+)/.exec(
     hops.flatMap((hop) => (hop.hop === 'rules' ? hop.rules : [])).join(),
   )

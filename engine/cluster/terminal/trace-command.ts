@@ -3,7 +3,7 @@
  * cluster this takes tcpdump, ip route and iptables on each node.
  */
 import { collectionOf } from '../../etcd/store.ts'
-import type { Hop, Packet } from '../../node/network/packet.ts'
+import { type Hop, innerPacket, type Packet } from '../../node/network/packet.ts'
 import { trace } from '../../node/network/trace.ts'
 import type { CommandResult } from '../../shell/command.ts'
 import { getSorted } from '../../std/sorted.ts'
@@ -16,17 +16,21 @@ Trace a TCP connection from a Pod. Prints each interface, route and packet filte
 reply pass, then the result. Exits with 1 if the connection fails.
 `
 
-const packetText = ({ source, sourcePort, destination, destinationPort }: Packet): string =>
-  `${source}:${sourcePort} > ${destination}:${destinationPort}`
+const packetText = ({ protocol, source, sourcePort, destination, destinationPort }: Packet): string =>
+  protocol === 'ipip' ? `${source} > ${destination}` : `${source}:${sourcePort} > ${destination}:${destinationPort}`
 
 function hopLines(hop: Hop): readonly string[] {
   switch (hop.hop) {
     case 'interface': {
-      const inner = hop.vxlan ? `, encapsulating ${packetText(hop.vxlan.packet)} in VXLAN` : ''
+      const payload = innerPacket(hop)
+      const tunnel = hop.vxlan ? 'VXLAN' : hop.udp ? 'UDP' : 'IP-in-IP'
+      const inner = payload ? `, encapsulating ${packetText(payload)} in ${tunnel}` : ''
       return [`${(hop.node ?? 'external').padEnd(8)} ${hop.interface.padEnd(12)} ${packetText(hop.packet)}${inner}`]
     }
     case 'arp':
       return [`${(hop.node ?? 'external').padEnd(8)} ${hop.interface.padEnd(12)} ${hop.message}`]
+    case 'process':
+      return [`${hop.node.padEnd(8)} ${hop.process.padEnd(12)} ${hop.message}`]
     case 'route':
       return [`${hop.node.padEnd(8)} ${'route'.padEnd(12)} ${hop.route}`]
     case 'rules':

@@ -4,11 +4,10 @@
  * Upstream: the kernel's neighbor table
  * Left out: ARP between machines, whose entries are assumed present; the reachability probe after five seconds.
  */
-import { sortedValues } from '../../std/sorted.ts'
 import { gatewayOf } from './cni/flannel.ts'
-import { type MachineNetwork, type PodLink, podAt, vethOf } from './machine-network.ts'
+import { bridgeName, bridgePorts, type MachineNetwork, type PodLink, podAt, vethOf } from './machine-network.ts'
 import type { Frame } from './packet.ts'
-import { type PacketState, podFrame, type TraceState } from './packet-state.ts'
+import { bridgeFrame, type PacketState, podFrame, type TraceState } from './packet-state.ts'
 import { isLocalAddress } from './route.ts'
 import { podNeighbour } from './topology.ts'
 
@@ -21,7 +20,7 @@ interface CapturePoint {
 const recordArp = (state: TraceState, at: CapturePoint, frame: Frame, message: string): void =>
   void state.hops.push({ hop: 'arp', ...at, frame, message })
 
-const atBridge = (node: string): CapturePoint => ({ node, interface: 'cni0' })
+const atBridge = (network: MachineNetwork): CapturePoint => ({ node: network.node, interface: bridgeName(network) })
 const atVeth = (node: string, link: PodLink): CapturePoint => ({ node, interface: vethOf(link), pod: link.name })
 const inPod = (node: string, link: PodLink): CapturePoint => ({ node, interface: 'eth0', pod: link.name })
 
@@ -34,7 +33,7 @@ function needsArp(state: TraceState, sender: string, address: string): boolean {
 }
 
 /**
- * Sends an ARP request from cni0. Its sender is the packet's source if that is local, and otherwise the gateway
+ * Sends an ARP request from the bridge. Its sender is the packet's source if that is local, and otherwise the gateway
  * address.
  */
 export function arpFromBridge(
@@ -46,15 +45,15 @@ export function arpFromBridge(
   if (target && !needsArp(state, node, address)) return
   const sender = isLocalAddress(network, packet.source) ? packet.source : gatewayOf(network.podCidr!)
   const request = `request who has ${address} tell ${sender}`
-  const frame: Frame = { source: `${node}/cni0`, destination: 'broadcast' }
-  recordArp(state, atBridge(node), frame, request)
-  for (const link of sortedValues(network.pods)) {
+  const frame: Frame = { source: bridgeFrame(network), destination: 'broadcast' }
+  recordArp(state, atBridge(network), frame, request)
+  for (const link of bridgePorts(network)) {
     recordArp(state, atVeth(node, link), frame, request)
     recordArp(state, inPod(node, link), frame, request)
   }
   if (!target) return
-  const reply: Frame = { source: podFrame(target), destination: `${node}/cni0` }
-  for (const point of [inPod(node, target), atVeth(node, target), atBridge(node)])
+  const reply: Frame = { source: podFrame(target), destination: bridgeFrame(network) }
+  for (const point of [inPod(node, target), atVeth(node, target), atBridge(network)])
     recordArp(state, point, reply, `${address} is at ${podFrame(target)}`)
 }
 
@@ -71,17 +70,17 @@ export function arpFromPod(
   const frame: Frame = { source: podFrame(link), destination: 'broadcast' }
   recordArp(state, inPod(node, link), frame, request)
   recordArp(state, atVeth(node, link), frame, request)
-  for (const port of sortedValues(network.pods)) {
+  for (const port of bridgePorts(network)) {
     recordArp(state, atVeth(node, port), frame, request)
     recordArp(state, inPod(node, port), frame, request)
   }
-  recordArp(state, atBridge(node), frame, request)
+  recordArp(state, atBridge(network), frame, request)
   const holder = podAt(network, address)
-  const name = holder ? podFrame(holder) : `${node}/cni0`
+  const name = holder ? podFrame(holder) : bridgeFrame(network)
   // The target of an ARP request learns the sender's address.
   if (!holder) state.resolved.add(`${node} ${link.address}`)
   const reply: Frame = { source: name, destination: podFrame(link) }
-  const from = holder ? [inPod(node, holder), atVeth(node, holder)] : [atBridge(node)]
+  const from = holder ? [inPod(node, holder), atVeth(node, holder)] : [atBridge(network)]
   for (const point of [...from, atVeth(node, link), inPod(node, link)])
     recordArp(state, point, reply, `${address} is at ${name}`)
 }

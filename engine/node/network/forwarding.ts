@@ -1,21 +1,20 @@
 /**
- * Packet forwarding: from a Pod through its veth and the bridge, through netfilter and routing, and over VXLAN to
- * another machine. Every interface and matching rule is recorded as a hop.
+ * Packet forwarding: from a Pod through its veth and the bridge, through netfilter and routing, and through a tunnel
+ * to another machine. Every interface and matching rule is recorded as a hop.
  *
  * Upstream: the kernel's bridge (with br_netfilter), IP forwarding and VXLAN
  * Left out: fragmentation and MTU, reverse path filtering (rp_filter is off), multicast.
  */
-import { draw } from '../../std/draw.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
-import { macOf } from '../../std/mac-address.ts'
 import { arpFromBridge, arpFromPod } from './arp.ts'
-import { type FlannelLease, gatewayOf, VNI, VXLAN_OVERHEAD, VXLAN_PORT } from './cni/flannel.ts'
+import { gatewayOf } from './cni/flannel.ts'
 import { findConntrackEntry, newConntrackEntry, rewriteSource } from './conntrack.ts'
-import { type MachineNetwork, NODE_NETWORK, type PodLink, podAt, vethOf } from './machine-network.ts'
+import { bridgeName, type MachineNetwork, NODE_NETWORK, type PodLink, podAt, vethOf } from './machine-network.ts'
 import type { Frame, Packet } from './packet.ts'
 import {
   type Arrival,
   arrivedAt,
+  bridgeFrame,
   conntrackOf,
   enforcePolicies,
   enterStack,
@@ -32,12 +31,10 @@ import {
   stoppedWith,
   type TraceState,
 } from './packet-state.ts'
-import { type Route, routeTo } from './route.ts'
+import { type Remote, type Route, routeTo, type TunnelRoute } from './route.ts'
+import { decapsulate, encapsulate } from './tunnel.ts'
 
 const HOST_UNREACHABLE = 'destination unreachable code 1'
-
-const EPHEMERAL_FIRST = 32768
-const EPHEMERAL_COUNT = 28232
 
 const arpFailureMessage = (address: string, where: string): string =>
   `no host on ${where} has the address ${address}: ARP gets no reply and times out after three seconds`
@@ -59,7 +56,7 @@ function bridgeTo(state: TraceState, current: PacketState, from: PodLink, target
   const before = current.packet
   runPostrouting(state, current, gatewayOf(network.podCidr!))
   recordAtVeth(state, node, target, frame, current.packet)
-  recordAtBridge(state, node, frame, before)
+  recordAtBridge(state, current.network, frame, before)
   recordInPod(state, node, target, frame, current.packet)
   return arrivedAt({ of: 'pod', node, uid: target.uid }, current.packet)
 }
@@ -71,7 +68,13 @@ function bridgeAfterDnat(state: TraceState, current: PacketState, from: PodLink,
   arpFromBridge(state, current, target.address, target)
   const didArp = !wasResolved && state.resolved.has(`${node} ${target.address}`)
   // A packet that waited for ARP is sent by cni0 itself before it crosses the bridge.
-  if (didArp) recordAtBridge(state, node, { source: `${node}/cni0`, destination: podFrame(target) }, current.packet)
+  if (didArp)
+    recordAtBridge(
+      state,
+      current.network,
+      { source: bridgeFrame(current.network), destination: podFrame(target) },
+      current.packet,
+    )
   return bridgeTo(state, current, from, target)
 }
 
@@ -86,24 +89,38 @@ function fromBridgePort(
   if ('arrived' in current) return current
   if (peer) return bridgeTo(state, current, from, peer)
   const target = reachablePodAt(current.network, current.packet.destination)
-  if (target) return bridgeAfterDnat(state, current, from, target)
-  recordAtBridge(state, node, { source: podFrame(from), destination: `${node}/cni0` }, current.packet)
+  if (target && !target.cali) return bridgeAfterDnat(state, current, from, target)
+  recordAtBridge(
+    state,
+    current.network,
+    { source: podFrame(from), destination: bridgeFrame(current.network) },
+    current.packet,
+  )
   return routePacket(state, current)
+}
+
+/** Without a bridge, the host routes every packet, even one for a Pod on the same machine. */
+function fromRoutedPod(state: TraceState, node: string, link: PodLink, packet: Packet): Arrival {
+  const frame: Frame = { source: podFrame(link), destination: `${node}/${vethOf(link)}` }
+  recordInPod(state, node, link, frame, packet)
+  recordAtVeth(state, node, link, frame, packet)
+  return intoMachine(state, node, packet)
 }
 
 /** Sends a packet from a Pod. */
 export function fromPod(state: TraceState, node: string, link: PodLink, packet: Packet): Arrival {
   const network = state.machines.network(node)
-  if (!network?.podCidr) return machineOff(node)
+  if (!network) return machineOff(node)
   if (packet.destination === link.address || packet.destination.startsWith('127.'))
     return arrivedAt({ of: 'pod', node, uid: link.uid }, packet)
   if (link.isDown) return stoppedWith('unreachable', `the other end of its eth0, ${vethOf(link)} on ${node}, is down`)
+  if (link.cali || !network.podCidr) return fromRoutedPod(state, node, link, packet)
   const isOnLink = contains(parseCidr(network.podCidr), parseIpv4(packet.destination) ?? 0)
   const peer = isOnLink ? reachablePodAt(network, packet.destination) : undefined
   if (isOnLink && !peer && packet.destination !== gatewayOf(network.podCidr))
     return stoppedWith('unreachable', arpFailureMessage(packet.destination, `the bridge of ${node}`))
   arpFromPod(state, node, network, link, peer ? packet.destination : gatewayOf(network.podCidr))
-  const frame: Frame = { source: podFrame(link), destination: peer ? podFrame(peer) : `${node}/cni0` }
+  const frame: Frame = { source: podFrame(link), destination: peer ? podFrame(peer) : bridgeFrame(network) }
   recordInPod(state, node, link, frame, packet)
   recordAtVeth(state, node, link, frame, packet)
   return fromBridgePort(state, node, link, packet, peer)
@@ -149,8 +166,10 @@ export const sourceFor = (network: MachineNetwork, destination: string): string 
 
 function transmit(state: TraceState, current: PacketState, route: Route): Arrival {
   if (route.device === 'lo') return overLoopback(state, current)
-  if (route.device === 'cni0') return overBridge(state, current)
-  if (route.device === 'flannel.1') return overVxlan(state, current, route)
+  if (route.discards) return stoppedWith('lost', `${current.node} drops the packet: ${route.discards}`)
+  if (route.device === bridgeName(current.network)) return overBridge(state, current)
+  if (route.pod) return overVeth(state, current, route.pod)
+  if (route.tunnel) return overTunnel(state, current, route.tunnel)
   return overUplink(state, current, route)
 }
 
@@ -171,8 +190,17 @@ function overBridge(state: TraceState, current: PacketState): Arrival {
   const target = reachablePodAt(network, packet.destination)
   arpFromBridge(state, current, packet.destination, target)
   if (!target) return hostUnreachable(current, packet.destination, `the bridge of ${node}`)
-  const frame: Frame = { source: `${node}/cni0`, destination: podFrame(target) }
-  recordAtBridge(state, node, frame, packet)
+  const frame: Frame = { source: bridgeFrame(current.network), destination: podFrame(target) }
+  recordAtBridge(state, current.network, frame, packet)
+  recordAtVeth(state, node, target, frame, packet)
+  recordInPod(state, node, target, frame, packet)
+  return arrivedAt({ of: 'pod', node, uid: target.uid }, packet)
+}
+
+function overVeth(state: TraceState, current: PacketState, target: PodLink): Arrival {
+  const { node, packet } = current
+  if (target.isDown) return hostUnreachable(current, packet.destination, `${vethOf(target)} of ${node}`)
+  const frame: Frame = { source: `${node}/${vethOf(target)}`, destination: podFrame(target) }
   recordAtVeth(state, node, target, frame, packet)
   recordInPod(state, node, target, frame, packet)
   return arrivedAt({ of: 'pod', node, uid: target.uid }, packet)
@@ -183,52 +211,32 @@ const isCut = ({ machines }: TraceState, from: string, to: string): boolean => m
 const linkCut = (from: string, to: string): Stopped =>
   stoppedWith('lost', `the link between ${from} and ${to} is cut: the packet is dropped silently`)
 
-/** The outer UDP source port is a hash of the inner flow, which keeps each connection on one path. */
-const outerPort = ({ source, sourcePort, destination, destinationPort }: Packet): number =>
-  EPHEMERAL_FIRST + Math.floor(draw(0, 'vxlan', source, sourcePort, destination, destinationPort) * EPHEMERAL_COUNT)
-
-const encapsulate = (inner: Packet, from: string, to: string): Packet => ({
-  protocol: 'udp',
-  source: from,
-  sourcePort: outerPort(inner),
-  destination: to,
-  destinationPort: VXLAN_PORT,
-  ttl: 64,
-  length: inner.length + VXLAN_OVERHEAD,
-  note: '',
-})
-
-/** Adds a conntrack entry for the outer VXLAN packet. */
+/** Adds a conntrack entry for the outer packet of a tunnel. */
 function trackOuter(state: TraceState, node: string, outer: Packet): void {
   const list = conntrackOf(state, node)
   if (!findConntrackEntry(list, outer)) list.push(newConntrackEntry(outer))
 }
 
-const unknownVtepMessage = ({ node, publicIp }: FlannelLease): string =>
+const unknownVtepMessage = ({ node, publicIp }: Remote): string =>
   `no machine has the address ${publicIp}, which ${node} advertises`
 
-const wrongMacMessage = ({ mac }: FlannelLease, node: string): string =>
-  `flannel.1 of ${node} drops the packet: its destination MAC address ${mac} does not match`
-
-function overVxlan(state: TraceState, current: PacketState, route: Route): Arrival {
-  const { node, packet, network } = current
-  const lease = route.lease!
-  const frame: Frame = { source: `${node}/flannel.1`, destination: `${lease.node}/flannel.1` }
-  recordHop(state, { node, interface: 'flannel.1', frame, packet })
-  const outer = encapsulate(packet, network.address, lease.publicIp)
-  const outerFrame: Frame = { source: `${node}/eth0`, destination: `${lease.node}/eth0` }
-  const vxlan = { vni: VNI, frame, packet }
+/** Carries the outer packet of a VXLAN, UDP or IP-in-IP tunnel over the node network. */
+function overTunnel(state: TraceState, current: PacketState, tunnel: TunnelRoute): Arrival {
+  const { node } = current
+  const sent = encapsulate(state, current, tunnel)
+  const { outer, payload, remote } = sent
+  const frame: Frame = { source: `${node}/eth0`, destination: `${remote.node}/eth0` }
   trackOuter(state, node, outer)
-  recordHop(state, { node, interface: 'eth0', frame: outerFrame, packet: outer, vxlan })
-  const peer = state.machines.nodeOf(lease.publicIp)
-  if (peer === undefined) return stoppedWith('lost', unknownVtepMessage(lease))
-  if (!state.machines.network(peer)?.overlay) return machineOff(peer)
+  recordHop(state, { node, interface: 'eth0', frame, packet: outer, ...payload })
+  const peer = state.machines.nodeOf(remote.publicIp)
+  if (peer === undefined) return stoppedWith('lost', unknownVtepMessage(remote))
+  const network = state.machines.network(peer)
+  if (!network) return machineOff(peer)
   if (isCut(state, node, peer)) return linkCut(node, peer)
   trackOuter(state, peer, outer)
-  recordHop(state, { node: peer, interface: 'eth0', frame: outerFrame, packet: outer, vxlan })
-  if (lease.mac !== macOf(peer, 'flannel.1')) return stoppedWith('lost', wrongMacMessage(lease, peer))
-  recordHop(state, { node: peer, interface: 'flannel.1', frame, packet })
-  return intoMachine(state, peer, packet)
+  recordHop(state, { node: peer, interface: 'eth0', frame, packet: outer, ...payload })
+  const inner = decapsulate(state, network, sent)
+  return 'arrived' in inner ? inner : intoMachine(state, peer, inner)
 }
 
 function intoMachine(state: TraceState, node: string, packet: Packet): Arrival {

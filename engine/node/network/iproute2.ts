@@ -8,9 +8,19 @@
 import { formatIpv4, lastOf, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { linkLocal, macOf } from '../../std/mac-address.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import { type FlannelLease, gatewayOf, VNI, VXLAN_PORT, vtepAddress } from './cni/flannel.ts'
-import { type MachineNetwork, type PodLink, podLink, vethOf } from './machine-network.ts'
-import { routeTexts } from './route.ts'
+import { CALICO_GATEWAY, CALICO_MAC } from './cni/calico.ts'
+import { type FlannelLease, flannelMtu, gatewayOf, vtepAddress } from './cni/flannel.ts'
+import {
+  bridgeName,
+  bridgePorts,
+  type MachineNetwork,
+  type PodLink,
+  podLink,
+  podMtu,
+  vethOf,
+} from './machine-network.ts'
+import { leaseRoute, mainTable } from './route.ts'
+import { flannelDevice, type TunnelDevice, tunnelDevices } from './tunnel-device.ts'
 
 export interface Link {
   readonly index: number
@@ -24,6 +34,8 @@ export interface Link {
   readonly isDown?: 'here' | 'there'
   /** A dummy interface, which only holds addresses. */
   readonly isDummy?: true
+  /** A device without an Ethernet header: a TUN device or an IP-in-IP tunnel. */
+  readonly type?: 'tun' | 'ipip'
   readonly queue?: number
   readonly hardware: string
   /** The peer's network namespace, as iproute2 prints it. */
@@ -42,6 +54,7 @@ const DOWN = { here: 'BROADCAST,MULTICAST', there: 'NO-CARRIER,BROADCAST,MULTICA
 function flagsOf(link: Link): string {
   if (isLoopback(link)) return 'LOOPBACK,UP,LOWER_UP'
   if (link.isDummy) return 'BROADCAST,NOARP'
+  if (link.type) return `${link.type === 'tun' ? 'POINTOPOINT,MULTICAST,' : ''}NOARP,UP,LOWER_UP`
   return link.isDown ? DOWN[link.isDown] : ETHERNET
 }
 
@@ -50,12 +63,17 @@ export function stateOf({ isUp, isDown }: Link): string {
   return isUp ? 'UP' : 'UNKNOWN'
 }
 
-const queueingOf = ({ isDummy }: Link): string => (isDummy ? 'noop' : 'noqueue')
+const queueingOf = ({ isDummy, type }: Link): string => (isDummy ? 'noop' : type === 'tun' ? 'pfifo_fast' : 'noqueue')
 
-const hardwareText = (link: Link): string =>
-  isLoopback(link) ? `loopback ${link.hardware} brd 00:00:00:00:00:00` : `ether ${link.hardware} brd ff:ff:ff:ff:ff:ff`
+function hardwareText(link: Link): string {
+  if (link.type) return link.type === 'tun' ? 'none ' : 'ipip 0.0.0.0 brd 0.0.0.0'
+  return isLoopback(link)
+    ? `loopback ${link.hardware} brd 00:00:00:00:00:00`
+    : `ether ${link.hardware} brd ff:ff:ff:ff:ff:ff`
+}
 
-export const nameText = ({ name, peer }: Link): string => (peer === undefined ? name : `${name}@if${peer}`)
+export const nameText = ({ name, peer, type }: Link): string =>
+  type === 'ipip' ? `${name}@NONE` : peer === undefined ? name : `${name}@if${peer}`
 
 /** The two lines of `ip link`: iproute2's. */
 export const linkLines = (link: Link, mode = ''): readonly string[] => [
@@ -94,7 +112,7 @@ const lengthOf = (cidr: string): number => parseCidr(cidr).length
 
 /** The MAC addresses of the two ends of a Pod's veth pair. */
 export const podMac = ({ uid }: PodLink): string => macOf('pod', uid)
-export const vethMac = ({ uid }: PodLink): string => macOf('veth', uid)
+export const vethMac = ({ uid, cali }: PodLink): string => (cali ? CALICO_MAC : macOf('veth', uid))
 
 function uplinkOf({ node, address, uplink }: MachineNetwork): Link {
   const hardware = macOf(node, 'eth0')
@@ -105,32 +123,40 @@ function uplinkOf({ node, address, uplink }: MachineNetwork): Link {
   return { index: 2, name: 'eth0', mtu: 1500, isUp: true, queue: 1000, hardware, addresses: assigned }
 }
 
-const OVERLAY_MTU = 1450
-
-function overlayOf({ node, podCidr }: MachineNetwork): Link {
-  const hardware = macOf(node, 'flannel.1')
-  const assigned = [['inet', `${vtepAddress(podCidr!)}/32 scope global flannel.1`] as const, linkLocalAddress(hardware)]
-  return { index: 3, name: 'flannel.1', mtu: OVERLAY_MTU, hardware, addresses: assigned }
+function tunnelLink({ node }: MachineNetwork, { kind, name, address, mtu }: TunnelDevice, index: number): Link {
+  const hardware = macOf(node, name)
+  const inet = ['inet', `${address}/32 scope global ${name}`] as const
+  if (kind === 'vxlan') return { index, name, mtu, hardware, addresses: [inet, linkLocalAddress(hardware)] }
+  if (kind === 'ipip') return { index, name, mtu, type: 'ipip', queue: 1000, hardware: '0.0.0.0', addresses: [inet] }
+  const inet6 = ['inet6', `${linkLocal(hardware)}/64 scope link stable-privacy `] as const
+  return { index, name, mtu, type: 'tun', queue: 500, hardware: '', addresses: [inet, inet6] }
 }
 
-function bridgeOf({ node, podCidr }: MachineNetwork): Link {
-  const hardware = macOf(node, 'cni0')
-  const cidr = podCidr!
-  const text = `${gatewayOf(cidr)}/${lengthOf(cidr)} brd ${broadcastOf(cidr)} scope global cni0`
+/** A bridge has the lowest MTU of its ports. */
+function bridgeMtu(network: MachineNetwork): number {
+  const ports = bridgePorts(network)
+  return ports.length > 0 ? Math.min(...ports.map(podMtu)) : flannelMtu(network)
+}
+
+function bridgeOf(network: MachineNetwork): Link {
+  const name = bridgeName(network)
+  const hardware = macOf(network.node, name)
+  const cidr = network.podCidr!
+  const text = `${gatewayOf(cidr)}/${lengthOf(cidr)} brd ${broadcastOf(cidr)} scope global ${name}`
   const assigned = [['inet', text] as const, linkLocalAddress(hardware)]
-  return { index: 4, name: 'cni0', mtu: OVERLAY_MTU, isUp: true, queue: 1000, hardware, addresses: assigned }
+  return { index: 4, name, mtu: bridgeMtu(network), isUp: true, queue: 1000, hardware, addresses: assigned }
 }
 
-function vethLink(link: PodLink): Link {
+function vethLink(network: MachineNetwork, link: PodLink): Link {
   const { index, uid, isDown } = link
   const name = vethOf(link)
   const hardware = vethMac(link)
-  const ends = { peer: 2, master: 'cni0', elsewhere: `link-netns cni-${uid}` }
+  const ends = { peer: 2, ...(!link.cali && { master: bridgeName(network) }), elsewhere: `link-netns cni-${uid}` }
   return {
     index,
     name,
     ...ends,
-    mtu: OVERLAY_MTU,
+    mtu: podMtu(link),
     isUp: true,
     ...(isDown && { isDown: 'here' as const }),
     hardware,
@@ -142,14 +168,15 @@ const byIndex = (a: PodLink, b: PodLink): number => a.index - b.index
 
 const linksOf = (network: MachineNetwork): readonly PodLink[] => sortedValues(network.pods).toSorted(byIndex)
 
-/** The interfaces of the machine itself. */
-export const machineLinks = (network: MachineNetwork): readonly Link[] => [
-  LOOPBACK,
-  uplinkOf(network),
-  ...(network.overlay && network.backend === 'vxlan' ? [overlayOf(network)] : []),
-  ...(network.bridged ? [bridgeOf(network)] : []),
-  ...linksOf(network).map(vethLink),
-]
+/** The interfaces of the machine itself. A second tunnel device is numbered after all veths. */
+export const machineLinks = (network: MachineNetwork): readonly Link[] =>
+  [
+    LOOPBACK,
+    uplinkOf(network),
+    ...tunnelDevices(network).map((device, at) => tunnelLink(network, device, at === 0 ? 3 : network.nextIndex + at)),
+    ...(network.bridged ? [bridgeOf(network)] : []),
+    ...linksOf(network).map((link) => vethLink(network, link)),
+  ].sort((a, b) => a.index - b.index)
 
 /** The kube-ipvs0 interface that kube-proxy creates in IPVS mode. */
 export const ipvsLink = ({ node, nextIndex }: MachineNetwork, addresses: readonly string[]): Link => ({
@@ -166,23 +193,8 @@ export const ipvsLink = ({ node, nextIndex }: MachineNetwork, addresses: readonl
 export const ipAddr = (network: MachineNetwork): string =>
   textOf(machineLinks(network).flatMap((link) => [...linkLines(link), ...addressLines(link)]))
 
-const otherLeases = ({ leases, node }: MachineNetwork): readonly FlannelLease[] =>
-  sortedValues(leases).filter((lease) => lease.node !== node)
-
-const byDestination = (a: string, b: string): number =>
-  parseCidr(a.split(' ')[0]!).base - parseCidr(b.split(' ')[0]!).base
-
 /** `ip route` on the machine. */
-export function ipRoute(network: MachineNetwork): string {
-  const { podCidr, bridged, overlay, backend } = network
-  const { leaseText, gatewayText } = routeTexts
-  const ranges = [
-    ...(overlay ? otherLeases(network).map(backend === 'vxlan' ? leaseText : gatewayText) : []),
-    ...(podCidr !== undefined && bridged ? [routeTexts.bridgeText(podCidr)] : []),
-    routeTexts.wireText(network),
-  ]
-  return [routeTexts.defaultText(network), ...ranges.sort(byDestination)].map((line) => `${line} \n`).join('')
-}
+export const ipRoute = (network: MachineNetwork): string => textOf(mainTable(network).map(({ text }) => `${text} `))
 
 const sortedLines = (lines: readonly string[]): string =>
   lines
@@ -192,13 +204,17 @@ const sortedLines = (lines: readonly string[]): string =>
 
 /** The remote VXLAN tunnel endpoints. */
 const remoteVteps = (network: MachineNetwork): readonly FlannelLease[] =>
-  network.backend === 'vxlan' ? otherLeases(network) : []
+  network.backend === 'vxlan' ? sortedValues(network.leases).filter((lease) => leaseRoute(network, lease)?.tunnel) : []
 
 /** `ip neigh`. flanneld writes permanent entries for flannel.1, so it needs no ARP. */
 export const ipNeigh = (network: MachineNetwork): string =>
   sortedLines([
-    ...remoteVteps(network).map(({ podCidr, mac }) => `${vtepAddress(podCidr)} dev flannel.1 lladdr ${mac} PERMANENT`),
-    ...linksOf(network).map((link) => `${link.address} dev cni0 lladdr ${podMac(link)} REACHABLE`),
+    ...remoteVteps(network).map(
+      ({ podCidr, mac }) => `${vtepAddress(podCidr)} dev ${flannelDevice(network)!.name} lladdr ${mac} PERMANENT`,
+    ),
+    ...linksOf(network).map(
+      (link) => `${link.address} dev ${link.cali ?? bridgeName(network)} lladdr ${podMac(link)} REACHABLE`,
+    ),
   ])
 
 /** The multicast groups of every Ethernet interface: all hosts, and its IPv6 solicited-node address. */
@@ -207,50 +223,55 @@ const multicastEntries = (name: string, mac: string, ...more: readonly string[])
     (group) => `${group} dev ${name} self permanent`,
   )
 
-function bridgeEntries({ node, bridged }: MachineNetwork): readonly string[] {
-  if (!bridged) return []
-  const mac = macOf(node, 'cni0')
+function bridgeEntries(network: MachineNetwork): readonly string[] {
+  if (!network.bridged) return []
+  const name = bridgeName(network)
+  const mac = macOf(network.node, name)
   return [
-    ...multicastEntries('cni0', mac, '01:00:5e:00:00:6a', '33:33:00:00:00:6a'),
-    `${mac} dev cni0 master cni0 permanent`,
+    ...multicastEntries(name, mac, '01:00:5e:00:00:6a', '33:33:00:00:00:6a'),
+    `${mac} dev ${name} master ${name} permanent`,
+    ...bridgePorts(network).flatMap((link) => [
+      ...multicastEntries(vethOf(link), vethMac(link)),
+      `${vethMac(link)} dev ${vethOf(link)} master ${name} permanent`,
+      `${podMac(link)} dev ${vethOf(link)} master ${name}`,
+    ]),
   ]
 }
 
-const portEntries = (link: PodLink): readonly string[] => [
-  ...multicastEntries(vethOf(link), vethMac(link)),
-  `${vethMac(link)} dev ${vethOf(link)} master cni0 permanent`,
-  `${podMac(link)} dev ${vethOf(link)} master cni0`,
-]
-
 /** `bridge fdb show`: the port or remote machine for each MAC address. */
 export function bridgeFdb(network: MachineNetwork): string {
-  const remote = remoteVteps(network).map(({ mac, publicIp }) => `${mac} dev flannel.1 dst ${publicIp} self permanent`)
+  const remote = remoteVteps(network).map(
+    ({ mac, publicIp }) => `${mac} dev ${flannelDevice(network)!.name} dst ${publicIp} self permanent`,
+  )
   const assigned = multicastEntries('eth0', macOf(network.node, 'eth0'))
-  const entries = [...assigned, ...remote, ...bridgeEntries(network), ...linksOf(network).flatMap(portEntries)]
+  const entries = [...assigned, ...remote, ...bridgeEntries(network)]
   return entries
     .toSorted()
     .map((line) => (line.endsWith('permanent') ? `${line}\n` : `${line} \n`))
     .join('')
 }
 
-/** `bridge link`: the ports of cni0. */
+/** `bridge link`: the ports of the bridge. */
 export const bridgeLink = (network: MachineNetwork): string =>
-  linksOf(network)
+  bridgePorts(network)
+    .toSorted(byIndex)
     .map(
       (link) =>
-        `${link.index}: ${vethOf(link)}@eth0: <${link.isDown ? DOWN.here : ETHERNET}> mtu ${OVERLAY_MTU} master cni0 state ${link.isDown ? 'disabled' : 'forwarding'} priority 32 cost 2 \n`,
+        `${link.index}: ${vethOf(link)}@eth0: <${link.isDown ? DOWN.here : ETHERNET}> mtu ${podMtu(link)} master ${bridgeName(network)} state ${link.isDown ? 'disabled' : 'forwarding'} priority 32 cost 2 \n`,
     )
     .join('')
 
 /** The options of flannel.1, as `ip -d link` shows them. */
-export const vxlanText = ({ address }: MachineNetwork): string =>
-  `vxlan id ${VNI} local ${address} dev eth0 srcport 0 0 dstport ${VXLAN_PORT} nolearning ttl auto ageing 300`
+export function vxlanText(network: MachineNetwork): string {
+  const { vni, port } = flannelDevice(network) ?? {}
+  return `vxlan id ${vni} local ${network.address} dev eth0 srcport 0 0 dstport ${port} nolearning ttl auto ageing 300`
+}
 
 /** The CNI configuration in /etc/cni/net.d. */
 export const cniConfig = ({ podCidr, clusterCidr }: MachineNetwork): string =>
   [
     '{"name": "cbr0", "cniVersion": "0.3.1", "plugins": [',
-    `  {"type": "bridge", "bridge": "cni0", "isGateway": true, "isDefaultGateway": true, "hairpinMode": true, "ipMasq": false, "mtu": ${OVERLAY_MTU},`,
+    `  {"type": "bridge", "bridge": "cni0", "isGateway": true, "isDefaultGateway": true, "hairpinMode": true, "ipMasq": false, "mtu": 1450,`,
     `   "ipam": {"type": "host-local", "ranges": [[{"subnet": "${podCidr}"}]], "routes": [{"dst": "${clusterCidr}"}]}},`,
     '  {"type": "portmap", "capabilities": {"portMappings": true}}]}',
     '',
@@ -278,16 +299,16 @@ export const sysctlText = ({ sysctls }: MachineNetwork): string =>
 /** The interfaces inside a pod. */
 export function podLinks(network: MachineNetwork, uid: string): readonly Link[] {
   const link = podLink(network, uid)
-  const cidr = network.podCidr
-  if (!link || cidr === undefined) return [LOOPBACK]
+  if (!link) return [LOOPBACK]
+  const cidr = link.cali ? undefined : network.podCidr
   const hardware = podMac(link)
-  const text = `${link.address}/${lengthOf(cidr)} brd ${broadcastOf(cidr)} scope global eth0`
+  const text = `${link.address}/${cidr ? `${lengthOf(cidr)} brd ${broadcastOf(cidr)}` : 32} scope global eth0`
   const ends = { peer: link.index, elsewhere: 'link-netnsid 0' }
   const assigned = [['inet', text] as const, linkLocalAddress(hardware)]
   const down = link.isDown && { isDown: 'there' as const }
   return [
     LOOPBACK,
-    { index: 2, name: 'eth0', ...ends, mtu: OVERLAY_MTU, isUp: true, ...down, hardware, addresses: assigned },
+    { index: 2, name: 'eth0', ...ends, mtu: podMtu(link), isUp: true, ...down, hardware, addresses: assigned },
   ]
 }
 
@@ -295,10 +316,17 @@ export function podLinks(network: MachineNetwork, uid: string): readonly Link[] 
 export const podIpAddr = (network: MachineNetwork, uid: string): string =>
   textOf(podLinks(network, uid).flatMap((link) => [...busyboxLinkLines(link), ...addressLines(link)]))
 
-/** `ip route` inside a pod: everything goes to the bridge. */
+/** The address and MAC address of a Pod's gateway. */
+export const podGateway = (network: MachineNetwork, uid: string): { readonly address: string; readonly mac: string } =>
+  podLink(network, uid)?.cali || network.podCidr === undefined
+    ? { address: CALICO_GATEWAY, mac: CALICO_MAC }
+    : { address: gatewayOf(network.podCidr), mac: macOf(network.node, bridgeName(network)) }
+
+/** `ip route` inside a pod: everything goes to the gateway. */
 export function podIpRoute(network: MachineNetwork, uid: string): string | undefined {
   const link = podLink(network, uid)
   const { podCidr, clusterCidr } = network
+  if (link?.cali) return `default via ${CALICO_GATEWAY} dev eth0 \n${CALICO_GATEWAY} dev eth0 scope link \n`
   if (!link || podCidr === undefined) return undefined
   const gateway = gatewayOf(podCidr)
   const near = `${podCidr} dev eth0 scope link  src ${link.address} `

@@ -1,17 +1,18 @@
 /**
- * The network state of one machine: its address, its Pod CIDR, the Pods on its bridge, and the Flannel leases. The
+ * The network state of one machine: its address, its Pod CIDR, its Pods, and the state of Flannel and Calico. The
  * output of `ip addr`, `ip route` and `bridge fdb` is derived from it.
  *
- * Upstream: the kernel's network configuration, as set up by flanneld and the bridge and host-local CNI plugins
+ * Upstream: the kernel's network configuration, as set up by flanneld, calico-node and the CNI plugins
  * Left out: multiple networks or interfaces per machine, IPv6, traffic shaping.
  */
 
 import { vethName } from '../../std/mac-address.ts'
-import { emptySorted, getSorted, type Sorted, visitSorted } from '../../std/sorted.ts'
-import type { FlannelLease } from './cni/flannel.ts'
+import { emptySorted, getSorted, type Sorted, sortedValues, visitSorted } from '../../std/sorted.ts'
+import type { CalicoNetwork } from './cni/calico.ts'
+import type { FlannelLease, FlannelOptions } from './cni/flannel.ts'
 import type { HostPort } from './cni/portmap.ts'
 
-/** A veth pair, with eth0 in the Pod and the other end on the bridge. */
+/** A veth pair, with eth0 in the Pod and the other end on the host. */
 export interface PodLink {
   readonly uid: string
   readonly name: string
@@ -20,6 +21,10 @@ export interface PodLink {
   readonly index: number
   /** Set if the host end is administratively down. */
   readonly isDown?: true
+  /** The MTU that the pair was created with, unless it is `DEFAULT_POD_MTU`. */
+  readonly mtu?: number
+  /** The name of the host end if Calico created it. Such a veth has a route, and is not a port of the bridge. */
+  readonly cali?: string
 }
 
 /** The node network. */
@@ -39,8 +44,13 @@ export interface MachineNetwork {
   readonly clusterCidr: string
   /** Undefined until the Node is assigned one. No Pod can be attached before then. */
   readonly podCidr?: string
-  /** The Flannel backend: VXLAN encapsulation, or direct routes through the other machines. */
-  readonly backend: 'vxlan' | 'host-gw'
+  /** The Flannel backend. */
+  readonly backend: 'vxlan' | 'host-gw' | 'udp'
+  readonly flannel?: FlannelOptions
+  /** Present once Calico is installed on the machine. */
+  readonly calico?: CalicoNetwork
+  /** The name of the bridge, unless it is cni0. */
+  readonly bridge?: 'docker0'
   /** flanneld runs and has written subnet.env. */
   readonly overlay: boolean
   /** Keyed by the base address of their Pod CIDR. Includes this machine's own. */
@@ -49,7 +59,7 @@ export interface MachineNetwork {
   readonly hostPorts: readonly HostPort[]
   /** The last address that host-local allocated, so that freed addresses are not reused immediately. */
   readonly lastReserved?: string
-  /** Whether cni0 exists. It is created with the first Pod. */
+  /** Whether the bridge exists. It is created with the first Pod. */
   readonly bridged: boolean
   readonly nextIndex: number
   readonly sysctls: Readonly<Record<string, number>>
@@ -98,6 +108,16 @@ export function podAt({ pods }: MachineNetwork, address: string): PodLink | unde
 }
 
 /** The name of the host end of the veth pair. */
-export const vethOf = ({ uid }: PodLink): string => vethName(uid)
+export const vethOf = ({ uid, cali }: PodLink): string => cali ?? vethName(uid)
+
+export const bridgeName = ({ bridge }: MachineNetwork): string => bridge ?? 'cni0'
+
+export const bridgePorts = ({ pods }: MachineNetwork): readonly PodLink[] =>
+  sortedValues(pods).filter(({ cali }) => !cali)
+
+/** The MTU with Flannel's default backend. */
+export const DEFAULT_POD_MTU = 1450
+
+export const podMtu = ({ mtu }: PodLink): number => mtu ?? DEFAULT_POD_MTU
 
 export const podLink = (network: MachineNetwork, uid: string): PodLink | undefined => getSorted(network.pods, uid)

@@ -16,7 +16,7 @@ import {
   withDnat,
   withSnat,
 } from './conntrack.ts'
-import { type MachineNetwork, type PodLink, vethOf } from './machine-network.ts'
+import { bridgeName, type MachineNetwork, type PodLink, vethOf } from './machine-network.ts'
 import { type Decision, evaluateHook, type MatchContext, type MatchFields } from './netfilter.ts'
 import type { Frame, Hop, InterfaceHop, NetworkLocation, Outcome, Packet } from './packet.ts'
 import { isLocalAddress } from './route.ts'
@@ -81,12 +81,14 @@ const endpointText = ({ destination, destinationPort }: Packet): string => `${de
 
 export const podFrame = (link: PodLink): string => `${link.name}/eth0`
 
+export const bridgeFrame = (network: MachineNetwork): string => `${network.node}/${bridgeName(network)}`
+
 export function recordHop(state: TraceState, hop: Omit<InterfaceHop, 'hop'>): void {
   state.hops.push({ hop: 'interface', ...hop })
 }
 
-export function recordAtBridge(state: TraceState, node: string, frame: Frame, packet: Packet): void {
-  recordHop(state, { node, interface: 'cni0', frame, packet })
+export function recordAtBridge(state: TraceState, network: MachineNetwork, frame: Frame, packet: Packet): void {
+  recordHop(state, { node: network.node, interface: bridgeName(network), frame, packet })
 }
 
 export const recordAtVeth = (state: TraceState, node: string, link: PodLink, frame: Frame, packet: Packet): void =>

@@ -40,8 +40,23 @@ interface Capture {
 export interface InterfaceHop extends Capture {
   readonly hop: 'interface'
   readonly packet: Packet
-  /** The packet encapsulated by flannel.1. */
+  /** The packet inside a VXLAN packet. */
   readonly vxlan?: { readonly vni: number; readonly frame: Frame; readonly packet: Packet }
+  /** The packet inside a datagram of Flannel's udp backend. */
+  readonly udp?: { readonly packet: Packet }
+  /** The packet inside an IP-in-IP packet. */
+  readonly ipip?: { readonly packet: Packet }
+}
+
+/** The encapsulated packet, if the hop is inside a tunnel. */
+export const innerPacket = ({ vxlan, udp, ipip }: InterfaceHop): Packet | undefined => (vxlan ?? udp ?? ipip)?.packet
+
+/** A process that forwards the packet in user space. */
+export interface ProcessHop {
+  readonly hop: 'process'
+  readonly node: string
+  readonly process: string
+  readonly message: string
 }
 
 /** An ARP request or reply. */
@@ -66,7 +81,7 @@ export interface RouteHop {
   readonly route: string
 }
 
-export type Hop = InterfaceHop | ArpHop | RulesHop | RouteHop
+export type Hop = InterfaceHop | ArpHop | RulesHop | RouteHop | ProcessHop
 
 export type Outcome =
   | 'answered'

@@ -7,7 +7,7 @@
  */
 import type { Cidr } from '../../std/ipv4.ts'
 
-export type Protocol = 'tcp' | 'udp' | 'sctp' | 'icmp'
+export type Protocol = 'tcp' | 'udp' | 'sctp' | 'icmp' | 'ipip'
 
 export type TableName = 'mangle' | 'nat' | 'filter'
 

@@ -1,7 +1,8 @@
-/** Merges the iptables rules of kube-proxy, the kubelet, Flannel and portmap into one machine's tables. */
+/** Merges the iptables rules of kube-proxy, the kubelet, Flannel, Calico and portmap into one machine's tables. */
 
 import { weakCache } from '../../std/cache.ts'
 import { parseCidr } from '../../std/ipv4.ts'
+import { calicoRules } from './cni/calico.ts'
 import { flannelRules } from './cni/flannel.ts'
 import { type HostPort, hostPortRules } from './cni/portmap.ts'
 import type { MachineNetwork } from './machine-network.ts'
@@ -45,14 +46,17 @@ const mergeTables = (parts: readonly Tables[]): Tables => ({
 })
 
 /**
- * A machine's tables, given kube-proxy's (`NO_TABLES` if it never ran). The kubelet's and Flannel's rules depend only
- * on the CIDRs.
+ * A machine's tables, given kube-proxy's (`NO_TABLES` if it never ran). The other rules depend only on the CIDRs and
+ * the masquerade settings.
  */
 export function machineTables(network: MachineNetwork, proxy: Tables): Tables {
-  const key = `${network.clusterCidr} ${network.overlay ? network.podCidr : ''}`
+  const pools = network.calico?.pools
+  const nat = `${network.flannel?.withoutMasquerade} ${JSON.stringify(pools)}`
+  const key = `${network.clusterCidr} ${network.overlay ? network.podCidr : ''} ${nat}`
   const perProxy = byProxy.get(proxy) ?? new Map<string, Tables>()
   byProxy.set(proxy, perProxy)
-  const tables = perProxy.get(key) ?? mergeTables([proxy, KUBELET, flannelRules(network)])
+  const tables =
+    perProxy.get(key) ?? mergeTables([proxy, KUBELET, flannelRules(network), pools ? calicoRules(pools) : NO_TABLES])
   perProxy.set(key, tables)
   return network.hostPorts.length === 0 ? tables : withHostPorts(tables, network.hostPorts)
 }

@@ -43,11 +43,23 @@ export interface Trace {
   }[]
 }
 
-const LENGTHS: Readonly<Record<Protocol, number>> = { tcp: 60, udp: 34, sctp: 68, icmp: 84 }
+const LENGTHS: Readonly<Record<Protocol, number>> = { tcp: 60, udp: 34, sctp: 68, icmp: 84, ipip: 20 }
 
-const REQUEST_NOTES: Readonly<Record<Protocol, string>> = { tcp: 'S', udp: '', sctp: 'INIT', icmp: 'echo request' }
+const REQUEST_NOTES: Readonly<Record<Protocol, string>> = {
+  tcp: 'S',
+  udp: '',
+  sctp: 'INIT',
+  icmp: 'echo request',
+  ipip: '',
+}
 
-const REPLY_NOTES: Readonly<Record<Protocol, string>> = { tcp: 'S.', udp: '', sctp: 'INIT ACK', icmp: 'echo reply' }
+const REPLY_NOTES: Readonly<Record<Protocol, string>> = {
+  tcp: 'S.',
+  udp: '',
+  sctp: 'INIT ACK',
+  icmp: 'echo reply',
+  ipip: '',
+}
 
 function sourceOf({ network }: NetworkTopology, { from, fromAddress, address }: TraceQuery): string | undefined {
   if (from.of === 'outside') return fromAddress

@@ -1,9 +1,10 @@
 /**
  * Flannel, the cluster's CNI network. Each flanneld publishes its address in Node annotations and routes the other
- * Nodes' Pod CIDRs through a VXLAN overlay (flannel.1) or directly (host-gw). The API server is its only datastore.
+ * Nodes' Pod CIDRs through a VXLAN overlay (flannel.1), through flanneld itself (udp) or directly (host-gw). The API
+ * server is its only datastore.
  *
- * Upstream: flannel-io/flannel, pkg/subnet/kube and pkg/backend/vxlan
- * Left out: the udp and WireGuard backends; IPv6; lease renewal (a lease lasts as long as its Node).
+ * Upstream: flannel-io/flannel, pkg/subnet/kube and pkg/backend
+ * Left out: the other backends, such as WireGuard; IPv6; lease renewal (a lease lasts as long as its Node).
  */
 
 import type { KubeObject } from '../../../api/object.ts'
@@ -19,8 +20,22 @@ export interface FlannelLease {
   readonly podCidr: string
   /** The address at which other machines reach this one. */
   readonly publicIp: string
-  /** The MAC address of its flannel.1, or '' with host-gw. */
+  /** The MAC address of its VXLAN device, or '' with another backend. */
   readonly mac: string
+  readonly backend: string
+}
+
+/** The settings of a running flanneld that differ from the defaults. */
+export interface FlannelOptions {
+  readonly port?: number
+  readonly vni?: number
+  readonly directRouting?: true
+  /** The MTU of the node network, from which the backend's overhead is subtracted. */
+  readonly mtu?: number
+  /** Set without `--ip-masq`. */
+  readonly withoutMasquerade?: true
+  /** With the udp backend, derived from the machine's processes when the network is read. Never stored. */
+  readonly isStopped?: true
 }
 
 export type FlannelLeases = Sorted<FlannelLease, number>
@@ -32,15 +47,25 @@ export interface FlannelNode extends KubeObject {
 
 const PREFIX = 'flannel.alpha.coreos.com'
 
-export const VXLAN_PORT = 8472
 export const VNI = 1
-/** Outer IP, UDP, VXLAN and the inner Ethernet header. */
-export const VXLAN_OVERHEAD = 50
 
-/** The annotations flanneld writes on its own Node. */
-export const flannelAnnotations = ({ node, address, backend }: MachineNetwork): Readonly<Record<string, string>> => ({
-  [`${PREFIX}/backend-data`]: backend === 'vxlan' ? `{"VNI":${VNI},"VtepMAC":"${macOf(node, 'flannel.1')}"}` : 'null',
-  [`${PREFIX}/backend-type`]: backend,
+/** The bytes that encapsulation adds: an IP header, plus UDP, plus VXLAN and the inner Ethernet header. */
+export const OVERHEADS = { 'host-gw': 0, ipip: 20, udp: 28, vxlan: 50 } as const
+
+/** The MTU that flanneld gives to its device and to new Pods. */
+export const flannelMtu = ({ backend, flannel }: MachineNetwork): number => (flannel?.mtu ?? 1500) - OVERHEADS[backend]
+
+const vtepData = (node: string, vni = VNI): string => `{"VNI":${vni},"VtepMAC":"${macOf(node, `flannel.${vni}`)}"}`
+
+/** The annotations flanneld writes on its own Node. The udp backend leaves its type empty. */
+export const flannelAnnotations = ({
+  node,
+  address,
+  backend,
+  flannel,
+}: MachineNetwork): Readonly<Record<string, string>> => ({
+  [`${PREFIX}/backend-data`]: backend === 'vxlan' ? vtepData(node, flannel?.vni) : 'null',
+  [`${PREFIX}/backend-type`]: backend === 'udp' ? '' : backend,
   [`${PREFIX}/kube-subnet-manager`]: 'true',
   [`${PREFIX}/public-ip`]: address,
 })
@@ -61,13 +86,19 @@ export function leaseOf({ metadata, spec }: FlannelNode): FlannelLease | undefin
   const data = metadata.annotations?.[`${PREFIX}/backend-data`]
   if (!spec?.podCIDR || !publicIp || data === undefined) return undefined
   const mac = VTEP_MAC.exec(data)?.[1] ?? ''
-  return { node: metadata.name, podCidr: spec.podCIDR, publicIp, mac }
+  const backend = metadata.annotations?.[`${PREFIX}/backend-type`] ?? ''
+  return { node: metadata.name, podCidr: spec.podCIDR, publicIp, mac, backend }
 }
 
 const keyOf = ({ podCidr }: FlannelLease): number => parseCidr(podCidr).base
 
 const sameLease = (a: FlannelLease | undefined, b: FlannelLease | undefined): boolean =>
-  a === b || (a?.node === b?.node && a?.podCidr === b?.podCidr && a?.publicIp === b?.publicIp && a?.mac === b?.mac)
+  a === b ||
+  (a?.node === b?.node &&
+    a?.podCidr === b?.podCidr &&
+    a?.publicIp === b?.publicIp &&
+    a?.mac === b?.mac &&
+    a?.backend === b?.backend)
 
 /**
  * Updates the leases after a Node change. Returns the same map if the lease is unchanged, so that machines can share
@@ -115,23 +146,24 @@ export function leaseFor({ leases, podCidr, node }: MachineNetwork, address: str
   return lease && lease.node !== node ? lease : undefined
 }
 
-/** The address of flannel.1: the first in the Pod CIDR. */
+/** The address of flannel.1 or flannel0: the first in the Pod CIDR. */
 export const vtepAddress = (podCidr: string): string => nth(parseCidr(podCidr), 0)
 
-/** The address of cni0, the Pods' gateway: the second in the Pod CIDR. */
+/** The address of the bridge, the Pods' gateway: the second in the Pod CIDR. */
 export const gatewayOf = (podCidr: string): string => nth(parseCidr(podCidr), 1)
 
 /** /run/flannel/subnet.env, from which the flannel CNI plugin configures the bridge plugin. */
-export const subnetEnv = ({ clusterCidr, podCidr, backend }: MachineNetwork): string =>
-  podCidr === undefined
-    ? ''
-    : [
-        `FLANNEL_NETWORK=${clusterCidr}`,
-        `FLANNEL_SUBNET=${gatewayOf(podCidr)}/${parseCidr(podCidr).length}`,
-        `FLANNEL_MTU=${backend === 'vxlan' ? 1450 : 1500}`,
-        'FLANNEL_IPMASQ=true',
-        '',
-      ].join('\n')
+export function subnetEnv(network: MachineNetwork): string {
+  const { clusterCidr, podCidr, flannel } = network
+  if (podCidr === undefined) return ''
+  return [
+    `FLANNEL_NETWORK=${clusterCidr}`,
+    `FLANNEL_SUBNET=${gatewayOf(podCidr)}/${parseCidr(podCidr).length}`,
+    `FLANNEL_MTU=${flannelMtu(network)}`,
+    `FLANNEL_IPMASQ=${!flannel?.withoutMasquerade}`,
+    '',
+  ].join('\n')
+}
 
 const range = (text: string): Range => ({ cidr: parseCidr(text) })
 const notInRange = (text: string): Range => ({ ...range(text), not: true })
@@ -157,17 +189,19 @@ const masqueradeRules = (pods: string, own: string): readonly Rule[] => [
 ]
 
 /** The rules flanneld writes. */
-export function flannelRules({ clusterCidr, podCidr, overlay }: MachineNetwork): Tables {
+export function flannelRules({ clusterCidr, podCidr, overlay, flannel }: MachineNetwork): Tables {
   if (!overlay || podCidr === undefined) return { mangle: {}, nat: {}, filter: {} }
   const jump = (chain: string, matches: Rule['matches']): readonly Rule[] => [
     { matches, target: { to: 'chain', chain } },
   ]
   return {
     mangle: {},
-    nat: {
-      POSTROUTING: jump('FLANNEL-POSTRTG', MASQUERADE),
-      'FLANNEL-POSTRTG': masqueradeRules(clusterCidr, podCidr),
-    },
+    nat: flannel?.withoutMasquerade
+      ? {}
+      : {
+          POSTROUTING: jump('FLANNEL-POSTRTG', MASQUERADE),
+          'FLANNEL-POSTRTG': masqueradeRules(clusterCidr, podCidr),
+        },
     filter: {
       FORWARD: jump('FLANNEL-FWD', FORWARD),
       'FLANNEL-FWD': [

@@ -7,7 +7,8 @@
 
 import { type Cidr, formatIpv4, lastOf, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
 import { deleteSorted, emptySorted, getSorted, setSorted } from '../../../std/sorted.ts'
-import { FIRST_POD_INDEX, type MachineNetwork, type PodLink, podAt } from '../machine-network.ts'
+import { DEFAULT_POD_MTU, FIRST_POD_INDEX, type MachineNetwork, type PodLink, podAt } from '../machine-network.ts'
+import { flannelMtu } from './flannel.ts'
 import type { HostPort } from './portmap.ts'
 
 export interface PodIdentity {
@@ -54,17 +55,26 @@ export function cniAdd(
   if (address === undefined) return [network, undefined]
   const { uid, name } = pod
   const link: PodLink = { uid, name, address, index: network.nextIndex }
+  const mtu = flannelMtu(network)
   const updated: MachineNetwork = {
     ...network,
-    pods: setSorted(network.pods, uid, link),
+    pods: setSorted(network.pods, uid, mtu === DEFAULT_POD_MTU ? link : { ...link, mtu }),
     lastReserved: address,
     bridged: true,
     nextIndex: network.nextIndex + 1,
   }
-  if (ports.length === 0) return [updated, address]
-  const opened = ports.map((port) => ({ ...port, address, uid }))
-  return [{ ...updated, hostPorts: [...network.hostPorts, ...opened] }, address]
+  return [withPortMappings(updated, link, ports), address]
 }
+
+/** The portmap plugin's part of CNI ADD. */
+export const withPortMappings = (
+  network: MachineNetwork,
+  { address, uid }: PodLink,
+  ports: readonly PortMapping[],
+): MachineNetwork =>
+  ports.length === 0
+    ? network
+    : { ...network, hostPorts: [...network.hostPorts, ...ports.map((port) => ({ ...port, address, uid }))] }
 
 /** CNI DEL: detaches a Pod. Returns the same network if it was not attached. */
 export function cniDel(network: MachineNetwork, uid: string): MachineNetwork {

@@ -7,10 +7,7 @@
  */
 
 import type { CommandResult } from '../../../shell/command.ts'
-import { macOf } from '../../../std/mac-address.ts'
 import { setSorted, sortedValues } from '../../../std/sorted.ts'
-import { gatewayOf } from '../../network/cni/flannel.ts'
-import { sourceFor } from '../../network/forwarding.ts'
 import {
   addressLines,
   busyboxLinkLines,
@@ -22,10 +19,12 @@ import {
   textOf,
 } from '../../network/iproute2.ts'
 import { vethOf } from '../../network/machine-network.ts'
+import { routeTo as lookUpRoute } from '../../network/route.ts'
 import type { NodeHost } from '../node-host.ts'
 import { filterByDevice } from './bridge.ts'
 import {
   busyboxUsage,
+  gatewayIn,
   hasCapability,
   hasIproute2,
   isHostNetwork,
@@ -120,16 +119,20 @@ function routeTo(host: NodeHost, address = ''): string {
     linksIn(host)
       .find(({ name }) => name === 'eth0')
       ?.addresses[0]?.[1].split('/')[0] ?? ''
-  if (isHostNetwork(host)) return `${address} dev eth0  src ${sourceFor(networkOf(host), address)} `
+  if (isHostNetwork(host)) {
+    const { device, source, nextHop } = lookUpRoute(networkOf(host), address)
+    return `${address}${nextHop === address ? '' : ` via ${nextHop}`} dev ${device}  src ${source} `
+  }
   if (!hasIproute2(host)) return `${address} dev eth0  src ${own} `
-  return `${address} via ${gatewayOf(networkOf(host).podCidr!)} dev eth0 src ${own} uid ${host.user.uid} \n    cache `
+  return `${address} via ${gatewayIn(host).address} dev eth0 src ${own} uid ${host.user.uid} \n    cache `
 }
 
 /** A Pod's neighbor table holds only its gateway. */
 function showNeighbors(host: NodeHost, { rest }: IpCommand): readonly string[] {
   const network = networkOf(host)
   if (isHostNetwork(host)) return filterByDevice(ipNeigh(network), deviceIn(rest)).trimEnd().split('\n')
-  const entry = `${gatewayOf(network.podCidr!)} dev eth0 lladdr ${macOf(network.node, 'cni0')}`
+  const { address, mac } = gatewayIn(host)
+  const entry = `${address} dev eth0 lladdr ${mac}`
   return [hasIproute2(host) ? `${entry} REACHABLE ` : `${entry} ref 1 used 0/0/0 probes 1 REACHABLE`]
 }
 

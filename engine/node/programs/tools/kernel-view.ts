@@ -5,8 +5,7 @@
 
 import { BUSYBOX_PATH } from '../../../images/registry/image-files.ts'
 import type { CommandResult } from '../../../shell/command.ts'
-import { leasesOf, withFlannelLeases } from '../../network/cni/flannel.ts'
-import { ipRoute, ipvsLink, type Link, machineLinks, podIpRoute, podLinks } from '../../network/iproute2.ts'
+import { ipRoute, ipvsLink, type Link, machineLinks, podGateway, podIpRoute, podLinks } from '../../network/iproute2.ts'
 import type { MachineNetwork } from '../../network/machine-network.ts'
 import type { KernelRules } from '../../node-context.ts'
 import { boundAddresses } from '../../proxy/ipvs.ts'
@@ -19,14 +18,15 @@ export const hasIproute2 = ({ files }: NodeHost): boolean => files().lstat('/bin
 
 export const networkOf = (host: NodeHost): MachineNetwork => {
   const { machine, at } = host.kernel().ctx
-  const nodes = at.view.version?.('nodes')
-  return nodes ? withFlannelLeases(machine.network, leasesOf(nodes as Parameters<typeof leasesOf>[0])) : machine.network
+  return at.outside!().network(machine)
 }
 
 /** Whether the Pod is in the machine's network namespace. */
 export const isHostNetwork = (host: NodeHost): boolean => host.kernel().pod.pod.spec.hostNetwork === true
 
 const uidOf = (host: NodeHost): string => host.kernel().pod.pod.metadata.uid
+
+export const gatewayIn = (host: NodeHost): ReturnType<typeof podGateway> => podGateway(networkOf(host), uidOf(host))
 
 /** The rules that kube-proxy and other agents have programmed on this machine. */
 export const rulesOf = (host: NodeHost): KernelRules => {

@@ -8,14 +8,12 @@
 import type { CommandResult } from '../../../shell/command.ts'
 import { parseArguments } from '../../../shell/commands/arguments.ts'
 import { formatIpv4, lastOf, parseCidr } from '../../../std/ipv4.ts'
-import { macOf } from '../../../std/mac-address.ts'
 import { daemonPortsOn } from '../../daemons.ts'
 import { recordsIn } from '../../kubelet/compact-pod.ts'
-import { gatewayOf } from '../../network/cni/flannel.ts'
 import { isLoopback, type Link } from '../../network/iproute2.ts'
 import type { Process } from '../../runtime/process.ts'
 import type { NodeHost } from '../node-host.ts'
-import { busyboxUsage, isHostNetwork, linksIn, networkChangeError, networkOf, routeLines } from './kernel-view.ts'
+import { busyboxUsage, gatewayIn, isHostNetwork, linksIn, networkChangeError, routeLines } from './kernel-view.ts'
 import { processesIn } from './processes.ts'
 
 const netmask = (cidr: string): string => {
@@ -71,9 +69,9 @@ interface RouteEntry {
 
 /** `10.244.0.0/16 via 10.244.1.1 dev eth0` */
 function parseRoute(line: string): RouteEntry {
-  const [to = '', ...rest] = line.split(' ')
+  const [to = '', ...rest] = line.replace(/^blackhole (\S+)/, '$1 dev *').split(' ')
   const valueAfter = (word: string) => (rest.includes(word) ? rest[rest.indexOf(word) + 1] : undefined)
-  const range = to === 'default' ? '0.0.0.0/0' : to
+  const range = to === 'default' ? '0.0.0.0/0' : to.includes('/') ? to : `${to}/32`
   const destination = range.split('/')[0]!
   return {
     destination,
@@ -90,7 +88,7 @@ function routingTable(host: NodeHost, isNumeric: boolean, columns: readonly [tit
     const { destination, gateway, mask, device } = parseRoute(line)
     const to = !isNumeric && mask === '0.0.0.0' ? 'default' : destination
     const via = !isNumeric && gateway === '0.0.0.0' ? '*' : gateway
-    const flags = gateway === '0.0.0.0' ? 'U' : 'UG'
+    const flags = `U${gateway === '0.0.0.0' ? '' : 'G'}${mask === '255.255.255.255' ? 'H' : ''}`
     return `${to.padEnd(15)} ${via.padEnd(15)} ${mask.padEnd(15)} ${flags.padEnd(5)} ${values} ${device}\n`
   })
   return `Kernel IP routing table\nDestination     Gateway         Genmask         Flags ${title} Iface\n${lines.join('')}`
@@ -108,9 +106,9 @@ export function route(host: NodeHost, argv: readonly string[]): CommandResult {
 }
 
 export function arp(host: NodeHost): CommandResult {
-  const network = networkOf(host)
-  if (isHostNetwork(host) || network.podCidr === undefined) return {}
-  return { out: `? (${gatewayOf(network.podCidr)}) at ${macOf(network.node, 'cni0')} [ether]  on eth0\n` }
+  if (isHostNetwork(host)) return {}
+  const { address, mac } = gatewayIn(host)
+  return { out: `? (${address}) at ${mac} [ether]  on eth0\n` }
 }
 
 interface Listener {

@@ -1,0 +1,93 @@
+/**
+ * Calico's data plane. There is no bridge: each Pod has a /32 route to its own veth, and each node has a route to every
+ * address block of its peers, either direct or through a tunnel.
+ *
+ * Upstream: projectcalico/calico, felix (routes, tunnel devices, NAT) and confd (BIRD's configuration)
+ * Left out: IPv6, eBPF, WireGuard; Felix's per-endpoint iptables chains (policies are evaluated directly).
+ */
+
+import { contains, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
+import type { MachineNetwork } from '../machine-network.ts'
+import { jump, type Rule, type Tables } from '../rule.ts'
+
+export type Encapsulation = 'ipip' | 'vxlan'
+
+/** The settings of an IPPool that affect traffic. */
+export interface CalicoPool {
+  readonly cidr: string
+  readonly tunnel?: Encapsulation
+  /** False for CrossSubnet, because all nodes share one subnet. */
+  readonly encapsulates: boolean
+  readonly natOutgoing: boolean
+}
+
+/** A route to an address block of another node. */
+export interface CalicoRoute {
+  readonly node: string
+  readonly block: string
+  readonly publicIp: string
+  readonly tunnelAddress: string
+}
+
+export interface CalicoNetwork {
+  /** The address blocks that this node has claimed. */
+  readonly blocks: readonly string[]
+  readonly lastReserved?: string
+  /** Overrides the MTU of the tunnel device. */
+  readonly tunnelMtu?: number
+  /** Set if calico-node runs without BIRD, so that only VXLAN pools get routes. */
+  readonly withoutBgp?: true
+  /** Derived from the IPPools when the network is read, and never stored. */
+  readonly pools?: readonly CalicoPool[]
+  /** Derived from the other nodes when the network is read, and never stored. */
+  readonly routes?: readonly CalicoRoute[]
+}
+
+/** Every Pod's gateway. No interface has this address: the host end of the veth answers for it by proxy ARP. */
+export const CALICO_GATEWAY = '169.254.1.1'
+
+/** The MAC address of every cali* interface. */
+export const CALICO_MAC = 'ee:ee:ee:ee:ee:ee'
+
+export const addressOf = (cidr: string): string => cidr.split('/')[0]!
+
+export const isWithin = (cidr: string, address: string): boolean => contains(parseCidr(cidr), parseIpv4(address) ?? 0)
+
+/** A node's tunnel device has the first address of its first block. */
+export const tunnelAddressOf = ({ blocks }: CalicoNetwork): string => addressOf(blocks[0] ?? '')
+
+export const poolOf = ({ calico }: MachineNetwork, block: string): CalicoPool | undefined =>
+  calico?.pools?.find(({ cidr }) => isWithin(cidr, addressOf(block)))
+
+export const calicoRouteFor = ({ calico }: MachineNetwork, address: string): CalicoRoute | undefined =>
+  calico?.routes?.find(({ block }) => isWithin(block, address))
+
+const OUTGOING = 'cali-nat-outgoing'
+
+/** Felix's rules: Pod traffic is forwarded, and masqueraded when it leaves all pools. */
+export function calicoRules(pools: readonly CalicoPool[]): Tables {
+  const rule = (side: 'source' | 'destination', cidr: string, to: 'ACCEPT' | 'RETURN' | 'MASQUERADE'): Rule => ({
+    [side]: { cidr: parseCidr(cidr) },
+    matches: [],
+    target: { to },
+  })
+  const jumpTo = (chain: string): readonly Rule[] => [{ matches: [], target: jump(chain) }]
+  return {
+    mangle: {},
+    nat: {
+      POSTROUTING: jumpTo('cali-POSTROUTING'),
+      'cali-POSTROUTING': jumpTo(OUTGOING),
+      [OUTGOING]: [
+        ...pools.map(({ cidr }) => rule('destination', cidr, 'RETURN')),
+        ...pools.filter(({ natOutgoing }) => natOutgoing).map(({ cidr }) => rule('source', cidr, 'MASQUERADE')),
+      ],
+    },
+    filter: {
+      FORWARD: jumpTo('cali-FORWARD'),
+      'cali-FORWARD': pools.flatMap(({ cidr }) => [
+        rule('source', cidr, 'ACCEPT'),
+        rule('destination', cidr, 'ACCEPT'),
+      ]),
+    },
+  }
+}
