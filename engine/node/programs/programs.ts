@@ -50,7 +50,6 @@ import { shell } from './shell.ts'
 import { standInHook, standInProbe } from './stand-in/exec.ts'
 import { standInServer } from './stand-in/server.ts'
 
-export { ingressConfigWarnings, ingressWarnings } from '../../controllers/ingress/warnings.ts'
 export { formatAccessLogLine } from '../../images/access-log.ts'
 export { errorPage as nginxError } from '../../images/nginx/request-handler.ts'
 export { standInFor } from '../../images/stand-in/choice.ts'
