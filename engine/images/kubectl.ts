@@ -9,6 +9,7 @@ import type { HttpRequest, HttpResponse } from '../kubectl/client.ts'
 import { encodeQuery } from '../kubectl/query.ts'
 import { bodyText } from '../kubectl/session.ts'
 import { kubectlCommand, type Send, STARTUP_DELAY } from '../kubectl/shell-command.ts'
+import { withUnmodelledWarnings } from '../kubectl/unmodelled-warnings.ts'
 import type { Command, CommandInput } from '../shell/command.ts'
 import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
 import { GO_DIAL_ERRORS, parseUrl } from './http-clients.ts'
@@ -81,4 +82,5 @@ const withStartupDelay = (command: Command): Command => ({
   },
 })
 
-export const kubectl = (host: ProgramHost): Command => withStartupDelay(kubectlCommand(podTransport(host)) as Command)
+export const kubectl = (host: ProgramHost): Command =>
+  withStartupDelay(kubectlCommand(withUnmodelledWarnings(podTransport(host))) as Command)

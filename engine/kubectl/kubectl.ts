@@ -30,6 +30,7 @@ import { applyPreferences } from './kuberc.ts'
 import type { Outcome, RunningCommand } from './outcome.ts'
 import { emptyOutput, type Session } from './session.ts'
 import { suggestions } from './suggest.ts'
+import { isUnmodelledWarning } from './unmodelled-warnings.ts'
 
 export type { Outcome, RunningCommand } from './outcome.ts'
 
@@ -93,8 +94,9 @@ function outcomeOf(session: Session, result: CommandResult, argv: readonly strin
       },
     }
   }
-  if (warned.length > 0 && session.flags.on('warnings-as-errors')) {
-    const count = warned.length === 1 ? '1 warning received' : `${warned.length} warnings received`
+  const received = warned.filter((text) => !isUnmodelledWarning(text)).length
+  if (received > 0 && session.flags.on('warnings-as-errors')) {
+    const count = received === 1 ? '1 warning received' : `${received} warnings received`
     return { out, err: `${err}error: ${count}\n`, code: 1 }
   }
   return { out, err, code: 0 }

@@ -1,4 +1,5 @@
 /** Starts a cluster for a set of manifests, applies them, and runs it until they are ready. */
+
 import { applyAction, type History, type Shared, sharedFrom } from '../../cluster/history.ts'
 import { PRESETS } from '../../cluster/presets/presets.ts'
 import type { World } from '../../cluster/world.ts'
@@ -21,6 +22,7 @@ import { describedPools, machinesOf, nodeAssumptions } from './nodes.ts'
 import { type PlanOptions, planCluster } from './plan.ts'
 import { type Readiness, type Simulated, simulate } from './simulate.ts'
 import { installAddOn, NO_NODES, runCommand, saveFiles, startCluster } from './start.ts'
+import { unmodelledAssumptions } from './unmodelled-settings.ts'
 import { unpullableImages } from './unpullable-images.ts'
 
 export type { Environment } from './environment.ts'
@@ -147,6 +149,7 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
         ...fallbacks.map(({ assumption }) => assumption),
         ...base.assumptions,
         ...installed.assumptions,
+        ...unmodelledAssumptions(installed.applied),
         ...unjudgedAssumptions(simulated),
       ],
     }

@@ -2,6 +2,7 @@
 
 import { kubectl, resumeKubectl } from '../../kubectl/kubectl.ts'
 import { type LastStart, type Program, type Send, toShellCommand } from '../../kubectl/shell-command.ts'
+import { withUnmodelledWarnings } from '../../kubectl/unmodelled-warnings.ts'
 import type { Command } from '../../shell/command.ts'
 import { part } from '../../std/part.ts'
 
@@ -19,7 +20,12 @@ const HELM: Program = {
 }
 
 export const kubectlCommand = (send: Send, user?: LastStart): Command =>
-  toShellCommand(KUBECTL, 'Manage Kubernetes resources: kubectl --help', send, user) as Command
+  toShellCommand(KUBECTL, 'Manage Kubernetes resources: kubectl --help', withUnmodelledWarnings(send), user) as Command
 
 export const helmCommand = (send: Send, user?: LastStart): Command =>
-  toShellCommand(HELM, 'Install charts: helm search repo, helm install NAME CHART', send, user) as Command
+  toShellCommand(
+    HELM,
+    'Install charts: helm search repo, helm install NAME CHART',
+    withUnmodelledWarnings(send),
+    user,
+  ) as Command

@@ -1,0 +1,32 @@
+/**
+ * Adds a warning to the response to a write for each setting that kubefold does not act on. This is done in the client,
+ * so that other clients get exactly the responses of a real API server.
+ */
+import { settingName, type UnmodelledSetting, unmodelledSettings } from '../kinds/unmodelled-settings.ts'
+import { isMap, type JsonValue } from '../std/json-value.ts'
+import type { HttpRequest, HttpResponse } from './client.ts'
+import { bodyText } from './session.ts'
+import type { Send } from './shell-command.ts'
+
+const PREFIX = 'kubefold does not model '
+
+export const isUnmodelledWarning = (text: string): boolean => text.startsWith(PREFIX)
+
+/** A JSON patch escapes the slash in an annotation key, so only the part after it is compared. */
+const isNamedIn = (patch: string, { path }: UnmodelledSetting): boolean =>
+  patch.includes(String(path.findLast((step) => typeof step === 'string')).replace(/^.*\//, ''))
+
+/** A patch is warned about only if it names the setting, so that `kubectl scale` or `label` stays quiet. */
+function addWarnings({ method, body }: HttpRequest, response: HttpResponse): HttpResponse {
+  const object = response.body as JsonValue
+  if (method === 'GET' || method === 'DELETE' || response.code >= 300 || !isMap(object)) return response
+  const added = unmodelledSettings(object)
+    .filter((setting) => method !== 'PATCH' || isNamedIn(bodyText(body), setting))
+    .map((setting) => `${PREFIX}${settingName(setting)}: ${setting.effect}`)
+  return added.length === 0 ? response : { ...response, warnings: [...(response.warnings ?? []), ...added] }
+}
+
+export const withUnmodelledWarnings =
+  (send: Send): Send =>
+  (request) =>
+    addWarnings(request, send(request))
