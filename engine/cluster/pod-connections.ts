@@ -12,7 +12,7 @@ import type { ClusterAccess, Dial } from '../node/node-context.ts'
 import { serveInContext, serveRequest } from '../node/served-request.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { part } from '../std/part.ts'
-import { getSorted, sortedValues } from '../std/sorted.ts'
+import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
 import { applyEffects, machineEnvironment } from './effects.ts'
 import { arrivedAt, destinationOf, echoFrom, placeOfPod, queryNameserver, rulesOf } from './network.ts'
 import { podNetworkOf } from './pod-network.ts'
@@ -111,6 +111,7 @@ export const networkOf = (ctx: ClusterContext): ClusterAccess => ({
   echo: (from, host, protocol) => echoFrom(ctx.world, from, host, protocol),
   rules: (machine) => rulesOf(ctx.world, machine),
   network: (machine) => podNetworkOf(ctx.world, machine),
+  machine: (name) => (hasSorted(ctx.world.faults.down, name) ? undefined : getSorted(ctx.world.machines, name)),
   view: () => viewOf(storeOf(ctx.world), atOf(ctx.world)),
   component: (machine, component, request) =>
     component === 'etcd'

@@ -62,6 +62,8 @@ export interface ClusterAccess {
   readonly echo: SendEcho
   /** The cluster state, for programs that watch the API server. */
   readonly view: () => View
+  /** The state of a machine, for programs that monitor Pods. Undefined if it is down. */
+  readonly machine: (name: string) => Machine | undefined
   readonly rules: (machine: string) => KernelRules
   /** A machine's network, with the routes that its CNI agents have learned. */
   readonly network: (machine: Machine) => MachineNetwork

@@ -4,8 +4,8 @@
  *
  * Upstream: the install manifests of sigs.k8s.io/kube-network-policies, sigs.k8s.io/metrics-server, sigs.k8s.io/gateway-api
  * (v1.6.1, standard channel), github.com/rancher/local-path-provisioner, github.com/flannel-io/flannel and
- * github.com/kubernetes-csi/external-snapshotter (v8.6.0). The Ingress and Gateway controllers, the cloud provider and
- * the disk driver are generic and stand for no product.
+ * github.com/kubernetes-csi/external-snapshotter (v8.6.0). The Ingress and Gateway controllers, the metrics adapter,
+ * the cloud provider and the disk driver are generic and stand for no product.
  * Left out: field descriptions of the CRDs; GRPCRoute, TLSRoute, TCPRoute, UDPRoute, ListenerSet and BackendTLSPolicy;
  * volume group snapshots, and snapshot API versions that are no longer served.
  */

@@ -10,7 +10,7 @@ import { type LabelSelector, selectorOf, selectorText } from '../../api/selector
 import { isFailure } from '../../api/status.ts'
 import type { View } from '../../client/controller.ts'
 import { own } from '../../std/own.ts'
-import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
+import { milliValueOfQuantity, parseQuantity, quantityOf } from '../../std/quantity.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 
 /** One Pod's metric value, in milli-units. */
@@ -51,15 +51,25 @@ const STATUS_MESSAGES: Readonly<Record<number, string>> = {
 
 const DEFAULT_STATUS_MESSAGE = 'an error on the server ("unknown") has prevented the request from succeeding'
 
-/** `resourceName` appears in the error if the response has no Status message. */
-function getMetrics<Answer>(view: View, path: string, resourceName: ResourceName): Answer | ErrorMessage {
-  const { code, body } = view.getAggregated?.(path) ?? { code: 404, body: undefined }
-  if (isFailure(body)) return body.message ?? ''
-  return code < 400 ? (body as Answer) : `${STATUS_MESSAGES[code] ?? DEFAULT_STATUS_MESSAGE} (get ${resourceName})`
-}
-
 interface List<Item> {
   readonly items: readonly Item[]
+}
+
+/** Any program can stand behind an APIService, so the response may be something else. */
+function isMetricList(body: unknown, path: string): boolean {
+  const items = (body as Partial<List<Partial<MetricValue> | null>> | null | undefined)?.items
+  if (!Array.isArray(items)) return false
+  if (path.startsWith('/apis/metrics.')) return true
+  const hasName = (item: Partial<MetricValue>) => !path.startsWith(CUSTOM) || item.describedObject
+  return items.every((item) => typeof item?.value === 'string' && parseQuantity(item.value) && hasName(item))
+}
+
+/** `resourceName` appears in the error if the response has no Status message. */
+function getMetrics<Item>(view: View, path: string, resourceName: ResourceName): List<Item> | ErrorMessage {
+  const { code, body } = view.getAggregated?.(path) ?? { code: 404, body: undefined }
+  if (isFailure(body)) return body.message ?? ''
+  if (code >= 400) return `${STATUS_MESSAGES[code] ?? DEFAULT_STATUS_MESSAGE} (get ${resourceName})`
+  return isMetricList(body, path) ? (body as List<Item>) : 'the response is not a list of metric values'
 }
 
 function listMetrics<Item>(
@@ -68,7 +78,7 @@ function listMetrics<Item>(
   resourceName: ResourceName,
   api: string,
 ): readonly Item[] | ErrorMessage {
-  const found = getMetrics<List<Item>>(view, path, resourceName)
+  const found = getMetrics<Item>(view, path, resourceName)
   if (isErrorMessage(found)) return `unable to fetch metrics from ${api} metrics API: ${found}`
   return found.items.length > 0 ? found.items : `no metrics returned from ${api} metrics API`
 }
@@ -117,11 +127,13 @@ export function resourceSamples(
   return samples
 }
 
-const CUSTOM = '/apis/custom.metrics.k8s.io/v1beta2'
+const CUSTOM = '/apis/custom.metrics.k8s.io'
 
-/** Whether the custom metrics API is registered. */
-const hasCustomMetricsApi = (view: View): boolean =>
-  view.get('apiservices.apiregistration.k8s.io', 'v1beta2.custom.metrics.k8s.io') !== undefined
+/** The preferred version among those that are registered. Prometheus Adapter registers only v1beta1. */
+const customMetricsVersion = (view: View): string | undefined =>
+  ['v1beta2', 'v1beta1'].find((version) =>
+    view.get('apiservices.apiregistration.k8s.io', `${version}.custom.metrics.k8s.io`),
+  )
 
 const NO_CUSTOM =
   'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered'
@@ -133,8 +145,9 @@ export interface Metric {
 
 export function podSamples(view: View, namespace: string, selector: string, metric: Metric): Samples | ErrorMessage {
   const query = asQuery({ labelSelector: selector, metricLabelSelector: textOf(metric.selector) })
-  const path = `${CUSTOM}/namespaces/${namespace}/pods/*/${metric.name}${query}`
-  const found = hasCustomMetricsApi(view) ? listMetrics<MetricValue>(view, path, '', 'custom') : NO_CUSTOM
+  const version = customMetricsVersion(view)
+  const path = `${CUSTOM}/${version}/namespaces/${namespace}/pods/*/${metric.name}${query}`
+  const found = version ? listMetrics<MetricValue>(view, path, 'pods.custom.metrics.k8s.io *', 'custom') : NO_CUSTOM
   if (isErrorMessage(found)) return `unable to get metric ${metric.name}: ${found}`
   return new Map(
     found.map(({ describedObject, timestamp, windowSeconds, value }) => {
@@ -146,9 +159,12 @@ export function podSamples(view: View, namespace: string, selector: string, metr
 
 /** `objectPath` is `namespaces/shop/services/web`, or names the namespace itself. */
 export function objectValue(view: View, objectPath: string, metric: Metric): number | ErrorMessage {
-  if (!hasCustomMetricsApi(view)) return NO_CUSTOM
+  const version = customMetricsVersion(view)
+  if (!version) return NO_CUSTOM
   const query = asQuery({ metricLabelSelector: textOf(metric.selector) })
-  const found = getMetrics<List<MetricValue>>(view, `${CUSTOM}/${objectPath}/${metric.name}${query}`, '')
+  const path = `${CUSTOM}/${version}/${objectPath}/${metric.name}${query}`
+  const [, , resource, name = metric.name] = objectPath.split('/')
+  const found = getMetrics<MetricValue>(view, path, `${resource}.custom.metrics.k8s.io ${name}`)
   if (isErrorMessage(found)) return `unable to fetch metrics from custom metrics API: ${found}`
   const [only, ...others] = found.items
   return only && others.length === 0

@@ -213,6 +213,9 @@ const IMAGES: Readonly<Record<string, readonly ImageDefinition[]>> = {
   'docker.io/kubefold/ingress-controller': [
     serverImage('ingress-controller', '/ingress-controller', ['latest', '1'], 12, { shell: false }),
   ],
+  'docker.io/kubefold/metrics-adapter': [
+    serverImage('metrics-adapter', '/metrics-adapter', ['latest', '1'], 12, { shell: false }),
+  ],
   'docker.io/rancher/local-path-provisioner': [
     serverImage(
       'agent',

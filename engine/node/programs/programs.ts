@@ -45,6 +45,7 @@ import { agnhost } from './agnhost/agnhost.ts'
 import { CLIENTS } from './clients.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
 import { flanneld } from './flanneld.ts'
+import { metricsAdapter } from './metrics-adapter/server.ts'
 import type { NodeProgram } from './node-host.ts'
 import { shell } from './shell.ts'
 import { standInHook, standInProbe } from './stand-in/exec.ts'
@@ -89,6 +90,7 @@ export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   wordpress,
   'kube-network-policies': kubeNetworkPolicies,
   memcached: listener(11211, 'memcached: listening on 11211'),
+  'metrics-adapter': metricsAdapter,
   'metrics-server': metricsServer,
   mongo: listener(27017, '{"msg":"Waiting for connections","attr":{"port":27017}}'),
   mysql: databaseServer(MYSQL),

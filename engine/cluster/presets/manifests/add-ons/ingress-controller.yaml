@@ -10,7 +10,7 @@ metadata:
   name: ingress-controller
 rules:
 - apiGroups: [""]
-  resources: [services, secrets, pods]
+  resources: [services, secrets, configmaps, pods]
   verbs: [get, list, watch]
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
