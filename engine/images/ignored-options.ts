@@ -29,7 +29,8 @@ const SUPPORTED_OPTIONS: Readonly<Record<string, RegExp>> = {
   route: /^-n$/,
   swapoff: /^(-a|--all)$/,
   sysctl: /^(-[wnp]|--system)$/,
-  systemctl: /^(-n\d*|--lines(=\d+)?|--now|--no-pager|-l|--full)$/,
+  systemctl:
+    /^(-n\d*|--lines(=\d+)?|--now|--no-pager|-l|--full|-t\w*|--(type|state)(=.*)?|-a|--all|--failed|--no-legend)$/,
   uptime: /^$/,
   wget: /^(-[qS]*([OTUt].*)?|--(quiet|spider|no-check-certificate|server-response|(header|post-data|timeout|tries|user-agent|output-document)(=.*)?))$/s,
 }

@@ -14,6 +14,7 @@ import { NONE, type PodRecord } from './kubelet/pod-record.ts'
 import { bootIdOf, type Machine } from './machine-state.ts'
 import { detachAllPods } from './network/cni/host-local.ts'
 import type { ContainerRecord, PodRuntime } from './runtime/cri.ts'
+import { type RuntimeName, runtimeOf } from './runtime/runtimes.ts'
 
 export const crashMachine = (machine: Machine, at: At): Machine => ({
   ...machine,
@@ -40,10 +41,18 @@ const resetAfterReboot = (record: PodRecord, now: Millis): PodRecord => ({
   stopping: NONE,
 })
 
-/** Reboots the machine. The kubelet is started separately. */
-export function bootMachine(machine: Machine, at: At): Machine {
+function withoutRunningContainers(machine: Machine, at: At): Machine {
   let { pods } = machine
   for (const uid of sortedKeys(pods)) pods = setSorted(pods, uid, resetAfterReboot(recordIn(machine, uid)!, at.now))
+  return { ...machine, pods, network: detachAllPods(machine.network) }
+}
+
+/** Connects the kubelet to a runtime. Another runtime does not know the running containers, so they are created again. */
+export const switchRuntime = (machine: Machine, runtime: RuntimeName, at: At): Machine =>
+  runtime === runtimeOf(machine) ? machine : { ...withoutRunningContainers(machine, at), runtime }
+
+/** Reboots the machine. The kubelet is started separately. */
+export function bootMachine(machine: Machine, at: At): Machine {
   const identity = { ...machine.identity, bootId: bootIdOf(at.draw, machine.name, machine.identity.bootId) }
-  return { ...machine, identity, pods, network: detachAllPods(machine.network) }
+  return { ...withoutRunningContainers(machine, at), identity }
 }

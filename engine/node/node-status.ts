@@ -14,6 +14,7 @@ import type { Millis } from '../std/time.ts'
 import { timestamp } from '../std/time.ts'
 import type { Machine } from './machine-state.ts'
 import { type ImageOnDisk, imagesBySize } from './runtime/image-store.ts'
+import { RUNTIMES } from './runtime/runtimes.ts'
 
 export type NodeStatus = NonNullable<Node['status']>
 type NodeCondition = NonNullable<NodeStatus['conditions']>[number]
@@ -106,14 +107,14 @@ const imageStatus = memoize(({ repository, digest, names, sizeBytes }: ImageOnDi
 }))
 
 /** The status fields, other than conditions, that can change between updates. */
-export const mutableStatus = ({ identity, kubelet, images, labels }: Machine): NodeStatus => ({
+export const mutableStatus = ({ identity, kubelet, images, labels, runtime = 'containerd' }: Machine): NodeStatus => ({
   nodeInfo: {
     machineID: identity.machineId,
     systemUUID: identity.machineId,
     bootID: identity.bootId,
     kernelVersion: identity.kernelVersion,
     osImage: identity.osImage,
-    containerRuntimeVersion: 'containerd://2.4.2',
+    containerRuntimeVersion: `${runtime}://${RUNTIMES[runtime].version}`,
     kubeletVersion: kubelet.version ?? 'v1.36.3',
     kubeProxyVersion: '',
     operatingSystem: labels['kubernetes.io/os'] ?? 'linux',

@@ -3,6 +3,7 @@
  * world.
  */
 
+import type { RuntimeName } from '../../node/runtime/runtimes.ts'
 import { part } from '../../std/part.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import { settle } from '../run.ts'
@@ -24,6 +25,8 @@ export interface Preset {
   readonly bare?: true
   /** Cloud instances with a cloud-controller-manager. */
   readonly inCloud?: true
+  /** The container runtime of each node. The default is containerd. */
+  readonly runtimes?: readonly RuntimeName[]
 }
 
 /** The default contents of the home directory. */
@@ -40,6 +43,7 @@ export const PRESETS: Readonly<Record<string, Preset>> = {
   'two-nodes': { nodes: 2, files: HOME_FILES },
   'three-nodes': { nodes: 3, files: HOME_FILES },
   'six-nodes': { nodes: 6, files: HOME_FILES },
+  'three-runtimes': { nodes: 3, files: HOME_FILES, runtimes: ['containerd', 'docker', 'cri-o'] },
   cloud: { nodes: 3, files: HOME_FILES, inCloud: true },
   'control-plane': { nodes: 2, controlPlanes: 1, files: HOME_FILES },
   'three-control-planes': { nodes: 2, controlPlanes: 3, files: HOME_FILES },
@@ -54,9 +58,10 @@ export const DEFAULT_PRESET = 'three-nodes'
 export function presetWorld(name: string, seed: number, now: Millis = 0): World | undefined {
   const preset = Object.hasOwn(PRESETS, name) ? PRESETS[name] : undefined
   if (!preset) return undefined
-  const { nodes: workers, controlPlanes, files, inCloud, bare } = preset
+  const { nodes: workers, controlPlanes, files, inCloud, bare, runtimes } = preset
   if (bare) return kubeadm().bareMachines({ seed, workers, files, now, ...(controlPlanes && { controlPlanes }) })
   if (controlPlanes) return kubeadm().stackedCluster({ seed, controlPlanes, workers, files, now })
-  const options = { seed, machines: nodes(workers), files, now }
+  const machines = nodes(workers).map((machine, at) => (runtimes ? { ...machine, runtime: runtimes[at]! } : machine))
+  const options = { seed, machines, files, now }
   return inCloud ? cloudCluster(options) : settle(newCluster(options), now + minutes(5))
 }

@@ -28,6 +28,7 @@ import {
   repositoryOf,
   statusText,
 } from './packages.ts'
+import { installRuntimePackage, isInstalledIn, runtimePackage } from './runtime-packages.ts'
 
 /** The immediate output of an operation, its duration, and the step that completes it. */
 interface Operation {
@@ -39,6 +40,7 @@ interface Operation {
 interface AptContext {
   readonly command: CommandHost
   readonly isAtTerminal: boolean
+  readonly host: NodeHost
 }
 
 const textAt = ({ command: { files } }: AptContext, path: string): string => {
@@ -128,7 +130,10 @@ const isPresent = (arg: string): boolean => Object.hasOwn(PRESENT, arg)
 /** Resolves `kubeadm`, `kubeadm=1.36.3-1.1` or `kubeadm=1.36.3-*` to a version, or returns the failure. */
 function resolvePackage(ctx: AptContext, arg: string): PackageChange | Operation {
   const [name = '', version] = arg.split('=')
-  if (!isPackage(name)) return failure(`E: kubefold has only the packages ${PACKAGES.join(', ')}, not ${name}\n`)
+  if (!isPackage(name))
+    return failure(
+      `E: kubefold has only the packages ${PACKAGES.join(', ')}, docker.io, cri-dockerd and cri-o, not ${name}\n`,
+    )
   const from = installedOn(ctx)[name]
   const to = availableVersions(ctx, from).find((one) => matchesPattern(packageVersion(one), version ?? '*'))
   if (to !== undefined) return { name, from, to }
@@ -151,10 +156,10 @@ const countNotUpgraded = (ctx: AptContext, changes: readonly PackageChange[]): n
     return !isChanged && availableVersions(ctx, installed)[0] !== installed.version
   }).length
 
-function countText(ctx: AptContext, changes: readonly PackageChange[]): string {
+function countText(ctx: AptContext, changes: readonly PackageChange[], added = 0): string {
   const down = changes.filter(isDowngrade).length
   const downgraded = down ? `${down} downgraded, ` : ''
-  return `${changes.length - down} upgraded, 0 newly installed, ${downgraded}0 to remove and ${countNotUpgraded(ctx, changes)} not upgraded.\n`
+  return `${changes.length - down} upgraded, ${added} newly installed, ${downgraded}0 to remove and ${countNotUpgraded(ctx, changes)} not upgraded.\n`
 }
 
 /** Returns an error for downgrades and changes to held packages, unless a flag allows them. */
@@ -184,7 +189,7 @@ function applyChanges(ctx: AptContext, changes: readonly PackageChange[]): Comma
   return { stdout: [FILES, ...changes.map(unpacked), ...done].join(''), exit: 0 }
 }
 
-function install(ctx: AptContext, args: readonly string[]): Operation {
+function install(ctx: AptContext, args: readonly string[], added: number): Operation {
   const read = steps(ctx, 'Reading package lists', 'Building dependency tree', 'Reading state information')
   const found = args.filter((arg) => !isPresent(arg)).map((arg) => resolvePackage(ctx, arg))
   const failed = found.find(isOperation)
@@ -206,9 +211,24 @@ function install(ctx: AptContext, args: readonly string[]): Operation {
       changes.filter((one) => !isDowngrade(one)),
     ),
     listOf('The following packages will be DOWNGRADED', changes.filter(isDowngrade)),
-    countText(ctx, changes),
+    countText(ctx, changes, added),
   ].join('')
   return planInstall(ctx, changes, report)
+}
+
+/** Installs container runtimes after the other packages. */
+function withRuntimes(ctx: AptContext, names: readonly string[], others: (added: number) => Operation): Operation {
+  const { files } = ctx.command
+  const added = names.filter((name) => !isInstalledIn(files, runtimePackage(name)!))
+  const operation = others(added.length)
+  if (added.length === 0 || (operation.first.exit ?? 0) !== 0) return operation
+  const after = (): CommandOutput => {
+    const before = operation.after?.().stdout ?? FILES
+    for (const name of added) installRuntimePackage(ctx.host.kernel().ctx, files, runtimePackage(name)!)
+    const lines = added.map((name) => `Setting up ${name} (${runtimePackage(name)!.version}) ...\n`)
+    return { stdout: before + lines.join(''), exit: 0 }
+  }
+  return { first: { stdout: operation.first.stdout ?? '' }, takes: seconds(3), after }
 }
 
 function planInstall(ctx: AptContext, changes: readonly PackageChange[], report: string): Operation {
@@ -253,7 +273,8 @@ function operationFor(ctx: AptContext): Operation {
   const { argv } = ctx.command
   const [verb = '', ...args] = argv.slice(1).filter((arg) => !arg.startsWith('-'))
   if (verb === 'update') return update(ctx)
-  if (verb === 'install') return install(ctx, args)
+  const [runtimes, others] = [args.filter(runtimePackage), args.filter((name) => !runtimePackage(name))]
+  if (verb === 'install') return withRuntimes(ctx, runtimes, (added) => install(ctx, others, added))
   if (verb === 'upgrade') return upgrade(ctx)
   return failure(`${argv[0]}: kubefold models only update, install and upgrade\n`)
 }
@@ -261,7 +282,7 @@ function operationFor(ctx: AptContext): Operation {
 export const apt = (host: NodeHost): Command<null> => ({
   run: (_state, input, command) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    const { first, takes, after } = operationFor({ command, isAtTerminal: host.isAtTerminal })
+    const { first, takes, after } = operationFor({ command, isAtTerminal: host.isAtTerminal, host })
     if (input.type === 'woke') return [null, after?.() ?? { exit: 0 }]
     const stderr = command.argv[0] === 'apt' && !host.isAtTerminal ? NO_SCRIPTS + (first.stderr ?? '') : first.stderr
     return [null, { ...first, ...(stderr && { stderr }), ...(takes && { wakeAt: command.now() + takes }) }]
@@ -319,7 +340,7 @@ const simpleCommand =
   (host: NodeHost): Command<null> => ({
     run: (_state, _input, command) => {
       const [verb = '', ...names] = command.argv.slice(1).filter((arg) => !arg.startsWith('-'))
-      return [null, answer({ command, isAtTerminal: host.isAtTerminal }, verb, names)]
+      return [null, answer({ command, isAtTerminal: host.isAtTerminal, host }, verb, names)]
     },
   })
 

@@ -6,7 +6,7 @@
  * Left out: real key material (keys and certificates are placeholders); the contents of /var/lib/containerd.
  */
 
-import { directory, type FileNode, type Files, noFiles, textFile, withTextFile } from '../../images/file-tree.ts'
+import { directory, type FileNode, type Files, link, noFiles, textFile, withTextFile } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
 import { LATEST } from '../../images/registry/releases.ts'
 import { base64OfText, utf8Bytes } from '../../std/base64.ts'
@@ -14,8 +14,10 @@ import { memoizeWithDependency } from '../../std/cache.ts'
 import { certificateText, pemText } from '../../std/certificate.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys, visitSorted } from '../../std/sorted.ts'
 import type { Machine, MachineIdentity } from '../machine-state.ts'
+import { RUNTIMES, type RuntimeName } from '../runtime/runtimes.ts'
 import { kubeletConfiguration, RUNTIME_ENDPOINT } from './kubelet-configuration.ts'
 import { installedTexts } from './packages.ts'
+import { programOf, RUNTIME_SERVICES, unitPath, unitText } from './units.ts'
 
 const certificate = (of: string): string => `-----BEGIN CERTIFICATE-----\n${of}\n-----END CERTIFICATE-----\n`
 
@@ -92,16 +94,18 @@ const CONTAINERD = CONTAINERD_DEFAULTS.replace('SystemdCgroup = false', 'Systemd
 
 const UNIT = '/usr/lib/systemd/system'
 
-export const KUBELET_UNIT = `${UNIT}/kubelet.service`
+const KUBELET_UNIT = `${UNIT}/kubelet.service`
 export const KUBELET_DROP_IN = `${KUBELET_UNIT}.d/10-kubeadm.conf`
-export const CONTAINERD_UNIT = `${UNIT}/containerd.service`
+const CONTAINERD_UNIT = `${UNIT}/containerd.service`
 
 /** The kubelet configuration files that kubeadm writes. */
-export const KUBELET_SETTINGS: Readonly<Record<string, string>> = {
-  [KUBELET_CONFIG]: kubeletConfiguration(RUNTIME_ENDPOINT),
-  '/var/lib/kubelet/instance-config.yaml': `containerRuntimeEndpoint: "${RUNTIME_ENDPOINT}"\n`,
+export const kubeletSettings = (runtimeEndpoint: string): Readonly<Record<string, string>> => ({
+  [KUBELET_CONFIG]: kubeletConfiguration(runtimeEndpoint),
+  '/var/lib/kubelet/instance-config.yaml': `containerRuntimeEndpoint: "${runtimeEndpoint}"\n`,
   '/var/lib/kubelet/kubeadm-flags.env': 'KUBELET_KUBEADM_ARGS=""\n',
-}
+})
+
+export const KUBELET_SETTINGS: Readonly<Record<string, string>> = kubeletSettings(RUNTIME_ENDPOINT)
 
 /** The files present after `kubeadm join`. */
 const JOINED_FILES: Readonly<Record<string, string>> = {
@@ -167,10 +171,10 @@ WantedBy=multi-user.target
 
 /** The programs on the host. Those that are not simulated print a notice. */
 const PROGRAMS =
-  'apt-cache apt-mark systemctl journalctl crictl ctr nerdctl runc kubelet kubeadm kubectl containerd gpg hostnamectl lsmod modprobe swapoff swapon runsc containerd-shim-runsc-v1 etcdctl etcdutl hexdump openssl curl wget ping traceroute ip bridge ss ps top free uptime kill pidof pgrep pkill netstat ifconfig arp route nc dig nslookup sysctl iptables iptables-save nft ipvsadm ipset conntrack socat jq lsb_release lsblk mount umount vi vim nano less time watch reboot shutdown poweroff useradd passwd sudo su exit'
+  'apt-cache apt-mark systemctl journalctl crictl ctr nerdctl runc kubelet kubeadm kubectl k yq envsubst containerd gpg hostnamectl lsmod modprobe swapoff swapon runsc containerd-shim-runsc-v1 etcdctl etcdutl hexdump openssl curl wget ping traceroute ip bridge ss ps top free uptime kill pidof pgrep pkill netstat ifconfig arp route nc dig nslookup sysctl iptables iptables-save nft ipvsadm ipset conntrack socat jq lsb_release lsblk mount umount vi vim nano less time watch reboot shutdown poweroff useradd passwd sudo su exit'
 
 const DIRECTORIES =
-  '/boot /etc/apt /etc/apt/keyrings /etc/modules-load.d /etc/sysctl.d /etc/kubernetes /etc/kubernetes/manifests /mnt /opt /opt/cni /opt/cni/bin /proc /var/lib /var/lib/kubelet /var/lib/containerd /var/log/pods /var/log/containers /var/lib/kubelet/pods'
+  '/boot /etc/default /etc/apt /etc/apt/keyrings /etc/modules-load.d /etc/sysctl.d /etc/kubernetes /etc/kubernetes/manifests /mnt /opt /opt/cni /opt/cni/bin /proc /var/lib /var/lib/kubelet /var/lib/containerd /var/log/pods /var/log/containers /var/lib/kubelet/pods'
 
 const CNI_BIN_DIR = '/opt/cni/bin'
 
@@ -181,6 +185,7 @@ const CNI_PLUGINS = ['loopback', 'flannel', 'bridge', 'host-local', 'portmap']
 function commonFiles(texts: Readonly<Record<string, string>>): Files {
   let files = imageFiles({ shell: 'debian', tools: PROGRAMS.split(' ') })
   files = deleteSorted(files, '/dev/termination-log')
+  files = setSorted(files, '/var/run', link('/run'))
   for (const path of DIRECTORIES.split(' ')) files = setSorted(files, path, directory())
   for (const name of texts === INSTALLED_FILES ? CNI_PLUGINS.filter((one) => one !== 'flannel') : CNI_PLUGINS)
     files = setSorted(files, `${CNI_BIN_DIR}/${name}`, textFile('', 0o755))
@@ -224,7 +229,24 @@ const onNode = memoizeWithDependency(
     withTextFile(joined(identity, name), [KUBELET_CLIENT_CERT, kubeletClientPem(name)]),
 )
 
-const baseLayerOf = ({ name, identity, bare }: Machine): Files => (bare ? onBareMachine : onNode)(identity, name)
+/** Adds Docker or CRI-O to a base layer, and points the kubelet and crictl at it. */
+const withRuntime = memoizeWithDependency((base: Files, runtime: RuntimeName): Files => {
+  const { endpoint } = RUNTIMES[runtime]
+  const added = RUNTIME_SERVICES[runtime].filter((name) => name !== 'containerd')
+  const programs = [...added.map(programOf), ...(runtime === 'docker' ? ['/usr/bin/docker'] : [])]
+  const texts = {
+    ...Object.fromEntries(added.map((name) => [unitPath(name), unitText(name)])),
+    ...(hasSorted(base, KUBELET_CONFIG) && kubeletSettings(endpoint)),
+    '/etc/crictl.yaml': `runtime-endpoint: ${endpoint}\n`,
+  }
+  const files = programs.reduce((all, path) => setSorted(all, path, textFile('', 0o755)), base)
+  return Object.entries(texts).reduce(withTextFile, files)
+})
+
+function baseLayerOf({ name, identity, bare, runtime }: Machine): Files {
+  const base = (bare ? onBareMachine : onNode)(identity, name)
+  return runtime && runtime !== 'containerd' ? withRuntime(base, runtime) : base
+}
 
 /** Whether `machine.files` is the complete filesystem rather than an overlay on the base layer. */
 const isFlattened = ({ files }: Machine): boolean => hasSorted(files, '')

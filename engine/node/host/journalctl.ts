@@ -3,8 +3,8 @@
  * the Pods.
  *
  * Upstream: systemd 252, the kubelet's messages at default verbosity
- * Left out: most startup lines, lines about deleted Pods, the versions of earlier starts, units other than kubelet and
- * containerd.
+ * Left out: most startup lines, lines about deleted Pods, the versions of earlier starts, units other than the kubelet and
+ * the container runtimes.
  */
 
 import { LATEST } from '../../images/registry/releases.ts'
@@ -20,8 +20,10 @@ import { manifestsOf } from '../kubelet/static-pod-manifest.ts'
 import type { Machine } from '../machine-state.ts'
 import type { NodeContext } from '../node-context.ts'
 import type { NodeHost } from '../programs/node-host.ts'
+import { reportedVersion, runtimeOf } from '../runtime/runtimes.ts'
 import { fileOn } from './files.ts'
 import { RESTART_DELAY, type ServiceEvent, type ServiceName, servicesOf } from './unit-state.ts'
+import { programOf, SERVICE_NAMES, serviceNamed, unitTitle } from './units.ts'
 
 export interface JournalLine {
   readonly at: Millis
@@ -30,14 +32,9 @@ export interface JournalLine {
   readonly text: string
 }
 
-export const TITLES: Readonly<Record<ServiceName, string>> = {
-  kubelet: 'kubelet.service - kubelet: The Kubernetes Node Agent',
-  containerd: 'containerd.service - containerd container runtime',
-}
-
 /** Derives a PID from the start time of a service. */
 export const pidAt = (service: ServiceName, at: Millis): number =>
-  (service === 'kubelet' ? 812 : 640) + (Math.floor(at / 1000) % 30_000)
+  (service === 'kubelet' ? 812 : 640 + 20 * SERVICE_NAMES.indexOf(service)) + (Math.floor(at / 1000) % 30_000)
 
 /** The PID of the current or most recent process. */
 export function lastPid(machine: Machine, name: ServiceName): number {
@@ -85,7 +82,7 @@ const startupEntries = (machine: Machine): readonly KlogEntry[] => [
     640,
     'I',
     'kuberuntime_manager.go:308',
-    '"Container runtime initialized" containerRuntime="containerd" version="v2.4.2" apiVersion="v1"',
+    `"Container runtime initialized" containerRuntime="${runtimeOf(machine)}" version="${reportedVersion(runtimeOf(machine))}" apiVersion="v1"`,
   ],
   [690, 'I', 'server.go:1285', '"Started kubelet"'],
   [710, 'I', 'server.go:193', '"Starting to listen" address="0.0.0.0" port=10250'],
@@ -113,11 +110,12 @@ const registrationFailure = (name: string, cause: string): readonly KlogEntry[] 
 /** The entries for a successful start. */
 function startLines(machine: Machine, { at, service }: ServiceEvent): readonly JournalLine[] {
   const pid = pidAt(service, at)
-  const startedLine = bySystemd(at, `Started ${TITLES[service]}.`)
+  const startedLine = bySystemd(at, `Started ${unitTitle(service)}.`)
   if (service === 'containerd') {
     const entry = `time="${timestamp(at)}" level=info msg="containerd successfully booted in 0.041s"`
     return [{ at, from: `containerd[${pid}]`, text: entry }, startedLine]
   }
+  if (service !== 'kubelet') return [startedLine]
   const { deaf } = servicesOf(machine).kubelet
   const all = [
     ...startupEntries(machine),
@@ -127,9 +125,9 @@ function startLines(machine: Machine, { at, service }: ServiceEvent): readonly J
 }
 
 const stopLines = ({ at, service }: ServiceEvent): readonly JournalLine[] => [
-  bySystemd(at, `Stopping ${TITLES[service]}...`),
+  bySystemd(at, `Stopping ${unitTitle(service)}...`),
   bySystemd(at, `${service}.service: Deactivated successfully.`),
-  bySystemd(at, `Stopped ${TITLES[service]}.`),
+  bySystemd(at, `Stopped ${unitTitle(service)}.`),
 ]
 
 const exitLines = (service: ServiceName, at: Millis): readonly JournalLine[] => [
@@ -139,9 +137,10 @@ const exitLines = (service: ServiceName, at: Millis): readonly JournalLine[] => 
 
 function failedStartLines(machine: Machine, service: ServiceName, at: Millis, cause: string): readonly JournalLine[] {
   const pid = pidAt(service, at)
-  const began = bySystemd(at, `Started ${TITLES[service]}.`)
-  if (service === 'containerd')
-    return [began, { at, from: `containerd[${pid}]`, text: `containerd: ${cause}` }, ...exitLines(service, at)]
+  const began = bySystemd(at, `Started ${unitTitle(service)}.`)
+  const program = programOf(service).slice('/usr/bin/'.length)
+  if (service !== 'kubelet')
+    return [began, { at, from: `${program}[${pid}]`, text: `${program}: ${cause}` }, ...exitLines(service, at)]
   const late: readonly KlogEntry[] = cause.startsWith('failed to run') ? [versionLine(machine)] : []
   const entry: KlogEntry = [330, 'E', 'run.go:72', `"command failed" err=${goQuote(cause)}`]
   return [began, ...[...late, entry].map((one) => kubeletLine(at, pid, one)), ...exitLines(service, at + 340)]
@@ -326,12 +325,10 @@ function parseFlags(argv: readonly string[]): ReadonlyMap<string, readonly strin
   return found
 }
 
-const isService = (name: string): name is ServiceName => name === 'kubelet' || name === 'containerd'
-
 function parseOptions(argv: readonly string[], now: Millis): JournalOptions | string {
   const flags = parseFlags(argv)
   if (typeof flags === 'string') return flags
-  const units = (flags.get('u') ?? ['containerd', 'kubelet']).map((unit) => unit.replace(/\.service$/, ''))
+  const units = flags.get('u') ?? SERVICE_NAMES
   const since = flags.get('S')?.[0]
   const instant = since === undefined ? 0 : parseTime(since, now)
   if (instant === undefined) return `Failed to parse timestamp: ${since}\n`
@@ -342,7 +339,7 @@ function parseOptions(argv: readonly string[], now: Millis): JournalOptions | st
   if ('problem' in pattern) return `Bad pattern "${source}": ${pattern.problem}\n`
   return {
     pattern,
-    units: units.filter(isService),
+    units: units.flatMap((unit) => serviceNamed(unit) ?? []),
     maxLines: Number(flags.get('n')?.[0] || (follows || flags.has('n') ? 10 : Number.POSITIVE_INFINITY)),
     since: instant,
     follows,

@@ -11,6 +11,8 @@ import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../.
 import { own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Machine } from '../machine-state.ts'
+import type { RuntimeName } from '../runtime/runtimes.ts'
+import { runtimeAt } from './cri-sockets.ts'
 import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
 
 const textOf = (machine: Machine, path: string): string | undefined => {
@@ -79,7 +81,20 @@ function configError(text: string | undefined): string | undefined {
 
 export const CRI_SOCKET = 'unix:///run/containerd/containerd.sock'
 
-export const CRI_SOCKETS: ReadonlySet<string> = new Set([CRI_SOCKET, 'unix:///var/run/containerd/containerd.sock'])
+/** The flag takes precedence over the configuration file. */
+function runtimeEndpoint(machine: Machine, config: JsonObject): string {
+  const flags = ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet'].map(
+    (path) => textOf(machine, path) ?? '',
+  )
+  const flag = [...flags.join('\n').matchAll(/^[^#\n]*--container-runtime-endpoint[= ]([^\s"']+)/gm)].at(-1)?.[1]
+  return flag ?? String(config.containerRuntimeEndpoint || CRI_SOCKET)
+}
+
+/** The running runtime that the kubelet's settings point to. */
+export function configuredRuntime(machine: Machine): RuntimeName | undefined {
+  const parsed = parseYaml(textOf(machine, KUBELET_CONFIG) ?? '')
+  return runtimeAt(machine, runtimeEndpoint(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {}))
+}
 
 export const unavailableError = (endpoint: string): string =>
   `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: ${MISSING}"`
@@ -87,22 +102,22 @@ export const unavailableError = (endpoint: string): string =>
 export const runtimeConnectionError = (endpoint: string): string =>
   `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${unavailableError(endpoint)}`
 
-function runError(machine: Machine, config: JsonObject, hasRuntime: boolean): string | undefined {
+function runError(machine: Machine, config: JsonObject): string | undefined {
   if (textOf(machine, KUBECONFIG) === undefined && textOf(machine, BOOTSTRAP_KUBECONFIG) === undefined)
     return `unable to load bootstrap kubeconfig: stat ${BOOTSTRAP_KUBECONFIG}: ${MISSING}`
   const authority = jsonAtPath(config, 'authentication', 'x509', 'clientCAFile')
   if (typeof authority === 'string' && !fileOn(machine, authority)) return `open ${authority}: ${MISSING}`
-  const endpoint = String(config.containerRuntimeEndpoint || CRI_SOCKET)
-  return hasRuntime && CRI_SOCKETS.has(endpoint) ? undefined : runtimeConnectionError(endpoint)
+  const endpoint = runtimeEndpoint(machine, config)
+  return runtimeAt(machine, endpoint) ? undefined : runtimeConnectionError(endpoint)
 }
 
 /** Returns the error that makes the kubelet exit, or undefined if it starts. */
-export function kubeletStartupError(machine: Machine, hasRuntime: boolean): string | undefined {
+export function kubeletStartupError(machine: Machine): string | undefined {
   const text = textOf(machine, KUBELET_CONFIG)
   const unread = configError(text)
   if (unread) return unread
   const parsed = parseYaml(text!)
-  const cause = runError(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {}, hasRuntime)
+  const cause = runError(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {})
   return cause && `failed to run Kubelet: ${cause}`
 }
 

@@ -15,6 +15,7 @@ import { oomScoreOf, SANDBOX_OOM_SCORE } from '../kubelet/oom-score.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import type { Machine } from '../machine-state.ts'
 import type { ContainerRecord } from '../runtime/cri.ts'
+import { RUNTIMES, runtimeOf } from '../runtime/runtimes.ts'
 import { CONTAINERD_CONFIG, fileOn } from './files.ts'
 
 /** Guaranteed Pods are directly under kubepods; the others are under their QoS class. */
@@ -24,13 +25,14 @@ function cgroupSegments(pod: Pod): readonly string[] {
 }
 
 const usesSystemdCgroups = (machine: Machine): boolean =>
+  runtimeOf(machine) !== 'containerd' ||
   /^\s*SystemdCgroup\s*=\s*true/m.test(fileOn(machine, CONTAINERD_CONFIG)?.text ?? '')
 
 /** In systemd slice names a dash separates levels, so dashes in a UID become underscores. */
 function cgroupPathOf(machine: Machine, pod: Pod, id: string): string {
   const groups = cgroupSegments(pod)
   if (!usesSystemdCgroups(machine)) return `/${groups.join('/')}/${id}`
-  return `${groups.map((group) => group.replaceAll('-', '_')).join('-')}.slice:cri-containerd:${id}`
+  return `${groups.map((group) => group.replaceAll('-', '_')).join('-')}.slice:${RUNTIMES[runtimeOf(machine)].scope}:${id}`
 }
 
 /** Unlimited resources are omitted. `swap` includes memory, so setting it to the limit disables swap. */

@@ -6,7 +6,7 @@
  * Left out: accounts other than root, the last login, jobs that outlive their terminal.
  */
 import type { Pod } from '../../api/types.generated.ts'
-import { fileTree, type Mount, noFiles } from '../../images/file-tree.ts'
+import { fileTree, type Mount } from '../../images/file-tree.ts'
 import type { MachineFact } from '../fact.ts'
 import type { ContainerTree } from '../kubelet/container-files.ts'
 import { deliverInput } from '../kubelet/container-process.ts'
@@ -17,6 +17,7 @@ import { type ContainerRecord, withProcess } from '../runtime/cri.ts'
 import { NO_OUTPUT } from '../runtime/output.ts'
 import type { Environment, Process } from '../runtime/process.ts'
 import { networkMounts } from './cni-files.ts'
+import { socketFiles } from './cri-sockets.ts'
 import { filesBelow } from './files.ts'
 import { logMounts } from './pod-logs.ts'
 
@@ -97,7 +98,7 @@ export function onLogin(ctx: NodeContext, fact: Login): void {
 export function treeOfHost(ctx: NodeContext): ContainerTree {
   const files = filesBelow(ctx.machine, '')
   const root: Mount = { at: '', files, readOnly: false, fileSystem: 'ext4', source: 'host ' }
-  const run: Mount = { at: '/run', files: noFiles, readOnly: false, fileSystem: 'tmpfs', source: '' }
+  const run: Mount = { at: '/run', files: socketFiles(ctx.machine), readOnly: false, fileSystem: 'tmpfs', source: '' }
   const mounts = [root, run, ...logMounts(ctx), ...networkMounts(ctx)]
   return { tree: fileTree(mounts, () => ctx.at.now), before: mounts.map((mount) => mount.files) }
 }

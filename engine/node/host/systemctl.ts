@@ -1,21 +1,23 @@
 /**
- * `systemctl`: queries and controls the kubelet and containerd units. A control command schedules a fact and waits for
+ * `systemctl`: queries and controls the kubelet and the container runtimes. A control command schedules a fact and waits for
  * it to take effect.
  *
  * Upstream: systemd 252
  * Left out: other units, resource accounting, masking.
  */
 
-import type { Command, CommandOutput } from '../../shell/command.ts'
+import type { Command, CommandHost, CommandOutput, ShellFiles } from '../../shell/command.ts'
 import { humanDuration } from '../../std/human-duration.ts'
 import { own } from '../../std/own.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import type { MachineFact } from '../fact.ts'
 import { scheduleAfter } from '../node-context.ts'
 import type { NodeHost } from '../programs/node-host.ts'
-import { CONTAINERD_UNIT, fileOn, KUBELET_DROP_IN, KUBELET_UNIT } from './files.ts'
-import { formatJournalLine, journalOf, lastPid, TITLES } from './journalctl.ts'
-import { isUp, RESTART_DELAY, type Service, type ServiceName, servicesOf } from './unit-state.ts'
+import { fileOn, KUBELET_DROP_IN } from './files.ts'
+import { formatJournalLine, journalOf, lastPid } from './journalctl.ts'
+import { listUnitFiles, listUnits, stateOf } from './unit-lists.ts'
+import { isUp, RESTART_DELAY, type Service, type ServiceName, serviceOn } from './unit-state.ts'
+import { programOf, serviceNamed, UNITS, unitPath, unitTitle } from './units.ts'
 
 type QueryOutput = CommandOutput & { readonly exit: number }
 
@@ -27,6 +29,14 @@ interface Options {
   readonly now: boolean
 }
 
+/** Joins `--type service` and `--state enabled` to one argument each. */
+const joinValues = (argv: readonly string[]): readonly string[] =>
+  argv
+    .join('\0')
+    .replaceAll(/\0(?:-t\0?|--type\0)/g, '\0--type=')
+    .replaceAll('\0--state\0', '\0--state=')
+    .split('\0')
+
 function parseOptions(argv: readonly string[]): Options {
   const at = argv.findIndex((arg) => arg === '-n' || arg === '--lines')
   const args = at < 0 ? argv : argv.toSpliced(at, 2)
@@ -35,16 +45,10 @@ function parseOptions(argv: readonly string[]): Options {
   return { verb, units, lines: Number((at < 0 ? joined : argv[at + 1]) ?? 10), now: argv.includes('--now') }
 }
 
-const FILES: Readonly<Record<ServiceName, readonly string[]>> = {
-  kubelet: [KUBELET_UNIT, KUBELET_DROP_IN],
-  containerd: [CONTAINERD_UNIT],
-}
-
-const PROGRAMS: Readonly<Record<ServiceName, string>> = {
-  kubelet:
-    '/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml',
-  containerd: '/usr/bin/containerd',
-}
+const filesOf = (name: ServiceName): readonly string[] => [
+  unitPath(name),
+  ...(name === 'kubelet' ? [KUBELET_DROP_IN] : []),
+]
 
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
 
@@ -69,20 +73,20 @@ function activity(service: Service, now: Millis): string {
 function statusText(host: NodeHost, name: ServiceName, { lines: maxLines }: Options): string {
   const { ctx } = host.kernel()
   const { machine, at } = ctx
-  const service = servicesOf(machine)[name]
-  const [unit, dropIn] = FILES[name]
+  const service = serviceOn(machine, name)
+  const [unit, dropIn] = filesOf(name)
   const pid = lastPid(machine, name)
-  const program = PROGRAMS[name]
+  const program = UNITS[name].command
   const outcome = service.problem ? 'code=exited, status=1/FAILURE' : 'code=exited, status=0/SUCCESS'
   const up = isUp(service)
   const lines = [
-    `${service.wanted ? '●' : '○'} ${TITLES[name]}`,
+    `${service.wanted ? '●' : '○'} ${unitTitle(name)}`,
     `     Loaded: loaded (${unit}; ${service.enabled ? 'enabled' : 'disabled'}; preset: enabled)`,
     ...(dropIn ? [`    Drop-In: ${unit}.d`, `             └─${dropIn.slice(dropIn.lastIndexOf('/') + 1)}`] : []),
     `     Active: ${activity(service, at.now)}`,
-    `       Docs: ${name === 'kubelet' ? 'https://kubernetes.io/docs/' : 'https://containerd.io'}`,
+    `       Docs: ${UNITS[name].documentation}`,
     ...(up ? [] : [`    Process: ${pid} ExecStart=${program} (${outcome})`]),
-    `   Main PID: ${pid} (${up ? name : outcome})`,
+    `   Main PID: ${pid} (${up ? programOf(name).slice('/usr/bin/'.length) : outcome})`,
     ...(up ? [`     CGroup: /system.slice/${name}.service`, `             └─${pid} ${program}`] : []),
     '',
   ]
@@ -92,26 +96,24 @@ function statusText(host: NodeHost, name: ServiceName, { lines: maxLines }: Opti
   return `${lines.join('\n')}\n${journalLines.join('')}`
 }
 
-const stateOf = (service: Service): string => (service.problem ? 'activating' : service.wanted ? 'active' : 'inactive')
-
 const NOT_ACTIVE = 3
 
 const QUERIES: Readonly<Record<string, (host: NodeHost, name: ServiceName, options: Options) => QueryOutput>> = {
   status: (host, name, options) => {
-    const service = servicesOf(host.kernel().ctx.machine)[name]
+    const service = serviceOn(host.kernel().ctx.machine, name)
     return { stdout: statusText(host, name, options), exit: isUp(service) ? 0 : NOT_ACTIVE }
   },
   'is-active': (host, name) => {
-    const service = servicesOf(host.kernel().ctx.machine)[name]
+    const service = serviceOn(host.kernel().ctx.machine, name)
     return { stdout: `${stateOf(service)}\n`, exit: isUp(service) ? 0 : NOT_ACTIVE }
   },
   'is-enabled': (host, name) => {
-    const { enabled } = servicesOf(host.kernel().ctx.machine)[name]
+    const { enabled } = serviceOn(host.kernel().ctx.machine, name)
     return { stdout: enabled ? 'enabled\n' : 'disabled\n', exit: enabled ? 0 : 1 }
   },
   cat: (host, name) => {
     const { machine } = host.kernel().ctx
-    const texts = FILES[name].map((path) => `# ${path}\n${fileOn(machine, path)?.text ?? ''}`)
+    const texts = filesOf(name).map((path) => `# ${path}\n${fileOn(machine, path)?.text ?? ''}`)
     return { stdout: texts.join('\n'), exit: 0 }
   },
 }
@@ -129,8 +131,8 @@ function enqueueJob(host: NodeHost, service: ServiceName, verb: Verb): void {
 const LINK = '/etc/systemd/system/multi-user.target.wants'
 
 function linkText(host: NodeHost, verb: string, name: ServiceName): string {
-  const { enabled } = servicesOf(host.kernel().ctx.machine)[name]
-  if (verb === 'enable' && !enabled) return `Created symlink ${LINK}/${name}.service → ${FILES[name][0]}.\n`
+  const { enabled } = serviceOn(host.kernel().ctx.machine, name)
+  if (verb === 'enable' && !enabled) return `Created symlink ${LINK}/${name}.service → ${filesOf(name)[0]}.\n`
   return verb === 'disable' && enabled ? `Removed "${LINK}/${name}.service".\n` : ''
 }
 
@@ -140,25 +142,28 @@ const UNKNOWN: Readonly<Record<string, readonly [code: number, say: (unit: strin
 }
 
 function unknownUnit(verb: string, unit: string): QueryOutput {
+  if (verb === 'is-active') return { stdout: 'inactive\n', exit: NOT_ACTIVE }
   const [exit, format] = own(UNKNOWN, verb) ?? [5, () => `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`]
   return { stderr: format(unit), exit }
 }
 
-const isService = (name: string): name is ServiceName => Object.hasOwn(FILES, name)
-
-function runSystemctl(host: NodeHost, argv: readonly string[]): CommandOutput {
+function runSystemctl(host: NodeHost, { argv: typed, files }: CommandHost): CommandOutput {
+  const argv = joinValues(typed)
   const options = parseOptions(argv)
   const { verb, units } = options
   if (verb === 'daemon-reload') return { exit: 0 }
+  const list = own({ '': listUnits, 'list-units': listUnits, 'list-unit-files': listUnitFiles }, verb)
+  if (list) return list(host.kernel().ctx.machine, units, argv)
   if (!own(QUERIES, verb) && !CONTROL_VERBS.includes(verb))
-    return { stderr: `systemctl: kubefold does not model "${verb || 'list-units'}"\n`, exit: 1 }
+    return { stderr: `systemctl: kubefold does not model "${verb}"\n`, exit: 1 }
   if (units.length === 0) return { stderr: 'Too few arguments.\n', exit: 1 }
-  return units.map((unit) => runForUnit(host, options, unit.replace(/\.service$/, ''))).reduce(mergeOutputs)
+  return units.map((unit) => runForUnit(host, files, options, unit)).reduce(mergeOutputs)
 }
 
-function runForUnit(host: NodeHost, options: Options, name: string): CommandOutput {
+function runForUnit(host: NodeHost, files: ShellFiles, options: Options, unit: string): CommandOutput {
   const { verb } = options
-  if (!isService(name)) return unknownUnit(verb, `${name}.service`)
+  const name = serviceNamed(unit)
+  if (!name || !files.stat(unitPath(name))) return unknownUnit(verb, unit.includes('.') ? unit : `${unit}.service`)
   if (own(QUERIES, verb)) return QUERIES[verb]!(host, name, options)
   const stderr = linkText(host, verb, name)
   enqueueJob(host, name, verb as Verb)
@@ -176,8 +181,8 @@ const mergeOutputs = (one: CommandOutput, other: CommandOutput): CommandOutput =
 })
 
 export const systemctl = (host: NodeHost): Command<null> => ({
-  run: (_state, input, { argv }) => {
+  run: (_state, input, command) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    return [null, input.type === 'woke' ? { exit: 0 } : runSystemctl(host, argv)]
+    return [null, input.type === 'woke' ? { exit: 0 } : runSystemctl(host, command)]
   },
 })

@@ -1,5 +1,5 @@
 /**
- * Starts and stops the kubelet and containerd, and reacts to configuration changes. Without its kubelet a Node stops
+ * Starts and stops the kubelet and the container runtimes, and reacts to configuration changes. Without its kubelet a Node stops
  * reporting; without a runtime or CNI configuration the kubelet reports NotReady. Containers keep running in either
  * case.
  *
@@ -9,6 +9,7 @@
 
 import { sortedKeys } from '../../std/sorted.ts'
 import { seconds } from '../../std/time.ts'
+import { switchRuntime } from '../boot.ts'
 import type { MachineFact } from '../fact.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { completeWork } from '../kubelet/pod-worker.ts'
@@ -18,8 +19,10 @@ import type { Kubelet, Machine } from '../machine-state.ts'
 import { type NodeContext, record as recordEvent, scheduleAfter } from '../node-context.ts'
 import { kubeletStarted, kubeletStopped, resumePods, updateNodeStatus } from '../node-registration.ts'
 import { NETWORK_NOT_READY } from '../node-status.ts'
+import { runtimeOf } from '../runtime/runtimes.ts'
+import { isRuntimeUp } from './cri-sockets.ts'
 import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
-import { apiServerDialError, kubeletStartupError } from './kubelet-startup.ts'
+import { apiServerDialError, configuredRuntime, kubeletStartupError } from './kubelet-startup.ts'
 import { DPKG_STATUS, parsePackages } from './packages.ts'
 import { configuredRuntimes } from './runtime-handlers.ts'
 import { onLogin } from './shell.ts'
@@ -30,9 +33,11 @@ import {
   type Service,
   type ServiceEvent,
   type ServiceName,
+  serviceOn,
   servicesOf,
   withService,
 } from './unit-state.ts'
+import { SERVICE_NAMES } from './units.ts'
 
 type ServiceRequest = Extract<MachineFact, { readonly type: 'service/asked' }>
 type HostFact = Extract<
@@ -40,7 +45,7 @@ type HostFact = Extract<
   { readonly type: 'files/changed' | 'login/opened' | 'service/asked' | 'node/judged' }
 >
 
-const serviceOf = ({ machine }: NodeContext, name: ServiceName): Service => servicesOf(machine)[name]
+const serviceOf = ({ machine }: NodeContext, name: ServiceName): Service => serviceOn(machine, name)
 
 function updateUnit(
   ctx: NodeContext,
@@ -65,7 +70,7 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
   startEnabledUnits(ctx)
   const kubelet = serviceOf(ctx, 'kubelet')
   if (!kubelet.wanted) return false
-  const problem = kubeletStartupError(ctx.machine, isUp(serviceOf(ctx, 'containerd')))
+  const problem = kubeletStartupError(ctx.machine)
   if (problem) {
     if (problem !== kubelet.problem) updateUnit(ctx, 'kubelet', { problem }, 'failing')
     return false
@@ -76,7 +81,7 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
   }
   const deaf = apiServerDialError(ctx.machine)
   updateUnit(ctx, 'kubelet', deaf ? { deaf } : {}, kubelet.asked === undefined ? 'started' : undefined)
-  ctx.machine = { ...ctx.machine, runtimeUp: true }
+  ctx.machine = { ...switchRuntime(ctx.machine, configuredRuntime(ctx.machine)!, ctx.at), runtimeUp: true }
   updateKubelet(ctx, {
     version: parsePackages(fileOn(ctx.machine, DPKG_STATUS)?.text ?? '').kubelet.version,
     trouble: hasNetworkConfig(ctx.machine) ? null : { since: ctx.at.now, message: NETWORK_NOT_READY },
@@ -98,8 +103,8 @@ function startEnabledUnits(ctx: NodeContext): void {
   const services = servicesOf(ctx.machine)
   if (services.bootId === bootId) return
   ctx.machine = { ...ctx.machine, services: { ...services, bootId } }
-  for (const name of ['containerd', 'kubelet'] as const) {
-    const { enabled } = services[name]
+  for (const name of SERVICE_NAMES.filter((one) => services[one])) {
+    const { enabled } = services[name]!
     const read = name === 'containerd' && { runtimes: configuredRuntimes(ctx.machine) }
     updateUnit(ctx, name, { wanted: enabled, ...read }, enabled ? 'started' : 'stopped')
   }
@@ -134,31 +139,37 @@ function containerdConfigError(machine: Machine): string | undefined {
   return `failed to unmarshal TOML at row ${row + 1} column ${column}: toml: expected ']' to close table name`
 }
 
-function stopContainerd(ctx: NodeContext): void {
-  if (!serviceOf(ctx, 'containerd').wanted) return
-  updateUnit(ctx, 'containerd', { wanted: false }, 'stopped')
+const isOwnRuntimeUp = ({ machine }: NodeContext): boolean => isRuntimeUp(machine, runtimeOf(machine))
+
+function stopRuntimeService(ctx: NodeContext, name: ServiceName): void {
+  if (!serviceOf(ctx, name).wanted) return
+  updateUnit(ctx, name, { wanted: false }, 'stopped')
+  if (isOwnRuntimeUp(ctx)) return
   ctx.machine = { ...ctx.machine, runtimeUp: false }
   scheduleReadinessUpdate(ctx, RUNTIME_DOWN_THRESHOLD)
 }
 
-function startContainerd(ctx: NodeContext): void {
-  if (isUp(serviceOf(ctx, 'containerd'))) return
-  const problem = containerdConfigError(ctx.machine)
-  const runtimes = configuredRuntimes(ctx.machine)
-  updateUnit(
-    ctx,
-    'containerd',
-    { wanted: true, runtimes, ...(problem && { problem }) },
-    problem ? 'failing' : 'started',
-  )
+function startupError({ machine }: NodeContext, name: ServiceName): string | undefined {
+  if (name === 'containerd') return containerdConfigError(machine)
+  if (name !== 'cri-docker' || isUp(serviceOn(machine, 'docker'))) return undefined
+  return 'failed to get docker version from dockerd: Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?'
+}
+
+function startRuntimeService(ctx: NodeContext, name: ServiceName): void {
+  if (isUp(serviceOf(ctx, name))) return
+  if (name === 'docker') startRuntimeService(ctx, 'containerd')
+  const problem = startupError(ctx, name)
+  const read = name === 'containerd' && { runtimes: configuredRuntimes(ctx.machine) }
+  updateUnit(ctx, name, { wanted: true, ...read, ...(problem && { problem }) }, problem ? 'failing' : 'started')
   if (problem) return
+  if (name === 'docker' && serviceOf(ctx, 'cri-docker').problem) startRuntimeService(ctx, 'cri-docker')
   retryKubelet(ctx)
-  scheduleAfter(ctx, untilRuntimeCheck(ctx), { type: 'service/asked', service: 'containerd', verb: 'found' })
+  scheduleAfter(ctx, untilRuntimeCheck(ctx), { type: 'service/asked', service: name, verb: 'found' })
 }
 
 /** Reconnects the kubelet to the runtime and resumes its Pods. */
 function reconnectRuntime(ctx: NodeContext): void {
-  if (ctx.machine.runtimeUp || !isUp(serviceOf(ctx, 'containerd'))) return
+  if (ctx.machine.runtimeUp || !isOwnRuntimeUp(ctx)) return
   ctx.machine = { ...ctx.machine, runtimeUp: true }
   if (!ctx.machine.kubelet.running) return
   resumePods(ctx)
@@ -210,24 +221,25 @@ export function waitForNetwork(ctx: NodeContext, pod: PodRecord, message: string
   return completeWork(ctx, pod, seconds(2))
 }
 
-const UNIT_ACTIONS: Readonly<Record<ServiceName, Partial<Record<ServiceRequest['verb'], (ctx: NodeContext) => void>>>> =
-  {
-    kubelet: {
-      start: startKubelet,
-      stop: stopKubelet,
-      retry: (ctx) => serviceOf(ctx, 'kubelet').problem && kubeletStarted(ctx),
-    },
-    containerd: { start: startContainerd, stop: stopContainerd, found: reconnectRuntime },
-  }
+type Actions = Partial<Record<ServiceRequest['verb'], (ctx: NodeContext, name: ServiceName) => void>>
+
+const KUBELET_ACTIONS: Actions = {
+  start: startKubelet,
+  stop: stopKubelet,
+  retry: (ctx) => serviceOf(ctx, 'kubelet').problem && kubeletStarted(ctx),
+}
+
+const RUNTIME_ACTIONS: Actions = { start: startRuntimeService, stop: stopRuntimeService, found: reconnectRuntime }
 
 function onServiceRequest(ctx: NodeContext, { service, verb }: ServiceRequest): void {
+  const actions = service === 'kubelet' ? KUBELET_ACTIONS : RUNTIME_ACTIONS
   if (verb === 'enable' || verb === 'disable') {
     const { problem, deaf } = serviceOf(ctx, service)
     updateUnit(ctx, service, { enabled: verb === 'enable', ...(problem && { problem }), ...(deaf && { deaf }) })
   } else if (verb === 'restart') {
-    UNIT_ACTIONS[service].stop!(ctx)
-    UNIT_ACTIONS[service].start!(ctx)
-  } else UNIT_ACTIONS[service][verb]?.(ctx)
+    actions.stop!(ctx, service)
+    actions.start!(ctx, service)
+  } else actions[verb]?.(ctx, service)
 }
 
 /** Handles changed host files. Static Pod manifests apply at once; kubelet settings apply at the next start. */

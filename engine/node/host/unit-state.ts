@@ -1,12 +1,14 @@
 /**
- * The systemd state of the kubelet and containerd. It is stored only after the first change; until then both have been
- * running since boot.
+ * The systemd state of the kubelet and the container runtimes. It is stored only after the first change; until then the
+ * services have been running since boot.
  */
 import type { Millis } from '../../std/time.ts'
 import type { Machine } from '../machine-state.ts'
+import { runtimeOf } from '../runtime/runtimes.ts'
 import type { Runtimes } from './runtime-handlers.ts'
+import { RUNTIME_SERVICES, type ServiceName } from './units.ts'
 
-export type ServiceName = 'kubelet' | 'containerd'
+export type { ServiceName }
 
 export interface Service {
   /** Whether the service starts at boot. */
@@ -32,25 +34,34 @@ export interface ServiceEvent {
   readonly why?: string
 }
 
-export interface Services extends Readonly<Record<ServiceName, Service>> {
+export interface Services extends Readonly<Partial<Record<ServiceName, Service>>> {
+  readonly kubelet: Service
+  readonly containerd: Service
   /** Detects a reboot when compared with the machine's boot ID. */
   readonly bootId: string
   /** Oldest first. */
   readonly history: readonly ServiceEvent[]
 }
 
-export function servicesOf({ services, identity, kubelet, bare }: Machine): Services {
+const NEVER_STARTED: Service = { enabled: false, wanted: false, since: 0 }
+
+export function servicesOf(machine: Machine): Services {
+  const { services, identity, kubelet, bare } = machine
   if (services) return services
   const since = kubelet.startedAt
   const service: Service = { enabled: true, wanted: true, since }
   const startEvent = (name: ServiceName): ServiceEvent => ({ at: since, service: name, became: 'started' })
+  const started = RUNTIME_SERVICES[runtimeOf(machine)]
   return {
     bootId: identity.bootId,
     kubelet: service,
-    containerd: service,
-    history: [startEvent('containerd'), ...(bare ? [] : [startEvent('kubelet')])],
+    containerd: NEVER_STARTED,
+    ...Object.fromEntries(started.map((name) => [name, service])),
+    history: [...started.map(startEvent), ...(bare ? [] : [startEvent('kubelet')])],
   }
 }
+
+export const serviceOn = (machine: Machine, name: ServiceName): Service => servicesOf(machine)[name] ?? NEVER_STARTED
 
 export const isUp = ({ wanted, problem }: Service): boolean => wanted && problem === undefined
 

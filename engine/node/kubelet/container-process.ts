@@ -98,6 +98,7 @@ export function newContainer(
     gid,
     groups,
     ...(standIn && { standIn }),
+    ...(ctx.machine.runtime && ctx.machine.runtime !== 'containerd' && { runtime: ctx.machine.runtime }),
   }
 }
 

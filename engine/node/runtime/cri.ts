@@ -12,6 +12,7 @@ import { FIRST_CONTAINER } from '../../kinds/core/pod/derived-names.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Process } from './process.ts'
+import { type RuntimeName, runtimeOf } from './runtimes.ts'
 
 export interface Sandbox {
   /** The number of earlier sandboxes. A Pod has only one at a time. */
@@ -25,6 +26,8 @@ export interface Sandbox {
 export type ContainerKind = 'init' | 'regular' | 'ephemeral'
 
 export interface ContainerRecord {
+  /** Absent for containerd. */
+  readonly runtime?: RuntimeName
   readonly id: string
   readonly name: string
   readonly kind: ContainerKind
@@ -81,9 +84,11 @@ export const withoutProcess = (processes: Processes, removedId: string): Process
 export const containerById = (runtime: PodRuntime, id: string): ContainerRecord | undefined =>
   runtime.containers.find((container) => container.id === id)
 
+export const fullContainerId = (container: ContainerRecord): string => `${runtimeOf(container)}://${container.id}`
+
 /** The containerID as stored in the Pod status. */
-export const statusContainerId = ({ id, attempt }: ContainerRecord): string =>
-  attempt === 0 ? FIRST_CONTAINER : `containerd://${id}`
+export const statusContainerId = (container: ContainerRecord): string =>
+  container.attempt === 0 && !container.runtime ? FIRST_CONTAINER : fullContainerId(container)
 
 export const latestContainer = (runtime: PodRuntime, name: string): ContainerRecord | undefined =>
   runtime.containers.find((container) => container.name === name)

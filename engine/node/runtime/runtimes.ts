@@ -24,3 +24,7 @@ export const RUNTIMES: Readonly<Record<RuntimeName, Runtime>> = {
 
 /** The runtime of a machine or a container. */
 export const runtimeOf = ({ runtime }: { readonly runtime?: RuntimeName }): RuntimeName => runtime ?? 'containerd'
+
+/** The version in a runtime's answer to the CRI's Version request. */
+export const reportedVersion = (name: RuntimeName): string =>
+  (name === 'containerd' ? 'v' : '') + RUNTIMES[name].version

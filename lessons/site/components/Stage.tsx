@@ -220,6 +220,7 @@ const PRESETS = [
   ['two-nodes', 'twoNodes'],
   ['three-nodes', 'threeNodes'],
   ['six-nodes', 'sixNodes'],
+  ['three-runtimes', 'threeRuntimes'],
   ['control-plane', 'oneControlPlane'],
   ['three-control-planes', 'threeControlPlanes'],
 ] as const

@@ -26,7 +26,7 @@ export const firstContainerId = (uid: string, container: string): string =>
 export const containerIdIn = (pod: Pod, container: string, containerId: string): string =>
   containerId === FIRST_CONTAINER
     ? firstContainerId(uidOnMachine(pod), container)
-    : containerId.slice(FIRST_CONTAINER.length)
+    : containerId.slice(containerId.lastIndexOf('/') + 1)
 
 /** Container names are unique across init, regular and ephemeral containers. */
 export const statusOfContainer = (

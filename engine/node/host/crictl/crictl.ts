@@ -7,24 +7,27 @@
  * sandboxes and images.
  */
 
-import type { Command, CommandHost } from '../../../shell/command.ts'
+import { type Command, type CommandHost, isFileFailure, type ShellFiles } from '../../../shell/command.ts'
 import { END_OF_INPUT } from '../../../std/control-keys.ts'
+import { emptySorted } from '../../../std/sorted.ts'
+import type { Machine } from '../../machine-state.ts'
 import { recordOf, storeRecord } from '../../node-context.ts'
 import type { NodeHost } from '../../programs/node-host.ts'
+import { RUNTIMES, type RuntimeName, reportedVersion, runtimeOf } from '../../runtime/runtimes.ts'
 import { onSessionOpened, onSessionTyped } from '../../session.ts'
 import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from '../attachment.ts'
-import { CRI_SOCKET, CRI_SOCKETS, runtimeConnectionError } from '../kubelet-startup.ts'
-import { isUp, servicesOf } from '../unit-state.ts'
+import { runningRuntimes, runtimeAt } from '../cri-sockets.ts'
+import { CRI_SOCKET, runtimeConnectionError } from '../kubelet-startup.ts'
 import { findContainer, inspect, logs, rm, stats, stop } from './containers.ts'
 import { parseCommandLine, valueOf } from './flags.ts'
 import { images, pull } from './images.ts'
 import { pods, ps } from './lists.ts'
 import { fail, type Invocation, printText, type Subcommand } from './subcommand.ts'
 
-const version: Subcommand = {
-  flags: '',
-  run: () => printText('Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.4.2\nRuntimeApiVersion:  v1\n'),
-}
+const versionText = (runtime: RuntimeName): string =>
+  `Version:  0.1.0\nRuntimeName:  ${runtime}\nRuntimeVersion:  ${reportedVersion(runtime)}\nRuntimeApiVersion:  v1\n`
+
+const version: Subcommand = { flags: '', run: ({ runtime }) => printText(versionText(runtime)) }
 
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   ps,
@@ -60,28 +63,47 @@ function exec(invocation: Invocation): AttachmentStep {
 
 const usageError = (message: string): AttachmentStep => [null, { stderr: `crictl: ${message}\n`, exit: 1 }]
 
-function runSubcommand(host: NodeHost, [name = '', ...args]: readonly string[]): AttachmentStep {
+/** The kubelet's containers belong to its runtime. Another runtime on the machine has none. */
+function contextFor(host: NodeHost, runtime: RuntimeName): Invocation['ctx'] {
+  const { ctx } = host.kernel()
+  const isOther = runtime !== runtimeOf(ctx.machine) && ctx.machine.pods.size > 0
+  return isOther ? { ...ctx, machine: { ...ctx.machine, runtime, pods: emptySorted(), images: emptySorted() } } : ctx
+}
+
+/** Without a configured endpoint, crictl tries the sockets of all runtimes. */
+function configuredEndpoint(machine: Machine, files: ShellFiles): string {
+  const text = files.read('/etc/crictl.yaml')
+  const configured = /^runtime-endpoint: *["']?([^\s"']+)/m.exec(isFileFailure(text) ? '' : text)?.[1]
+  const [running] = runningRuntimes(machine)
+  return configured ?? (running ? RUNTIMES[running].endpoint : CRI_SOCKET)
+}
+
+function runSubcommand(host: NodeHost, runtime: RuntimeName, [name = '', ...args]: readonly string[]): AttachmentStep {
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined
   if (!subcommand && name !== 'exec')
     return usageError(`kubefold does not model "${name}", only ${Object.keys(SUBCOMMANDS).join(', ')}, exec`)
   const line = parseCommandLine(args, subcommand?.flags ?? EXEC_FLAGS)
   if (typeof line === 'string') return usageError(line)
-  const invocation = { ...line, ctx: host.kernel().ctx, host }
+  const invocation = { ...line, ctx: contextFor(host, runtime), host, runtime }
   return subcommand ? [null, subcommand.run(invocation)] : exec(invocation)
 }
 
-function start(host: NodeHost, argv: readonly string[]): AttachmentStep {
+function start(host: NodeHost, { argv, environment, files }: CommandHost): AttachmentStep {
   const line = parseCommandLine(argv.slice(1), GLOBAL_FLAGS)
   if (typeof line === 'string') return usageError(line)
   if (line.flags.has('version')) return [null, printText('crictl version v1.36.0\n')]
-  const endpoint = (valueOf(line.flags, 'runtime-endpoint') ?? CRI_SOCKET).replace(/^\//, 'unix:///')
-  const isReachable = CRI_SOCKETS.has(endpoint) && isUp(servicesOf(host.kernel().ctx.machine).containerd)
-  return isReachable ? runSubcommand(host, line.operands) : [null, fail({ host }, runtimeConnectionError(endpoint))]
+  const { machine } = host.kernel().ctx
+  const given = valueOf(line.flags, 'runtime-endpoint') ?? environment.CONTAINER_RUNTIME_ENDPOINT
+  const endpoint = (given ?? configuredEndpoint(machine, files)).replace(/^\//, 'unix:///')
+  const runtime = runtimeAt(machine, endpoint)
+  return runtime
+    ? runSubcommand(host, runtime, line.operands)
+    : [null, fail({ host }, runtimeConnectionError(endpoint))]
 }
 
 export const crictl = (host: NodeHost): Command<Attachment | null> => ({
-  run: (attachment, input, { argv }: CommandHost): AttachmentStep => {
+  run: (attachment, input, command: CommandHost): AttachmentStep => {
     if (attachment) return continueAttachment(host.kernel().ctx, attachment, input)
-    return input.type === 'signal' ? [null, { exit: 130 }] : start(host, argv)
+    return input.type === 'signal' ? [null, { exit: 130 }] : start(host, command)
   },
 })

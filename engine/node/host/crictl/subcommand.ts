@@ -8,11 +8,14 @@ import { alignRows } from '../../../std/tabwriter.ts'
 import { timestamp } from '../../../std/time.ts'
 import type { NodeContext } from '../../node-context.ts'
 import type { NodeHost } from '../../programs/node-host.ts'
+import type { RuntimeName } from '../../runtime/runtimes.ts'
 import type { CommandLine, Flags } from './flags.ts'
 
 export interface Invocation extends CommandLine {
   readonly ctx: NodeContext
   readonly host: NodeHost
+  /** The runtime that answers. */
+  readonly runtime: RuntimeName
 }
 
 export type CrictlOutput = CommandOutput

@@ -10,7 +10,7 @@ import type { Container, ContainerState, ContainerStatus } from '../../../api/ty
 import { boundedWeakCache, cacheSlot, memoize, optimizationsEnabled } from '../../../std/cache.ts'
 import { own } from '../../../std/own.ts'
 import { timestamp } from '../../../std/time.ts'
-import { type ContainerRecord, latestContainer, statusContainerId } from '../../runtime/cri.ts'
+import { type ContainerRecord, fullContainerId, latestContainer, statusContainerId } from '../../runtime/cri.ts'
 import {
   containersOf,
   ephemeralContainersOf,
@@ -42,9 +42,12 @@ const terminatedState = (container: ContainerRecord): ContainerState => ({
     ...(container.message !== '' && { message: container.message }),
     startedAt: container.startedAt < 0 ? NEVER : timestamp(container.startedAt),
     finishedAt: timestamp(container.finishedAt),
-    containerID: `containerd://${container.id}`,
+    containerID: fullContainerId(container),
   },
 })
+
+/** Docker omits its default registry from image names. */
+const shortName = (image: string): string => image.replace(/^docker\.io\/(library\/)?/, '')
 
 /** Containers that started in the same second share one state object. */
 const lastRunning = cacheSlot<ContainerState>()
@@ -123,14 +126,15 @@ function observedStatus(
   waiting: ContainerState,
   had: ContainerStatus['resources'],
 ): StatusDraft {
+  const isDocker = latest.runtime === 'docker'
   const status: StatusDraft = {
     name: container.name,
     state: stateOf(latest, waiting),
     lastState: previous ? stateOf(previous, NO_STATE) : (old?.lastState ?? NO_STATE),
     ready: false,
     restartCount: latest.attempt,
-    image: latest.imageName,
-    imageID: latest.imageDigest,
+    image: isDocker ? shortName(latest.imageName) : latest.imageName,
+    imageID: isDocker ? `docker-pullable://${shortName(latest.imageDigest)}` : latest.imageDigest,
     containerID: statusContainerId(latest),
     started: false,
   }
@@ -156,7 +160,7 @@ function statusOf(
   const waiting = initContainersOf(pod).length > 0 ? INITIALIZING : CREATING
   const latest = latestContainer(seen, container.name)
   const had = own(record.had, container.name)
-  const isPlain = latest && !isInit && !had && !latest.standIn?.rule?.needs
+  const isPlain = latest && !latest.runtime && !isInit && !had && !latest.standIn?.rule?.needs
   if (isPlain && optimizationsEnabled() && isUnprobedFirstRun(container, latest, old))
     return firstRunStatus(container, latest)
   const previous = seen.containers.find((other) => other.name === container.name && other !== latest)

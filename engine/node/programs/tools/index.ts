@@ -101,6 +101,7 @@ const TOOLS: Readonly<Record<string, CommandFactory>> = {
   'iptables-save': withArgv(iptablesSaveCommand),
   ipvsadm: withArgv(ipvsadm),
   journalctl: onHost('journalctl'),
+  k: (program) => kubectl().kubectl(program),
   kubeadm: (program) => host().kubeadm(program),
   kubectl: (program) => kubectl().kubectl(program),
   kubelet: withFiles((_host, { argv, files }) =>
