@@ -61,7 +61,7 @@ interface DetailProps {
 
 export function StepDetail({ step, isReply, strings }: DetailProps) {
   const changes = changesOf(step, isReply).map((change) => strings.changes[change])
-  const kind = step.kind === 'interface' && step.title.startsWith('veth') ? 'veth' : step.kind
+  const kind = step.kind === 'interface' && /^(?:veth|cali)/.test(step.title) ? 'veth' : step.kind
   const introduction = changes.length === 0 || step.lines.length > 0 ? strings.kinds[kind] : undefined
   return (
     <div class="packet-detail">

@@ -86,8 +86,7 @@ function describe(hop: Hop): Pick<Step, 'kind' | 'title' | 'lines'> {
   if (hop.hop === 'rules' && hop.table === 'policies')
     return { kind: 'policy', title: 'NetworkPolicy', lines: hop.rules }
   if (hop.hop === 'rules') return { kind: hop.hop, title: `${hop.table} ${hop.hook}`, lines: hop.rules }
-  const { hop: kind, node: _node, ...details } = hop
-  return { kind, title: kind, lines: Object.values(details).filter((value) => typeof value === 'string') }
+  return { kind: hop.hop, title: hop.hop === 'process' ? hop.process : hop.hop, lines: [hop.message] }
 }
 
 const DNAT_TARGET = /(?:dnat|->).*?(\d+\.\d+\.\d+\.\d+:\d+)/i
@@ -99,6 +98,13 @@ function afterRules(hop: Hop, header: Header, next: Header | undefined): Header 
   const destination = next?.destination ?? DNAT_TARGET.exec(hop.rules.at(-1) ?? '')?.[1]
   return { ...header, destination: destination ?? header.destination }
 }
+
+/** A process adds or removes the outer header itself. */
+const tunnelAfter = (
+  hop: Hop,
+  before: Tunnel | undefined,
+  later: readonly ReturnType<typeof captureOf>[],
+): Tunnel | undefined => (hop.hop === 'process' ? later.find(Boolean)?.tunnel : before)
 
 function changesOf(before: Header, wasTunnel: boolean, header: Header, isTunnel: boolean): readonly Change[] {
   const changes: readonly (Change | false)[] = [
@@ -119,7 +125,10 @@ export function stepsOf(allHops: readonly Hop[], sent: Header, arrived?: Header)
     const previous = steps.at(-1)
     const before = previous?.header ?? captures[0]?.header ?? sent
     const next = captures.slice(index).find(Boolean)?.header ?? arrived
-    const { header, tunnel } = captures[index] ?? { header: afterRules(hop, before, next), tunnel: previous?.tunnel }
+    const { header, tunnel } = captures[index] ?? {
+      header: afterRules(hop, before, next),
+      tunnel: tunnelAfter(hop, previous?.tunnel, captures.slice(index)),
+    }
     const changes = changesOf(before, previous?.tunnel !== undefined, header, tunnel !== undefined)
     steps.push({ node: hop.node ?? '', ...describe(hop), header, tunnel, changes, before })
   })

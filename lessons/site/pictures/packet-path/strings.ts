@@ -48,6 +48,7 @@ const en = {
     route: 'The kernel chooses this route:',
     rules: 'These rules match, in this order:',
     policy: 'The NetworkPolicy decision:',
+    process: 'The packet is copied from the kernel to this process, and back:',
   } as Readonly<Record<string, string>>,
 }
 
@@ -99,6 +100,7 @@ const zh: typeof en = {
     route: '内核选择了这条路由：',
     rules: '依次匹配以下规则：',
     policy: 'NetworkPolicy 的判定：',
+    process: '数据包从内核复制到这个用户态进程，再复制回内核：',
   },
 }
 
