@@ -28,7 +28,7 @@ function causeOf({ baseline, monitor }: Trial, track: Track, outage: Outage, sym
   if (symptom.type === 'not-listening')
     return probeKillCause(baseline, monitor.world, track) ?? readinessCause(baseline, track.workload, port)
   // A preStop hook would not prevent an outage in which no replica is left.
-  return has(outage, 'no-replica') ? undefined : shutdownCause(baseline, track.workload, port)
+  return has(outage, 'no-replica') ? undefined : shutdownCause(baseline, track.workload, port, symptom.route.ingress)
 }
 
 const unexplainedCause = ({ workload }: Track): Cause => ({

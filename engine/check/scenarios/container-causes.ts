@@ -47,22 +47,23 @@ function serverOf(baseline: Baseline, workload: Workload, port: number): Located
 const PRE_STOP_FIX =
   'Add `lifecycle: {preStop: {sleep: {seconds: 5}}}` to the container, so that it keeps serving until its endpoint is removed.'
 
-function shortGracePeriod(workload: Workload, grace: number): Cause {
+function shortGracePeriod(workload: Workload, grace: number, proxy: string): Cause {
   return {
     id: 'shutdown',
     summary: 'grace period too short',
     severity: 'error',
     place: placeIn(workload, ...POD_SPEC, 'terminationGracePeriodSeconds'),
-    message: `terminationGracePeriodSeconds is ${grace}, which leaves no time for a preStop hook, so a terminating Pod stops while kube-proxy still sends it requests`,
+    message: `terminationGracePeriodSeconds is ${grace}, which leaves no time for a preStop hook, so a terminating Pod stops while ${proxy} still sends it requests`,
     fix: 'Raise terminationGracePeriodSeconds, and delay the shutdown with a preStop sleep of a few seconds.',
   }
 }
 
-/** Why a terminating Pod stops listening before kube-proxy has removed it. */
-export function shutdownCause(baseline: Baseline, workload: Workload, port: number): Cause {
+/** Why a terminating Pod stops listening before kube-proxy, or the controller of `ingress`, has removed it. */
+export function shutdownCause(baseline: Baseline, workload: Workload, port: number, ingress?: string): Cause {
+  const proxy = ingress ? `the controller of Ingress "${ingress}"` : 'kube-proxy'
   const { container, path, rule } = serverOf(baseline, workload, port)
   const hook = container.lifecycle?.preStop
-  if (workload.podSpec.terminationGracePeriodSeconds === 0) return shortGracePeriod(workload, 0)
+  if (workload.podSpec.terminationGracePeriodSeconds === 0) return shortGracePeriod(workload, 0, proxy)
   const guess = `This assumes that ${container.image} stops listening as soon as it receives SIGTERM. If it keeps serving, set images[].onSigterm in kubefold.yaml.`
   const shared = { id: 'shutdown', notes: rule?.onSigterm ? [] : [guess] }
   if (!hook)
@@ -71,7 +72,7 @@ export function shutdownCause(baseline: Baseline, workload: Workload, port: numb
       summary: 'no preStop hook',
       severity: 'error',
       place: placeIn(workload, ...path, 'lifecycle'),
-      message: `container "${container.name}" has no preStop hook, so it exits on SIGTERM while kube-proxy still sends it requests`,
+      message: `container "${container.name}" has no preStop hook, so it exits on SIGTERM while ${proxy} still sends it requests${ingress ? ', which fail with 502' : ''}`,
       fix: PRE_STOP_FIX,
     }
   const opaque = 'How long this hook takes depends on the image, which kubefold does not run.'
@@ -81,7 +82,7 @@ export function shutdownCause(baseline: Baseline, workload: Workload, port: numb
     summary: 'preStop hook ends too early',
     severity: hook.sleep ? 'error' : 'warning',
     place: placeIn(workload, ...path, 'lifecycle', 'preStop'),
-    message: `the preStop hook of container "${container.name}" ends before kube-proxy has stopped sending requests to the Pod`,
+    message: `the preStop hook of container "${container.name}" ends before ${proxy} has stopped sending requests to the Pod`,
     fix: 'Make the preStop hook last a few seconds, for example with `sleep: {seconds: 5}`.',
   }
 }

@@ -2,13 +2,14 @@
  * Advances a world and records, for each workload, what happens to its Pods and when it is unavailable.
  *
  * Upstream: kube-proxy's minSyncPeriod, which bounds how late its rules follow an EndpointSlice
- * Left out: established connections, client retries, and the slower updates of cloud load balancers and Ingress controllers.
+ * Left out: established connections, client retries, and the slower updates of cloud load balancers.
  */
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { PROXY_MIN_SYNC_PERIOD } from '../../cluster/latency.ts'
 import { run } from '../../cluster/run.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
+import { ENDPOINT_SYNC_DELAY } from '../../controllers/ingress/backends.ts'
 import { collectionOf, type Store } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { nextDue } from '../../std/agenda.ts'
@@ -28,7 +29,7 @@ export interface Subject {
 export type Symptom =
   /** No replica is ready. */
   | { readonly type: 'no-replica'; readonly route?: Route }
-  /** kube-proxy sends requests to a Pod that has shut down, or to one that does not listen yet. */
+  /** kube-proxy or an Ingress controller sends requests to a Pod that has shut down, or to one that does not listen yet. */
   | { readonly type: 'stopped' | 'not-listening'; readonly route: Route; readonly backend: Backend }
 
 export interface Outage {
@@ -61,12 +62,16 @@ export interface Track extends Subject {
   progressAt: Millis
 }
 
+/** The states of the EndpointSlices, oldest first. A proxy works from the first. */
+type SliceQueue = { readonly due: Millis; readonly store: Store }[]
+
 export interface Monitor {
   world: World
   readonly startedAt: Millis
   readonly tracks: readonly Track[]
-  /** The states of the EndpointSlices, oldest first. kube-proxy works from the first. */
-  readonly proxyQueue: { readonly due: Millis; readonly store: Store }[]
+  readonly proxyQueue: SliceQueue
+  /** Empty if no workload is behind an Ingress. */
+  readonly ingressQueue: SliceQueue
   /** The collection of Pods at the last observation. */
   seenPods: unknown
 }
@@ -83,7 +88,8 @@ export function startMonitor(world: World, subjects: readonly Subject[]): Monito
     return { ...subject, initialPods: pods, pods, uids, entries: [], outages: [], progressAt: world.now }
   })
   const proxyQueue = [{ due: world.now, store: storeOf(world) }]
-  return { world, startedAt: world.now, tracks, proxyQueue, seenPods: podsIn(world) }
+  const ingressQueue = subjects.some(({ routes }) => routes.some(({ ingress }) => ingress)) ? [...proxyQueue] : []
+  return { world, startedAt: world.now, tracks, proxyQueue, ingressQueue, seenPods: podsIn(world) }
 }
 
 function changesOf(before: Pod | undefined, after: Pod): readonly Change[] {
@@ -148,9 +154,12 @@ function routeSymptoms(world: World, seen: Store, track: Track, route: Route): r
 export const liveReplicas = (world: World, { pods }: Track): readonly Pod[] =>
   pods.filter((pod) => isReadyReplica(pod) && isNodeUp(world, nodeOf(pod)))
 
-function symptomsOf({ world, proxyQueue }: Monitor, track: Track): readonly Symptom[] {
+function symptomsOf({ world, proxyQueue, ingressQueue }: Monitor, track: Track): readonly Symptom[] {
   if (track.routes.length === 0) return liveReplicas(world, track).length === 0 ? [{ type: 'no-replica' }] : []
-  return track.routes.flatMap((route) => routeSymptoms(world, proxyQueue[0]!.store, track, route))
+  const atIngress = track.routes
+    .flatMap((route) => (route.ingress ? routeSymptoms(world, ingressQueue[0]!.store, track, route) : []))
+    .filter(({ type }) => type === 'stopped')
+  return [...atIngress, ...track.routes.flatMap((route) => routeSymptoms(world, proxyQueue[0]!.store, track, route))]
 }
 
 const openOutage = ({ outages }: Track): Outage | undefined =>
@@ -172,17 +181,17 @@ function recordSymptoms(track: Track, symptoms: readonly Symptom[], at: Millis):
 const isAffected = (world: World, { entries, pods }: Track): boolean =>
   entries.length > 0 || pods.some((pod) => !isNodeUp(world, nodeOf(pod)))
 
-/** kube-proxy always takes its full sync period here, so that a race with it is lost every time and not only sometimes. */
-function updateProxy({ world, proxyQueue }: Monitor): void {
-  const store = storeOf(world)
-  if (slicesIn(store) !== slicesIn(proxyQueue.at(-1)!.store))
-    proxyQueue.push({ due: world.now + PROXY_MIN_SYNC_PERIOD - TICK, store })
-  while (proxyQueue[1] && proxyQueue[1].due <= world.now) proxyQueue.shift()
+/** A proxy always takes its longest delay here, so that a race with it is lost every time and not only sometimes. */
+function updateProxy(world: World, queue: SliceQueue, delay: Millis): void {
+  const [store, last] = [storeOf(world), queue.at(-1)]
+  if (last && slicesIn(store) !== slicesIn(last.store)) queue.push({ due: world.now + delay - TICK, store })
+  while (queue[1] && queue[1].due <= world.now) queue.shift()
 }
 
 function observe(monitor: Monitor): void {
   const { world, tracks } = monitor
-  updateProxy(monitor)
+  updateProxy(world, monitor.proxyQueue, PROXY_MIN_SYNC_PERIOD)
+  updateProxy(world, monitor.ingressQueue, ENDPOINT_SYNC_DELAY)
   if (podsIn(world) !== monitor.seenPods) {
     const byWorkload = podsByWorkload(world)
     for (const track of tracks) updatePods(world, track, byWorkload.get(track.workload.title) ?? [])
@@ -199,8 +208,8 @@ export function intervene(monitor: Monitor, world: World): void {
 
 /** Advances to the next tick in which anything happens, but not beyond `limit`. */
 function advance(monitor: Monitor, limit: Millis): void {
-  const { world, proxyQueue } = monitor
-  const due = Math.min(nextDue(world.agenda) ?? limit, proxyQueue[1]?.due ?? limit)
+  const { world, proxyQueue, ingressQueue } = monitor
+  const due = Math.min(nextDue(world.agenda) ?? limit, proxyQueue[1]?.due ?? limit, ingressQueue[1]?.due ?? limit)
   const ticks = Math.max(1, Math.ceil((due - world.now) / TICK))
   intervene(monitor, run(world, Math.min(limit, world.now + ticks * TICK)))
 }
@@ -211,10 +220,10 @@ export function runMonitored(monitor: Monitor, limit: Millis, isDone: () => bool
 }
 
 /** Whether the workload has all its replicas and answers requests. */
-export function isRecovered({ world, proxyQueue }: Monitor, track: Track): boolean {
+export function isRecovered({ world, proxyQueue, ingressQueue }: Monitor, track: Track): boolean {
   const isComplete = liveReplicas(world, track).length >= desiredReplicas(world, track.workload)
   const isTerminating = track.pods.some((pod) => isDeleting(pod) && isNodeUp(world, nodeOf(pod)))
-  return isComplete && !isTerminating && !openOutage(track) && proxyQueue.length === 1
+  return isComplete && !isTerminating && !openOutage(track) && proxyQueue.length === 1 && ingressQueue.length <= 1
 }
 
 /** A controller that replaces Pods for ever makes progress in the sense below, and is stopped after this many times the stall timeout. */

@@ -4,8 +4,10 @@
  */
 import { keyFor } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
-import type { Service } from '../../api/types.generated.ts'
+import type { Ingress, Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
+import { INGRESSES } from '../../controllers/ingress/ingress-class.ts'
+import { locationsOf } from '../../controllers/ingress/routes.ts'
 import { listObjects, type Store } from '../../etcd/store.ts'
 import { endpointsOf, usableEndpoints } from '../../node/proxy/endpoints.ts'
 import type { Service as ProxiedService } from '../../node/proxy/objects.ts'
@@ -20,6 +22,8 @@ import type { Workload } from './workload.ts'
 export interface Route {
   readonly service: ProxiedService
   readonly port: ServicePort
+  /** The name of an Ingress that has this port as a backend. */
+  readonly ingress?: string | undefined
 }
 
 /** A Pod to which kube-proxy sends requests. */
@@ -40,13 +44,24 @@ const selects = ({ spec }: Service, { labels }: Pick<Workload, 'labels'>): boole
   !spec?.publishNotReadyAddresses &&
   matchesSelector({ matchLabels: spec!.selector! }, labels)
 
+function ingressFor(world: World, { metadata }: ProxiedService, { port, portName }: ServicePort): string | undefined {
+  const ingresses = listObjects(storeOf(world), INGRESSES, metadata.namespace) as readonly Ingress[]
+  const location = ingresses
+    .flatMap(locationsOf)
+    .find(
+      ({ backend: { service } }) =>
+        service?.name === metadata.name && (service.port?.number === port || service.port?.name === portName),
+    )
+  return location?.ingress.metadata.name
+}
+
 export function routesOf(world: World, workload: Pick<Workload, 'namespace' | 'labels'>): readonly Route[] {
   const services = listObjects(storeOf(world), 'services', workload.namespace) as readonly Service[]
   return (services.filter((service) => selects(service, workload)) as readonly ProxiedService[]).flatMap((service) =>
     servicePorts(service)
       .filter(({ protocol, portName }) => protocol === 'tcp' && !METRICS.test(portName))
       .filter(() => !service.metadata.name.endsWith('-metrics'))
-      .map((port) => ({ service, port: { ...port, internalLocal: false } })),
+      .map((port) => ({ service, port: { ...port, internalLocal: false }, ingress: ingressFor(world, service, port) })),
   )
 }
 

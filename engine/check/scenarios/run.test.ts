@@ -214,6 +214,19 @@ describe('shutdown', () => {
   ])('%s is enough', (_, app, config) => {
     expect(check(app, { config }).findings).toEqual([])
   })
+
+  test.each([
+    ['no preStop hook', '', [expect.stringMatching(/no preStop hook.*Ingress "shop".*502/s)]],
+    ['a sleep of one second', '{seconds: 1}', [expect.stringMatching(/ends before the controller of Ingress "shop"/)]],
+    ['a sleep of two seconds', '{seconds: 2}', []],
+  ])('behind an Ingress, with %s', (_, sleep, expected) => {
+    const other = `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: shop}
+spec: {defaultBackend: {service: {name: NAME, port: {number: 80}}}}`
+    const lifecycle = sleep && `lifecycle: {preStop: {sleep: ${sleep}}}`
+    expect(check({ lifecycle, other }, { scenarios: ['rollout'] }).errors).toEqual(expected)
+  })
 })
 
 describe('volumes', () => {

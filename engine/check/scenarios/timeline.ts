@@ -46,6 +46,9 @@ function symptomText(symptom: Symptom): string {
   if (symptom.type === 'no-replica')
     return symptom.route ? `${serviceTitle(symptom.route)} has no ready endpoint left` : 'no Pod is ready'
   const { name, port } = symptom.backend
+  const { ingress } = symptom.route
+  if (symptom.type === 'stopped' && ingress)
+    return `Pod ${name} has stopped listening but is still a backend of Ingress ${ingress}, so requests that reach it fail with 502`
   const requests = `requests to ${serviceTitle(symptom.route)} that reach it fail`
   return symptom.type === 'stopped'
     ? `Pod ${name} has stopped listening but is still in kube-proxy's rules, so ${requests}`
@@ -58,10 +61,12 @@ const ENDINGS: Readonly<Record<Symptom['type'], string>> = {
   'not-listening': 'all endpoints accept connections',
 }
 
-function endEntry({ world }: Monitor, { from, until }: Outage, { type }: Symptom): Entry {
+function endEntry({ world }: Monitor, { from, until }: Outage, { type, route }: Symptom): Entry {
   if (until === undefined)
     return { at: world.now, text: `still unavailable, after an outage of ${durationText(world.now - from)}` }
-  return { at: until, text: `${ENDINGS[type]}, after an outage of ${durationText(until - from)}` }
+  const ending =
+    type === 'stopped' && route.ingress ? 'the Ingress controller has updated its endpoints' : ENDINGS[type]
+  return { at: until, text: `${ending}, after an outage of ${durationText(until - from)}` }
 }
 
 /** The entries that lead up to a symptom, the symptom, and the end of its outage. */
