@@ -4,11 +4,24 @@
  * containers is one map. A process mutates the tree while it handles one input, and the runtime stores the changes
  * afterwards.
  *
- * Left out: hard links, devices, access times, quotas. Write permissions are enforced; read permissions are only
- * displayed.
+ * Left out: hard links, devices, access times, quotas.
  */
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
+import {
+  actsAsOwner,
+  type Credentials,
+  EXECUTE,
+  isCapable,
+  isInGroup,
+  mayChown,
+  permits,
+  READ,
+  ROOT_USER,
+  SETGID,
+  STICKY,
+  WRITE,
+} from './file-permissions.ts'
 
 export interface FileNode {
   readonly kind: 'file' | 'directory' | 'link'
@@ -68,10 +81,21 @@ export interface Mount {
   readonly single?: true
 }
 
-export type Errno = 'ENOENT' | 'ENOTDIR' | 'EISDIR' | 'EROFS' | 'EEXIST' | 'ENOTEMPTY' | 'EBUSY' | 'EACCES'
+export type Errno =
+  | 'ENOENT'
+  | 'ENOTDIR'
+  | 'EISDIR'
+  | 'EROFS'
+  | 'EEXIST'
+  | 'ENOTEMPTY'
+  | 'EBUSY'
+  | 'EACCES'
+  | 'EPERM'
+  | 'EXDEV'
 
 /** The file operations available to a process. Paths are absolute. */
 export interface FileTree {
+  /** Undefined also if a directory on the way cannot be searched; `access` tells why. */
   readonly stat: (path: string) => FileNode | undefined
   /** Like `stat`, but does not follow a final symlink. */
   readonly lstat: (path: string) => FileNode | undefined
@@ -81,7 +105,17 @@ export interface FileTree {
   readonly makeDirectory: (path: string) => FileError | undefined
   readonly makeLink: (path: string, target: string) => FileError | undefined
   readonly remove: (path: string) => FileError | undefined
+  /** Fails with EXDEV between mounts. */
+  readonly rename: (from: string, to: string) => FileError | undefined
+  /** Tests for a sum of READ, WRITE and EXECUTE, or with 0 for existence. */
+  readonly access: (path: string, access: number) => FileError | undefined
+  readonly chmod: (path: string, mode: number) => FileError | undefined
+  /** Changes a symlink itself. An undefined ID is left unchanged. */
+  readonly lchown: (path: string, uid?: number, gid?: number) => FileError | undefined
   readonly mounts: readonly Mount[]
+  readonly user: Credentials
+  /** The same files as another user sees them. */
+  readonly as: (user: Credentials) => FileTree
 }
 
 export interface FileError {
@@ -140,19 +174,25 @@ const mountParent = (mounts: readonly Mount[], path: string): FileNode | undefin
 
 const MAX_SYMLINKS = 20
 
-/** Resolves symlinks in a path. Returns undefined for a symlink loop. */
-export function resolveSymlinks(mounts: readonly Mount[], path: string, followLast: boolean): string | undefined {
+/** Resolves symlinks in a path. The user needs the search permission on every directory on the way. */
+export function resolvePath(
+  mounts: readonly Mount[],
+  path: string,
+  followLast: boolean,
+  user: Credentials,
+): string | FileError {
   let current = ''
   let rest = normalizePath(path).split('/').slice(1)
   for (let links = 0; rest.length > 0; ) {
     const next = `${current}/${rest[0]}`
     const node = nodeAt(mounts, next)
     if (node?.kind === 'link' && (followLast || rest.length > 1)) {
-      if (++links > MAX_SYMLINKS) return undefined
+      if (++links > MAX_SYMLINKS) return problem('ENOENT')
       const target = node.text.startsWith('/') ? node.text : `${current}/${node.text}`
       rest = [...normalizePath(target).split('/').slice(1), ...rest.slice(1)]
       current = ''
     } else {
+      if (rest.length > 1 && node?.kind === 'directory' && !permits(user, node, EXECUTE)) return problem('EACCES')
       current = next
       rest = rest.slice(1)
     }
@@ -174,109 +214,162 @@ function entriesOf(mounts: readonly Mount[], path: string): string[] {
   return [...names].sort()
 }
 
-export function put(mount: Mount, path: string, node: FileNode): FileError | undefined {
+/** A process's view of the mounts. */
+interface Accessor {
+  readonly mounts: readonly Mount[]
+  readonly now: () => Millis
+  readonly user: Credentials
+}
+
+/** A resolved path, and the file there if it exists. */
+interface Entry {
+  readonly real: string
+  readonly mount: Mount
+  readonly node: FileNode | undefined
+}
+
+type Existing = Entry & { readonly node: FileNode }
+
+type Outcome = FileError | undefined
+
+function lookUp({ mounts, user }: Accessor, path: string, follow = true): Entry | FileError {
+  const real = resolvePath(mounts, path, follow, user)
+  return isFileError(real) ? real : { real, mount: mountFor(mounts, real), node: nodeAt(mounts, real) }
+}
+
+function withExisting<Result>(
+  by: Accessor,
+  path: string,
+  follow: boolean,
+  act: (entry: Existing) => Result,
+): Result | FileError {
+  const entry = lookUp(by, path, follow)
+  return isFileError(entry) ? entry : entry.node ? act(entry as Existing) : problem('ENOENT')
+}
+
+function put({ mount, real }: Entry, node: FileNode): undefined {
+  mount.files = setSorted(mount.files, real.slice(mount.at.length), node)
+}
+
+function checkAccess({ user }: Accessor, { mount, node }: Existing, access: number): Outcome {
+  if (access & WRITE && mount.readOnly) return problem('EROFS')
+  // A volume root without a node of its own is open to everyone.
+  return (node === ROOT && mount.at !== '') || permits(user, node, access) ? undefined : problem('EACCES')
+}
+
+/** Returns the directory of an entry, if the user may add to it and remove from it. */
+function writableParent(by: Accessor, entry: Entry): FileNode | FileError {
+  const node = nodeAt(by.mounts, parentOf(entry.real))
+  if (node?.kind !== 'directory') return problem(node ? 'ENOTDIR' : 'ENOENT')
+  return checkAccess(by, { ...entry, node }, WRITE) ?? node
+}
+
+/** In a setgid directory, a new entry gets the directory's group, and a new directory also gets the bit. */
+function create(by: Accessor, entry: Entry, node: FileNode): Outcome {
+  const parent = writableParent(by, entry)
+  if (isFileError(parent)) return parent
+  const inherited = parent.mode & SETGID
+  const mode = node.kind === 'directory' ? node.mode | inherited : node.mode
+  return put(entry, { ...node, mode, uid: by.user.uid, gid: inherited ? parent.gid : by.user.gid })
+}
+
+function make(by: Accessor, path: string, node: FileNode): Outcome {
+  const entry = lookUp(by, path)
+  return isFileError(entry) ? entry : entry.node ? problem('EEXIST') : create(by, entry, node)
+}
+
+function writeFile(by: Accessor, path: string, text: string, mode?: number, size?: number): Outcome {
+  const entry = lookUp(by, path)
+  if (isFileError(entry)) return entry
+  if (entry.node?.kind === 'directory') return problem('EISDIR')
+  const { size: _before, ...existing } = entry.node ?? textFile('')
+  const node = {
+    ...existing,
+    text,
+    modified: by.now(),
+    ...(mode !== undefined && { mode }),
+    ...(size !== undefined && { size }),
+  }
+  return entry.node ? (checkAccess(by, entry as Existing, WRITE) ?? put(entry, node)) : create(by, entry, node)
+}
+
+function checkUnlink(by: Accessor, entry: Existing): Outcome {
+  const parent = writableParent(by, entry)
+  if (isFileError(parent)) return parent
+  if (parent.mode & STICKY && parent.uid !== by.user.uid && !actsAsOwner(by.user, entry.node)) return problem('EPERM')
+  return entry.mount.at === entry.real ? problem('EBUSY') : undefined
+}
+
+function checkRemove(by: Accessor, entry: Existing): Outcome {
+  const isFull = entry.node.kind === 'directory' && entriesOf(by.mounts, entry.real).length > 0
+  return checkUnlink(by, entry) ?? (isFull ? problem('ENOTEMPTY') : undefined)
+}
+
+function unlink({ mount, real }: Entry): undefined {
+  mount.files = deleteSorted(mount.files, real.slice(mount.at.length))
+}
+
+function rename(by: Accessor, from: Existing, path: string): Outcome {
+  const to = lookUp(by, path, false)
+  if (isFileError(to)) return to
+  if (to.mount !== from.mount) return problem('EXDEV')
+  if (to.node && (to.node.kind === 'directory') !== (from.node.kind === 'directory'))
+    return problem(to.node.kind === 'directory' ? 'EISDIR' : 'ENOTDIR')
+  const failed = checkUnlink(by, from) ?? (to.node ? checkRemove(by, to as Existing) : writableParent(by, to))
+  if (isFileError(failed)) return failed
+  const top = from.real.slice(from.mount.at.length)
+  const move = (node: FileNode, key: string): undefined => {
+    unlink({ ...from, real: from.real + key.slice(top.length) })
+    put({ ...to, real: to.real + key.slice(top.length) }, node)
+  }
+  visitSorted(from.mount.files, move, `${top}/`, `${top}/\uffff`)
+  return move(from.node, top)
+}
+
+function chmod({ user }: Accessor, entry: Existing, mode: number): Outcome {
+  if (entry.mount.readOnly) return problem('EROFS')
+  if (!actsAsOwner(user, entry.node)) return problem('EPERM')
+  const keepsSetgid = isInGroup(user, entry.node.gid) || isCapable(user, 'FSETID')
+  return put(entry, { ...entry.node, mode: keepsSetgid ? mode : mode & ~SETGID })
+}
+
+function chown({ user }: Accessor, entry: Existing, uid = entry.node.uid, gid = entry.node.gid): Outcome {
+  const { mount, node } = entry
   if (mount.readOnly) return problem('EROFS')
-  mount.files = setSorted(mount.files, path.slice(mount.at.length), node)
-  return undefined
-}
-
-function removeNode(mounts: readonly Mount[], path: string, node: FileNode): FileError | undefined {
-  const mount = mountFor(mounts, path)
-  if (mount.at === path) return problem('EBUSY')
-  if (node.kind === 'directory' && entriesOf(mounts, path).length > 0) return problem('ENOTEMPTY')
-  if (mount.readOnly) return problem('EROFS')
-  mount.files = deleteSorted(mount.files, path.slice(mount.at.length))
-  return undefined
-}
-
-/** The identity that owns new files and is checked for write permission. */
-export interface Owner {
-  readonly uid: number
-  readonly gid: number
-  readonly groups?: readonly number[]
-}
-
-const ROOT_OWNER: Owner = { uid: 0, gid: 0 }
-
-/** The setgid bit: new entries inherit the directory's group. */
-const SETGID = 0o2000
-
-/** Checks the write permission bits; root bypasses them. A volume root without its own node is writable by everyone. */
-function canWrite({ at }: Mount, node: FileNode, { uid, gid, groups = [] }: Owner): boolean {
-  if (uid === 0 || (node === ROOT && at !== '')) return true
-  if (uid === node.uid) return (node.mode & 0o200) !== 0
-  return (node.mode & (gid === node.gid || groups.includes(node.gid) ? 0o020 : 0o002)) !== 0
+  if (!mayChown(user, node, uid, gid)) return problem('EPERM')
+  // A program loses its setuid and setgid bits.
+  const lost = node.kind === 'file' ? 0o4000 | (node.mode & 0o010 && SETGID) : 0
+  return put(entry, { ...node, uid, gid, mode: node.mode & ~lost })
 }
 
 /**
  * Creates a tree that mutates `mounts` in place. The first mount is the root, and the longest matching mount point
  * wins.
  */
-export function fileTree(mounts: readonly Mount[], now: () => Millis, owner: Owner = ROOT_OWNER): FileTree {
-  const owned = (node: FileNode, parent: FileNode): FileNode => ({
-    ...node,
-    uid: owner.uid,
-    gid: parent.mode & SETGID ? parent.gid : owner.gid,
-  })
-  const find = (path: string, follow = true) => {
-    const real = resolveSymlinks(mounts, path, follow)
-    return real === undefined ? undefined : { real, node: nodeAt(mounts, real) }
-  }
-  const read = (path: string) => {
-    const node = find(path)?.node
-    if (!node) return problem('ENOENT')
-    return node.kind === 'directory' ? problem('EISDIR') : node.text
-  }
-  const list = (path: string) => {
-    const found = find(path)
-    if (!found?.node) return problem('ENOENT')
-    return found.node.kind === 'directory' ? entriesOf(mounts, found.real) : problem('ENOTDIR')
-  }
-  const write = (path: string, text: string, mode?: number, size?: number) => {
-    const found = find(path)
-    if (!found) return problem('ENOENT')
-    if (found.node?.kind === 'directory') return problem('EISDIR')
-    const parent = nodeAt(mounts, parentOf(found.real))
-    if (!parent) return problem('ENOENT')
-    if (parent.kind !== 'directory') return problem('ENOTDIR')
-    const mount = mountFor(mounts, found.real)
-    if (!mount.readOnly && !canWrite(mount, found.node ?? parent, owner)) return problem('EACCES')
-    const { size: _before, ...existing } = found.node ?? owned(textFile(''), parent)
-    const node = {
-      ...existing,
-      text,
-      modified: now(),
-      ...(mode !== undefined && { mode }),
-    }
-    return put(mount, found.real, size === undefined ? node : { ...node, size })
-  }
-  const make = (path: string, node: FileNode) => {
-    const real = resolveSymlinks(mounts, path, true)
-    if (real === undefined) return problem('ENOENT')
-    if (nodeAt(mounts, real)) return problem('EEXIST')
-    const parent = nodeAt(mounts, parentOf(real))
-    if (!parent) return problem('ENOENT')
-    if (parent.kind !== 'directory') return problem('ENOTDIR')
-    const mount = mountFor(mounts, real)
-    if (!mount.readOnly && !canWrite(mount, parent, owner)) return problem('EACCES')
-    return put(mount, real, owned(node, parent))
-  }
-  const remove = (path: string) => {
-    const found = find(path, false)
-    if (!found?.node) return problem('ENOENT')
-    const parent = nodeAt(mounts, parentOf(found.real))
-    const isDenied = parent && !canWrite(mountFor(mounts, found.real), parent, owner)
-    return isDenied ? problem('EACCES') : removeNode(mounts, found.real, found.node)
-  }
+export function fileTree(mounts: readonly Mount[], now: () => Millis, user: Credentials = ROOT_USER): FileTree {
+  const by: Accessor = { mounts, now, user }
+  const statOf = (follow: boolean) => (path: string) => (lookUp(by, path, follow) as Partial<Entry>).node
+  const read = (entry: Existing) =>
+    checkAccess(by, entry, READ) ?? (entry.node.kind === 'directory' ? problem('EISDIR') : entry.node.text)
+  const list = (entry: Existing) =>
+    entry.node.kind === 'directory'
+      ? (checkAccess(by, entry, READ) ?? entriesOf(mounts, entry.real))
+      : problem('ENOTDIR')
   return {
-    stat: (path) => find(path)?.node,
-    lstat: (path) => find(path, false)?.node,
-    read,
-    list,
-    write,
-    makeDirectory: (path) => make(path, directory(0o755, now())),
-    makeLink: (path, target) => make(path, link(target, now())),
-    remove,
+    stat: statOf(true),
+    lstat: statOf(false),
+    read: (path) => withExisting(by, path, true, read),
+    list: (path) => withExisting(by, path, true, list),
+    write: (path, text, mode, size) => writeFile(by, path, text, mode, size),
+    makeDirectory: (path) => make(by, path, directory(0o755, now())),
+    makeLink: (path, target) => make(by, path, link(target, now())),
+    remove: (path) => withExisting(by, path, false, (entry) => checkRemove(by, entry) ?? unlink(entry)),
+    rename: (from, to) => withExisting(by, from, false, (entry) => rename(by, entry, to)),
+    access: (path, access) => withExisting(by, path, true, (entry) => checkAccess(by, entry, access)),
+    chmod: (path, mode) => withExisting(by, path, true, (entry) => chmod(by, entry, mode)),
+    lchown: (path, uid, gid) => withExisting(by, path, false, (entry) => chown(by, entry, uid, gid)),
     mounts,
+    user,
+    as: (other) => fileTree(mounts, now, other),
   }
 }

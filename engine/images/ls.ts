@@ -5,7 +5,8 @@
  * Left out: colors, sorting other than by name, multi-column output (it prints one name per line, as it does into a
  * pipe).
  */
-import { absolutePath, type CommandHost, type CommandResult } from '../shell/command.ts'
+import { absolutePath, type CommandHost, type CommandResult, statFailure } from '../shell/command.ts'
+import { formatPermissions } from '../shell/modes.ts'
 import { MONTHS } from '../std/months.ts'
 import { EPOCH, unixTimestamp } from '../std/time.ts'
 import { lookupName } from './accounts.ts'
@@ -40,18 +41,8 @@ function parseOptions(argv: readonly string[]): LsOptions | string {
   }
 }
 
-const formatBits = (mode: number): string => (mode & 4 ? 'r' : '-') + (mode & 2 ? 'w' : '-') + (mode & 1 ? 'x' : '-')
-
-/** The setuid, setgid and sticky bits replace the x. */
-const withSpecialBit = (text: string, set: boolean, letter: string): string =>
-  set ? text.slice(0, 2) + (text[2] === 'x' ? letter : letter.toUpperCase()) : text
-
-export function formatMode({ kind, mode }: FileNode): string {
-  const type = kind === 'directory' ? 'd' : kind === 'link' ? 'l' : '-'
-  const owner = withSpecialBit(formatBits(mode >> 6), (mode & 0o4000) !== 0, 's')
-  const group = withSpecialBit(formatBits(mode >> 3), (mode & 0o2000) !== 0, 's')
-  return type + owner + group + withSpecialBit(formatBits(mode), (mode & 0o1000) !== 0, 't')
-}
+export const formatMode = ({ kind, mode }: FileNode): string =>
+  (kind === 'directory' ? 'd' : kind === 'link' ? 'l' : '-') + formatPermissions(mode)
 
 function formatDate(modified: number): string {
   const [date = '', time = ''] = unixTimestamp(EPOCH + modified).split('T')
@@ -65,6 +56,7 @@ const directorySize = (entries: number): number => 40 + 20 * entries
 interface Listing {
   readonly host: ProgramHost
   readonly options: LsOptions
+  readonly errors: string[]
 }
 
 const statOf = ({ host, options }: Listing, path: string): FileNode | undefined =>
@@ -152,6 +144,11 @@ const DEFAULT_DIRECTORY: FileNode = { kind: 'directory', mode: 0o755, uid: 0, gi
 
 /** Lists a directory and, with -R, its subdirectories, each under a heading. */
 function treeLines(listing: Listing, path: string, displayName: string, titled: boolean): string[] {
+  if (isFileError(listing.host.files().list(path))) {
+    const failure = hasBusybox(listing.host) ? "can't open" : 'cannot open directory'
+    listing.errors.push(`ls: ${failure} '${displayName}': Permission denied\n`)
+    return []
+  }
   const lines = [...(titled ? [`${displayName}:`] : []), ...directoryLines(listing, path)]
   if (!listing.options.recursive) return lines
   for (const name of entriesOf(listing, path)) {
@@ -165,7 +162,8 @@ function treeLines(listing: Listing, path: string, displayName: string, titled: 
 export function listFiles(host: ProgramHost, command: CommandHost): CommandResult {
   const options = parseOptions(command.argv.slice(1))
   if (typeof options === 'string') return { err: `ls: unrecognized option: ${options}\n`, code: 1 }
-  const listing: Listing = { host, options }
+  const listing: Listing = { host, options, errors: [] }
+  const { errors } = listing
   const args = command.argv.slice(1).filter((arg) => !/^-[^-]/.test(arg))
   const operands = args.length > 0 ? args : ['.']
   const paths = operands.map((displayName) => {
@@ -176,12 +174,13 @@ export function listFiles(host: ProgramHost, command: CommandHost): CommandResul
     ...operand,
     node: operand.path === '' ? DEFAULT_DIRECTORY : statOf(listing, operand.path),
   }))
-  const missing = found.filter(({ node }) => !node)
   const listsContents = ({ path, node }: (typeof found)[number]) =>
     !options.listsDirectory && host.files().stat(path || '/') && isDirectory(host, path, node)
   const files = found.filter((operand) => operand.node && !listsContents(operand))
   const directories = found.filter((operand) => operand.node && listsContents(operand))
   const isBusybox = hasBusybox(host)
+  for (const { shown, path } of found.filter(({ node }) => !node))
+    errors.push(`ls: ${isBusybox ? shown : `cannot access '${shown}'`}: ${statFailure(command.files, path)}\n`)
   const rows = files.map(({ path, shown: displayName, node }) => cellsOf(listing, path, displayName, node!))
   const lines = alignColumns(listing, rows)
   for (const { path, shown: displayName } of directories) {
@@ -190,14 +189,9 @@ export function listFiles(host: ProgramHost, command: CommandHost): CommandResul
   }
   return {
     out: lines.map((text) => `${text}\n`).join(''),
-    err: missing
-      .map(
-        ({ shown: displayName }) =>
-          `ls: ${isBusybox ? displayName : `cannot access '${displayName}'`}: No such file or directory\n`,
-      )
-      .join(''),
+    err: errors.join(''),
     errorsFirst: true,
-    code: missing.length === 0 ? 0 : isBusybox ? 1 : 2,
+    code: errors.length === 0 ? 0 : isBusybox ? 1 : 2,
   }
 }
 

@@ -3,9 +3,9 @@
  * converting errno codes to messages.
  */
 
-import type { FileFailure, ShellFiles } from '../shell/command.ts'
+import type { FileFailure, FileStat, ShellFiles } from '../shell/command.ts'
 import { byteLength } from '../std/byte-length.ts'
-import { type Errno, type FileNode, type FileTree, isFileError, mountFor, put, resolveSymlinks } from './file-tree.ts'
+import { type Errno, type FileNode, type FileTree, isFileError, resolvePath } from './file-tree.ts'
 
 export const ERRNO_MESSAGES: Readonly<Record<Errno, string>> = {
   ENOENT: 'No such file or directory',
@@ -16,14 +16,16 @@ export const ERRNO_MESSAGES: Readonly<Record<Errno, string>> = {
   ENOTEMPTY: 'Directory not empty',
   EBUSY: 'Device or resource busy',
   EACCES: 'Permission denied',
+  EPERM: 'Operation not permitted',
+  EXDEV: 'Invalid cross-device link',
 }
 
 const failureOf = (value: unknown): FileFailure | undefined =>
   isFileError(value) ? { failure: ERRNO_MESSAGES[value.problem] } : undefined
 
-function replaceNode({ mounts }: FileTree, path: string, node: FileNode) {
-  const real = resolveSymlinks(mounts, path, true)!
-  return put(mountFor(mounts, real), real, node)
+const describe = (node: FileNode, owner: string): FileStat => {
+  const { kind, mode, size = byteLength(node.text), modified, uid, gid } = node
+  return { kind, mode, size, modified, uid, gid, owner }
 }
 
 /** `ownerOf` returns the owner as displayed, such as `learner learner`. */
@@ -41,21 +43,23 @@ export const toShellFiles = (tree: FileTree, ownerOf: (node: FileNode) => string
     const entry = tree.lstat(path)
     const node = tree.stat(path) ?? entry
     if (!entry || !node) return undefined
-    const { kind, mode, size = byteLength(node.text), modified } = node
-    return { kind, mode, size, modified, owner: ownerOf(entry), ...(entry.kind === 'link' && { target: entry.text }) }
+    return { ...describe(node, ownerOf(node)), ...(entry.kind === 'link' && { target: entry.text }) }
   },
+  lstat: (path) => {
+    const node = tree.lstat(path)
+    return node && { ...describe(node, ownerOf(node)), ...(node.kind === 'link' && { target: node.text }) }
+  },
+  // Appending to a file does not need the permission to read it.
+  contentOf: (path) => tree.stat(path)?.text ?? '',
   makeDirectory: (path) => failureOf(tree.makeDirectory(path)),
   link: (path, target) => failureOf(tree.makeLink(path, target)),
   remove: (path) => failureOf(tree.remove(path)),
-  chown: (path, uid, gid) => {
-    const node = tree.stat(path)
-    const changed = { ...(uid !== undefined && { uid }), ...(gid !== undefined && { gid }) }
-    return node ? failureOf(replaceNode(tree, path, { ...node, ...changed })) : undefined
+  rename: (from, to) => failureOf(tree.rename(from, to)),
+  access: (path, access) => failureOf(tree.access(path, access)),
+  chown: (path, uid, gid, follows = true) => {
+    const real = resolvePath(tree.mounts, path, follows, tree.user)
+    return failureOf(isFileError(real) ? real : tree.lchown(real, uid, gid))
   },
-  chmod: (path, mode) => {
-    const node = tree.stat(path)
-    if (node?.kind === 'directory') return failureOf(replaceNode(tree, path, { ...node, mode }))
-    const text = tree.read(path)
-    return failureOf(text) ?? failureOf(tree.write(path, text as string, mode))
-  },
+  chmod: (path, mode) => failureOf(tree.chmod(path, mode)),
+  user: tree.user,
 })

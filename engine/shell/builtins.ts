@@ -2,7 +2,7 @@
  * The shell builtins. Each receives its task and returns an exit code, or undefined if it pushed a frame that will
  * produce one.
  *
- * Left out: ulimit, umask, fc, bg, fg, pushd. Aliases are implemented as functions.
+ * Left out: ulimit, fc, bg, fg, pushd. Aliases are implemented as functions.
  */
 import { own } from '../std/own.ts'
 import { tryEvaluate } from './arithmetic.ts'
@@ -11,7 +11,8 @@ import { declare, isCall, removeFunction, unset } from './builtins/declare.ts'
 import { getopts } from './builtins/getopts.ts'
 import { mapfile, read } from './builtins/read.ts'
 import { jobs, kill, trap, wait } from './builtins/signals.ts'
-import { absolutePath, type FileFailure, isFileFailure } from './command.ts'
+import { umask } from './builtins/umask.ts'
+import { absolutePath, type FileFailure, isFileFailure, statFailure } from './command.ts'
 import { testArguments } from './conditionals.ts'
 import { decodeEscapes, singleQuoted, sprintf } from './format.ts'
 import type { Interpreter } from './interpreter/context.ts'
@@ -48,10 +49,9 @@ const cd: Builtin = (work, task, args) => {
   const target = to === '-' ? (getVariable(work, task, 'OLDPWD') ?? home) : (to ?? home)
   const path = absolutePath(task.scope.directory, target)
   const stat = work.host.files.stat(path)
-  if (path !== '/' && stat?.kind !== 'directory') {
-    printError(work, task, `cd: ${target}: ${stat ? 'Not a directory' : 'No such file or directory'}`)
-    return 1
-  }
+  const denied = stat?.kind === 'directory' ? work.host.files.access?.(path, 1)?.failure : 'Not a directory'
+  const failure = stat ? denied : statFailure(work.host.files, path)
+  if (path !== '/' && failure) return failWith(work, task, `cd: ${target}: ${failure}`)
   setVariable(work, task, 'OLDPWD', task.scope.directory)
   task.scope.directory = path
   if (to === '-') write(work, task, 1, `${path}\n`)
@@ -424,6 +424,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   which,
   alias,
   unalias,
+  umask,
   command,
   builtin: (work, task, args, assignments) =>
     own(BUILTINS, args[0] ?? ':')

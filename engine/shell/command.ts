@@ -11,7 +11,10 @@ export interface FileStat {
   readonly mode: number
   readonly size: number
   readonly modified: Millis
+  /** The names of the user and the group, separated by a space. */
   readonly owner?: string
+  readonly uid?: number
+  readonly gid?: number
   /** The symlink target, if the path is a symlink. */
   readonly target?: string
 }
@@ -33,7 +36,27 @@ export interface ShellFiles {
   readonly remove: (path: string) => FileFailure | undefined
   readonly chmod?: (path: string, mode: number) => FileFailure | undefined
   /** An undefined ID is left unchanged. */
-  readonly chown?: (path: string, uid?: number, gid?: number) => FileFailure | undefined
+  readonly chown?: (path: string, uid?: number, gid?: number, follows?: boolean) => FileFailure | undefined
+  /** Describes a symlink itself. */
+  readonly lstat?: (path: string) => FileStat | undefined
+  readonly rename?: (from: string, to: string) => FileFailure | undefined
+  /** Tests for a sum of read (4), write (2) and execute (1) permission, or with 0 for existence. */
+  readonly access?: (path: string, access: number) => FileFailure | undefined
+  /** The text that a write appends to, which needs no read permission. */
+  readonly contentOf?: (path: string) => string
+  /** 022 if absent. */
+  readonly umask?: number
+  readonly user?: { readonly uid: number; readonly gid: number }
+}
+
+/** Why `stat` found nothing. */
+export const statFailure = ({ access }: ShellFiles, path: string): string =>
+  access?.(path, 0)?.failure ?? 'No such file or directory'
+
+/** The content of a file that is being appended to; empty if it does not exist. */
+export function textBefore(files: ShellFiles, path: string): string {
+  const text = files.read(path)
+  return isFileFailure(text) ? (files.contentOf?.(path) ?? '') : text
 }
 
 export interface FileFailure {

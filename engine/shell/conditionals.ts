@@ -43,6 +43,18 @@ const hasModeBit =
   (path: string, scope: TestScope): boolean =>
     ((statOf(path, scope)?.mode ?? 0) & bits) !== 0
 
+const hasAccess =
+  (access: number) =>
+  (path: string, scope: TestScope): boolean =>
+    statOf(path, scope) !== undefined && !scope.files.access?.(absolutePath(scope.directory, path), access)
+
+const isOwned =
+  (id: 'uid' | 'gid') =>
+  (path: string, scope: TestScope): boolean => {
+    const stat = statOf(path, scope)
+    return stat !== undefined && stat[id] === scope.files.user?.[id]
+  }
+
 const isLink = (path: string, scope: TestScope): boolean => statOf(path, scope)?.target !== undefined
 
 const CHARACTER_DEVICE = /^\/dev\/(?:null|zero|u?random|tty)$/
@@ -54,9 +66,11 @@ const UNARY: Readonly<Record<string, (value: string, scope: TestScope) => boolea
   '-f': (value, scope) => statOf(value, scope)?.kind === 'file',
   '-d': (value, scope) => statOf(value, scope)?.kind === 'directory',
   '-s': (value, scope) => (statOf(value, scope)?.size ?? 0) > 0,
-  '-r': (value, scope) => statOf(value, scope) !== undefined,
-  '-w': (value, scope) => statOf(value, scope) !== undefined,
-  '-x': hasModeBit(0o111),
+  '-r': hasAccess(4),
+  '-w': hasAccess(2),
+  '-x': (value, scope) => (scope.files.access ? hasAccess(1) : hasModeBit(0o111))(value, scope),
+  '-O': isOwned('uid'),
+  '-G': isOwned('gid'),
   '-u': hasModeBit(0o4000),
   '-g': hasModeBit(0o2000),
   '-k': hasModeBit(0o1000),
@@ -71,7 +85,7 @@ const UNARY: Readonly<Record<string, (value: string, scope: TestScope) => boolea
 }
 
 /** Tests for attributes that the simulated file systems do not have. */
-const UNMODELLED_TEST = /^-[GNOR]$/
+const UNMODELLED_TEST = /^-[NR]$/
 
 function notModelled(operator: string): never {
   throw `${operator}: kubefold does not model this test`

@@ -52,6 +52,8 @@ export interface Scope {
   level?: number
   /** The task of the shell that `$$` names; the main task if absent. */
   shellTask?: number
+  /** 022 if absent. */
+  umask?: number
   /** `$!` */
   lastJob?: number
   /** `$_` */

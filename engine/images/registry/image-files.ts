@@ -8,7 +8,7 @@ import { directory, type Files, link, noFiles, parentOf, textFile } from '../fil
 import type { ImageContent } from './image-content.ts'
 
 const DIRECTORIES =
-  '/bin /dev /etc /home /proc /proc/1 /proc/self /root /run /sbin /srv /sys /usr /usr/bin /usr/local /usr/local/bin /usr/sbin /usr/share /var /var/log /var/run'
+  '/bin /dev /etc /home /proc /proc/1 /proc/self /run /sbin /srv /sys /usr /usr/bin /usr/local /usr/local/bin /usr/sbin /usr/share /var /var/log /var/run'
 
 const PASSWD =
   'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\napp:x:1000:1000:app:/:/bin/sh\n'
@@ -29,7 +29,7 @@ const installPath = (content: ImageContent | undefined, path: string): string =>
 
 /** Utilities in every image that has a shell. */
 const BASE_COMMANDS =
-  'awk base64 basename cat chmod chown chroot clear cmp cp cut date dd df diff dirname dmesg du echo egrep env expr false fgrep find grep gzip head hostname id ln ls md5sum mkdir mktemp more mount mv nl nproc od paste printenv printf pwd readlink realpath rev rm rmdir sed seq sh sha1sum sha256sum sha512sum sleep sort stat tac tail tar tee test timeout touch tr true tty uname uniq wc whoami xargs yes '
+  'awk base64 basename cat chgrp chmod chown chroot clear cmp cp cut date dd df diff dirname dmesg du echo egrep env expr false fgrep find grep gzip head hostname id ln ls md5sum mkdir mktemp more mount mv nl nproc od paste printenv printf pwd readlink realpath rev rm rmdir sed seq sh sha1sum sha256sum sha512sum sleep sort stat tac tail tar tee test timeout touch tr true tty uname uniq wc whoami xargs yes '
 
 /** busybox adds network and process tools. */
 const BUSYBOX_COMMANDS =
@@ -45,13 +45,14 @@ function withText(files: Files, path: string, text: string, mode: number): Files
   let all = files
   const missing: string[] = []
   for (let parent = parentOf(path); parent !== ''; parent = parentOf(parent)) missing.push(parent)
-  for (const parent of missing.reverse()) all = setSorted(all, parent, directory())
+  for (const parent of missing.reverse()) if (!getSorted(all, parent)) all = setSorted(all, parent, directory())
   return setSorted(all, path, textFile(text, mode))
 }
 
 function buildRootFs(content: ImageContent | undefined): Files {
   let files: Files = setSorted(noFiles, '/tmp', directory(0o1777))
   for (const path of DIRECTORIES.split(' ')) files = setSorted(files, path, directory())
+  files = setSorted(setSorted(files, '/root', directory(0o700)), '/var/tmp', directory(0o1777))
   if (content?.shell === 'debian')
     for (const name of ['bin', 'sbin']) files = setSorted(files, `/${name}`, link(`usr/${name}`))
   const accounts = Object.entries(content?.accounts ?? {})
@@ -67,6 +68,10 @@ function buildRootFs(content: ImageContent | undefined): Files {
     files = setSorted(files, installPath(content, `/bin/${name}`), program)
   for (const { path } of content?.executables ?? []) files = withText(files, installPath(content, path), '', 0o755)
   for (const [path, text] of Object.entries(content?.files ?? {})) files = withText(files, path, text, 0o644)
+  for (const [path, [owner, mode]] of Object.entries(content?.directories ?? {})) {
+    const id = content?.accounts?.[owner] ?? 0
+    files = setSorted(withText(files, path, '', 0), path, { ...directory(mode), uid: id, gid: id })
+  }
   return files
 }
 

@@ -19,7 +19,7 @@ const DEFAULT_CAPABILITIES =
 
 const normalizeName = (name: string): string => name.toUpperCase().replace(/^CAP_/, '')
 
-function boundingSetOf({ securityContext }: Container): ReadonlySet<string> {
+export function boundingSetOf({ securityContext }: Container): ReadonlySet<string> {
   if (securityContext?.privileged) return new Set(NAMES)
   const add = (securityContext?.capabilities?.add ?? []).map(normalizeName)
   const drop = (securityContext?.capabilities?.drop ?? []).map(normalizeName)

@@ -6,6 +6,7 @@
  */
 
 import type { Container, VolumeMount } from '../../api/types.generated.ts'
+import { type Credentials, SETGID } from '../../images/file-permissions.ts'
 import {
   directory,
   type FileNode,
@@ -17,6 +18,7 @@ import {
   normalizePath,
   textFile,
 } from '../../images/file-tree.ts'
+import type { ImageContent } from '../../images/registry/image-content.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
 import { lazy } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
@@ -27,6 +29,7 @@ import { HOST } from '../machine-state.ts'
 import type { NodeContext } from '../node-context.ts'
 import { type ContainerRecord, readySandbox } from '../runtime/cri.ts'
 import { imageOf } from '../runtime/image-store.ts'
+import { boundingSetOf } from './capabilities.ts'
 import { cgroupMount } from './cgroup.ts'
 import { isMissing } from './missing-reference.ts'
 import { hostnameOf, hostsFile, resolvConf } from './pod-dns.ts'
@@ -35,7 +38,7 @@ import { resolveVolume } from './volume-source.ts'
 import { hostFiles } from './volumes/host-path.ts'
 import { filesOfImage } from './volumes/image-volume-source.ts'
 import { persistMount } from './volumes/persist-mount.ts'
-import { resolveSubPath } from './volumes/sub-path.ts'
+import { resolveSubPath, subtreeAt } from './volumes/sub-path.ts'
 import { hasSubPath, snapshotKey } from './volumes/sub-path-snapshots.ts'
 import { inMemory, isRendered, isServiceAccountVolume, renderVolume } from './volumes/volume-manager.ts'
 
@@ -73,6 +76,7 @@ function sourceOf(
       name: `host ${normalizePath(hostPath.path)}`,
       files: () => hostFiles(ctx, hostPath.path),
       fileSystem: 'ext4',
+      readOnly: named.persistentVolumeClaim?.readOnly ?? false,
     }
   const files = () =>
     (hasSubPath(mount) ? record.volumes[snapshotKey(name, id)] : undefined) ??
@@ -133,11 +137,11 @@ function volumeMounts(
   return mounts
 }
 
-/** A missing subPath is created with the permissions of its volume. */
-const newSubPathRoot = (files: Files, now: Millis): FileNode => ({
-  ...(getSorted(files, '') ?? directory()),
-  modified: now,
-})
+/** The kubelet creates a missing subPath as root, with the mode of its volume. */
+function newSubPathRoot(files: Files, now: Millis): FileNode {
+  const { mode, gid } = getSorted(files, '') ?? directory()
+  return { ...directory(mode, now), gid: mode & SETGID ? gid : 0 }
+}
 
 export interface ContainerTree {
   readonly tree: FileTree
@@ -155,6 +159,32 @@ export const sysctlPath = (name: string): string => `/proc/sys/${name.replaceAll
 /** Creates the termination message file, writable by any user. */
 const withTerminationLog = (files: Files, path = ''): Files =>
   path === '' || hasSorted(files, path) ? files : setSorted(files, path, textFile('', 0o666))
+
+/** The default capabilities include all that matter for files. */
+const credentialsOf = (container: Container, { uid, gid, groups }: ContainerRecord): Credentials => ({
+  uid,
+  gid,
+  groups,
+  ...(container.securityContext?.capabilities && { capabilities: boundingSetOf(container) }),
+})
+
+/** The runtime mounts a directory of its own at each VOLUME of the image, so these stay writable in a read-only root. */
+function imageVolumeMounts(
+  record: PodRecord,
+  { volumeMounts = [] }: Container,
+  id: string,
+  content?: ImageContent,
+): Mount[] {
+  const isMounted = (at: string) =>
+    volumeMounts.some(({ mountPath }) => `${at}/`.startsWith(`${normalizePath(mountPath)}/`))
+  return (content?.volumes ?? [])
+    .filter((at) => !isMounted(at))
+    .map((at) => {
+      const name = snapshotKey(at, id)
+      const files = own(record.volumes, name) ?? subtreeAt(imageFiles(content), at)
+      return { at, files, readOnly: false, fileSystem: 'ext4', source: `volume ${name}\n` }
+    })
+}
 
 export function containerTree(
   ctx: NodeContext,
@@ -185,10 +215,11 @@ export function containerTree(
     fileMount('/etc/resolv.conf', resolvConf(pod, machine.identity)),
     ...(pod.spec.securityContext?.sysctls ?? []).map(({ name, value }) => fileMount(sysctlPath(name), `${value}\n`)),
     cgroupMount(record, container),
+    ...(root.readOnly ? imageVolumeMounts(record, container, running.id, image?.content) : []),
     ...volumeMounts(ctx, record, container, running.id, variables),
   ]
   return {
-    tree: fileTree(mounts, () => ctx.at.now, running),
+    tree: fileTree(mounts, () => ctx.at.now, credentialsOf(container, running)),
     before: mounts.map((mount) => (isNewSubPath(mount) ? noFiles : mount.readOnly ? undefined : mount.files)),
   }
 }

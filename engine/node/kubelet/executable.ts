@@ -1,4 +1,5 @@
 /** Resolves a command to an executable of the image or a shell builtin, with runc's error messages. */
+import { EXECUTE } from '../../images/file-permissions.ts'
 import type { FileTree } from '../../images/file-tree.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { installedCommands } from '../../images/registry/image-files.ts'
@@ -35,7 +36,8 @@ function executableNamed(name: string, content: ImageContent, tree: () => FileTr
   const base = name.slice(name.lastIndexOf('/') + 1)
   if (/^\/(usr\/)?s?bin\//.test(name) && installedCommands(content).includes(base)) return { program: 'shell' }
   const node = tree().stat(name)
-  if (!node) return execError(name, `stat ${name}: no such file or directory`)
-  if (node.kind === 'file' && node.mode & 0o111 && content.shell) return { program: 'shell' }
+  const denied = tree().access(name, EXECUTE)?.problem === 'EACCES'
+  if (!node) return execError(name, `stat ${name}: ${denied ? 'permission denied' : 'no such file or directory'}`)
+  if (node.kind === 'file' && !denied && content.shell) return { program: 'shell' }
   return execError(name, 'permission denied')
 }

@@ -167,11 +167,16 @@ const cannotOpen = (name: string): Replacements => [
   [new RegExp(`^${name}: (?!can't)(.*?): ${NO_FILE}$`, 'gm'), `${name}: can't open '$1': $2`],
 ]
 
+const NOT_CHANGED: Replacements = [[/: (?:changing \w+ of|cannot access|cannot read directory) '(.*)': /g, ': $1: ']]
+
 /** Rewrites GNU error messages to their busybox equivalents. */
 const BUSYBOX_MESSAGES: Readonly<Record<string, Replacements>> = {
   cat: [...cannotOpen('cat'), [/^cat: .*: Is a directory$/gm, 'cat: read error: Is a directory']],
-  chmod: [[/^chmod: invalid mode: (.*)\n.*$/gm, 'chmod: invalid mode $1']],
+  chgrp: NOT_CHANGED,
+  chmod: [[/^chmod: invalid mode: (.*)\n.*$/gm, 'chmod: invalid mode $1'], ...NOT_CHANGED],
+  chown: NOT_CHANGED,
   cp: [
+    [/^cp: cannot open (.*) for reading: /gm, "cp: can't open $1: "],
     [/^cp: cannot (create) regular file /gm, "cp: can't $1 "],
     [/^cp: cannot stat /gm, "cp: can't stat "],
     [/^cp: -r not specified; /gm, 'cp: '],

@@ -30,6 +30,7 @@ function withRoots(host: NodeHost, base: FileTree): FileTree {
     lstat: redirected((tree, path) => tree.lstat(path)),
     read: redirected((tree, path) => tree.read(path)),
     list: redirected((tree, path) => tree.list(path)),
+    access: (path, access) => redirected((tree, inside) => tree.access(inside, access))(path),
   }
 }
 

@@ -3,8 +3,9 @@
  * /proc.
  */
 
-import { userName } from '../../images/accounts.ts'
-import type { Mount } from '../../images/file-tree.ts'
+import { lookupName } from '../../images/accounts.ts'
+import { READ, ROOT_USER } from '../../images/file-permissions.ts'
+import type { FileNode, Mount } from '../../images/file-tree.ts'
 import { toShellFiles } from '../../images/shell-files-adapter.ts'
 import type { ShellFiles } from '../../shell/command.ts'
 import { readDevice } from '../../shell/devices.ts'
@@ -90,18 +91,22 @@ const VIRTUAL_FILES: Readonly<Record<string, (host: NodeHost) => string>> = {
 
 export function shellFiles(host: NodeHost): ShellFiles {
   const { files } = host
-  const base = toShellFiles(files(), ({ uid }) => userName(uid))
+  const nameOf = (path: string, id: number): string =>
+    id === 0 ? 'root' : (lookupName(files(), path, id) ?? String(id))
+  const ownerOf = ({ uid, gid }: FileNode): string => `${nameOf('/etc/passwd', uid)} ${nameOf('/etc/group', gid)}`
+  const base = toShellFiles(files(), ownerOf)
+  // Process substitutions are stored under /dev/fd, for any user.
+  const filesFor = (path: string): ShellFiles =>
+    path.startsWith('/dev/fd') ? toShellFiles(files().as(ROOT_USER), ownerOf) : base
   return {
     ...base,
     read: (path) =>
       own(VIRTUAL_FILES, path)?.(host) ?? readDevice(path) ?? (INIT_OUTPUT_PATHS.has(path) ? '' : base.read(path)),
-    chown: (path, uid, gid) => {
-      if (host.user.uid !== 0) return { failure: 'Operation not permitted' }
-      return base.chown!(path, uid, gid)
-    },
+    access: (path, access) => (access === READ && own(VIRTUAL_FILES, path) ? undefined : base.access!(path, access)),
+    makeDirectory: (path) => filesFor(path).makeDirectory(path),
     write: (path, text) => {
       if (path === '/dev/null') return undefined
-      if (!INIT_OUTPUT_PATHS.has(path)) return base.write(path, text)
+      if (!INIT_OUTPUT_PATHS.has(path)) return filesFor(path).write(path, text)
       host.writeToInitStdout(text)
       return undefined
     },

@@ -15,6 +15,7 @@ import {
   type SignalName,
 } from '../../images/program.ts'
 import { BUSYBOX_PATH } from '../../images/registry/image-files.ts'
+import { ERRNO_MESSAGES } from '../../images/shell-files-adapter.ts'
 import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
 import { parseInvocation } from '../../shell/invocation.ts'
 import { parseScript } from '../../shell/parse.ts'
@@ -88,7 +89,10 @@ function parseShellArgs(name: string, args: readonly string[], host: NodeHost): 
   const text = host.files().read(file)
   return {
     name: file,
-    script: typeof text === 'string' ? prelude + text : `echo "${name}: can't open '${file}'" >&2; exit 2`,
+    script:
+      typeof text === 'string'
+        ? prelude + text
+        : `echo "${name}: can't open '${file}': ${ERRNO_MESSAGES[text.problem]}" >&2; exit 2`,
     positional,
   }
 }
@@ -195,20 +199,13 @@ function trackReads(host: ShellHost, onRead: () => void): ShellHost {
       onRead()
       return fn(...args)
     }
-  const { read, write, list, stat, makeDirectory, remove, link, chmod, chown } = host.files
+  const files = Object.entries(host.files).map(([name, value]) => [
+    name,
+    typeof value === 'function' ? tracked(value) : value,
+  ])
   return {
     ...host,
-    files: {
-      read: tracked(read),
-      write: tracked(write),
-      list: tracked(list),
-      stat: tracked(stat),
-      makeDirectory: tracked(makeDirectory),
-      remove: tracked(remove),
-      ...(link && { link: tracked(link) }),
-      ...(chmod && { chmod: tracked(chmod) }),
-      ...(chown && { chown: tracked(chown) }),
-    },
+    files: Object.fromEntries(files),
     now: tracked(host.now),
     draw: tracked(host.draw),
     command: tracked(host.command),

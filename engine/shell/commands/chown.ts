@@ -1,43 +1,57 @@
 /**
- * `chown OWNER:GROUP FILE`. Names are resolved through the file system's own /etc/passwd and /etc/group.
+ * `chown OWNER:GROUP FILE` and `chgrp GROUP FILE`. Names are resolved through the file system's own /etc/passwd and
+ * /etc/group.
  *
  * Upstream: GNU coreutils 9
  */
-import type { CommandHost, FileFailure } from '../command.ts'
-import { commandWithOptions, forEachOperand, pathIn } from './files.ts'
+import type { CommandHost, CommandResult } from '../command.ts'
+import type { Arguments } from './arguments.ts'
+import { CHANGE_OPTIONS, changeFiles } from './chmod.ts'
+import { commandWithOptions } from './files.ts'
+
+/** The column of /etc/passwd that has a user's group. */
+const LOGIN_GROUP = 3
 
 /** Resolves a user or group name to its ID. */
-function resolveId({ files }: CommandHost, database: string, name: string): number | undefined {
-  if (/^\d+$/.test(name)) return Number(name)
+export function resolveId({ files }: CommandHost, database: string, name: string, column = 2): number | undefined {
+  if (column === 2 && /^\d+$/.test(name)) return Number(name)
   const text = files.read(database)
-  const row = typeof text === 'string' ? text.split('\n').find((line) => line.startsWith(`${name}:`)) : undefined
-  return row === undefined ? undefined : Number(row.split(':')[2])
+  const rows = typeof text === 'string' ? text.split('\n').map((line) => line.split(':')) : []
+  const row = rows.find(([rowName, , id]) => rowName === name || id === name)
+  return row && Number(row[column])
 }
 
-function changeRecursively(
-  host: CommandHost,
-  path: string,
-  change: (path: string) => FileFailure | undefined,
-): string | undefined {
-  const names = host.files.list(path)
-  const below = Array.isArray(names) ? names.map((name) => changeRecursively(host, `${path}/${name}`, change)) : []
-  return change(path)?.failure ?? below.find((failed) => failed !== undefined)
+function changeOwner(host: CommandHost, args: Arguments, owner: string, group: string | undefined): CommandResult {
+  const [spec = '', ...names] = args.operands
+  const uid = owner === '' ? undefined : resolveId(host, '/etc/passwd', owner)
+  // `OWNER:` stands for the owner's own group.
+  const ownGroup = owner && group === '' ? resolveId(host, '/etc/passwd', owner, LOGIN_GROUP) : undefined
+  const gid = group ? resolveId(host, '/etc/group', group) : ownGroup
+  const invalid = owner !== '' && uid === undefined ? 'user' : group && gid === undefined ? 'group' : undefined
+  if (invalid) return { err: `${host.argv[0]}: invalid ${invalid}: ‘${spec}’\n`, code: 1 }
+  const what = owner === '' ? 'group' : 'ownership'
+  return changeFiles(host, names, args, (path, name, before) => {
+    const failed = host.files.chown?.(path, uid, gid, !args.flags.has('R') && !args.flags.has('h'))
+    if (failed) return { error: `changing ${what} of '${name}': ${failed.failure}` }
+    const isChanged = (uid ?? before.uid) !== before.uid || (gid ?? before.gid) !== before.gid
+    const [oldUser, oldGroup] = (before.owner ?? '').split(' ')
+    const old = [owner && oldUser, gid !== undefined && oldGroup].filter(Boolean).join(':')
+    const report = isChanged
+      ? `changed ${what} of '${name}' from ${old} to ${spec}`
+      : `${what} of '${name}' retained as ${spec}`
+    return { isChanged, report }
+  })
 }
 
 export const chown = commandWithOptions(
   'Change the owner of files: chown OWNER:GROUP FILE; -R for recursive.',
-  { flags: 'Rvhf', long: { recursive: 'R' } },
-  ({ operands: [ownerSpec = '', ...names], flags }, host) => {
-    const [owner = '', group] = ownerSpec.split(/[:.]/)
-    const uid = owner === '' ? undefined : resolveId(host, '/etc/passwd', owner)
-    const gid = group ? resolveId(host, '/etc/group', group) : undefined
-    if (owner !== '' && uid === undefined) return { err: `chown: invalid user: ‘${ownerSpec}’\n`, code: 1 }
-    if (group && gid === undefined) return { err: `chown: invalid group: ‘${ownerSpec}’\n`, code: 1 }
-    const change = (path: string) => host.files.chown?.(path, uid, gid)
-    return forEachOperand(host, names, (path, name) => {
-      if (!host.files.stat(path)) return `cannot access '${name}': No such file or directory`
-      const failed = flags.has('R') ? changeRecursively(host, pathIn(host, name), change) : change(path)?.failure
-      return failed && `changing ownership of '${name}': ${failed}`
-    })
+  CHANGE_OPTIONS,
+  (args, host) => {
+    const [owner = '', group] = (args.operands[0] ?? '').split(/[:.]/)
+    return changeOwner(host, args, owner, group)
   },
+)
+
+export const chgrp = commandWithOptions('Change the group of files: chgrp GROUP FILE.', CHANGE_OPTIONS, (args, host) =>
+  changeOwner(host, args, '', args.operands[0]),
 )

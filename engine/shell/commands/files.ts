@@ -1,5 +1,5 @@
 /**
- * File and directory commands: ls, mkdir, rm, cp, mv, touch, chmod, basename, dirname, tee.
+ * File and directory commands: ls, mkdir, rm, cp, mv, touch, basename, dirname, tee.
  *
  * Left out: multi-column `ls` output.
  */
@@ -16,7 +16,10 @@ import {
   isFileFailure,
   lstatKind,
   simpleCommand,
+  statFailure,
+  textBefore,
 } from '../command.ts'
+import { applyMode, DEFAULT_UMASK, formatPermissions } from '../modes.ts'
 import { type Arguments, joinLines, type OptionSpec, parseArguments, usageError } from './arguments.ts'
 import { strftime } from './strftime.ts'
 
@@ -56,12 +59,6 @@ function forEachVerbosely(
 }
 
 export const TYPE_CHARS = { file: '-', directory: 'd', link: 'l' } as const
-
-export const formatPermissions = (mode: number): string =>
-  [6, 3, 0]
-    .map((shift) => (mode >> shift) & 7)
-    .map((bits) => `${bits & 4 ? 'r' : '-'}${bits & 2 ? 'w' : '-'}${bits & 1 ? 'x' : '-'}`)
-    .join('')
 
 /** A directory itself takes one block. */
 const BLOCK = 4096
@@ -180,19 +177,17 @@ function makeWithParents(host: CommandHost, path: string): string | undefined {
   return undefined
 }
 
-/** Parses an octal or symbolic mode. */
-const modeBits = (mode: string, before: number): number | undefined =>
-  /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : applySymbolicMode(mode, before)
-
 export const mkdir = commandWithOptions(
   'Create directories; -p creates parents, -m MODE sets permissions.',
   { flags: 'pv', values: 'm', long: { parents: 'p', mode: 'm' } },
   ({ flags, values, operands }, host) => {
-    const mode = values.m === undefined ? undefined : modeBits(values.m, 0o755)
+    const mode = values.m === undefined ? undefined : applyMode(values.m, 0o777, true)
+    if (values.m !== undefined && mode === undefined) return { err: `mkdir: invalid mode ‘${values.m}’\n`, code: 1 }
     return forEachVerbosely(host, operands, flags, (path, name, report) => {
       const exists = host.files.stat(path) !== undefined
       const failed = flags.has('p') ? makeWithParents(host, path) : host.files.makeDirectory(path)?.failure
-      if (!failed && !exists && mode !== undefined) host.files.chmod?.(path, mode)
+      if (!failed && !exists && mode !== undefined)
+        host.files.chmod?.(path, mode | (host.files.stat(path)!.mode & 0o2000))
       if (!failed && !exists) report(`mkdir: created directory '${name}'`)
       return failed && `cannot create directory ‘${name}’: ${failed}`
     })
@@ -202,8 +197,8 @@ export const mkdir = commandWithOptions(
 function removeTree(host: CommandHost, path: string): string | undefined {
   const isLink = host.files.stat(path)?.target !== undefined
   const names = isLink ? [] : host.files.list(path)
-  if (!isFileFailure(names)) for (const name of names) removeTree(host, `${path}/${name}`)
-  return host.files.remove(path)?.failure
+  const failures = isFileFailure(names) ? [] : names.map((name) => removeTree(host, `${path}/${name}`))
+  return failures.find(Boolean) ?? host.files.remove(path)?.failure
 }
 
 export const rm = commandWithOptions(
@@ -214,7 +209,11 @@ export const rm = commandWithOptions(
       ? {}
       : forEachVerbosely(host, args.operands, args.flags, (path, name, report) => {
           const stat = host.files.stat(path)
-          if (!stat) return args.flags.has('f') ? undefined : `cannot remove '${name}': No such file or directory`
+          const missing = stat ? '' : statFailure(host.files, path)
+          if (!stat)
+            return args.flags.has('f') && missing.startsWith('No such')
+              ? undefined
+              : `cannot remove '${name}': ${missing}`
           const deep = args.flags.has('r') || args.flags.has('R')
           if (lstatKind(stat) === 'directory' && !deep) return `cannot remove '${name}': Is a directory`
           const failed = removeTree(host, path)
@@ -232,22 +231,49 @@ export const rmdir = commandWithOptions('Remove empty directories.', {}, (args, 
 
 export const touch = commandWithOptions('Create empty files if they do not exist.', { flags: 'c' }, (args, host) =>
   forEachOperand(host, args.operands, (path, name) => {
-    const failed = host.files.stat(path) || args.flags.has('c') ? undefined : host.files.write(path, '')
+    const { files } = host
+    const stat = files.stat(path)
+    const failed = stat ? files.access?.(path, 2) : args.flags.has('c') ? undefined : files.write(path, '')
+    // The owner may set the times of a file that it cannot write.
+    if (stat?.uid === files.user?.uid && stat && failed?.failure === 'Permission denied') return undefined
     return failed && `cannot touch '${name}': ${failed.failure}`
   }),
 )
 
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-function copyTree(host: CommandHost, from: string, to: string): string | undefined {
-  const names = host.files.list(from)
-  if (isFileFailure(names)) {
-    const text = host.files.read(from)
-    return isFileFailure(text) ? text.failure : host.files.write(to, text)?.failure
-  }
+/** Which step of a copy failed, and why. */
+interface CopyFailure extends FileFailure {
+  readonly unread?: string
+}
+
+/** A new file gets the mode of its source without the umask. `preserves` also copies the owner, where that is permitted. */
+function copyTree(host: CommandHost, from: string, to: string, preserves: boolean): CopyFailure | undefined {
+  const { files } = host
+  const [source, isNew] = [files.stat(from), !files.stat(to)]
+  const content = source?.kind === 'directory' ? files.list(from) : files.read(from)
+  if (isFileFailure(content)) return { ...content, unread: from }
   enforce(NESTING_DEPTH, to.split('/').length)
-  if (!host.files.stat(to)) host.files.makeDirectory(to)
-  return names.map((name) => copyTree(host, `${from}/${name}`, `${to}/${name}`)).find((failed) => failed !== undefined)
+  const failed =
+    typeof content === 'string'
+      ? files.write(to, content)
+      : ((isNew ? files.makeDirectory(to) : undefined) ??
+        content.map((name) => copyTree(host, `${from}/${name}`, `${to}/${name}`, preserves)).find(Boolean))
+  if (failed || !source) return failed
+  if (preserves) files.chown?.(to, source.uid, source.gid)
+  const inherited = (files.stat(to)?.mode ?? 0) & 0o2000
+  if (preserves || isNew)
+    files.chmod?.(to, preserves ? source.mode : inherited | (source.mode & 0o777 & ~(files.umask ?? DEFAULT_UMASK)))
+  return undefined
+}
+
+/** Between file systems, a move copies and then removes. */
+function move(host: CommandHost, from: string, to: string): CopyFailure | undefined {
+  const failed = host.files.rename?.(from, to)
+  if (host.files.rename && failed?.failure !== 'Invalid cross-device link') return failed
+  const notCopied = copyTree(host, from, to, true)
+  const failure = notCopied ? undefined : removeTree(host, from)
+  return failure ? { failure } : notCopied
 }
 
 function transfer(host: CommandHost, { operands, flags }: Arguments, moving: boolean): CommandResult {
@@ -257,7 +283,7 @@ function transfer(host: CommandHost, { operands, flags }: Arguments, moving: boo
   if (!into && operands.length > 2) return usageError(`${host.argv[0]}: target '${target}': Not a directory`, 1)
   return forEachVerbosely(host, operands.slice(0, -1), flags, (path, name, report) => {
     const stat = host.files.stat(path)
-    if (!stat) return `cannot stat '${name}': No such file or directory`
+    if (!stat) return `cannot stat '${name}': ${statFailure(host.files, path)}`
     if (stat.kind === 'directory' && !moving && ![...'rRa'].some((flag) => flags.has(flag)))
       return `-r not specified; omitting directory '${name}'`
     const to = into ? `${target.replace(/\/$/, '')}/${baseName(path)}` : target
@@ -268,12 +294,12 @@ function transfer(host: CommandHost, { operands, flags }: Arguments, moving: boo
     if (pathIn(host, to) === path) return `'${name}' and '${to}' are the same file`
     if (pathIn(host, to).startsWith(path === '/' ? path : `${path}/`))
       return `cannot ${moving ? 'move' : 'copy'} a directory, '${name}', into itself, '${to}'`
-    const failed = copyTree(host, path, pathIn(host, to)) ?? (moving ? removeTree(host, path) : undefined)
-    const keepsMode = moving || flags.has('p') || flags.has('a')
-    if (!failed && (keepsMode || (!exists && stat.mode & 0o100)))
-      host.files.chmod?.(pathIn(host, to), stat.mode & (keepsMode ? 0o7777 : 0o755))
+    const failed = moving
+      ? move(host, path, pathIn(host, to))
+      : copyTree(host, path, pathIn(host, to), flags.has('p') || flags.has('a'))
+    if (failed?.unread) return `cannot open '${name}${failed.unread.slice(path.length)}' for reading: ${failed.failure}`
     if (!failed) report(`${moving ? 'renamed ' : ''}'${name}' -> '${to}'`)
-    return failed && `cannot ${moving ? `move '${name}' to` : 'create regular file'} '${to}': ${failed}`
+    return failed && `cannot ${moving ? `move '${name}' to` : 'create regular file'} '${to}': ${failed.failure}`
   })
 }
 
@@ -285,44 +311,6 @@ export const cp = commandWithOptions(
 
 export const mv = commandWithOptions('Move or rename files.', { flags: 'fvin' }, (args, host) =>
   transfer(host, args, true),
-)
-
-const CLASS_MASKS: Readonly<Record<string, number>> = { u: 0o700, g: 0o070, o: 0o007, a: 0o777 }
-const PERMISSION_MASKS: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111 }
-
-const bitsOf = (letters: string, bits: Readonly<Record<string, number>>): number =>
-  [...letters].reduce((all, letter) => all | bits[letter]!, 0)
-
-/** Applies a symbolic mode such as `u+x,go-w` or `=r`. Returns undefined if it is invalid. */
-function applySymbolicMode(clauses: string, mode: number): number | undefined {
-  if (!/^[ugoa]*[-+=][rwx]*(,[ugoa]*[-+=][rwx]*)*$/.test(clauses)) return undefined
-  return clauses.split(',').reduce((before, clause) => {
-    const [, classes = '', change, permissionChars = ''] = /^([ugoa]*)(.)(.*)$/.exec(clause)!
-    const mask = bitsOf(classes || 'a', CLASS_MASKS)
-    const bits = bitsOf(permissionChars, PERMISSION_MASKS) & mask
-    if (change === '=') return (before & ~mask) | bits
-    return change === '+' ? before | bits : before & ~bits
-  }, mode)
-}
-
-function changeMode(host: CommandHost, name: string, mode: string, isRecursive: boolean): string | undefined {
-  const path = pathIn(host, name)
-  const stat = host.files.stat(path)
-  if (!stat) return `cannot access '${name}': No such file or directory`
-  const bits = modeBits(mode, stat.mode)
-  if (bits === undefined) return `invalid mode: ‘${mode}’\nTry 'chmod --help' for more information.`
-  const children = isRecursive ? host.files.list(path) : []
-  const failed = host.files.chmod?.(path, bits)
-  if (failed || isFileFailure(children)) return failed && `changing permissions of '${name}': ${failed.failure}`
-  const withoutLinks = children.filter((child) => host.files.stat(`${path}/${child}`)?.target === undefined)
-  return withoutLinks.map((child) => changeMode(host, `${name}/${child}`, mode, true)).find(Boolean)
-}
-
-export const chmod = commandWithOptions(
-  'Change permissions, in octal or as u+x.',
-  { flags: 'R', long: { recursive: 'R' } },
-  ({ operands: [mode = '', ...names], flags }, host) =>
-    forEachOperand(host, names, (_path, name) => changeMode(host, name, mode, flags.has('R'))),
 )
 
 function lastComponent(path: string, suffix: string): string {
@@ -375,8 +363,7 @@ export const tee: Command<true | string> = {
 }
 
 function appendTo(host: CommandHost, name: string, text: string, keepsContent: boolean): FileFailure | undefined {
-  const old = keepsContent ? host.files.read(pathIn(host, name)) : ''
-  const content = (isFileFailure(old) ? '' : old) + text
+  const content = (keepsContent ? textBefore(host.files, pathIn(host, name)) : '') + text
   enforce(TEXT_LENGTH, content.length)
   return host.files.write(pathIn(host, name), content)
 }

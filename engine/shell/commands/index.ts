@@ -1,7 +1,7 @@
 /** The commands available in every shell, both in containers and in the user's terminal. */
 import type { Command } from '../command.ts'
 import { CHECKSUM_COMMANDS } from './checksums.ts'
-import { basename, chmod, cp, dirname, ls, mkdir, mv, rm, rmdir, tee, touch } from './files.ts'
+import { basename, cp, dirname, ls, mkdir, mv, rm, rmdir, tee, touch } from './files.ts'
 import { seq, yes } from './generators.ts'
 import { head, tail } from './head-tail.ts'
 import { lazyTool } from './lazy-tools.ts'
@@ -15,7 +15,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   base64: lazyTool('base64'),
   basename,
   cat,
-  chmod,
+  chgrp: lazyTool('chgrp'),
+  chmod: lazyTool('chmod'),
   chown: lazyTool('chown'),
   cmp: lazyTool('cmp'),
   column: lazyTool('column'),

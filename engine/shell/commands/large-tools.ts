@@ -1,6 +1,7 @@
 /** The shell commands that the browser loads on demand. lazy-tools.ts offers them to a shell. */
 export { awk } from './awk/awk.ts'
-export { chown } from './chown.ts'
+export { chmod } from './chmod.ts'
+export { chgrp, chown } from './chown.ts'
 export { column, comm, fold, nl, paste } from './columns.ts'
 export { date } from './date.ts'
 export { cmp, diff } from './diff.ts'

@@ -13,9 +13,11 @@ import {
   isFileFailure,
   lstatKind,
   simpleCommand,
+  statFailure,
 } from '../command.ts'
+import { formatPermissions } from '../modes.ts'
 import { decodeEscapes, joinLines, parseArguments, usageError } from './arguments.ts'
-import { baseName, commandWithOptions, forEachOperand, formatPermissions, pathIn, TYPE_CHARS } from './files.ts'
+import { baseName, commandWithOptions, forEachOperand, pathIn, TYPE_CHARS } from './files.ts'
 import { strftime } from './strftime.ts'
 
 const linkAt = ({ files }: CommandHost, path: string): string | undefined => files.stat(path)?.target
@@ -118,6 +120,7 @@ export const mktemp = commandWithOptions(
     const path = pathIn(host, fillTemplate(values.p ? `${values.p}/${template.replace(/^.*\//, '')}` : template, host))
     const make = () => (flags.has('d') ? host.files.makeDirectory(path) : host.files.write(path, ''))
     const failed = flags.has('u') ? undefined : make()
+    if (!failed && !flags.has('u')) host.files.chmod?.(path, flags.has('d') ? 0o700 : 0o600)
     const kind = flags.has('d') ? 'directory' : 'file'
     if (failed)
       return { err: `mktemp: failed to create ${kind} via template '${template}': ${failed.failure}\n`, code: 1 }
@@ -136,6 +139,11 @@ const ownersOf = ({ owner = 'root root' }: FileStat): readonly string[] => {
   return [user, group]
 }
 
+/** The files of the user's terminal have no IDs of their own. */
+const idOf = (id: number | undefined, name: string): number => id || (name === 'root' ? 0 : 1000)
+
+const nameOf = (name: string): string => (/^\d+$/.test(name) ? 'UNKNOWN' : name)
+
 const timeText = ({ modified }: FileStat): string => strftime(modified, '%Y-%m-%d %H:%M:%S.000000000 +0000')
 
 /** The format specifiers of `stat -c`. */
@@ -143,33 +151,42 @@ const FIELDS: Readonly<Record<string, (stat: FileStat, name: string) => string |
   a: modeDigits,
   A: modeText,
   F: (found) => (lstatKind(found) === 'file' && found.size === 0 ? 'regular empty file' : KIND_NAMES[lstatKind(found)]),
-  g: (stat) => (ownersOf(stat)[1] === 'root' ? 0 : 1000),
-  G: (stat) => ownersOf(stat)[1]!,
+  g: (stat) => idOf(stat.gid, ownersOf(stat)[1]!),
+  G: (stat) => nameOf(ownersOf(stat)[1]!),
   n: (_stat, name) => name,
   s: ({ size }) => size,
-  u: (stat) => (ownersOf(stat)[0] === 'root' ? 0 : 1000),
-  U: (stat) => ownersOf(stat)[0]!,
+  u: (stat) => idOf(stat.uid, ownersOf(stat)[0]!),
+  U: (stat) => nameOf(ownersOf(stat)[0]!),
   y: timeText,
   Y: ({ modified }) => Math.floor((EPOCH + modified) / 1000),
 }
 
 const DEFAULT_FORMAT = `  File: %n
   Size: %s        %F
-Access: (0%a/%A)  Uid: ( %U)   Gid: ( %G)
+Access: (%04a/%A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)
 Modify: %y`
+
+const SPECIFIER = /%(-?\d{0,3})([a-zA-Z])/g
+
+const padded = (text: string, width: string): string =>
+  width.startsWith('-') ? text.padEnd(-width) : text.padStart(Number(width), width.startsWith('0') ? '0' : ' ')
 
 function runStat(host: CommandHost): CommandResult {
   const args = parseArguments(host.argv, { flags: 'L', values: 'cP', long: { format: 'c', printf: 'P' } })
   if (typeof args === 'string') return usageError(args)
   const format = args.values.P === undefined ? `${args.values.c ?? DEFAULT_FORMAT}\n` : decodeEscapes(args.values.P)
-  const unknown = format.match(/%\w/g)?.find((specifier) => !FIELDS[specifier.charAt(1)])
+  const unknown = format.match(SPECIFIER)?.find((specifier) => !FIELDS[specifier.at(-1)!])
   if (unknown) return usageError(`stat: the format ${unknown} is not modelled by kubefold`, 1)
   let out = ''
   const done = forEachOperand(host, args.operands, (path, name) => {
-    const found = host.files.stat(path)
-    if (!found) return `cannot statx '${name}': No such file or directory`
-    const fill = (all: string, specifier: string) => String(FIELDS[specifier]?.(found, name) ?? all)
-    out += format.replaceAll(/%(\w)/g, fill)
+    const { stat: follow, lstat = follow } = host.files
+    const entry = (args.flags.has('L') ? follow : lstat)(path)
+    if (!entry) return `cannot statx '${name}': ${statFailure(host.files, path)}`
+    const { target: _, ...followed } = entry
+    const found = args.flags.has('L') ? followed : entry
+    const fill = (_all: string, width: string, specifier: string) =>
+      padded(String(FIELDS[specifier]!(found, name)), width)
+    out += format.replaceAll(SPECIFIER, fill)
     return undefined
   })
   return { ...done, out }

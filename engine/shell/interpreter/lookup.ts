@@ -2,7 +2,7 @@
 import { own } from '../../std/own.ts'
 import { putVariable, variableOf } from '../arrays.ts'
 import { BUILTINS } from '../builtins.ts'
-import { absolutePath } from '../command.ts'
+import { absolutePath, statFailure } from '../command.ts'
 import { isDevice } from '../devices.ts'
 import { nested } from '../limits.ts'
 import type { Task } from '../state.ts'
@@ -100,18 +100,25 @@ function findScript({ host: { files } }: Interpreter, { scope }: Task, name: str
     .map((place) => absolutePath(scope.directory, place))
     .find((path) => {
       const stat = files.stat(path)
-      return stat?.kind === 'file' && (stat.mode & 0o111) !== 0 && String(files.read(path)).startsWith('#!')
+      return (
+        stat?.kind === 'file' &&
+        (stat.mode & 0o111) !== 0 &&
+        !files.access?.(path, 1) &&
+        String(files.read(path)).startsWith('#!')
+      )
     })
 }
 
 function notFound(work: Interpreter, task: Task, name: string): void {
-  const stat = name.includes('/') ? work.host.files.stat(absolutePath(task.scope.directory, name)) : undefined
+  const path = name.includes('/') ? absolutePath(task.scope.directory, name) : undefined
+  const stat = path === undefined ? undefined : work.host.files.stat(path)
+  const exists = stat || (path !== undefined && statFailure(work.host.files, path) === 'Permission denied')
   const lost = name.includes('/') ? `${name}: No such file or directory` : `${name}: command not found`
   const unusable = `${name}: ${stat?.kind === 'directory' ? 'Is a directory' : 'Permission denied'}`
-  printError(work, task, stat ? unusable : (work.host.notFound?.(name) ?? lost))
+  printError(work, task, exists ? unusable : (work.host.notFound?.(name) ?? lost))
   const advice = work.host.hintFor?.(name)
   if (advice !== undefined) write(work, task, 2, `${advice}\n`)
-  task.scope.lastCode = stat ? 126 : 127
+  task.scope.lastCode = exists ? 126 : 127
 }
 
 function callFunction(task: Task, name: string, body: Node, positional: readonly string[]): void {

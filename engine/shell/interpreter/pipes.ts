@@ -1,6 +1,6 @@
 /** Reading from and writing to file descriptors: pipes, files and the terminal. */
 import { enforce, type Limit, TEXT_LENGTH } from '../../std/budget.ts'
-import { isFileFailure } from '../command.ts'
+import { textBefore } from '../command.ts'
 import { deviceChunk } from '../devices.ts'
 import type { Channel, Channels, Task } from '../state.ts'
 import type { Interpreter } from './context.ts'
@@ -69,8 +69,7 @@ export function write(work: Interpreter, task: Task, descriptor: number, text: s
 export const isCapture = (pipe: number): boolean => pipe >= FIRST_CAPTURE
 
 function appendFile(work: Interpreter, path: string, text: string): void {
-  const old = work.host.files.read(path)
-  const content = (isFileFailure(old) ? '' : old) + text
+  const content = textBefore(work.host.files, path) + text
   enforce(TEXT_LENGTH, content.length)
   work.budget -= 10 + (content.length >> 10)
   work.host.files.write(path, content)

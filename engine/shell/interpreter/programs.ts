@@ -1,6 +1,8 @@
 /** Runs an external program: feeds it input, writes its output and starts its child processes. */
+
 import { enforce, TEXT_LENGTH } from '../../std/budget.ts'
 import type { Command, CommandHost, CommandInput } from '../command.ts'
+import { withUmask } from '../modes.ts'
 import { type Frame, type Task, variablesOf } from '../state.ts'
 import type { Interpreter } from './context.ts'
 import { isThere, startCommand } from './lookup.ts'
@@ -46,7 +48,7 @@ const hostFor = (work: Interpreter, task: Task, frame: ProgramFrame): CommandHos
   argv: frame.argv,
   environment: frame.environment,
   directory: task.scope.directory,
-  files: work.host.files,
+  files: withUmask(work.host.files, task.scope.umask),
   now: work.host.now,
   draw: work.host.draw,
   isTerminal: {

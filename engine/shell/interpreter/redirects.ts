@@ -1,7 +1,8 @@
 /** Redirections: opens their targets and returns the file descriptors of a command. */
-import { absolutePath, type FileFailure, isFileFailure } from '../command.ts'
+import { absolutePath, type FileFailure, isFileFailure, textBefore } from '../command.ts'
 import { isDevice } from '../devices.ts'
 import { type Expansion, expandText } from '../expand.ts'
+import { withUmask } from '../modes.ts'
 import type { Channel, Channels, Task } from '../state.ts'
 import type { Redirect, Word } from '../syntax.ts'
 import type { Interpreter } from './context.ts'
@@ -26,7 +27,9 @@ function openRedirect(work: Interpreter, task: Task, redirect: Redirect, target:
     return `${target}: cannot overwrite existing file`
   if (path === '/dev/null') return redirect.kind === '<' ? textPipe(work, '') : { to: 'nothing' }
   if (path === '/dev/stdout' || path === '/dev/stderr') return task.channels[path === '/dev/stdout' ? 1 : 2]!
-  return redirect.kind === '<' ? openForReading(work, path, target) : openForWriting(work, path, target, redirect.kind)
+  return redirect.kind === '<'
+    ? openForReading(work, path, target)
+    : openForWriting(work, task, path, target, redirect.kind)
 }
 
 const notOpened = ({ host }: Interpreter, target: string, { failure }: FileFailure, mode: 'read' | 'write'): string =>
@@ -37,11 +40,11 @@ function openForReading(work: Interpreter, path: string, target: string): Channe
   return isFileFailure(text) ? notOpened(work, target, text, 'read') : textPipe(work, text)
 }
 
-function openForWriting(work: Interpreter, path: string, target: string, kind: string): Channel | string {
-  const { files } = work.host
+function openForWriting(work: Interpreter, task: Task, path: string, target: string, kind: string): Channel | string {
+  const files = withUmask(work.host.files, task.scope.umask)
   work.budget -= 10
-  const old = kind !== '>>' || !files.stat(path) ? '' : files.read(path)
-  const failed = isFileFailure(old) ? old : files.write(path, old)
+  const old = kind !== '>>' || !files.stat(path) ? '' : textBefore(files, path)
+  const failed = files.write(path, old)
   return failed ? notOpened(work, target, failed, 'write') : { to: 'file', path }
 }
 

@@ -35,7 +35,11 @@ const NON_SOURCE_FIELDS: ReadonlySet<string> = new Set([
 ])
 
 /** Returns the bound PersistentVolume, or an error message. */
-function boundVolumeOf(ctx: NodeContext, namespace: string | undefined, name: string): PersistentVolume | string {
+export function boundVolumeOf(
+  ctx: NodeContext,
+  namespace: string | undefined,
+  name: string,
+): PersistentVolume | string {
   const claim = ctx.at.view.get<PersistentVolumeClaim>('persistentvolumeclaims', keyFor(namespace, name))
   if (!claim) return `failed to fetch PVC from API server: persistentvolumeclaims "${name}" not found`
   const volume = ctx.at.view.get<PersistentVolume>('persistentvolumes', claim.spec.volumeName ?? '')

@@ -9,7 +9,7 @@ import { setSorted, visitSorted } from '../../../std/sorted.ts'
 import { expand } from '../environment.ts'
 
 /** Returns the subtree at `path` as a filesystem of its own. */
-function subtreeAt(files: Files, path: string): Files {
+export function subtreeAt(files: Files, path: string): Files {
   let subtree = noFiles
   visitSorted(
     files,

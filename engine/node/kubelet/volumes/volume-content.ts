@@ -28,8 +28,8 @@ export const fieldContextFor = (ctx: NodeContext, pod: Pod, podIp: string): Fiel
   },
 })
 
-/** Path within the volume → text and mode. */
-export type Content = ReadonlyMap<string, { readonly text: string; readonly mode: number }>
+/** Path within the volume → text, mode and owner (root if absent). */
+export type Content = ReadonlyMap<string, { readonly text: string; readonly mode: number; readonly uid?: number }>
 
 type ContentResult = Content | MissingReference
 
@@ -129,6 +129,16 @@ function tokenOf(
   return signToken(tokenClaims({ namespace, name: account, uid: accountUid }, tokenRequest, at), ctx.at.draw)
 }
 
+/** If the Pod has an fsGroup or all its containers have the same runAsUser, only they can read the token. */
+export function tokenPermissions({ spec }: Pod, mode: number): { readonly mode: number; readonly uid?: number } {
+  const { runAsUser, fsGroup } = spec.securityContext ?? {}
+  const [uid, ...others] = [...(spec.initContainers ?? []), ...spec.containers].map(
+    ({ securityContext }) => securityContext?.runAsUser ?? runAsUser,
+  )
+  if (uid !== undefined && others.every((other) => other === uid)) return { mode: 0o600, uid }
+  return { mode: fsGroup === undefined ? mode : 0o600 }
+}
+
 const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nkubefold\n-----END CERTIFICATE-----\n'
 
 /** A Pod may start before the root CA publisher has created kube-root-ca.crt in its namespace. */
@@ -148,7 +158,12 @@ function projectionContent(
   if (from && isPendingRootCa(ctx, context.pod, from)) return new Map([['ca.crt', { text: CERTIFICATE, mode }]])
   if (from) return objectContent(ctx, context.pod, from, mode)
   if (serviceAccountToken)
-    return new Map([[serviceAccountToken.path, { text: tokenOf(ctx, context, serviceAccountToken), mode }]])
+    return new Map([
+      [
+        serviceAccountToken.path,
+        { text: tokenOf(ctx, context, serviceAccountToken), ...tokenPermissions(context.pod, mode) },
+      ],
+    ])
   return downwardApiContent(downwardAPI?.items, context, mode)
 }
 

@@ -15,6 +15,7 @@ import { readySandbox } from '../../runtime/cri.ts'
 import { isMissing, type MissingReference } from '../missing-reference.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { resolveVolume, unmodelledSourceOf } from '../volume-source.ts'
+import { applyFsGroup, READ_ONLY, READ_WRITE, withGroup } from './fs-group.ts'
 import { checkHostPathType, makeHostPath } from './host-path.ts'
 import { type Content, contentOf, fieldContextFor } from './volume-content.ts'
 
@@ -67,27 +68,26 @@ function timestampedDirName(ctx: NodeContext, uid: string): string {
 /** Writes files as upstream's AtomicWriter does: into a timestamped directory behind the `..data` symlink. */
 function projectedFiles(ctx: NodeContext, content: Content, { metadata, spec }: Pod, mode: number): Files {
   const hidden = `/${timestampedDirName(ctx, metadata.uid)}`
-  const gid = spec.securityContext?.fsGroup ?? 0
   const { now } = ctx.at
   let files: Files = setSorted(noFiles, '', directory(mode, now))
   files = setSorted(files, hidden, directory(0o755, now))
   files = setSorted(files, '/..data', link(hidden.slice(1), now))
-  for (const [path, { text, mode }] of content) {
+  for (const [path, { text, mode, uid = 0 }] of content) {
     for (const part of ancestors(parentOf(`/${path}`)))
       files = setSorted(files, `${hidden}${part}`, directory(0o755, now))
-    files = setSorted(files, `${hidden}/${path}`, { ...textFile(text, mode, now), gid })
+    files = setSorted(files, `${hidden}/${path}`, { ...textFile(text, mode, now), uid })
     const top = path.split('/', 1)[0]!
     files = setSorted(files, `/${top}`, link(`..data/${top}`, now))
   }
-  return files
+  return withGroup(files, spec.securityContext?.fsGroup, READ_ONLY)
 }
 
 export const isRendered = ({ configMap, secret, downwardAPI, projected }: Volume): boolean =>
   (configMap ?? secret ?? downwardAPI ?? projected) !== undefined
 
 /** Whether the volume is backed by tmpfs. */
-export const inMemory = ({ secret, projected, emptyDir }: Volume): boolean =>
-  secret !== undefined || projected !== undefined || emptyDir?.medium === 'Memory'
+export const inMemory = ({ secret, projected, downwardAPI, emptyDir }: Volume): boolean =>
+  (secret ?? projected ?? downwardAPI) !== undefined || emptyDir?.medium === 'Memory'
 
 /** Generates the current files of a volume. Returns undefined if a source is missing. */
 export function renderVolume(ctx: NodeContext, { pod, runtime }: PodRecord, volume: Volume): Files | undefined {
@@ -98,11 +98,10 @@ export function renderVolume(ctx: NodeContext, { pod, runtime }: PodRecord, volu
 
 const EMPTY_DIRECTORY: Files = setSorted(noFiles, '', directory(0o777))
 
-/** With fsGroup, the directory belongs to that group and has the setgid bit. */
-function emptyDirectory({ spec }: Pod): Files {
-  const gid = spec.securityContext?.fsGroup
-  return gid === undefined ? EMPTY_DIRECTORY : setSorted(noFiles, '', { ...directory(0o2777), gid })
-}
+const EMPTY_TMPFS: Files = setSorted(noFiles, '', directory(0o1777))
+
+const emptyDirectory = ({ spec }: Pod, volume: Volume): Files =>
+  withGroup(inMemory(volume) ? EMPTY_TMPFS : EMPTY_DIRECTORY, spec.securityContext?.fsGroup, READ_WRITE)
 
 /** Sets up the Pod's volumes. The ServiceAccount token volume is generated on demand instead. */
 export function mountVolumes(ctx: NodeContext, record: PodRecord): PodRecord {
@@ -113,8 +112,9 @@ export function mountVolumes(ctx: NodeContext, record: PodRecord): PodRecord {
     const volume = resolveVolume(ctx, record.pod, named)
     if (isMissing(volume)) continue
     if (volume.hostPath) makeHostPath(ctx, volume.hostPath)
+    if (volume.hostPath) applyFsGroup(ctx, record.pod, named, volume.hostPath.path)
     if (volume.emptyDir) {
-      volumes[volume.name] = emptyDirectory(record.pod)
+      volumes[volume.name] = emptyDirectory(record.pod, volume)
       hasVolumes = true
     }
     if (isRendered(volume) && !isServiceAccountVolume(volume)) {

@@ -5,6 +5,7 @@
  * Left out: mime.types and most commented-out sections.
  */
 
+import { ROOT_USER } from '../../../images/file-permissions.ts'
 import {
   ancestors,
   type FileTree,
@@ -78,12 +79,22 @@ const isHidden = ({ mounts }: FileTree, path: string): boolean =>
   mounts.some(({ at }) => at.startsWith(CONFIG_DIR) && `${path}/`.startsWith(`${at}/`))
 
 function overlayDefaults(base: FileTree): FileTree {
+  const root = base.as(ROOT_USER)
   const defaultsFor = (path: string): FileTree | undefined =>
     path.startsWith('/etc') && !isHidden(base, normalizePath(path)) ? DEFAULTS : undefined
   /** Creates the parent directories that exist only in the overlay, so that a file can be written there. */
   const createParents = (path: string): void => {
     for (const directory of ancestors(normalizePath(path)).slice(0, -1))
-      if (!base.stat(directory) && defaultsFor(directory)?.stat(directory)) base.makeDirectory(directory)
+      if (!base.stat(directory) && defaultsFor(directory)?.stat(directory)) root.makeDirectory(directory)
+  }
+  /** Copies a default file to the writable layer, as overlayfs does before it changes one. */
+  const copiedUp = (path: string): FileTree => {
+    const node = base.lstat(path) ? undefined : defaultsFor(path)?.stat(path)
+    if (!node) return base
+    createParents(path)
+    if (node.kind === 'file') root.write(path, node.text)
+    else root.makeDirectory(path)
+    return base.lstat(path) ? base : DEFAULTS
   }
   return {
     ...base,
@@ -91,7 +102,7 @@ function overlayDefaults(base: FileTree): FileTree {
     lstat: (path) => base.lstat(path) ?? defaultsFor(path)?.lstat(path),
     read: (path) => {
       const text = base.read(path)
-      return isFileError(text) ? (defaultsFor(path)?.read(path) ?? text) : text
+      return isFileError(text) && text.problem === 'ENOENT' ? (defaultsFor(path)?.read(path) ?? text) : text
     },
     list: (path) => {
       const [names, more] = [base.list(path), defaultsFor(path)?.list(path)]
@@ -102,6 +113,10 @@ function overlayDefaults(base: FileTree): FileTree {
       createParents(path)
       return base.write(path, ...rest)
     },
+    access: (path, access) => copiedUp(path).access(path, access),
+    chmod: (path, mode) => copiedUp(path).chmod(path, mode),
+    lchown: (path, uid, gid) => copiedUp(path).lchown(path, uid, gid),
+    rename: (from, to) => copiedUp(from).rename(from, to),
   }
 }
 
