@@ -21,6 +21,7 @@ import {
   type Member,
   membersOf,
 } from '../std/ustar.ts'
+import { READ } from './file-permissions.ts'
 import { type FileError, type FileTree, isFileError, parentOf } from './file-tree.ts'
 import type { ProgramHost } from './program.ts'
 import { BUSYBOX_PATH } from './registry/image-files.ts'
@@ -133,14 +134,19 @@ function extract(files: FileTree, { directory, stripped }: TarOptions, { name, m
 }
 
 /** Archives a file, or a directory recursively. */
-function archivePath(files: FileTree, tarOptions: TarOptions, path: string, name: string): string {
+function archivePath(files: FileTree, tarOptions: TarOptions, path: string, name: string, errors: string[]): string {
   if (isExcluded(tarOptions, name)) return ''
   const node = files.stat(path)
+  const denied = files.access(path, READ)
+  if (denied?.problem === 'EACCES') {
+    errors.push(cannotOpen(name, denied))
+    return ''
+  }
   if (node?.kind !== 'directory') return fileMember(name, node?.mode ?? 0o644, node?.text ?? '')
   const entries = files.list(path)
   const rest = isFileError(entries)
     ? []
-    : entries.map((entry) => archivePath(files, tarOptions, `${path}/${entry}`, `${name}/${entry}`))
+    : entries.map((entry) => archivePath(files, tarOptions, `${path}/${entry}`, `${name}/${entry}`, errors))
   return folderMember(name, node.mode) + rest.join('')
 }
 
@@ -149,15 +155,15 @@ const stripLeadingSlash = (name: string): string => name.replace(/^\/+/, '') || 
 function create(files: FileTree, tarOptions: TarOptions): CommandResult {
   const { directory, names } = tarOptions
   const found = names.map((name) => ({ name, path: absolutePath(directory, name) }))
-  const missing = found.filter(({ path }) => !files.stat(path))
+  const missing = found.filter(({ path }) => !files.stat(path) && files.access(path, 0)?.problem !== 'EACCES')
   const existing = found.filter((entry) => !missing.includes(entry))
   const notice = files.lstat(BUSYBOX_PATH) ? "removing leading '/'" : "Removing leading `/'"
   const removed = names.some((name) => name.startsWith('/')) ? `tar: ${notice} from member names\n` : ''
-  const missingErrors = missing.map(({ name }) => `tar: ${name}: No such file or directory\n`).join('')
+  const errors = missing.map(({ name }) => `tar: ${name}: No such file or directory\n`)
   const out =
-    existing.map(({ name, path }) => archivePath(files, tarOptions, path, stripLeadingSlash(name))).join('') +
+    existing.map(({ name, path }) => archivePath(files, tarOptions, path, stripLeadingSlash(name), errors)).join('') +
     ARCHIVE_END
-  return { out, err: removed + missingErrors, ...(missingErrors && { code: 1 }) }
+  return { out, err: removed + errors.join(''), ...(errors.length > 0 && { code: 1 }) }
 }
 
 /** Detects gzip by its magic number, as tar does on extraction. */

@@ -12,6 +12,7 @@ import { strftime } from '../shell/commands/strftime.ts'
 import type { HttpRequest } from '../std/http.ts'
 import { own } from '../std/own.ts'
 import type { Millis } from '../std/time.ts'
+import { makeDirectories } from './entrypoint.ts'
 import { ancestors, isFileError } from './file-tree.ts'
 import { isFetchFailure, type Program, type ProgramHost, type ProgramOutput, type SignalName } from './program.ts'
 import { textResponse } from './web-server.ts'
@@ -237,6 +238,9 @@ function start(host: ProgramHost): readonly [Settings | undefined, ProgramOutput
   const directory = option(argv, 'conf_dir', '/opt/zookeeper/conf')
   write(host, `${directory}/zoo.cfg`, configuration(argv, members.length > 1 ? members : []))
   write(host, `${directory}/log4j.properties`, LOGGING)
+  const denied = makeDirectories(host.files(), settings.dataDirectory)
+  if (denied && host.files().mounts.some(({ at }) => at !== '' && `${settings.dataDirectory}/`.startsWith(`${at}/`)))
+    return [undefined, { stderr: denied, exit: 1 }]
   write(host, `${settings.dataDirectory}/myid`, `${id}\n`)
   saveTree(host, settings, ensembleOf(host, settings).latest)
   const when = strftime(host.now(), '%F %T,000')

@@ -27,7 +27,7 @@ const STAND_IN_DRIVER: readonly JsonObject[] = [
     apiVersion: 'storage.k8s.io/v1',
     kind: 'CSIDriver',
     metadata: { name: DISK_DRIVER, annotations: { [STAND_IN]: 'true' } },
-    spec: { attachRequired: true },
+    spec: { attachRequired: true, fsGroupPolicy: 'File' },
   },
   {
     apiVersion: 'rbac.authorization.k8s.io/v1',

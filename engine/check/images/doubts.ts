@@ -48,6 +48,15 @@ const expectedData: Doubt = (failure) => {
   return path && `it may expect data in ${path}`
 }
 
+/** Who owns a claim or a host directory depends on the storage, and on what wrote to it before. */
+const volumeOwner: Doubt = ({ pod, container, output }) => {
+  if (!/Permission denied|Operation not permitted|wrong ownership|must be writable/.test(output)) return undefined
+  const mount = container.volumeMounts?.find(({ name }) =>
+    pod.spec.volumes?.some((one) => one.name === name && (one.persistentVolumeClaim ?? one.ephemeral ?? one.hostPath)),
+  )
+  return mount && `it was denied access to a file, and the owner of the volume at ${mount.mountPath} is not known`
+}
+
 const kernelFiles: Doubt = ({ script, checks }) =>
   /\b(?:sysctl|ulimit|modprobe|iptables|nsenter|mount)\b|\/(?:proc|sys|dev\/tcp)\//.test(`${script} ${checks}`)
     ? 'it uses kernel interfaces that are not modelled'
@@ -136,6 +145,7 @@ const DOUBTS = [
   unknownCommand,
   unknownOption,
   dependency,
+  volumeOwner,
   expectedData,
   kernelFiles,
   execCheck,

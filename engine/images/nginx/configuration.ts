@@ -6,7 +6,8 @@
  */
 
 import { matchesPattern } from '../../shell/pattern.ts'
-import { type FileTree, isFileError } from '../file-tree.ts'
+import { type FileError, type FileTree, isFileError } from '../file-tree.ts'
+import { ERRNO_MESSAGES } from '../shell-files-adapter.ts'
 import { patternProblem } from './location-pattern.ts'
 
 export interface Directive {
@@ -52,7 +53,7 @@ function tokenize(text: string, file: string): Token[] {
 }
 
 const IGNORED =
-  'absolute_redirect access_log charset client_body_buffer_size client_body_timeout client_header_buffer_size client_header_timeout client_max_body_size daemon env error_log error_page etag expires gzip gzip_comp_level gzip_min_length gzip_proxied gzip_types gzip_vary keepalive keepalive_requests keepalive_timeout large_client_header_buffers log_format log_not_found master_process multi_accept open_file_cache pid proxy_buffer_size proxy_buffering proxy_buffers proxy_busy_buffers_size proxy_connect_timeout proxy_http_version proxy_next_upstream proxy_pass_header proxy_read_timeout proxy_redirect proxy_request_buffering proxy_send_timeout proxy_set_header proxy_ssl_server_name proxy_ssl_verify reset_timedout_connection resolver resolver_timeout send_timeout sendfile server_names_hash_bucket_size server_tokens ssl_certificate ssl_certificate_key ssl_ciphers ssl_dhparam ssl_prefer_server_ciphers ssl_protocols ssl_session_cache ssl_session_tickets ssl_session_timeout tcp_nodelay tcp_nopush types types_hash_max_size use user variables_hash_max_size worker_connections worker_processes worker_rlimit_nofile'.split(
+  'absolute_redirect access_log charset client_body_buffer_size client_body_temp_path client_body_timeout client_header_buffer_size client_header_timeout client_max_body_size daemon env error_log error_page etag expires fastcgi_temp_path gzip gzip_comp_level gzip_min_length gzip_proxied gzip_types gzip_vary keepalive keepalive_requests keepalive_timeout large_client_header_buffers log_format log_not_found master_process multi_accept open_file_cache pid proxy_buffer_size proxy_buffering proxy_buffers proxy_busy_buffers_size proxy_connect_timeout proxy_http_version proxy_next_upstream proxy_pass_header proxy_read_timeout proxy_redirect proxy_request_buffering proxy_send_timeout proxy_set_header proxy_ssl_server_name proxy_ssl_verify proxy_temp_path reset_timedout_connection resolver resolver_timeout scgi_temp_path send_timeout sendfile server_names_hash_bucket_size server_tokens ssl_certificate ssl_certificate_key ssl_ciphers ssl_dhparam ssl_prefer_server_ciphers ssl_protocols ssl_session_cache ssl_session_tickets ssl_session_timeout tcp_nodelay tcp_nopush types types_hash_max_size use user uwsgi_temp_path variables_hash_max_size worker_connections worker_processes worker_rlimit_nofile'.split(
     ' ',
   )
 
@@ -150,9 +151,23 @@ function parseDirective(parser: Parser, name: Token, block: string): Directive {
   }
 }
 
+const ERRNO_NUMBERS: Readonly<Record<string, number>> = {
+  EPERM: 1,
+  ENOENT: 2,
+  EACCES: 13,
+  ENOTDIR: 20,
+  EISDIR: 21,
+  ENOSPC: 28,
+  EROFS: 30,
+}
+
+/** `13: Permission denied` */
+export const errnoText = ({ problem }: FileError): string =>
+  `${ERRNO_NUMBERS[problem] ?? 5}: ${ERRNO_MESSAGES[problem]}`
+
 function readFile(files: FileTree, file: string, block: string, from: string): readonly Directive[] {
   const text = files.read(file)
-  if (typeof text !== 'string') return fail(`open() "${file}" failed (2: No such file or directory)`, from)
+  if (typeof text !== 'string') return fail(`open() "${file}" failed (${errnoText(text)})`, from)
   return parseBlock({ files, words: tokenize(text, file), file, next: 0 }, block, true)
 }
 
@@ -180,9 +195,11 @@ function withDefaultFiles(files: FileTree): FileTree {
   }
 }
 
-/** Returns the directives of the `http` block. */
+/** Returns the directives of the `http` block, and `user` and `pid`. */
 export function readConfiguration(files: FileTree): readonly Directive[] {
   const main = readFile(withDefaultFiles(files), MAIN_FILE, 'main', '')
   if (!main.some(({ name }) => name === 'events')) throw { emergency: 'no "events" section in configuration' }
-  return main.filter(({ name }) => name === 'http').flatMap(({ inside }) => inside)
+  return main.flatMap((directive) =>
+    /^(?:user|pid)$/.test(directive.name) ? [directive] : directive.name === 'http' ? directive.inside : [],
+  )
 }

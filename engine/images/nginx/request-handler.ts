@@ -9,7 +9,9 @@
 import { withoutPort } from '../../std/host.ts'
 import { type HttpRequest, type HttpResponse, headerOf, pathOf } from '../../std/http.ts'
 import { own } from '../../std/own.ts'
-import { isFileError } from '../file-tree.ts'
+import { lookupUser } from '../accounts.ts'
+import type { Credentials } from '../file-permissions.ts'
+import { type FileTree, isFileError } from '../file-tree.ts'
 import { isFetchFailure, type ProgramHost } from '../program.ts'
 import { htmlResponse } from '../web-server.ts'
 import type { Directive } from './configuration.ts'
@@ -169,9 +171,17 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   xml: 'text/xml',
 }
 
+/** If the master process runs as root, the workers run as the configured `user`. */
+export function workerOf(files: FileTree, http: readonly Directive[]): Credentials {
+  const name = directivesNamed(http, 'user')[0]?.args[0] ?? 'nginx'
+  return (files.user.uid === 0 && lookupUser(files, name)) || files.user
+}
+
+const workerFiles = ({ host, http }: RequestContext): FileTree => host.files().as(workerOf(host.files(), http))
+
 function serveFile(ctx: RequestContext, path: string): HttpResponse | undefined {
-  const text = ctx.host.files().read(path)
-  if (isFileError(text)) return undefined
+  const text = workerFiles(ctx).read(path)
+  if (isFileError(text)) return text.problem === 'EACCES' ? errorPage(403) : undefined
   const type = own(CONTENT_TYPES, path.split('.').at(-1)!) ?? settingOf(ctx, 'default_type')?.args[0] ?? 'text/plain'
   return { code: 200, headers: [['Content-Type', type]], body: text }
 }
@@ -180,8 +190,8 @@ function serveDirectory(ctx: RequestContext, filePath: string): HttpResponse {
   const pages = settingOf(ctx, 'index')?.args ?? ['index.html']
   const found = pages.map((name) => serveFile(ctx, `${filePath}${name}`)).find((item) => item !== undefined)
   if (found) return found
-  const names = ctx.host.files().list(filePath)
-  if (isFileError(names)) return errorPage(404)
+  const names = workerFiles(ctx).list(filePath)
+  if (isFileError(names)) return errorPage(names.problem === 'EACCES' ? 403 : 404)
   if (settingOf(ctx, 'autoindex')?.args[0] !== 'on') return errorPage(403)
   const links = [...names].map((name) => `<a href="${name}">${name}</a>\r\n`).join('')
   return htmlResponse(
@@ -205,7 +215,7 @@ function serveStatic(ctx: RequestContext, location: Directive | undefined): Http
   if (!tries) return serve(ctx.path) ?? errorPage(404)
   for (const text of tries.slice(0, -1)) {
     const found = serve(expandVariables(text, ctx))
-    if (found && found.code === 200) return found
+    if (found && (found.code === 200 || !text.endsWith('/'))) return found
   }
   const last = expandVariables(tries.at(-1)!, ctx)
   return last.startsWith('=') ? errorPage(Number(last.slice(1))) : (serve(last) ?? errorPage(404))

@@ -244,7 +244,7 @@ interface Reader {
   depth: number
 }
 
-const COMPOUND = /^(if|elif|else|while|for)\b(.*?):(?!=)\s*((?:[^:'"]|'[^']*'|"[^"]*")*)$/s
+const COMPOUND = /^(if|elif|else|while|for|with(?= open\())\b(.*?):(?!=)\s*((?:[^:'"]|'[^']*'|"[^"]*")*)$/s
 
 /** Parses the body of a compound statement, either after the colon or as an indented block. */
 function parseBody(reader: Reader, { indent }: Line, rest: string): Block {
@@ -270,6 +270,11 @@ function parseLine(reader: Reader): Block {
   const [, word, head = '', rest = ''] = COMPOUND.exec(line.text) ?? []
   if (word === undefined) return parseSimpleStatements(line.text)
   if (word === 'else') return parseBody(reader, line, rest)
+  if (word === 'with') {
+    const [, opened, name] = /^(.*)\sas\s+(\w+)\s*$/s.exec(head) ?? []
+    if (name === undefined) throw { line: line.text } satisfies UnsupportedSyntax
+    return [{ is: 'set', name, value: parseExpression(opened!.trim()) }, ...parseBody(reader, line, rest)]
+  }
   if (word === 'for') {
     const [, name = '', over = ''] = /^\s*(\w+)\s+in\s+(.*)$/s.exec(head) ?? []
     return [{ is: 'for', name, over: parseExpression(over), body: parseBody(reader, line, rest) }]

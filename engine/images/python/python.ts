@@ -7,6 +7,7 @@
 import { isLimitError } from '../../std/budget.ts'
 import { isFileError } from '../file-tree.ts'
 import { defaultSignalAction, type Program, type ProgramHost, type ProgramOutput } from '../program.ts'
+import { errnoText } from './files.ts'
 import { type Block, parseProgram, type UnsupportedSyntax } from './parse.ts'
 import { runProgram, type SleepingProgram } from './run.ts'
 
@@ -26,7 +27,7 @@ function loadScript({ argv, files, hasInput, workingDirectory }: ProgramHost): S
   const name = argv[at]!
   const path = name.startsWith('/') ? name : `${workingDirectory}/${name}`
   const text = files().read(path)
-  if (isFileError(text)) return `python3: can't open file '${path}': [Errno 2] No such file or directory\n`
+  if (isFileError(text)) return `python3: can't open file '${path}': ${errnoText(text)}\n`
   return { text, argv: argv.slice(at) }
 }
 
@@ -58,8 +59,8 @@ function resume(host: ProgramHost, from: Sleeping | number): readonly [Sleeping 
   if (typeof script === 'string') return [0, { stderr: script, exit: 2 }]
   const program = tryParse(script.text)
   if (typeof program === 'string') return [0, { stderr: program, exit: 1 }]
-  const { hostname } = host
-  const context = { environment: new Map(host.environment), hostname, argv: script.argv }
+  const { hostname, files, workingDirectory } = host
+  const context = { environment: new Map(host.environment), hostname, files, workingDirectory, argv: script.argv }
   const [stdout, rest] = runProgram(program, context, typeof from === 'number' ? from : from.saved)
   const output = stdout && { stdout }
   if ('sleep' in rest)

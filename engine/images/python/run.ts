@@ -15,12 +15,13 @@ import {
 } from '../../std/budget.ts'
 import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
+import { callFileFunction, callFileMethod, FILE_METHODS, type FileContext, isOpenFile } from './files.ts'
 import { formatFloat, isFloat, isWholeFloat, toFloat, unwrapFloat, type WholeFloat } from './float.ts'
 import type { Block, Expression, Statement } from './parse.ts'
 
 export type Value = string | number | WholeFloat | boolean | null | readonly Value[]
 
-export interface ProcessContext {
+export interface ProcessContext extends FileContext {
   readonly environment: ReadonlyMap<string, string>
   readonly hostname: string
   readonly argv: readonly string[]
@@ -173,9 +174,11 @@ function toNumber(_run: Interpreter, [value = 0]: readonly Value[]): Value {
 }
 
 const FUNCTIONS: Readonly<Record<string, Builtin>> = {
-  print: (run, args, { sep = ' ', end = '\n' }) => {
+  print: (run, args, { sep = ' ', end = '\n', file = null }) => {
     enforce(TEXT_LENGTH, run.printed.length + args.length * String(sep).length)
-    run.printed += args.map((arg) => formatValue(arg)).join(String(sep)) + String(end)
+    const text = args.map((arg) => formatValue(arg)).join(String(sep)) + String(end)
+    if (isOpenFile(file)) callFileMethod(run, file, 'write', [text])
+    else run.printed += text
     return null
   },
   int: toNumber,
@@ -226,12 +229,13 @@ function dottedName(expression: Expression): string {
 function call(run: Interpreter, { of, words: args, named }: Extract<Expression, { is: 'call' }>): Value {
   const values = args.map((arg) => evaluate(run, arg))
   const builtin = own(FUNCTIONS, dottedName(of))
-  if (builtin)
-    return builtin(
-      run,
-      values,
-      Object.fromEntries(Object.entries(named).map(([name, element]) => [name, evaluate(run, element)])),
-    )
+  const keywords = Object.fromEntries(Object.entries(named).map(([name, element]) => [name, evaluate(run, element)]))
+  const result = builtin ? builtin(run, values, keywords) : callFileFunction(run, dottedName(of), values, keywords)
+  if (result !== undefined) return result
+  if (of.is === 'attribute' && FILE_METHODS.includes(of.name) && of.of.is !== 'attribute') {
+    const file = evaluate(run, of.of)
+    if (isOpenFile(file)) return callFileMethod(run, file, of.name, values)
+  }
   const method = of.is === 'attribute' ? own(METHODS, of.name) : undefined
   if (of.is !== 'attribute' || !method) return fail(`NameError: kubefold does not support '${dottedName(of)}'`)
   return method(String(evaluate(run, of.of)), values)
@@ -303,7 +307,8 @@ function evaluateNode(run: Interpreter, expression: Expression): Value {
 
 function sequenceOf(run: Interpreter, over: Expression): Sequence {
   if (over.is === 'call' && dottedName(over.of) === 'range') return rangeOf(over.words.map((arg) => evaluate(run, arg)))
-  return { items: [...(evaluate(run, over) as Iterable<Value>)] }
+  const value = evaluate(run, over)
+  return { items: [...((isOpenFile(value) ? callFileMethod(run, value, 'readlines', []) : value) as Iterable<Value>)] }
 }
 
 /** Records a position while the interpreter unwinds for a sleep. */

@@ -2,13 +2,16 @@
  * A Redis server with string and list keys, and followers that proxy to the leader. Clients use a simplified protocol
  * on top of HTTP.
  *
- * Left out: persistence, the RESP protocol, authentication.
+ * Left out: the content of dump and append-only files, periodic saves, the RESP protocol, authentication.
  */
 
+import { absolutePath } from '../../shell/command.ts'
 import { queryOf } from '../../std/http.ts'
+import { reasonOf, serverFiles, switchUser } from '../entrypoint.ts'
+import { WRITE } from '../file-permissions.ts'
 import type { Program, ProgramHost, ProgramInput, ProgramOutput } from '../program.ts'
 import { httpServer, textResponse } from '../web-server.ts'
-import { executeCommand, formatRawReply, formatTtyReply, type RedisState } from './commands.ts'
+import { executeCommand, formatRawReply, formatTtyReply, type RedisState, type Reply } from './commands.ts'
 import { DEFAULT_SETTINGS, parseSettings, type Settings } from './settings.ts'
 
 type Step = readonly [RedisState, ProgramOutput]
@@ -25,23 +28,55 @@ const banner = (port: number, role = ''): string =>
     '',
   ].join('\n')
 
-/** Parses `redis-server /etc/redis.conf --maxmemory 2mb`. Returns the path if the file cannot be read. */
-function loadSettings({ argv, files }: ProgramHost): Settings | { readonly missing: string } {
+/** Parses `redis-server /etc/redis.conf --maxmemory 2mb`. Returns an error if the file cannot be read. */
+function loadSettings(host: ProgramHost): Settings | string {
+  const { argv } = host
   const args = argv.slice(argv.findIndex((arg) => arg.endsWith('redis-server')) + 1 || 1)
   const [path] = args[0]?.startsWith('-') ? [] : args
-  const text = path === undefined ? '' : files().read(path)
-  if (typeof text !== 'string') return { missing: path! }
+  const text = path === undefined ? '' : serverFiles(host, 'redis').read(path)
+  if (typeof text !== 'string') return `1:C # Fatal error, can't open config file '${path}': ${reasonOf(text)}\n`
   const options = args.slice(path === undefined ? 0 : 1).join(' ')
   return parseSettings(options.replaceAll(/(?:^| )--/g, '\n'), parseSettings(text))
 }
 
+/** From Redis 8 on, the entrypoint goes on if it cannot change owners or switch the user. */
+function runEntrypoint(host: ProgramHost): string {
+  const errors = switchUser(host, 'redis', host.workingDirectory)
+  return /:[1-7](?:\D|$)/.test(host.container.image ?? '') && errors.includes('not permitted') ? errors : ''
+}
+
+/** The file stays empty. Returns the log of a failure. */
+function openAppendOnlyFile(host: ProgramHost, { dir = '' }: Settings): string | undefined {
+  const files = serverFiles(host, 'redis')
+  const directory = absolutePath(host.workingDirectory, `${dir}/appendonlydir`)
+  const notCreated = files.stat(directory) ? undefined : files.makeDirectory(directory)
+  if (notCreated?.problem === 'ENOENT') return undefined
+  if (notCreated) return `1:M # Can't open or create append-only dir appendonlydir: ${reasonOf(notCreated)}\n`
+  const failed = files.write(`${directory}/${APPEND_ONLY_FILE}`, '')
+  return failed && `1:M # Can't open the append-only file ${APPEND_ONLY_FILE}: ${reasonOf(failed)}\n`
+}
+
+const APPEND_ONLY_FILE = 'appendonly.aof.1.incr.aof'
+
+/** SAVE and BGSAVE write an empty dump.rdb. Clients get no reason for a failure; the log has it. */
+function save(state: RedisState, host: ProgramHost, isBackground: boolean): readonly [Reply, ProgramOutput] {
+  const directory = absolutePath(host.workingDirectory, state.settings?.dir ?? '.')
+  const failed =
+    serverFiles(host, 'redis').access(directory, WRITE) ?? serverFiles(host, 'redis').write(`${directory}/dump.rdb`, '')
+  const stdout = failed
+    ? `1:M # Failed opening the temp RDB file temp-1.rdb (in server root dir ${directory}) for saving: ${reasonOf(failed)}\n`
+    : '1:M * DB saved on disk\n'
+  if (isBackground) return [{ is: 'status', text: 'Background saving started' }, { stdout }]
+  return [failed ? { is: 'error', text: 'ERR' } : { is: 'status', text: 'OK' }, { stdout }]
+}
+
 function start(host: ProgramHost): Step {
-  const settings = loadSettings(host)
+  const notSwitched = runEntrypoint(host)
+  const settings = notSwitched || loadSettings(host)
   const emptyState = { values: {}, settings: DEFAULT_SETTINGS }
-  if ('missing' in settings) {
-    const stderr = `1:C # Fatal error, can't open config file '${settings.missing}': No such file or directory\n`
-    return [emptyState, { stderr, exit: 1 }]
-  }
+  if (typeof settings === 'string') return [emptyState, { stderr: settings, exit: 1 }]
+  const unwritable = settings.appendonly === 'yes' && openAppendOnlyFile(host, settings)
+  if (unwritable) return [emptyState, { stderr: unwritable, exit: 1 }]
   const port = Number(settings.port)
   if (host.isListening(port)) {
     const stderr = `Could not create server TCP listening socket *:${port}: bind: Address already in use\n`
@@ -60,8 +95,15 @@ function step(state: RedisState | undefined, input: ProgramInput, host: ProgramH
     return [state, { stdout: '1:signal-handler Received SIGTERM scheduling shutdown...\n', exit: 0 }]
   if (input.type !== 'http') return [state, {}]
   const query = queryOf(input.request)
-  const [next, reply] = executeCommand(state, query.get('c') ?? 'PING', host.now())
-  return [next, { response: textResponse(`${(query.has('t') ? formatTtyReply : formatRawReply)(reply)}\n`) }]
+  const line = query.get('c') ?? 'PING'
+  const respond = (reply: Reply) => textResponse(`${(query.has('t') ? formatTtyReply : formatRawReply)(reply)}\n`)
+  const saving = /^"?(bg)?save"?$/i.exec(line.trim())
+  if (saving) {
+    const [reply, output] = save(state, host, saving[1] !== undefined)
+    return [state, { ...output, response: respond(reply) }]
+  }
+  const [next, reply] = executeCommand(state, line, host.now())
+  return [next, { response: respond(reply) }]
 }
 
 export const redis: Program<RedisState> = { ignoresEnvironment: true, run: step }

@@ -70,6 +70,8 @@ export const redisImage = (tags: readonly string[], megabytes: number): ImageDef
   ],
   workingDirectory: '/data',
   volumes: ['/data'],
+  accounts: { redis: 999 },
+  directories: { '/data': ['redis', 0o755] },
   ...DEBIAN,
   tags,
   megabytes,

@@ -43,6 +43,15 @@ const languageImage = (command: string, megabytes: number, tools: string): Image
 
 const HTTPD_INDEX = '<html><body><h1>It works!</h1></body></html>\n'
 
+/** A database's account, and its data directory, which any user can write to. */
+const dataDirectory = (account: string, path: string): Partial<ImageDefinition> => ({
+  accounts: { [account]: 999 },
+  directories: { [path]: [account, 0o1777] },
+  volumes: [path],
+})
+
+const MYSQL_DATA = dataDirectory('mysql', '/var/lib/mysql')
+
 type ImageSource = ImageDefinition | ((version: string) => ImageDefinition)
 
 /** The Debian variants. */
@@ -77,14 +86,14 @@ const OFFICIAL: Readonly<Record<keyof typeof OFFICIAL_VERSIONS, ImageSource>> = 
   influxdb: standInImage(8086, 140),
   joomla: standInImage(80, 230),
   kibana: standInImage(5601, 480),
-  mariadb: wrappedServerImage('mysql', '/usr/sbin/mariadbd', [], 120),
+  mariadb: wrappedServerImage('mysql', '/usr/sbin/mariadbd', [], 120, MYSQL_DATA),
   memcached: wrappedServerImage('memcached', '/usr/local/bin/memcached', [], 31),
   mongo: withExecutables('/usr/bin', { mongosh: 'mongosh' }, wrappedServerImage('mongo', '/usr/bin/mongod', [], 250)),
   'mongo-express': standInImage(8081, 65),
   mysql: withExecutables(
     '/usr/bin',
     { mysql: 'mysql-client', mysqladmin: 'mysqladmin' },
-    wrappedServerImage('mysql', '/usr/sbin/mysqld', [], 230),
+    wrappedServerImage('mysql', '/usr/sbin/mysqld', [], 230, MYSQL_DATA),
   ),
   nats: standInImage(4222, 7),
   neo4j: standInImage(7474, 300),
@@ -102,7 +111,13 @@ const OFFICIAL: Readonly<Record<keyof typeof OFFICIAL_VERSIONS, ImageSource>> = 
   postgres: withExecutables(
     '/usr/local/bin',
     { pg_isready: 'pg-isready', psql: 'psql' },
-    wrappedServerImage('postgres', '/usr/local/bin/postgres', [], 150),
+    wrappedServerImage(
+      'postgres',
+      '/usr/local/bin/postgres',
+      [],
+      150,
+      dataDirectory('postgres', '/var/lib/postgresql/data'),
+    ),
   ),
   python: withBuildTools(
     'pip pip3 uv',
@@ -191,6 +206,7 @@ const alpineVariant = (definition: ImageDefinition): ImageDefinition => ({
   shell: true,
   tools: [...ALPINE_TOOLS, ...(definition.tools ?? [])],
   megabytes: definition.megabytes / 3,
+  ...(definition.accounts?.postgres && { accounts: { postgres: 70 } }),
 })
 
 function contentOf({ source }: Repository, { version, isAlpine }: ResolvedTag): ImageDefinition {

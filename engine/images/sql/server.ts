@@ -6,9 +6,11 @@
  */
 
 import { queryOf } from '../../std/http.ts'
+import { serverFiles } from '../entrypoint.ts'
 import { isFileError } from '../file-tree.ts'
 import { getEnv, type Program, type ProgramHost, type ProgramInput, type ProgramOutput } from '../program.ts'
 import { textResponse } from '../web-server.ts'
+import { prepareMysql, preparePostgres, unreadableSecret } from './data-directory.ts'
 import { type Databases, executeStatement, type Result } from './database.ts'
 import {
   DUMP_PARAMETER,
@@ -46,16 +48,18 @@ const directoryOf = ({ directory }: Product, host: ProgramHost): string => getEn
 
 const fileOf = (product: Product, host: ProgramHost): string => `${directoryOf(product, host)}/kubefold.json`
 
+const accountOf = ({ isMysql }: Product): string => (isMysql ? 'mysql' : 'postgres')
+
 function persist(product: Product, state: ServerState, host: ProgramHost): void {
-  const parts = directoryOf(product, host).split('/').slice(1)
-  for (const at of parts.keys()) host.files().makeDirectory(`/${parts.slice(0, at + 1).join('/')}`)
-  if (product.isMysql) host.files().makeDirectory(`${directoryOf(product, host)}/mysql`)
-  host.files().write(fileOf(product, host), JSON.stringify(state))
+  const files = serverFiles(host, accountOf(product))
+  if (product.isMysql) files.makeDirectory(`${directoryOf(product, host)}/mysql`)
+  const mode = files.stat(fileOf(product, host))?.mode ?? (product.isMysql ? 0o640 : 0o600)
+  files.write(fileOf(product, host), JSON.stringify(state), mode)
 }
 
 /** Loads existing data or initializes a new data directory. Returns undefined if authentication is not configured. */
 function loadOrInitialize(product: Product, host: ProgramHost): ServerState | undefined {
-  const saved = host.files().read(fileOf(product, host))
+  const saved = serverFiles(host, accountOf(product)).read(fileOf(product, host))
   if (!isFileError(saved)) return JSON.parse(saved) as ServerState
   if (!product.needs.some((name) => getEnv(host, name) !== undefined)) return undefined
   const { database, user, password } = product.names
@@ -71,6 +75,9 @@ function loadOrInitialize(product: Product, host: ProgramHost): ServerState | un
 function start(product: Product, host: ProgramHost): readonly [ServerState | null, ProgramOutput] {
   const { port, ready, errorPrefix } = product
   if (host.isListening(port)) return [null, { stderr: `port ${port} is in use\n`, exit: 1 }]
+  const prepare = product.isMysql ? prepareMysql : preparePostgres
+  const denied = unreadableSecret(host) || prepare(host, directoryOf(product, host), fileOf(product, host))
+  if (denied) return [null, { stderr: denied, exit: 1 }]
   const state = loadOrInitialize(product, host)
   return state ? [state, { listens: [port], stdout: `${ready}\n` }] : [null, { stderr: errorPrefix, exit: 1 }]
 }

@@ -9,6 +9,7 @@
 
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Container, ContainerStatus } from '../../api/types.generated.ts'
+import { ROOT_USER } from '../../images/file-permissions.ts'
 import type { FileTree } from '../../images/file-tree.ts'
 import type { FetchFailure } from '../../images/program.ts'
 import { type ProgramInput, type ProgramOutput, SIGNAL_NUMBERS, type SignalName } from '../../images/program.ts'
@@ -121,7 +122,7 @@ const isMounted = ({ volumeMounts }: Container, below: string | undefined): bool
 export function startProcess(context: ContainerContext): PodRecord {
   const { ctx, record, container, running: created } = context
   if (container.workingDir && !treeOf(context).stat(container.workingDir))
-    makeDirectories(treeOf(context), container.workingDir)
+    makeDirectories(treeOf(context).as(ROOT_USER), container.workingDir)
   // Accessing the filesystem creates missing subPaths in the shared volume.
   if (hasSubPaths(container)) treeOf(context).stat('')
   const first = {
@@ -129,7 +130,8 @@ export function startProcess(context: ContainerContext): PodRecord {
     inheritance: initialEnvironmentOf(context),
   }
   const { beginning, configDir } = getProgram(first.program)
-  const isConfined = created.uid !== 0 || container.securityContext?.readOnlyRootFilesystem
+  const { readOnlyRootFilesystem, capabilities } = container.securityContext ?? {}
+  const isConfined = created.uid !== 0 || readOnlyRootFilesystem || capabilities?.drop
   const needsFullStart = isConfined || isControlCommand(first.argv) || isMounted(container, configDir)
   if (beginning && !needsFullStart && arePortsFree(record, beginning[1].listens))
     return persistChanges(

@@ -15,6 +15,9 @@ const extended = part<typeof import('./programs.ts')>('programs')
 
 const DOCUMENT_ROOT = '/usr/share/nginx/html'
 
+/** The user `nginx`, which the workers run as if the master process is root. */
+const WORKER = { uid: 101, gid: 101 }
+
 function answer(request: HttpRequest, host: NodeHost, name: string): HttpResponse {
   const response = pageFor(request, host)
   return { ...response, headers: [['Server', name], ...(response.headers ?? [])] }
@@ -23,8 +26,8 @@ function answer(request: HttpRequest, host: NodeHost, name: string): HttpRespons
 function pageFor(request: HttpRequest, host: NodeHost): HttpResponse {
   const path = pathOf(request)
   const file = path.endsWith('/') ? `${path}index.html` : path
-  const text = host.files().read(`${DOCUMENT_ROOT}${file}`)
-  return typeof text === 'string' ? htmlResponse(text) : extended().nginxError(404)
+  const text = (host.user.uid === 0 ? host.files().as(WORKER) : host.files()).read(`${DOCUMENT_ROOT}${file}`)
+  return typeof text === 'string' ? htmlResponse(text) : extended().nginxError(text.problem === 'EACCES' ? 403 : 404)
 }
 
 const bannerOf = (name: string): string =>

@@ -2,15 +2,25 @@
  * The `find` command: walks directory trees and evaluates an expression for each entry.
  *
  * Upstream: GNU findutils 4
- * Left out: -printf, -ls, -execdir, ownership tests, times other than mtime, following links. -exec as a condition is an
+ * Left out: -printf, -ls, -execdir, -nouser, -nogroup, times other than mtime, following links. -exec as a condition is an
  * error, because its commands run after the walk.
  */
 
 import { compileRegex } from '../../lang/regexp/regex.ts'
 import { enforce, NESTING_DEPTH } from '../../std/budget.ts'
-import { absolutePath, type Command, type CommandHost, type FileStat, isFileFailure, lstatKind } from '../command.ts'
+import { own } from '../../std/own.ts'
+import {
+  absolutePath,
+  type Command,
+  type CommandHost,
+  type FileStat,
+  isFileFailure,
+  lstatKind,
+  statFailure,
+} from '../command.ts'
 import { matchesPattern } from '../pattern.ts'
 import { joinLines } from './arguments.ts'
+import { resolveId } from './chown.ts'
 
 interface Entry {
   readonly path: string
@@ -26,7 +36,7 @@ const namesIn = ({ files }: CommandHost, path: string): readonly string[] => {
 }
 
 /** Calls `visit` for each entry, which returns whether to descend. Returns false if the root does not exist. */
-function walk(host: CommandHost, root: string, visit: (entry: Entry) => boolean): boolean {
+function walk(host: CommandHost, root: string, visit: (entry: Entry) => boolean, errors: string[]): boolean {
   const statOf = (absolute: string) => host.files.stat(absolute) ?? (absolute === '/' ? ROOT : undefined)
   for (const pending = [{ path: root, depth: 0 }]; pending.length > 0; ) {
     const { path, depth } = pending.pop()!
@@ -34,6 +44,8 @@ function walk(host: CommandHost, root: string, visit: (entry: Entry) => boolean)
     const stat = statOf(absolute)
     if (!stat && depth === 0) return false
     if (!stat || !visit({ path, depth, stat }) || lstatKind(stat) !== 'directory') continue
+    if (host.files.access?.(absolute, 4)?.failure === 'Permission denied')
+      errors.push(`find: ‘${path}’: Permission denied`)
     for (const name of namesIn(host, absolute).toReversed())
       pending.push({ path: path.endsWith('/') ? path + name : `${path}/${name}`, depth: depth + 1 })
   }
@@ -63,6 +75,12 @@ const TESTS: Readonly<Record<string, (entry: Entry, value: string, host: Command
   '-wholename': ({ path }, value) => matchesPattern(path, value),
   '-ipath': ({ path }, value) => matchesPattern(path.toLowerCase(), value.toLowerCase()),
   '-type': ({ stat }, value) => value.split(',').some((letter) => KINDS[letter] === lstatKind(stat)),
+  '-user': ({ stat }, value, host) =>
+    stat.owner?.split(' ')[0] === value || stat.uid === resolveId(host, '/etc/passwd', value),
+  '-group': ({ stat }, value, host) =>
+    stat.owner?.split(' ')[1] === value || stat.gid === resolveId(host, '/etc/group', value),
+  '-uid': ({ stat }, value) => matchesCount(value, stat.uid ?? 0),
+  '-gid': ({ stat }, value) => matchesCount(value, stat.gid ?? 0),
   '-perm': ({ stat }, value) => {
     const [mode, bits] = [stat.mode & 0o7777, Number.parseInt(value.replace(/^[-/]/, ''), 8)]
     return value.startsWith('/')
@@ -84,6 +102,8 @@ const TESTS: Readonly<Record<string, (entry: Entry, value: string, host: Command
 const VALID_ARGUMENTS: Readonly<Record<string, RegExp>> = {
   '-type': /^[bcdpfls](,[bcdpfls])*$/,
   '-perm': /^[-/]?[0-7]+$/,
+  '-uid': /^[-+]?\d+$/,
+  '-gid': /^[-+]?\d+$/,
   '-size': /^[-+]?\d+[bckMG]?$/,
   '-mmin': /^[-+]?\d+$/,
   '-mtime': /^[-+]?\d+$/,
@@ -93,7 +113,7 @@ const VALID_ARGUMENTS: Readonly<Record<string, RegExp>> = {
 }
 
 const UNMODELLED =
-  /^-(?:f?printf|fprint0?|f?ls|execdir|ok|depth|no(?:user|group)|user|group|[ug]id|[ac](?:time|min)|newer\w+|links|inum|i?lname|xtype|readable|writable|follow|[HL])$/
+  /^-(?:f?printf|fprint0?|f?ls|execdir|ok|depth|no(?:user|group)|[ac](?:time|min)|newer\w+|links|inum|i?lname|xtype|follow|[HL])$/
 
 /** The actions collected during the walk. */
 interface Actions {
@@ -149,10 +169,11 @@ const SIMPLE_EXPRESSIONS: Readonly<Record<string, Expression>> = {
   '-true': () => true,
   '-false': () => false,
   '-xdev': () => true,
-  '-executable': ({ stat }) => (stat.mode & 0o111) !== 0,
   '-prune': (_entry, actions) => (actions.isPruned = true),
   '-quit': (_entry, actions) => !(actions.hasQuit = true),
 }
+
+const ACCESS_TESTS: Readonly<Record<string, number>> = { '-readable': 4, '-writable': 2, '-executable': 1 }
 
 function argumentOf({ words }: Parser, token: string): string {
   const value = words.shift()
@@ -194,6 +215,8 @@ function parsePrimary(parser: Parser): Expression {
   if (['!', '-not', '('].includes(token)) return parseNested(parser, token)
   if (!token.startsWith('-')) throw findError(`paths must precede expression: \`${token}'`)
   if (token === '-empty') return ({ path, stat }) => isEmpty(host, absolutePath(host.directory, path), stat)
+  const access = own(ACCESS_TESTS, token)
+  if (access) return ({ path }) => !host.files.access?.(absolutePath(host.directory, path), access)
   if (token === '-regex' || token === '-iregex') return parseRegex(parser, token)
   if (['-maxdepth', '-mindepth', '-regextype'].includes(token)) {
     parser.options.set(token, argumentOf(parser, token))
@@ -264,7 +287,8 @@ function search(host: CommandHost) {
     return !actions.isPruned && !actions.hasQuit && entry.depth < maxDepth!
   }
   for (const path of paths.length > 0 ? paths : ['.'])
-    if (!walk(host, path, visit)) missing.push(`find: ‘${path}’: No such file or directory`)
+    if (!walk(host, path, visit, missing))
+      missing.push(`find: ‘${path}’: ${statFailure(host.files, absolutePath(host.directory, path))}`)
   return { ...actions, problems: [...missing, ...remove(host, actions.deleted)] }
 }
 

@@ -62,7 +62,9 @@ export function spawn(work: Interpreter, parent: Task, frames: Frame[], channels
 /** Starts a child shell with a new scope. */
 export function startShell(work: Interpreter, task: Task, script: Script, start: ShellInit): void {
   const child = spawn(work, task, [scriptFrame(script)], task.channels)
-  work.tasks.set(child.id, { ...child, scope: { ...newScope(start), level: child.scope.level!, shellTask: child.id } })
+  const { level, umask } = child.scope
+  const scope = { ...newScope(start), level: level!, shellTask: child.id, ...(umask !== undefined && { umask }) }
+  work.tasks.set(child.id, { ...child, scope })
   task.frames.push({ is: 'subshell', child: child.id })
 }
 

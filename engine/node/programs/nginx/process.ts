@@ -5,7 +5,6 @@
 
 import { formatAccessLogLine } from '../../../images/access-log.ts'
 import { resolveAddress } from '../../../images/dig.ts'
-import type { Errno } from '../../../images/file-tree.ts'
 import {
   type Directive,
   fail,
@@ -21,6 +20,7 @@ import { own } from '../../../std/own.ts'
 import { slashedTime } from '../../../std/time.ts'
 import type { NodeHost, NodeProgram } from '../node-host.ts'
 import { signalProcess } from '../tools/processes.ts'
+import { checkCertificates, createRuntimeFiles } from './permissions.ts'
 
 const errorLogLine = (host: NodeHost, text: string, level = 'emerg'): string =>
   `${slashedTime(host.now())} [${level}] 1#1: ${text}\n`
@@ -49,6 +49,7 @@ function loadConfig(host: NodeHost): readonly Directive[] | string {
   try {
     const http = readConfiguration(host.files())
     resolveUpstreams(http, host)
+    checkCertificates(host.files(), http)
     return http
   } catch (thrown) {
     if (!isConfigError(thrown)) throw thrown
@@ -63,6 +64,8 @@ function start(host: NodeHost, name: string): readonly [string, ProgramOutput] {
   const taken = listens.find(host.isListening)
   if (taken !== undefined)
     return ['', { stderr: emergLog(host, `bind() to 0.0.0.0:${taken} failed (98: Address already in use)`), exit: 1 }]
+  const error = createRuntimeFiles(host.files(), http)
+  if (error) return ['', { stderr: emergLog(host, error), exit: 1 }]
   return [JSON.stringify(http), { listens, stdout: `${name}: start worker processes\n` }]
 }
 
@@ -126,29 +129,8 @@ function runOption(host: NodeHost, name: string): ProgramOutput {
   return { stderr: `nginx: invalid option: "${option.slice(1)}"\n`, exit: 1 }
 }
 
-const CACHE = '/var/cache/nginx'
-
-const FAILURES: Partial<Readonly<Record<Errno, string>>> = {
-  EROFS: '30: Read-only file system',
-  EACCES: '13: Permission denied',
-}
-
-const syscallError = (host: NodeHost, call: string, problem: Errno): string =>
-  emergLog(host, `${call} failed (${FAILURES[problem]})`)
-
-/** nginx must be able to write temporary files under /var/cache and its PID file under /run. */
-function checkWritablePaths(host: NodeHost): string | undefined {
-  const files = host.files()
-  const failed = ['/var/cache', CACHE, `${CACHE}/client_temp`]
-    .map((path) => files.makeDirectory(path)?.problem)
-    .find((problem) => problem && FAILURES[problem])
-  if (failed && !files.stat(`${CACHE}/client_temp`)) return syscallError(host, `mkdir() "${CACHE}/client_temp"`, failed)
-  const [first, ...others] = ['/run/nginx.pid', '/var/run/nginx.pid'].map((path) => files.write(path, '1\n')?.problem)
-  return first && others.every(Boolean) ? syscallError(host, 'open() "/run/nginx.pid"', first) : undefined
-}
-
 export function nginxEarlyExit(host: NodeHost, name: string): ProgramOutput | undefined {
   if (isControlCommand(host.argv)) return runOption(host, name)
-  const error = checkWritablePaths(host)
-  return error === undefined ? undefined : { stderr: error, exit: 1 }
+  const error = createRuntimeFiles(host.files(), [])
+  return error === undefined ? undefined : { stderr: emergLog(host, error), exit: 1 }
 }

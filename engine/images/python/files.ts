@@ -1,0 +1,109 @@
+/**
+ * Python's access to text files: `open`, and the functions of `os` that create, list and remove files.
+ *
+ * Left out: binary modes, `seek`, reading part of a file.
+ */
+import { absolutePath } from '../../shell/command.ts'
+import { enforce, TEXT_LENGTH } from '../../std/budget.ts'
+import { own } from '../../std/own.ts'
+import { READ } from '../file-permissions.ts'
+import { ancestors, type Errno, type FileError, type FileTree, isFileError } from '../file-tree.ts'
+import { ERRNO_MESSAGES } from '../shell-files-adapter.ts'
+import type { Outcome, Value } from './run.ts'
+
+export interface FileContext {
+  readonly files: () => FileTree
+  readonly workingDirectory: string
+}
+
+const EXCEPTIONS: Readonly<Record<string, readonly [name: string, errno: number]>> = {
+  EPERM: ['PermissionError', 1],
+  ENOENT: ['FileNotFoundError', 2],
+  EACCES: ['PermissionError', 13],
+  EBUSY: ['OSError', 16],
+  EEXIST: ['FileExistsError', 17],
+  ENOTDIR: ['NotADirectoryError', 20],
+  EISDIR: ['IsADirectoryError', 21],
+  EROFS: ['OSError', 30],
+  ENOTEMPTY: ['OSError', 39],
+  ENOSPC: ['OSError', 28],
+}
+
+const exceptionFor = (problem: Errno): readonly [name: string, errno: number] => EXCEPTIONS[problem] ?? ['OSError', 5]
+
+export const errnoText = ({ problem }: FileError): string =>
+  `[Errno ${exceptionFor(problem)[1]}] ${ERRNO_MESSAGES[problem]}`
+
+function raise(error: string): never {
+  throw { exit: 1, error } satisfies Outcome
+}
+
+const orRaise = <Result>(result: Result | FileError, name: Value): Result =>
+  isFileError(result) ? raise(`${exceptionFor(result.problem)[0]}: ${errnoText(result)}: '${name}'`) : result
+
+/** An open file is the list of this marker, its path and its mode, so that it can be saved. */
+const OPEN_FILE = '<_io.TextIOWrapper>'
+
+type FileFunction = (
+  tree: FileTree,
+  path: string,
+  args: readonly Value[],
+  named: Readonly<Record<string, Value>>,
+) => Value | FileError | undefined
+
+const open: FileFunction = (tree, path, [given], named) => {
+  const mode = String(given ?? named.mode ?? 'r')
+  if (!/^[rwa]t?$/.test(mode)) raise(`ValueError: kubefold does not support the file mode '${mode}'`)
+  const text = mode[0] === 'a' ? (tree.stat(path)?.text ?? '') : ''
+  return (mode[0] === 'r' ? tree.access(path, READ) : tree.write(path, text)) ?? [OPEN_FILE, path, mode]
+}
+
+const makeDirectories: FileFunction = (tree, path, _args, named) => {
+  if (tree.stat(path) && !named.exist_ok) return { problem: 'EEXIST' }
+  return ancestors(path)
+    .map((part) => (tree.stat(part) ? undefined : tree.makeDirectory(part)))
+    .find(Boolean)
+}
+
+const FUNCTIONS: Readonly<Record<string, FileFunction>> = {
+  open,
+  'os.listdir': (tree, path) => tree.list(path),
+  'os.makedirs': makeDirectories,
+  'os.mkdir': (tree, path) => tree.makeDirectory(path),
+  'os.path.exists': (tree, path) => tree.stat(path) !== undefined,
+  'os.remove': (tree, path) => tree.remove(path),
+}
+
+/** Returns undefined if `name` is no file function. */
+export function callFileFunction(
+  { files, workingDirectory }: FileContext,
+  name: string,
+  [file = '.', ...args]: readonly Value[],
+  named: Readonly<Record<string, Value>>,
+): Value | undefined {
+  const run = own(FUNCTIONS, name)
+  return run && (orRaise(run(files(), absolutePath(workingDirectory, String(file)), args, named), file) ?? null)
+}
+
+export const isOpenFile = (value: Value): value is readonly string[] => Array.isArray(value) && value[0] === OPEN_FILE
+
+export const FILE_METHODS: readonly string[] = ['read', 'readlines', 'write', 'flush', 'close']
+
+export function callFileMethod(
+  { files }: FileContext,
+  [, path = '', mode = '']: readonly string[],
+  name: string,
+  [text = '']: readonly Value[],
+): Value {
+  if (name === 'flush' || name === 'close') return null
+  if ((name === 'write') === (mode[0] === 'r'))
+    raise(`io.UnsupportedOperation: not ${name === 'write' ? 'writable' : 'readable'}`)
+  if (name !== 'write') {
+    const content = orRaise(files().read(path), path)
+    return name === 'read' ? content : (content.match(/[^\n]*\n|[^\n]+/g) ?? [])
+  }
+  const content = (files().stat(path)?.text ?? '') + String(text)
+  enforce(TEXT_LENGTH, content.length)
+  orRaise(files().write(path, content), path)
+  return String(text).length
+}

@@ -1,0 +1,79 @@
+/**
+ * The file permissions that PostgreSQL and MySQL need to start, with their own error messages. Each function prepares
+ * the data directory and returns the log of a failed start, or ''.
+ *
+ * Upstream: the images' docker-entrypoint.sh; PostgreSQL's initdb.c, miscinit.c and be-secure-common.c
+ * Left out: lost+found, temporary directories, MySQL's socket directory, and settings in configuration files.
+ */
+import { makeDirectories, reasonOf, serverFiles, switchUser } from '../entrypoint.ts'
+import { EXECUTE, READ, WRITE } from '../file-permissions.ts'
+import { type FileTree, mountFor } from '../file-tree.ts'
+import type { ProgramHost } from '../program.ts'
+
+/** The entrypoint reads variables such as POSTGRES_PASSWORD_FILE before it switches the user. */
+export function unreadableSecret({ environment, files }: ProgramHost): string {
+  const paths = environment.filter(([name]) => /^(?:POSTGRES|MYSQL|MARIADB)_\w+_FILE$/.test(name))
+  const denied = paths.find(([, path]) => files().access(path, READ)?.problem === 'EACCES')
+  return denied ? `/usr/local/bin/docker-entrypoint.sh: ${denied[1]}: Permission denied\n` : ''
+}
+
+const SOCKET_DIRECTORY = '/var/run/postgresql'
+
+function socketError({ mounts }: FileTree, { argv }: ProgramHost): string {
+  const isReadOnly = [SOCKET_DIRECTORY, '/run/postgresql'].every((path) => mountFor(mounts, path).readOnly)
+  return isReadOnly && !argv.some((arg) => arg === '-k' || arg.includes('unix_socket_directories'))
+    ? `FATAL:  could not create lock file "${SOCKET_DIRECTORY}/.s.PGSQL.5432.lock": Read-only file system\n`
+    : ''
+}
+
+/** The key must be private to the server's user, or to root and a group. */
+function keyError(files: FileTree, { argv }: ProgramHost): string {
+  const line = argv.join(' ')
+  const path = /\bssl=on\b/.test(line) ? /\bssl_key_file=(\/\S+)/.exec(line)?.[1] : undefined
+  const key = path && files.stat(path)
+  if (!key) return ''
+  if (key.uid !== 0 && key.uid !== files.user.uid)
+    return `FATAL:  private key file "${path}" must be owned by the database user or root\n`
+  if (key.mode & (key.uid === 0 ? 0o037 : 0o077))
+    return `FATAL:  private key file "${path}" has group or world access\n`
+  return files.access(path, READ) ? `FATAL:  could not load private key file "${path}": Permission denied\n` : ''
+}
+
+/** PostgreSQL must own its data directory: write permission through a group is not enough. */
+function ownerError(files: FileTree, directory: string, isInitialized: boolean): string {
+  const unreadable = files.access(directory, READ | EXECUTE)
+  if (unreadable) return `initdb: error: could not access directory "${directory}": ${reasonOf(unreadable)}\n`
+  const failed = files.chmod(directory, 0o700)
+  if (!failed) return ''
+  return isInitialized
+    ? `FATAL:  data directory "${directory}" has wrong ownership\nHINT:  The server must be started by the user that owns the data directory.\n`
+    : `initdb: error: could not change permissions of directory "${directory}": ${reasonOf(failed)}\n`
+}
+
+export function preparePostgres(host: ProgramHost, directory: string, dataFile: string): string {
+  const notCreated = makeDirectories(host.files(), directory)
+  if (notCreated) return notCreated
+  const failed = host.files().chmod(directory, 0o700)
+  const files = serverFiles(host, 'postgres')
+  const error =
+    switchUser(host, 'postgres', directory) ||
+    ownerError(files, directory, files.stat(dataFile) !== undefined) ||
+    socketError(files, host) ||
+    keyError(files, host)
+  return error && failed ? `chmod: changing permissions of '${directory}': ${reasonOf(failed)}\n${error}` : error
+}
+
+export function prepareMysql(host: ProgramHost, directory: string, dataFile: string): string {
+  const error = makeDirectories(host.files(), directory) ?? switchUser(host, 'mysql', directory)
+  if (error) return error
+  const files = serverFiles(host, 'mysql')
+  if (files.stat(dataFile))
+    return files.access(dataFile, READ | WRITE)
+      ? `[ERROR] [MY-012271] [InnoDB] The innodb_system data file 'ibdata1' must be writable\n[ERROR] [MY-010119] [Server] Aborting\n`
+      : ''
+  const failed = files.access(directory, WRITE | EXECUTE)
+  if (!failed) return ''
+  return `mysqld: Can't create/write to file '${directory}/is_writable' (OS errno ${failed.problem === 'EROFS' ? 30 : 13} - ${reasonOf(failed)})
+[ERROR] [MY-010460] [Server] --initialize specified but the data directory exists and is not writable. Aborting.
+`
+}
