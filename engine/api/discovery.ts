@@ -136,19 +136,20 @@ function aggregatedResource(served: ServedKind): Json {
   }
 }
 
-const aggregatedVersion = (group: string, version: string, kinds: readonly ServedKind[]): Json => ({
-  version,
-  resources: kinds.filter(isOf(group, version)).map(aggregatedResource),
-  freshness: 'Current',
-})
+function aggregatedVersion(group: string, version: string, kinds: readonly ServedKind[]): Json {
+  const resources = kinds.filter(isOf(group, version)).map(aggregatedResource)
+  return resources.length > 0 ? { version, resources, freshness: 'Current' } : { version, freshness: 'Stale' }
+}
 
 /** `/api` or `/apis` as one document. kubectl up to 1.29 requests `v2beta1`, which differs only in name. */
 export function aggregatedDiscovery(
   root: '/api' | '/apis',
   kinds: readonly ServedKind[] = allServed(),
   version: 'v2' | 'v2beta1' = 'v2',
+  /** The versions of aggregated APIs whose server does not respond. */
+  stale: readonly Versioned[] = [],
 ): Json {
-  const items = [...versionsByGroup(kinds)]
+  const items = [...versionsByGroup([...kinds, ...stale])]
     .filter(([group]) => (group === '') === (root === '/api'))
     .map(([group, versions]) => ({
       metadata: group ? { name: group } : {},

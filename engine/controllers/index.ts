@@ -109,7 +109,7 @@ export const controllers: readonly Controller[] = withUniformShape<Controller>([
   taintEvictionController,
   ttlController,
   podGarbageCollector,
-  skipWhileIdle(namespaceController, 'namespaces', { deleted: true }),
+  skipWhileIdle(namespaceController, 'namespaces', { deleted: true, always: ['apiservices.apiregistration.k8s.io'] }),
   serviceAccountController,
   rootCaPublisher,
   skipWhileIdle(claimProtectionController, CLAIMS, { deleted: true, any: ['pods'] }),
@@ -119,7 +119,7 @@ export const controllers: readonly Controller[] = withUniformShape<Controller>([
     any: [VOLUMES, CLAIMS],
   }),
   skipWhileIdle(availabilityController, 'apiservices.apiregistration.k8s.io', {
-    any: ['services', 'endpointslices.discovery.k8s.io'],
+    any: ['services', 'endpointslices.discovery.k8s.io', 'networkpolicies.networking.k8s.io'],
   }),
   skipWhileIdle(definitionController, 'customresourcedefinitions.apiextensions.k8s.io'),
   skipWhileIdle(flowSchemaController, 'flowschemas.flowcontrol.apiserver.k8s.io', {

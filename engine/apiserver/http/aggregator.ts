@@ -7,6 +7,7 @@
 import type { ServedKind } from '../../api/schema.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { getObject, listObjects, type Store } from '../../etcd/store.ts'
+import { isUnavailable } from '../../kinds/apiregistration/availability.ts'
 import type { User } from '../request.ts'
 import type { ServerContext } from '../server.ts'
 
@@ -55,6 +56,16 @@ const remoteApiServices = (store: Store): readonly APIService[] =>
 export const aggregatedKinds = (store: Store, at: ServerContext): readonly ServedKind[] =>
   at.behind ? remoteApiServices(store).flatMap((api) => kindsOf(api, at)) : []
 
+type GroupVersion = Pick<ServedKind, 'group' | 'version'>
+
+const groupVersionOf = ({ spec }: APIService): GroupVersion => ({
+  group: spec!.group ?? '',
+  version: spec!.version ?? '',
+})
+
 /** Groups and versions are listed even while their server is unavailable. */
-export const aggregatedGroups = (store: Store): readonly Pick<ServedKind, 'group' | 'version'>[] =>
-  remoteApiServices(store).map(({ spec }) => ({ group: spec!.group ?? '', version: spec!.version ?? '' }))
+export const aggregatedGroups = (store: Store): readonly GroupVersion[] => remoteApiServices(store).map(groupVersionOf)
+
+/** Aggregated discovery marks these versions as stale. */
+export const unavailableGroups = (store: Store): readonly GroupVersion[] =>
+  remoteApiServices(store).filter(isUnavailable).map(groupVersionOf)

@@ -25,7 +25,7 @@ import { SERVER_HOST, SERVER_PORT } from '../address.ts'
 import { kindsIn } from '../resources.ts'
 import type { ServerContext } from '../server.ts'
 import { KEY_ID, signature } from '../service-account-claims.ts'
-import { aggregatedGroups, aggregatedKinds } from './aggregator.ts'
+import { aggregatedGroups, aggregatedKinds, unavailableGroups } from './aggregator.ts'
 import { JSON_TYPE, YAML_TYPE } from './body.ts'
 import { notAcceptable, wantsAggregated } from './content-negotiation.ts'
 import type { Query } from './url.ts'
@@ -172,11 +172,11 @@ const etag = (at: ServerContext): string =>
     .toString(16)
     .toUpperCase()
 
-const aggregated = (root: '/api' | '/apis', kinds: Kinds, at: ServerContext): PlainResponse => ({
+const aggregated = (root: '/api' | '/apis', kinds: Kinds, store: Store, at: ServerContext): PlainResponse => ({
   code: 200,
   contentType: AGGREGATED_TYPE,
   headers: { 'Cache-Control': 'public', Vary: 'Accept', Etag: JSON.stringify(etag(at)) },
-  body: aggregatedDiscovery(root, kinds),
+  body: aggregatedDiscovery(root, kinds, 'v2', unavailableGroups(store)),
 })
 
 const found = (body: Draft | undefined): PlainResponse | undefined => body && { code: 200, body }
@@ -232,7 +232,8 @@ export function serveNonResource(
   if (trimmed === '/openid/v1/jwks') return publicKeys(at)
   if (trimmed === '/openapi/v2') return { ...textResponse(200, ''), body: openapiV2Document(kinds) }
   if (trimmed === '/openapi/v3' || trimmed.startsWith('/openapi/v3/')) return openapi([root, ...rest], kinds)
-  if ((trimmed === '/api' || trimmed === '/apis') && wantsAggregated(accept)) return aggregated(trimmed, listed, at)
+  if ((trimmed === '/api' || trimmed === '/apis') && wantsAggregated(accept))
+    return aggregated(trimmed, listed, store, at)
   if (trimmed === '/api') return found(apiVersions(`${SERVER_HOST}:${SERVER_PORT}`))
   if (trimmed === '/apis') return found(apiGroupList([...kinds, ...aggregatedGroups(store)]))
   if (root === 'apis' && rest.length === 1) return found(apiGroup(rest[0]!, [...kinds, ...aggregatedGroups(store)]))

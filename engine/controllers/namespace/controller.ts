@@ -1,13 +1,15 @@
 /**
  * The namespace controller deletes the content of a Terminating namespace, Pods first. It reports remaining resources
- * and finalizers in the conditions, and finalizes the namespace once it is empty.
+ * and finalizers in the conditions, and finalizes the namespace once it is empty and every API can be discovered.
  *
  * Upstream: pkg/controller/namespace
  * Left out: reporting deletion errors in NamespaceDeletionContentFailure. They are only retried.
  */
 import { isDeleting, type Key, type KubeObject, type ResourceName } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
+import type { APIService } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
+import { isUnavailable, staleDiscoveryMessage } from '../../kinds/apiregistration/availability.ts'
 import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { customKinds } from '../garbagecollector/custom-kinds.ts'
@@ -25,6 +27,8 @@ interface Namespace extends KubeObject {
   readonly spec?: { readonly finalizers?: readonly string[] }
   readonly status?: { readonly phase?: string; readonly conditions?: readonly Condition[] }
 }
+
+const API_SERVICES = 'apiservices.apiregistration.k8s.io'
 
 const FINALIZER = 'kubernetes'
 
@@ -191,18 +195,32 @@ function longestGrace(view: View, namespace: string): number {
   return graces.reduce((a, b) => Math.max(a, b), 0)
 }
 
+/** An unavailable aggregated API may hold content of the namespace, so the namespace cannot be finalized. */
+function discoveryFailure(view: View): FailingConditions | undefined {
+  const stale = view
+    .list<APIService>(API_SERVICES)
+    .filter(isUnavailable)
+    .map(({ spec }) => `${spec!.group}/${spec!.version}`)
+  if (stale.length === 0) return undefined
+  const message = `Discovery failed for some groups, ${stale.length} failing: ${staleDiscoveryMessage(stale)}`
+  return { NamespaceDeletionDiscoveryFailure: { reason: 'DiscoveryFailed', message } }
+}
+
 function deleteAllContent(view: View, namespace: Namespace): readonly Command[] {
   const { name } = namespace.metadata
+  const undiscovered = discoveryFailure(view)
   if (hasLive(view, 'pods', name)) return deleteCollections(['pods'], name)
   if (view.list('pods', name).length > 0) {
-    const reported = updateConditions(view, namespace, {})
+    const reported = updateConditions(view, namespace, undiscovered ?? {})
     return [...reported, ...waitFor(view, reported, longestGrace(view, name))]
   }
   const live = contentOf(view).filter((resource) => hasLive(view, resource, name))
   if (live.length > 0) return deleteCollections(live, name)
   const remaining = countRemaining(view, name)
-  const reported = updateConditions(view, namespace, failingConditionsOf(remaining))
+  const reported = updateConditions(view, namespace, { ...undiscovered, ...failingConditionsOf(remaining) })
   if (remaining.resources.size > 0) return [...reported, ...waitFor(view, reported, FINALIZER_ESTIMATE_SECONDS)]
+  // Upstream retries with backoff. Here the next change of an APIService resumes the deletion.
+  if (undiscovered) return reported
   return [remember(undefined), ...reported, finalize(namespace)]
 }
 
@@ -220,6 +238,15 @@ export const namespaceController: Controller = {
   name: 'namespace-controller',
   workers: 10,
   readsLive: true,
-  watches: { namespaces: ({ key, after }) => (after && isDeleting(after) ? [key] : []) },
+  watches: {
+    namespaces: ({ key, after }) => (after && isDeleting(after) ? [key] : []),
+    [API_SERVICES]: ({ before }, view) =>
+      before && isUnavailable(before as APIService)
+        ? view
+            .list('namespaces')
+            .filter(isDeleting)
+            .map(({ metadata }) => metadata.name)
+        : [],
+  },
   reconcile,
 }

@@ -48,13 +48,17 @@ function validateOptions(
   return 'error' in fields ? kubectlError(fields.error) : undefined
 }
 
-/** Returns an error unless discovery lists the metrics.k8s.io group. */
+/** Returns an error unless discovery lists a current version of the metrics.k8s.io group. */
 function checkMetricsApi({ session }: Invocation): KubectlError | undefined {
   let isAvailable = false
   for (const path of ['/api', '/apis']) {
     const response = requestObject(session, { method: 'GET', path, accept: DISCOVERY })
     if (isKubectlError(response)) return response
-    isAvailable ||= listAt(response, 'items').some((group) => textAt(group, 'metadata', 'name') === 'metrics.k8s.io')
+    isAvailable ||= listAt(response, 'items').some(
+      (group) =>
+        textAt(group, 'metadata', 'name') === 'metrics.k8s.io' &&
+        listAt(group, 'versions').some((version) => textAt(version, 'freshness') !== 'Stale'),
+    )
   }
   return isAvailable ? undefined : kubectlError('Metrics API not available')
 }
