@@ -116,4 +116,6 @@ export interface Response {
   readonly warnings?: readonly string[]
   /** The state of a newly started watch. */
   readonly watch?: Watch
+  /** The milliseconds that the request spent waiting for webhooks. */
+  readonly after?: number
 }

@@ -14,6 +14,7 @@ import type { Millis } from '../std/time.ts'
 import type { AuditAndEncryptionState } from './audit-and-encryption.ts'
 import type { HttpRequest } from './http/message.ts'
 import type { User } from './request.ts'
+import type { RequestTimer } from './request-timer.ts'
 import { storedName, type WebhookConversion } from './resources.ts'
 
 /** Tracks the bootstrap objects, which are created on first access. See bootstrap/. */
@@ -63,6 +64,8 @@ export interface ServerContext extends At {
   readonly tokens?: (token: string) => User | undefined
   /** Calls a kubelet or a webhook. Returns undefined if it is unreachable. */
   readonly call?: (service: string, request: unknown) => unknown
+  /** The time that this request has spent waiting for webhooks. */
+  readonly timer?: RequestTimer
   /** Serves aggregated APIs and component endpoints. */
   readonly behind?: (request: AggregatedRequest | ComponentRequest) => AggregatedResponse
   /** Whether a control plane component is running. */

@@ -12,7 +12,7 @@ import type { HttpRequest } from '../apiserver/http/message.ts'
 import { parseUrl } from '../apiserver/http/url.ts'
 import type { User } from '../apiserver/request.ts'
 import type { AggregatedRequest, AggregatedResponse, ComponentRequest } from '../apiserver/server.ts'
-import { type ProxyCall, type ProxyResponse, pickServiceEndpoint } from '../apiserver/subresources/proxy.ts'
+import type { ProxyResponse } from '../apiserver/subresources/proxy.ts'
 import { getObject, listObjects } from '../etcd/store.ts'
 import type { MetricsServerState } from '../images/metrics-server.ts'
 import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
@@ -21,13 +21,18 @@ import { recordIn, recordsIn } from '../node/kubelet/compact-pod.ts'
 import { listenerOn } from '../node/kubelet/local-request.ts'
 import type { Machine } from '../node/machine-state.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
-import { proxyToPod } from './apiserver-egress.ts'
+import { dialService } from './apiserver-dial.ts'
+import { type ConnectedCall, dialErrorText, proxyToPod } from './apiserver-egress.ts'
+import type { Reached } from './network.ts'
 import type { Routes } from './routes.ts'
-import { atOf, storeOf, type World } from './world.ts'
+import { machineOf, storeOf, type World } from './world.ts'
 
 const HTTPS_PORT = 443
 
 const UNAVAILABLE: AggregatedResponse = { code: 503, body: 'service unavailable\n' }
+
+/** The availability controller connects to the backend itself, so it sees the network's error. */
+const AVAILABILITY_CHECKER = 'system:apiserver'
 
 const serviceKeyOf = ({ spec }: APIService): string => `${spec!.service!.namespace}/${spec!.service!.name}`
 
@@ -60,9 +65,8 @@ function metricsSourceOf(world: World, firstAt: number): MetricsSource {
 }
 
 /** The time of the first scrape by the metrics-server on this port; undefined if another program listens there. */
-function metricsSince(world: World, pod: Pod, port: number): number | undefined {
-  const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
-  const record = machine && recordIn(machine, pod.metadata.uid)
+function metricsSince(world: World, { machine, pod, port }: Reached): number | undefined {
+  const record = recordIn(machineOf(world, machine), pod)
   const server = record && listenerOn(record, port)
   return server?.program === 'metrics-server' ? (server.state as MetricsServerState).firstAt : undefined
 }
@@ -103,11 +107,11 @@ function proxyToApiService(
 ): AggregatedResponse {
   const service = serviceOf(world, api)
   const port = api.spec!.service!.port ?? HTTPS_PORT
-  const target = service && pickServiceEndpoint(storeOf(world), service, String(port), atOf(world))
-  if (!target || isStatus(target)) return UNAVAILABLE
-  const namespace = service.metadata.namespace ?? ''
-  const pod = getObject(storeOf(world), 'pods', `${namespace}/${target.pod}`) as Pod | undefined
-  const firstAt = pod && metricsSince(world, pod, target.port)
+  if (!service?.spec?.ports?.some((one) => one.port === port)) return UNAVAILABLE
+  const to = dialService(world, service, port)
+  if ('error' in to)
+    return user.name === AVAILABILITY_CHECKER ? { code: 0, body: dialErrorText(to, port) } : UNAVAILABLE
+  const firstAt = metricsSince(world, to)
   const { method, path, body } = http
   if (firstAt !== undefined) {
     const url = parseUrl(path)
@@ -118,8 +122,7 @@ function proxyToApiService(
     )
   }
   const headers = [...headerPairs(http.headers), ...remoteUserHeaders(user)]
-  const request = { scheme: 'https', port: String(port), path, asked: path, method, headers, body: String(body) }
-  const query: ProxyCall = { namespace, ...target, request }
+  const query: ConnectedCall = { to, request: { path, method, headers, body: String(body) } }
   const answer = (call?.('proxy', query) as ProxyResponse | Status | undefined) ?? proxyToPod(routes, world, query)[1]
   return isStatus(answer) ? UNAVAILABLE : { code: answer.code, body: parseJsonOrText(answer.body) as string }
 }

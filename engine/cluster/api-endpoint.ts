@@ -99,7 +99,10 @@ export function serveProgramRequest(
   const request: HttpRequest = { method: incoming.method, path: incoming.path, headers, body: incoming.body }
   const { certificate } = incoming
   const credentials = { request, tokens, ...(certificate && { certificate }) }
-  const [after, { code, headers: responseHeaders, body = '', watch }] = serveWithCallouts(world, credentials)
+  const [after, { code, headers: responseHeaders, body = '', watch, after: latency }] = serveWithCallouts(
+    world,
+    credentials,
+  )
   if (watch && !incoming.looksAgain) return [world, NO_WATCH]
   if (watch)
     return [
@@ -116,6 +119,7 @@ export function serveProgramRequest(
       code,
       headers: headerPairs(responseHeaders),
       body: typeof body === 'string' ? body : jsonText(request.path, header(request, 'user-agent'), body),
+      ...(latency && { after: latency }),
     },
   ]
 }

@@ -1,38 +1,30 @@
-/** Outbound requests from the API server: proxying to Pods, and calling webhooks by URL. */
+/** Outbound requests from the API server: proxying to Pods, and calling webhooks. */
 
 import { failure, type Status } from '../api/status.ts'
-import type { WebhookCall } from '../apiserver/admission/policies/webhooks.ts'
+import type { WebhookCall, WebhookResult } from '../apiserver/admission/policies/webhooks.ts'
 import type { ProxiedRequest, ProxyCall, ProxyResponse } from '../apiserver/subresources/proxy.ts'
-import { getObject } from '../etcd/store.ts'
 import { GO_DIAL_ERRORS } from '../images/http-clients.ts'
-import { isFetchFailure } from '../images/program.ts'
-import { connect } from '../node/network/trace.ts'
+import { type FetchFailure, isFetchFailure } from '../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
-import { hasSorted, sortedKeys } from '../std/sorted.ts'
-import { arrivedAt, failureOf, isAddress, machinesOf, reachedServer } from './network.ts'
+import { type Dialled, dialAddress, dialPod, dialService } from './apiserver-dial.ts'
+import { arrivedAt, isAddress, type Reached } from './network.ts'
 import { callPodServer } from './pod-connections.ts'
 import type { Routes } from './routes.ts'
 import type { World } from './world.ts'
 
-type OnNode = {
-  readonly metadata: { readonly uid: string }
-  readonly spec?: { readonly nodeName?: string }
-  readonly status?: { readonly podIP?: string }
-}
+type Outbound = Pick<ProxiedRequest, 'method' | 'path' | 'headers' | 'body'>
 
-const API_SERVER = '172.18.0.2:40000'
-
-const requestFor = ({ method, path, headers, body }: ProxiedRequest, local: string): HttpRequest => ({
+const requestFor = ({ method, path, headers, body }: Outbound, { remote, local }: Reached): HttpRequest => ({
   method,
   path: path.startsWith('/') ? path : `/${path}`,
   headers,
   body,
-  remote: API_SERVER,
+  remote,
   local,
 })
 
-const dialError = (address: string, error: keyof typeof GO_DIAL_ERRORS): Status =>
-  failure(503, 'ServiceUnavailable', `error trying to reach service: dial tcp ${address}: ${GO_DIAL_ERRORS[error]}`)
+export const dialErrorText = ({ error, address = '' }: FetchFailure, port: number): string =>
+  `dial tcp ${address}:${port}: ${GO_DIAL_ERRORS[error]}`
 
 const toProxyResponse = ({ code, headers = [], body, after }: HttpResponse): ProxyResponse => ({
   code,
@@ -41,50 +33,59 @@ const toProxyResponse = ({ code, headers = [], body, after }: HttpResponse): Pro
   body,
 })
 
-export function proxyToPod(routes: Routes, world: World, query: ProxyCall): readonly [World, ProxyResponse | Status] {
-  const { namespace, pod, port, request } = query
-  const found = getObject(world.server.store, 'pods', `${namespace}/${pod}`) as OnNode | undefined
-  const machine = found?.spec?.nodeName ?? ''
-  const address = `${found?.status?.podIP ?? ''}:${port}`
-  if (!found || hasSorted(world.faults.down, machine)) return [world, dialError(address, 'unreachable')]
-  const [after, response] = callPodServer(
-    routes,
-    world,
-    { machine, pod: found.metadata.uid, port },
-    requestFor(request, address),
-  )
-  return [after, isFetchFailure(response) ? dialError(address, response.error) : toProxyResponse(response)]
+/** A request for a server that the API server has already connected to. */
+export interface ConnectedCall {
+  readonly to: Reached
+  readonly request: Outbound
 }
 
-type WebhookResponse = ProxyResponse | { readonly problem: string }
+const serviceError = (problem: FetchFailure, port: number): Status =>
+  failure(503, 'ServiceUnavailable', `error trying to reach service: ${dialErrorText(problem, port)}`)
+
+export function proxyToPod(
+  routes: Routes,
+  world: World,
+  query: ProxyCall | ConnectedCall,
+): readonly [World, ProxyResponse | Status] {
+  const port = 'to' in query ? query.to.port : query.port
+  const to = 'to' in query ? query.to : dialPod(world, query.namespace, query.pod, port)
+  if ('error' in to) return [world, serviceError(to, port)]
+  const [after, response] = callPodServer(routes, world, to, requestFor(query.request, to))
+  return [after, isFetchFailure(response) ? serviceError(response, port) : toProxyResponse(response)]
+}
 
 const URL = /^https:\/\/([^:/]+)(?::(\d+))?(.*)$/
 
-/**
- * Calls a webhook by IP address, through a node's network. Returns undefined for host names, which do not resolve
- * there.
- */
+const JSON_HEADERS = [['Content-Type', 'application/json']] as const
+
+/** A connection whose packets are dropped fails only when the caller's timeout ends. */
+const webhookFailure = (problem: FetchFailure, port: number): WebhookResult => ({
+  problem: dialErrorText(problem, port),
+  after: problem.error === 'timeout' ? Number.POSITIVE_INFINITY : (problem.after ?? 0),
+})
+
+/** Calls a webhook through its Service or by IP address. Returns undefined for host names, which do not resolve. */
 function callWebhook(
   routes: Routes,
   world: World,
-  { url, body }: WebhookCall,
-): readonly [World, WebhookResponse | undefined] {
-  const [, host = '', port = '443', path = ''] = URL.exec(url) ?? []
-  const node = sortedKeys(world.machines).find((name) => !hasSorted(world.faults.down, name))
-  if (!isAddress(host) || node === undefined) return [world, undefined]
-  const from = { of: 'machine', node } as const
-  const connection = connect(machinesOf(world), from, host, Number(port), 'tcp', { attempt: world.happened })
-  const to = reachedServer(world, connection)
-  const errorMessageOf = (error: keyof typeof GO_DIAL_ERRORS) =>
-    error === 'timeout' ? 'context deadline exceeded' : `dial tcp ${host}:${port}: ${GO_DIAL_ERRORS[error]}`
-  if (!to) return [world, { problem: errorMessageOf(failureOf(connection, host).error) }]
-  const headers = [['Content-Type', 'application/json']] as const
-  const request = {
-    ...requestFor({ scheme: 'https', port, path, asked: path, method: 'POST', headers, body }, to.local),
-    isSecure: true,
-  }
-  const [after, response] = callPodServer(routes, world, to, arrivedAt(to, request))
-  return [after, isFetchFailure(response) ? { problem: errorMessageOf(response.error) } : toProxyResponse(response)]
+  { url, body, service }: WebhookCall,
+): readonly [World, WebhookResult | undefined] {
+  const [, host = '', portText = '443', path = ''] = URL.exec(url) ?? []
+  if (!service && !isAddress(host)) return [world, undefined]
+  const port = Number(portText)
+  const to: Dialled = service ? dialService(world, service, port) : dialAddress(world, host, port)
+  if ('error' in to) return [world, webhookFailure(to, port)]
+  const plain = requestFor({ method: 'POST', path, headers: JSON_HEADERS, body }, to)
+  const [after, response] = callPodServer(
+    routes,
+    world,
+    to,
+    service ? plain : arrivedAt(to, { ...plain, isSecure: true }),
+  )
+  return [
+    after,
+    isFetchFailure(response) ? webhookFailure({ address: host, ...response }, port) : toProxyResponse(response),
+  ]
 }
 
 /** Performs a proxy or webhook call, which can change the state of the called Pod. */
@@ -96,7 +97,7 @@ export function performEgressCall(
 ): unknown {
   const [world, response] =
     service === 'proxy'
-      ? proxyToPod(routes, ctx.world, query as ProxyCall)
+      ? proxyToPod(routes, ctx.world, query as ProxyCall | ConnectedCall)
       : callWebhook(routes, ctx.world, query as WebhookCall)
   ctx.world = world
   return response

@@ -173,7 +173,13 @@ function observeOwnWrites(before: World, after: World, client: string): World {
   )
 }
 
-function executeRequest(world: World, client: string, command: RequestCommand): readonly [World, Status | undefined] {
+/** `latencies` receives the time that the request waited for webhooks, if it did. */
+function executeRequest(
+  world: World,
+  client: string,
+  command: RequestCommand,
+  latencies: Millis[],
+): readonly [World, Status | undefined] {
   if (isCrashing(world, client)) return [world, LOST]
   const clientIdentity = identityForCommand(client, command)
   const lost = loseRequest(world, client)
@@ -182,6 +188,7 @@ function executeRequest(world: World, client: string, command: RequestCommand): 
   const [responded, response]: readonly [World, Response] = command.beyond
     ? network().callCloudProvider(start, command.ask)
     : sendAs(start, clientIdentity, command.ask)
+  if (response.after) latencies.push(response.after)
   const counted = countWriteTowardCrash(responded, client)
   if (lost) return [sendWatchEvents(counted, client, storeOf(start)), LOST]
   const error = untoleratedErrorOf(command, response.body)
@@ -215,7 +222,9 @@ function planAfterError(world: World, command: RequestCommand, { message = '' }:
   return command.otherwise && { commands: substitute(command.otherwise, message), next: 0 }
 }
 
-function onRequestsArrived(world: World, { client, key, asks }: RequestArrived): World {
+/** Requests that wait for webhooks have no effect now. They arrive again when that time has passed. */
+function onRequestsArrived(world: World, fact: RequestArrived): World {
+  const { client, key, asks } = fact
   const plan = getSorted(controllerStateOf(world, client).plans, key)
   if (!plan) return world
   const [step, rest] = nextStep(plan, asks)
@@ -225,8 +234,10 @@ function onRequestsArrived(world: World, { client, key, asks }: RequestArrived):
   )
   if (step.requeueAfter !== undefined) state = requeueAfter(state, client, key, step.requeueAfter)
   let next: Plan | undefined = rest
+  const latencies: Millis[] = []
   for (const command of step.requests) {
-    const [reached, error] = executeRequest(state, client, command)
+    const [reached, error] = executeRequest(state, client, command, latencies)
+    if (latencies.length > 0 && !fact.hasWaited) return scheduleFact(world, latencies[0]!, { ...fact, hasWaited: true })
     state = reached
     if (error && next === rest) next = planAfterError(state, command, error, rest)
   }

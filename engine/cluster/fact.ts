@@ -22,7 +22,14 @@ export type ControllerFact =
   /** A key's requeue delay has passed. */
   | { readonly type: 'key/due'; readonly client: string; readonly key: Key }
   /** The next `asks` requests of a key's plan reach the API server. */
-  | { readonly type: 'request/arrived'; readonly client: string; readonly key: Key; readonly asks: number }
+  | {
+      readonly type: 'request/arrived'
+      readonly client: string
+      readonly key: Key
+      readonly asks: number
+      /** The requests have already waited for slow webhooks, and complete now. */
+      readonly hasWaited?: true
+    }
 
 /** A request from the scheduler or a kubelet reaches the API server. */
 export interface RequestFact {

@@ -6,6 +6,7 @@
 import { applyAuditAndEncryption } from '../apiserver/audit-and-encryption.ts'
 import { handle } from '../apiserver/handle.ts'
 import type { Request, Response } from '../apiserver/request.ts'
+import { newRequestTimer, withDelay } from '../apiserver/request-timer.ts'
 import { part } from '../std/part.ts'
 import { isEgressCall, performEgressCall } from './apiserver-egress.ts'
 import type { Routes } from './routes.ts'
@@ -19,7 +20,7 @@ export function sendGuarded(routes: Routes, world: World, request: Request): rea
   const ctx = { world }
   const call = (service: string, query: unknown): unknown =>
     isEgressCall(service) ? performEgressCall(routes, ctx, service, query) : undefined
-  const at = { ...atOf(world), call }
+  const at = { ...atOf(world), call, timer: newRequestTimer() }
   const [server, response] = applyAuditAndEncryption(world.server, handle(world.server, request, at), request, at)
-  return [server === ctx.world.server ? ctx.world : { ...ctx.world, server }, response]
+  return [server === ctx.world.server ? ctx.world : { ...ctx.world, server }, withDelay(response, at.timer)]
 }

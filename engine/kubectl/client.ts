@@ -22,6 +22,8 @@ export interface HttpRequest {
   readonly credentials: Credentials
   /** Real kubectl would read this response from its disk cache, so the transport should answer without side effects. */
   readonly isCached?: true
+  /** The request is repeated after the latency of a deferred response. */
+  readonly hasWaited?: true
 }
 
 /** The credentials from the kubeconfig. */
@@ -44,6 +46,8 @@ export interface HttpResponse {
   readonly warnings?: readonly string[]
   /** The response latency. Defaults to 0. */
   readonly after?: number
+  /** The request has had no effect yet. The client repeats it after the latency. */
+  readonly isDeferred?: true
 }
 
 /** Text, or bytes that are not valid UTF-8. */

@@ -138,7 +138,12 @@ export function send(session: Session, options: RestRequest): HttpResponse | Kub
   if (!/^https?$/.test(scheme)) return networkError(connection, options, `unsupported protocol scheme "${scheme}"`)
   const response = session.client.send(request)
   if (session.flags.isSet('v') && !options.isCached) writeStderr(session, formatRequestLog(session, request, response))
-  if (response.code === 0) return networkError(connection, options, String(response.body))
+  if (response.code === 0)
+    return networkError(
+      connection,
+      { ...options, query: { ...timeoutQuery(session), ...options.query } },
+      String(response.body),
+    )
   for (const text of new Set(response.warnings)) {
     if (session.output.warned.includes(text)) continue
     session.output.warned = [...session.output.warned, text]

@@ -12,15 +12,13 @@ import {
 } from '../shell/command.ts'
 import { END_OF_INPUT, INTERRUPT } from '../std/control-keys.ts'
 import { EPOCH, type Millis } from '../std/time.ts'
-import type { Client, HttpRequest, HttpResponse } from './client.ts'
+import type { Client } from './client.ts'
 import type { ProgramResult } from './command.ts'
+import { isPendingResponse, type Send, type Waiting, withLatency } from './delayed-responses.ts'
 import { kubectl, resumeKubectl } from './kubectl.ts'
 import type { Outcome, RunningCommand } from './outcome.ts'
 
-export type Send = (request: HttpRequest) => HttpResponse
-
-/** Thrown when a response has not arrived yet. The request had no effect, so the command is retried later. */
-const RESPONSE_PENDING = { isUnanswered: true } as const
+export type { Send }
 
 const RETRY_INTERVAL = 500
 
@@ -38,19 +36,8 @@ function scheduleFirstRequest(now: Millis, user: LastStart): Millis {
   return user.lastStart
 }
 
-/** Wraps a transport so that a delayed response is returned only after its latency has elapsed. */
-const withLatency =
-  (send: Send, waited: number): Send =>
-  (request) => {
-    const response = send(request)
-    if ((response.after ?? 0) > waited) throw RESPONSE_PENDING
-    return response
-  }
-
-interface State {
+interface State extends Waiting {
   readonly input: string
-  /** The time at which the command started waiting for a response. */
-  readonly waitsSince?: number
   /** Standard input has reached EOF. Reading again would return immediately and loop forever. */
   readonly isOver?: boolean
   readonly running?: RunningCommand
@@ -168,13 +155,21 @@ export const toShellCommand = (
   run: (saved, input, host) => {
     const startsAt = input.type === 'start' && user ? scheduleFirstRequest(host.now(), user) : 0
     if (startsAt > host.now()) return [{ input: '' }, { wakeAt: startsAt }]
-    const { waitsSince = host.now(), ...state }: State = saved ?? { input: '' }
+    const {
+      waitsSince: _since,
+      received: _received,
+      respondsAt = 0,
+      deferred: _deferred,
+      ...state
+    }: State = saved ?? { input: '' }
+    const read = input.type === 'input' ? { input: state.input + input.text, isOver: input.end } : {}
+    if (respondsAt > host.now() && input.type !== 'signal') return [{ ...saved!, ...read }, { wakeAt: respondsAt }]
     try {
-      return step(program, saved && state, input, host, withLatency(send, host.now() - waitsSince))
+      return step(program, saved && state, input, host, withLatency(send, host.now(), saved ?? {}))
     } catch (thrown) {
-      if (thrown !== RESPONSE_PENDING) throw thrown
-      const read = input.type === 'input' ? { input: state.input + input.text, isOver: input.end } : {}
-      return [{ ...state, ...read, waitsSince }, { wakeAt: host.now() + RETRY_INTERVAL }]
+      if (!isPendingResponse(thrown)) throw thrown
+      const { waiting } = thrown
+      return [{ ...state, ...read, ...waiting }, { wakeAt: waiting.respondsAt ?? host.now() + RETRY_INTERVAL }]
     }
   },
 })

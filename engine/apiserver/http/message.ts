@@ -23,6 +23,8 @@ export interface HttpResponse {
   readonly body: Draft | string | undefined
   /** Set for a streaming watch response. */
   readonly watch?: { readonly watch: Watch; readonly form: ResponseFormat; readonly include: IncludeObject }
+  /** The milliseconds that the request spent waiting for webhooks. */
+  readonly after?: number
 }
 
 export const header = ({ headers }: HttpRequest, name: string): string | undefined => {

@@ -12,6 +12,7 @@ import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { IncludeObject } from '../../api/table.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { randomUid } from '../../std/draw.ts'
+import { parseDuration } from '../../std/duration.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import { formatYaml } from '../../std/yaml.ts'
@@ -22,6 +23,7 @@ import { ensureRbacBootstrapped } from '../bootstrap/on-demand.ts'
 import { handle } from '../handle.ts'
 import type { Attributes } from '../rbac.ts'
 import type { Request, Response, User } from '../request.ts'
+import { newRequestTimer, withDelay } from '../request-timer.ts'
 import type { AggregatedResponse, ApiServer, ServerContext } from '../server.ts'
 import { authorizationError } from '../stages/authorization-filter.ts'
 import { badRequest, methodNotAllowed, noSuchResource, notFound } from '../status-errors.ts'
@@ -159,8 +161,12 @@ function serveRoute(
   const handleRequest = (context: ServerContext) =>
     applyAuditAndEncryption(server, handle(server, request, context), request, at)
   const isConverted = route.resource.stored.custom?.usesConversionWebhook === true
-  const [next, response] = isConverted ? withConversionWebhook(server, request, at, handleRequest) : handleRequest(at)
-  return [next, toHttpResponse(response, route, url, format, at)]
+  const timeout = parseDuration(firstValue(url.query, 'timeout') ?? '0')
+  const timed = { ...at, timer: newRequestTimer(typeof timeout === 'number' ? timeout : 0) }
+  const [next, response] = isConverted
+    ? withConversionWebhook(server, request, timed, handleRequest)
+    : handleRequest(timed)
+  return [next, withDelay(toHttpResponse(response, route, url, format, at), timed.timer)]
 }
 
 const VERBS: Readonly<Record<string, string>> = {

@@ -27,6 +27,7 @@ import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter
 import { parseScript } from '../../shell/parse.ts'
 import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
 import { isIdle, takeTypeAhead, withScript, withSyntaxError } from '../../shell/state.ts'
+import { parseDuration } from '../../std/duration.ts'
 import { part } from '../../std/part.ts'
 import { isEgressCall, performEgressCall } from '../apiserver-egress.ts'
 import type { ExternalCommand } from '../external-client.ts'
@@ -111,6 +112,12 @@ function sendExternal(ctx: TerminalContext, { method, server, path }: HttpReques
   return { code: 0, body: reason, ...(response.after && { after: response.after }) }
 }
 
+/** With --request-timeout, the client gives up just before the server does. */
+const CLIENT_TIMEOUT: HttpResponse = {
+  code: 0,
+  body: 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)',
+}
+
 /** Sends a request to the API server and keeps its changes in `ctx`. */
 function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
   if (!request.server.startsWith(`https://${SERVER_HOST}:${SERVER_PORT}`)) return sendExternal(ctx, request)
@@ -127,11 +134,17 @@ function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
   }
   const intercepted = ctx.world.controlPlane && controlPlane().interceptUserRequest(ctx, ADMINISTRATOR, http)
   if (intercepted) return intercepted
-  const before = ctx.world.server
+  const start = ctx.world
+  const before = start.server
   const stream: Stream = { hasEnded: false }
   const at = { ...atOf(ctx.world), ...serverHooksOf(LAZY_ROUTES, ctx.world), call: kubeletCalls(ctx, request, stream) }
   const authentication = { tokens: TOKENS, ...(clientCertificate && { certificate: clientCertificate }) }
   const [server, served] = serveHttp(before, http, authentication, at)
+  if (served.after && !request.hasWaited && !request.isCached) {
+    ctx.world = start
+    return { code: served.code, body: '', after: served.after, isDeferred: true }
+  }
+  if (served.after && served.after === parseDuration(request.query?.timeout ?? '0')) return CLIENT_TIMEOUT
   if (ctx.world.server === before) ctx.world = { ...ctx.world, server }
   const response = toClientResponse(ctx, served)
   return stream.hasEnded ? { ...response, headers: { ...response.headers, 'x-stream-ended': 'true' } } : response

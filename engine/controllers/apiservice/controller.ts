@@ -3,9 +3,10 @@
  * endpoints, then sends a discovery request.
  *
  * Upstream: staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
- * Left out: sending five discovery requests in parallel, of which one must succeed.
+ * Left out: sending five discovery requests in parallel, of which one must succeed. Upstream repeats the check every 30
+ * seconds; here it is repeated when a NetworkPolicy changes.
  */
-import type { Key } from '../../api/object.ts'
+import { type Key, namespaceOf } from '../../api/object.ts'
 import type { APIService, EndpointSlice, Service } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { timestamp } from '../../std/time.ts'
@@ -22,6 +23,9 @@ interface CheckResult {
 const PASSED: CheckResult = { reason: 'Passed', message: 'all checks passed' }
 
 const HTTPS_PORT = 443
+
+const TIMED_OUT =
+  'net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)'
 
 const hasReadyEndpoint = ({ endpoints, ports }: EndpointSlice, portName: string): boolean =>
   (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false) &&
@@ -46,10 +50,12 @@ function checkService(view: View, service: Service | undefined, api: APIService)
 /** Checks that the discovery endpoint responds. */
 function checkDiscovery(view: View, service: Service, { spec }: APIService): CheckResult | undefined {
   const path = `/apis/${spec!.group}/${spec!.version}`
-  const { code = 0 } = view.getAggregated?.(path) ?? {}
+  const { code = 0, body = '' } = view.getAggregated?.(path) ?? {}
   if (code >= 200 && code < 400) return undefined
   const url = `https://${service.spec?.clusterIP}:${spec!.service!.port ?? HTTPS_PORT}${path}`
-  const message = `failing or missing response from ${url}: bad status from ${url}: ${code}`
+  const dialError = String(body).endsWith('i/o timeout') ? TIMED_OUT : String(body)
+  const cause = code === 0 ? `Get "${url}": ${dialError}` : `bad status from ${url}: ${code}`
+  const message = `failing or missing response from ${url}: ${cause}`
   return { reason: 'FailedDiscoveryCheck', message }
 }
 
@@ -91,6 +97,11 @@ export const availabilityController: Controller = {
     [APIS]: ({ key, after }) => ((after as APIService | undefined)?.spec?.service ? [key] : []),
     services: apiServicesFor(({ key }) => key),
     [SLICES]: apiServicesFor(serviceOfSlice),
+    'networkpolicies.networking.k8s.io': ({ key }, view) =>
+      view
+        .list<APIService>(APIS)
+        .filter(({ spec }) => spec?.service?.namespace === namespaceOf(key))
+        .map(({ metadata }) => metadata.name),
   },
   reconcile,
 }

@@ -5,7 +5,9 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/{reinvocation.go,plugin/policy,plugin/webhook}
  */
 import { isStatus, type Status } from '../../../api/status.ts'
+import type { Millis } from '../../../std/time.ts'
 import type { RequestContext } from '../../request-context.ts'
+import { deadlineError, spendTime } from '../../request-timer.ts'
 import type { ServerContext } from '../../server.ts'
 import { admissionAttributesOf, operationOf } from './attributes.ts'
 import { runMutatingPolicy } from './mutating.ts'
@@ -78,14 +80,26 @@ export function runMutatingAdmission(
 export function runValidatingAdmission(ctx: RequestContext, at: ServerContext): RequestContext | Status {
   const validated = runValidatingPolicies(ctx, admissionAttributesOf(ctx))
   if (isStatus(validated)) return validated
-  let current = validated
+  return validated.refused ? validated : runValidatingWebhooks(validated, at)
+}
+
+/** Validating webhooks run in parallel. The request waits for the slowest and reports the first error to arrive. */
+function runValidatingWebhooks(ctx: RequestContext, at: ServerContext): RequestContext | Status {
+  const errors: { readonly status: Status; readonly elapsed: Millis }[] = []
+  const startedAt = at.timer?.elapsed ?? 0
+  let [current, endedAt] = [ctx, startedAt]
   for (const webhook of webhooksIn(ctx.store, 'validating')) {
-    if (current.refused) return current
-    const next = runWebhook(current, webhook, false, at)
-    if (isStatus(next)) return next
-    current = next
+    const timer = at.timer && { ...at.timer }
+    const next = runWebhook(current, webhook, false, timer ? { ...at, timer } : at)
+    const elapsed = timer?.elapsed ?? 0
+    const status = isStatus(next) ? next : next.refused
+    if (status) errors.push({ status, elapsed })
+    if (!isStatus(next)) current = status ? { ...next, refused: undefined } : next
+    endedAt = Math.max(endedAt, elapsed)
   }
-  return current
+  spendTime(at.timer, endedAt - startedAt)
+  const refused = deadlineError(at.timer) ?? errors.toSorted((a, b) => a.elapsed - b.elapsed)[0]?.status
+  return refused ? { ...current, refused } : current
 }
 
 /** Requests without an object to store (deletes, connects, reviews, bindings) are only validated. */

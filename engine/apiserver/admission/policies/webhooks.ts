@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/{generic,validating,mutating}
  * Left out: webhooks outside the cluster (calls fail with an explanation); certificate chain verification (any caBundle
- * is accepted); call latency, except that slow webhooks time out.
+ * is accepted); the latency of calls for requests from the scheduler and the kubelets.
  */
 
 import type { Expression } from '../../../api/expressions/policy.ts'
@@ -19,12 +19,12 @@ import { memoize } from '../../../std/cache.ts'
 import { randomUid } from '../../../std/draw.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { parsePlainJson } from '../../../std/json.ts'
-import { seconds } from '../../../std/time.ts'
+import { type Millis, seconds } from '../../../std/time.ts'
 import { type RequestContext, withWarnings } from '../../request-context.ts'
+import { deadlineError, spendTime } from '../../request-timer.ts'
 import type { ServerContext } from '../../server.ts'
 import { forbidden, internalError } from '../../status-errors.ts'
 import type { ProxyResponse } from '../../subresources/proxy.ts'
-import { pickServiceEndpoint } from '../../subresources/proxy.ts'
 import { applyAdmissionPatch, withMutatedObject } from './apply-mutation.ts'
 import { type AdmissionAttributes, admissionAttributesOf, buildAdmissionRequest, displayNameOf } from './attributes.ts'
 import { activationFor, evaluateMatchConditions } from './cel-activation.ts'
@@ -45,14 +45,15 @@ const conditionsFor = memoize(({ matchConditions }: Webhook): readonly Expressio
 
 type WebhookTarget = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>
 
-/** A call to a webhook configured by URL. */
 export interface WebhookCall {
+  /** Absent for a webhook that is configured by URL. */
+  readonly service?: Service
   readonly url: string
   readonly timeoutSeconds: number
   readonly body: string
 }
 
-type CallResult = ProxyResponse | { readonly problem: string }
+export type WebhookResult = ProxyResponse | { readonly problem: string; readonly after?: Millis }
 
 const urlOf = ({ url, service }: WebhookClientConfig): string =>
   url ?? `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
@@ -67,41 +68,49 @@ function dialErrorFor(url: string): string {
 
 const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed by unknown authority'
 
+/** The reason why the API server cannot turn a Service port into an address; undefined if it can. */
+function resolutionError({ metadata, spec = {} }: Service, port: number): string | undefined {
+  if (spec.type === 'ExternalName') return dialErrorFor(`https://${spec.externalName}:${port}`)
+  if (spec.clusterIP === 'None') return 'cannot route to service with ClusterIP "None"'
+  if (spec.ports?.some((one) => one.port === port)) return undefined
+  return `no service port ${port} found for service ${JSON.stringify(metadata.name)}`
+}
+
 function callService(
-  { clientConfig: { service } }: WebhookTarget,
-  url: string,
-  body: string,
+  { service: reference }: WebhookClientConfig,
+  call: WebhookCall,
   store: Store,
   at: ServerContext,
-): CallResult {
-  const { namespace, name, port = 443 } = service!
-  const found = getObject(store, 'services', `${namespace}/${name}`) as Service | undefined
-  if (!found) return { problem: `service ${JSON.stringify(name)} not found` }
-  const target = pickServiceEndpoint(store, found, String(port), at)
-  const refused = { problem: `dial tcp ${found.spec?.clusterIP}:${port}: connect: connection refused` }
-  if (isStatus(target)) return refused
-  const path = url.replace(/^https:\/\/[^/?]*/, '')
-  const headers = [['Content-Type', 'application/json']] as const
-  const request = { scheme: 'https', port: String(port), path, asked: path, method: 'POST', headers, body }
-  const result = at.call?.('proxy', { namespace, ...target, request }) as ProxyResponse | Status | undefined
-  return !result || isStatus(result) ? refused : result
+): WebhookResult {
+  const { namespace, name, port = 443 } = reference!
+  const service = getObject(store, 'services', `${namespace}/${name}`) as Service | undefined
+  if (!service) return { problem: `service ${JSON.stringify(name)} not found` }
+  const problem = resolutionError(service, port)
+  if (problem) return { problem }
+  const result = at.call?.('webhook', { ...call, service }) as WebhookResult | undefined
+  return result ?? { problem: `dial tcp ${service.spec?.clusterIP}:${port}: connect: connection refused` }
 }
 
-/** Fails the call if there is no caBundle or the response exceeds the timeout. */
-function checkTlsAndTimeout(result: CallResult, { clientConfig, timeoutSeconds = 10 }: WebhookTarget): CallResult {
-  if ('problem' in result) return result
-  if (!clientConfig.caBundle) return { problem: UNTRUSTED }
-  return (result.after ?? 0) > seconds(timeoutSeconds) ? { problem: 'context deadline exceeded' } : result
+/** Fails the call if there is no caBundle or it takes longer than the timeout. */
+function checkTlsAndTimeout(
+  result: WebhookResult,
+  { clientConfig, timeoutSeconds = 10 }: WebhookTarget,
+): WebhookResult {
+  if (!('problem' in result) && !clientConfig.caBundle) return { problem: UNTRUSTED }
+  const timeout = seconds(timeoutSeconds)
+  return (result.after ?? 0) > timeout ? { problem: 'context deadline exceeded', after: timeout } : result
 }
 
-export function postToWebhook(webhook: WebhookTarget, body: string, store: Store, at: ServerContext): CallResult {
+/** Calls a webhook and adds the time that the call takes to the request's timer. */
+export function postToWebhook(webhook: WebhookTarget, body: string, store: Store, at: ServerContext): WebhookResult {
   const { clientConfig, timeoutSeconds = 10 } = webhook
   const url = `${urlOf(clientConfig)}?timeout=${timeoutSeconds}s`
   const call: WebhookCall = { url, timeoutSeconds, body }
   const raw = clientConfig.service
-    ? callService(webhook, url, body, store, at)
-    : ((at.call?.('webhook', call) as CallResult | undefined) ?? { problem: dialErrorFor(url) })
+    ? callService(clientConfig, call, store, at)
+    : ((at.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(url) })
   const result = checkTlsAndTimeout(raw, webhook)
+  spendTime(at.timer, result.after ?? 0)
   return 'problem' in result ? { problem: `Post "${url}": ${result.problem}` } : result
 }
 
@@ -142,7 +151,7 @@ export const tryParseJson = (text: string): Draft | undefined => parsePlainJson(
 
 const VERSION = 'admission.k8s.io/v1'
 
-function decodeReview(result: CallResult): Draft | CallError {
+function decodeReview(result: WebhookResult): Draft | CallError {
   if ('problem' in result) return callFailed(result.problem)
   const { code, body } = result
   if (code < 200 || code > 299) return callFailed(messageForStatusCode(code))
@@ -253,6 +262,8 @@ export function runWebhook(
   const version = versionFor(webhook, attrs)
   if (!version || isStatus(version)) return version ?? ctx
   const admissionResponse = sendReview({ webhook, attributes: attrs, version, mayPatch }, at)
+  const timedOut = deadlineError(at.timer)
+  if (timedOut) return timedOut
   const after = isFault(admissionResponse) ? admissionResponse : applyResponse(ctx, webhook, attrs, admissionResponse)
   if (!isFault(after)) return after
   if (webhook.failurePolicy === 'Ignore') return ctx

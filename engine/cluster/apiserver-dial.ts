@@ -1,0 +1,71 @@
+/**
+ * Connections that the API server opens over the simulated network. An API server on a node uses that node's routes and
+ * kube-proxy rules. One outside the cluster picks an endpoint itself and has a route to every Pod through its node, as a
+ * managed control plane does.
+ *
+ * Upstream: staging/src/k8s.io/apiserver/pkg/util/proxy/proxy.go
+ * Left out: Konnectivity. With several API servers, all connections start from the first one that runs.
+ */
+
+import { isStatus } from '../api/status.ts'
+import type { Pod, Service } from '../api/types.generated.ts'
+import { SERVER_HOST } from '../apiserver/address.ts'
+import { pickServiceEndpoint } from '../apiserver/subresources/proxy.ts'
+import { getObject } from '../etcd/store.ts'
+import type { FetchFailure } from '../images/program.ts'
+import { type NetworkLocation, OUTSIDE } from '../node/network/packet.ts'
+import { type Connection, connect } from '../node/network/trace.ts'
+import { getSorted, hasSorted, sortedEntries } from '../std/sorted.ts'
+import { seconds } from '../std/time.ts'
+import { failureOf, machinesOf, type Reached, reachedServer } from './network.ts'
+import { atOf, storeOf, type World } from './world.ts'
+
+export type Dialled = Reached | FetchFailure
+
+export function apiServerLocation({ controlPlane, faults }: World): NetworkLocation {
+  const running = controlPlane ? sortedEntries(controlPlane.running) : []
+  const [node] =
+    running.find(([name, components]) => components['kube-apiserver'] && !hasSorted(faults.down, name)) ?? []
+  return node === undefined ? OUTSIDE : { of: 'machine', node }
+}
+
+/** `node` is the machine that has the address, if the caller knows it. */
+export function connectFromApiServer(world: World, address: string, port: number, node?: string): Connection {
+  const { judge, ...network } = machinesOf(world)
+  // The address of the control plane behind a stand-in node is unknown, so no ipBlock could be said to exclude it.
+  const isPoliced = node === undefined || !getSorted(world.machines, node)?.isStandIn
+  const topology = { ...network, ...(judge && isPoliced && { judge }), ...(node && { outsideRoute: () => node }) }
+  const options = { fromAddress: SERVER_HOST, attempt: world.happened }
+  return connect(topology, apiServerLocation(world), address, port, 'tcp', options)
+}
+
+const resultOf = (world: World, connection: Connection, address: string): Dialled =>
+  reachedServer(world, connection) ?? failureOf(connection, address)
+
+export function dialPod(world: World, namespace: string, name: string, port: number): Dialled {
+  const pod = getObject(storeOf(world), 'pods', `${namespace}/${name}`) as Pod | undefined
+  const [address = '', node = ''] = [pod?.status?.podIP, pod?.spec.nodeName]
+  if (address === '' || !hasSorted(world.machines, node)) return { error: 'unreachable', address, after: seconds(3) }
+  return resultOf(world, connectFromApiServer(world, address, port, node), address)
+}
+
+/** Connects to a port that the Service has. A failure names the cluster IP. */
+export function dialService(world: World, service: Service, port: number): Dialled {
+  const address = service.spec?.clusterIP ?? ''
+  if (apiServerLocation(world).of === 'machine')
+    return resultOf(world, connectFromApiServer(world, address, port), address)
+  const target = pickServiceEndpoint(storeOf(world), service, String(port), atOf(world))
+  if (isStatus(target)) return { error: 'refused', address }
+  const dialled = dialPod(world, service.metadata.namespace ?? '', target.pod, target.port)
+  return 'error' in dialled ? { ...dialled, address } : dialled
+}
+
+/** Connects to an IP address. A control plane outside the cluster uses a node as its gateway. */
+export function dialAddress(world: World, address: string, port: number): Dialled {
+  if (apiServerLocation(world).of === 'machine')
+    return resultOf(world, connectFromApiServer(world, address, port), address)
+  const [node] = sortedEntries(world.machines).find(([name]) => !hasSorted(world.faults.down, name)) ?? []
+  if (node === undefined) return { error: 'refused', address }
+  const options = { attempt: world.happened }
+  return resultOf(world, connect(machinesOf(world), { of: 'machine', node }, address, port, 'tcp', options), address)
+}
