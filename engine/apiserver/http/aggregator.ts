@@ -39,7 +39,9 @@ function kindsOf(api: APIService, at: ServerContext): readonly ServedKind[] {
   const { code, body } = at.behind!({ api, user: AGGREGATOR, http })
   const resources =
     code === 200 && typeof body === 'object' ? (body.resources as readonly ApiResource[] | undefined) : []
-  return (resources ?? []).map(({ name, singularName = '', ...listed }) => ({
+  // A name with a slash, such as `pods/http_requests`, is a subresource.
+  const topLevel = (resources ?? []).filter(({ name }) => !name.includes('/'))
+  return topLevel.map(({ name, singularName = '', ...listed }) => ({
     ...listed,
     group,
     version,
