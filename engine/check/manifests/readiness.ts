@@ -149,7 +149,10 @@ function judgeAutoscaler(world: World, autoscaler: HorizontalPodAutoscaler): Ver
   if (able.status === 'False') return failed(able.message ?? '')
   const problem = utilizationProblem(world, autoscaler)
   if (problem) return failed(`utilization cannot be computed: ${problem}`)
-  const isActive = conditionOf(autoscaler, 'ScalingActive')?.status !== 'False'
+  // The condition is absent until the autoscaler has raised the replicas to its minimum.
+  const needsAdapter = autoscaler.spec.metrics?.some(({ pods, object, external }) => pods ?? object ?? external)
+  const { status = needsAdapter ? 'False' : 'True' } = conditionOf(autoscaler, 'ScalingActive') ?? {}
+  const isActive = status !== 'False'
   return isActive ? READY : unjudged('the simulated cluster does not provide the metrics that it needs')
 }
 
