@@ -26,7 +26,7 @@ spec:
       - name: adapter
         image: kubefold/metrics-adapter:1
         readinessProbe:
-          httpGet: {path: /healthz, port: 6443, scheme: HTTPS}
+          tcpSocket: {port: 6443}
 ---
 apiVersion: v1
 kind: Service
