@@ -4,6 +4,7 @@
  */
 import * as externalClient from '../cluster/external-client.ts'
 import * as podman from '../cluster/terminal/podman-command.ts'
+import * as scp from '../cluster/terminal/scp-command.ts'
 import * as containerKubectl from '../images/kubectl.ts'
 import * as kubectlCommands from '../kubectl/commands/index.ts'
 import * as kustomize from '../kubectl/kustomize/build.ts'
@@ -16,6 +17,7 @@ import { registerPart } from '../std/part.ts'
 registerPart('extras', {
   ...externalClient,
   ...podman,
+  ...scp,
   ...containerKubectl,
   ...kubectlCommands,
   ...kustomize,

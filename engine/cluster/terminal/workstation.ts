@@ -7,10 +7,13 @@
 
 import { hostname, type Identity, type IdentityCommand, id, uname, whoami } from '../../images/identity.ts'
 import { type Command, simpleCommand, wrapperCommand } from '../../shell/command.ts'
-import { lazyTool } from '../../shell/commands/lazy-tools.ts'
+import { lazyCommand, lazyTool } from '../../shell/commands/lazy-tools.ts'
 import { own } from '../../std/own.ts'
+import { part } from '../../std/part.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import type { Terminal } from './terminal.ts'
+
+const remoteCopy = part<typeof import('./scp-command.ts')>('extras')
 
 const NAME = 'learner'
 const HOST = 'desk'
@@ -70,6 +73,7 @@ export function workstationCommands(
     history: simpleCommand(() => ({ out: historyOf(terminal) }), 'Show the command history.'),
     kustomize,
     openssl: lazyTool('openssl'),
+    scp: lazyCommand(() => remoteCopy().scp),
     hostname: identityCommand('Print the host name.', hostname),
     id: identityCommand('Print the user and group IDs.', id),
     uname: identityCommand('Print system information.', uname),
@@ -104,7 +108,6 @@ const HINTS: readonly (readonly [advice: string, programs: string])[] = [
   ['`kubectl logs -f -l LABEL=VALUE --prefix`', 'stern'],
   ['`watch kubectl get pods` shows what changes', 'k9s'],
   ['`help` lists the commands; `COMMAND --help` describes one.', 'man'],
-  ["Copy a file over ssh: cat FILE | ssh NODE 'cat > /PATH'", 'scp'],
 ]
 
 export const hintForMissingCommand = (name: string): string | undefined =>
