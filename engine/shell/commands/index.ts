@@ -4,7 +4,7 @@ import { CHECKSUM_COMMANDS } from './checksums.ts'
 import { basename, cp, dirname, ls, mkdir, mv, rm, rmdir, tee, touch } from './files.ts'
 import { seq, yes } from './generators.ts'
 import { head, tail } from './head-tail.ts'
-import { lazyTool } from './lazy-tools.ts'
+import { lazyTool, yq } from './lazy-tools.ts'
 import { sudo } from './sudo.ts'
 import { cat, cut, less, rev, tac, uniq, wc } from './text.ts'
 import { env, printenv, sleep, timeCommand, timeout, watch } from './time.ts'
@@ -27,6 +27,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   diff: lazyTool('diff'),
   dirname,
   env,
+  envsubst: lazyTool('envsubst'),
   expr: lazyTool('expr'),
   find: lazyTool('find'),
   fold: lazyTool('fold'),
@@ -71,5 +72,6 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   wc,
   xargs: lazyTool('xargs'),
   yes,
+  yq,
   zcat: lazyTool('zcat'),
 } as Readonly<Record<string, Command>>

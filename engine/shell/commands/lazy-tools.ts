@@ -13,3 +13,7 @@ export const lazyCommand = (load: () => Command): Command => ({
 })
 
 export const lazyTool = (name: keyof ReturnType<typeof tools>): Command => lazyCommand(() => tools()[name] as Command)
+
+const yamlTools = part<typeof import('./yq/yq.ts')>('helm')
+
+export const yq: Command = lazyCommand(() => yamlTools().yq)
