@@ -130,7 +130,6 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
 
 /** The ConfigMaps of add-ons, by name. */
 const CONFIG_MAP_RULES: Readonly<Record<string, readonly Rule[]>> = {
-  'ingress-nginx-controller': [['data.*']],
   'local-path-config': [
     [
       'data.*',
