@@ -111,6 +111,14 @@ describe('what the checker cannot know is an assumption', () => {
       [deployment({ pod: 'securityContext: {sysctls: [{name: net.core.somaxconn, value: "1024"}]}' })],
       'sysctls',
     ],
+    [
+      'an external metric',
+      [
+        deployment(),
+        '{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 4, maxReplicas: 6, metrics: [{type: External, external: {metric: {name: jobs}, target: {type: Value, value: 3}}}]}}',
+      ],
+      'does not provide the metrics',
+    ],
     ['another scheduler', [deployment({ pod: 'schedulerName: volcano' })], 'scheduler'],
     [
       'a readiness gate',
