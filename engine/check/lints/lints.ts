@@ -3,6 +3,7 @@ import { own } from '../../std/own.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { AVAILABILITY } from './availability.ts'
 import { CONFIGURATION } from './configuration.ts'
+import { FILE_PERMISSIONS } from './file-permissions.ts'
 import { IMAGES } from './images.ts'
 import { LIFECYCLE } from './lifecycle.ts'
 import type { Lint, Lints } from './lint.ts'
@@ -19,7 +20,7 @@ export const GROUPS: Readonly<Record<string, Lints>> = {
   network: NETWORK,
   permissions: PERMISSIONS,
   resources: RESOURCES,
-  security: SECURITY,
+  security: { ...SECURITY, ...FILE_PERMISSIONS },
 }
 
 export const FORMER_GROUP_NAMES: Readonly<Record<string, string>> = { lifecycle: 'life' }

@@ -181,3 +181,36 @@ spec:
     securityContext:
       capabilities: {drop: [ALL]}
       # fix: allowPrivilegeEscalation: false
+### volume-not-writable
+# Shared and static volumes are not reported, nor those that an init container prepares as root.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: db}
+spec:
+  securityContext: {runAsUser: 999} # fix: securityContext: {runAsUser: 999, fsGroup: 999}
+  containers:
+  - name: db
+    image: redis:7
+    volumeMounts: [{name: data, mountPath: /data}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+### volume-not-readable
+apiVersion: v1
+kind: Secret
+metadata: {name: tls}
+stringData: {key: example}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: db}
+spec:
+  securityContext: {runAsUser: 999} # fix: securityContext: {runAsUser: 999, fsGroup: 999}
+  containers:
+  - name: db
+    image: redis:7
+    volumeMounts: [{name: tls, mountPath: /tls}]
+  volumes: [{name: tls, secret: {secretName: tls, defaultMode: 0400}}]
