@@ -12,6 +12,7 @@ import type { SchedulerFact } from '../scheduler/fact.ts'
 import type { Millis } from '../std/time.ts'
 import type { HttpFact } from './api-endpoint.ts'
 import type { ControlPlaneFact } from './control-plane/state.ts'
+import type { DnsFact } from './coredns-server.ts'
 import type { Page } from './internet.ts'
 
 export type ControllerFact =
@@ -112,6 +113,7 @@ export type Fact =
   | ImagesFact
   | ControllerFact
   | HttpFact
+  | DnsFact
   | ControlPlaneFact
   | RequestFact
   | UserFact

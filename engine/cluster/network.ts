@@ -12,8 +12,7 @@ import type { DnsResponse, Query } from '../images/dns/message.ts'
 import { lookUp, parseResolvConf } from '../images/dns/resolver.ts'
 import type { FetchFailure } from '../images/program.ts'
 import { daemonAt } from '../node/daemons.ts'
-import { resolve, type Upstream } from '../node/dns/coredns.ts'
-import { dnsViewOf } from '../node/dns/view-from-store.ts'
+import type { Upstream } from '../node/dns/coredns.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import { hostsFile, resolvConf } from '../node/kubelet/pod-dns.ts'
 import { HOST, type Machine } from '../node/machine-state.ts'
@@ -34,6 +33,7 @@ import { memoize } from '../std/cache.ts'
 import type { HttpRequest } from '../std/http.ts'
 import { getSorted, hasSorted, type Sorted, visitSorted } from '../std/sorted.ts'
 import { type Millis, seconds } from '../std/time.ts'
+import { answerQuery, type DnsRecorder } from './coredns-server.ts'
 import { pickBackendNode } from './load-balancer.ts'
 import { policyEvaluator, policySelectedIps } from './network-policies.ts'
 import { podNetworkOf } from './pod-network.ts'
@@ -127,10 +127,6 @@ export function rulesOf(world: World, name: string): KernelRules {
   return { tables, proxy, policed: policySelectedIps(world, name) }
 }
 
-type WithData = { readonly data?: Readonly<Record<string, string>> }
-
-const DEFAULT_COREFILE = '.:53 {\n    kubernetes cluster.local in-addr.arpa ip6.arpa\n}\n'
-
 /** Public names get SERVFAIL, because there is no upstream resolver. */
 const PUBLIC_NAME = /\.(?:com|org|net|info|edu|gov|dev|app|cloud|[a-z]{2})\.?$/i
 
@@ -141,14 +137,42 @@ const queryNodeResolver = ({ name }: Query): DnsResponse =>
 const isNodeResolver = (nameserver: string): boolean =>
   nameserver === NODE_NETWORK.gateway || nameserver === '/etc/resolv.conf'
 
-/** CoreDNS's response, from its cache of the cluster and its Corefile. */
-function dnsAnswer(world: World, query: Query): DnsResponse {
-  const { seen } = sharedInformerOf(world, 'coredns')
-  const map = getObject(seen, 'configmaps', 'kube-system/coredns') as WithData | undefined
-  const corefile = map?.data?.Corefile ?? DEFAULT_COREFILE
-  const upstream: Upstream = (forwarded, servers) =>
-    servers.some(isNodeResolver) ? queryNodeResolver(forwarded) : SERVFAIL
-  return resolve({ view: dnsViewOf(seen), corefile, upstream, draw: atOf(world).draw }, query)
+const PRIVATE_ADDRESS = /^(?:10|127|169\.254|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./
+
+/** Ends a forwarding loop that no `loop` plugin has detected. */
+const MAX_FORWARDS = 3
+
+interface DnsOptions {
+  readonly record?: DnsRecorder | undefined
+  readonly protocol?: 'udp' | 'tcp'
+  /** The number of servers that have forwarded the query. */
+  readonly forwards?: number
+}
+
+/** Returns the response, or the error of a Go client. `server` may have a port. */
+function exchangeDns(
+  world: World,
+  from: NetworkLocation,
+  server: string,
+  query: Query,
+  options: DnsOptions,
+): DnsResponse | string {
+  const { record, protocol = 'udp', forwards = 0 } = options
+  const [address = '', port = '53'] = server.replace(/^\w+:\/\//, '').split(':')
+  // A public resolver that CoreDNS forwards to answers as the nodes' resolver does.
+  if (isNodeResolver(address) || (forwards > 0 && !PRIVATE_ADDRESS.test(address))) return queryNodeResolver(query)
+  const attempt = `${query.name} ${query.type} ${world.happened}`
+  const connection = connect(machinesOf(world), from, address, Number(port), protocol, { attempt })
+  const to = forwards < MAX_FORWARDS ? reachedServer(world, connection) : undefined
+  if (!to) {
+    const source = connection.hops.find((hop) => hop.hop === 'interface')?.packet
+    const local = source ? `${source.source}:${source.sourcePort}->` : ''
+    const cause = connection.error === 'Connection refused' ? 'read: connection refused' : 'i/o timeout'
+    return `read ${protocol} ${local}${address}:${port}: ${cause}`
+  }
+  const upstream: Upstream = (forwarded, next, over) =>
+    exchangeDns(world, placeOfPod(world, to), next, forwarded, { record, protocol: over, forwards: forwards + 1 })
+  return answerQuery(world, { ...to, protocol }, query, upstream, record)
 }
 
 /** Sends a DNS query to a nameserver; undefined if there is no response. */
@@ -157,11 +181,10 @@ export function queryNameserver(
   from: NetworkLocation,
   nameserver: string,
   query: Query,
+  record?: DnsRecorder,
 ): DnsResponse | undefined {
-  if (isNodeResolver(nameserver)) return queryNodeResolver(query)
-  const attempt = `${query.name} ${query.type} ${world.happened}`
-  const { answeredBy } = connect(machinesOf(world), from, nameserver, 53, 'udp', { attempt })
-  return answeredBy ? dnsAnswer(world, query) : undefined
+  const response = exchangeDns(world, from, nameserver, query, { record })
+  return typeof response === 'string' ? undefined : response
 }
 
 const IPV4 = /^\d+\.\d+\.\d+\.\d+$/
@@ -191,6 +214,7 @@ export function resolveHost(
   world: World,
   from: { readonly machine: string; readonly pod: string },
   host: string,
+  recordDns?: DnsRecorder,
 ): Found {
   if (IPV4.test(host)) return { address: host }
   const machine = getSorted(world.machines, from.machine)!
@@ -199,11 +223,13 @@ export function resolveHost(
   const { pod, status } = record
   const fromHosts = addressInHosts(hostsFile(pod, status.podIP ?? '', machine.name, machine.identity), host)
   if (fromHosts) return { address: fromHosts }
-  const config = parseResolvConf(resolvConf(pod, machine.identity))
+  const config = parseResolvConf(
+    resolvConf(pod, machine.identity, 'runtime' in record ? record.runtime.sandboxes[0]?.resolver : undefined),
+  )
   const place = placeOfPod(world, from)
   let timedOut = false
   const sendQuery = (query: Query): DnsResponse => {
-    const answer = queryNameserver(world, place, config.nameservers[0] ?? '', query)
+    const answer = queryNameserver(world, place, config.nameservers[0] ?? '', query, recordDns)
     timedOut ||= answer === undefined
     return answer ?? SERVFAIL
   }
@@ -219,8 +245,9 @@ export function echoFrom(
   from: { readonly machine: string; readonly pod: string },
   host: string,
   protocol: Protocol,
+  recordDns?: DnsRecorder,
 ): Echo | FetchFailure {
-  const found = resolveHost(world, from, host)
+  const found = resolveHost(world, from, host, recordDns)
   if ('error' in found) return found
   return echo(machinesOf(world), placeOfPod(world, from), found.address, protocol, { attempt: world.happened })
 }
@@ -280,8 +307,9 @@ export function destinationOf(
   host: string,
   port: number,
   { protocol, attempt }: { readonly protocol: 'tcp' | 'udp'; readonly attempt: string },
+  recordDns?: DnsRecorder,
 ): Destination | FetchFailure {
-  const found = resolveHost(world, from, host)
+  const found = resolveHost(world, from, host, recordDns)
   if ('error' in found) return found
   const connection = connect(machinesOf(world), placeOfPod(world, from), found.address, port, protocol, { attempt })
   const isOutside = connection.verdict.outcome === 'answered' && connection.reached?.place.of === 'outside'

@@ -38,6 +38,8 @@ function applyFact(world: World, fact: Fact): World {
       return addMachine(world, fact.specification)
     case 'http/arrived':
       return network().onHttpFact(world, fact)
+    case 'dns/answered':
+      return network().onDnsAnswered(world, fact)
     case 'line/entered':
     case 'key/pressed':
     case 'file/saved':

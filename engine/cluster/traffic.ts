@@ -2,3 +2,4 @@
 
 export { onHttpFact, ROUTES, readerFor, serveProgramRequest } from './api-endpoint.ts'
 export { callCloudProvider } from './cloud-api.ts'
+export { onDnsAnswered } from './coredns-server.ts'

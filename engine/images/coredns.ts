@@ -1,6 +1,5 @@
 /**
- * The CoreDNS process: it opens its ports and serves /health and /ready. The `dns` module resolves queries from
- * CoreDNS's view of the cluster.
+ * The HTTP side of CoreDNS, which serves /health and /ready. node/programs/coredns.ts adds the Corefile.
  */
 import { own } from '../std/own.ts'
 import { httpServer, textResponse } from './web-server.ts'
@@ -10,7 +9,13 @@ const HEALTH_RESPONSES: Readonly<Record<string, string>> = { '/health': 'OK', '/
 /** The startup log. */
 export const BANNER = '.:53\nCoreDNS-1.13.1\nlinux/amd64, go1.25.2, 1db4568\n'
 
-export const coredns = httpServer({
+export function corefilePath(argv: readonly string[]): string {
+  const words = argv.flatMap((word) => word.split('='))
+  const flag = words.findIndex((word) => word === '-conf' || word === '--conf')
+  return words[flag < 0 ? -1 : flag + 1] ?? '/Corefile'
+}
+
+export const corednsServer = httpServer({
   ports: [53, 8080, 8181, 9153],
   banner: BANNER,
   handle: ({ path }) => {

@@ -107,6 +107,8 @@ export interface Program<State = unknown, Host extends ProgramHost = ProgramHost
   readonly beginning?: readonly [State, ProgramOutput]
   /** The program reads stdin. */
   readonly reads?: true
+  /** The program is woken when the kubelet has updated its Pod's volumes. */
+  readonly watchesFiles?: true
   /** A mount under this path changes startup, so `beginning` does not apply. */
   readonly configDir?: string
   readonly run: (state: State | undefined, input: ProgramInput, host: Host) => readonly [State, ProgramOutput]

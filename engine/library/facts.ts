@@ -93,6 +93,7 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'container/started': CONTAINER,
   'container/typed': { ...CONTAINER, text: STRING },
   'process/woke': { ...POD, process: NAME, at: MILLISECONDS },
+  'dns/answered': { ...POD, process: NAME, log: STRING, cached: type('an array', Array.isArray) },
   'process/killed': { ...CONTAINER, signal: optional(NAME) },
   'session/opened': { ...CONTAINER, session: NAME, argv: STRINGS, terminal: FLAG },
   'session/typed': { ...MACHINE, pod: STRING, session: NAME, text: STRING },

@@ -108,6 +108,8 @@ export interface Kubelet {
   /** When it stopped, which is when Lease renewal ended. */
   readonly stoppedAt: Millis | null
   readonly registered: boolean
+  /** The `resolvConf` setting at startup, unless it is the default. */
+  readonly resolvConf?: string | undefined
   /** When it became Ready. */
   readonly readyAt: Millis | null
   /** Why and since when a configured node is NotReady. */

@@ -5,7 +5,7 @@
  * Upstream: glibc's resolver; busybox's nslookup, which applies the search list differently.
  */
 import type { DnsResponse, Query, RecordType } from './message.ts'
-import { absolute } from './message.ts'
+import { absolute, canonical } from './message.ts'
 
 export interface ResolverConfig {
   readonly nameservers: readonly string[]
@@ -69,7 +69,10 @@ export function lookUp(name: string, config: ResolverConfig, send: (query: Query
   for (const candidate of candidates(name, config)) {
     const both = queryBothFamilies(candidate, send)
     exchanges.push(...both)
-    const addresses = addressesIn(both)
+    // The resolver discards records for another name, which a rewrite rule without an answer rule produces.
+    const addresses = addressesIn(
+      both.filter(({ response }) => response.answer.some((record) => canonical(record.name) === canonical(candidate))),
+    )
     if (addresses.length > 0) return { exchanges, addresses }
   }
   return { exchanges, addresses: [] }

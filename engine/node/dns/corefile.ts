@@ -1,14 +1,16 @@
 /**
  * Parser for the Corefile, which configures the zones and plugins of CoreDNS.
  *
- * Upstream: coredns/coredns, Corefile syntax
- * Left out: snippets, imports and environment variables. Plugins outside a cluster's standard Corefile are reported by
- * `unknownPlugins` and otherwise ignored.
+ * Upstream: coredns/caddy, caddyfile
  */
+import { own } from '../../std/own.ts'
+
 export interface Directive {
   readonly name: string
   readonly arguments: readonly string[]
   readonly block: readonly Directive[]
+  /** The file and line, such as `/etc/coredns/Corefile:4`. */
+  readonly place: string
 }
 
 export interface ServerBlock {
@@ -18,27 +20,108 @@ export interface ServerBlock {
   readonly plugins: readonly Directive[]
 }
 
-/** Splits a line into tokens and drops its comment. */
-const tokenize = (line: string): readonly string[] =>
-  line
-    .replace(/(^|\s)#.*/, '')
-    .split(/\s+/)
-    .filter(Boolean)
+/** What a Corefile can refer to. */
+export interface CorefileSource {
+  readonly path: string
+  readonly environment: Readonly<Record<string, string>>
+  /** The paths and texts of the files that match a pattern, which may have a `*` in its last part. */
+  readonly glob: (pattern: string) => readonly (readonly [path: string, text: string])[]
+}
+
+export interface Corefile {
+  readonly blocks: readonly ServerBlock[]
+  readonly warnings: readonly string[]
+  /** The first syntax error. */
+  readonly error: string | undefined
+}
+
+interface Token {
+  readonly text: string
+  readonly place: string
+  readonly line: number
+}
+
+const TOKEN = /#.*|"((?:\\"|[^"])*)"|\S+/g
+
+function tokenize(text: string, path: string, { environment }: CorefileSource): readonly Token[] {
+  const expand = (word: string) => word.replace(/\{\$(\w+)\}/g, (_all, name: string) => own(environment, name) ?? '')
+  return text.split('\n').flatMap((content, index) =>
+    [...content.matchAll(TOKEN)]
+      .filter(([word]) => !word.startsWith('#'))
+      .map(([word, quoted]) => ({
+        text: expand(quoted?.replaceAll('\\"', '"') ?? word),
+        place: `${path}:${index + 1}`,
+        line: index,
+      })),
+  )
+}
+
+interface Parser {
+  readonly source: CorefileSource
+  readonly snippets: Map<string, readonly Directive[]>
+  readonly warnings: string[]
+  error: string | undefined
+  imports: number
+}
 
 interface Cursor {
-  readonly lines: readonly (readonly string[])[]
+  readonly tokens: readonly Token[]
   at: number
 }
 
-function readBlock(cursor: Cursor): Directive[] {
-  const directives: Directive[] = []
-  while (cursor.at < cursor.lines.length) {
-    const tokens = cursor.lines[cursor.at++]!
-    if (tokens[0] === '}') return directives
-    const opens = tokens.at(-1) === '{'
-    const [name, ...rest] = opens ? tokens.slice(0, -1) : tokens
-    directives.push({ name: name!, arguments: rest, block: opens ? readBlock(cursor) : [] })
+export const parsingError = ({ place }: { readonly place: string }, text: string): string =>
+  `${place} - Error during parsing: ${text}`
+
+/** Also ends an import cycle. */
+const MAX_IMPORTS = 100
+
+const MAX_DEPTH = 20
+
+function importedBy(parser: Parser, directive: Directive): readonly Directive[] {
+  const [pattern = ''] = directive.arguments
+  if (++parser.imports > MAX_IMPORTS) {
+    parser.error ??= parsingError(directive, `more than ${MAX_IMPORTS} imports; check for a file that imports itself`)
+    return []
   }
+  const snippet = parser.snippets.get(pattern)
+  if (snippet) return snippet
+  const folder = parser.source.path.replace(/[^/]*$/, '')
+  const files = parser.source.glob(pattern.startsWith('/') ? pattern : folder + pattern.replace(/^\.\//, ''))
+  if (files.length === 0 && pattern.includes('*'))
+    parser.warnings.push(`No files matching import glob pattern: ${pattern}`)
+  else if (files.length === 0) parser.error ??= parsingError(directive, `File to import not found: ${pattern}`)
+  return files.flatMap(([path, text]) => readBlock(parser, { tokens: tokenize(text, path, parser.source), at: 0 }, 0))
+}
+
+function readDirective(parser: Parser, cursor: Cursor, first: Token, depth: number): Directive {
+  const isArgument = (token: Token | undefined) =>
+    token?.line === first.line && token.text !== '{' && token.text !== '}'
+  const words: string[] = []
+  while (isArgument(cursor.tokens[cursor.at])) words.push(cursor.tokens[cursor.at++]!.text)
+  const opens = cursor.tokens[cursor.at]?.text === '{' && depth < MAX_DEPTH
+  if (opens) cursor.at++
+  return {
+    name: first.text,
+    arguments: words,
+    block: opens ? readBlock(parser, cursor, depth + 1) : [],
+    place: first.place,
+  }
+}
+
+function readBlock(parser: Parser, cursor: Cursor, depth: number): readonly Directive[] {
+  const directives: Directive[] = []
+  while (cursor.at < cursor.tokens.length) {
+    const token = cursor.tokens[cursor.at++]!
+    if (token.text === '}' && depth > 0) return directives
+    if (token.text === '}') parser.error ??= parsingError(token, "Unexpected '}' because no matching opening brace")
+    const directive = readDirective(parser, cursor, token, depth)
+    if (directive.name === 'import') directives.push(...importedBy(parser, directive))
+    else if (depth === 0 && /^\(.+\)$/.test(directive.name))
+      parser.snippets.set(directive.name.slice(1, -1), directive.block)
+    else directives.push(directive)
+  }
+  const last = cursor.tokens.at(-1)
+  if (depth > 0 && last) parser.error ??= `${last.place} - Syntax error: Unexpected token '${last.text}', expecting '}'`
   return directives
 }
 
@@ -49,42 +132,20 @@ function serverBlock({ name, arguments: more, block }: Directive): ServerBlock {
   return { zones: keys.map(([, zone]) => zone || '.'), port: Number(keys[0]![2] ?? 53), plugins: block }
 }
 
-export function parseCorefile(text: string): readonly ServerBlock[] {
-  const lines = text
-    .split('\n')
-    .map(tokenize)
-    .filter((tokens) => tokens.length > 0)
-  return readBlock({ lines, at: 0 }).map(serverBlock)
+export function readCorefile(text: string, source: CorefileSource): Corefile {
+  const parser: Parser = { source, snippets: new Map(), warnings: [], error: undefined, imports: 0 }
+  const blocks = readBlock(parser, { tokens: tokenize(text, source.path, source), at: 0 }, 0).map(serverBlock)
+  return { blocks, warnings: parser.warnings, error: parser.error }
 }
 
-/** Plugins that do not affect responses. */
-const PASSIVE_PLUGINS = [
-  'errors',
-  'log',
-  'health',
-  'ready',
-  'prometheus',
-  'loop',
-  'reload',
-  'cancel',
-  'bufsize',
-  'debug',
-  'pprof',
-]
+/** Parses a Corefile that stands alone, and ignores its errors. */
+export const parseCorefile = (text: string): readonly ServerBlock[] =>
+  readCorefile(text, { path: 'Corefile', environment: {}, glob: () => [] }).blocks
 
-const SIMULATED_PLUGINS = ['kubernetes', 'forward', 'cache', 'loadbalance']
+export const pluginsOf = ({ plugins }: ServerBlock, name: string): readonly Directive[] =>
+  plugins.filter((plugin) => plugin.name === name)
 
-/** Lists the plugins that are not simulated, so that the caller can warn about them. */
-export const unknownPlugins = (blocks: readonly ServerBlock[]): readonly string[] => [
-  ...new Set(
-    blocks
-      .flatMap(({ plugins }) => plugins.map(({ name }) => name))
-      .filter((name) => !PASSIVE_PLUGINS.includes(name) && !SIMULATED_PLUGINS.includes(name)),
-  ),
-]
-
-export const pluginOf = ({ plugins }: ServerBlock, name: string): Directive | undefined =>
-  plugins.find((plugin) => plugin.name === name)
+export const pluginOf = (block: ServerBlock, name: string): Directive | undefined => pluginsOf(block, name)[0]
 
 export const optionOf = ({ block }: Directive, name: string): readonly string[] | undefined =>
   block.find((directive) => directive.name === name)?.arguments

@@ -3,7 +3,9 @@ import { dnsResponse, formatRecord, type Query } from '../../images/dns/message.
 import { lookUp, nslookup, parseResolvConf } from '../../images/dns/resolver.ts'
 import { smallService, smallSlice } from '../network/small-cluster.ts'
 import { type DnsServer, resolve } from './coredns.ts'
-import { parseCorefile, unknownPlugins } from './corefile.ts'
+import '../../parts/index.ts'
+import { parseCorefile } from './corefile.ts'
+import { configurationError, unmodelledSettings } from './corefile-check.ts'
 import type { DnsView } from './dns-view.ts'
 
 const COREFILE = `.:53 {
@@ -48,9 +50,59 @@ describe('CoreDNS', () => {
     ])
   })
 
-  it('reports unknown Corefile plugins', () => {
-    expect(unknownPlugins(parseCorefile(COREFILE))).toEqual([])
-    expect(unknownPlugins(parseCorefile('.:53 {\n  rewrite name a b\n}\n'))).toEqual(['rewrite'])
+  const withPlugins = (lines: string) => COREFILE.replace('errors', `errors\n${lines}`)
+  const answersWith = (lines: string, name: string, type: Query['type'] = 'A') => {
+    const { rcode, answer } = resolve({ ...server, corefile: withPlugins(lines) }, { name, type })
+    return [rcode, ...answer.map(formatRecord)].join(' ')
+  }
+
+  it.each([
+    ['hosts {\n192.0.2.1 a.test\n}', 'web.default.svc.cluster.local', 'SERVFAIL'],
+    ['hosts {\n192.0.2.1 a.test\nttl 7\n}', 'a.test', 'NOERROR a.test. 7 A 192.0.2.1'],
+    [
+      'rewrite name suffix .corp .default.svc.cluster.local answer auto',
+      'web.corp',
+      'NOERROR web.corp. 30 A 10.96.0.7',
+    ],
+    [
+      'rewrite name substring corp default.svc.cluster.local',
+      'web.corp',
+      'NOERROR web.default.svc.cluster.local. 30 A 10.96.0.7',
+    ],
+    [
+      'rewrite stop {\nname regex (.*)\\.corp {1}.default.svc.cluster.local\nanswer name (.*)\\.default\\.svc {1}.corp\n}',
+      'web.corp',
+      'NOERROR web.corp. 30 A 10.96.0.7',
+    ],
+    [
+      'template IN A apps.test {\nanswer "{{ .Name }} 20 IN A 192.0.2.9"\n}',
+      'x.apps.test',
+      'NOERROR x.apps.test. 20 A 192.0.2.9',
+    ],
+    ['template ANY A {\nrcode NXDOMAIN\n}', 'web.default.svc.cluster.local', 'NXDOMAIN'],
+  ])('applies %j', (lines, name, expected) => {
+    expect(answersWith(lines, name)).toBe(expected)
+  })
+
+  it.each([
+    ['nope', "Corefile:3 - Error during parsing: Unknown directive 'nope'"],
+    [
+      'forward .',
+      "plugin/forward: Corefile:3 - Error during parsing: Wrong argument count or unexpected line ending after '.'",
+    ],
+    ['forward corp dns.corp', 'plugin/forward: not an IP address or file: "dns.corp"'],
+    ['forward corp 10.0.0.1 {\nfast\n}', "plugin/forward: Corefile:4 - Error during parsing: unknown property 'fast'"],
+    ['hosts\nhosts', 'plugin/hosts: this plugin can only be used once per Server Block'],
+    ['}\n. {', 'cannot serve dns://.:53 - it is already defined'],
+  ])('rejects %j', (lines, error) => {
+    expect(configurationError(parseCorefile(withPlugins(lines)))).toBe(error)
+  })
+
+  it('reports what it does not model', () => {
+    expect(unmodelledSettings(parseCorefile(COREFILE))).toEqual([])
+    expect(unmodelledSettings(parseCorefile(withPlugins('rewrite type ANY HINFO')))).toEqual([
+      'Corefile:3: kubefold does not model this form of the plugin "rewrite", so it has no effect',
+    ])
   })
 })
 

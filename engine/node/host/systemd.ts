@@ -23,6 +23,7 @@ import { runtimeOf } from '../runtime/runtimes.ts'
 import { isRuntimeUp } from './cri-sockets.ts'
 import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
 import { apiServerDialError, configuredRuntime, kubeletStartupError } from './kubelet-startup.ts'
+import { configuredResolvConf } from './node-resolver.ts'
 import { DPKG_STATUS, parsePackages } from './packages.ts'
 import { configuredRuntimes } from './runtime-handlers.ts'
 import { onLogin } from './shell.ts'
@@ -86,6 +87,8 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
     version: parsePackages(fileOn(ctx.machine, DPKG_STATUS)?.text ?? '').kubelet.version,
     trouble: hasNetworkConfig(ctx.machine) ? null : { since: ctx.at.now, message: NETWORK_NOT_READY },
   })
+  const resolvConf = configuredResolvConf(ctx.machine)
+  if (resolvConf !== ctx.machine.kubelet.resolvConf) updateKubelet(ctx, { resolvConf })
   return deaf === undefined
 }
 

@@ -9,7 +9,7 @@ import type { Draft } from '../../api/object.ts'
 const NAMESPACE = 'kube-system'
 export const LABELS = { 'k8s-app': 'kube-dns' }
 
-const COREFILE = `.:53 {
+export const DEFAULT_COREFILE = `.:53 {
     errors
     health {
        lameduck 5s
@@ -38,7 +38,7 @@ const configuration: Draft = {
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name: 'coredns', namespace: NAMESPACE },
-  data: { Corefile: COREFILE },
+  data: { Corefile: DEFAULT_COREFILE },
 }
 
 const account: Draft = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'coredns', namespace: NAMESPACE } }

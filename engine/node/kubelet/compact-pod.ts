@@ -72,7 +72,7 @@ function isQuiet({ pod, runtime, seen, processes }: PodRecord): boolean {
   const { sandboxes, containers } = runtime
   const sandbox = sandboxes[0]
   if (!sandbox?.ready || sandboxes.length > 1 || sandbox.attempt > 0 || sandbox.ip !== ownAddress(pod)) return false
-  if (containers.length !== processes.length || !isSameRuntimeState(runtime, seen)) return false
+  if (sandbox.resolver || containers.length !== processes.length || !isSameRuntimeState(runtime, seen)) return false
   return containers.every((container, at) => isQuietIn(container, processes[processes.length - 1 - at]!))
 }
 

@@ -212,7 +212,7 @@ export function containerTree(
     root,
     fileMount('/etc/hosts', hostsFile(pod, ip, machine.name, machine.identity)),
     fileMount('/etc/hostname', `${hostnameOf(pod, machine.name)}\n`),
-    fileMount('/etc/resolv.conf', resolvConf(pod, machine.identity)),
+    fileMount('/etc/resolv.conf', resolvConf(pod, machine.identity, record.runtime.sandboxes[0]?.resolver)),
     ...(pod.spec.securityContext?.sysctls ?? []).map(({ name, value }) => fileMount(sysctlPath(name), `${value}\n`)),
     cgroupMount(record, container),
     ...(root.readOnly ? imageVolumeMounts(record, container, running.id, image?.content) : []),

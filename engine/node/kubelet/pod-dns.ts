@@ -53,14 +53,16 @@ export function hostsFile(pod: Pod, podIp: string, machine: string, identity: Ma
   return joinLines(['# Kubernetes-managed hosts file.', ...LOCAL, ...MORE_LOCAL, own, ...aliasLines(pod)])
 }
 
-interface Resolver {
+export const NODE_RESOLV_CONF = '/etc/resolv.conf'
+
+export interface Resolver {
   readonly search: readonly string[]
   readonly nameservers: readonly string[]
   readonly options: readonly string[]
 }
 
-const clusterResolver = (namespace: string, identity: MachineIdentity): Resolver => ({
-  search: [`${namespace}.svc.${CLUSTER_DOMAIN}`, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN, identity.searchDomain],
+const clusterResolver = (namespace: string, host: Resolver): Resolver => ({
+  search: [`${namespace}.svc.${CLUSTER_DOMAIN}`, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN, ...host.search],
   nameservers: [CLUSTER_DNS],
   options: ['ndots:5'],
 })
@@ -71,11 +73,11 @@ const hostResolver = (identity: MachineIdentity): Resolver => ({
   options: ['ndots:0', 'edns0', 'trust-ad'],
 })
 
-function baseResolver(pod: Pod, identity: MachineIdentity): Resolver {
+function baseResolver(pod: Pod, host: Resolver): Resolver {
   const policy = pod.spec.dnsPolicy ?? 'ClusterFirst'
   if (policy === 'None') return { search: [], nameservers: [], options: [] }
   const usesHost = policy === 'Default' || (policy === 'ClusterFirst' && pod.spec.hostNetwork)
-  return usesHost ? hostResolver(identity) : clusterResolver(pod.metadata.namespace ?? 'default', identity)
+  return usesHost ? host : clusterResolver(pod.metadata.namespace ?? 'default', host)
 }
 
 const distinct = (list: readonly string[]): readonly string[] => [...new Set(list)]
@@ -87,8 +89,9 @@ function mergeOptions(base: readonly string[], own: readonly string[]): readonly
   return [...kept, ...own]
 }
 
-export function resolvConf(pod: Pod, identity: MachineIdentity): string {
-  const base = baseResolver(pod, identity)
+/** `host` is the node's resolver when the Pod's sandbox was created. */
+export function resolvConf(pod: Pod, identity: MachineIdentity, host = hostResolver(identity)): string {
+  const base = baseResolver(pod, host)
   const config = pod.spec.dnsConfig
   const own = (config?.options ?? []).map(({ name, value }) => (value === undefined ? `${name}` : `${name}:${value}`))
   const search = distinct([...base.search, ...(config?.searches ?? [])])

@@ -6,6 +6,7 @@
  */
 
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
+import { hasSorted } from '../../std/sorted.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { host } from '../host-part.ts'
 import { cniAdd } from '../network/cni/host-local.ts'
@@ -15,6 +16,7 @@ import { enforceActiveDeadline, scheduleActiveDeadline } from './active-deadline
 import { hasRestartRules } from './container-kind.ts'
 import { hostPortsOf } from './container-ports.ts'
 import { computePodActions, containersToStart, NO_ACTIONS, type PodActions } from './pod-actions.ts'
+import { NODE_RESOLV_CONF } from './pod-dns.ts'
 import { type PodRecord, type Step, withWorker } from './pod-record.ts'
 import { completeAndRelist, completeWork, errorDelay } from './pod-worker.ts'
 import { addProbeWorkers, syncProbeWorkers } from './probe-schedule.ts'
@@ -99,9 +101,15 @@ export function onSandboxCreated(ctx: NodeContext, record: PodRecord): PodRecord
   if (step?.is !== 'sandbox') return record
   const problem = record.pod.spec.runtimeClassName && host().runtimeHandlerError(ctx, record.pod, step.attempt)
   if (problem) return sandboxFailed(ctx, record, problem)
+  const { kubelet, files } = ctx.machine
+  const resolver =
+    kubelet.resolvConf !== undefined || hasSorted(files, NODE_RESOLV_CONF)
+      ? host().nodeResolver(ctx.machine)
+      : undefined
+  if (typeof resolver === 'string') return sandboxFailed(ctx, record, resolver, '')
   const ip = setUpPodNetwork(ctx, record)
   if (ip === undefined) return sandboxFailed(ctx, record, sandboxNetworkError(ctx, record, step.attempt))
-  const sandbox = { attempt: step.attempt, ready: true, createdAt: ctx.at.now, ip }
+  const sandbox = { attempt: step.attempt, ready: true, createdAt: ctx.at.now, ip, ...(resolver && { resolver }) }
   const updated = { ...record, runtime: withSandbox(record.runtime, sandbox) }
   const reported = setPodStatus(ctx, updated, withReadyToStart(ctx, updated))
   return startNext(ctx, reported, withImageVolumes(reported.pod, containersToStart(reported)), [])
@@ -116,8 +124,13 @@ function setUpPodNetwork(ctx: NodeContext, { pod }: PodRecord): string | undefin
   return address
 }
 
-function sandboxFailed(ctx: NodeContext, record: PodRecord, cause: string): PodRecord {
-  const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = ${cause}`
+function sandboxFailed(
+  ctx: NodeContext,
+  record: PodRecord,
+  cause: string,
+  prefix = 'rpc error: code = Unknown desc = ',
+): PodRecord {
+  const message = `Failed to create pod sandbox: ${prefix}${cause}`
   recordEvent(ctx, record.pod, 'Warning', 'FailedCreatePodSandBox', message)
   return completeWork(ctx, record, errorDelay(ctx, record))
 }

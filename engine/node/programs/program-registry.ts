@@ -1,12 +1,12 @@
 /** The registry of simulated programs, keyed by the name that image definitions use. */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { coredns } from '../../images/coredns.ts'
 import { pause } from '../../images/pause.ts'
 import type { ImageSettings, StandIn } from '../../images/registry/image-settings.ts'
 import { memoizeByString } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
 import { part } from '../../std/part.ts'
+import { coredns } from './coredns.ts'
 import { nginx } from './nginx.ts'
 import type { NodeProgram } from './node-host.ts'
 

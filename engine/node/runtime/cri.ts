@@ -11,6 +11,7 @@ import type { StandIn } from '../../images/registry/image-settings.ts'
 import { FIRST_CONTAINER } from '../../kinds/core/pod/derived-names.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
+import type { Resolver } from '../kubelet/pod-dns.ts'
 import type { Process } from './process.ts'
 import { type RuntimeName, runtimeOf } from './runtimes.ts'
 
@@ -21,6 +22,8 @@ export interface Sandbox {
   readonly createdAt: Millis
   /** Empty with hostNetwork. */
   readonly ip: string
+  /** The node's resolver at creation, if it had been changed. */
+  readonly resolver?: Resolver
 }
 
 export type ContainerKind = 'init' | 'regular' | 'ephemeral'

@@ -11,6 +11,8 @@ import type { Change } from '../../../client/controller.ts'
 import { visitSorted } from '../../../std/sorted.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { type NodeContext, scheduleAfter } from '../../node-context.ts'
+import { getProgram } from '../../programs/program-registry.ts'
+import type { Process } from '../../runtime/process.ts'
 import { recordIn, type StoredPod } from '../compact-pod.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { resumeProbes } from '../probe-schedule.ts'
@@ -55,5 +57,13 @@ export function onVolumesRefreshed(ctx: NodeContext, record: PodRecord): PodReco
     const files = renderVolume(ctx, record, volume)
     if (files) volumes[volume.name] = files
   }
-  return resumeProbes(ctx, { ...record, volumes })
+  const processes = record.processes.map((one) => wakeWatcher(ctx, record, one))
+  return resumeProbes(ctx, { ...record, volumes, processes })
+}
+
+/** Wakes a process that watches its files, unless it will wake anyway. */
+function wakeWatcher(ctx: NodeContext, { pod }: PodRecord, instance: Process): Process {
+  if (instance.wakeAt !== undefined || !getProgram(instance.program).watchesFiles) return instance
+  scheduleAfter(ctx, 0, { type: 'process/woke', pod: pod.metadata.uid, process: instance.id, at: ctx.at.now })
+  return { ...instance, wakeAt: ctx.at.now }
 }

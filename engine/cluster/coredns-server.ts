@@ -1,0 +1,117 @@
+/**
+ * Answers a DNS query that has reached a CoreDNS Pod, from the configuration that its process has loaded. A lookup does
+ * not change the world; the log lines and cache entries that it causes follow as a fact.
+ */
+import type { Pod } from '../api/types.generated.ts'
+import { getObject, listObjects } from '../etcd/store.ts'
+import type { DnsResponse, Query } from '../images/dns/message.ts'
+import type { CacheEntry } from '../node/dns/cache-plugin.ts'
+import { type DnsServer, resolve, type Upstream } from '../node/dns/coredns.ts'
+import type { CorednsState } from '../node/dns/coredns-process.ts'
+import type { DnsView } from '../node/dns/dns-view.ts'
+import type { DnsPeer } from '../node/dns/log-plugin.ts'
+import { dnsViewOf } from '../node/dns/view-from-store.ts'
+import { DEFAULT_COREFILE } from '../node/kubeadm/coredns.ts'
+import { recordIn } from '../node/kubelet/compact-pod.ts'
+import { listenerOn } from '../node/kubelet/local-request.ts'
+import { processById, withProcess } from '../node/runtime/cri.ts'
+import { appendOutput } from '../node/runtime/output.ts'
+import { getSorted, setSorted } from '../std/sorted.ts'
+import type { Server } from './routes.ts'
+import { atOf, machineOf, sharedInformerOf, storeOf, type World, withMachine } from './world.ts'
+
+/** CoreDNS has answered a query that it logs or caches. */
+export interface DnsFact {
+  readonly type: 'dns/answered'
+  readonly machine: string
+  readonly pod: string
+  readonly process: string
+  readonly log: string
+  readonly cached: readonly CacheEntry[]
+}
+
+/** Receives the facts of a lookup. Lookups that only observe the cluster have none. */
+export type DnsRecorder = (fact: DnsFact) => void
+
+type WithData = { readonly data?: Readonly<Record<string, string>> }
+
+/** A process that has loaded no Corefile, such as a stand-in, follows the ConfigMap. */
+function corefileOf(world: World, state: CorednsState): DnsServer['corefile'] {
+  if (state !== 'up') return state === 'default' ? DEFAULT_COREFILE : state.blocks
+  const map = getObject(sharedInformerOf(world, 'coredns').seen, 'configmaps', 'kube-system/coredns') as
+    | WithData
+    | undefined
+  return map?.data?.Corefile ?? DEFAULT_COREFILE
+}
+
+const podsOf = (world: World): NonNullable<DnsView['pods']> =>
+  (listObjects(storeOf(world), 'pods') as readonly Pod[]).map(({ metadata: { name, namespace = '' }, status }) => ({
+    name,
+    namespace,
+    ip: status?.podIP ?? '',
+  }))
+
+export function answerQuery(
+  world: World,
+  to: Server & DnsPeer,
+  query: Query,
+  upstream: Upstream,
+  record?: DnsRecorder,
+): DnsResponse {
+  const machine = machineOf(world, to.machine)
+  const pod = recordIn(machine, to.pod)
+  const listener = pod && listenerOn(pod, to.port)
+  const state = listener?.program === 'coredns' ? (listener.state as CorednsState) : 'up'
+  const lines: string[] = []
+  const cached: CacheEntry[] = []
+  const server: DnsServer = {
+    view: dnsViewOf(sharedInformerOf(world, 'coredns').seen),
+    corefile: corefileOf(world, state),
+    upstream,
+    draw: atOf(world).draw,
+    pods: () => podsOf(world),
+    port: to.port,
+    peer: to,
+    searchDomain: machine.identity.searchDomain,
+    log: (line) => lines.push(line),
+    ...(typeof state === 'object' && {
+      cache: { now: world.now, entries: state.cache ?? [], store: (entry) => cached.push(entry) },
+    }),
+  }
+  const response = resolve(server, query)
+  if (listener && lines.length + cached.length > 0)
+    record?.({
+      type: 'dns/answered',
+      machine: to.machine,
+      pod: to.pod,
+      process: listener.id,
+      log: lines.join(''),
+      cached,
+    })
+  return response
+}
+
+const MAX_CACHE_ENTRIES = 1000
+
+function withCached(state: CorednsState, cached: readonly CacheEntry[], { now }: World): CorednsState {
+  if (typeof state !== 'object' || cached.length === 0) return state
+  const kept = (state.cache ?? []).filter(({ expiresAt }) => expiresAt > now)
+  return { ...state, cache: [...kept, ...cached].slice(-MAX_CACHE_ENTRIES) }
+}
+
+export function onDnsAnswered(world: World, fact: DnsFact): World {
+  const machine = getSorted(world.machines, fact.machine)
+  const pod = machine && recordIn(machine, fact.pod)
+  const before = pod && processById(pod.processes, fact.process)
+  if (!before) return world
+  const state = withCached(before.state as CorednsState, fact.cached, world)
+  const processes = withProcess(pod.processes, {
+    ...before,
+    state,
+    output: appendOutput(before.output, world.now, 'stdout', fact.log),
+  })
+  return withMachine(world, fact.machine, {
+    ...machine,
+    pods: setSorted(machine.pods, fact.pod, { ...pod, processes }),
+  })
+}

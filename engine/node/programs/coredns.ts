@@ -1,0 +1,32 @@
+/**
+ * The CoreDNS process. With kubeadm's Corefile it only opens its ports; any other configuration is loaded by
+ * dns/coredns-process.ts, which is not in the browser's first download. cluster/coredns-server.ts answers its queries.
+ *
+ * Left out: the `lameduck` delay at shutdown.
+ */
+import { corednsServer, corefilePath } from '../../images/coredns.ts'
+import { part } from '../../std/part.ts'
+import type { CorednsState } from '../dns/coredns-process.ts'
+import { DEFAULT_COREFILE } from '../kubeadm/coredns.ts'
+import type { NodeHost, NodeProgram } from './node-host.ts'
+
+const configurable = part<typeof import('../dns/coredns-process.ts')>('programs')
+
+function hasDefaultConfiguration(host: NodeHost): boolean {
+  const { read } = host.files()
+  const nameservers = String(read('/etc/resolv.conf')).match(/(?<=^nameserver ).*/gm)
+  return (
+    read(corefilePath(host.argv)) === DEFAULT_COREFILE &&
+    nameservers?.join() === host.kernel().ctx.machine.identity.nameserver
+  )
+}
+
+export const coredns: NodeProgram<CorednsState> = {
+  watchesFiles: true,
+  run: (saved, input, host) => {
+    const state = saved ?? 'default'
+    if (input.type === 'start' && !hasDefaultConfiguration(host)) return configurable().startCoredns(host)
+    if (input.type === 'woke' && state !== 'up') return configurable().reloadCoredns(state, host)
+    return [state, corednsServer.run(undefined, input, host)[1]]
+  },
+}
