@@ -1,7 +1,8 @@
 /**
- * Code that a first command rarely needs: most kubectl commands, kustomize, Go templates, Go's regular expressions, the
+ * Code that a first command rarely needs: most kubectl commands, kustomize, CEL, Go templates, Go's regular expressions, the
  * larger shell tools, podman, and kubectl inside a container.
  */
+import * as cel from '../api/expressions/entry-points.ts'
 import * as externalClient from '../cluster/external-client.ts'
 import * as podman from '../cluster/terminal/podman-command.ts'
 import * as scp from '../cluster/terminal/scp-command.ts'
@@ -15,6 +16,7 @@ import * as shellTools from '../shell/commands/large-tools.ts'
 import { registerPart } from '../std/part.ts'
 
 registerPart('extras', {
+  ...cel,
   ...externalClient,
   ...podman,
   ...scp,

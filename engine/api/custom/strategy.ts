@@ -6,6 +6,7 @@
  */
 
 import { equalJson } from '../equal.ts'
+import { cel } from '../expressions/lazy.ts'
 import type { FieldError } from '../field-error.ts'
 import type { AnyStrategy } from '../kind.ts'
 import type { Draft, KubeObject } from '../object.ts'
@@ -13,7 +14,6 @@ import type { ServedKind } from '../schema.ts'
 import { failure, type Status } from '../status.ts'
 import type { CustomResourceDefinition } from '../types.generated.ts'
 import { invalid } from '../validate/field-errors.ts'
-import { evaluateCelRules } from './cel-rules.ts'
 import { coerceToSchema, schemaOf } from './coerce.ts'
 import { customColumns, selectableFields } from './columns.ts'
 import { hasCondition } from './conditions.ts'
@@ -89,7 +89,7 @@ function prepareHooks(definition: CustomResourceDefinition, served: ServedKind):
   }
 }
 
-const hasRules = (schema: unknown): boolean =>
+export const hasRules = (schema: unknown): boolean =>
   Array.isArray(schema)
     ? schema.some(hasRules)
     : isJsonMap(schema) && ('x-kubernetes-validations' in schema || Object.values(schema).some(hasRules))
@@ -114,7 +114,10 @@ function withRules(
 ): readonly FieldError[] {
   if (!hasRules(schema)) return errors
   const isBlocked = errors.some(({ type }) => BLOCKING.includes(type))
-  return [...errors, ...(isBlocked ? [invalid('<nil>', null, NOT_CHECKED)] : evaluateCelRules(object, schema, before))]
+  return [
+    ...errors,
+    ...(isBlocked ? [invalid('<nil>', null, NOT_CHECKED)] : cel().evaluateCelRules(object, schema, before)),
+  ]
 }
 
 /** Prefixes an error's path with `status`. */

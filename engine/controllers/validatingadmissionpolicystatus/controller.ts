@@ -5,7 +5,7 @@
  */
 
 import { discovered } from '../../api/custom/custom-resources.ts'
-import { typeWarnings } from '../../api/expressions/check-types.ts'
+import { cel } from '../../api/expressions/lazy.ts'
 import type { Key } from '../../api/object.ts'
 import { allServed } from '../../api/schema-table.ts'
 import type { CustomResourceDefinition, ValidatingAdmissionPolicy } from '../../api/types.generated.ts'
@@ -24,7 +24,7 @@ function reconcile(view: View, name: Key): readonly Command[] {
   const policy = view.get<ValidatingAdmissionPolicy>(POLICIES, name)
   const observedGeneration = policy?.metadata.generation ?? 0
   if (!policy?.spec || policy.status?.observedGeneration === observedGeneration) return []
-  const expressionWarnings = typeWarnings(policy.spec, servedIn(view))
+  const expressionWarnings = cel().typeWarnings(policy.spec, servedIn(view))
   const body = {
     apiVersion: 'admissionregistration.k8s.io/v1',
     kind: 'ValidatingAdmissionPolicy',

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/admissionregistration/validation/validation.go
  */
-import { compileMatchConditions, compilePolicy } from '../../api/expressions/policy.ts'
+import { cel } from '../../api/expressions/lazy.ts'
 import type { FieldError } from '../../api/field-error.ts'
 import { pathSegment } from '../../api/path-segment.ts'
 import type {
@@ -135,7 +135,7 @@ const conditions =
   (provided?: CompileErrors): Check<readonly MatchCondition[]> =>
   (list, path) => {
     const compileErrors =
-      provided ?? (list.length > 0 ? compileErrorsOf(compileMatchConditions(list, path)) : NO_COMPILE_ERRORS)
+      provided ?? (list.length > 0 ? compileErrorsOf(cel().compileMatchConditions(list, path)) : NO_COMPILE_ERRORS)
     const condition = all<MatchCondition>(
       requiredField('expression', compiles(compileErrors)),
       requiredField('name', like(qualifiedName)),
@@ -324,7 +324,7 @@ const annotations =
 const EMPTY_POLICY = 'validations or auditAnnotations must contain at least one item'
 
 export function validateValidatingPolicy({ metadata, spec = {} }: ValidatingAdmissionPolicy): readonly FieldError[] {
-  const parsed = compilePolicy(spec)
+  const parsed = cel().compilePolicy(spec)
   const compileErrors = compileErrorsOf([
     ...parsed.conditions,
     ...parsed.variables,
@@ -393,7 +393,7 @@ const mutation = (compileErrors: CompileErrors): Check<Mutation> =>
   )
 
 export function validateMutatingPolicy({ spec = {} }: MutatingAdmissionPolicy): readonly FieldError[] {
-  const { conditions: matchConditions, variables, mutations } = compilePolicy(spec)
+  const { conditions: matchConditions, variables, mutations } = cel().compilePolicy(spec)
   const compileErrors = compileErrorsOf([...matchConditions, ...variables, ...mutations])
   return [
     ...common(compileErrors, mutatingOperations)(spec, 'spec'),

@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */
-import { deviceSelectorError, isSelectorTooComplex } from '../../api/expressions/device.ts'
+import { cel } from '../../api/expressions/lazy.ts'
 import type {
   Device,
   DeviceClaim,
@@ -112,9 +112,9 @@ export const selector: Check<DeviceSelector | null> = (item, path) => {
   const { expression = '' } = item.cel
   const field = `${path}.cel.expression`
   if (expression.length > MAX_SELECTOR_LENGTH) return [tooLong(field, MAX_SELECTOR_LENGTH)]
-  const error = deviceSelectorError(expression)
+  const error = cel().deviceSelectorError(expression)
   if (error !== undefined) return [invalid(field, expression, error)]
-  return isSelectorTooComplex(expression) ? [forbidden(field, 'too complex, exceeds cost limit')] : NO_ERRORS
+  return cel().isSelectorTooComplex(expression) ? [forbidden(field, 'too complex, exceeds cost limit')] : NO_ERRORS
 }
 
 const opaque: Check<OpaqueDeviceConfiguration> = ({ driver = '', parameters }, path) => {

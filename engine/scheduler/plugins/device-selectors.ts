@@ -4,8 +4,7 @@
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel
  */
 
-import { evaluateDeviceSelector } from '../../api/expressions/device.ts'
-import { quantityOfText, versionOfText } from '../../api/expressions/quantity-semver.ts'
+import { cel } from '../../api/expressions/lazy.ts'
 import type { DeviceAttribute, DeviceSelector } from '../../api/types.generated.ts'
 import type { Value } from '../../lang/cel/values.ts'
 import { isErrorValue } from '../../lang/cel/values.ts'
@@ -13,7 +12,7 @@ import type { FilterFailure } from '../status.ts'
 import type { PoolDevice } from './device-pools.ts'
 
 function attributeValue({ int, bool, string, version }: DeviceAttribute): Value {
-  if (version !== undefined) return versionOfText(version)
+  if (version !== undefined) return cel().versionOfText(version)
   return int === undefined ? (bool ?? string ?? null) : BigInt(int)
 }
 
@@ -45,7 +44,7 @@ function toCelDevice({ device, slice }: PoolDevice, selectors: readonly Selector
   return new Map<Value, Value>([
     ['driver', driver],
     ['attributes', byDomain(device.attributes ?? {}, driver, referenced, attributeValue)],
-    ['capacity', byDomain(device.capacity ?? {}, driver, referenced, ({ value }) => quantityOfText(value))],
+    ['capacity', byDomain(device.capacity ?? {}, driver, referenced, ({ value }) => cel().quantityOfText(value))],
     ['allowMultipleAllocations', device.allowMultipleAllocations ?? false],
   ])
 }
@@ -70,7 +69,7 @@ export const selectorsOf = (owner: string, selectors: readonly DeviceSelector[] 
 export function matches(item: PoolDevice, selectors: readonly Selector[]): boolean | FilterFailure {
   const device = toCelDevice(item, selectors)
   for (const { origin, expression } of selectors) {
-    const result = evaluateDeviceSelector(expression, device)
+    const result = cel().evaluateDeviceSelector(expression, device)
     if (isErrorValue(result)) return pluginError(`${origin}: CEL runtime error: ${result.errorMessage}`)
     if (result !== true) return false
   }

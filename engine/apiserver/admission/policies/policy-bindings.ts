@@ -4,7 +4,8 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/generic
  * Left out: the informer delay. A policy takes effect as soon as it is written.
  */
-import { compilePolicy, type PolicySpec } from '../../../api/expressions/policy.ts'
+import { cel } from '../../../api/expressions/lazy.ts'
+import type { PolicySpec } from '../../../api/expressions/policy.ts'
 import type { KubeObject, ResourceName } from '../../../api/object.ts'
 import type { ServedKind } from '../../../api/schema.ts'
 import type { ValidatingAdmissionPolicyBindingSpec } from '../../../api/types.generated.ts'
@@ -25,7 +26,7 @@ export interface BoundPolicy {
   readonly binding: Binding
 }
 
-export const compiledPolicyOf = memoize(({ spec }: Policy) => compilePolicy(spec))
+export const compiledPolicyOf = memoize(({ spec }: Policy) => cel().compilePolicy(spec))
 
 const GROUP = 'admissionregistration.k8s.io'
 

@@ -6,8 +6,8 @@
  * is accepted); the latency of calls for requests from the scheduler and the kubelets.
  */
 
+import { cel } from '../../../api/expressions/lazy.ts'
 import type { Expression } from '../../../api/expressions/policy.ts'
-import { compileMatchConditions } from '../../../api/expressions/policy.ts'
 import type { Operation } from '../../../api/json-patch.ts'
 import type { Draft, KubeObject, ResourceName } from '../../../api/object.ts'
 import type { ServedKind } from '../../../api/schema.ts'
@@ -40,7 +40,7 @@ export function webhooksIn(store: Store, which: 'validating' | 'mutating'): read
 }
 
 const conditionsFor = memoize(({ matchConditions }: Webhook): readonly Expression[] =>
-  compileMatchConditions(matchConditions, ''),
+  cel().compileMatchConditions(matchConditions, ''),
 )
 
 type WebhookTarget = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>

@@ -4,9 +4,10 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go (OpenAPISchema)
  */
 
-import { validateCelRules } from '../../../api/custom/cel-cost.ts'
 import { fieldAt } from '../../../api/custom/selectable.ts'
+import { hasRules } from '../../../api/custom/strategy.ts'
 import { validateDefaults } from '../../../api/custom/validate-defaults.ts'
+import { cel } from '../../../api/expressions/lazy.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import type { JSONSchemaProps, ValidationRule } from '../../../api/types.generated.ts'
 import { type Check, itemsOf, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
@@ -275,5 +276,6 @@ export const validateSchema: Check<JSONSchemaProps> = (schema, path) => {
     ...validateSchemaNode(schema, path, { isRoot: true, inMetadata: false }),
   ]
   if (errors.length > 0) return errors
-  return unsupported === undefined ? validateCelRules(schema, path) : [invalid(path, '', unsupported)]
+  if (unsupported !== undefined) return [invalid(path, '', unsupported)]
+  return hasRules(schema) ? cel().validateCelRules(schema, path) : []
 }
