@@ -60,7 +60,7 @@ export const nginxImage = (tags: readonly string[], megabytes: number, version =
   stopSignal: 'SIGQUIT',
   shell: 'debian',
   accounts: { nginx: 101 },
-  tools: ['curl'],
+  tools: ['curl', 'envsubst'],
   files: { '/usr/share/nginx/html/index.html': WELCOME_PAGE },
   tags,
   megabytes,
