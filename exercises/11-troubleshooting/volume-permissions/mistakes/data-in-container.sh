@@ -1,0 +1,4 @@
+# catches: ledger
+# message: not-on-claim
+kubectl set env deployment ledger PGDATA=/tmp/pgdata
+sleep 90

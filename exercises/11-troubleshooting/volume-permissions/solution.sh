@@ -1,0 +1,10 @@
+kubectl logs deploy/queue
+kubectl patch deployment queue -p '{"spec":{"template":{"spec":{"securityContext":{"fsGroup":999}}}}}'
+kubectl logs deploy/signer
+kubectl patch deployment signer -p '{"spec":{"template":{"spec":{"securityContext":{"fsGroup":1500}}}}}'
+kubectl logs deploy/ledger
+kubectl set env deployment ledger PGDATA=/var/lib/postgresql/data/pgdata
+kubectl rollout status deployment queue
+kubectl rollout status deployment signer
+kubectl rollout status deployment ledger
+sleep 10
