@@ -2,16 +2,25 @@
  * The cloud-controller-manager's client for the cloud provider API. Its controllers act only while the
  * cloud-controller-manager Pod is running.
  */
+
 import type { Draft } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
+import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { seconds } from '../../std/time.ts'
 import { isRunning } from '../csi/provisioning.ts'
 import type { CloudResponse } from './provider.ts'
 
 export const CLOUD_API = 'https://api.cloud.example/'
 
-/** Must match the manifest of the cloud-controller-manager add-on. */
-const PODS = 'kube-system/app=cloud-controller-manager'
+const IMAGE = /cloud-controller-manager(?:[:@]|$)/
+
+/** The add-on's label is indexed. A Pod with other labels, or in another namespace, is recognized by its image. */
+const isManagerRunning = (view: View): boolean =>
+  isRunning(view, 'kube-system/app=cloud-controller-manager') ||
+  view
+    .list<Pod>('pods')
+    .some((pod) => isPodReady(pod) && pod.spec.containers.some(({ image = '' }) => IMAGE.test(image)))
 
 /** `code` is 0 if the cluster has no cloud provider. */
 export const getFromCloud = (view: View, path: string): CloudResponse =>
@@ -25,7 +34,7 @@ const REQUEUE_LATER: Command = { do: 'lookAgain', after: seconds(5) }
  */
 export function whenRunning(view: View, plan: () => readonly Command[]): readonly Command[] {
   if (getFromCloud(view, '').code === 0) return []
-  return isRunning(view, PODS) ? plan() : [REQUEUE_LATER]
+  return isManagerRunning(view) ? plan() : [REQUEUE_LATER]
 }
 
 type RequestOptions = Pick<Extract<Command, { do: 'ask' }>, 'onRefusal' | 'otherwise' | 'batch'>

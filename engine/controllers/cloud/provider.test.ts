@@ -79,3 +79,14 @@ test('a missing RBAC permission is reported in the Events of the Service', () =>
     `SyncLoadBalancerFailed 2 Error syncing load balancer: failed to add load balancer cleanup finalizer: services "four" is forbidden: ${who} ${what}`,
   ])
 })
+
+test('the cloud-controller-manager works whatever its labels are', () => {
+  const other = cluster({ nodes: 1, cloud: true, files: ADD_ONS })
+  const taints = () => other.run('kubectl get node node-1 -o jsonpath={.spec.taints}').out
+  expect(taints()).toContain('uninitialized')
+  other.run(
+    "sed 's/app: cloud-controller-manager/k8s-app: ccm/' add-ons/cloud-controller-manager.yaml | kubectl apply -f -",
+  )
+  other.advance(seconds(30))
+  expect(taints()).not.toContain('uninitialized')
+})
