@@ -43,6 +43,7 @@ import { wordpress } from '../../images/wordpress.ts'
 import { ZOOKEEPER } from '../../images/zookeeper.ts'
 import { agnhost } from './agnhost/agnhost.ts'
 import { CLIENTS } from './clients.ts'
+import { withFlagCheck } from './component-flags.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
 import { flanneld } from './flanneld.ts'
 import { metricsAdapter } from './metrics-adapter/server.ts'
@@ -59,11 +60,11 @@ export { standIn } from './stand-in.ts'
 
 export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   ...CLIENTS,
-  ...CONTROL_PLANE,
+  ...Object.fromEntries(Object.entries(CONTROL_PLANE).map(([name, program]) => [name, withFlagCheck(program)])),
   ...ZOOKEEPER,
   etcdctl,
   etcdutl,
-  agent,
+  agent: withFlagCheck(agent),
   agnhost,
   crash,
   'busybox-httpd': busyboxHttpd,
@@ -88,10 +89,10 @@ export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   'ingress-controller': ingressController,
   'ingress-nginx': ingressNginx,
   wordpress,
-  'kube-network-policies': kubeNetworkPolicies,
+  'kube-network-policies': withFlagCheck(kubeNetworkPolicies),
   memcached: listener(11211, 'memcached: listening on 11211'),
   'metrics-adapter': metricsAdapter,
-  'metrics-server': metricsServer,
+  'metrics-server': withFlagCheck(metricsServer),
   mongo: listener(27017, '{"msg":"Waiting for connections","attr":{"port":27017}}'),
   mysql: databaseServer(MYSQL),
   ncat,

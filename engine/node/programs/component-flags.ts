@@ -1,0 +1,115 @@
+/**
+ * Checks the flags of control plane components and add-ons when they start. A flag that the real program lacks is an
+ * error. A flag that is not listed here as modelled is reported in the log and in a NotModelled Event.
+ *
+ * Upstream: github.com/spf13/pflag, for the errors
+ * Left out: the usage text that follows an unknown flag; checks of values.
+ */
+
+import type { ProgramOutput } from '../../images/program.ts'
+import { type CommandFlag, commandFlags } from '../../std/command-flags.ts'
+import { klogLine } from '../../std/klog.ts'
+import { own } from '../../std/own.ts'
+import { part } from '../../std/part.ts'
+import { EPOCH } from '../../std/time.ts'
+import { record as recordEvent } from '../node-context.ts'
+import type { NodeHost, NodeProgram } from './node-host.ts'
+
+const knownFlags = part<typeof import('./known-flags.ts')>('control-plane')
+
+const DELEGATED_AUTH = `authentication-kubeconfig authorization-kubeconfig bind-address=127.0.0.1 kubeconfig
+  leader-elect=true`
+
+/**
+ * The modelled flags, by the last part of the image name. `name=value` is modelled only with that value, and `name!`
+ * also only if it is present. In a value, `NODE` is the node's name, `IP` its address and `PKI` kubeadm's directory.
+ */
+const MODELLED_FLAGS: Readonly<Record<string, string>> = {
+  'kube-apiserver': `advertise-address=IP allow-privileged!=true audit-log-path audit-policy-file
+    authorization-mode!=Node,RBAC client-ca-file enable-admission-plugins!=NodeRestriction
+    enable-bootstrap-token-auth!=true encryption-provider-config etcd-cafile etcd-certfile etcd-keyfile etcd-servers
+    kubelet-client-certificate=PKI/apiserver-kubelet-client.crt kubelet-client-key=PKI/apiserver-kubelet-client.key
+    kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname proxy-client-cert-file=PKI/front-proxy-client.crt
+    proxy-client-key-file=PKI/front-proxy-client.key requestheader-allowed-names=front-proxy-client
+    requestheader-client-ca-file requestheader-extra-headers-prefix=X-Remote-Extra-
+    requestheader-group-headers=X-Remote-Group requestheader-username-headers=X-Remote-User secure-port=6443
+    service-account-issuer=https://kubernetes.default.svc.cluster.local service-account-key-file
+    service-account-signing-key-file service-cluster-ip-range tls-cert-file tls-private-key-file`,
+  'kube-controller-manager': `${DELEGATED_AUTH} allocate-node-cidrs=true client-ca-file cluster-cidr cluster-name
+    cluster-signing-cert-file cluster-signing-key-file controllers=*,bootstrapsigner,tokencleaner
+    requestheader-client-ca-file root-ca-file service-account-private-key-file service-cluster-ip-range
+    use-service-account-credentials=true`,
+  'kube-scheduler': `${DELEGATED_AUTH} config`,
+  etcd: `advertise-client-urls=https://IP:2379 cert-file client-cert-auth=true data-dir
+    feature-gates=InitialCorruptCheck=true initial-advertise-peer-urls=https://IP:2380 initial-cluster
+    initial-cluster-state key-file listen-client-urls=https://127.0.0.1:2379,https://IP:2379
+    listen-metrics-urls=http://127.0.0.1:2381 listen-peer-urls=https://IP:2380 name=NODE peer-cert-file
+    peer-client-cert-auth=true peer-key-file peer-trusted-ca-file quota-backend-bytes snapshot-count=10000
+    trusted-ca-file watch-progress-notify-interval=5s`,
+  'kube-proxy': 'config hostname-override=NODE',
+  'metrics-server': `cert-dir kubelet-insecure-tls kubelet-preferred-address-types=InternalIP
+    kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname kubelet-use-node-status-port=true
+    metric-resolution=15s secure-port=10250`,
+  'kube-network-policies': 'hostname-override=NODE v=2',
+  'cloud-controller-manager': `allocate-node-cidrs=true cloud-provider=example cluster-cidr=10.244.0.0/16
+    leader-elect=true`,
+  'local-path-provisioner': 'config=/etc/config/config.json debug health-port',
+  'snapshot-controller': 'leader-election=true v=5',
+}
+
+function unmodelledFlags(host: NodeHost, modelled: string, flags: readonly CommandFlag[]): readonly string[] {
+  const { name: node, identity } = host.kernel().ctx.machine
+  const entries = modelled
+    .replace(/\bIP\b/g, identity.address)
+    .replaceAll('PKI', '/etc/kubernetes/pki')
+    .replaceAll('NODE', node)
+    .split(/\s+/)
+  const accepted = entries.map((entry) => entry.replace('!', ''))
+  const required = entries.flatMap((entry) => (entry.includes('!') ? entry.split('!', 1) : []))
+  return [
+    ...flags.flatMap(({ name, value }) =>
+      accepted.includes(name) || accepted.includes(`${name}=${value}`) ? [] : `--${name}=${value}`,
+    ),
+    ...required.flatMap((name) => (flags.some((flag) => flag.name === name) ? [] : `the removal of --${name}`)),
+  ]
+}
+
+/** The versions whose flags are known. */
+const KNOWN_VERSION = /\/(?:kube-(?:apiserver|controller-manager|scheduler):v1\.36|etcd:3\.6)\./
+
+function unknownFlagExit(component: string, flags: readonly CommandFlag[]): ProgramOutput | undefined {
+  const known = own(knownFlags().KNOWN_FLAGS, component)!.split(/\s+/)
+  const isEtcd = component === 'etcd'
+  const unknown = flags.find(({ name }) => !known.includes(name) && !(isEtcd && name.startsWith('experimental-')))
+  if (!unknown) return undefined
+  return isEtcd
+    ? { stderr: `flag provided but not defined: -${unknown.name}\n`, exit: 2 }
+    : { stderr: `Error: unknown flag: --${unknown.name}\n`, exit: 1 }
+}
+
+function checkFlags(host: NodeHost): ProgramOutput | undefined {
+  const { ctx, pod, container } = host.kernel()
+  const { image = '' } = container
+  const component = /([^/:@]+)(?::[^/@]*)?(?:@.*)?$/.exec(image)?.[1] ?? ''
+  const modelled = own(MODELLED_FLAGS, component)
+  if (modelled === undefined) return undefined
+  const flags = commandFlags(host.argv.slice(1))
+  const ignored = unmodelledFlags(host, modelled, flags)
+  if (ignored.length === 0) return undefined
+  const exit = KNOWN_VERSION.test(image) ? unknownFlagExit(component, flags) : undefined
+  if (exit) return exit
+  const message = `kubefold does not model these flags of ${component} and ignores them: ${ignored.join(', ')}`
+  recordEvent(ctx, pod.pod, 'Warning', 'NotModelled', message)
+  return { stderr: klogLine('W', EPOCH + host.now(), 'kubefold', message) }
+}
+
+/** Startup now depends on the arguments, so the precomputed start output is dropped. */
+export const withFlagCheck = <State>({ beginning: _, ...program }: NodeProgram<State>): NodeProgram<State> => ({
+  ...program,
+  run: (state, input, host) => {
+    const [next, output] = program.run(state, input, host)
+    const check = input.type === 'start' ? checkFlags(host) : undefined
+    if (!check) return [next, output]
+    return [next, check.exit ? check : { ...output, stderr: check.stderr! + (output.stderr ?? '') }]
+  },
+})
