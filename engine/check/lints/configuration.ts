@@ -3,6 +3,7 @@ import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service, ValidatingWebhook } from '../../api/types.generated.ts'
 import { type IndexedScene, isInNeighbour, knowsAllPods, selectorOfService } from './indexed-scene.ts'
 import type { Context, Lints } from './lint.ts'
+import { admitsOnlyPods } from './network-policies.ts'
 import { storedObject } from './scene.ts'
 
 const CREDENTIAL_NAME =
@@ -46,10 +47,18 @@ function interceptsCreation(webhook: ValidatingWebhook, pod: Pod, { world }: Ind
 /** Match conditions are not evaluated here, so they are taken to exempt the webhook's Pods. */
 function blocksOwnPods(webhook: ValidatingWebhook, scene: IndexedScene): boolean {
   if (webhook.failurePolicy === 'Ignore' || webhook.matchConditions?.length) return false
-  const { name = '', namespace = '' } = webhook.clientConfig.service ?? {}
+  return podsOfWebhook(webhook, scene).some((pod) => interceptsCreation(webhook, pod, scene))
+}
+
+function podsOfWebhook({ clientConfig }: ValidatingWebhook, scene: IndexedScene): readonly Pod[] {
+  const { name = '', namespace = '' } = clientConfig.service ?? {}
   const service = storedObject<Service>(scene.world, 'services', namespace, name)
-  const pods = service ? scene.selectPods(namespace, selectorOfService(service)) : []
-  return pods.some((pod) => interceptsCreation(webhook, pod, scene))
+  return service ? scene.selectPods(namespace, selectorOfService(service)) : []
+}
+
+function isUnreachable(webhook: ValidatingWebhook, scene: IndexedScene): boolean {
+  const pods = podsOfWebhook(webhook, scene)
+  return pods.length > 0 && pods.every((pod) => !pod.spec.hostNetwork && admitsOnlyPods(scene.policiesOf(pod)))
 }
 
 export const CONFIGURATION: Lints = {
@@ -116,6 +125,20 @@ export const CONFIGURATION: Lints = {
         .filter((webhook) => blocksOwnPods(webhook, scene))
         .map(({ name }) => ({
           message: `webhook "${name}" has failurePolicy Fail and intercepts the creation of its own Pods`,
+          value: name,
+        })),
+  },
+  'blocked-webhook': {
+    subject: 'WebhookConfiguration',
+    description: 'NetworkPolicies keep the API server from reaching an admission webhook.',
+    why: 'Every matching request waits for timeoutSeconds, and is then rejected or admitted unchecked.',
+    fix: "Add an ingress rule for the webhook's port without `from`, or with an ipBlock for the control plane.",
+    field: 'webhooks',
+    check: ({ webhooks = [] }, { scene }) =>
+      webhooks
+        .filter((webhook) => isUnreachable(webhook, scene))
+        .map(({ name }) => ({
+          message: `the Pods of webhook "${name}" accept no connections from outside the Pod network, where the API server is`,
           value: name,
         })),
   },

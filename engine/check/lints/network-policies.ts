@@ -45,6 +45,17 @@ export function blockedDns(policy: NetworkPolicy, { scene }: Context): Result {
   return blocked.length > 0 && `it blocks egress to DNS (UDP port 53) for ${joinNames(blocked)}`
 }
 
+/** A peer in kube-system may be a Konnectivity agent, which relays the API server's connections. */
+const mayBeApiServer = ({ ipBlock, namespaceSelector }: NetworkPolicyPeer): boolean =>
+  ipBlock !== undefined || (namespaceSelector !== undefined && matchesSelector(namespaceSelector, DNS_NAMESPACE_LABELS))
+
+/** Whether these policies of a Pod restrict its ingress, and no rule can admit the API server on any port. */
+export function admitsOnlyPods(policies: readonly NetworkPolicy[]): boolean {
+  const restricting = policies.filter(({ spec }) => spec.policyTypes?.includes('Ingress') ?? true)
+  const rules = restricting.flatMap(({ spec }) => spec.ingress ?? [])
+  return restricting.length > 0 && !rules.some(({ from = [] }) => from.length === 0 || from.some(mayBeApiServer))
+}
+
 export function unknownPeers({ metadata: { namespace }, spec }: NetworkPolicy, { scene }: Context): Result {
   const peers = [
     ...(spec.ingress ?? []).flatMap(({ from = [] }) => from),

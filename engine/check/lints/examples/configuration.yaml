@@ -71,6 +71,34 @@ webhooks:
   clientConfig: {service: {name: guard, namespace: default}}
   rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]
   # fix: namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [default]}]}
+### blocked-webhook
+apiVersion: v1
+kind: Service
+metadata: {name: guard}
+spec: {selector: {app: guard}, ports: [{port: 443}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: guard, labels: {app: guard}}
+spec: {containers: [{name: guard, image: 'nginx:1.27'}]}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: default-deny}
+spec:
+  podSelector: {}
+  policyTypes: [Ingress]
+  # fix: ingress: [{ports: [{port: 443}]}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: guard}
+webhooks:
+- name: guard.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  clientConfig: {service: {name: guard, namespace: default}}
+  rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [configmaps]}]
 ### default-namespace
 apiVersion: v1
 kind: Pod
