@@ -56,6 +56,8 @@ export interface ApiRequest {
   readonly foreseen?: PrecomputedStatus
   readonly isComplete?: true
   readonly options?: Options
+  /** For a request from a machine, the `namespace/name` of the ServiceAccount to use instead of the kubelet's identity. */
+  readonly serviceAccount?: string
 }
 
 export type Command =

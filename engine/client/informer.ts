@@ -284,7 +284,7 @@ export const restartedControllerState = (): ControllerState => newControllerStat
 /** Adds the client's identity. Requests from built-in components are trusted to be well-formed. */
 export function requestOf(ask: ApiRequest, user: User, userAgent: string): Request {
   const { verb, resource, subresource, namespace, name, body, patchType, foreseen, isComplete, options } = ask
-  const request: AllFields<ApiRequest> & Pick<Request, 'user' | 'userAgent' | 'trusted'> = {
+  const request: AllFields<Omit<ApiRequest, 'serviceAccount'>> & Pick<Request, 'user' | 'userAgent' | 'trusted'> = {
     verb,
     resource,
     subresource,

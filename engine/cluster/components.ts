@@ -15,7 +15,7 @@ import type { SchedulerFact } from '../scheduler/fact.ts'
 import { isSchedulerEvent, scheduler } from '../scheduler/scheduler.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
-import { applyEffects, clientIdentityOf, machineEnvironment } from './effects.ts'
+import { applyEffects, clientIdentityOf, machineEnvironment, serviceAccountIdentity } from './effects.ts'
 import type { RequestFact } from './fact.ts'
 import { countWriteTowardCrash, isCrashing, loseRequest } from './faults/lost-requests.ts'
 import { PROXY_MIN_SYNC_PERIOD } from './latency.ts'
@@ -69,6 +69,7 @@ function handleRequestWithFaults(world: World, { from, ask: request, tag }: Requ
  * ordinary patch.
  */
 function executeRequest(world: World, from: string, request: ApiRequest): readonly [World, Response] {
+  if (request.serviceAccount) return sendAs(world, serviceAccountIdentity(request.serviceAccount), request)
   const result = sendAs(world, clientIdentityOf(from), request)
   return request.foreseen && result[1].code === 409
     ? sendAs(world, clientIdentityOf(from), withStatusPatch(request))

@@ -40,6 +40,17 @@ export const kubeletIdentity = memoizeByString(
   }),
 )
 
+/** The identity of an agent on a node that runs under a ServiceAccount, given as `namespace/name`. */
+export function serviceAccountIdentity(key: string): ClientIdentity {
+  const [namespace, name = ''] = key.split('/')
+  const groups = ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated']
+  return {
+    user: { name: `system:serviceaccount:${namespace}:${name}`, groups },
+    userAgent: name,
+    source: { component: name },
+  }
+}
+
 export const clientIdentityOf = (from: string): ClientIdentity =>
   from === 'kube-scheduler' ? SCHEDULER : kubeletIdentity(from)
 

@@ -1,6 +1,7 @@
 /**
  * NetworkPolicy enforcement. Flannel does not enforce policies; an agent on each node evaluates the first packet of
- * every connection of a selected Pod. Without the agent, all traffic is allowed.
+ * every connection of a selected Pod. Calico does the same for the Pods that it attached. Without either, all traffic
+ * is allowed.
  *
  * Upstream: sigs.k8s.io/kube-network-policies (pkg/dataplane): nftables with an NFQUEUE
  * Left out: the agent's watch latency. Established connections are never re-evaluated.
@@ -8,8 +9,8 @@
 
 import type { NetworkPolicy, Pod } from '../api/types.generated.ts'
 import { getObject, listObjects } from '../etcd/store.ts'
-import { recordIn } from '../node/kubelet/compact-pod.ts'
 import type { Machine } from '../node/machine-state.ts'
+import { calicoRouteFor } from '../node/network/cni/calico.ts'
 import { leaseFor } from '../node/network/cni/flannel.ts'
 import { podAt } from '../node/network/machine-network.ts'
 import {
@@ -20,7 +21,8 @@ import {
 } from '../node/network/network-policy.ts'
 import type { NetworkTopology } from '../node/network/topology.ts'
 import { parseIpv4 } from '../std/ipv4.ts'
-import { getSorted, sortedValues, visitSorted } from '../std/sorted.ts'
+import { getSorted, sortedValues } from '../std/sorted.ts'
+import { runsAgent } from './pod-network.ts'
 import { storeOf, type World } from './world.ts'
 
 const POLICIES = 'networkpolicies.networking.k8s.io'
@@ -28,21 +30,12 @@ const POLICIES = 'networkpolicies.networking.k8s.io'
 const AGENT = 'kube-network-policies'
 
 /** Whether the agent runs on a machine, in a hostNetwork Pod. */
-function isEnforcing(machine: Machine): boolean {
-  if (machine.isStandIn) return true
-  let found = false
-  visitSorted(machine.pods, ({ pod }, uid) => {
-    if (pod.spec.hostNetwork)
-      found = recordIn(machine, uid)!.processes.some(
-        ({ program, exiting }) => program === AGENT && exiting === undefined,
-      )
-    return !found
-  })
-  return found
-}
+const isEnforcing = (machine: Machine): boolean => machine.isStandIn || runsAgent(machine, AGENT)
 
 interface PodOnNode extends PodWithPolicies {
   readonly node: string
+  /** Felix's rules stay in the kernel, so they apply even while calico-node is down. */
+  readonly isOnCalico: boolean
 }
 
 /** The Pod with this Pod IP. `near` is any machine that knows the other nodes' Pod CIDRs. */
@@ -53,7 +46,10 @@ function findPodByIp(
   network: NetworkTopology['network'],
 ): PodOnNode | undefined {
   const nearNetwork = network(near)
-  const node = (nearNetwork && leaseFor(nearNetwork, address)?.node) ?? near
+  const node =
+    (nearNetwork && !podAt(nearNetwork, address)
+      ? (calicoRouteFor(nearNetwork, address) ?? leaseFor(nearNetwork, address))?.node
+      : undefined) ?? near
   const machine = getSorted(world.machines, node)
   const link = machine && podAt(machine.network, address)
   const localPod = link && getSorted(machine.pods, link.uid)?.pod
@@ -64,6 +60,7 @@ function findPodByIp(
   const policies = listObjects(store, POLICIES, namespace) as readonly NetworkPolicy[]
   return {
     node,
+    isOnCalico: link.cali !== undefined,
     pod,
     namespaceLabels: getObject(store, 'namespaces', namespace!)?.metadata.labels,
     policies: policies.filter((policy) => selectsPod(policy, pod)),
@@ -100,7 +97,7 @@ export function policyEvaluator(
       (one) => one && one.node === node && one.policies.length > 0,
     )
     if (!selected) return undefined
-    return isEnforcing(getSorted(world.machines, node)!)
+    return selected.isOnCalico || isEnforcing(getSorted(world.machines, node)!)
       ? evaluatePolicies({ packet, source, target })
       : unenforcedVerdict(node, selected)
   }

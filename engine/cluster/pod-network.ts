@@ -1,15 +1,19 @@
 /**
  * What the CNI agents of a machine learn from the rest of the cluster. It is computed when a network is read, so a new
  * node costs the other nodes no facts.
+ *
+ * Left out: the time that BGP takes to converge, and to withdraw the routes of a node that is down.
  */
 
-import { collectionOf } from '../etcd/store.ts'
+import { collectionOf, listObjects } from '../etcd/store.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import type { Machine } from '../node/machine-state.ts'
+import { addressOf, type CalicoNetwork, isWithin } from '../node/network/cni/calico.ts'
+import { IP_POOLS, poolSettings, validPools } from '../node/network/cni/calico-ipam.ts'
 import { leasesOf, withFlannelLeases } from '../node/network/cni/flannel.ts'
 import type { MachineNetwork } from '../node/network/machine-network.ts'
-import { visitSorted } from '../std/sorted.ts'
-import { sharedInformerOf, type World } from './world.ts'
+import { sortedValues, visitSorted } from '../std/sorted.ts'
+import { sharedInformerOf, storeOf, type World } from './world.ts'
 
 /** Whether a hostNetwork Pod on the machine runs the program. */
 export function runsAgent(machine: Machine, agent: string): boolean {
@@ -24,9 +28,28 @@ export function runsAgent(machine: Machine, agent: string): boolean {
   return found
 }
 
+/** Adds the IPPools, and a route for each block of another node. Blocks outside every pool are not advertised. */
+function learnedByCalico(world: World, name: string, calico: CalicoNetwork): CalicoNetwork {
+  const pools = validPools(listObjects(storeOf(world), IP_POOLS)).map(({ spec }) => poolSettings(spec))
+  const poolOf = (block: string) => pools.find(({ cidr }) => isWithin(cidr, addressOf(block)))
+  const peers = sortedValues(world.machines).flatMap(({ network }) =>
+    network.calico && network.node !== name ? network : [],
+  )
+  const routes = peers.flatMap(({ node, address: publicIp, calico: peer }) =>
+    peer!.blocks
+      .filter(poolOf)
+      .map((block, _at, [first]) => ({ node, block, publicIp, tunnelAddress: addressOf(first!) }))
+      .filter(({ block }) => poolOf(block)!.tunnel === 'vxlan' || (calico.usesBgp && peer!.usesBgp)),
+  )
+  const claimed = peers.flatMap((peer) => peer.calico!.blocks)
+  return { ...calico, blocks: calico.blocks.filter(poolOf), pools, routes, claimed }
+}
+
 export function podNetworkOf(world: World, machine: Machine): MachineNetwork {
   const nodes = collectionOf(sharedInformerOf(world, 'kube-proxies').seen, 'nodes').objects
-  const network = withFlannelLeases(machine.network, leasesOf(nodes))
+  const { calico } = machine.network
+  const leased = withFlannelLeases(machine.network, leasesOf(nodes))
+  const network = calico ? { ...leased, calico: learnedByCalico(world, machine.name, calico) } : leased
   const isStopped = network.backend === 'udp' && !runsAgent(machine, 'flanneld')
   return isStopped ? { ...network, flannel: { ...network.flannel, isStopped } } : network
 }

@@ -60,7 +60,7 @@ const condition = (
 export const NETWORK_NOT_READY =
   'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
 
-export const isNetworkReady = ({ network }: Machine): boolean => network.overlay
+export const isNetworkReady = ({ network }: Machine): boolean => network.overlay || network.calico !== undefined
 
 export function nodeConditions(machine: Machine, now: Millis): readonly NodeCondition[] {
   const { startedAt, readyAt, trouble } = machine.kubelet

@@ -3,11 +3,12 @@
  * it imports a JSON copy, which add-ons.test.ts generates and keeps up to date.
  *
  * Upstream: the install manifests of sigs.k8s.io/kube-network-policies, sigs.k8s.io/metrics-server, sigs.k8s.io/gateway-api
- * (v1.6.1, standard channel), github.com/rancher/local-path-provisioner, github.com/flannel-io/flannel and
- * github.com/kubernetes-csi/external-snapshotter (v8.6.0). The Ingress and Gateway controllers, the metrics adapter,
+ * (v1.6.1, standard channel), github.com/rancher/local-path-provisioner, github.com/flannel-io/flannel,
+ * github.com/projectcalico/calico and github.com/kubernetes-csi/external-snapshotter (v8.6.0). The Ingress and Gateway controllers, the metrics adapter,
  * the cloud provider and the disk driver are generic and stand for no product.
  * Left out: field descriptions of the CRDs; GRPCRoute, TLSRoute, TCPRoute, UDPRoute, ListenerSet and BackendTLSPolicy;
- * volume group snapshots, and snapshot API versions that are no longer served.
+ * volume group snapshots, and snapshot API versions that are no longer served; Calico's CRDs other than IPPool and
+ * BlockAffinity.
  */
 import { own } from '../../std/own.ts'
 import manifests from './manifests.generated.json' with { type: 'json' }
@@ -20,6 +21,8 @@ export const ADD_ONS: Readonly<Record<string, string>> = Object.fromEntries(file
 
 export const FLANNEL: string = manifests['flannel.yaml']
 
+export const CALICO: string = manifests['calico.yaml']
+
 export const GATEWAY_API: string = manifests['gateway-api.yaml']
 
 /** By file name. */
@@ -29,6 +32,7 @@ export const VOLUME_SNAPSHOTS: Readonly<Record<string, string>> = Object.fromEnt
 
 /** Add-ons that are too large for every home directory are applied by URL. */
 const PUBLISHED: Readonly<Record<string, string>> = {
+  calico: 'https://raw.githubusercontent.com/projectcalico/calico/v3.31.2/manifests/calico.yaml',
   'gateway-api': 'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.6.1/standard-install.yaml',
 }
 

@@ -6,7 +6,7 @@ import type { FetchFailure } from '../../images/program.ts'
 import { KNOWN_AUTHORITY } from '../../images/tls-verify.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { buildUrl } from '../internet.ts'
-import { ADD_ONS, FLANNEL, GATEWAY_API, VOLUME_SNAPSHOTS } from './add-ons.ts'
+import { ADD_ONS, CALICO, FLANNEL, GATEWAY_API, VOLUME_SNAPSHOTS } from './add-ons.ts'
 
 const SNAPSHOTTER = /^kubernetes-csi\/external-snapshotter$/
 
@@ -23,7 +23,8 @@ const BUNDLED_FILES: readonly (readonly [project: RegExp, file: string, text: st
   [SNAPSHOTTER, 'deploy/kubernetes/snapshot-controller/kustomization.yaml', ofSnapshots(/-controller\.yaml$/)],
   [/^kubernetes-sigs\/gateway-api$/, 'config/crd/kustomization.yaml', kustomization('standard-install.yaml')],
   [/^rancher\/local-path-provisioner$/, 'deploy/kustomization.yaml', kustomization('local-path-storage.yaml')],
-  [/^flannel-io\/flannel$/, 'kube-flannel.yml', FLANNEL],
+  [/^projectcalico\/calico$/, 'calico.yaml', CALICO],
+  [/^(?:flannel-io|coreos)\/flannel$/, 'kube-flannel.yml', FLANNEL],
   [/^kubernetes-sigs\/gateway-api$/, 'standard-install.yaml', GATEWAY_API],
   [/^kubernetes-sigs\/kube-network-policies$/, 'install.yaml', ADD_ONS['add-ons/kube-network-policies.yaml']!],
   ...Object.entries(VOLUME_SNAPSHOTS).map(([file, text]) => [SNAPSHOTTER, file, text] as const),
@@ -43,11 +44,15 @@ const CERN_PAGE = `<html><head></head><body><header>
 const KEYS = /^https:\/\/(?:pkgs\.k8s\.io\/.*\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/
 const KEY = '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nkubefold\n-----END PGP PUBLIC KEY BLOCK-----\n'
 
+/** Older guides fetch Calico's manifest from its documentation site. */
+const CALICO_DOCS = /^https:\/\/(?:docs\.projectcalico\.org|(?:projectcalico\.)?docs\.tigera\.io)\/.*\/calico\.yaml$/
+
 const GITHUB_URL = /^https:\/\/(?:github|raw\.githubusercontent)\.com\/([^/]+\/[^/]+)\/.*$/
 
 export function bundledContentAt(address: string): string | undefined {
   if (address === 'http://info.cern.ch/') return CERN_PAGE
   if (KEYS.test(address)) return KEY
+  if (CALICO_DOCS.test(address)) return CALICO
   const [, project] = GITHUB_URL.exec(address) ?? []
   return project === undefined
     ? undefined

@@ -33,7 +33,7 @@ export const matchesImage = (pattern: string, reference: ImageReference): boolea
   spellingsOf(reference).some((spelling) => matchesGlob(pattern.replace(/:\*$/, ''), spelling))
 
 const CLUSTER_COMPONENT =
-  /^(?:docker\.io\/(?:kubefold\/|rancher\/local-path-provisioner$)|ghcr\.io\/flannel-io\/|registry\.k8s\.io\/(?:coredns\/|etcd$|kube-(?:apiserver|controller-manager|scheduler|proxy)$|metrics-server\/|networking\/kube-network-policies$|sig-storage\/))/
+  /^(?:docker\.io\/(?:kubefold\/|rancher\/local-path-provisioner$)|ghcr\.io\/flannel-io\/|(?:docker|quay)\.io\/calico\/|registry\.k8s\.io\/(?:coredns\/|etcd$|kube-(?:apiserver|controller-manager|scheduler|proxy)$|metrics-server\/|networking\/kube-network-policies$|sig-storage\/))/
 
 /** Whether the simulated cluster itself runs this image. */
 export const isClusterComponent = ({ repository }: ImageReference): boolean => CLUSTER_COMPONENT.test(repository)

@@ -119,6 +119,25 @@ esac
 secret argocd-initial-admin-secret password
 `
 
+const calicoImage = (
+  program: string,
+  megabytes: number,
+  ...paths: readonly string[]
+): Omit<ImageDefinition, 'tags'> => ({
+  command: [paths[0]!],
+  executables: paths.map((path) => ({ path, program })),
+  otherwise: 'stand-in',
+  shell: true,
+  megabytes,
+})
+
+const CALICO_IMAGES = Object.fromEntries(
+  ['docker.io', 'quay.io'].flatMap((registry) => [
+    [`${registry}/calico/node`, calicoImage('calico-node', 150, '/usr/sbin/start_runit', '/bin/calico-node')],
+    [`${registry}/calico/cni`, calicoImage('calico-install', 70, '/opt/cni/bin/install')],
+  ]),
+)
+
 /** Images with more behavior than a stand-in. */
 const MODELED_IMAGES: Readonly<Record<string, Omit<ImageDefinition, 'tags'>>> = {
   'registry.k8s.io/ingress-nginx/controller': {
@@ -133,6 +152,7 @@ const MODELED_IMAGES: Readonly<Record<string, Omit<ImageDefinition, 'tags'>>> = 
     tools: ['bash', 'curl'],
     megabytes: 105,
   },
+  ...CALICO_IMAGES,
   'quay.io/argoproj/argocd': argoCd(),
   'quay.io/metallb/controller': withSetupScript('/controller', METALLB),
   'quay.io/jetstack/cert-manager-cainjector': withSetupScript('/app/cmd/cainjector/cainjector', CERT_MANAGER),

@@ -1,6 +1,7 @@
 /** The lazily loaded part for administering a node: its services, its tools and kubeadm. */
 export { kubeadm } from '../kubeadm/kubeadm.ts'
 export { apt, aptCache, aptMark } from './apt.ts'
+export { calicoAdd, calicoError, usesCalico } from './calico-plugin.ts'
 export { chroot } from './chroot.ts'
 export { crictl } from './crictl/crictl.ts'
 export { ctr } from './ctr.ts'

@@ -11,8 +11,11 @@ import type { PodRecord } from './pod-record.ts'
 
 export function sandboxNetworkError(ctx: NodeContext, { pod }: PodRecord, attempt: number): string {
   const id = sandboxId(ctx, pod, attempt)
-  const { podCidr } = ctx.machine.network
-  const problem = ctx.machine.services && host().cniPluginError(ctx.machine)
+  const { podCidr, calico } = ctx.machine.network
+  const problem =
+    calico && host().usesCalico(ctx.machine)
+      ? host().calicoError(ctx, pod)
+      : ctx.machine.services && host().cniPluginError(ctx.machine)
   const cause =
     problem ??
     (podCidr === undefined

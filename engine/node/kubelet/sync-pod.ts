@@ -117,6 +117,7 @@ export function onSandboxCreated(ctx: NodeContext, record: PodRecord): PodRecord
 
 function setUpPodNetwork(ctx: NodeContext, { pod }: PodRecord): string | undefined {
   if (pod.spec.hostNetwork) return ''
+  if (ctx.machine.network.calico && host().usesCalico(ctx.machine)) return host().calicoAdd(ctx, pod)
   // A CNI plugin can be missing only if the host has been modified.
   if (ctx.machine.services && host().cniPluginError(ctx.machine)) return undefined
   const [network, address] = cniAdd(ctx.machine.network, pod.metadata, hostPortsOf(pod))

@@ -40,7 +40,7 @@ const CALICO_DEVICES = {
 /** The device exists while an IPPool uses its encapsulation. */
 export function calicoDevice({ calico }: MachineNetwork, kind: Encapsulation): TunnelDevice | undefined {
   if (!calico?.blocks[0] || !calico.pools?.some(({ tunnel }) => tunnel === kind)) return undefined
-  const mtu = calico.tunnelMtu ?? 1500 - OVERHEADS[kind]
+  const mtu = calico.tunnelMtus?.[kind] || 1500 - OVERHEADS[kind]
   return { kind, ...CALICO_DEVICES[kind], address: tunnelAddressOf(calico), mtu }
 }
 

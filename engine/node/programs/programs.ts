@@ -42,6 +42,7 @@ import {
 import { wordpress } from '../../images/wordpress.ts'
 import { ZOOKEEPER } from '../../images/zookeeper.ts'
 import { agnhost } from './agnhost/agnhost.ts'
+import { calicoInstall, calicoNode } from './calico.ts'
 import { CLIENTS } from './clients.ts'
 import { withFlagCheck } from './component-flags.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
@@ -69,6 +70,8 @@ export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   crash,
   'busybox-httpd': busyboxHttpd,
   'echo-basic': echoBasic,
+  'calico-install': calicoInstall,
+  'calico-node': calicoNode,
   flanneld,
   gateway,
   goproxy: listener(8080, 'started'),

@@ -33,15 +33,22 @@ export interface CalicoNetwork {
   /** The address blocks that this node has claimed. */
   readonly blocks: readonly string[]
   readonly lastReserved?: string
-  /** Overrides the MTU of the tunnel device. */
-  readonly tunnelMtu?: number
-  /** Set if calico-node runs without BIRD, so that only VXLAN pools get routes. */
-  readonly withoutBgp?: true
-  /** Derived from the IPPools when the network is read, and never stored. */
+  /** The `namespace/name` that calico-node runs as. Set once it has started. */
+  readonly serviceAccount?: string
+  /** Without BIRD, only VXLAN pools get routes. */
+  readonly usesBgp?: boolean
+  /** The configured MTU of each tunnel device, or 0 to derive it. */
+  readonly tunnelMtus?: Readonly<Record<Encapsulation, number>>
+  // The rest is derived from the IPPools and the other nodes when the network is read, and never stored.
   readonly pools?: readonly CalicoPool[]
-  /** Derived from the other nodes when the network is read, and never stored. */
   readonly routes?: readonly CalicoRoute[]
+  /** The blocks of all other nodes. */
+  readonly claimed?: readonly string[]
+  /** The addresses of the nodes with which no BGP session can be established. */
+  readonly blockedPeers?: readonly string[]
 }
+
+export const BGP_PORT = 179
 
 /** Every Pod's gateway. No interface has this address: the host end of the veth answers for it by proxy ARP. */
 export const CALICO_GATEWAY = '169.254.1.1'
