@@ -50,6 +50,11 @@ export function podNetworkOf(world: World, machine: Machine): MachineNetwork {
   const { calico } = machine.network
   const leased = withFlannelLeases(machine.network, leasesOf(nodes))
   const network = calico ? { ...leased, calico: learnedByCalico(world, machine.name, calico) } : leased
-  const isStopped = network.backend === 'udp' && !runsAgent(machine, 'flanneld')
-  return isStopped ? { ...network, flannel: { ...network.flannel, isStopped } } : network
+  if (network.backend !== 'udp') return network
+  return {
+    ...network,
+    // The classic setup of this backend attaches containers to Docker's own bridge.
+    ...(machine.runtime === 'docker' && { bridge: 'docker0' }),
+    ...(!runsAgent(machine, 'flanneld') && { flannel: { ...network.flannel, isStopped: true } }),
+  }
 }

@@ -49,7 +49,7 @@ export interface MachineNetwork {
   readonly flannel?: FlannelOptions
   /** Present once Calico is installed on the machine. */
   readonly calico?: CalicoNetwork
-  /** The name of the bridge, unless it is cni0. */
+  /** The name of the bridge, unless it is cni0. Derived when the network is read, and never stored. */
   readonly bridge?: 'docker0'
   /** flanneld runs and has written subnet.env. */
   readonly overlay: boolean

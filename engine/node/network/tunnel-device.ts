@@ -6,7 +6,7 @@
  */
 
 import { type Encapsulation, tunnelAddressOf } from './cni/calico.ts'
-import { flannelMtu, OVERHEADS, VNI, vtepAddress } from './cni/flannel.ts'
+import { type FlannelOptions, flannelMtu, OVERHEADS, VNI, vtepAddress } from './cni/flannel.ts'
 import type { MachineNetwork } from './machine-network.ts'
 
 export interface TunnelDevice {
@@ -17,6 +17,7 @@ export interface TunnelDevice {
   /** The UDP port of the outer packet, or 0 for IP-in-IP. */
   readonly port: number
   readonly vni?: number
+  readonly index?: number
 }
 
 /** The Linux default, which predates the IANA port 4789. */
@@ -25,11 +26,24 @@ const UDP_PORT = 8285
 
 /** Undefined with host-gw. The TUN device of the udp backend exists only while flanneld has it open. */
 export function flannelDevice(network: MachineNetwork): TunnelDevice | undefined {
-  const { overlay, podCidr, backend, flannel: { port, vni = VNI, isStopped } = {} } = network
+  const { overlay, podCidr, backend, flannel: { port, vni = VNI, isStopped, index } = {} } = network
   if (!overlay || podCidr === undefined || backend === 'host-gw') return undefined
   const common = { address: vtepAddress(podCidr), mtu: flannelMtu(network) }
   if (backend === 'vxlan') return { kind: 'vxlan', name: `flannel.${vni}`, port: port ?? VXLAN_PORT, vni, ...common }
-  return isStopped ? undefined : { kind: 'udp', name: 'flannel0', port: port ?? UDP_PORT, ...common }
+  return isStopped
+    ? undefined
+    : { kind: 'udp', name: 'flannel0', port: port ?? UDP_PORT, ...common, ...(index && { index }) }
+}
+
+/** Applies the settings of a flanneld that starts. The udp backend creates a new device each time. */
+export function withFlannelBackend(
+  { flannel: _previous, ...network }: MachineNetwork,
+  backend: MachineNetwork['backend'],
+  options: FlannelOptions,
+): MachineNetwork {
+  const { nextIndex: index, bridged } = network
+  if (backend === 'udp' && bridged) return { ...network, backend, flannel: { ...options, index }, nextIndex: index + 1 }
+  return { ...network, backend, ...(Object.keys(options).length > 0 && { flannel: options }) }
 }
 
 const CALICO_DEVICES = {

@@ -14,6 +14,7 @@ import { EPOCH } from '../../std/time.ts'
 import { addressOf, isWithin } from '../network/cni/calico.ts'
 import { VNI } from '../network/cni/flannel.ts'
 import type { MachineNetwork } from '../network/machine-network.ts'
+import { withFlannelBackend } from '../network/tunnel-device.ts'
 import type { NodeContext } from '../node-context.ts'
 import { startFlannel } from '../node-registration.ts'
 import { type FlannelConfig, parseFlannelConfig } from './flannel-config.ts'
@@ -66,22 +67,10 @@ function leaseError(name: string, podCidr: string | undefined, network: string):
 }
 
 function configure(ctx: NodeContext, config: FlannelConfig, flags: Flags): void {
-  const { flannel: _previous, ...network } = ctx.machine.network
-  const backend = config.backend!
   const masquerades = flagValues(flags, 'ip-masq').at(-1) === 'true'
   const flannel = { ...config.options, ...(!masquerades && { withoutMasquerade: true as const }) }
-  // The classic setup of Flannel with Docker attaches containers to Docker's own bridge.
-  const usesDockerBridge = backend === 'udp' && ctx.machine.runtime === 'docker' && !network.bridged
-  ctx.machine = {
-    ...ctx.machine,
-    network: {
-      ...network,
-      backend,
-      clusterCidr: config.network,
-      ...(Object.keys(flannel).length > 0 && { flannel }),
-      ...(usesDockerBridge && { bridge: 'docker0' }),
-    },
-  }
+  const configured = withFlannelBackend(ctx.machine.network, config.backend!, flannel)
+  ctx.machine = { ...ctx.machine, network: { ...configured, clusterCidr: config.network } }
 }
 
 function backendLog(host: NodeHost, { backend, options }: FlannelConfig): readonly LogEntry[] {

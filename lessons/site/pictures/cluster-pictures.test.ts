@@ -80,6 +80,27 @@ describe('packet-path', () => {
     expect(reply.at(-1)!.header.source).toBe(`${it.get('services', 'default/web')!.spec!.clusterIP}:80`)
   })
 
+  test('shows flanneld adding and removing the outer header with the udp backend, and docker0 on a Docker node', () => {
+    const it = cluster({ preset: 'three-runtimes' })
+    const manifest = 'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml'
+    it.run(`curl -sL ${manifest} | sed s/vxlan/udp/ | kubectl apply -f -`)
+    it.run(pod('a', { nodeName: 'node-2' }))
+    it.run(pod('b', { nodeName: 'node-1' }))
+    it.advance(30_000)
+    const history = beginHistory('three-runtimes', 1, it.world())
+    const { request, reply } = packetPath(it.world(), history, { from: 'a', to: 'b:80' }).data!
+    const titles = request.filter(({ kind }) => kind !== 'rules').map(({ title }) => title)
+    expect(titles.join(' ')).toMatch(
+      /^a veth\w+ docker0 route flannel0 flanneld eth0 eth0 flanneld flannel0 route cni0 veth\w+ b$/,
+    )
+    expect(changes(request)).toEqual(['node-2 flanneld encapsulate', 'node-1 flanneld decapsulate'])
+    expect(changes(reply)).toEqual(['node-1 flanneld encapsulate', 'node-2 flanneld decapsulate'])
+    expect(request.find(({ tunnel }) => tunnel)!.tunnel).toMatchObject({
+      name: 'UDP',
+      outer: { source: '172.18.0.4:8285', destination: '172.18.0.3:8285' },
+    })
+  })
+
   test('masquerades an external client whose NodePort is on another node', () => {
     const { request } = clusterAfter(...CLIENT_AND_WEB).draw(packetPath, { from: 'outside' })
     expect(request[0]!.node).toBe('')

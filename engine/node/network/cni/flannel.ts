@@ -32,6 +32,8 @@ export interface FlannelOptions {
   readonly directRouting?: true
   /** The MTU of the node network, from which the backend's overhead is subtracted. */
   readonly mtu?: number
+  /** The interface index of flannel0, if it was created after the first Pod. */
+  readonly index?: number
   /** Set without `--ip-masq`. */
   readonly withoutMasquerade?: true
   /** With the udp backend, derived from the machine's processes when the network is read. Never stored. */

@@ -11,9 +11,18 @@ import { formatIpv4, lastOf, parseCidr } from '../../../std/ipv4.ts'
 import { daemonPortsOn } from '../../daemons.ts'
 import { recordsIn } from '../../kubelet/compact-pod.ts'
 import { isLoopback, type Link } from '../../network/iproute2.ts'
+import { tunnelDevices } from '../../network/tunnel-device.ts'
 import type { Process } from '../../runtime/process.ts'
 import type { NodeHost } from '../node-host.ts'
-import { busyboxUsage, gatewayIn, isHostNetwork, linksIn, networkChangeError, routeLines } from './kernel-view.ts'
+import {
+  busyboxUsage,
+  gatewayIn,
+  isHostNetwork,
+  linksIn,
+  networkChangeError,
+  networkOf,
+  routeLines,
+} from './kernel-view.ts'
 import { processesIn } from './processes.ts'
 
 const netmask = (cidr: string): string => {
@@ -181,6 +190,19 @@ export function netstat(host: NodeHost, argv: readonly string[]): CommandResult 
 const socketText = (address: string, port: string, width: number): string =>
   `${address.padStart(width)}:${port.padEnd(5)}`
 
+/** The UDP sockets of the tunnels: flanneld's, or the kernel's for VXLAN. */
+function tunnelSockets(host: NodeHost): readonly Listener[] {
+  if (!isHostNetwork(host)) return []
+  const network = networkOf(host)
+  return tunnelDevices(network).flatMap(({ kind, port }) =>
+    kind === 'ipip'
+      ? []
+      : kind === 'udp'
+        ? { address: network.address, port, owner: 'flanneld' }
+        : { address: '0.0.0.0', port, owner: '' },
+  )
+}
+
 export function ss(host: NodeHost, argv: readonly string[]): CommandResult {
   const parsed = parseArguments(argv, { flags: 'taulnpeimos46Hr' })
   if (typeof parsed === 'string') return { err: `${parsed.split('\n')[0]}\n`, code: 255 }
@@ -194,6 +216,13 @@ export function ss(host: NodeHost, argv: readonly string[]): CommandResult {
     const users = flags.has('p') && name ? `users:(("${name}",pid=${pid},fd=6))` : ''
     return `${type('tcp')}LISTEN 0      511    ${socketText(bracketed(address), String(port), 13)} ${socketText(bracketed(wildcardAddress(address)), '*', 12)} ${users}\n`
   })
+  const tunnels = (flags.has('l') || flags.has('a')) && (flags.has('u') || !flags.has('t')) ? tunnelSockets(host) : []
+  for (const { address, port, owner } of tunnels) {
+    const users = flags.has('p') && owner ? `users:(("${owner}"))` : ''
+    rows.push(
+      `${type('udp')}UNCONN 0      0      ${socketText(address, String(port), 13)} ${socketText('0.0.0.0', '*', 12)} ${users}\n`,
+    )
+  }
   return {
     out: `${type('Netid')}State  Recv-Q Send-Q Local Address:Port  Peer Address:Port  Process\n${rows.join('')}`,
   }
