@@ -50,7 +50,8 @@ const expectedData: Doubt = (failure) => {
 
 /** Who owns a claim or a host directory depends on the storage, and on what wrote to it before. */
 const volumeOwner: Doubt = ({ pod, container, output }) => {
-  if (!/Permission denied|Operation not permitted|wrong ownership|must be writable/.test(output)) return undefined
+  if (!/Permission denied|Operation not permitted|wrong ownership|must be writable|read-only directory/.test(output))
+    return undefined
   const mount = container.volumeMounts?.find(({ name }) =>
     pod.spec.volumes?.some((one) => one.name === name && (one.persistentVolumeClaim ?? one.ephemeral ?? one.hostPath)),
   )

@@ -43,10 +43,10 @@ const languageImage = (command: string, megabytes: number, tools: string): Image
 
 const HTTPD_INDEX = '<html><body><h1>It works!</h1></body></html>\n'
 
-/** A database's account, and its data directory, which any user can write to. */
-const dataDirectory = (account: string, path: string): Partial<ImageDefinition> => ({
+/** A database's account, and its data directory, which by default any user can write to. */
+const dataDirectory = (account: string, path: string, mode = 0o1777): Partial<ImageDefinition> => ({
   accounts: { [account]: 999 },
-  directories: { [path]: [account, 0o1777] },
+  directories: { [path]: [account, mode] },
   volumes: [path],
 })
 
@@ -88,7 +88,11 @@ const OFFICIAL: Readonly<Record<keyof typeof OFFICIAL_VERSIONS, ImageSource>> = 
   kibana: standInImage(5601, 480),
   mariadb: wrappedServerImage('mysql', '/usr/sbin/mariadbd', [], 120, MYSQL_DATA),
   memcached: wrappedServerImage('memcached', '/usr/local/bin/memcached', [], 31),
-  mongo: withExecutables('/usr/bin', { mongosh: 'mongosh' }, wrappedServerImage('mongo', '/usr/bin/mongod', [], 250)),
+  mongo: withExecutables(
+    '/usr/bin',
+    { mongosh: 'mongosh' },
+    wrappedServerImage('mongo', '/usr/bin/mongod', [], 250, dataDirectory('mongodb', '/data/db', 0o755)),
+  ),
   'mongo-express': standInImage(8081, 65),
   mysql: withExecutables(
     '/usr/bin',

@@ -9,6 +9,7 @@ import { guestbookFrontend } from '../../images/guestbook-frontend.ts'
 import { ingressController } from '../../images/ingress-controller.ts'
 import { ingressNginx } from '../../images/ingress-nginx.ts'
 import { metricsServer } from '../../images/metrics-server.ts'
+import { mongo } from '../../images/mongo.ts'
 import { perl } from '../../images/perl.ts'
 import { phpApache } from '../../images/php-apache.ts'
 import { redisCli } from '../../images/redis/client.ts'
@@ -96,7 +97,7 @@ export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   memcached: listener(11211, 'memcached: listening on 11211'),
   'metrics-adapter': metricsAdapter,
   'metrics-server': withFlagCheck(metricsServer),
-  mongo: listener(27017, '{"msg":"Waiting for connections","attr":{"port":27017}}'),
+  mongo,
   mysql: databaseServer(MYSQL),
   ncat,
   nonewprivs,
