@@ -17,7 +17,7 @@ import { getObject, listObjects } from '../etcd/store.ts'
 import type { MetricsServerState } from '../images/metrics-server.ts'
 import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
 import { handleMetricsRequest, type MetricsSource } from '../metrics/api.ts'
-import { recordIn, recordsIn } from '../node/kubelet/compact-pod.ts'
+import { recordIn } from '../node/kubelet/compact-pod.ts'
 import { listenerOn } from '../node/kubelet/local-request.ts'
 import type { Machine } from '../node/machine-state.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
@@ -52,14 +52,11 @@ function metricsSourceOf(world: World, firstAt: number): MetricsSource {
     firstAt,
     nodes: () => listObjects(store, 'nodes') as readonly KubeObject[] as readonly Node[],
     pods: (namespace) => listObjects(store, 'pods', namespace) as readonly KubeObject[] as readonly Pod[],
-    podsOn: (node) => {
-      const machine = reachableMachine(world, node)
-      return machine && recordsIn(machine).map((record) => ({ record, milliCpu: machine.capacity.milliCpu }))
-    },
+    machineOf: (node) => reachableMachine(world, node),
     placed: (pod) => {
       const machine = reachableMachine(world, pod.spec.nodeName ?? '')
       const record = machine && recordIn(machine, uidOnMachine(pod))
-      return record && { record, milliCpu: machine.capacity.milliCpu }
+      return record && { record, machine }
     },
   }
 }

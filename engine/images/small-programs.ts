@@ -30,25 +30,44 @@ function flagValue(host: ProgramHost, ...names: readonly string[]): string | und
   return undefined
 }
 
-const UNITS: Readonly<Record<string, number>> = { K: 2 ** 10, M: 2 ** 20, G: 2 ** 30, Mi: 2 ** 20, Gi: 2 ** 30, '': 1 }
+const UNITS: Readonly<Record<string, number>> = {
+  K: 2 ** 10,
+  k: 2 ** 10,
+  M: 2 ** 20,
+  m: 2 ** 20,
+  G: 2 ** 30,
+  g: 2 ** 30,
+  Mi: 2 ** 20,
+  Gi: 2 ** 30,
+  '': 1,
+}
 
 function parseBytes(text: string | undefined): number {
   const [, digits = '0', unit = ''] = /^(\d+)([A-Za-z]*)$/.exec(text ?? '') ?? []
   return Number(digits) * (own(UNITS, unit) ?? 1)
 }
 
-/** `stress`: allocates the requested memory and keeps running. */
+const TIME_UNITS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 }
+
+/** `stress`: each `--vm` worker allocates `--vm-bytes`, and all run until the `--timeout`. */
 export const stress: Program<null> = {
   ignoresEnvironment: true,
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 143 }]
+    const [, count = '0', unit = ''] = /^(\d{1,9})([smhd]?)$/.exec(flagValue(host, '--timeout', '-t') ?? '') ?? []
+    const timeout = Number(count) * own(TIME_UNITS, unit)!
+    if (input.type === 'woke')
+      return [null, { stdout: `stress: info: [1] successful run completed in ${timeout}s\n`, exit: 0 }]
     if (input.type !== 'start') return [null, {}]
-    const memory = parseBytes(flagValue(host, '--vm-bytes', '-mem-total'))
+    const size = flagValue(host, '--vm-bytes', '-mem-total')
+    const workers = Number(flagValue(host, '--vm', '-m')) || (size ? 1 : 0)
+    const cpus = Number(flagValue(host, '--cpu', '-c')) || (workers ? 0 : 1)
     return [
       null,
       {
-        stdout: `stress: info: [1] dispatching hogs: ${memory > 0 ? '0 cpu, 0 io, 1 vm' : '1 cpu, 0 io, 0 vm'}, 0 hdd\n`,
-        memory,
+        stdout: `stress: info: [1] dispatching hogs: ${cpus} cpu, 0 io, ${workers} vm, 0 hdd\n`,
+        memory: workers * parseBytes(size ?? '256M'),
+        ...(timeout > 0 && { wakeAt: host.now() + seconds(timeout) }),
       },
     ]
   },

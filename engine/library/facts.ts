@@ -85,6 +85,8 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'volumes/refreshed': POD,
   'deadline/passed': POD,
   'disk/measured': POD,
+  'resources/measured': { ...MACHINE, at: MILLISECONDS },
+  'container/oomKilled': CONTAINER,
   'mount/retried': { ...POD, at: MILLISECONDS },
   'sandbox/created': POD,
   'sandbox/stopped': POD,

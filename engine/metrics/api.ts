@@ -4,11 +4,13 @@
  * Upstream: sigs.k8s.io/metrics-server (pkg/api)
  * Left out: Table responses; watch.
  */
+
 import type { Draft } from '../api/object.ts'
 import { matchesLabels, type Selector } from '../api/selector.ts'
 import { isSelectorError, parseSelector } from '../api/selector-parser.ts'
 import { failure } from '../api/status.ts'
 import type { Node, Pod } from '../api/types.generated.ts'
+import type { Machine } from '../node/machine-state.ts'
 import type { Millis } from '../std/time.ts'
 import { GROUP_VERSION, lastScrapeAt, nodeMetrics, type PodOnNode, podMetrics } from './samples.ts'
 
@@ -19,8 +21,8 @@ export interface MetricsSource {
   readonly firstAt: Millis
   readonly nodes: () => readonly Node[]
   readonly pods: (namespace: string | undefined) => readonly Pod[]
-  /** The Pods on a node, or undefined if its kubelet is unreachable. */
-  readonly podsOn: (node: string) => readonly PodOnNode[] | undefined
+  /** A node's machine, or undefined if its kubelet is unreachable. */
+  readonly machineOf: (node: string) => Machine | undefined
   /** The same for one Pod. */
   readonly placed: (pod: Pod) => PodOnNode | undefined
 }
@@ -47,8 +49,8 @@ const RESOURCES = {
 
 const measuredNodes = (source: MetricsSource, at: Millis, selector: Selector) =>
   source.nodes().flatMap((node) => {
-    const pods = matchesLabels(selector, node.metadata.labels) ? source.podsOn(node.metadata.name) : undefined
-    return (pods && nodeMetrics(node, pods, source.firstAt, at, source.now)) ?? []
+    const machine = matchesLabels(selector, node.metadata.labels) ? source.machineOf(node.metadata.name) : undefined
+    return (machine && nodeMetrics(node, machine, source.firstAt, at, source.now)) ?? []
   })
 
 const measuredPods = (source: MetricsSource, at: Millis, selector: Selector, namespace: string | undefined) =>

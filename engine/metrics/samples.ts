@@ -7,11 +7,21 @@
  */
 import type { Node, Pod } from '../api/types.generated.ts'
 import { METRICS_PERIOD, metricsPeriodStart } from '../images/request-period.ts'
-import { containerNamed } from '../node/kubelet/container-kind.ts'
+import { recordsIn } from '../node/kubelet/compact-pod.ts'
 import type { PodRecord } from '../node/kubelet/pod-record.ts'
+import type { Machine } from '../node/machine-state.ts'
 import type { ContainerRecord } from '../node/runtime/cri.ts'
+import { runningContainers } from '../node/runtime/usage.ts'
 import { type Millis, seconds, timestamp } from '../std/time.ts'
-import { containerUsage, formatKibibytes, formatNanoCores, type ResourceUsage, sumUsage } from './usage.ts'
+import {
+  containerUsage,
+  formatKibibytes,
+  formatNanoCores,
+  type ResourceUsage,
+  sumUsage,
+  systemUsageOf,
+  withinCapacity,
+} from './usage.ts'
 
 const MIN_WINDOW = seconds(10)
 
@@ -32,29 +42,26 @@ interface ContainerSample {
   readonly use: ResourceUsage
 }
 
-/** A Pod's record and its node's CPU capacity. */
+/** A Pod's record and its machine. */
 export interface PodOnNode {
   readonly record: PodRecord
-  readonly milliCpu: number
+  readonly machine: Machine
 }
 
 /** A sample for each running container, or undefined if any has none yet. */
 function containerSamples(
-  { record: { pod, runtime, processes }, milliCpu }: PodOnNode,
+  { record, machine }: PodOnNode,
   firstAt: Millis,
   at: Millis,
 ): readonly ContainerSample[] | undefined {
-  const samples = runtime.containers
-    .filter(({ state }) => state === 'running')
-    .flatMap((container) => {
-      const spec = containerNamed(pod, container.name)
-      const window = windowOf(container, firstAt, at)
-      if (!spec || window === undefined) return []
-      const own = processes.filter((instance) => instance.container === container.id)
-      return [{ name: container.name, window, use: containerUsage(spec, own, at - METRICS_PERIOD, milliCpu) }]
-    })
-  const running = runtime.containers.filter(({ state }) => state === 'running').length
-  return running > 0 && samples.length === running ? samples.reverse() : undefined
+  const running = runningContainers(record)
+  const samples = running.flatMap((one) => {
+    const window = windowOf(one.container, firstAt, at)
+    return window === undefined
+      ? []
+      : { name: one.spec.name, window, use: containerUsage(machine, one, at - METRICS_PERIOD) }
+  })
+  return running.length > 0 && samples.length === running.length ? samples.reverse() : undefined
 }
 
 const usageOf = ({ milliCpu, bytes }: ResourceUsage) => ({
@@ -87,16 +94,10 @@ export function podMetrics(placed: PodOnNode, firstAt: Millis, at: Millis, now: 
   )
 }
 
-const MEBIBYTE = 2 ** 20
-
-/** The usage of the operating system, the kubelet and the container runtime. */
-export const SYSTEM_USAGE: ResourceUsage = { milliCpu: 42, bytes: 610 * MEBIBYTE }
-
-export function nodeMetrics(node: Node, pods: readonly PodOnNode[], firstAt: Millis, at: Millis, now: Millis) {
+export function nodeMetrics(node: Node, machine: Machine, firstAt: Millis, at: Millis, now: Millis) {
   if (at - METRICS_PERIOD < firstAt) return undefined
-  const ofPods = pods.flatMap((placed) => (containerSamples(placed, firstAt, at) ?? []).map(({ use }) => use))
-  const { milliCpu, bytes } = sumUsage([SYSTEM_USAGE, ...ofPods])
-  const usage = usageOf({ milliCpu: Math.min(milliCpu, pods[0]?.milliCpu ?? milliCpu), bytes })
+  const ofPods = recordsIn(machine).flatMap((record) => containerSamples({ record, machine }, firstAt, at) ?? [])
+  const usage = usageOf(withinCapacity(machine, sumUsage([systemUsageOf(machine), ...ofPods.map(({ use }) => use)])))
   return {
     kind: 'NodeMetrics',
     apiVersion: GROUP_VERSION,

@@ -51,6 +51,10 @@ export type MachineFact =
   | { readonly type: 'deadline/passed'; readonly pod: string }
   /** The kubelet measures a Pod's ephemeral storage usage. */
   | { readonly type: 'disk/measured'; readonly pod: string }
+  /** The eviction manager measures the node's memory and disk. */
+  | { readonly type: 'resources/measured'; readonly at: Millis }
+  /** A write to a memory-backed volume reached the container's memory limit. */
+  | { readonly type: 'container/oomKilled'; readonly pod: string; readonly container: string }
   | { readonly type: 'mount/retried'; readonly pod: string; readonly at: Millis }
   | { readonly type: 'sandbox/created'; readonly pod: string }
   | { readonly type: 'sandbox/stopped'; readonly pod: string }

@@ -2,9 +2,9 @@
  * The state of one machine, as plain data. A Machine is the host; a Node is the API object that its kubelet maintains.
  *
  * Upstream: pkg/kubelet, containerd
- * Left out: swap, allocation of huge pages, devices, CPU and memory manager policies other than `none`, Windows,
- * node-pressure eviction, image garbage collection.
+ * Left out: swap, allocation of huge pages, devices, CPU and memory manager policies other than `none`, Windows.
  */
+
 import type { Pod } from '../api/types.generated.ts'
 import { type Files, noFiles, withTextFile } from '../images/file-tree.ts'
 import type { RegistryImage } from '../images/registry/image-content.ts'
@@ -14,6 +14,7 @@ import { emptySorted, type Sorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { Services } from './host/unit-state.ts'
 import type { StoredPod } from './kubelet/compact-pod.ts'
+import type { EvictionState, ResourceSettings } from './kubelet/eviction/state.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { type MachineNetwork, machineNetwork, NODE_NETWORK } from './network/machine-network.ts'
 import type { ImageOnDisk } from './runtime/image-store.ts'
@@ -92,6 +93,10 @@ export interface Machine {
    * volume plugins, runtime handlers, seccomp profiles, sysctls) and enforces NetworkPolicies without an agent.
    */
   readonly isStandIn?: true
+  /** The user described this stand-in's size, so it can run out of memory and disk. */
+  readonly hasKnownSize?: true
+  /** Present while the machine is more than half full, under pressure, or has its own resource settings. */
+  readonly eviction?: EvictionState
 }
 
 /** Requested resources, as integers. */
@@ -118,6 +123,8 @@ export interface Kubelet {
   readonly statusDue: boolean
   /** The version that was installed when it started. Defaults to the latest. */
   readonly version?: string
+  /** The resource settings that it read when it started, unless they are the defaults. */
+  readonly resources?: ResourceSettings
   /** Uid of the Node, once known. */
   readonly nodeUid: string | null
 }
@@ -137,6 +144,7 @@ export interface MachineSpecification {
   readonly bare?: true
   /** The container runtime. The default is containerd. */
   readonly runtime?: RuntimeName
+  readonly hasKnownSize?: true
   readonly extendedResources?: Capacity['extended']
   readonly isStandIn?: true
 }
@@ -199,6 +207,7 @@ export const newMachine = (specification: MachineSpecification, draw: Draw): Mac
   ...(specification.files && { manifests: [] }),
   ...(specification.bare && { bare: true }),
   network: machineNetwork(specification.name, specification.address, NODE_NETWORK),
+  ...(specification.hasKnownSize && { hasKnownSize: true }),
   ...(specification.isStandIn && { isStandIn: true }),
 })
 

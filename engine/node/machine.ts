@@ -8,7 +8,8 @@
 import type { ClientContext, ClientFact, Component } from '../client/component.ts'
 import type { MachineFact } from './fact.ts'
 import { host } from './host-part.ts'
-import { signalContainer } from './kubelet/container-process.ts'
+import { containerExited, signalContainer } from './kubelet/container-process.ts'
+import { evictionManager } from './kubelet/eviction/state.ts'
 import { onHookFinished } from './kubelet/hook-result.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { onPodChange } from './kubelet/pod-watch.ts'
@@ -86,6 +87,9 @@ const POD_HANDLERS: PodHandlers = {
   'process/killed': withContainerOf((ctx, record, container, { signal = 'SIGKILL' }) =>
     signalContainer(ctx, record, container, signal),
   ),
+  'container/oomKilled': withContainerOf((ctx, record, container) =>
+    container.state === 'running' ? containerExited(ctx, record, container, 137, 'OOMKilled') : record,
+  ),
   'container/typed': (ctx, record, { container, text }) => onContainerTyped(ctx, record, container, text),
   'session/opened': (ctx, record, fact) => onSessionOpened(ctx, record, fact),
   'session/typed': (ctx, record, { session, text }) => onSessionTyped(ctx, record, session, text),
@@ -102,6 +106,7 @@ const POD_HANDLERS: PodHandlers = {
 const RUNTIME_FACTS: ReadonlySet<string> = new Set([
   'process/woke',
   'process/killed',
+  'container/oomKilled',
   'grace/ended',
   'session/typed',
   'session/closed',
@@ -163,6 +168,9 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
     case 'node/judged':
       host().onHostFact(ctx, fact)
       break
+    case 'resources/measured':
+      evictionManager().onResourcesMeasured(ctx, fact.at)
+      break
     case 'image/pulled':
       onImagePulled(ctx, fact.image)
       break
@@ -177,5 +185,6 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
 export const machine: Component<Machine, MachineFact> = (slice, fact, at: ClientContext) => {
   const ctx = newTurn(slice, at)
   dispatch(ctx, fact)
+  if (ctx.hasUsageGrown || ctx.machine.eviction) evictionManager().reviewUsage(ctx)
   return [ctx.machine, ctx.effects]
 }

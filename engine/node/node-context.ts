@@ -94,6 +94,8 @@ export interface NodeContext {
   readonly at: AtMachine
   readonly effects: Effect<MachineFact>[]
   readonly podWorker: PodWorker
+  /** Set by `noteUsage`. */
+  hasUsageGrown?: true
 }
 
 export const recordOf = (ctx: NodeContext, uid: string): PodRecord | undefined => recordIn(ctx.machine, uid)

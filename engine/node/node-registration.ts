@@ -34,14 +34,21 @@ import {
   storeRecord,
 } from './node-context.ts'
 import { patchNode } from './node-patch.ts'
-import { isNetworkReady, mutableStatus, type NodeStatus, nodeConditions, nodeStatus } from './node-status.ts'
+import {
+  allocatableOf,
+  isNetworkReady,
+  mutableStatus,
+  type NodeStatus,
+  nodeConditions,
+  nodeStatus,
+} from './node-status.ts'
 
 const updateKubelet = (ctx: NodeContext, change: Partial<Kubelet>): void => {
   ctx.machine = { ...ctx.machine, kubelet: { ...ctx.machine.kubelet, ...change } }
 }
 
 /** As upstream, Node Events use the Node's name as its UID. */
-const nodeReference = ({ machine }: NodeContext): KubeObject => ({
+export const nodeReference = ({ machine }: NodeContext): KubeObject => ({
   apiVersion: 'v1',
   kind: 'Node',
   metadata: { name: machine.name, uid: machine.name, resourceVersion: '', creationTimestamp: '' },
@@ -257,6 +264,18 @@ function precomputeStatusPatch({ metadata, status = {} }: Node, patch: NodeStatu
   return { uid: metadata.uid, of: status, status: { ...status, ...patch, conditions } }
 }
 
+type Conditions = NonNullable<NodeStatus['conditions']>
+
+/** The Event's reason is the condition's, with Node in place of Kubelet. */
+function recordPressureChanges(ctx: NodeContext, stored: Conditions, conditions: Conditions): void {
+  for (const { type, status, reason = '' } of conditions) {
+    const wasTrue = stored.some((old) => old.type === type && old.status === 'True')
+    if (type === 'Ready' || wasTrue === (status === 'True')) continue
+    const event = reason.replace('Kubelet', 'Node')
+    recordNodeEvent(ctx, event, `Node ${ctx.machine.name} status is now: ${event}`)
+  }
+}
+
 /** Patches the Node's conditions, node info and images. */
 export function updateNodeStatus(ctx: NodeContext): void {
   const node = ctx.at.view.get<Node>('nodes', ctx.machine.name)
@@ -267,8 +286,11 @@ export function updateNodeStatus(ctx: NodeContext): void {
     return before ? { ...condition, lastTransitionTime: before.lastTransitionTime! } : condition
   })
   updateKubelet(ctx, { statusDue: false })
-  const status = { ...mutableStatus(ctx.machine), conditions }
+  // Only a kubelet that was restarted on the host can have other reservations.
+  const allocatable = ctx.machine.services && node && { ...node.status?.allocatable, ...allocatableOf(ctx.machine) }
+  const status = { ...mutableStatus(ctx.machine), conditions, ...(allocatable && { allocatable }) }
   patchNode(ctx, 'status', { status }, node && precomputeStatusPatch(node, status))
+  recordPressureChanges(ctx, stored, conditions)
   const ready = conditions.at(-1)!.status
   if ((stored.find(({ type }) => type === 'Ready')?.status ?? ready) === ready) return
   const reason = ready === 'True' ? 'NodeReady' : 'NodeNotReady'

@@ -3,7 +3,7 @@
  * maintains volumesInUse.
  *
  * Upstream: pkg/kubelet/nodestatus/setters.go
- * Left out: memory, disk and PID pressure (always false), huge pages.
+ * Left out: PID pressure (always false), huge pages.
  */
 
 import { cpuQuantity } from '../api/quantity-units.ts'
@@ -12,6 +12,7 @@ import { UNINITIALIZED } from '../kinds/core/node/node.ts'
 import { memoize } from '../std/cache.ts'
 import type { Millis } from '../std/time.ts'
 import { timestamp } from '../std/time.ts'
+import { bytesOf, pressureOn, type Signal, settingsOf } from './kubelet/eviction/state.ts'
 import type { Machine } from './machine-state.ts'
 import { type ImageOnDisk, imagesBySize } from './runtime/image-store.ts'
 import { RUNTIMES } from './runtime/runtimes.ts'
@@ -19,16 +20,38 @@ import { RUNTIMES } from './runtime/runtimes.ts'
 export type NodeStatus = NonNullable<Node['status']>
 type NodeCondition = NonNullable<NodeStatus['conditions']>[number]
 
-/** The hard eviction threshold for memory, which is subtracted from allocatable. For disk it is 10%. */
-const MEMORY_EVICTION_THRESHOLD = 100 * 1024 ** 2
-
 const KIB = 1024
 
 const kibibytes = (bytes: number): string => `${Math.floor(bytes / KIB)}Ki`
 
-export const allocatableMemory = ({ capacity }: Machine): number => capacity.memoryBytes - MEMORY_EVICTION_THRESHOLD
+function hardThreshold(machine: Machine, signal: Signal, capacity: number): number {
+  const found = settingsOf(machine).thresholds.find((one) => one.signal === signal && one.gracePeriod === undefined)
+  return found ? bytesOf(found.value, capacity) : 0
+}
 
-export const allocatableEphemeral = ({ capacity }: Machine): number => Math.floor(capacity.ephemeralBytes * 0.9)
+/** Allocatable is the capacity minus the reservations and the hard eviction threshold. */
+export const allocatableMilliCpu = (machine: Machine): number =>
+  machine.capacity.milliCpu - settingsOf(machine).reserved.milliCpu
+
+export function allocatableMemory(machine: Machine): number {
+  const { memoryBytes } = machine.capacity
+  return (
+    memoryBytes - settingsOf(machine).reserved.memoryBytes - hardThreshold(machine, 'memory.available', memoryBytes)
+  )
+}
+
+export function allocatableEphemeral(machine: Machine): number {
+  const { ephemeralBytes } = machine.capacity
+  if (!machine.kubelet.resources) return Math.floor(ephemeralBytes * 0.9)
+  const { reserved } = machine.kubelet.resources
+  return ephemeralBytes - reserved.ephemeralBytes - hardThreshold(machine, 'nodefs.available', ephemeralBytes)
+}
+
+export const allocatableOf = (machine: Machine): Readonly<Record<string, string>> => ({
+  cpu: cpuQuantity(allocatableMilliCpu(machine)),
+  'ephemeral-storage': String(allocatableEphemeral(machine)),
+  memory: kibibytes(allocatableMemory(machine)),
+})
 
 const resourceList = (machine: Machine, memory: string, ephemeral: string): Readonly<Record<string, string>> => ({
   cpu: cpuQuantity(machine.capacity.milliCpu),
@@ -62,14 +85,23 @@ export const NETWORK_NOT_READY =
 
 export const isNetworkReady = ({ network }: Machine): boolean => network.overlay || network.calico !== undefined
 
+const UNDER_PRESSURE = {
+  MemoryPressure: ['KubeletHasInsufficientMemory', 'kubelet has insufficient memory available'],
+  DiskPressure: ['KubeletHasDiskPressure', 'kubelet has disk pressure'],
+} as const
+
 export function nodeConditions(machine: Machine, now: Millis): readonly NodeCondition[] {
   const { startedAt, readyAt, trouble } = machine.kubelet
-  const noPressure = (type: string, reason: string, message: string) =>
-    condition(type, 'False', reason, message, startedAt, now)
+  const pressure = (type: string, reason: string, message: string) => {
+    const reported = pressureOn(machine).find((one) => one.type === type)
+    const texts = reported && UNDER_PRESSURE[reported.type]
+    if (texts) return condition(type, 'True', texts[0], texts[1], now, now)
+    return condition(type, 'False', reason, message, machine.eviction ? now : startedAt, now)
+  }
   return [
-    noPressure('MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'),
-    noPressure('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
-    noPressure('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
+    pressure('MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'),
+    pressure('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
+    pressure('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
     readyAt !== null && !trouble
       ? condition('Ready', 'True', 'KubeletReady', 'kubelet is posting ready status', readyAt, now)
       : condition(
@@ -107,7 +139,14 @@ const imageStatus = memoize(({ repository, digest, names, sizeBytes }: ImageOnDi
 }))
 
 /** The status fields, other than conditions, that can change between updates. */
-export const mutableStatus = ({ identity, kubelet, images, labels, runtime = 'containerd' }: Machine): NodeStatus => ({
+export const mutableStatus = ({
+  identity,
+  kubelet,
+  images,
+  eviction,
+  labels,
+  runtime = 'containerd',
+}: Machine): NodeStatus => ({
   nodeInfo: {
     machineID: identity.machineId,
     systemUUID: identity.machineId,
@@ -120,14 +159,15 @@ export const mutableStatus = ({ identity, kubelet, images, labels, runtime = 'co
     operatingSystem: labels['kubernetes.io/os'] ?? 'linux',
     architecture: labels['kubernetes.io/arch'] ?? 'amd64',
   },
-  ...(images.size > 0 && { images: imagesBySize(images).map(imageStatus) }),
+  ...((images.size > 0 || eviction) && { images: imagesBySize(images).map(imageStatus) }),
 })
 
 export function nodeStatus(machine: Machine, now: Millis): NodeStatus {
   const { ephemeralBytes, memoryBytes } = machine.capacity
+  const capacity = resourceList(machine, kibibytes(memoryBytes), kibibytes(ephemeralBytes))
   return {
-    capacity: resourceList(machine, kibibytes(memoryBytes), kibibytes(ephemeralBytes)),
-    allocatable: resourceList(machine, kibibytes(allocatableMemory(machine)), String(allocatableEphemeral(machine))),
+    capacity,
+    allocatable: { ...capacity, ...allocatableOf(machine) },
     conditions: nodeConditions(machine, now),
     addresses: [...internalAddresses(machine), { type: 'Hostname', address: machine.name }],
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },

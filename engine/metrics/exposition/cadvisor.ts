@@ -19,6 +19,8 @@ interface Cgroup extends Usage {
   readonly startedAt: Millis
   readonly cpuLimit: number
   readonly memoryLimit: number
+  /** Set for a container. */
+  readonly cfs?: ContainerStats['cfs']
 }
 
 const EMPTY_LABELS: Labels = { container: '', image: '', name: '', namespace: '', pod: '' }
@@ -101,6 +103,31 @@ function cgroupMetrics(groups: readonly Cgroup[], now: Millis): readonly MetricF
   ]
 }
 
+/** Only containers with a CPU limit have these. */
+function throttlingMetrics(groups: readonly Cgroup[], now: Millis): readonly MetricFamily[] {
+  const each = (value: (cfs: ContainerStats['cfs']) => number): readonly Sample[] =>
+    groups.flatMap(({ labels, cfs, cpuLimit }) =>
+      cfs && cpuLimit > 0 ? { labels, value: value(cfs), at: EPOCH + now } : [],
+    )
+  return [
+    counter(
+      'container_cpu_cfs_periods_total',
+      'Number of elapsed enforcement period intervals.',
+      each(({ periods }) => periods),
+    ),
+    counter(
+      'container_cpu_cfs_throttled_periods_total',
+      'Number of throttled period intervals.',
+      each(({ throttledPeriods }) => throttledPeriods),
+    ),
+    counter(
+      'container_cpu_cfs_throttled_seconds_total',
+      'Total time duration the container has been throttled.',
+      each(({ throttledTime }) => throttledTime / 1000),
+    ),
+  ]
+}
+
 function machineMetrics({ machine }: MachineStats): readonly MetricFamily[] {
   const { bootId: boot_id, machineId: machine_id, kernelVersion, osImage: osVersion } = machine.identity
   const machineSample = (value: number): readonly Sample[] => [
@@ -129,5 +156,6 @@ export function cadvisorMetrics(measured: MachineStats): readonly MetricFamily[]
     cpuLimit: 0,
     memoryLimit: machine.capacity.memoryBytes,
   }
-  return [...cgroupMetrics([root, ...pods.flatMap(groupsOfPod)], now), ...machineMetrics(measured)]
+  const groups = [root, ...pods.flatMap(groupsOfPod)]
+  return [...cgroupMetrics(groups, now), ...throttlingMetrics(groups, now), ...machineMetrics(measured)]
 }

@@ -14,17 +14,17 @@ import { metricsPeriodStart } from '../../images/request-period.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { filesBelow } from '../../node/host/files.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
-import { containerNamed } from '../../node/kubelet/container-kind.ts'
 import type { PodRecord } from '../../node/kubelet/pod-record.ts'
 import { changedBytes, writableLayerBytes } from '../../node/kubelet/storage-eviction.ts'
 import type { Machine } from '../../node/machine-state.ts'
-import { machineDisk } from '../../node/programs/tools/disks.ts'
+import { type CpuTime, cpuTimeOf } from '../../node/runtime/cpu-time.ts'
 import type { ContainerRecord } from '../../node/runtime/cri.ts'
+import { usedDisk } from '../../node/runtime/node-usage.ts'
+import { type RunningContainer, runningContainers } from '../../node/runtime/usage.ts'
 import { own } from '../../std/own.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import { SYSTEM_USAGE } from '../samples.ts'
-import { containerCpuTime, containerUsage } from '../usage.ts'
+import { containerUsage, systemUsageOf, withinCapacity } from '../usage.ts'
 
 export interface Usage {
   /** Recent CPU usage in millicores. */
@@ -39,6 +39,7 @@ export interface ContainerStats extends Usage {
   readonly spec: Container
   /** The size of the writable layer, in bytes. */
   readonly written: number
+  readonly cfs: CpuTime
 }
 
 export interface PodStats extends Usage {
@@ -76,19 +77,18 @@ const sum = (usages: readonly Usage[]): Usage => ({
   bytes: usages.reduce((total, { bytes }) => total + bytes, 0),
 })
 
-function containerStats(
-  machine: Machine,
-  record: PodRecord,
-  container: ContainerRecord,
-  now: Millis,
-): readonly ContainerStats[] {
-  const spec = containerNamed(record.pod, container.name)
-  if (!spec || container.state !== 'running') return []
-  const { milliCpu: nodeMilliCpu } = machine.capacity
-  const processes = record.processes.filter((instance) => instance.container === container.id)
-  const use = containerUsage(spec, processes, metricsPeriodStart(now), nodeMilliCpu)
-  const cpuTime = containerCpuTime(spec, processes, now - container.startedAt, nodeMilliCpu)
-  return [{ ...use, cpuTime, container, spec, written: writableLayerBytes(machine, record, container) }]
+function containerStats(machine: Machine, running: RunningContainer, now: Millis): ContainerStats {
+  const { record, container, spec } = running
+  const cfs = cpuTimeOf(machine, running, now)
+  const written = writableLayerBytes(machine, record, container)
+  return {
+    ...containerUsage(machine, running, metricsPeriodStart(now)),
+    cpuTime: cfs.used,
+    cfs,
+    container,
+    spec,
+    written,
+  }
 }
 
 /** Resolves a Pod's claim to its PersistentVolume. */
@@ -118,25 +118,22 @@ function podStats(machine: Machine, record: PodRecord, now: Millis, disk: Disk, 
   const { pod, runtime } = record
   const sandbox = runtime.sandboxes.find(({ ready }) => ready)
   if (!sandbox) return []
-  const containers = runtime.containers.flatMap((container) => containerStats(machine, record, container, now))
+  const containers = runningContainers(record).map((running) => containerStats(machine, running, now))
   const volumes = volumesOf(machine, record, disk, resolveClaim)
   return [{ ...sum(containers), pod, startedAt: sandbox.createdAt, containers: containers.toReversed(), volumes }]
 }
 
 const keyOf = ({ pod: { metadata } }: PodStats): string => `${metadata.namespace}/${metadata.name}`
 
-const KIBIBYTE = 1024
-
 function diskOf(machine: Machine): Disk {
-  const { size, used } = machineDisk(machine)
   const images = sortedValues(machine.images).reduce((total, { sizeBytes }) => total + sizeBytes, 0)
-  return { capacity: size * KIBIBYTE, used: used * KIBIBYTE, images }
+  return { capacity: machine.capacity.ephemeralBytes, used: usedDisk(machine), images }
 }
 
 /** The constant system overhead since the kubelet started. */
-export const systemUsage = ({ kubelet }: Machine, now: Millis): Usage => ({
-  ...SYSTEM_USAGE,
-  cpuTime: (SYSTEM_USAGE.milliCpu * (now - kubelet.startedAt)) / 1000,
+export const systemUsage = (machine: Machine, now: Millis): Usage => ({
+  ...systemUsageOf(machine),
+  cpuTime: (systemUsageOf(machine).milliCpu * (now - machine.kubelet.startedAt)) / 1000,
 })
 
 export function collectStats(machine: Machine, now: Millis, resolveClaim: ClaimResolver): MachineStats {
@@ -144,5 +141,6 @@ export function collectStats(machine: Machine, now: Millis, resolveClaim: ClaimR
   const pods: readonly PodStats[] = recordsIn(machine)
     .flatMap((record) => podStats(machine, record, now, disk, resolveClaim))
     .sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
-  return { ...sum([systemUsage(machine, now), ...pods]), machine, now, pods, disk }
+  const total = sum([systemUsage(machine, now), ...pods])
+  return { ...total, ...withinCapacity(machine, total), machine, now, pods, disk }
 }

@@ -14,6 +14,7 @@ import type { Machine } from '../machine-state.ts'
 import type { RuntimeName } from '../runtime/runtimes.ts'
 import { runtimeAt } from './cri-sockets.ts'
 import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
+import { resourceSettingsError } from './resource-settings.ts'
 
 const textOf = (machine: Machine, path: string): string | undefined => {
   const node = fileOn(machine, path)
@@ -116,9 +117,16 @@ export function kubeletStartupError(machine: Machine): string | undefined {
   const text = textOf(machine, KUBELET_CONFIG)
   const unread = configError(text)
   if (unread) return unread
-  const parsed = parseYaml(text!)
-  const cause = runError(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {})
+  const config = kubeletConfigOn(machine)
+  const invalid = resourceSettingsError(config, machine.capacity, loadError)
+  if (invalid) return invalid
+  const cause = runError(machine, config)
   return cause && `failed to run Kubelet: ${cause}`
+}
+
+export function kubeletConfigOn(machine: Machine): JsonObject {
+  const parsed = parseYaml(textOf(machine, KUBELET_CONFIG) ?? '')
+  return parsed.ok && isMap(parsed.value) ? parsed.value : {}
 }
 
 const SERVER = `${SERVER_HOST}:${SERVER_PORT}`

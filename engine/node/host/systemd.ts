@@ -22,9 +22,10 @@ import { NETWORK_NOT_READY } from '../node-status.ts'
 import { runtimeOf } from '../runtime/runtimes.ts'
 import { isRuntimeUp } from './cri-sockets.ts'
 import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
-import { apiServerDialError, configuredRuntime, kubeletStartupError } from './kubelet-startup.ts'
+import { apiServerDialError, configuredRuntime, kubeletConfigOn, kubeletStartupError } from './kubelet-startup.ts'
 import { configuredResolvConf } from './node-resolver.ts'
 import { DPKG_STATUS, parsePackages } from './packages.ts'
+import { applyResourceSettings } from './resource-settings.ts'
 import { configuredRuntimes } from './runtime-handlers.ts'
 import { onLogin } from './shell.ts'
 import { bootstrap } from './tls-bootstrap.ts'
@@ -89,6 +90,7 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
   })
   const resolvConf = configuredResolvConf(ctx.machine)
   if (resolvConf !== ctx.machine.kubelet.resolvConf) updateKubelet(ctx, { resolvConf })
+  applyResourceSettings(ctx, kubeletConfigOn(ctx.machine))
   return deaf === undefined
 }
 

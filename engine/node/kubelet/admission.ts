@@ -9,7 +9,7 @@
 import type { Pod } from '../../api/types.generated.ts'
 import { own } from '../../std/own.ts'
 import type { NodeContext } from '../node-context.ts'
-import { allocatableEphemeral, allocatableMemory } from '../node-status.ts'
+import { allocatableEphemeral, allocatableMemory, allocatableMilliCpu } from '../node-status.ts'
 import {
   hostPortFailure,
   matchesNodeSelectorTerms,
@@ -18,11 +18,13 @@ import {
   sysctlFailure,
 } from './admission-predicates.ts'
 import { hostPortsOf } from './container-ports.ts'
+import { evictionManager } from './eviction/state.ts'
 import type { Failure } from './pod-record.ts'
 import { podRequests } from './pod-resources.ts'
 
 export function admissionFailure(ctx: NodeContext, pod: Pod): Failure | undefined {
   return (
+    (ctx.machine.eviction && evictionManager().pressureFailure(ctx.machine, pod)) ??
     (pod.spec.os && podOsFailure(ctx, pod)) ??
     (pod.spec.securityContext?.sysctls && sysctlFailure(ctx, pod)) ??
     resourceFitFailure(ctx, pod) ??
@@ -40,7 +42,7 @@ export function resourceFitFailure({ machine }: NodeContext, pod: Pod): Failure 
   const requests = podRequests(pod)
   return (
     insufficient('pods', 1, held.pods, capacity.pods) ??
-    insufficient('cpu', requests.milliCpu, held.milliCpu, capacity.milliCpu) ??
+    insufficient('cpu', requests.milliCpu, held.milliCpu, allocatableMilliCpu(machine)) ??
     insufficient('memory', requests.memoryBytes, held.memoryBytes, allocatableMemory(machine)) ??
     insufficient('ephemeral-storage', requests.ephemeralBytes, held.ephemeralBytes, allocatableEphemeral(machine))
   )

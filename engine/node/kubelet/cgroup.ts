@@ -2,7 +2,7 @@
  * The cgroup v2 files in a container's /sys/fs/cgroup, derived from its requests and limits.
  *
  * Upstream: Linux cgroup v2
- * Left out: every file except cpu.max, cpu.weight and memory.max.
+ * Left out: every file except cpu.max, cpu.weight, memory.max and those in programs/cgroup-stats.ts.
  */
 
 import { amountOf, milliOf } from '../../api/quantity-units.ts'
@@ -49,5 +49,7 @@ export function cgroupMount(record: PodRecord, container: Container): Mount {
   files = setSorted(files, '/cpu.max', textFile(`${quota} ${PERIOD_MICROSECONDS}\n`))
   files = setSorted(files, '/cpu.weight', textFile(`${weightOf(resources)}\n`))
   files = setSorted(files, '/memory.max', textFile(`${memory}\n`))
+  for (const name of ['/cpu.stat', '/memory.current', '/memory.events'])
+    files = setSorted(files, name, textFile('', 0o444))
   return { at: '/sys/fs/cgroup', files, readOnly: true, fileSystem: 'cgroup2', source: '' }
 }

@@ -39,6 +39,7 @@ import { type InitialEnvironment, isStandIn, type Process } from '../runtime/pro
 import { hasSubPaths } from './container-files.ts'
 import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
 import { userOf } from './container-user.ts'
+import { MEBIBYTE, noteProgramStart, noteUsage } from './eviction/state.ts'
 import { fetchFromPod, listenerOn, type PodResponse } from './local-request.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
 import { scheduleRelist } from './pod-worker.ts'
@@ -54,6 +55,7 @@ import {
   programFor,
   treeOf,
 } from './process-context.ts'
+import { scheduleDiskCheck } from './storage-eviction.ts'
 import { terminationMessage } from './termination-message.ts'
 
 /**
@@ -129,6 +131,7 @@ export function startProcess(context: ContainerContext): PodRecord {
     ...processOf(context, argumentsOf(context), created.id, MAIN_PURPOSE),
     inheritance: initialEnvironmentOf(context),
   }
+  noteProgramStart(ctx, first.program)
   const { beginning, configDir } = getProgram(first.program)
   const { readOnlyRootFilesystem, capabilities } = container.securityContext ?? {}
   const isConfined = created.uid !== 0 || readOnlyRootFilesystem || capabilities?.drop
@@ -171,6 +174,7 @@ export function startFromCache(context: ContainerContext): PodRecord | undefined
   const last = running.standIn ? undefined : startCache.get(container)
   if (last?.content !== content || last.inheritance !== initialEnvironmentOf(context)) return undefined
   if (!arePortsFree(record, last.first.ports)) return undefined
+  noteProgramStart(ctx, last.first.program)
   const { id } = running
   const first = { ...last.first, id, container: id, output: withTime(last.first.output, ctx.at.now) }
   return resumeProbes(ctx, markRunning(context, withProcess(record.processes, first)))
@@ -335,7 +339,15 @@ function applyOutput(
     scheduleAt(ctx, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
   }
   const changed = { ...record, processes: withProcess(record.processes, next) }
+  noteGrowth(ctx, changed, instance, next)
   return instance.purpose.is === 'probe' ? changed : resumeProbes(ctx, changed)
+}
+
+/** Has usage measured after a process allocated memory, or logged another mebibyte. */
+function noteGrowth(ctx: NodeContext, record: PodRecord, before: Process, after: Process): void {
+  if (after.memory > before.memory) noteUsage(ctx)
+  if (Math.floor(after.output.length / MEBIBYTE) > Math.floor(before.output.length / MEBIBYTE))
+    scheduleDiskCheck(ctx, record)
 }
 
 /** Whether the process exceeds its container's memory limit and is OOM-killed. */

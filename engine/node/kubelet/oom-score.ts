@@ -3,7 +3,6 @@
  * memory request.
  *
  * Upstream: pkg/kubelet/qos/policy.go
- * Left out: node-level OOM kills; a container is killed only at its own limit.
  */
 
 import { amountOf } from '../../api/quantity-units.ts'

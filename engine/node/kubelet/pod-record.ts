@@ -23,6 +23,8 @@ export interface Failure {
 export interface Eviction extends Failure {
   /** The Pod is Failed regardless of its containers' exit codes. */
   readonly fails?: true
+  /** The cause is node pressure, so the Pod gets the DisruptionTarget condition. */
+  readonly isDisruption?: true
 }
 
 /** The outcome of starting one container in a sync. */

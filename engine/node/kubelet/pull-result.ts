@@ -8,6 +8,7 @@ import { type NodeContext, recordOf, storeRecord } from '../node-context.ts'
 import { scheduleNodeStatusUpdate } from '../node-registration.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../runtime/image-store.ts'
 import { nextBackOff } from './back-off.ts'
+import { evictionManager, noteImagePull } from './eviction/state.ts'
 import { fetchFor, recorderFor, startNextPull } from './image-manager.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
 import { imageArrived, imageFailed } from './start-containers.ts'
@@ -25,9 +26,16 @@ export function onImagePulled(ctx: NodeContext, image: string): void {
   const reference = parseImage(image) as ImageReference
   const record = recordOf(ctx, first.pod)
   const fetched = fetchFor(ctx, record, first)
-  if ('image' in fetched) {
+  const noSpace =
+    'image' in fetched &&
+    ctx.machine.eviction &&
+    evictionManager().pullSpaceError(ctx.machine, fetched.image, reference.name)
+  if (noSpace) {
+    if (record) pullFailed(ctx, record, first, noSpace)
+  } else if ('image' in fetched) {
     const images = withImage(ctx.machine.images, fetched.image, reference.name)
     if (images !== ctx.machine.images) ctx.machine = { ...ctx.machine, images }
+    noteImagePull(ctx)
     scheduleNodeStatusUpdate(ctx)
     if (record) storeRecord(ctx, pullSucceeded(ctx, record, first, imageOnDisk(ctx.machine.images, reference)!))
   } else if (record) pullFailed(ctx, record, first, fetched.problem)

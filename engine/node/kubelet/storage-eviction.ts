@@ -3,22 +3,22 @@
  * that exceeds an emptyDir, container or Pod limit.
  *
  * Upstream: pkg/kubelet/eviction/eviction_manager.go (localStorageEviction)
- * Left out: logs are not counted.
+ * Left out: rotated logs are not counted.
  */
 
 import { effectivePodResources } from '../../api/pod-resources.ts'
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Pod } from '../../api/types.generated.ts'
-import { type Files, noFiles } from '../../images/file-tree.ts'
+import { type FileNode, type Files, noFiles } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
 import { own } from '../../std/own.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { Machine } from '../machine-state.ts'
 import { type NodeContext, randomLatency, record as recordEvent, scheduleAfter } from '../node-context.ts'
-import { sizeOf } from '../programs/tmpfs-capacity.ts'
-import { type ContainerRecord, NO_PROCESSES } from '../runtime/cri.ts'
+import { type ContainerRecord, NO_PROCESSES, processById } from '../runtime/cri.ts'
 import { imageOf } from '../runtime/image-store.ts'
+import { fileSize } from '../runtime/output.ts'
 import { NONE, type PodRecord, withWorker } from './pod-record.ts'
 import { requestSync } from './pod-worker.ts'
 
@@ -27,8 +27,15 @@ const MEASUREMENT_DELAY: Millis = seconds(45)
 
 const GRACE_SECONDS = 1
 
-/** Critical Pods and static Pods are never evicted. */
 const CRITICAL_PRIORITY = 2_000_000_000
+
+/** Static Pods and Pods with a system PriorityClass are never evicted. */
+export const isCritical = ({ pod, mirror }: Pick<PodRecord, 'pod' | 'mirror'>): boolean =>
+  mirror !== undefined ||
+  pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file' ||
+  (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY
+
+export const sizeOf = ({ kind, size, text }: FileNode): number => (kind === 'file' ? (size ?? text.length) : 0)
 
 /** The size of the files that differ from `original`. Unchanged subtrees are skipped. */
 export function changedBytes(original: Files, files: Files): number {
@@ -46,6 +53,12 @@ export const writableLayerBytes = (
   { id, imageDigest }: ContainerRecord,
 ): number => (layers[id] ? changedBytes(imageFiles(imageOf(images, imageDigest)?.content), layers[id]) : 0)
 
+/** The size of a container's writable layer and log, in bytes. */
+export function containerDiskBytes(machine: Machine, record: PodRecord, container: ContainerRecord): number {
+  const main = processById(record.processes, container.id)
+  return writableLayerBytes(machine, record, container) + (main ? fileSize(main.output) : 0)
+}
+
 interface Usage {
   readonly bytes: number
   readonly limit: unknown
@@ -60,7 +73,7 @@ function storageUsages(ctx: NodeContext, record: PodRecord): readonly Usage[] {
   )
   const containers = runtime.containers.map((container) => ({
     name: container.name,
-    bytes: writableLayerBytes(ctx.machine, record, container),
+    bytes: containerDiskBytes(ctx.machine, record, container),
   }))
   const onDisk = [...containers, ...volumes.filter(({ emptyDir }) => emptyDir.medium !== 'Memory')]
   return [
@@ -101,9 +114,9 @@ export function scheduleDiskCheck(ctx: NodeContext, record: PodRecord): PodRecor
 }
 
 export function onDiskMeasured(ctx: NodeContext, record: PodRecord): PodRecord {
-  const { pod, worker, mirror } = record
+  const { pod, worker } = record
   const message = worker.phase === 'syncing' ? evictionMessage(ctx, record) : undefined
-  if (!message || mirror !== undefined || (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY) return record
+  if (!message || isCritical(record)) return record
   recordEvent(ctx, pod, 'Warning', 'Evicted', message)
   const eviction = { reason: 'Evicted', message }
   return requestSync(ctx, withWorker(record, { phase: 'terminating', graceSeconds: GRACE_SECONDS, eviction }))

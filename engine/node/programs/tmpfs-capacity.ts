@@ -3,14 +3,12 @@
  * allocatable memory.
  *
  * Upstream: pkg/volume/emptydir
- * Left out: enforcement for ordinary writes; only disk-filling tools such as dd check it.
  */
 
 import { effectivePodResources } from '../../api/pod-resources.ts'
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Pod } from '../../api/types.generated.ts'
-import type { FileNode, Mount } from '../../images/file-tree.ts'
-import { sortedEntries } from '../../std/sorted.ts'
+import type { Mount } from '../../images/file-tree.ts'
 import { allocatableMemory } from '../node-status.ts'
 import type { NodeHost } from './node-host.ts'
 
@@ -29,16 +27,4 @@ export function tmpfsCapacity(host: NodeHost, { fileSystem, source }: Mount): nu
   const sizeLimit = pod.pod.spec.volumes?.find((volume) => volume.name === name)?.emptyDir?.sizeLimit
   const limits = [amountOf(sizeLimit as string | undefined), memoryLimitOf(pod.pod), allocatableMemory(ctx.machine)]
   return Math.min(...limits.map((limit) => limit || Number.POSITIVE_INFINITY))
-}
-
-export const sizeOf = ({ kind, size, text }: FileNode): number => (kind === 'file' ? (size ?? text.length) : 0)
-
-/** The bytes available for a file at `path`, not counting the file that it replaces. */
-export function availableBytes(host: NodeHost, path: string): number {
-  const enclosing = host.files().mounts.filter(({ at }) => path === at || path.startsWith(`${at}/`))
-  const mount = enclosing.toSorted((a, b) => b.at.length - a.at.length)[0]!
-  const capacity = tmpfsCapacity(host, mount)
-  if (capacity === undefined) return Number.POSITIVE_INFINITY
-  const others = sortedEntries(mount.files).filter(([inside]) => mount.at + inside !== path)
-  return others.reduce((remaining, [, node]) => remaining - sizeOf(node), capacity)
 }

@@ -52,7 +52,7 @@ function sizeInFile({ text }: OutputPiece): number {
   return text.length + Math.max(1, lines) * LINE_PREFIX_SIZE
 }
 
-const fileSize = ({ pieces, earlier }: Output): number =>
+export const fileSize = ({ pieces, earlier }: Output): number =>
   pieces.reduce((size, piece) => size + sizeInFile(piece), earlier?.size ?? 0)
 
 /** Whether the kubelet has found the file too large since the last write. */

@@ -1,6 +1,6 @@
 /** Reading from and writing to file descriptors: pipes, files and the terminal. */
 import { enforce, type Limit, TEXT_LENGTH } from '../../std/budget.ts'
-import { textBefore } from '../command.ts'
+import { type FileFailure, textBefore } from '../command.ts'
 import { deviceChunk } from '../devices.ts'
 import type { Channel, Channels, Task } from '../state.ts'
 import type { Interpreter } from './context.ts'
@@ -57,7 +57,8 @@ export function write(work: Interpreter, task: Task, descriptor: number, text: s
     work.budget -= 20 + (text.length >> 2)
     work.printed.push({ stream: channel.stream, text })
   }
-  if (channel.to === 'file') appendFile(work, channel.path, text)
+  const failed = channel.to === 'file' && appendFile(work, channel.path, text)
+  if (failed && descriptor !== 2) printError(work, task, `write error: ${failed.failure}`)
   if (channel.to !== 'pipe') return true
   if (!isCapture(channel.pipe) && !hasReader(work, channel.pipe)) return false
   const pending = work.pipes.get(channel.pipe) ?? ''
@@ -68,11 +69,11 @@ export function write(work: Interpreter, task: Task, descriptor: number, text: s
 
 export const isCapture = (pipe: number): boolean => pipe >= FIRST_CAPTURE
 
-function appendFile(work: Interpreter, path: string, text: string): void {
+function appendFile(work: Interpreter, path: string, text: string): FileFailure | undefined {
   const content = textBefore(work.host.files, path) + text
   enforce(TEXT_LENGTH, content.length)
   work.budget -= 10 + (content.length >> 10)
-  work.host.files.write(path, content)
+  return work.host.files.write(path, content)
 }
 
 export const printError = (work: Interpreter, task: Task, text: string): void =>

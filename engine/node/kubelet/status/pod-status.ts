@@ -25,6 +25,7 @@ import {
   containersReadyCondition,
   initializedCondition,
   mergeConditions,
+  mergedCondition,
   podReadyCondition,
   readyToStartCondition,
 } from './pod-conditions.ts'
@@ -132,6 +133,13 @@ function addAddress(status: StatusDraft, record: PodRecord, hostAddress: string)
   status.podIP = ip
 }
 
+function addDisruptionTarget(status: StatusDraft, record: PodRecord, message: string, now: string): void {
+  const draft = { type: 'DisruptionTarget', status: 'True', reason: 'TerminationByKubelet', message } as const
+  const before = conditionOf(record.status.conditions ?? NO_CONDITIONS, draft.type)
+  const others = (status.conditions ?? NO_CONDITIONS).filter(({ type }) => type !== draft.type)
+  status.conditions = [mergedCondition(before, draft, record.pod.metadata.generation, now), ...others]
+}
+
 /** `ended` means that all containers have stopped permanently. */
 export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: boolean): GeneratedStatus {
   const { pod, status: old } = record
@@ -164,6 +172,7 @@ export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: bo
     status.reason = eviction.reason
     status.message = eviction.message
   }
+  if (eviction?.isDisruption && ended) addDisruptionTarget(status, record, eviction.message, now)
   addAddress(status, record, address)
   const generated = { status, phase }
   return hasRestartRules(pod) ? withRestartAllCondition(ctx, record, generated) : generated

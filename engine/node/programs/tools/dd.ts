@@ -6,13 +6,14 @@
  */
 
 import { type FileTree, isFileError } from '../../../images/file-tree.ts'
-import { absolutePath, type CommandHost, type CommandResult } from '../../../shell/command.ts'
+import { absolutePath, type CommandHost } from '../../../shell/command.ts'
 import { sizeInBytes, sliceBytes } from '../../../shell/commands/bytes.ts'
 import { deviceChunk, isDevice } from '../../../shell/devices.ts'
 import { own } from '../../../std/own.ts'
+import { NO_SPACE, roomFor } from '../free-space.ts'
 import type { NodeHost } from '../node-host.ts'
-import { availableBytes } from '../tmpfs-capacity.ts'
 import { isBusybox } from './kernel-view.ts'
+import { OOM_KILLED, type WriteResult } from './large-files.ts'
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, c: 1, w: 2, b: 512 }
 
@@ -55,7 +56,7 @@ function formatSummary(host: NodeHost, bytes: number): string {
 const formatRecords = (bytes: number, block: number): string =>
   `${Math.floor(bytes / block)}+${bytes % block === 0 ? 0 : 1}`
 
-export function dd(host: NodeHost, { argv, directory, draw }: CommandHost): CommandResult {
+export function dd(host: NodeHost, { argv, directory, draw }: CommandHost): WriteResult {
   const operands = Object.fromEntries(argv.slice(1).map((arg) => arg.split(/=(.*)/s, 2))) as Record<string, string>
   if (!operands.if || !operands.of)
     return { err: 'dd: kubefold models only copying between files: specify if= and of=\n', code: 1 }
@@ -69,18 +70,19 @@ export function dd(host: NodeHost, { argv, directory, draw }: CommandHost): Comm
   if (!source) return { err: `dd: can't open '${operands.if}': No such file or directory\n`, code: 1 }
   const requested = Math.min(source.size, count * block)
   const to = absolutePath(directory, operands.of)
-  const available = to === '/dev/null' ? Number.POSITIVE_INFINITY : availableBytes(host, to)
-  const copied = Math.min(requested, available)
+  const room = to === '/dev/null' ? undefined : roomFor(host, to)
+  const copied = room ? Math.min(requested, room.bytes, room.untilOomKill) : requested
   if (copied === Number.POSITIVE_INFINITY)
     return { err: `dd: kubefold does not model unbounded copies: specify count=\n`, code: 1 }
   const problem =
     to === '/dev/null' ? undefined : files.write(to, contentOf(source, from, copied, draw), undefined, copied)
   if (isFileError(problem)) return { err: `dd: can't open '${operands.of}': ${problem.problem}\n`, code: 1 }
+  if (copied === room?.untilOomKill) return OOM_KILLED
   const isFull = copied < requested
   const read = isFull ? Math.min(requested, (Math.floor(copied / block) + 1) * block) : copied
   const counts = `${formatRecords(read, block)} records in\n${formatRecords(copied, block)} records out\n`
   return {
-    err: `${isFull ? `dd: error writing '${operands.of}': No space left on device\n` : ''}${operands.status === 'none' ? '' : `${counts}${formatSummary(host, copied)}\n`}`,
+    err: `${isFull ? `dd: error writing '${operands.of}': ${NO_SPACE}\n` : ''}${operands.status === 'none' ? '' : `${counts}${formatSummary(host, copied)}\n`}`,
     ...(isFull && { code: 1 }),
   }
 }

@@ -10,7 +10,13 @@ import { type FileTree, isFileError, type Mount } from '../../../images/file-tre
 import { absolutePath, type CommandHost, type CommandResult } from '../../../shell/command.ts'
 import { parseArguments } from '../../../shell/commands/arguments.ts'
 import { sortedValues } from '../../../std/sorted.ts'
-import type { Machine } from '../../machine-state.ts'
+import { recordsIn } from '../../kubelet/compact-pod.ts'
+import { imageBytes } from '../../kubelet/eviction/state.ts'
+import { writableLayerBytes } from '../../kubelet/storage-eviction.ts'
+import { HOST, type Machine } from '../../machine-state.ts'
+import { emptyDirBytes, systemDiskBytes, usedDisk } from '../../runtime/node-usage.ts'
+import { sumOf } from '../../runtime/usage.ts'
+import { withPendingWrites } from '../free-space.ts'
 import type { NodeHost } from '../node-host.ts'
 import { visibleMounts } from '../shell-files.ts'
 import { tmpfsCapacity } from '../tmpfs-capacity.ts'
@@ -26,7 +32,6 @@ interface Disk {
 }
 
 const KIB = 1024
-const OS_USAGE_KIB = 3_900_000
 
 /** The size in KiB, rounded up to 4 KiB blocks. */
 const blocksOf = (bytes: number): number => Math.ceil(bytes / 4096) * 4
@@ -37,10 +42,10 @@ const sizeOf = ({ files }: Mount): number =>
     0,
   )
 
-export function machineDisk({ capacity, images }: Machine): Pick<Disk, 'size' | 'used'> {
-  const pulled = sortedValues(images).reduce((sum, image) => sum + image.sizeBytes / KIB, 0)
-  return { size: Math.floor(capacity.ephemeralBytes / KIB), used: Math.round(OS_USAGE_KIB + pulled * 2.5) }
-}
+const machineDisk = (machine: Machine): Pick<Disk, 'size' | 'used'> => ({
+  size: Math.floor(machine.capacity.ephemeralBytes / KIB),
+  used: Math.floor(usedDisk(machine) / KIB),
+})
 
 const DEV_TMPFS_KIB = 65_536
 
@@ -48,7 +53,7 @@ const DEV_TMPFS_KIB = 65_536
 const hasSize = ({ at, fileSystem }: Mount): boolean => fileSystem !== 'cgroup2' && !at.startsWith('/proc')
 
 function disksOf(host: NodeHost): readonly Disk[] {
-  const disk = machineDisk(host.kernel().ctx.machine)
+  const disk = machineDisk(withPendingWrites(host).machine)
   const [root, ...others] = visibleMounts(host)
     .filter(hasSize)
     .map((mount): Disk => {
@@ -127,15 +132,44 @@ interface DiskUsage {
 /** A directory itself takes one block. */
 const DIRECTORY_KIB = 4
 
+/** The bytes in a host's directories whose files are not modelled: the system, the runtime's data and emptyDirs. */
+function unlistedBytes(host: NodeHost): ReadonlyMap<string, number> {
+  const { ctx, running } = host.kernel()
+  if (running.id !== HOST) return new Map()
+  const { machine } = ctx
+  const records = recordsIn(machine)
+  const layers = sumOf(records, (record) =>
+    sumOf(record.runtime.containers, (container) => writableLayerBytes(machine, record, container)),
+  )
+  return new Map([
+    ['/usr', systemDiskBytes(machine)],
+    ['/var/lib/containerd', imageBytes(machine) + layers],
+    ['/var/lib/kubelet/pods', sumOf(records, emptyDirBytes)],
+  ])
+}
+
+interface Walk {
+  readonly files: FileTree
+  readonly unlisted: ReadonlyMap<string, number>
+  /** Whether files are reported too. */
+  readonly all: boolean
+  readonly found: DiskUsage[]
+}
+
 /** Returns the size of a path and reports each directory in post-order. */
-function measure(files: FileTree, path: string, visit: (found: DiskUsage) => void): number {
-  const node = files.lstat(path || '/')
+function measure(walk: Walk, path: string): number {
+  const node = walk.files.lstat(path || '/')
   if (node?.kind === 'link') return 0
-  const names = files.list(path || '/')
-  if (isFileError(names)) return blocksOf(node?.size ?? node?.text.length ?? 0)
-  const inside = names.filter((name) => path !== '' || !['proc', 'sys', 'dev'].includes(name))
-  const size = inside.reduce((sum, name) => sum + measure(files, `${path}/${name}`, visit), DIRECTORY_KIB)
-  visit({ path, size })
+  const names = walk.files.list(path || '/')
+  const size = isFileError(names)
+    ? blocksOf(node?.size ?? node?.text.length ?? 0)
+    : names
+        .filter((name) => path !== '' || !['proc', 'sys', 'dev'].includes(name))
+        .reduce(
+          (sum, name) => sum + measure(walk, `${path}/${name}`),
+          DIRECTORY_KIB + blocksOf(walk.unlisted.get(path) ?? 0),
+        )
+  if (walk.all || !isFileError(names)) walk.found.push({ path, size })
   return size
 }
 
@@ -149,7 +183,8 @@ export function du(host: NodeHost, { argv, directory }: CommandHost): CommandRes
     return String(flags.has('m') ? Math.ceil(size / KIB) : size)
   }
   const maxDepth = flags.has('s') ? 0 : Number(values.d ?? Number.POSITIVE_INFINITY)
-  let [out, err] = ['', '']
+  const unlisted = unlistedBytes(host)
+  let [out, err, sum] = ['', '', 0]
   for (const name of operands.length > 0 ? operands : ['.']) {
     const path = absolutePath(directory, name)
     const top = path === '/' ? '' : path
@@ -160,7 +195,8 @@ export function du(host: NodeHost, { argv, directory }: CommandHost): CommandRes
       continue
     }
     const found: DiskUsage[] = []
-    const total = measure(host.files(), top, (usage) => void found.push(usage))
+    const total = measure({ files: host.files(), unlisted, all: flags.has('a'), found }, top)
+    sum += total
     if (found.length === 0) found.push({ path: top, size: total })
     for (const { path: below, size } of found) {
       const rest = below.slice(top.length)
@@ -168,5 +204,6 @@ export function du(host: NodeHost, { argv, directory }: CommandHost): CommandRes
         out += `${format(size)}\t${name === '/' && rest ? rest : name + rest}\n`
     }
   }
+  if (flags.has('c')) out += `${format(sum)}\ttotal\n`
   return { out, err, ...(err && { code: 1 }) }
 }

@@ -16,6 +16,7 @@ import { ip } from './ip.ts'
 import { iptables } from './iptables.ts'
 import { ipset, ipvsadm } from './ipvs.ts'
 import { hasCapability, isBusybox } from './kernel-view.ts'
+import { fallocate, largeWrite } from './large-files.ts'
 import { arp, ifconfig, netstat, route, ss } from './net-tools.ts'
 import { gpg, lsbRelease, lsmod, modprobe, su, swapon } from './node-setup.ts'
 import { apk, apt } from './packages.ts'
@@ -88,10 +89,11 @@ const TOOLS: Readonly<Record<string, CommandFactory>> = {
   ),
   crictl: onHost('crictl'),
   ctr: onHost('ctr'),
-  dd: withFiles(dd),
+  dd: largeWrite(dd),
   df: withFiles(df),
   dmesg: withArgv(dmesg),
   du: withFiles(du),
+  fallocate: largeWrite(fallocate),
   free: withArgv(free),
   gpg: withFiles((_host, command) => gpg(command)),
   ifconfig: withArgv(ifconfig),

@@ -23,7 +23,9 @@ import { contextOf, treeOf } from '../../kubelet/process-context.ts'
 import type { Machine } from '../../machine-state.ts'
 import { scheduleAfter } from '../../node-context.ts'
 import { containerById, processById } from '../../runtime/cri.ts'
+import { usedMemory } from '../../runtime/node-usage.ts'
 import type { Process } from '../../runtime/process.ts'
+import { withPendingWrites } from '../free-space.ts'
 import type { NodeHost } from '../node-host.ts'
 import { busyboxUsage, isBusybox } from './kernel-view.ts'
 import { listProcesses } from './procps.ts'
@@ -209,16 +211,12 @@ interface Memory {
 }
 
 const KIB = 1024
-const SYSTEM_MEMORY_KIB = 612_000
-const PROCESS_OVERHEAD_KIB = 4200
 
 /** Usage is the machine's daemons plus the containers. Pulled images count as page cache. */
 function memoryOf(machine: Machine): Memory {
   const { capacity, images } = machine
-  const processes = recordsIn(machine).flatMap((record) => record.processes)
-  const inContainers = processes.reduce((sum, { memory }) => sum + memory / KIB + PROCESS_OVERHEAD_KIB, 0)
   const total = Math.floor(capacity.memoryBytes / KIB)
-  const used = Math.min(total, Math.round(SYSTEM_MEMORY_KIB + inContainers))
+  const used = Math.min(total, Math.round(usedMemory(machine) / KIB))
   const read = sortedValues(images).reduce((sum, { sizeBytes }) => sum + sizeBytes / KIB, 0)
   const cached = Math.min(total - used, Math.round(read * 2.5))
   return { total, used, cached, free: total - used - cached }
@@ -238,7 +236,7 @@ export function humanSize(kibibytes: number): string {
 export function free(host: NodeHost, argv: readonly string[]): CommandResult {
   const read = parseArguments(argv, { flags: 'bkmgh' })
   if (typeof read === 'string') return busyboxUsage('free', '[-bkmgh]')
-  const { total, used, cached, free: unused } = memoryOf(host.kernel().ctx.machine)
+  const { total, used, cached, free: unused } = memoryOf(withPendingWrites(host).machine)
   const unit = [...read.flags].find((letter) => UNITS[letter]) ?? 'k'
   const shown = (size: number) => (read.flags.has('h') ? humanSize(size) : String(Math.floor(size / UNITS[unit]!)))
   const line = (title: string, sizes: readonly number[]) =>

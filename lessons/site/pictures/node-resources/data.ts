@@ -6,10 +6,9 @@ import { storeOf, type World } from '../../../../engine/cluster/world.ts'
 import { listObjects } from '../../../../engine/etcd/store.ts'
 import { METRICS_PERIOD, metricsPeriodStart } from '../../../../engine/images/request-period.ts'
 import { uidOnMachine } from '../../../../engine/kinds/core/pod/pod-state.ts'
-import { SYSTEM_USAGE } from '../../../../engine/metrics/samples.ts'
-import { containerUsage, sumUsage } from '../../../../engine/metrics/usage.ts'
+import { containerUsage, sumUsage, systemUsageOf } from '../../../../engine/metrics/usage.ts'
 import { recordIn } from '../../../../engine/node/kubelet/compact-pod.ts'
-import { containerNamed } from '../../../../engine/node/kubelet/container-kind.ts'
+import { runningContainers } from '../../../../engine/node/runtime/usage.ts'
 import { getSorted, hasSorted } from '../../../../engine/std/sorted.ts'
 import type { PictureData } from '../picture.ts'
 import { activePods, isSystem, labelOf, workloadOf } from '../pod-choice.ts'
@@ -60,16 +59,10 @@ function usageOf(world: World, pod: Pod): Amounts {
   const record = machine && recordIn(machine, uidOnMachine(pod))
   if (!record) return NOTHING
   const since = metricsPeriodStart(world.now) - METRICS_PERIOD
-  const usages = record.runtime.containers.flatMap(({ state, name, id }) => {
-    const spec = state === 'running' && containerNamed(record.pod, name)
-    const processes = record.processes.filter(({ container }) => container === id)
-    return spec ? containerUsage(spec, processes, since, machine.capacity.milliCpu) : []
-  })
+  const usages = runningContainers(record).map((running) => containerUsage(machine, running, since))
   const { milliCpu, bytes } = sumUsage(usages)
   return { cpu: milliCpu, memory: bytes }
 }
-
-const HOST_USAGE: Amounts = { cpu: SYSTEM_USAGE.milliCpu, memory: SYSTEM_USAGE.bytes }
 
 function shareOf(world: World, workload: string, pods: readonly Pod[], overhead: Amounts): Share {
   const total = (kind: 'requests' | 'limits') => sum(pods.map((pod) => amountsOf(effectivePodResources(pod, kind))))
@@ -87,7 +80,9 @@ export const pictureData: PictureData<NodeResources> = (world, _history, { syste
   workloads.sort((a, b) => Number(a.qos === 'BestEffort') - Number(b.qos === 'BestEffort'))
   const nodes = (listObjects(storeOf(world), 'nodes') as readonly Node[]).map(({ metadata: { name }, status }) => {
     const pods = bound.filter(({ spec }) => spec.nodeName === name)
-    const overhead = runningMachine(world, name) ? HOST_USAGE : NOTHING
+    const machine = runningMachine(world, name)
+    const host = machine && systemUsageOf(machine)
+    const overhead = host ? { cpu: host.milliCpu, memory: host.bytes } : NOTHING
     const share = (workload: string) =>
       shareOf(
         world,

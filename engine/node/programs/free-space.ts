@@ -1,0 +1,70 @@
+/**
+ * How much a process can still write: to the machine's disk, or to a memory-backed volume, whose files also count
+ * against the container's memory limit.
+ *
+ * Left out: the size of CSI volumes; a full disk for programs other than the shell and its commands.
+ */
+
+import { mountFor } from '../../images/file-tree.ts'
+import { sortedValues } from '../../std/sorted.ts'
+import type { PodRecord } from '../kubelet/pod-record.ts'
+import { sizeOf } from '../kubelet/storage-eviction.ts'
+import { persistMount } from '../kubelet/volumes/persist-mount.ts'
+import type { Machine } from '../machine-state.ts'
+import { storeRecord } from '../node-context.ts'
+import { CSI_MOUNTS, freeDisk, isFiniteNode } from '../runtime/node-usage.ts'
+import { canWriteTo, memoryLimitOf, processMemory, runningContainers, sumOf, tmpfsBytes } from '../runtime/usage.ts'
+import type { NodeHost } from './node-host.ts'
+import { tmpfsCapacity } from './tmpfs-capacity.ts'
+
+/** The machine and the Pod as they will be once the writes of the running process are stored. */
+export function withPendingWrites(host: NodeHost): { readonly machine: Machine; readonly record: PodRecord } {
+  const { ctx, pod } = host.kernel()
+  const scratch = { ...ctx, effects: [] }
+  const written = host.files().mounts.filter(({ readOnly, source }) => !readOnly && source !== '')
+  const record = written.reduce((current, mount) => persistMount(scratch, current, mount), pod)
+  storeRecord(scratch, record)
+  return { machine: scratch.machine, record }
+}
+
+export interface Room {
+  /** The largest size that the file can have. */
+  readonly bytes: number
+  /** At this size, the container reaches its memory limit. */
+  readonly untilOomKill: number
+}
+
+const UNLIMITED = Number.POSITIVE_INFINITY
+
+function memoryLeft(host: NodeHost): number {
+  const { record } = withPendingWrites(host)
+  const running = runningContainers(record).find(({ container }) => container.id === host.kernel().running.id)
+  if (!running) return UNLIMITED
+  return memoryLimitOf(running) - processMemory(running) - tmpfsBytes(record, (name) => canWriteTo(running.spec, name))
+}
+
+/** The room for a file at `path`, including that of the file that it replaces. */
+export function roomFor(host: NodeHost, path: string): Room {
+  const files = host.files()
+  const mount = mountFor(files.mounts, path)
+  const existing = files.stat(path)
+  const replaced = existing ? sizeOf(existing) : 0
+  const capacity = tmpfsCapacity(host, mount)
+  if (mount.readOnly) return { bytes: UNLIMITED, untilOomKill: UNLIMITED }
+  if (capacity !== undefined)
+    return {
+      bytes: Math.max(0, capacity - sumOf(sortedValues(mount.files), sizeOf)) + replaced,
+      untilOomKill: Math.max(0, memoryLeft(host) + replaced),
+    }
+  const isOnDisk = isFiniteNode(host.kernel().ctx.machine) && !mount.source.startsWith(`host ${CSI_MOUNTS}`)
+  return { bytes: isOnDisk ? freeDisk(withPendingWrites(host).machine) + replaced : UNLIMITED, untilOomKill: UNLIMITED }
+}
+
+/** Whether a write of text must be checked. Small writes to a machine with plenty of room need no measurement. */
+export function mayBeFull(host: NodeHost, path: string): boolean {
+  const { ctx } = host.kernel()
+  const isWatched = ctx.hasUsageGrown === true || ctx.machine.eviction !== undefined
+  return isWatched || mountFor(host.files().mounts, path).fileSystem === 'tmpfs'
+}
+
+export const NO_SPACE = 'No space left on device'

@@ -1,0 +1,98 @@
+/**
+ * The memory that a container uses and the CPU that it asks for, computed on demand from each program's baseline, its
+ * arguments and the requests that it served.
+ *
+ * Left out: page cache and kernel memory; which container wrote to a shared memory-backed volume.
+ */
+
+import { amountOf, milliOf } from '../../api/quantity-units.ts'
+import type { Container } from '../../api/types.generated.ts'
+import { noFiles } from '../../images/file-tree.ts'
+import { METRICS_PERIOD } from '../../images/request-period.ts'
+import { cpuTimePerRequest, usageProfileOf } from '../../images/resource-usage.ts'
+import { own } from '../../std/own.ts'
+import type { Millis } from '../../std/time.ts'
+import { resourcesOf } from '../kubelet/cgroup.ts'
+import { containerNamed } from '../kubelet/container-kind.ts'
+import { MEBIBYTE } from '../kubelet/eviction/state.ts'
+import type { PodRecord } from '../kubelet/pod-record.ts'
+import { changedBytes } from '../kubelet/storage-eviction.ts'
+import type { ContainerRecord } from './cri.ts'
+import type { Process } from './process.ts'
+
+export interface RunningContainer {
+  readonly record: PodRecord
+  readonly container: ContainerRecord
+  readonly spec: Container
+  readonly processes: readonly Process[]
+}
+
+export const sumOf = <T>(items: readonly T[], amount: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + amount(item), 0)
+
+/** Newest first. */
+export const runningContainers = (record: PodRecord): readonly RunningContainer[] =>
+  record.runtime.containers.flatMap((container) => {
+    const spec = container.state === 'running' ? containerNamed(record.pod, container.name) : undefined
+    if (!spec) return []
+    const processes = record.processes.filter((one) => one.container === container.id && one.exiting === undefined)
+    return { record, container, spec, processes }
+  })
+
+/** The number of cores that a busy loop or `stress` keeps occupied. */
+function busyCores({ program, argv, state }: Process): number {
+  if (program === 'shell') return (state as { readonly isBusy?: true } | null)?.isBusy ? 1 : 0
+  if (program !== 'stress') return 0
+  const at = argv.findIndex((arg) => /^(?:-c|--?cpus?)(?:=|$)/.test(arg))
+  return at < 0 ? 0 : Number(argv[at]!.split('=')[1] ?? argv[at + 1]) || 0
+}
+
+/** The requests served in the period that starts at `since`. */
+function requestsIn({ answered }: Process, since: Millis): number {
+  if (!answered) return 0
+  const ago = answered.since - since
+  return ago === 0 ? answered.now : ago === METRICS_PERIOD ? answered.before : 0
+}
+
+/** CPU demand in millicores, excluding the cost of requests. */
+export const steadyDemand = ({ processes }: RunningContainer): number =>
+  sumOf(processes, (one) => one.milliCpu ?? usageProfileOf(one.program).idle + busyCores(one) * 1000)
+
+/** CPU demand in millicores in the metrics period that starts at `since`. */
+export const cpuDemand = (running: RunningContainer, since: Millis): number =>
+  steadyDemand(running) +
+  sumOf(running.processes, (one) => (requestsIn(one, since) * cpuTimePerRequest(one.program) * 1000) / METRICS_PERIOD)
+
+/** In millicores; infinite without a limit. */
+export function cpuLimitOf({ record, spec }: RunningContainer): number {
+  const limit = resourcesOf(record, spec).limits?.cpu ?? record.pod.spec.resources?.limits?.cpu
+  return limit === undefined ? Number.POSITIVE_INFINITY : milliOf(limit)
+}
+
+/** In bytes; infinite without a limit. */
+export const memoryLimitOf = ({ record, spec }: RunningContainer): number =>
+  amountOf(resourcesOf(record, spec).limits?.memory ?? record.pod.spec.resources?.limits?.memory) ||
+  Number.POSITIVE_INFINITY
+
+/** The size of the Pod's memory-backed emptyDir volumes that pass the test. */
+export const tmpfsBytes = ({ pod, volumes }: PodRecord, isCounted = (_name: string) => true): number =>
+  sumOf(pod.spec.volumes ?? [], ({ name, emptyDir }) =>
+    emptyDir?.medium === 'Memory' && isCounted(name) ? changedBytes(noFiles, own(volumes, name) ?? noFiles) : 0,
+  )
+
+export const canWriteTo = ({ volumeMounts = [] }: Container, volume: string): boolean =>
+  volumeMounts.some(({ name, readOnly }) => name === volume && !readOnly)
+
+export const processMemory = ({ processes }: RunningContainer): number =>
+  sumOf(processes, ({ program, memory }) => Math.max(usageProfileOf(program).mebibytes * MEBIBYTE, memory))
+
+/** A memory-backed volume is charged to the first container that can write to it. */
+export function containerMemory(running: RunningContainer): number {
+  const { record, spec } = running
+  const isCharged = (volume: string): boolean =>
+    record.pod.spec.containers.find((one) => canWriteTo(one, volume))?.name === spec.name
+  return processMemory(running) + tmpfsBytes(record, isCharged)
+}
+
+export const podMemory = (record: PodRecord): number =>
+  sumOf(runningContainers(record), processMemory) + tmpfsBytes(record)
