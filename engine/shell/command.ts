@@ -28,7 +28,8 @@ export const lstatKind = ({ kind, target }: FileStat): FileStat['kind'] => (targ
  */
 export interface ShellFiles {
   readonly read: (path: string) => string | FileFailure
-  readonly write: (path: string, text: string) => FileFailure | undefined
+  /** `origin` is the file that is copied or appended to. Of a large file, only the size may be stored; it carries over. */
+  readonly write: (path: string, text: string, origin?: string) => FileFailure | undefined
   readonly list: (path: string) => readonly string[] | FileFailure
   readonly stat: (path: string) => FileStat | undefined
   readonly makeDirectory: (path: string) => FileFailure | undefined

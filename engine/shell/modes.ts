@@ -60,7 +60,7 @@ export function withUmask(files: ShellFiles, umask: number | undefined): ShellFi
   return {
     ...files,
     umask,
-    write: (path, text) => creating(path, 0o666, () => files.write(path, text)),
+    write: (path, text, origin) => creating(path, 0o666, () => files.write(path, text, origin)),
     makeDirectory: (path) => creating(path, 0o777, () => files.makeDirectory(path)),
   }
 }

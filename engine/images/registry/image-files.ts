@@ -29,7 +29,7 @@ const installPath = (content: ImageContent | undefined, path: string): string =>
 
 /** Utilities in every image that has a shell. */
 const BASE_COMMANDS =
-  'awk base64 basename cat chgrp chmod chown chroot clear cmp cp cut date dd df diff dirname dmesg du echo egrep env expr fallocate false fgrep find grep gzip head hostname id ln ls md5sum mkdir mktemp more mount mv nl nproc od paste printenv printf pwd readlink realpath rev rm rmdir sed seq sh sha1sum sha256sum sha512sum sleep sort stat tac tail tar tee test timeout touch tr true tty uname uniq wc whoami xargs yes '
+  'awk base64 basename cat chgrp chmod chown chroot clear cmp cp cut date dd df diff dirname dmesg du echo egrep env expr fallocate false fgrep find grep gzip head hostname id ln ls md5sum mkdir mktemp more mount mv nl nproc od paste printenv printf pwd readlink realpath rev rm rmdir sed seq sh sha1sum sha256sum sha512sum sleep sort stat tac tail tar tee test timeout touch tr true truncate tty uname uniq wc whoami xargs yes '
 
 /** busybox adds network and process tools. */
 const BUSYBOX_COMMANDS =

@@ -6,12 +6,15 @@
  */
 
 import { mountFor } from '../../images/file-tree.ts'
+import { ERRNO_MESSAGES } from '../../images/shell-files-adapter.ts'
+import type { FileFailure } from '../../shell/command.ts'
 import { sortedValues } from '../../std/sorted.ts'
+import { MEBIBYTE, noteUsage } from '../kubelet/eviction/state.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { sizeOf } from '../kubelet/storage-eviction.ts'
 import { persistMount } from '../kubelet/volumes/persist-mount.ts'
 import type { Machine } from '../machine-state.ts'
-import { storeRecord } from '../node-context.ts'
+import { scheduleAfter, storeRecord } from '../node-context.ts'
 import { CSI_MOUNTS, freeDisk, isFiniteNode } from '../runtime/node-usage.ts'
 import { canWriteTo, memoryLimitOf, processMemory, runningContainers, sumOf, tmpfsBytes } from '../runtime/usage.ts'
 import type { NodeHost } from './node-host.ts'
@@ -61,10 +64,28 @@ export function roomFor(host: NodeHost, path: string): Room {
 }
 
 /** Whether a write of text must be checked. Small writes to a machine with plenty of room need no measurement. */
-export function mayBeFull(host: NodeHost, path: string): boolean {
+function mayBeFull(host: NodeHost, path: string): boolean {
   const { ctx } = host.kernel()
   const isWatched = ctx.hasUsageGrown === true || ctx.machine.eviction !== undefined
   return isWatched || mountFor(host.files().mounts, path).fileSystem === 'tmpfs'
 }
 
 export const NO_SPACE = 'No space left on device'
+
+/** A write by the shell or one of its commands. The bytes of `origin` that are not stored count too. */
+export function writeIfRoom(host: NodeHost, path: string, text: string, origin?: string): FileFailure | undefined {
+  const source = origin === undefined ? undefined : host.files().stat(origin)
+  const unstored = source?.size === undefined ? 0 : Math.max(0, source.size - source.text.length)
+  const size = text.length + unstored
+  if (size >= MEBIBYTE) noteUsage(host.kernel().ctx)
+  const room = mayBeFull(host, path) ? roomFor(host, path) : undefined
+  if (room && Math.max(1, size) > room.bytes) return { failure: NO_SPACE }
+  const failed = host.files().write(path, text, undefined, unstored > 0 ? size : undefined)
+  if (!failed && room && size > room.untilOomKill) killForMemory(host)
+  return failed && { failure: ERRNO_MESSAGES[failed.problem] }
+}
+
+export function killForMemory(host: NodeHost): void {
+  const { ctx, pod, running } = host.kernel()
+  scheduleAfter(ctx, 0, { type: 'container/oomKilled', pod: pod.pod.metadata.uid, container: running.id })
+}

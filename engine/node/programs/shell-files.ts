@@ -7,15 +7,14 @@ import { lookupName } from '../../images/accounts.ts'
 import { READ, ROOT_USER } from '../../images/file-permissions.ts'
 import type { FileNode, Mount } from '../../images/file-tree.ts'
 import { toShellFiles } from '../../images/shell-files-adapter.ts'
-import type { FileFailure, ShellFiles } from '../../shell/command.ts'
+import type { ShellFiles } from '../../shell/command.ts'
 import { readDevice } from '../../shell/devices.ts'
 import { own } from '../../std/own.ts'
 import { formatProcStatus } from '../kubelet/capabilities.ts'
-import { MEBIBYTE, noteUsage } from '../kubelet/eviction/state.ts'
 import { oomScoreOf } from '../kubelet/oom-score.ts'
 import { HOST } from '../machine-state.ts'
 import { readCgroupFile } from './cgroup-stats.ts'
-import { mayBeFull, NO_SPACE, roomFor } from './free-space.ts'
+import { writeIfRoom } from './free-space.ts'
 import type { NodeHost } from './node-host.ts'
 import { tmpfsCapacity } from './tmpfs-capacity.ts'
 import { processesIn } from './tools/processes.ts'
@@ -92,13 +91,6 @@ const VIRTUAL_FILES: Readonly<Record<string, (host: NodeHost) => string>> = {
   '/dev/null': () => '',
 }
 
-function spaceFailure(host: NodeHost, path: string, text: string): FileFailure | undefined {
-  if (text.length >= MEBIBYTE) noteUsage(host.kernel().ctx)
-  const isFull =
-    !path.startsWith('/dev/') && mayBeFull(host, path) && Math.max(1, text.length) > roomFor(host, path).bytes
-  return isFull ? { failure: NO_SPACE } : undefined
-}
-
 export function shellFiles(host: NodeHost): ShellFiles {
   const { files } = host
   const nameOf = (path: string, id: number): string =>
@@ -117,9 +109,10 @@ export function shellFiles(host: NodeHost): ShellFiles {
       (INIT_OUTPUT_PATHS.has(path) ? '' : base.read(path)),
     access: (path, access) => (access === READ && own(VIRTUAL_FILES, path) ? undefined : base.access!(path, access)),
     makeDirectory: (path) => filesFor(path).makeDirectory(path),
-    write: (path, text) => {
+    write: (path, text, origin) => {
       if (path === '/dev/null') return undefined
-      if (!INIT_OUTPUT_PATHS.has(path)) return spaceFailure(host, path, text) ?? filesFor(path).write(path, text)
+      if (!INIT_OUTPUT_PATHS.has(path))
+        return path.startsWith('/dev/') ? filesFor(path).write(path, text) : writeIfRoom(host, path, text, origin)
       host.writeToInitStdout(text)
       return undefined
     },

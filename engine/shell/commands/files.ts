@@ -256,7 +256,7 @@ function copyTree(host: CommandHost, from: string, to: string, preserves: boolea
   enforce(NESTING_DEPTH, to.split('/').length)
   const failed =
     typeof content === 'string'
-      ? files.write(to, content)
+      ? files.write(to, content, from)
       : ((isNew ? files.makeDirectory(to) : undefined) ??
         content.map((name) => copyTree(host, `${from}/${name}`, `${to}/${name}`, preserves)).find(Boolean))
   if (failed || !source) return failed

@@ -73,7 +73,7 @@ function appendFile(work: Interpreter, path: string, text: string): FileFailure 
   const content = textBefore(work.host.files, path) + text
   enforce(TEXT_LENGTH, content.length)
   work.budget -= 10 + (content.length >> 10)
-  return work.host.files.write(path, content)
+  return work.host.files.write(path, content, path)
 }
 
 export const printError = (work: Interpreter, task: Task, text: string): void =>

@@ -44,7 +44,7 @@ function openForWriting(work: Interpreter, task: Task, path: string, target: str
   const files = withUmask(work.host.files, task.scope.umask)
   work.budget -= 10
   const old = kind !== '>>' || !files.stat(path) ? '' : textBefore(files, path)
-  const failed = files.write(path, old)
+  const failed = files.write(path, old, kind === '>>' ? path : undefined)
   return failed ? notOpened(work, target, failed, 'write') : { to: 'file', path }
 }
 

@@ -16,7 +16,7 @@ import { ip } from './ip.ts'
 import { iptables } from './iptables.ts'
 import { ipset, ipvsadm } from './ipvs.ts'
 import { hasCapability, isBusybox } from './kernel-view.ts'
-import { fallocate, largeWrite } from './large-files.ts'
+import { fallocate, largeWrite, truncate } from './large-files.ts'
 import { arp, ifconfig, netstat, route, ss } from './net-tools.ts'
 import { gpg, lsbRelease, lsmod, modprobe, su, swapon } from './node-setup.ts'
 import { apk, apt } from './packages.ts'
@@ -130,6 +130,7 @@ const TOOLS: Readonly<Record<string, CommandFactory>> = {
   telnet: telnet as CommandFactory,
   top: top as CommandFactory,
   traceroute: traceroute as CommandFactory,
+  truncate: withFiles(truncate),
   uptime: withArgv(uptime),
   nano: withArgv(editor),
   vi: withArgv(editor),

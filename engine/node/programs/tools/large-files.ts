@@ -1,8 +1,8 @@
 /**
- * `fallocate`, and what it shares with `dd`: a write that can fill a disk or reach the container's memory limit.
+ * `fallocate` and `truncate`, and what `fallocate` shares with `dd`: a write that can fill a disk or reach the container's memory limit.
  *
  * Upstream: util-linux 2.38, busybox 1.36
- * Left out: the options of fallocate other than the length.
+ * Left out: the options other than the length; sparse files, so `truncate` only shrinks.
  */
 
 import { isFileError, mountFor } from '../../../images/file-tree.ts'
@@ -18,8 +18,7 @@ import { parseArguments } from '../../../shell/commands/arguments.ts'
 import type { Millis } from '../../../std/time.ts'
 import { noteUsage } from '../../kubelet/eviction/state.ts'
 import { sizeOf } from '../../kubelet/storage-eviction.ts'
-import { scheduleAfter } from '../../node-context.ts'
-import { NO_SPACE, roomFor } from '../free-space.ts'
+import { killForMemory, NO_SPACE, roomFor } from '../free-space.ts'
 import type { NodeHost } from '../node-host.ts'
 
 export const OOM_KILLED = 'OOM-killed'
@@ -34,11 +33,10 @@ export const largeWrite =
   (host: NodeHost): Command => ({
     run: (state, input, command) => {
       if (state === OOM_KILLED) return [state, { wakeAt: host.now() + KILL_WAIT }]
-      const { ctx, pod, running } = host.kernel()
       const result = run(host, command)
-      noteUsage(ctx)
+      noteUsage(host.kernel().ctx)
       if (result !== OOM_KILLED) return simpleCommand(() => result).run(state, input, command)
-      scheduleAfter(ctx, 0, { type: 'container/oomKilled', pod: pod.pod.metadata.uid, container: running.id })
+      killForMemory(host)
       return [OOM_KILLED, { wakeAt: host.now() + KILL_WAIT }]
     },
   })
@@ -72,4 +70,22 @@ export function fallocate(host: NodeHost, { argv, directory }: CommandHost): Wri
   if (isFileError(problem)) return failure(`cannot open ${name}: ${ERRNO_MESSAGES[problem.problem]}`)
   if (!isRefused && length >= untilOomKill) return OOM_KILLED
   return size < length ? failure(`fallocate failed: ${NO_SPACE}`) : {}
+}
+
+function shrink(host: NodeHost, path: string, length: number): string | undefined {
+  const existing = host.files().stat(path)
+  if (length > (existing ? sizeOf(existing) : 0))
+    return 'kubefold does not model sparse files: use "fallocate -l LENGTH FILE" to make a file larger'
+  const text = (existing?.text ?? '').slice(0, length)
+  const problem = host.files().write(path, text, undefined, text.length < length ? length : undefined)
+  return problem && `cannot open '${path}' for writing: ${ERRNO_MESSAGES[problem.problem]}`
+}
+
+export function truncate(host: NodeHost, { argv, directory }: CommandHost): CommandResult {
+  const parsed = parseArguments(argv, { flags: '', values: 's', long: { size: 's' } })
+  const length = typeof parsed === 'string' ? Number.NaN : parseLength(String(parsed.values.s))
+  if (typeof parsed === 'string' || Number.isNaN(length) || parsed.operands.length === 0)
+    return { err: 'truncate: kubefold models only "truncate -s LENGTH FILE..."\n', code: 1 }
+  const errors = parsed.operands.flatMap((name) => shrink(host, absolutePath(directory, name), length) ?? [])
+  return errors.length === 0 ? {} : { err: errors.map((error) => `truncate: ${error}\n`).join(''), code: 1 }
 }
