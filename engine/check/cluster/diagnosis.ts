@@ -28,6 +28,30 @@ const NODES_FIX = 'or change the nodes under cluster.nodes in kubefold.yaml.'
 /** Causes that lie in the Pod as a whole: what the cluster reports, the field, the cause and the fix. */
 const POD_CAUSES: readonly (readonly [RegExp, (workload: Workload) => FieldPath, string, string])[] = [
   [
+    /Usage of EmptyDir volume/,
+    () => ['volumes'],
+    'the kubelet evicts its Pods because an emptyDir volume exceeds its sizeLimit',
+    'Raise the sizeLimit, or write less to the volume.',
+  ],
+  [
+    /local ephemeral storage limit|ephemeral local storage usage exceeds/,
+    () => ['containers', 0, 'resources'],
+    'the kubelet evicts its Pods because they exceed their ephemeral-storage limit',
+    'Raise resources.limits.ephemeral-storage, or write to a PersistentVolume.',
+  ],
+  [
+    /low on resource: memory|had condition: \[MemoryPressure/,
+    () => ['containers', 0, 'resources'],
+    'the kubelet evicts its Pods because the node is low on memory',
+    `Set resources.requests.memory to what the containers use, ${NODES_FIX}`,
+  ],
+  [
+    /low on resource: ephemeral-storage|had condition: \[DiskPressure/,
+    () => ['containers', 0, 'resources'],
+    'the kubelet evicts its Pods because the node is low on disk space',
+    `Set resources.requests.ephemeral-storage to what the containers write, ${NODES_FIX}`,
+  ],
+  [
     /exceeded quota|failed quota/,
     () => ['containers', 0, 'resources'],
     'a ResourceQuota rejects its Pods',
@@ -121,6 +145,13 @@ const PROBE_CAUSES = [
   ],
 ] as const
 
+const hasMemoryLimit = ({ name }: PlacedContainer['container'], { pods }: Why): boolean =>
+  pods.some(({ spec }) =>
+    [spec, ...[...spec.containers, ...(spec.initContainers ?? [])].filter((one) => one.name === name)].some(
+      ({ resources }) => resources?.limits?.memory !== undefined,
+    ),
+  )
+
 function containerCause(
   { container, path }: PlacedContainer,
   { state = {}, lastState = {}, restartCount }: ContainerStatus,
@@ -142,6 +173,12 @@ function containerCause(
       'Set runAsUser, or use an image with a numeric non-root user.',
     )
   const ended = state.terminated ?? lastState.terminated
+  if (ended?.reason === 'OOMKilled' && !hasMemoryLimit(container, why))
+    return cause(
+      ['resources'],
+      'is OOM-killed because its node runs out of memory',
+      `Set resources.requests.memory to what the container uses, ${NODES_FIX}`,
+    )
   if (ended?.reason === 'OOMKilled')
     return cause(['resources', 'limits', 'memory'], 'exceeds its memory limit (OOMKilled)', 'Raise the memory limit.')
   const hasCrashed = ended !== undefined && ![0, 137, 143].includes(ended.exitCode)
@@ -167,6 +204,9 @@ function containerCause(
 }
 
 function causeOf(workload: Workload, why: Why, images: ImageSettings): Cause | undefined {
+  // The exit code of an evicted container says nothing about the cause.
+  const evicted = mentions(why, /\bEvicted: /) ? podCause(workload, why) : undefined
+  if (evicted) return evicted
   const statuses = why.pods.flatMap(statusesOf).filter(({ ready, restartCount }) => !ready || restartCount > 0)
   const causes = containersOf(workload).flatMap((placed) => {
     const status = statuses.find(({ name }) => name === placed.container.name)

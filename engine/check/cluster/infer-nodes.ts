@@ -26,6 +26,8 @@ export interface InferredPool extends NodePool {
   readonly spread?: Readonly<Record<string, readonly string[]>>
   /** The names of the nodes, if manifests name them. */
   readonly names?: readonly string[]
+  /** The user described the nodes' size, so running out of memory or disk is a finding. */
+  readonly hasKnownSize?: true
 }
 
 export interface InferOptions {

@@ -35,7 +35,8 @@ function poolOfNode({ name, object }: Entry<Node>): InferredPool {
 export function describedPools({ config, existing, nodeCount }: Environment): readonly InferredPool[] | undefined {
   if (nodeCount !== undefined) return [{ ...DEFAULT_POOL, count: nodeCount }]
   const dumped = inventoryOf(existing).all<Node>('Node').map(poolOfNode)
-  return config.nodes ?? (dumped.length > 0 ? dumped : undefined)
+  const pools = config.nodes ?? (dumped.length > 0 ? dumped : undefined)
+  return pools?.map((pool) => ({ ...pool, hasKnownSize: true }))
 }
 
 function labelsOf({ zones, labels, spread = {}, names }: InferredPool, index: number): Record<string, string> {
@@ -66,6 +67,7 @@ export function machinesOf(pools: readonly InferredPool[]): readonly MachineSpec
       taints,
       ...(Object.keys(resources).length > 0 && { extendedResources: resources }),
       isStandIn: true,
+      ...(pool.hasKnownSize && { hasKnownSize: true }),
     }
   })
   return [...new Map(machines.map((machine) => [machine.name, machine])).values()]

@@ -6,7 +6,7 @@ import { run } from '../../cluster/run.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
-import { explain, statusesOf } from '../manifests/pod-problems.ts'
+import { evictionMessageOf, explain, statusesOf } from '../manifests/pod-problems.ts'
 import { judge, type ObjectRef } from '../manifests/readiness.ts'
 
 const POLL_INTERVAL = seconds(1)
@@ -61,7 +61,7 @@ const hasFailed = (world: World, pod: Pod): boolean =>
   statusesOf(pod).some(({ lastState }) => lastState?.terminated?.exitCode) ||
   explain(world, [pod]).because.some((text) => text.includes('Liveness probe'))
 
-/** A Pod can be ready for a while and then fail. Runs on, and returns those of the Pods that were restarted for that. */
+/** A Pod can be ready for a while and then fail. Runs on, and returns those of the Pods that were restarted for that, or evicted. */
 export function observeRestarts(
   start: World,
   pods: readonly Pod[],
@@ -71,7 +71,8 @@ export function observeRestarts(
   const world = run(start, start.now + Math.min(duration, limit))
   const restarted = pods.flatMap((before) => {
     const pod = getObject(world.server.store, 'pods', keyOf(before)) as Pod | undefined
-    return pod && restartsOf(pod) > restartsOf(before) && hasFailed(world, pod) ? [pod] : []
+    const isEvicted = pod && evictionMessageOf(pod) !== undefined
+    return pod && (isEvicted || (restartsOf(pod) > restartsOf(before) && hasFailed(world, pod))) ? [pod] : []
   })
   return { world, restarted }
 }

@@ -1,5 +1,7 @@
 /** Lints about resource requests and limits. They see containers after LimitRange defaults have been applied. */
-import type { Container } from '../../api/types.generated.ts'
+import { effectivePodResources } from '../../api/pod-resources.ts'
+import { amountOf } from '../../api/quantity-units.ts'
+import type { Container, Pod } from '../../api/types.generated.ts'
 import { qualityOfService } from '../../kinds/core/pod/qos.ts'
 import type { Context, Lints, Result } from './lint.ts'
 
@@ -10,7 +12,45 @@ const missing =
     (resources?.[list]?.[resource] ?? pod?.spec.resources?.[list]?.[resource]) === undefined &&
     `container "${name}" does not set resources.${list}.${resource}`
 
+/** The emptyDir volumes that a container can write to and that may grow beyond `limit`. */
+const largerEmptyDirs = ({ volumeMounts = [] }: Container, pod: Pod | undefined, limit: string | number | undefined) =>
+  (limit === undefined ? [] : (pod?.spec.volumes ?? [])).flatMap(({ name, emptyDir }) => {
+    const isWritable = volumeMounts.some((mount) => mount.name === name && !mount.readOnly)
+    return isWritable && amountOf(emptyDir?.sizeLimit) > amountOf(limit) ? { name, ...emptyDir } : []
+  })
+
 export const RESOURCES: Lints = {
+  'memory-volume-above-limit': {
+    subject: 'Container',
+    description: "The sizeLimit of a memory-backed emptyDir is above the container's memory limit.",
+    why: 'Files in the volume count as memory of the container that writes them, so it is OOM-killed before the volume is full.',
+    fix: 'Raise resources.limits.memory to the sizeLimit plus what the program needs, or lower the sizeLimit.',
+    field: 'resources.limits',
+    check: (container, { pod }) => {
+      const limit = container.resources?.limits?.memory ?? pod?.spec.resources?.limits?.memory
+      return largerEmptyDirs(container, pod, limit)
+        .filter(({ medium }) => medium === 'Memory')
+        .map(({ name, sizeLimit }) => ({
+          message: `container "${container.name}" has a memory limit of ${limit}, below the sizeLimit of ${sizeLimit} of the memory-backed volume "${name}"`,
+        }))
+    },
+  },
+  'empty-dir-above-storage-limit': {
+    subject: 'Pod',
+    description: "The sizeLimit of an emptyDir is above the Pod's ephemeral-storage limit.",
+    why: "The volume counts against the sum of the containers' limits, so the kubelet evicts the Pod before the volume is full.",
+    fix: 'Raise resources.limits.ephemeral-storage above the sizeLimit, or lower the sizeLimit.',
+    field: 'spec.volumes',
+    check: (pod) => {
+      const limit = effectivePodResources(pod, 'limits')['ephemeral-storage']
+      const volumes = pod.spec.containers.flatMap((container) => largerEmptyDirs(container, pod, limit))
+      const volume = volumes.find(({ medium }) => !medium)
+      return (
+        volume &&
+        `the Pod has an ephemeral-storage limit of ${limit}, below the sizeLimit of ${volume.sizeLimit} of the volume "${volume.name}"`
+      )
+    },
+  },
   'no-cpu-request': {
     subject: 'Container',
     description: 'A container has no CPU request.',

@@ -28,8 +28,16 @@ export const conditionOf = (
   type: string,
 ): Condition | undefined => status?.conditions?.find((condition) => condition.type === type)
 
+/** Why the kubelet evicted the Pod. If its containers then exit with code 0, only a condition says so. */
+export function evictionMessageOf(pod: Pod): string | undefined {
+  if (pod.status?.reason === 'Evicted') return pod.status.message ?? ''
+  const disruption = conditionOf(pod, 'DisruptionTarget')
+  return disruption?.reason === 'TerminationByKubelet' ? disruption.message : undefined
+}
+
 export const isPodReady = (pod: Pod): boolean =>
-  pod.status?.phase === 'Succeeded' || conditionOf(pod, 'Ready')?.status === 'True'
+  (pod.status?.phase === 'Succeeded' && evictionMessageOf(pod) === undefined) ||
+  conditionOf(pod, 'Ready')?.status === 'True'
 
 export const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
   ...(status?.initContainerStatuses ?? []),
@@ -83,6 +91,8 @@ function containerProblems({ name, state = {}, lastState = {}, ready }: Containe
 function podProblems(pod: Pod): readonly string[] {
   const { initContainerStatuses = [], containerStatuses = [], reason, message } = pod.status ?? {}
   const scheduled = conditionOf(pod, 'PodScheduled')
+  const evicted = evictionMessageOf(pod)
+  if (evicted !== undefined) return [`Evicted: ${evicted}`]
   const unfinished = initContainerStatuses.filter(({ state = {} }) => !hasCompleted(state))
   return [
     ...(scheduled?.status === 'False' ? [`${scheduled.reason}: ${scheduled.message}`] : []),

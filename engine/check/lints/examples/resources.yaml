@@ -60,3 +60,27 @@ spec:
     image: nginx:1.27
     resources:
       limits: {cpu: 100m} # fix: limits: {cpu: 100m, memory: 64Mi}
+### memory-volume-above-limit
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  volumes: [{name: cache, emptyDir: {medium: Memory, sizeLimit: 1Gi}}]
+  containers:
+  - name: web
+    image: nginx:1.27
+    volumeMounts: [{name: cache, mountPath: /cache}]
+    resources:
+      limits: {memory: 256Mi} # fix: limits: {memory: 1280Mi}
+### empty-dir-above-storage-limit
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  volumes: [{name: cache, emptyDir: {sizeLimit: 5Gi}}]
+  containers:
+  - name: web
+    image: nginx:1.27
+    volumeMounts: [{name: cache, mountPath: /cache}]
+    resources:
+      limits: {ephemeral-storage: 1Gi} # fix: limits: {ephemeral-storage: 6Gi}
