@@ -32,6 +32,8 @@ export interface ApiServer {
   readonly bootstrap: Bootstrap | undefined
   /** Set once an admission policy or webhook has been written, which enables dynamic admission. */
   readonly isGuarded?: true
+  /** Whether each plugin that the admission flags name is enabled. Requires `isGuarded`, which turns off the fast paths. */
+  readonly admissionPlugins?: Readonly<Record<string, boolean>>
   /** The audit and encryption configuration, read from files at startup. */
   readonly told?: AuditAndEncryptionState
 }

@@ -42,6 +42,19 @@ test('a changed value and a removed flag are reported', () => {
   )
 })
 
+test('admission plugins can be enabled and disabled', () => {
+  const disable = addFlag('kube-apiserver', '--disable-admission-plugins=DefaultTolerationSeconds')
+  const it = edited('kube-apiserver', `s/=NodeRestriction/&,AlwaysPullImages,ImagePolicyWebhook/; ${disable}`)
+  const admitted = (one: Cluster): string => {
+    one.run('kubectl create deployment web --image=nginx:1.27')
+    one.advance('30s')
+    return one.run("kubectl get pods -o jsonpath='{..imagePullPolicy} {..tolerationSeconds}'").out
+  }
+  expect(admitted(started.fork())).toBe('IfNotPresent 300 300')
+  expect(admitted(it)).toBe('Always ')
+  expect(logOf(it, 'kube-apiserver')).toContain('ignores them: --enable-admission-plugins=ImagePolicyWebhook\n')
+})
+
 test.each([
   ['kube-apiserver', 'Error: unknown flag: --this-is-wrong\n'],
   ['etcd', 'flag provided but not defined: -this-is-wrong\n'],

@@ -7,6 +7,8 @@ export type AdmissionOperation = 'create' | 'update' | 'delete' | 'connect'
 
 export interface AdmissionPlugin {
   readonly name: string
+  /** Runs only if --enable-admission-plugins names it. */
+  readonly isOffByDefault?: true
   readonly operations: readonly AdmissionOperation[]
   /** All when absent. */
   readonly resources?: readonly ResourceName[]

@@ -12,6 +12,7 @@ import { memoize } from '../../std/cache.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Stage } from '../request-context.ts'
 import type { AdmissionPlugin } from './admission.ts'
+import { alwaysPullImages } from './always-pull-images.ts'
 import { checkApproval, checkSigning, checkSubject } from './certificates.ts'
 import { setDefaultClass } from './default-classes.ts'
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts'
@@ -147,6 +148,7 @@ export const ADMISSION_PLUGINS: readonly AdmissionPlugin[] = [
   claimLimitRanger,
   serviceAccount,
   taintNodesByCondition,
+  alwaysPullImages,
   podSecurity,
   { ...podSecurity, subresources: ['ephemeralcontainers'] },
   podPriority,
@@ -167,3 +169,8 @@ export const ADMISSION_PLUGINS: readonly AdmissionPlugin[] = [
   dynamicValidation,
   resourceQuota,
 ]
+
+/** The plugins that flags can turn on and off. The other two do more here than their names say. */
+export const SWITCHABLE_PLUGINS: readonly string[] = ADMISSION_PLUGINS.filter(
+  (plugin) => plugin !== namespaceLifecycle && plugin !== dynamicValidation,
+).map(({ name }) => name)

@@ -21,8 +21,10 @@ function operationOf({ request, old }: RequestContext): AdmissionOperation {
   return old ? 'update' : 'create'
 }
 
-const stagesOf = (phase: Phase, plugins: readonly AdmissionPlugin[]): readonly Stage[] =>
-  plugins.flatMap((plugin) => plugin[phase] ?? [])
+type Overrides = ApiServer['admissionPlugins']
+
+const stagesOf = (phase: Phase, plugins: readonly AdmissionPlugin[], overrides?: Overrides): readonly Stage[] =>
+  plugins.flatMap((plugin) => ((overrides?.[plugin.name] ?? !plugin.isOffByDefault) && plugin[phase]) || [])
 
 /** The plugin stages for a main resource, by operation. */
 const stagesForResource = memoize(({ name }: Resource) => {
@@ -49,7 +51,12 @@ export const mutatingAdmissionInputs = (ctx: RequestContext): readonly ResourceN
 
 const SUBRESOURCE_PLUGINS = ADMISSION_PLUGINS.filter(({ subresources }) => subresources)
 
-const stagesForSubresource = (phase: Phase, operation: AdmissionOperation, { request, resource }: RequestContext) =>
+const stagesForSubresource = (
+  phase: Phase,
+  operation: AdmissionOperation,
+  { request, resource }: RequestContext,
+  overrides: Overrides,
+) =>
   stagesOf(
     phase,
     SUBRESOURCE_PLUGINS.filter(
@@ -58,13 +65,17 @@ const stagesForSubresource = (phase: Phase, operation: AdmissionOperation, { req
         operations.includes(operation) &&
         (!resources || resources.includes(resource.name)),
     ),
+    overrides,
   )
 
 function runPhase(phase: Phase, ctx: RequestContext, server: ApiServer, at: ServerContext): RequestContext | Status {
   const operation = operationOf(ctx)
+  const overrides = server.admissionPlugins
   const stages = ctx.request.subresource
-    ? stagesForSubresource(phase, operation, ctx)
-    : stagesForResource(ctx.resource)[operation][phase]
+    ? stagesForSubresource(phase, operation, ctx, overrides)
+    : overrides
+      ? stagesOf(phase, stagesForResource(ctx.resource)[operation].plugins, overrides)
+      : stagesForResource(ctx.resource)[operation][phase]
   let admitted = ctx
   for (const stage of stages) {
     const result = stage(admitted, server, at)

@@ -1,17 +1,20 @@
 /**
- * The kube-apiserver flags for encryption at rest and audit logging.
+ * The kube-apiserver flags for admission plugins, encryption at rest and audit logging.
  *
  * Upstream: cmd/kube-apiserver/app/options
  * Left out: API servers with different flags (the last one started applies), and read failures after an encryption key
  * is removed.
  */
+
 import type { Pod } from '../../api/types.generated.ts'
+import { SWITCHABLE_PLUGINS } from '../../apiserver/admission/plugins.ts'
 import type { AuditPolicyRule } from '../../apiserver/audit-and-encryption.ts'
 import { type Encryption, parseAuditPolicy, parseEncryptionConfig } from '../../images/apiserver-config.ts'
 import { withTextFile } from '../../images/file-tree.ts'
 import { fileOn } from '../../node/host/files.ts'
 import { withOutput } from '../../node/log.ts'
 import type { Machine } from '../../node/machine-state.ts'
+import { commandFlags } from '../../std/command-flags.ts'
 import { getSorted, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { storeOf, type World, withMachine } from '../world.ts'
@@ -63,10 +66,24 @@ function rulesOn(machine: Machine): readonly AuditPolicyRule[] {
   return read && 'found' in read ? read.found : []
 }
 
+function withAdmissionPlugins(world: World, machine: Machine): World {
+  const [container] = serverOn(machine)?.spec.containers ?? []
+  const named = commandFlags([...(container?.command ?? []), ...(container?.args ?? [])]).flatMap(({ name, value }) =>
+    /^(?:en|dis)able-admission-plugins$/.test(name)
+      ? value
+          .split(',')
+          .flatMap((plugin) => (SWITCHABLE_PLUGINS.includes(plugin) ? [[plugin, name.startsWith('en')] as const] : []))
+      : [],
+  )
+  const { admissionPlugins: before, ...server } = world.server
+  if (named.length === 0) return before ? { ...world, server } : world
+  return { ...world, server: { ...server, isGuarded: true, admissionPlugins: Object.fromEntries(named) } }
+}
+
 /** Applies the flags of an API server that has just started. */
 export function onApiServerStarted(before: World, name: string): World {
   const machine = getSorted(before.machines, name)!
-  const world = withEncryption(before, machine)
+  const world = withEncryption(withAdmissionPlugins(before, machine), machine)
   const { told: _, ...server } = world.server
   const rules = rulesOn(machine)
   const sealedSince = controlPlaneOf(world).encryption?.at(-1)?.since ?? 0

@@ -6,6 +6,7 @@
  * Left out: the usage text that follows an unknown flag; checks of values.
  */
 
+import { SWITCHABLE_PLUGINS } from '../../apiserver/admission/plugins.ts'
 import type { ProgramOutput } from '../../images/program.ts'
 import { type CommandFlag, commandFlags } from '../../std/command-flags.ts'
 import { klogLine } from '../../std/klog.ts'
@@ -57,6 +58,12 @@ const MODELLED_FLAGS: Readonly<Record<string, string>> = {
   'snapshot-controller': 'leader-election=true v=5',
 }
 
+/** Splits a list of admission plugins into one flag each, without the plugins that can be switched. */
+const withoutModelledPlugins = ({ name, value }: CommandFlag): readonly CommandFlag[] =>
+  name.endsWith('able-admission-plugins')
+    ? value.split(',').flatMap((plugin) => (SWITCHABLE_PLUGINS.includes(plugin) ? [] : { name, value: plugin }))
+    : [{ name, value }]
+
 function unmodelledFlags(host: NodeHost, modelled: string, flags: readonly CommandFlag[]): readonly string[] {
   const { name: node, identity } = host.kernel().ctx.machine
   const entries = modelled
@@ -65,12 +72,14 @@ function unmodelledFlags(host: NodeHost, modelled: string, flags: readonly Comma
     .replaceAll('NODE', node)
     .split(/\s+/)
   const accepted = entries.map((entry) => entry.replace('!', ''))
-  const required = entries.flatMap((entry) => (entry.includes('!') ? entry.split('!', 1) : []))
+  const removed = entries.filter(
+    (entry) => entry.includes('!') && !flags.some(({ name }) => entry.startsWith(`${name}!`)),
+  )
   return [
     ...flags.flatMap(({ name, value }) =>
       accepted.includes(name) || accepted.includes(`${name}=${value}`) ? [] : `--${name}=${value}`,
     ),
-    ...required.flatMap((name) => (flags.some((flag) => flag.name === name) ? [] : `the removal of --${name}`)),
+    ...removed.map((entry) => `the removal of --${entry.replace('!', '')}`),
   ]
 }
 
@@ -94,7 +103,7 @@ function checkFlags(host: NodeHost): ProgramOutput | undefined {
   const modelled = own(MODELLED_FLAGS, component)
   if (modelled === undefined) return undefined
   const flags = commandFlags(host.argv.slice(1))
-  const ignored = unmodelledFlags(host, modelled, flags)
+  const ignored = unmodelledFlags(host, modelled, flags.flatMap(withoutModelledPlugins))
   if (ignored.length === 0) return undefined
   const exit = KNOWN_VERSION.test(image) ? unknownFlagExit(component, flags) : undefined
   if (exit) return exit
