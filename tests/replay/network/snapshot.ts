@@ -22,6 +22,7 @@ import { iptablesSave } from '../../../engine/node/network/iptables-save.ts'
 import type { MachineNetwork } from '../../../engine/node/network/machine-network.ts'
 import type { TableName } from '../../../engine/node/network/rule.ts'
 import { machineTables } from '../../../engine/node/network/tables.ts'
+import { withFlannelBackend } from '../../../engine/node/network/tunnel-device.ts'
 import { iptablesShown } from '../../../engine/node/proxy/mode.ts'
 import { nftList } from '../../../engine/node/proxy/nft-table.ts'
 import { nftablesRules } from '../../../engine/node/proxy/nftables.ts'
@@ -228,7 +229,9 @@ function* differences(fixtures: Fixtures, item: Item): Iterable<string | undefin
     const bare = cniDel({ ...empty[node]!, nextIndex: 5 }, podUid(COREDNS.name))
     const { lastReserved: _, ...fresh } = bare
     const last = /last_reserved_ip\.0: ([\d.]+)/.exec(recorded['host-local']!)?.[1] ?? ''
-    const network = addRecordedPods(fresh, item.pods, last)
+    // The Pods were created with VXLAN, and kept their MTU when flanneld was restarted with another backend.
+    const withPods = addRecordedPods({ ...fresh, backend: 'vxlan' }, item.pods, last)
+    const network = withFlannelBackend(withPods, fresh.backend, {})
     all.set(node, network)
     for (const difference of nodeDifferences(fixtures, network, recorded, symbols))
       yield difference && `${node} ${difference}`
@@ -251,7 +254,9 @@ export function* replaySnapshot(directory: string): Iterable<ReplayedItem> {
   for (const [area, file] of snapshotsIn(directory)) {
     const item: Item = readJson(directory, area, file)
     const [node] = Object.values(item.nodes)
-    const backend = node!.annotations['flannel.alpha.coreos.com/backend-type'] as NonNullable<Fixtures['backend']>
+    const backend = (node!.annotations['flannel.alpha.coreos.com/backend-type'] || 'udp') as NonNullable<
+      Fixtures['backend']
+    >
     const services = node!['nft kube-proxy'] !== '' || area === 'backends' ? 'nftables' : 'iptables'
     const difference = [...differences({ ...fixturesOf(services), backend }, item)].find((found) => found !== undefined)
     yield { id: item.id, area, agrees: difference === undefined, ...(difference ? { difference } : {}) }

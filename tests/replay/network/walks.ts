@@ -22,6 +22,7 @@ interface RecordedHop {
   readonly udp?: string
   readonly icmp?: string
   readonly arp?: string
+  readonly flannel?: { readonly inner: Omit<RecordedHop, 'us' | 'at'> }
   readonly vxlan?: { readonly vni: number; readonly inner: Omit<RecordedHop, 'us' | 'at'> }
 }
 
@@ -156,7 +157,7 @@ interface ExpectedHop {
 
 /** The recorder can name only node interfaces and those it captures on. */
 const frameText = (hop: InterfaceHop | ArpHop, named: (name: string) => string): string =>
-  `${named(hop.frame.source)} > ${named(hop.frame.destination)}`
+  hop.interface === 'flannel0' ? 'none' : `${named(hop.frame.source)} > ${named(hop.frame.destination)}`
 
 const packetText = ({ source, destination, ttl, protocol }: Packet): string =>
   `${protocol} ${source} > ${destination} ttl ${ttl}`
@@ -175,7 +176,12 @@ function expectedHop(hop: InterfaceHop | ArpHop, named: (name: string) => string
       note: '',
       isArp: true,
     }
-  const { packet, vxlan } = hop
+  const { packet, vxlan, udp } = hop
+  if (udp) {
+    const text = `${frame} ${packetText(packet)} flannel ${packetText(udp.packet)}`
+    const ports = [...portsOf(packet), ...portsOf(udp.packet)]
+    return { at, text, ports, length: udp.packet.length, note: udp.packet.note, isArp: false }
+  }
   if (!vxlan)
     return {
       at,
@@ -214,6 +220,12 @@ function lineOf(hop: RecordedHop): Line {
   if (hop.arp !== undefined)
     return { us, at, text: `${hop.eth} ${hop.arp}`, ports: [], length: 0, note: '', isArp: true }
   const outer = layersOf(hop)
+  if (hop.flannel) {
+    const { inner } = hop.flannel
+    const { text, ports, note } = layersOf(inner)
+    const line = { us, at, text: `${hop.eth} ${outer.text} flannel ${text}`, ports: [...outer.ports, ...ports] }
+    return { ...line, length: hop.length === inner.length! + 28 ? inner.length! : Number.NaN, note, isArp: false }
+  }
   if (!hop.vxlan)
     return {
       us,
@@ -469,7 +481,7 @@ function walkDifference(fixtures: Fixtures, item: Item, run: Run): string | unde
     { first: seen(cold.hops.slice(0, cold.turn)), later: seen(warm.hops.slice(0, warm.turn)), started: 0 },
     { first: seen(cold.hops.slice(cold.turn)), later: seen(warm.hops.slice(warm.turn)), started: 0 },
   ]
-  const fixed = new Set([0, 53, 80, 81, 5000, 5300, 8472, 30081, 30082])
+  const fixed = new Set([0, 53, 80, 81, 5000, 5300, 8285, 8472, 30081, 30082])
   const isOld = ({ arp = '' }: RecordedHop) =>
     [...learned].some(
       (known) =>
@@ -502,7 +514,7 @@ export function* replayWalks(directory: string): Iterable<ReplayedItem> {
   const services: Fixtures['services'] = readShared(directory, 'services-nftables', 'fixtures.json').services
   for (const [area, file] of walksIn(directory)) {
     const item: Item = readJson(directory, area, file)
-    const backend = item.id.endsWith('host-gw') ? 'host-gw' : 'vxlan'
+    const backend = item.id === 'ping-udp' ? 'udp' : item.id.endsWith('host-gw') ? 'host-gw' : 'vxlan'
     const fixtures: Fixtures = { ...base, services, backend }
     const difference = item.runs.map((run) => walkDifference(fixtures, item, run)).find((found) => found !== undefined)
     const agrees = difference === undefined && item.runs.length > 0
