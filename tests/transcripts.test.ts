@@ -13,12 +13,14 @@ const FOLDER = join(import.meta.dirname, 'transcripts')
 
 /** Overrides for transcripts that need something other than the default three-node cluster. */
 const CLUSTERS: Readonly<Record<string, ClusterOptions>> = {
+  'calico.txt': { nodes: 1, bare: true },
   'control-plane.txt': { nodes: 2, controlPlanes: 1 },
   'control-plane-secrets.txt': { nodes: 1, controlPlanes: 1 },
   'control-plane-tools.txt': { nodes: 1, controlPlanes: 1 },
   'metrics-control-plane.txt': { nodes: 1, controlPlanes: 1 },
   'control-plane-restore.txt': { nodes: 2, controlPlanes: 1 },
   'scheduler-configuration.txt': { nodes: 3, controlPlanes: 1 },
+  'flannel-backends.txt': { nodes: 2 },
   'kubeadm.txt': { nodes: 2, bare: true },
   'kubeadm-reset.txt': { nodes: 2, bare: true },
   'kubeadm-refusals.txt': { nodes: 2, bare: true },

@@ -1,5 +1,6 @@
 /** The data of the pictures that show the cluster at one instant. */
 import { describe, expect, test } from 'vitest'
+import { runCommand } from '../../../engine/check/cluster/start.ts'
 import { beginHistory } from '../../../engine/cluster/history.ts'
 import { HOME_FILES, presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import { cluster } from '../../../engine/index.ts'
@@ -81,14 +82,14 @@ describe('packet-path', () => {
   })
 
   test('shows flanneld adding and removing the outer header with the udp backend, and docker0 on a Docker node', () => {
-    const it = cluster({ preset: 'three-runtimes' })
     const manifest = 'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml'
-    it.run(`curl -sL ${manifest} | sed s/vxlan/udp/ | kubectl apply -f -`)
-    it.run(pod('a', { nodeName: 'node-2' }))
-    it.run(pod('b', { nodeName: 'node-1' }))
-    it.advance(30_000)
-    const history = beginHistory('three-runtimes', 1, it.world())
-    const { request, reply } = packetPath(it.world(), history, { from: 'a', to: 'b:80' }).data!
+    const history = [
+      `curl -sL ${manifest} | sed s/vxlan/udp/ | kubectl apply -f -`,
+      pod('a', { nodeName: 'node-2' }),
+      pod('b', { nodeName: 'node-1' }),
+      'sleep 30',
+    ].reduce(runCommand, beginHistory('three-runtimes', 1, presetWorld('three-runtimes', 1)!))
+    const { request, reply } = packetPath(history.world, history, { from: 'a', to: 'b:80' }).data!
     const titles = request.filter(({ kind }) => kind !== 'rules').map(({ title }) => title)
     expect(titles.join(' ')).toMatch(
       /^a veth\w+ docker0 route flannel0 flanneld eth0 eth0 flanneld flannel0 route cni0 veth\w+ b$/,
