@@ -26,11 +26,11 @@ export const TOPICS: readonly Topic[] = [
     text: {
       en: [
         'Networking',
-        'Packets pass through routes and kube-proxy rules like those of a real node, and DNS, NetworkPolicy, Ingress and Gateway API work. IPv6 and service meshes are not modelled.',
+        'Packets pass through routes and kube-proxy rules like those of a real node, with Flannel or Calico. DNS, NetworkPolicy, Ingress and Gateway API work. IPv6 and service meshes are not modelled.',
       ],
       'zh-cn': [
         '网络',
-        '数据包会经过与真实节点一致的路由和 kube-proxy 规则，DNS、NetworkPolicy、Ingress 和 Gateway API 均可使用。不支持 IPv6 和服务网格。',
+        '数据包会经过与真实节点一致的路由和 kube-proxy 规则，网络插件可选 Flannel 或 Calico。DNS、NetworkPolicy、Ingress 和 Gateway API 均可使用。不支持 IPv6 和服务网格。',
       ],
     },
   },
