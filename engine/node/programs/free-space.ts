@@ -15,7 +15,7 @@ import { sizeOf } from '../kubelet/storage-eviction.ts'
 import { persistMount } from '../kubelet/volumes/persist-mount.ts'
 import type { Machine } from '../machine-state.ts'
 import { scheduleAfter, storeRecord } from '../node-context.ts'
-import { CSI_MOUNTS, freeDisk, isFiniteNode } from '../runtime/node-usage.ts'
+import { CSI_MOUNTS, freeDisk, isFiniteNode, usedMemory } from '../runtime/node-usage.ts'
 import { canWriteTo, memoryLimitOf, processMemory, runningContainers, sumOf, tmpfsBytes } from '../runtime/usage.ts'
 import type { NodeHost } from './node-host.ts'
 import { tmpfsCapacity } from './tmpfs-capacity.ts'
@@ -39,11 +39,14 @@ export interface Room {
 
 const UNLIMITED = Number.POSITIVE_INFINITY
 
+/** The memory that is left in the container, or on the machine if that is less. */
 function memoryLeft(host: NodeHost): number {
-  const { record } = withPendingWrites(host)
+  const { machine, record } = withPendingWrites(host)
   const running = runningContainers(record).find(({ container }) => container.id === host.kernel().running.id)
   if (!running) return UNLIMITED
-  return memoryLimitOf(running) - processMemory(running) - tmpfsBytes(record, (name) => canWriteTo(running.spec, name))
+  const used = processMemory(running) + tmpfsBytes(record, (name) => canWriteTo(running.spec, name))
+  const onMachine = isFiniteNode(machine) ? machine.capacity.memoryBytes - usedMemory(machine) : UNLIMITED
+  return Math.min(memoryLimitOf(running) - used, onMachine)
 }
 
 /** The room for a file at `path`, including that of the file that it replaces. */
