@@ -112,7 +112,7 @@ cka:
       - en: Clusters and nodes
         zh-cn: 集群与节点
         lessons: [troubleshooting/broken-nodes]
-        tasks: [troubleshooting/broken-nodes, cka/dark-stage]
+        tasks: [troubleshooting/broken-nodes, troubleshooting/disk-pressure, cka/dark-stage]
       - en: Control plane components
         zh-cn: 控制平面组件
         lessons: [control-plane/life-of-an-apply, control-plane/etcd-in-operation, troubleshooting/broken-control-plane]
