@@ -15,11 +15,13 @@ import type { FetchFailure } from '../images/program.ts'
 import { KNOWN_AUTHORITY } from '../images/tls-verify.ts'
 import { type Echo, echo } from '../node/network/echo.ts'
 import { OUTSIDE } from '../node/network/packet.ts'
+import type { Payload } from '../node/network/payload.ts'
 import { connect } from '../node/network/trace.ts'
 import { workstationPing } from '../node/programs/tools/ping.ts'
 import { type Command, simpleCommand } from '../shell/command.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { getSorted } from '../std/sorted.ts'
+import { exchangeOver, trafficRecorder } from './exchanges.ts'
 import { buildUrl, fetchUrl, isPublicHost, type Page } from './internet.ts'
 import { LAZY_ROUTES } from './lazy-routes.ts'
 import { arrivedAt, failureOf, isAddress, isApiServer, machinesOf, reachedServer } from './network.ts'
@@ -67,23 +69,28 @@ export function fetchFrom(
   const attempt = dialled === 0 ? world.happened : `${world.happened} ${dialled}`
   const connection = connect(machinesOf(world), OUTSIDE, host, port, 'tcp', { fromAddress: ADDRESS, attempt })
   const to = reachedServer(world, connection)
-  if (!to) return failureOf(connection, host)
-  const [after, response] = callPodServer(LAZY_ROUTES, world, to, arrivedAt(to, request))
-  ctx.world = after
-  return response
+  if (!to) {
+    trafficRecorder(ctx).connection(connection)
+    return failureOf(connection, host)
+  }
+  return exchangeOver(ctx, connection, request, () => {
+    const [after, response] = callPodServer(LAZY_ROUTES, world, to, arrivedAt(to, request))
+    ctx.world = after
+    return response
+  })
 }
 
 /** The user's computer resolves node names. */
 const resolveNodeName = ({ machines }: World, name: string): string =>
   getSorted(machines, name)?.identity.address ?? name
 
-const sendPing = (world: World, name: string): Echo | FetchFailure =>
-  isAddress(resolveNodeName(world, name))
-    ? echo(machinesOf(world), OUTSIDE, resolveNodeName(world, name), 'icmp', {
-        fromAddress: ADDRESS,
-        attempt: world.happened,
-      })
-    : { error: 'no-such-host' }
+function sendPing(ctx: ClientContext, name: string, payload: Payload | undefined): Echo | FetchFailure {
+  const { world } = ctx
+  const address = resolveNodeName(world, name)
+  if (!isAddress(address)) return { error: 'no-such-host' }
+  const options = { fromAddress: ADDRESS, attempt: world.happened, ...(payload && { payload }) }
+  return echo(machinesOf(world), OUTSIDE, address, 'icmp', options, payload && trafficRecorder(ctx).trace)
+}
 
 const NXDOMAIN: DnsResponse = { rcode: 'NXDOMAIN', flags: [], answer: [], authority: [], additional: [] }
 
@@ -105,7 +112,7 @@ export function externalCommands(ctx: ClientContext): Readonly<Record<ExternalCo
     },
     nslookup: simpleCommand(({ argv }) => bindNslookup(resolver, argv), 'Resolve a name from outside the cluster.'),
     ping: {
-      ...(workstationPing((name) => sendPing(ctx.world, name)) as Command),
+      ...(workstationPing((name, _protocol, payload) => sendPing(ctx, name, payload)) as Command),
       description: 'Check that a node is reachable: ping NODE-ADDRESS',
     },
     nc: { ...netcat(host), description: 'Check that a port is open: nc -zv NODE-ADDRESS PORT' },

@@ -19,10 +19,12 @@ import { HOST, type Machine } from '../node/machine-state.ts'
 import { type Echo, echo } from '../node/network/echo.ts'
 import { type MachineNetwork, NODE_NETWORK } from '../node/network/machine-network.ts'
 import type { NetworkLocation } from '../node/network/packet.ts'
+import { isAssured, liveFlows } from '../node/network/packet-log.ts'
+import type { Payload } from '../node/network/payload.ts'
 import type { Protocol } from '../node/network/rule.ts'
 import { machineTables } from '../node/network/tables.ts'
 import type { NetworkTopology } from '../node/network/topology.ts'
-import { type Connection, connect } from '../node/network/trace.ts'
+import { type Connection, connect, type Trace } from '../node/network/trace.ts'
 import type { KernelRules } from '../node/node-context.ts'
 import { type ProxyState, proxyConfigOf } from '../node/proxy/config.ts'
 import { iptablesShown, proxyTables } from '../node/proxy/mode.ts'
@@ -36,6 +38,7 @@ import { type Millis, seconds } from '../std/time.ts'
 import { answerQuery, type DnsRecorder } from './coredns-server.ts'
 import { pickBackendNode } from './load-balancer.ts'
 import { policyEvaluator, policySelectedIps } from './network-policies.ts'
+import { packetLogOn } from './packet-logs.ts'
 import { podNetworkOf } from './pod-network.ts'
 import { atOf, linkName, machineOf, sharedInformerOf, storeOf, type World } from './world.ts'
 
@@ -113,6 +116,8 @@ export function machinesOf(world: World): NetworkTopology {
     listens: (place, _protocol, address, port) =>
       place.of === 'outside' ? isApiServer(address, port) : serverAt(world, place, address, port) !== undefined,
     isCut: (from, to) => hasSorted(world.faults.cut, linkName([from, to])),
+    assuredFlows: (name) => liveFlows(packetLogOn(world, name), world.now).filter(isAssured).length,
+    now: world.now,
     draw: atOf(world).draw,
     ...(world.cloud && { outsideRoute: (packet) => pickBackendNode(world, packet) }),
     ...(hasPolicies(world) && { judge: policyEvaluator(world, network) }),
@@ -142,8 +147,17 @@ const PRIVATE_ADDRESS = /^(?:10|127|169\.254|172\.(?:1[6-9]|2\d|3[01])|192\.168)
 /** Ends a forwarding loop that no `loop` plugin has detected. */
 const MAX_FORWARDS = 3
 
+/** Receives what a program's traffic leaves behind. A trace without a recorder has no effects. */
+export interface TrafficRecorder {
+  readonly dnsLog: DnsRecorder
+  readonly dnsQuery: (connection: Connection, query: Query, response?: DnsResponse) => void
+  /** A connection that failed or carried no data. */
+  readonly connection: (connection: Connection) => void
+  readonly trace: (traced: Trace) => void
+}
+
 interface DnsOptions {
-  readonly record?: DnsRecorder | undefined
+  readonly record?: TrafficRecorder | undefined
   readonly protocol?: 'udp' | 'tcp'
   /** The number of servers that have forwarded the query. */
   readonly forwards?: number
@@ -165,6 +179,7 @@ function exchangeDns(
   const connection = connect(machinesOf(world), from, address, Number(port), protocol, { attempt })
   const to = forwards < MAX_FORWARDS ? reachedServer(world, connection) : undefined
   if (!to) {
+    record?.dnsQuery(connection, query)
     const source = connection.hops.find((hop) => hop.hop === 'interface')?.packet
     const local = source ? `${source.source}:${source.sourcePort}->` : ''
     const cause = connection.error === 'Connection refused' ? 'read: connection refused' : 'i/o timeout'
@@ -172,7 +187,9 @@ function exchangeDns(
   }
   const upstream: Upstream = (forwarded, next, over) =>
     exchangeDns(world, placeOfPod(world, to), next, forwarded, { record, protocol: over, forwards: forwards + 1 })
-  return answerQuery(world, { ...to, protocol }, query, upstream, record)
+  const response = answerQuery(world, { ...to, protocol }, query, upstream, record?.dnsLog)
+  record?.dnsQuery(connection, query, typeof response === 'string' ? undefined : response)
+  return response
 }
 
 /** Sends a DNS query to a nameserver; undefined if there is no response. */
@@ -181,7 +198,7 @@ export function queryNameserver(
   from: NetworkLocation,
   nameserver: string,
   query: Query,
-  record?: DnsRecorder,
+  record?: TrafficRecorder,
 ): DnsResponse | undefined {
   const response = exchangeDns(world, from, nameserver, query, { record })
   return typeof response === 'string' ? undefined : response
@@ -214,7 +231,7 @@ export function resolveHost(
   world: World,
   from: { readonly machine: string; readonly pod: string },
   host: string,
-  recordDns?: DnsRecorder,
+  recorder?: TrafficRecorder,
 ): Found {
   if (IPV4.test(host)) return { address: host }
   const machine = getSorted(world.machines, from.machine)!
@@ -229,7 +246,7 @@ export function resolveHost(
   const place = placeOfPod(world, from)
   let timedOut = false
   const sendQuery = (query: Query): DnsResponse => {
-    const answer = queryNameserver(world, place, config.nameservers[0] ?? '', query, recordDns)
+    const answer = queryNameserver(world, place, config.nameservers[0] ?? '', query, recorder)
     timedOut ||= answer === undefined
     return answer ?? SERVFAIL
   }
@@ -244,12 +261,13 @@ export function echoFrom(
   world: World,
   from: { readonly machine: string; readonly pod: string },
   host: string,
-  protocol: Protocol,
-  recordDns?: DnsRecorder,
+  { protocol, payload }: { readonly protocol: Protocol; readonly payload: Payload | undefined },
+  recorder?: TrafficRecorder,
 ): Echo | FetchFailure {
-  const found = resolveHost(world, from, host, recordDns)
+  const found = resolveHost(world, from, host, recorder)
   if ('error' in found) return found
-  return echo(machinesOf(world), placeOfPod(world, from), found.address, protocol, { attempt: world.happened })
+  const options = { attempt: world.happened, ...(payload && { payload }) }
+  return echo(machinesOf(world), placeOfPod(world, from), found.address, protocol, options, payload && recorder?.trace)
 }
 
 const SERVFAIL: DnsResponse = { rcode: 'SERVFAIL', flags: [], answer: [], authority: [], additional: [] }
@@ -287,6 +305,7 @@ export const arrivedAt = ({ remote, local }: Reached, request: HttpRequest): Htt
 interface Resolved {
   /** The resolved IP address. */
   readonly address: string
+  readonly connection: Connection
 }
 
 export type Destination = (Reached | { readonly isApiServer: true }) & Resolved
@@ -307,12 +326,14 @@ export function destinationOf(
   host: string,
   port: number,
   { protocol, attempt }: { readonly protocol: 'tcp' | 'udp'; readonly attempt: string },
-  recordDns?: DnsRecorder,
+  recorder?: TrafficRecorder,
 ): Destination | FetchFailure {
-  const found = resolveHost(world, from, host, recordDns)
+  const found = resolveHost(world, from, host, recorder)
   if ('error' in found) return found
   const connection = connect(machinesOf(world), placeOfPod(world, from), found.address, port, protocol, { attempt })
   const isOutside = connection.verdict.outcome === 'answered' && connection.reached?.place.of === 'outside'
   const reached = isOutside ? ({ isApiServer: true } as const) : reachedServer(world, connection)
-  return reached ? { ...reached, ...found } : failureOf(connection, found.address)
+  if (reached) return { ...reached, ...found, connection }
+  recorder?.connection(connection)
+  return failureOf(connection, found.address)
 }

@@ -13,21 +13,16 @@ import { serveInContext, serveRequest } from '../node/served-request.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
-import type { DnsRecorder } from './coredns-server.ts'
 import { applyEffects, machineEnvironment } from './effects.ts'
+import { exchangeOver, trafficRecorder } from './exchanges.ts'
 import { arrivedAt, destinationOf, echoFrom, placeOfPod, queryNameserver, rulesOf } from './network.ts'
+import { packetLogOn, withPacketLog } from './packet-logs.ts'
 import { podNetworkOf } from './pod-network.ts'
 import { fetchBundled } from './presets/bundled-urls.ts'
 import { type ClusterContext, newClusterContext, type Routes, type Server } from './routes.ts'
-import { atOf, machineOf, scheduleFact, storeOf, type World, withMachine } from './world.ts'
+import { atOf, machineOf, storeOf, type World, withMachine } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-
-const dnsRecorder =
-  (ctx: ClusterContext): DnsRecorder =>
-  (fact) => {
-    ctx.world = scheduleFact(ctx.world, 0, fact)
-  }
 
 /** Connects a process to a server: traces the packet's route, then calls the server program synchronously. */
 function dialFrom(ctx: ClusterContext): Dial {
@@ -41,16 +36,18 @@ function dialFrom(ctx: ClusterContext): Dial {
         protocol: request.isDatagram ? 'udp' : 'tcp',
         attempt: `${ctx.world.happened} ${ctx.dialled++}`,
       },
-      dnsRecorder(ctx),
+      trafficRecorder(ctx),
     )
     if ('error' in to) return to.error === 'no-such-host' && !to.after ? fetchBundled(host, port, request) : to
-    if ('isApiServer' in to) return { ...callApiServer(ctx.routes, ctx, request), address: to.address }
-    ctx.turns ??= new Map()
-    ctx.turns.set(from.machine, caller)
-    const nodeCtx = ctx.turns.get(to.machine)
-    const arrived = arrivedAt(to, request)
-    const builtIn = serveComponentEndpoint(ctx, to, arrived)
-    const response = builtIn ?? (nodeCtx ? serveInContext(nodeCtx, to.pod, to.port, arrived) : serve(ctx, to, arrived))
+    const response = exchangeOver(ctx, to.connection, request, () => {
+      if ('isApiServer' in to) return callApiServer(ctx.routes, ctx, request)
+      ctx.turns ??= new Map()
+      ctx.turns.set(from.machine, caller)
+      const nodeCtx = ctx.turns.get(to.machine)
+      const arrived = arrivedAt(to, request)
+      const builtIn = serveComponentEndpoint(ctx, to, arrived)
+      return builtIn ?? (nodeCtx ? serveInContext(nodeCtx, to.pod, to.port, arrived) : serve(ctx, to, arrived))
+    })
     return { ...response, address: to.address }
   }
 }
@@ -118,12 +115,18 @@ export const networkOf = (ctx: ClusterContext): ClusterAccess => ({
   dial: dialFrom(ctx),
   connect: (from, host, port) => {
     const attempt = `${ctx.world.happened} ${ctx.dialled++}`
-    const to = destinationOf(ctx.world, from, host, port, { protocol: 'tcp', attempt }, dnsRecorder(ctx))
-    return 'error' in to ? to : undefined
+    const to = destinationOf(ctx.world, from, host, port, { protocol: 'tcp', attempt }, trafficRecorder(ctx))
+    if ('error' in to) return to
+    trafficRecorder(ctx).connection(to.connection)
+    return undefined
   },
   resolve: (from, nameserver, query) =>
-    queryNameserver(ctx.world, placeOfPod(ctx.world, from), nameserver, query, dnsRecorder(ctx)),
-  echo: (from, host, protocol) => echoFrom(ctx.world, from, host, protocol, dnsRecorder(ctx)),
+    queryNameserver(ctx.world, placeOfPod(ctx.world, from), nameserver, query, trafficRecorder(ctx)),
+  echo: (from, host, protocol, payload) => echoFrom(ctx.world, from, host, { protocol, payload }, trafficRecorder(ctx)),
+  packetLog: (machine) => packetLogOn(ctx.world, machine),
+  storePacketLog: (machine, log) => {
+    ctx.world = withPacketLog(ctx.world, machine, log)
+  },
   rules: (machine) => rulesOf(ctx.world, machine),
   network: (machine) => podNetworkOf(ctx.world, machine),
   machine: (name) => (hasSorted(ctx.world.faults.down, name) ? undefined : getSorted(ctx.world.machines, name)),

@@ -10,6 +10,7 @@ import { expire } from '../etcd/expiry.ts'
 import type { Store } from '../etcd/store.ts'
 import type { Files } from '../images/file-tree.ts'
 import type { Machine } from '../node/machine.ts'
+import type { PacketLog } from '../node/network/packet-log.ts'
 import type { LocalImage } from '../node/podman/local-image.ts'
 import type { Scheduler } from '../scheduler/scheduler.ts'
 import { type Agenda, schedule } from '../std/agenda.ts'
@@ -78,6 +79,8 @@ export interface World {
   readonly ownImages?: readonly LocalImage[]
   /** The contents of disks that are not on any machine. */
   readonly disks?: Files
+  /** What traffic has left behind on each machine. */
+  readonly packetLogs?: Sorted<PacketLog>
   /** Responses fetched from the internet and not yet consumed, by URL. */
   readonly pages?: Readonly<Record<string, Page | readonly Page[]>>
   /** Set if the host application fetches URLs for the terminal. */

@@ -214,10 +214,13 @@ function formatWriteOut(format: string, variables: Readonly<Record<string, strin
 
 function connectionError(
   { host, port }: Url,
-  { error, why }: FetchFailure,
+  { error, why, wasConnected }: FetchFailure,
   waited: Millis,
   timedOut: boolean,
 ): CommandResult {
+  if (wasConnected && timedOut)
+    return { err: `curl: (28) Operation timed out after ${waited + 1} milliseconds with 0 bytes received\n`, code: 28 }
+  if (wasConnected) return { err: 'curl: (56) Recv failure: Connection timed out\n', code: 56 }
   if (timedOut) return { err: `curl: (28) Connection timed out after ${waited + 1} milliseconds\n`, code: 28 }
   if (error === 'no-such-host')
     return { err: `curl: (6) Could not resolve host: ${host}${explanationSuffix(why)}\n`, code: 6 }

@@ -19,7 +19,7 @@ const SUPPORTED_OPTIONS: Readonly<Record<string, RegExp>> = {
   dd: /^(if|of|bs|count|status)=|^conv=(fsync|fdatasync)$|^[io]flag=(direct|d?sync)$/,
   ip: /^-(4|6|br|o|c)$/,
   lsmod: /^$/,
-  modprobe: /^(-[aq]+|--)$/,
+  modprobe: /^(-[aqr]+|--|--remove)$/,
   nc: /^-[zuvn]*(w\d*)?$/,
   nproc: /^--all$/,
   pgrep: /^-[fxlac]+$/,
@@ -28,7 +28,6 @@ const SUPPORTED_OPTIONS: Readonly<Record<string, RegExp>> = {
   ps: /^-([eAf]+|o)$/,
   route: /^-n$/,
   swapoff: /^(-a|--all)$/,
-  sysctl: /^(-[wnp]|--system)$/,
   systemctl:
     /^(-n\d*|--lines(=\d+)?|--now|--no-pager|-l|--full|-t\w*|--(type|state)(=.*)?|-a|--all|--failed|--no-legend)$/,
   uptime: /^$/,

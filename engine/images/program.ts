@@ -73,6 +73,8 @@ export interface FetchFailure {
   readonly address?: string
   /** The time until the failure is reported; immediate if absent. */
   readonly after?: Millis
+  /** The connection was established, but its data did not get through. */
+  readonly wasConnected?: true
   /** An explanation for the user, appended to the program's own error. */
   readonly why?: string
 }

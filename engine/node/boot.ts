@@ -8,6 +8,7 @@
 import type { At } from '../std/at.ts'
 import { setSorted, sortedKeys } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
+import { host } from './host-part.ts'
 import { recordIn } from './kubelet/compact-pod.ts'
 import { logsOnly } from './kubelet/container-process.ts'
 import { NONE, type PodRecord } from './kubelet/pod-record.ts'
@@ -54,5 +55,10 @@ export const switchRuntime = (machine: Machine, runtime: RuntimeName, at: At): M
 /** Reboots the machine. The kubelet is started separately. */
 export function bootMachine(machine: Machine, at: At): Machine {
   const identity = { ...machine.identity, bootId: bootIdOf(at.draw, machine.name, machine.identity.bootId) }
-  return { ...withoutRunningContainers(machine, at), identity }
+  const {
+    network: { kernel: _lost, ...network },
+    ...stopped
+  } = withoutRunningContainers(machine, at)
+  const booted = { ...stopped, network, identity }
+  return machine.host ? host().withBootSysctls(booted) : booted
 }

@@ -18,6 +18,8 @@ import type { PodRecord } from './kubelet/pod-record.ts'
 import { HOST, type Machine, relistPhase } from './machine-state.ts'
 import type { Echo } from './network/echo.ts'
 import type { MachineNetwork } from './network/machine-network.ts'
+import type { PacketLog } from './network/packet-log.ts'
+import type { Payload } from './network/payload.ts'
 import type { Protocol, Tables } from './network/rule.ts'
 import type { ProxyState } from './proxy/config.ts'
 
@@ -43,6 +45,7 @@ export type SendEcho = (
   from: { readonly machine: string; readonly pod: string },
   host: string,
   protocol: Protocol,
+  payload?: Payload,
 ) => Echo | FetchFailure
 
 /** The netfilter state of a machine. */
@@ -65,6 +68,8 @@ export interface ClusterAccess {
   /** The state of a machine, for programs that monitor Pods. Undefined if it is down. */
   readonly machine: (name: string) => Machine | undefined
   readonly rules: (machine: string) => KernelRules
+  readonly packetLog: (machine: string) => PacketLog
+  readonly storePacketLog: (machine: string, log: PacketLog) => void
   /** A machine's network, with the routes that its CNI agents have learned. */
   readonly network: (machine: Machine) => MachineNetwork
   /** Sends a request to a control plane component on a machine. */

@@ -178,7 +178,7 @@ const VENDOR_IMAGES: Readonly<Record<string, ImageDefinition>> = {
     ...shellImage([], 200, ['zsh']),
     tools: [
       ...ALPINE_TOOLS,
-      ...'ab bash bridge conntrack curl dig drill ethtool fping host iftop iperf iperf3 ipset iptables iptables-save ipvsadm jq mtr nft ngrep nmap openssl socat ss strace tcpdump tcptraceroute telnet termshark tshark vim zsh'.split(
+      ...'ab bash bridge conntrack curl dig drill ethtool fping host iftop iperf iperf3 ipset iptables iptables-restore iptables-save ipvsadm jq mtr nft ngrep nmap nsenter openssl socat ss strace tcpdump tcptraceroute telnet termshark tshark vim zsh'.split(
         ' ',
       ),
     ],

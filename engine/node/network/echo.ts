@@ -1,16 +1,16 @@
 /**
  * Derives `ping` and `traceroute` results from a packet trace.
  *
- * Left out: ICMP errors for unassigned addresses.
+ * Left out: the ICMP error that a sender's own kernel generates when ARP fails.
  */
 
 import { sourceFor } from './forwarding.ts'
 import type { Hop, NetworkLocation } from './packet.ts'
 import type { Protocol } from './rule.ts'
 import type { NetworkTopology } from './topology.ts'
-import { type TraceQuery, trace } from './trace.ts'
+import { type Trace, type TraceQuery, trace } from './trace.ts'
 
-export interface Echo {
+export interface Echo extends Pick<Trace, 'icmpError' | 'exceededMtu'> {
   readonly address: string
   readonly hasReply: boolean
   /** The TTL of the reply on arrival. */
@@ -55,15 +55,20 @@ export function echo(
   from: NetworkLocation,
   address: string,
   protocol: Protocol,
-  options: Pick<TraceQuery, 'attempt' | 'fromAddress'>,
+  options: Pick<TraceQuery, 'attempt' | 'fromAddress' | 'payload'>,
+  onTrace?: (traced: Trace) => void,
 ): Echo {
   const port = protocol === 'icmp' ? {} : { port: 33434 }
-  const { hops, turn, verdict, reached } = trace(machines, { from, protocol, address, ...port, ...options })
+  const traced = trace(machines, { from, protocol, address, ...port, ...options })
+  onTrace?.(traced)
+  const { hops, turn, verdict, reached, icmpError, exceededMtu } = traced
   const requestHops = hops.slice(0, turn)
   const first = requestHops.find((hop) => hop.hop === 'interface')
   const hasAnswer = verdict.outcome === 'answered' || verdict.outcome === 'closed'
   return {
     address,
+    ...(icmpError && { icmpError }),
+    ...(exceededMtu !== undefined && { exceededMtu }),
     hasReply: hasAnswer && reached !== undefined && isReachable(machines, reached.place, from, address),
     ttl: ttlOf(hops.slice(turn)),
     routers: first ? routersOn(machines, requestHops, from, first.packet.source) : [],

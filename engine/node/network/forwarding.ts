@@ -3,21 +3,22 @@
  * to another machine. Every interface and matching rule is recorded as a hop.
  *
  * Upstream: the kernel's bridge (with br_netfilter), IP forwarding and VXLAN
- * Left out: fragmentation and MTU, reverse path filtering (rp_filter is off), multicast.
+ * Left out: reverse path filtering (rp_filter is off), multicast.
  */
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { arpFromBridge, arpFromPod } from './arp.ts'
 import { gatewayOf } from './cni/flannel.ts'
-import { findConntrackEntry, newConntrackEntry, rewriteSource } from './conntrack.ts'
+import { rewriteSource } from './conntrack.ts'
+import { filtersBridgedPackets, forwardsPackets, IP_FORWARD } from './kernel-settings.ts'
 import { bridgeName, type MachineNetwork, NODE_NETWORK, type PodLink, podAt, vethOf } from './machine-network.ts'
 import type { Frame, Packet } from './packet.ts'
 import {
   type Arrival,
   arrivedAt,
   bridgeFrame,
-  conntrackOf,
   enforcePolicies,
   enterStack,
+  filterOuter,
   filterPacket,
   machineOff,
   type PacketState,
@@ -54,11 +55,21 @@ function bridgeTo(state: TraceState, current: PacketState, from: PodLink, target
   if (stopped) return stopped
   const frame: Frame = { source: podFrame(from), destination: podFrame(target) }
   const before = current.packet
-  runPostrouting(state, current, gatewayOf(network.podCidr!))
+  const dropped = runPostrouting(state, current, gatewayOf(network.podCidr!))
+  if (dropped) return dropped
   recordAtVeth(state, node, target, frame, current.packet)
   recordAtBridge(state, current.network, frame, before)
   recordInPod(state, node, target, frame, current.packet)
   return arrivedAt({ of: 'pod', node, uid: target.uid }, current.packet)
+}
+
+/** Without br_netfilter the bridge is a plain switch, so it does not reverse the DNAT of a Service on a reply. */
+function switchTo(state: TraceState, network: MachineNetwork, frame: Frame, target: PodLink, packet: Packet): Arrival {
+  const { node } = network
+  recordAtVeth(state, node, target, frame, packet)
+  recordAtBridge(state, network, frame, packet)
+  recordInPod(state, node, target, frame, packet)
+  return arrivedAt({ of: 'pod', node, uid: target.uid }, packet)
 }
 
 /** Handles a packet addressed to the bridge that DNAT redirected to one of its ports. */
@@ -89,7 +100,8 @@ function fromBridgePort(
   if ('arrived' in current) return current
   if (peer) return bridgeTo(state, current, from, peer)
   const target = reachablePodAt(current.network, current.packet.destination)
-  if (target && !target.cali) return bridgeAfterDnat(state, current, from, target)
+  if (target && !target.cali && filtersBridgedPackets(current.network))
+    return bridgeAfterDnat(state, current, from, target)
   recordAtBridge(
     state,
     current.network,
@@ -123,6 +135,7 @@ export function fromPod(state: TraceState, node: string, link: PodLink, packet: 
   const frame: Frame = { source: podFrame(link), destination: peer ? podFrame(peer) : bridgeFrame(network) }
   recordInPod(state, node, link, frame, packet)
   recordAtVeth(state, node, link, frame, packet)
+  if (peer && !filtersBridgedPackets(network)) return switchTo(state, network, frame, peer, packet)
   return fromBridgePort(state, node, link, packet, peer)
 }
 
@@ -141,12 +154,13 @@ function deliverLocally(state: TraceState, current: PacketState): Arrival {
 function routePacket(state: TraceState, current: PacketState): Arrival {
   const route = routeTo(current.network, current.packet.destination)
   if (route.device === 'lo') return deliverLocally(state, current)
+  if (!forwardsPackets(current.network))
+    return stoppedWith('dropped', `${current.node} does not forward the packet: ${IP_FORWARD} is 0`)
   state.hops.push({ hop: 'route', node: current.node, route: route.text })
   current.packet = { ...current.packet, ttl: current.packet.ttl - 1 }
   const stopped = filterPacket(state, current, 'FORWARD') ?? enforcePolicies(state, current, 'POSTROUTING')
   if (stopped) return stopped
-  runPostrouting(state, current, route.source)
-  return transmit(state, current, route)
+  return runPostrouting(state, current, route.source) ?? transmit(state, current, route)
 }
 
 /** Sends a packet from a host process. */
@@ -157,8 +171,7 @@ export function fromMachine(state: TraceState, node: string, packet: Packet): Ar
   if (stopped) return stopped
   const route = routeTo(current.network, current.packet.destination)
   state.hops.push({ hop: 'route', node, route: route.text })
-  runPostrouting(state, current, route.source)
-  return transmit(state, current, route)
+  return runPostrouting(state, current, route.source) ?? transmit(state, current, route)
 }
 
 /** The source address that the host uses for a destination. */
@@ -211,12 +224,6 @@ const isCut = ({ machines }: TraceState, from: string, to: string): boolean => m
 const linkCut = (from: string, to: string): Stopped =>
   stoppedWith('lost', `the link between ${from} and ${to} is cut: the packet is dropped silently`)
 
-/** Adds a conntrack entry for the outer packet of a tunnel. */
-function trackOuter(state: TraceState, node: string, outer: Packet): void {
-  const list = conntrackOf(state, node)
-  if (!findConntrackEntry(list, outer)) list.push(newConntrackEntry(outer))
-}
-
 const unknownVtepMessage = ({ node, publicIp }: Remote): string =>
   `no machine has the address ${publicIp}, which ${node} advertises`
 
@@ -226,16 +233,16 @@ function overTunnel(state: TraceState, current: PacketState, tunnel: TunnelRoute
   const sent = encapsulate(state, current, tunnel)
   const { outer, payload, remote } = sent
   const frame: Frame = { source: `${node}/eth0`, destination: `${remote.node}/eth0` }
-  trackOuter(state, node, outer)
+  const unsent = filterOuter(state, current.network, outer, 'OUTPUT')
+  if (unsent) return unsent
   recordHop(state, { node, interface: 'eth0', frame, packet: outer, ...payload })
   const peer = state.machines.nodeOf(remote.publicIp)
   if (peer === undefined) return stoppedWith('lost', unknownVtepMessage(remote))
   const network = state.machines.network(peer)
   if (!network) return machineOff(peer)
   if (isCut(state, node, peer)) return linkCut(node, peer)
-  trackOuter(state, peer, outer)
   recordHop(state, { node: peer, interface: 'eth0', frame, packet: outer, ...payload })
-  const inner = decapsulate(state, network, sent)
+  const inner = filterOuter(state, network, outer, 'INPUT') ?? decapsulate(state, network, sent)
   return 'arrived' in inner ? inner : intoMachine(state, peer, inner)
 }
 

@@ -10,6 +10,7 @@ import { linkLocal, macOf } from '../../std/mac-address.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { CALICO_GATEWAY, CALICO_MAC } from './cni/calico.ts'
 import { type FlannelLease, flannelMtu, gatewayOf, vtepAddress } from './cni/flannel.ts'
+import { linkSettingsOf, settingKey } from './kernel-settings.ts'
 import {
   bridgeName,
   bridgePorts,
@@ -168,6 +169,16 @@ const byIndex = (a: PodLink, b: PodLink): number => a.index - b.index
 
 const linksOf = (network: MachineNetwork): readonly PodLink[] => sortedValues(network.pods).toSorted(byIndex)
 
+/** Applies what `ip link set` has changed. */
+function withSettings(network: MachineNetwork, link: Link, podUid?: string): Link {
+  const settings = linkSettingsOf(network, settingKey(link.name, podUid))
+  return settings ? { ...link, mtu: settings.mtu ?? link.mtu, ...(settings.isDown && { isDown: 'here' }) } : link
+}
+
+/** The MTU of an interface of the machine, or of a Pod. */
+export const mtuOf = (network: MachineNetwork, name: string, podUid?: string): number =>
+  (podUid ? podLinks(network, podUid) : machineLinks(network)).find((link) => link.name === name)?.mtu ?? 1500
+
 /** The interfaces of the machine itself. A second tunnel device is numbered after all veths. */
 export const machineLinks = (network: MachineNetwork): readonly Link[] =>
   [
@@ -176,7 +187,9 @@ export const machineLinks = (network: MachineNetwork): readonly Link[] =>
     ...tunnelDevices(network).map((device, at) => tunnelLink(network, device, at === 0 ? 3 : network.nextIndex + at)),
     ...(network.bridged ? [bridgeOf(network)] : []),
     ...linksOf(network).map((link) => vethLink(network, link)),
-  ].sort((a, b) => a.index - b.index)
+  ]
+    .map((link) => withSettings(network, link))
+    .sort((a, b) => a.index - b.index)
 
 /** The kube-ipvs0 interface that kube-proxy creates in IPVS mode. */
 export const ipvsLink = ({ node, nextIndex }: MachineNetwork, addresses: readonly string[]): Link => ({
@@ -308,7 +321,11 @@ export function podLinks(network: MachineNetwork, uid: string): readonly Link[] 
   const down = link.isDown && { isDown: 'there' as const }
   return [
     LOOPBACK,
-    { index: 2, name: 'eth0', ...ends, mtu: podMtu(link), isUp: true, ...down, hardware, addresses: assigned },
+    withSettings(
+      network,
+      { index: 2, name: 'eth0', ...ends, mtu: podMtu(link), isUp: true, ...down, hardware, addresses: assigned },
+      uid,
+    ),
   ]
 }
 

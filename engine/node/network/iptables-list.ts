@@ -1,22 +1,43 @@
 /**
  * Formats rules as `iptables -L` does.
  *
- * Upstream: iptables 1.8.11 of netfilter.org (the nft variant), with counters at zero
+ * Upstream: iptables 1.8.11 of netfilter.org (the nft variant)
  * Left out: reverse lookup of addresses; names of all but well-known ports.
  */
 import { own } from '../../std/own.ts'
-import { hex, isHook, not } from './iptables-save.ts'
-import type { Chains, Match, Range, Rule, Target } from './rule.ts'
+import {
+  ALL_BITS,
+  addressText,
+  flagNames,
+  hex,
+  isHook,
+  markText,
+  not,
+  rangesText,
+  type TableView,
+} from './iptables-save.ts'
+import {
+  ICMP_TYPES,
+  type InterfacePattern,
+  type Match,
+  type NumberRanges,
+  type Range,
+  type Rule,
+  type Target,
+  type TransportMatch,
+} from './rule.ts'
 
 export interface ListOptions {
   /** -n: prints addresses and ports as numbers. */
   readonly isNumeric: boolean
   /** -v: adds counters and interfaces. */
   readonly isVerbose: boolean
+  /** -x: does not round counters. */
+  readonly isExact: boolean
   readonly hasLineNumbers: boolean
 }
 
-const PORT_NAMES: Readonly<Record<number, string>> = {
+export const PORT_NAMES: Readonly<Record<number, string>> = {
   22: 'ssh',
   25: 'smtp',
   53: 'domain',
@@ -29,6 +50,29 @@ const PORT_NAMES: Readonly<Record<number, string>> = {
   8080: 'http-alt',
 }
 
+export const LOG_LEVELS: readonly string[] = ['emerg', 'alert', 'crit', 'err', 'warn', 'notice', 'info', 'debug']
+
+const portsText = (list: NumberRanges, { isNumeric }: ListOptions): string =>
+  rangesText(list, (port) => (!isNumeric && PORT_NAMES[port]) || `${port}`)
+
+function formatTransport({ protocol, source, destination, flags }: TransportMatch, options: ListOptions): string {
+  const ports = (label: string, list: NumberRanges | undefined): string =>
+    list
+      ? ` ${label}${rangesText(list).includes(':') ? 's' : ''}:${list.not ? '!' : ''}${portsText(list, options)}`
+      : ''
+  const bits = (value: number): string =>
+    options.isNumeric ? `0x${value.toString(16).padStart(2, '0')}` : flagNames(value)
+  const flagsText = flags ? ` flags:${flags.not ? '!' : ''}${bits(flags.mask)}/${bits(flags.set)}` : ''
+  return `${protocol}${ports('spt', source)}${ports('dpt', destination)}${flagsText}`
+}
+
+function formatIcmp(match: Extract<Match, { match: 'icmp' }>, { isNumeric }: ListOptions): string {
+  const name = isNumeric ? undefined : Object.keys(ICMP_TYPES).find((key) => ICMP_TYPES[key] === match.type)
+  return name
+    ? `icmp ${match.not ? '!' : ''}${name}`
+    : `icmp${match.not ? ' !' : ''}type ${match.type.replace('/', ' code ')}`
+}
+
 const RECENT = 'side: source mask: 255.255.255.255'
 
 type MatchFormatters = {
@@ -39,8 +83,13 @@ const MATCH_FORMATTERS: MatchFormatters = {
   comment: ({ comment }) => `/* ${comment} */`,
   port: ({ protocol, port }, { isNumeric }) =>
     port === undefined ? protocol : `${protocol} dpt:${(!isNumeric && PORT_NAMES[port]) || port}`,
-  addrtype: ({ side, type }) => `ADDRTYPE match ${side}-type ${type}`,
-  mark: (match) => `mark match ${not(match)}${hex(match.mark)}/${hex(match.mark)}`,
+  transport: formatTransport,
+  multiport: (match, options) => `multiport ${match.side} ${match.not ? ' !' : ''}${portsText(match, options)}`,
+  length: (match) => `length ${match.not ? '!' : ''}${rangesText(match)}`,
+  icmp: formatIcmp,
+  addrtype: (match) => `ADDRTYPE match ${match.side}-type ${match.not ? '!' : ''}${match.type}`,
+  mark: (match) => `mark match ${not(match)}${markText(match)}`,
+  state: (match) => `${not(match)}state ${match.states.join(',')}`,
   conntrack: (match) => `${not(match)}ctstate ${match.states.join(',')}`,
   statistic: ({ share }) => `statistic mode random probability ${(share / 0x80000000).toFixed(11)}`,
   recent: (match) =>
@@ -50,54 +99,98 @@ const MATCH_FORMATTERS: MatchFormatters = {
   nfacct: ({ counter }) => `nfacct-name  ${counter}`,
 }
 
-function formatTargetOptions(target: Target | undefined): string | undefined {
-  if (target?.to === 'DNAT') return `to:${target.address}:${target.port}`
-  if (target?.to === 'MARK') return `MARK ${target.value === 0 ? 'xor' : 'or'} ${hex(target.mask)}`
-  if (target?.to === 'REJECT') return 'reject-with icmp-port-unreachable'
-  return target?.to === 'MASQUERADE' ? 'random-fully' : undefined
+function formatLog({ prefix, level = 4 }: Extract<Target, { to: 'LOG' }>, { isNumeric }: ListOptions): string {
+  return `LOG ${isNumeric ? `flags 0 level ${level}` : `level ${LOG_LEVELS[level]}`}${prefix ? ` prefix "${prefix}"` : ''}`
 }
 
-const nameOf = (target: Target | undefined): string => (target?.to === 'chain' ? target.chain : (target?.to ?? ''))
+function formatMark({ value, mask }: Extract<Target, { to: 'MARK' }>, isManual: boolean): string {
+  if (mask === ALL_BITS) return `MARK set ${hex(value)}`
+  if (isManual && value !== mask) return `MARK xset ${hex(value)}/${hex(mask)}`
+  return `MARK ${value === 0 ? 'xor' : 'or'} ${hex(mask)}`
+}
+
+function formatTargetOptions({ target, isManual }: Rule, options: ListOptions): string | undefined {
+  switch (target?.to) {
+    case 'DNAT':
+    case 'SNAT':
+      return `to:${addressText(target)}`
+    case 'REDIRECT':
+      return target.port === 0 ? undefined : `redir ports ${target.port}`
+    case 'MARK':
+      return formatMark(target, isManual === true)
+    case 'REJECT':
+      return `reject-with ${target.with ?? 'icmp-port-unreachable'}`
+    case 'MASQUERADE':
+      return target.keepsPort ? undefined : 'random-fully'
+    case 'LOG':
+      return formatLog(target, options)
+    case 'TCPMSS':
+      return `TCPMSS ${target.mss === undefined ? 'clamp to PMTU' : `set ${target.mss}`}`
+    default:
+      return target?.to === 'NOTRACK' ? 'NOTRACK' : undefined
+  }
+}
+
+const nameOf = (target: Target | undefined): string =>
+  target?.to === 'chain' ? target.chain : (target?.to.replace('NOTRACK', 'CT') ?? '')
 
 function rangeColumn(range: Range | undefined, { isNumeric }: ListOptions): string {
   const text = range?.cidr.text.replace(/\/32$/, '') ?? (isNumeric ? '0.0.0.0/0' : 'anywhere')
   return `${range?.not ? '!' : ' '}${text.padEnd(19)} `
 }
 
-function ruleLine(rule: Rule, index: number, options: ListOptions): string {
-  const { isNumeric, isVerbose, hasLineNumbers } = options
+const interfaceColumn = (pattern: InterfacePattern | undefined, { isNumeric }: ListOptions): string =>
+  `${`${pattern?.not ? '!' : ''}${pattern?.name ?? (isNumeric ? '*' : 'any')}`.padEnd(6)} `
+
+/** Rounds a counter to at most five characters. */
+function countText(count: number, { isExact }: ListOptions): string {
+  if (isExact || count <= 99_999) return `${count}`
+  const thousands = Math.round(count / 1000)
+  return thousands <= 9999 ? `${thousands}K` : `${Math.round(thousands / 1000)}M`
+}
+
+function ruleLine(table: TableView, chain: string, rule: Rule, index: number, options: ListOptions): string {
+  const { isVerbose, isExact, hasLineNumbers } = options
   const formatters = MATCH_FORMATTERS as Record<string, (match: Match, options: ListOptions) => string>
   const details = [
     ...rule.matches.map((match) => formatters[match.match]!(match, options)),
-    formatTargetOptions(rule.target),
+    formatTargetOptions(rule, options),
   ]
+  const counts = table.counterOf(chain, rule).map((count) => `${countText(count, options).padStart(isExact ? 8 : 5)} `)
   return [
     hasLineNumbers ? `${String(index + 1).padEnd(4)} ` : '',
-    isVerbose ? '    0     0 ' : '',
-    `${nameOf(rule.target).padEnd(9)}  ${(rule.protocol ?? 'all').padEnd(4)} -- `,
-    isVerbose ? ` ${isNumeric ? '*      *      ' : 'any    any    '}` : '',
+    isVerbose ? counts.join('') : '',
+    `${nameOf(rule.target).padEnd(9)} ${rule.isProtocolNegated ? '!' : ' '}${(rule.protocol ?? 'all').padEnd(4)} -- `,
+    isVerbose ? ` ${interfaceColumn(rule.input, options)}${interfaceColumn(rule.output, options)}` : '',
     rangeColumn(rule.source, options),
     rangeColumn(rule.destination, options),
     ...details.map((detail) => (detail === undefined ? '' : ` ${detail}`)),
   ].join('')
 }
 
-function title(chains: Chains, chain: string, { isVerbose }: ListOptions): string {
-  if (isHook(chain)) return `Chain ${chain} (policy ACCEPT${isVerbose ? ' 0 packets, 0 bytes' : ''})`
+function title({ chains, policyOf, counterOf }: TableView, chain: string, options: ListOptions): string {
+  const [packets, bytes] = counterOf(chain).map((count) => countText(count, options))
+  if (isHook(chain))
+    return `Chain ${chain} (policy ${policyOf(chain)}${options.isVerbose ? ` ${packets} packets, ${bytes} bytes` : ''})`
   const jumps = Object.values(chains)
     .flat()
     .filter(({ target }) => nameOf(target) === chain)
   return `Chain ${chain} (${jumps.length} references)`
 }
 
-const headings = ({ isVerbose, hasLineNumbers }: ListOptions): string =>
+const headings = ({ isVerbose, isExact, hasLineNumbers }: ListOptions): string =>
   [
     hasLineNumbers ? 'num  ' : '',
-    isVerbose ? ' pkts bytes target     prot opt in     out     ' : 'target     prot opt ',
+    isVerbose
+      ? `${isExact ? '    pkts      bytes' : ' pkts bytes'} target     prot opt in     out     `
+      : 'target     prot opt ',
     'source               destination         ',
   ].join('')
 
-export function listChain(chains: Chains, chain: string, options: ListOptions): string {
-  const rules = (own(chains, chain) ?? []).map((rule, index) => ruleLine(rule, index, options))
-  return `${[title(chains, chain, options), headings(options), ...rules].join('\n')}\n`
+/** With `only`, prints just the rule of that number. */
+export function listChain(table: TableView, chain: string, options: ListOptions, only?: number): string {
+  const rules = (own(table.chains, chain) ?? []).map((rule, index) => ruleLine(table, chain, rule, index, options))
+  const lines =
+    only === undefined ? [title(table, chain, options), headings(options), ...rules] : rules.slice(only - 1, only)
+  return lines.map((line) => `${line}\n`).join('')
 }

@@ -11,6 +11,7 @@ import { emptySorted, getSorted, type Sorted, sortedValues, visitSorted } from '
 import type { CalicoNetwork } from './cni/calico.ts'
 import type { FlannelLease, FlannelOptions } from './cni/flannel.ts'
 import type { HostPort } from './cni/portmap.ts'
+import type { KernelSettings } from './kernel-settings.ts'
 
 /** A veth pair, with eth0 in the Pod and the other end on the host. */
 export interface PodLink {
@@ -63,6 +64,8 @@ export interface MachineNetwork {
   readonly bridged: boolean
   readonly nextIndex: number
   readonly sysctls: Readonly<Record<string, number>>
+  /** Absent until an administrator changes something. */
+  readonly kernel?: KernelSettings
 }
 
 /** lo, eth0, flannel.1 and cni0 come before any pod. */

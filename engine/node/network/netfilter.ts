@@ -3,25 +3,42 @@
  * REJECT rules take effect here.
  *
  * Upstream: the kernel's netfilter
- * Left out: the raw table; counters.
  */
 
 import { optimizationsEnabled, weakCache } from '../../std/cache.ts'
 import { contains, type Ipv4 } from '../../std/ipv4.ts'
 import { printRule } from './iptables-save.ts'
-import type { Chains, ConnectionState, Match, Protocol, Range, Rule, Target } from './rule.ts'
+import {
+  ANY_ICMP_TYPE,
+  type Chains,
+  type ConnectionState,
+  type InterfacePattern,
+  type Match,
+  type NumberRanges,
+  type Range,
+  type Rule,
+  type Target,
+} from './rule.ts'
 
 /** The packet fields that rules can match. */
 export interface MatchFields {
-  readonly protocol: Protocol
+  readonly protocol: string
   readonly source: Ipv4
   readonly destination: Ipv4
+  readonly sourcePort: number
   readonly destinationPort: number
+  readonly length: number
+  /** As in `Packet`. */
+  readonly note: string
   readonly states: readonly ConnectionState[]
   readonly mark: number
 }
 
 export interface MatchContext {
+  /** The interface by which the packet entered or will leave, or '' if the hook has none. */
+  readonly interfaceOf: (direction: 'input' | 'output') => string
+  /** Applies a target that does not end the evaluation. */
+  readonly apply: (target: Extract<Target, { to: 'LOG' | 'TCPMSS' }> | { readonly to: 'NOTRACK' }) => void
   readonly isLocal: (address: Ipv4) => boolean
   /**
    * The `statistic` match: true with probability share / 2^31. With `always`, the result is the same for all
@@ -33,7 +50,7 @@ export interface MatchContext {
 }
 
 export interface Decision {
-  readonly verdict: 'ACCEPT' | 'DROP' | 'REJECT' | 'DNAT' | 'MASQUERADE'
+  readonly verdict: 'ACCEPT' | 'DROP' | 'REJECT' | 'DNAT' | 'SNAT' | 'REDIRECT' | 'MASQUERADE'
   readonly target?: Target
   readonly mark: number
   /** The rules that matched, in order, in iptables-save format. */
@@ -59,6 +76,35 @@ const inRange = (range: Range | undefined, address: Ipv4): boolean =>
 const sideOf = (passing: MatchFields, side: 'src' | 'dst'): Ipv4 =>
   side === 'src' ? passing.source : passing.destination
 
+const inRanges = (list: NumberRanges | undefined, ...values: readonly number[]): boolean =>
+  list === undefined ||
+  list.ranges.some(([first, last]) => values.some((value) => first <= value && value <= last)) !== (list.not === true)
+
+/** The flags of a TCP segment, from the letters that tcpdump prints. */
+export const tcpFlagsOf = (note: string): number =>
+  [...'FSRP.U'].reduce((flags, letter, bit) => (note.includes(letter) ? flags | (1 << bit) : flags), 0)
+
+/** The type and code of an ICMP message. */
+export function icmpTypeOf(note: string): readonly [type: number, code: number] {
+  if (note.startsWith('echo')) return [note === 'echo request' ? 8 : 0, 0]
+  return [3, Number(note.split(' ').at(-1))]
+}
+
+function hasIcmpType(wanted: string, note: string): boolean {
+  const [type, code] = icmpTypeOf(note)
+  return [`${ANY_ICMP_TYPE}`, `${type}`, `${type}/${code}`].includes(wanted)
+}
+
+const hasState = (
+  { states, not }: Extract<Match, { match: 'conntrack' | 'state' }>,
+  { passing }: Evaluation,
+): boolean => states.some((state) => passing.states.includes(state)) !== (not === true)
+
+function isInterface({ name, not }: InterfacePattern, actual: string): boolean {
+  const isMatch = name.endsWith('+') ? actual.startsWith(name.slice(0, -1)) : actual === name
+  return isMatch !== (not === true)
+}
+
 type MatchTest<M extends Match['match']> = (
   match: Extract<Match, { match: M }>,
   evaluation: Evaluation,
@@ -70,10 +116,22 @@ const TESTS: { readonly [M in Match['match']]: MatchTest<M> } = {
   comment: () => true,
   nfacct: () => true,
   port: ({ port }, { passing }) => port === undefined || port === passing.destinationPort,
-  addrtype: ({ side }, { passing, context }) => context.isLocal(sideOf(passing, side)),
-  mark: ({ mark, not }, { passing }) => ((passing.mark & mark) === mark) !== (not === true),
-  conntrack: ({ states, not }, { passing }) =>
-    states.some((state) => passing.states.includes(state)) !== (not === true),
+  transport: ({ source, destination, flags }, { passing }) =>
+    inRanges(source, passing.sourcePort) &&
+    inRanges(destination, passing.destinationPort) &&
+    (!flags || ((tcpFlagsOf(passing.note) & flags.mask) === flags.set) !== (flags.not === true)),
+  multiport: (match, { passing: { sourcePort, destinationPort } }) =>
+    inRanges(
+      match,
+      match.side === 'dports' ? destinationPort : sourcePort,
+      match.side === 'sports' ? sourcePort : destinationPort,
+    ),
+  length: (match, { passing }) => inRanges(match, passing.length),
+  icmp: ({ type, not }, { passing }) => hasIcmpType(type, passing.note) !== (not === true),
+  addrtype: ({ side, not }, { passing, context }) => context.isLocal(sideOf(passing, side)) !== (not === true),
+  mark: ({ mark, mask = mark, not }, { passing }) => ((passing.mark & mask) >>> 0 === mark) !== (not === true),
+  conntrack: hasState,
+  state: hasState,
   statistic: ({ share }, { context, sticky }, chain, index) => context.takes(share, chain, index, sticky.has(chain)),
   recent: (match, { passing, context, affinityUpdates, sticky }, chain) => {
     if ('remembered' in match) {
@@ -87,7 +145,9 @@ const TESTS: { readonly [M in Match['match']]: MatchTest<M> } = {
 
 function matches(rule: Rule, evaluation: Evaluation, chain: string, index: number): boolean {
   const { passing } = evaluation
-  if (rule.protocol && rule.protocol !== passing.protocol) return false
+  if (rule.protocol && (rule.protocol === passing.protocol) === (rule.isProtocolNegated === true)) return false
+  if (rule.input && !isInterface(rule.input, evaluation.context.interfaceOf('input'))) return false
+  if (rule.output && !isInterface(rule.output, evaluation.context.interfaceOf('output'))) return false
   if (!inRange(rule.destination, passing.destination) || !inRange(rule.source, passing.source)) return false
   return rule.matches.every((match) =>
     (TESTS[match.match] as MatchTest<typeof match.match>)(match, evaluation, chain, index),
@@ -126,12 +186,16 @@ function candidates(rules: readonly Rule[], destination: Ipv4): Iterable<number>
   return [...(byDestination.get(destination) ?? []), ...always].sort((a, b) => a - b)
 }
 
-/** Returns whether the target ended evaluation. MARK does not. */
+/** Returns whether the target ended evaluation. MARK, LOG, TCPMSS and NOTRACK do not. */
 function applyTarget(target: Target, evaluation: Evaluation): boolean {
   if (target.to === 'chain') return evaluateChain(target.chain, evaluation)
   if (target.to === 'MARK') {
     const { passing } = evaluation
-    evaluation.passing = { ...passing, mark: (passing.mark & ~target.mask) | target.value }
+    evaluation.passing = { ...passing, mark: ((passing.mark & ~target.mask) | target.value) >>> 0 }
+    return false
+  }
+  if (target.to === 'LOG' || target.to === 'TCPMSS' || target.to === 'NOTRACK') {
+    evaluation.context.apply(target.to === 'LOG' || target.to === 'TCPMSS' ? target : { to: 'NOTRACK' })
     return false
   }
   evaluation.decided = target
@@ -142,15 +206,15 @@ function evaluateChain(chain: string, evaluation: Evaluation): boolean {
   const rules = evaluation.chains[chain] ?? []
   for (const index of candidates(rules, evaluation.passing.destination)) {
     const rule = rules[index]!
-    if (!rule.target || !matches(rule, evaluation, chain, index)) continue
+    if (!(rule.target || rule.isManual) || !matches(rule, evaluation, chain, index)) continue
     evaluation.rules.push(printRule(chain, rule))
-    if (rule.target.to === 'RETURN') return false
-    if (applyTarget(rule.target, evaluation)) return true
+    if (rule.target?.to === 'RETURN') return false
+    if (rule.target && applyTarget(rule.target, evaluation)) return true
   }
   return false
 }
 
-/** Evaluates the chain of a hook. The default policy is ACCEPT. */
+/** Evaluates the chain of a hook. Without a `target` in the result, the caller applies the chain's policy. */
 export function evaluateHook(chains: Chains, hook: string, passing: MatchFields, context: MatchContext): Decision {
   const evaluation: Evaluation = {
     chains,

@@ -5,7 +5,6 @@
  * Upstream: the kernel's netfilter hooks and nf_conntrack
  */
 
-import { formatIpv4, parseIpv4 } from '../../std/ipv4.ts'
 import {
   type ConntrackEntry,
   findConntrackEntry,
@@ -16,13 +15,28 @@ import {
   withDnat,
   withSnat,
 } from './conntrack.ts'
+import { rulesetOf } from './firewall.ts'
+import { logKernelMessage, runTable } from './hooks.ts'
+import { CONNTRACK_MAX, sysctlOf } from './kernel-settings.ts'
 import { bridgeName, type MachineNetwork, type PodLink, vethOf } from './machine-network.ts'
-import { type Decision, evaluateHook, type MatchContext, type MatchFields } from './netfilter.ts'
-import type { Frame, Hop, InterfaceHop, NetworkLocation, Outcome, Packet } from './packet.ts'
-import { isLocalAddress } from './route.ts'
-import type { ConnectionState, Hook, TableName, Tables } from './rule.ts'
+import {
+  type Frame,
+  type Hop,
+  type InterfaceHop,
+  isIcmpError,
+  type NetworkLocation,
+  type Outcome,
+  type Packet,
+} from './packet.ts'
+import { type FirewallTable, type Hook, REJECT_CODES, type Ruleset, type Target } from './rule.ts'
 import { machineTables } from './tables.ts'
 import type { NetworkTopology } from './topology.ts'
+
+/** Something that a machine's kernel records: a message, or the rules and policy whose counters grow. */
+export type KernelNote = { readonly node: string; readonly hopCount: number } & (
+  | { readonly message: string }
+  | { readonly table: FirewallTable; readonly matched: readonly string[]; readonly bytes: number }
+)
 
 /** The state accumulated by one trace, over the request and the reply. */
 export interface TraceState {
@@ -31,6 +45,9 @@ export interface TraceState {
   readonly conntrackEntries: Map<string, ConntrackEntry[]>
   readonly affinityUpdates: { readonly node: string; readonly endpointChain: string; readonly source: string }[]
   readonly resolved: Set<string>
+  notes: KernelNote[]
+  /** The lowest segment size that a TCPMSS rule has set. */
+  clampedMss?: number
 }
 
 export interface Arrived {
@@ -44,7 +61,9 @@ export interface Stopped {
   readonly outcome: Outcome
   readonly words: string
   /** The ICMP error to send back: its sender, the offending packet and its type. Absent for a silent drop. */
-  readonly said?: { readonly node: string; readonly about: Packet; readonly note: string }
+  readonly said?: { readonly node: string; readonly about: Packet; readonly note: string; readonly mtu?: number }
+  /** The MTU that the packet exceeded, if its sender has learned it. */
+  readonly mtu?: number
 }
 
 export type Arrival = Arrived | Stopped
@@ -52,7 +71,10 @@ export type Arrival = Arrived | Stopped
 export interface PacketState {
   readonly node: string
   readonly network: MachineNetwork
-  readonly tables: Tables
+  readonly tables: Ruleset
+  /** The interface on which the packet was last seen, or '' if the machine sent it. */
+  readonly enteredBy: string
+  isUntracked?: true
   packet: Packet
   tracked: Tracked | undefined
   /** Whether this is the connection's first packet here. Only that one traverses the nat table. */
@@ -66,13 +88,14 @@ export const newTraceState = (machines: NetworkTopology): TraceState => ({
   conntrackEntries: new Map(),
   affinityUpdates: [],
   resolved: new Set(),
+  notes: [],
 })
 
 export const arrivedAt = (place: NetworkLocation, packet: Packet): Arrived => ({ arrived: true, place, packet })
 
 export const stoppedWith = (outcome: Outcome, message: string): Stopped => ({ arrived: false, outcome, words: message })
 
-const PORT_UNREACHABLE = 'destination unreachable code 3'
+export const TABLE_FULL = 'nf_conntrack: nf_conntrack: table full, dropping packet'
 
 export const machineOff = (node: string): Stopped =>
   stoppedWith('lost', `${node} is not running, so the packet is not forwarded`)
@@ -97,47 +120,7 @@ export const recordAtVeth = (state: TraceState, node: string, link: PodLink, fra
 export const recordInPod = (state: TraceState, node: string, link: PodLink, frame: Frame, packet: Packet): void =>
   recordHop(state, { node, interface: 'eth0', pod: link.name, frame, packet })
 
-const isIcmpError = ({ note }: Packet): boolean => note.startsWith('destination unreachable')
-
-function statesOf({ packet, fresh, tracked }: PacketState): readonly ConnectionState[] {
-  if (isIcmpError(packet)) return ['RELATED']
-  const entry = tracked?.entry
-  const redirected = entry && entry.original.destination !== entry.reply.source
-  return [fresh ? 'NEW' : 'ESTABLISHED', ...(redirected ? (['DNAT'] as const) : [])]
-}
-
-function matchFieldsOf(current: PacketState): MatchFields {
-  const { protocol, source, destination, destinationPort } = current.packet
-  return {
-    protocol,
-    source: parseIpv4(source) ?? 0,
-    destination: parseIpv4(destination) ?? 0,
-    destinationPort,
-    states: statesOf(current),
-    mark: current.mark,
-  }
-}
-
-function matchContextOf({ machines }: TraceState, { node, network, packet }: PacketState): MatchContext {
-  return {
-    isLocal: (address) => isLocalAddress(network, formatIpv4(address)),
-    takes: (share, chain, index, always) =>
-      machines.draw('endpoint', node, chain, index, packet.source, always ? 0 : packet.sourcePort) * 0x80000000 < share,
-    hasAffinity: (chain, source, seconds) => machines.hasAffinity?.(node, chain, formatIpv4(source), seconds) ?? false,
-  }
-}
-
-function runTable(state: TraceState, current: PacketState, table: TableName, hook: Hook): Decision {
-  const decision = evaluateHook(current.tables[table], hook, matchFieldsOf(current), matchContextOf(state, current))
-  const { rules, affinityUpdates } = decision
-  if (rules.length > 0) state.hops.push({ hop: 'rules', node: current.node, hook, table, rules })
-  for (const endpointChain of affinityUpdates)
-    state.affinityUpdates.push({ node: current.node, endpointChain, source: current.packet.source })
-  current.mark = decision.mark
-  return decision
-}
-
-export function conntrackOf(state: TraceState, node: string): ConntrackEntry[] {
+function conntrackOf(state: TraceState, node: string): ConntrackEntry[] {
   const list = state.conntrackEntries.get(node) ?? []
   state.conntrackEntries.set(node, list)
   return list
@@ -158,65 +141,117 @@ function dropUnconfirmed(state: TraceState, { node, tracked, fresh }: PacketStat
   list.splice(list.indexOf(tracked.entry), 1)
 }
 
-/** Enters a machine's network stack: applies an existing conntrack entry, or runs the mangle and nat tables. */
+function dropIfTableFull(state: TraceState, { node, network }: PacketState): Stopped | undefined {
+  const limit = Number(sysctlOf(network, CONNTRACK_MAX) ?? 0)
+  if (limit === 0 || (state.machines.assuredFlows?.(node) ?? 0) < limit) return undefined
+  logKernelMessage(state, node, TABLE_FULL)
+  return stoppedWith('dropped', `${node} drops the packet: its conntrack table is full (${CONNTRACK_MAX} = ${limit})`)
+}
+
+/** Creates the conntrack entry of a new connection, with the DNAT that the nat table chooses. */
+function trackNew(state: TraceState, current: PacketState, hook: Hook): void {
+  const { packet, network } = current
+  const { target } = runTable(state, current, 'nat', hook)
+  const entry = newConntrackEntry(packet)
+  if (target?.to === 'DNAT' || target?.to === 'REDIRECT') {
+    const address = target.to === 'DNAT' ? target.address : hook === 'OUTPUT' ? '127.0.0.1' : network.address
+    track(state, current, withDnat(entry, address, target.port || packet.destinationPort))
+  } else track(state, current, entry)
+}
+
+/** Enters a machine's network stack: the raw table, conntrack, the mangle table and, for a new connection, DNAT. */
 export function enterStack(
   state: TraceState,
   node: string,
   packet: Packet,
   hook: 'PREROUTING' | 'OUTPUT',
 ): PacketState | Stopped {
-  const network = state.machines.network(node)
+  const { machines } = state
+  const network = machines.network(node)
   if (!network) return machineOff(node)
-  const tables = machineTables(network, state.machines.proxyTables(node))
-  const current: PacketState = { node, network, tables, packet, tracked: undefined, fresh: false, mark: 0 }
-  if (isIcmpError(packet)) return current
-  current.tracked = findConntrackEntry(conntrackOf(state, node), packet)
-  if (current.tracked) {
-    current.packet = rewriteDestination(packet, current.tracked)
-    return current
+  const firewall = network.kernel?.firewall
+  const tables = rulesetOf(machineTables(network, machines.proxyTables(node)), firewall, machines.now ?? 0)
+  const enteredBy = hook === 'OUTPUT' ? '' : (state.hops.findLast((hop) => hop.hop === 'interface')?.interface ?? '')
+  const current: PacketState = { node, network, tables, enteredBy, packet, tracked: undefined, fresh: false, mark: 0 }
+  const refused = firewall && filterWith(state, current, hook, 'raw')
+  if (refused) return refused
+  if (!current.isUntracked && !isIcmpError(packet)) {
+    current.tracked = findConntrackEntry(conntrackOf(state, node), packet)
+    current.fresh = !current.tracked
   }
-  current.fresh = true
-  const stopped = filterPacket(state, current, hook, 'mangle')
+  const full = current.fresh ? dropIfTableFull(state, current) : undefined
+  const stopped = full ?? (current.fresh || firewall ? filterWith(state, current, hook, 'mangle') : undefined)
   if (stopped) return stopped
-  const { target } = runTable(state, current, 'nat', hook)
-  const entry = newConntrackEntry(packet)
-  track(state, current, target?.to === 'DNAT' ? withDnat(entry, target.address, target.port) : entry)
-  current.packet = rewriteDestination(packet, current.tracked!)
+  if (current.fresh) trackNew(state, current, hook)
+  if (current.tracked) current.packet = rewriteDestination(current.packet, current.tracked)
   return current
 }
 
-/** Runs POSTROUTING, which applies masquerading. */
-export function runPostrouting(state: TraceState, current: PacketState, outgoing: string): void {
-  if (!current.tracked) return
-  if (current.fresh && runTable(state, current, 'nat', 'POSTROUTING').verdict === 'MASQUERADE') {
-    const { source, sourcePort } = current.packet
+/** Runs POSTROUTING, which applies SNAT. Returns undefined unless the mangle table drops the packet. */
+export function runPostrouting(state: TraceState, current: PacketState, outgoing: string): Stopped | undefined {
+  const stopped = current.network.kernel?.firewall && filterWith(state, current, 'POSTROUTING', 'mangle')
+  if (stopped || !current.tracked) return stopped
+  const { target } = current.fresh ? runTable(state, current, 'nat', 'POSTROUTING') : {}
+  const { protocol, source, sourcePort } = current.packet
+  if (target?.to === 'SNAT')
+    track(state, current, withSnat(current.tracked.entry, target.address, target.port || sourcePort))
+  if (target?.to === 'MASQUERADE') {
     const drawn = state.machines.draw('masquerade port', current.node, source, sourcePort, outgoing)
-    const port = current.packet.protocol === 'icmp' ? sourcePort : 1024 + Math.floor(drawn * (65536 - 1024))
+    const port = protocol === 'icmp' || target.keepsPort ? sourcePort : 1024 + Math.floor(drawn * (65536 - 1024))
     track(state, current, withSnat(current.tracked.entry, outgoing, port))
   }
   current.packet = rewriteSource(current.packet, current.tracked)
+  return undefined
 }
 
-const lastRule = (rules: readonly string[]): string => rules.at(-1) ?? ''
+/** A client reports a reset or a closed port as a refused connection, and any other ICMP error as a missing route. */
+function rejection({ node, packet }: PacketState, target: Extract<Target, { to: 'REJECT' }>, where: string): Stopped {
+  const code = target.with === undefined ? REJECT_CODES['icmp-port-unreachable'] : REJECT_CODES[target.with]
+  const outcome = code === undefined || code === REJECT_CODES['icmp-port-unreachable'] ? 'rejected' : 'unreachable'
+  const said = { node, about: packet, note: code === undefined ? '.R' : `destination unreachable code ${code}` }
+  const stopped = stoppedWith(outcome, `the connection to ${endpointText(packet)} was refused ${where}`)
+  return isIcmpError(packet) ? stopped : { ...stopped, said }
+}
 
-/** Runs a filtering table at a hook. Returns undefined if the packet is accepted. */
-export function filterPacket(
-  state: TraceState,
-  current: PacketState,
-  hook: Hook,
-  table: TableName = 'filter',
-): Stopped | undefined {
-  const { verdict, rules } = runTable(state, current, table, hook)
+function filterWith(state: TraceState, current: PacketState, hook: Hook, table: FirewallTable): Stopped | undefined {
+  const { verdict, target, rules } = runTable(state, current, table, hook)
   if (verdict !== 'DROP' && verdict !== 'REJECT') return undefined
   dropUnconfirmed(state, current)
-  const where = `on ${current.node} by the rule "${lastRule(rules)}"`
-  const { packet } = current
-  if (verdict === 'DROP') return stoppedWith('dropped', `the packet to ${endpointText(packet)} was dropped ${where}`)
-  const icmpError = { node: current.node, about: packet, note: PORT_UNREACHABLE }
-  return {
-    ...stoppedWith('rejected', `the connection to ${endpointText(packet)} was refused ${where}`),
-    said: icmpError,
+  const where = `on ${current.node} by the ${target ? 'rule' : 'policy'} "${rules.at(-1)}"`
+  if (target?.to === 'REJECT') return rejection(current, target, where)
+  return stoppedWith('dropped', `the packet to ${endpointText(current.packet)} was dropped ${where}`)
+}
+
+/** Runs the filtering tables at a hook. Returns undefined if the packet is accepted. */
+export function filterPacket(state: TraceState, current: PacketState, hook: Hook): Stopped | undefined {
+  const hasMangle = hook !== 'OUTPUT' && current.network.kernel?.firewall
+  return (
+    (hasMangle ? filterWith(state, current, hook, 'mangle') : undefined) ?? filterWith(state, current, hook, 'filter')
+  )
+}
+
+/**
+ * Passes the outer packet of a tunnel through the sender's or the receiver's stack. No component has rules for it, so
+ * on an unchanged machine it is only tracked. An ICMP error about it does not reach the sender of the inner packet.
+ */
+export function filterOuter(
+  state: TraceState,
+  network: MachineNetwork,
+  outer: Packet,
+  hook: 'OUTPUT' | 'INPUT',
+): Stopped | undefined {
+  const { node, kernel } = network
+  if (!kernel?.firewall) {
+    const list = conntrackOf(state, node)
+    if (!findConntrackEntry(list, outer)) list.push(newConntrackEntry(outer))
+    return undefined
   }
+  const current = enterStack(state, node, outer, hook === 'INPUT' ? 'PREROUTING' : hook)
+  if ('arrived' in current) return current
+  // Each direction of a tunnel is a flow of its own, which conntrack never sees answered.
+  const unanswered = outer.sourcePort === outer.destinationPort ? current : { ...current, fresh: !current.isUntracked }
+  const stopped = filterPacket(state, unanswered, hook)
+  return stopped && { ...stopped, outcome: 'dropped' }
 }
 
 /** Enforces NetworkPolicies on a connection's first packet, after DNAT and before SNAT. */

@@ -1,5 +1,5 @@
 /** The plain data types of a packet trace: packets, hops and outcomes, named as tcpdump names them. */
-import type { Hook, Protocol, TableName } from './rule.ts'
+import type { FirewallTable, Hook, Protocol } from './rule.ts'
 
 export interface Packet {
   readonly protocol: Protocol
@@ -12,7 +12,16 @@ export interface Packet {
   readonly length: number
   /** As tcpdump prints it: `S`, `S.`, `.R`, `echo request`, `destination unreachable code 3`. */
   readonly note: string
+  readonly dontFragment?: true
+  /** The maximum segment size that a SYN offers. */
+  readonly mss?: number
+  /** The relative sequence and acknowledgement numbers of a TCP segment after the handshake. */
+  readonly sequence?: readonly [number, number]
+  /** The data, as tcpdump decodes it. */
+  readonly summary?: string
 }
+
+export const isIcmpError = ({ note }: Packet): boolean => note.startsWith('destination unreachable')
 
 /** A sender or receiver: a Pod, a host process, or a client outside the cluster. */
 export type NetworkLocation =
@@ -70,7 +79,7 @@ export interface RulesHop {
   readonly hop: 'rules'
   readonly node: string
   readonly hook: Hook
-  readonly table: TableName | 'policies'
+  readonly table: FirewallTable | 'policies'
   readonly rules: readonly string[]
 }
 

@@ -3,6 +3,7 @@
  * callbacks, so a trace looks up only what the packet encounters.
  */
 import type { Draw } from '../../std/draw.ts'
+import type { Millis } from '../../std/time.ts'
 import type { MachineNetwork } from './machine-network.ts'
 import type { PolicyDecision } from './network-policy.ts'
 import type { NetworkLocation, Packet } from './packet.ts'
@@ -29,6 +30,10 @@ export interface NetworkTopology {
   readonly hasArpEntry?: (requester: string, address: string) => boolean
   /** The machine to which an external packet is routed if no machine has its address, as for a load balancer IP. */
   readonly outsideRoute?: (packet: Packet) => string | undefined
+  /** The number of a machine's conntrack entries that cannot be evicted. */
+  readonly assuredFlows?: (node: string) => number
+  /** The time, which tells whether components have restored deleted rules. */
+  readonly now?: Millis
   /** Keyed randomness. */
   readonly draw: Draw
 }

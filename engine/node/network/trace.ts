@@ -7,9 +7,12 @@
 
 import type { ConntrackEntry } from './conntrack.ts'
 import { fromMachine, fromOutside, fromPod, sourceFor } from './forwarding.ts'
+import { IGNORE_ECHO, sysctlOf } from './kernel-settings.ts'
+import { checkLinks } from './links.ts'
 import { podLink } from './machine-network.ts'
 import type { Hop, NetworkLocation, Outcome, Packet, TraceVerdict } from './packet.ts'
-import { type Arrival, newTraceState, type Stopped, type TraceState } from './packet-state.ts'
+import { type Arrival, type KernelNote, newTraceState, type Stopped, type TraceState } from './packet-state.ts'
+import { type Payload, type Peer, type Stall, transfer, withMessage } from './payload.ts'
 import type { Protocol } from './rule.ts'
 import type { NetworkTopology } from './topology.ts'
 
@@ -23,6 +26,8 @@ export interface TraceQuery {
   readonly port?: number
   /** Distinguishes connections from the same client, which may reach different endpoints. */
   readonly attempt?: string | number
+  /** Without it, only a small first packet and its reply are traced. */
+  readonly payload?: Payload
 }
 
 export interface Trace {
@@ -35,6 +40,13 @@ export interface Trace {
   readonly reached?: { readonly place: NetworkLocation; readonly packet: Packet }
   /** Each machine's conntrack entries after the exchange, excluding those of ICMP errors. */
   readonly conntrack: Readonly<Record<string, readonly ConntrackEntry[]>>
+  readonly notes: readonly KernelNote[]
+  /** The ICMP error that reached the sender. */
+  readonly icmpError?: { readonly from: string; readonly note: string; readonly mtu?: number }
+  /** The MTU of the sender's own interface, if the request exceeded it. */
+  readonly exceededMtu?: number
+  /** Set if a TCP connection was established, but its data did not arrive. */
+  readonly stall?: Stall
   /** New session affinity entries for the caller to store. */
   readonly affinityUpdates: readonly {
     readonly node: string
@@ -68,11 +80,17 @@ function sourceOf({ network }: NetworkTopology, { from, fromAddress, address }: 
   return from.of === 'pod' ? podLink(place, from.uid)?.address : sourceFor(place, address)
 }
 
-function send(state: TraceState, from: NetworkLocation, packet: Packet): Arrival {
+function forward(state: TraceState, from: NetworkLocation, packet: Packet): Arrival {
   if (from.of === 'outside') return fromOutside(state, packet)
   if (from.of === 'machine') return fromMachine(state, from.node, packet)
   const link = podLink(state.machines.network(from.node)!, from.uid)
   return link ? fromPod(state, from.node, link, packet) : { arrived: false, outcome: 'lost', words: 'the pod is gone' }
+}
+
+function send(state: TraceState, from: NetworkLocation, packet: Packet): Arrival {
+  const first = state.hops.length
+  const arrival = forward(state, from, packet)
+  return checkLinks(state, first) ?? arrival
 }
 
 function requestOf(machines: NetworkTopology, query: TraceQuery, source: string): Packet {
@@ -81,12 +99,13 @@ function requestOf(machines: NetworkTopology, query: TraceQuery, source: string)
   return {
     protocol,
     source,
-    sourcePort: protocol === 'icmp' ? 0 : 32768 + Math.floor(drawn * 28232),
+    sourcePort: protocol === 'icmp' ? (query.payload?.id ?? 0) : 32768 + Math.floor(drawn * 28232),
     destination: address,
     destinationPort: port,
     ttl: 64,
     length: LENGTHS[protocol],
     note: REQUEST_NOTES[protocol],
+    ...(query.payload?.dontFragment && { dontFragment: true }),
   }
 }
 
@@ -149,27 +168,56 @@ function verdictOf(
   }
 }
 
-/** Sends an ICMP error back to the source. */
-function sendIcmpError(state: TraceState, { node, about, note }: NonNullable<Stopped['said']>): void {
+/** The longest ICMP error. */
+const MAX_ICMP_ERROR = 576
+
+/** Sends an ICMP error, or the reset of a REJECT rule, back to the source. Returns the error if it arrives. */
+function sendIcmpError(
+  state: TraceState,
+  { node, about, note, mtu }: NonNullable<Stopped['said']>,
+): Trace['icmpError'] {
   const network = state.machines.network(node)
-  if (!network || about.source === undefined) return
-  fromMachine(state, node, {
-    protocol: 'icmp',
-    source: sourceFor(network, about.source),
-    sourcePort: 0,
-    destination: about.source,
-    destinationPort: 0,
-    ttl: 64,
-    length: about.length + 28,
-    note,
-  })
+  if (!network || about.source === undefined) return undefined
+  if (note === '.R') return void send(state, { of: 'machine', node }, replyTo(about, false))
+  const source = sourceFor(network, about.source)
+  const subject = note.endsWith(' 3')
+    ? `${about.destination} ${about.protocol} port ${about.destinationPort}`
+    : about.destination
+  const { arrived } = send(
+    state,
+    { of: 'machine', node },
+    {
+      protocol: 'icmp',
+      source,
+      sourcePort: 0,
+      destination: about.source,
+      destinationPort: 0,
+      ttl: 64,
+      length: Math.min(about.length + 28, MAX_ICMP_ERROR),
+      note,
+      summary: mtu === undefined ? subject : `${subject} unreachable - need to frag (mtu ${mtu})`,
+    },
+  )
+  return arrived ? { from: source, note, ...(mtu !== undefined && { mtu }) } : undefined
 }
+
+/** An end of a TCP connection, which learns the path MTU from ICMP errors. */
+const peerAt = (state: TraceState, place: NetworkLocation, syn: Packet): Peer => ({
+  syn,
+  next: 1,
+  send: (packet) => {
+    const arrival = send(state, place, packet)
+    if (arrival.arrived || !arrival.said) return arrival
+    const mtu = sendIcmpError(state, arrival.said)?.mtu
+    return mtu === undefined ? arrival : { ...arrival, mtu }
+  },
+})
 
 function finish(state: TraceState, verdict: TraceVerdict, turn: number, reached?: Trace['reached']): Trace {
   const nonEmpty = [...state.conntrackEntries].filter(([, list]) => list.length > 0)
   const conntrack = Object.fromEntries(nonEmpty.map(([node, list]) => [node, [...list]]))
-  const { hops, affinityUpdates } = state
-  return { hops, turn, verdict, ...(reached ? { reached } : {}), conntrack, affinityUpdates }
+  const { hops, notes, affinityUpdates } = state
+  return { hops, turn, verdict, ...(reached ? { reached } : {}), conntrack, notes, affinityUpdates }
 }
 
 /** Removes the conntrack entries of a TCP connection that was reset during the handshake. */
@@ -182,24 +230,48 @@ function dropReset(state: TraceState, request: Packet, isOpen: boolean): void {
     )
 }
 
+function finishStopped(state: TraceState, { outcome, words, said, mtu }: Stopped): Trace {
+  const before = finish(state, { outcome, words }, state.hops.length)
+  const icmpError = said && sendIcmpError(state, said)
+  return {
+    ...before,
+    notes: state.notes,
+    ...(icmpError && { icmpError }),
+    ...(mtu !== undefined && { exceededMtu: mtu }),
+  }
+}
+
+function ignoresEcho({ machines }: TraceState, place: NetworkLocation): boolean {
+  const network = place.of === 'machine' ? machines.network(place.node) : undefined
+  return network !== undefined && (sysctlOf(network, IGNORE_ECHO) ?? '0') !== '0'
+}
+
 export function trace(machines: NetworkTopology, query: TraceQuery): Trace {
+  const { from, payload } = query
   const state = newTraceState(machines)
   const source = sourceOf(machines, query)
   if (source === undefined) return finish(state, { outcome: 'lost', words: 'the sender does not exist' }, 0)
-  const request = requestOf(machines, query, source)
-  const arrival = send(state, query.from, request)
+  const first = requestOf(machines, query, source)
+  const request = payload ? withMessage(state, from, first, payload.request) : first
+  const arrival = send(state, from, request)
+  if (!arrival.arrived) return finishStopped(state, arrival)
   const turn = state.hops.length
-  if (!arrival.arrived) {
-    const { conntrack } = finish(state, { outcome: arrival.outcome, words: arrival.words }, turn)
-    if (arrival.said) sendIcmpError(state, arrival.said)
-    return { ...finish(state, { outcome: arrival.outcome, words: arrival.words }, turn), conntrack }
-  }
-  const { protocol, destination, destinationPort } = arrival.packet
-  const isOpen = protocol === 'icmp' || machines.listens(arrival.place, protocol, destination, destinationPort)
-  const replyArrival = send(state, arrival.place, replyTo(arrival.packet, isOpen))
-  const verdict = verdictOf(state, query.from, request, arrival.place, isOpen, replyArrival)
+  const { place, packet } = arrival
+  if (packet.protocol === 'icmp' && ignoresEcho(state, place))
+    return finish(
+      state,
+      { outcome: 'dropped', words: `${describe(state, place)} does not reply: ${IGNORE_ECHO} is set` },
+      turn,
+    )
+  const isOpen =
+    packet.protocol === 'icmp' || machines.listens(place, packet.protocol, packet.destination, packet.destinationPort)
+  const reply =
+    payload && isOpen ? withMessage(state, place, replyTo(packet, true), payload.reply) : replyTo(packet, isOpen)
+  const verdict = verdictOf(state, from, request, place, isOpen, send(state, place, reply))
   dropReset(state, request, isOpen)
-  return finish(state, verdict, turn, arrival)
+  const hasData = payload && packet.protocol === 'tcp' && verdict.outcome === 'answered'
+  const stall = hasData && transfer(state, peerAt(state, from, request), peerAt(state, place, reply), payload)
+  return { ...finish(state, verdict, turn, arrival), ...(stall && { stall }) }
 }
 
 /** The error from the client's system call, or undefined on success. */
@@ -217,6 +289,7 @@ const ERRORS: Readonly<Record<Outcome, string | undefined>> = {
 export const UNREACHABLE_AFTER_MILLIS = 3000
 
 export interface Connection extends Trace {
+  readonly query: TraceQuery
   readonly answeredBy?: NetworkLocation
   /** The destination after DNAT. `sourceSeen` is the source after SNAT. */
   readonly arrivedAt?: { readonly address: string; readonly port: number }
@@ -239,9 +312,10 @@ export function connect(
   address: string,
   port: number,
   protocol: Protocol = 'tcp',
-  options: { readonly fromAddress?: string; readonly attempt?: string | number } = {},
+  options: Pick<TraceQuery, 'fromAddress' | 'attempt' | 'payload'> = {},
 ): Connection {
-  const traced = trace(machines, { from, protocol, address, port, ...options })
+  const query = { from, protocol, address, port, ...options }
+  const traced = { ...trace(machines, query), query }
   const { outcome } = traced.verdict
   const error = ERRORS[outcome]
   const errorAfterMillis = DELAYS[outcome] ?? 0

@@ -24,8 +24,6 @@ import {
   type CommandHost,
   type CommandInput,
   type CommandResult,
-  type FileFailure,
-  isFileFailure,
   simpleCommand,
 } from '../../shell/command.ts'
 import { COMMANDS } from '../../shell/commands/index.ts'
@@ -36,6 +34,8 @@ import { KERNEL_VERSION } from '../machine-state.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 import { mountOptions, visibleMounts } from './shell-files.ts'
 import { createTool } from './tools/index.ts'
+import { withNetworkNamespace } from './tools/nsenter.ts'
+import { sysctl } from './tools/sysctl.ts'
 
 type CommandFactory = (host: NodeHost) => Command
 
@@ -84,55 +84,6 @@ const mount = (host: NodeHost, { argv }: CommandHost): CommandResult =>
     ? { out: formatMounts(host, argv) }
     : { err: 'mount: kubefold supports only listing mounts: "mount" or "mount -t TYPE"\n', code: 1 }
 
-const isFound = (text: string | FileFailure): text is string => !isFileFailure(text)
-
-const sysctlPath = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`
-
-const SYSCTL_DIR = '/etc/sysctl.d'
-
-/** The configuration files to load: all of /etc/sysctl.d with `--system`, or one file with `-p`. */
-function sysctlFiles({ argv, files }: CommandHost): readonly string[] {
-  if (argv[1] === '-p') return [argv[2] ?? '/etc/sysctl.conf']
-  const names = argv[1] === '--system' ? files.list(SYSCTL_DIR) : []
-  return isFileFailure(names) ? [] : names.map((name) => `${SYSCTL_DIR}/${name}`)
-}
-
-function sysctl(command: CommandHost): CommandResult {
-  const applied = sysctlFiles(command).map((path): CommandResult => {
-    const text = command.files.read(path)
-    if (!isFound(text)) return { err: `sysctl: cannot open "${path}": No such file or directory\n`, code: 1 }
-    const lines = text.split('\n').filter((line) => /^\s*[^#;\s]/.test(line))
-    const { out = '', ...rest } = applySysctls(command, lines)
-    return { out: `${command.argv[1] === '-p' ? '' : `* Applying ${path} ...\n`}${out}`, ...rest }
-  })
-  if (applied.length === 0)
-    return applySysctls(
-      command,
-      command.argv.slice(1).filter((word) => !word.startsWith('-')),
-    )
-  const err = applied.map((result) => result.err ?? '').join('')
-  return { out: applied.map((result) => result.out ?? '').join(''), err, ...(err && { code: 1 }) }
-}
-
-/**
- * Prints sysctls (`NAME`) or sets them (`NAME=VALUE`). A Pod sees the sysctls of its securityContext; setting them
- * works on a machine.
- */
-function applySysctls({ argv, files }: CommandHost, items: readonly string[]): CommandResult {
-  const results = items.map((word) => {
-    const [name = '', value] = word.trim().split(/ *= */)
-    if (!isFound(files.read(sysctlPath(name)))) return { err: `sysctl: error: '${name}' is an unknown key\n` }
-    const failed = value === undefined ? undefined : files.write(sysctlPath(name), `${value}\n`)
-    if (failed) return { err: `sysctl: error setting key '${name}': ${failed.failure}\n` }
-    return { out: `${argv.includes('-n') ? '' : `${name} = `}${String(files.read(sysctlPath(name))).trimEnd()}\n` }
-  })
-  const [out, err] = [
-    results.map((result) => result.out ?? '').join(''),
-    results.map((result) => result.err ?? '').join(''),
-  ]
-  return { out, err, ...(err && { code: 1 }) }
-}
-
 /** Picks BIND's nslookup if the image has dig, and busybox's otherwise. */
 function nslookupOf(host: NodeHost) {
   if (host.files().lstat('/bin/dig')) return bindNslookup
@@ -154,7 +105,7 @@ const CONTAINER_COMMANDS: Readonly<Record<string, CommandFactory>> = {
   dig: instantCommand(dig),
   getent: instantCommand(getent),
   mount: instantCommand(mount),
-  sysctl: instantCommand((_host, command) => sysctl(command)),
+  sysctl: instantCommand(sysctl),
   tar,
 }
 
@@ -268,13 +219,18 @@ const HOST_PROGRAMS: ReadonlyMap<string, NodeProgram> = new Map(
   Object.entries({ etcdctl, etcdutl } as Record<string, NodeProgram>),
 )
 
-export function containerCommand(name: string, host: NodeHost): Command | undefined {
+function findCommand(name: string, host: NodeHost): Command | undefined {
   const program = host.executable(name)
   if (program) return asCommand(program, host)
   if (!host.files().lstat(`/bin/${name}`)) return undefined
   if (HOST_PROGRAMS.has(name)) return asCommand(HOST_PROGRAMS.get(name)!, host)
   const factory = Object.hasOwn(CONTAINER_COMMANDS, name) ? CONTAINER_COMMANDS[name] : undefined
   return warnAboutIgnoredOptions(name, factory?.(host) ?? sharedCommand(name, host) ?? createTool(name, host))
+}
+
+export function containerCommand(name: string, host: NodeHost): Command | undefined {
+  const command = findCommand(name, host)
+  return command && withNetworkNamespace(host, command, (entered) => findCommand(name, entered)!)
 }
 
 export const commandNames = (): readonly string[] =>

@@ -17,6 +17,7 @@ import { readCgroupFile } from './cgroup-stats.ts'
 import { writeIfRoom } from './free-space.ts'
 import type { NodeHost } from './node-host.ts'
 import { tmpfsCapacity } from './tmpfs-capacity.ts'
+import { withProcSys } from './tools/proc-sys.ts'
 import { processesIn } from './tools/processes.ts'
 
 const INIT_OUTPUT_PATHS: ReadonlySet<string> = new Set(['/proc/1/fd/1', '/proc/1/fd/2'])
@@ -87,7 +88,6 @@ const VIRTUAL_FILES: Readonly<Record<string, (host: NodeHost) => string>> = {
   '/proc/1/status': procStatus,
   '/proc/self/status': procStatus,
   '/proc/self/uid_map': uidMap,
-  '/proc/sys/net/ipv4/ip_unprivileged_port_start': () => '0\n',
   '/dev/null': () => '',
 }
 
@@ -100,7 +100,7 @@ export function shellFiles(host: NodeHost): ShellFiles {
   // Process substitutions are stored under /dev/fd, for any user.
   const filesFor = (path: string): ShellFiles =>
     path.startsWith('/dev/fd') ? toShellFiles(files().as(ROOT_USER), ownerOf) : base
-  return {
+  return withProcSys(host, {
     ...base,
     read: (path) =>
       own(VIRTUAL_FILES, path)?.(host) ??
@@ -116,5 +116,5 @@ export function shellFiles(host: NodeHost): ShellFiles {
       host.writeToInitStdout(text)
       return undefined
     },
-  }
+  })
 }

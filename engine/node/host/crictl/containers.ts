@@ -14,6 +14,7 @@ import { instantOf, type Millis, timestamp } from '../../../std/time.ts'
 import { formatYaml } from '../../../std/yaml.ts'
 import { logOfContainer } from '../../log.ts'
 import { type NodeContext, scheduleAfter, storeRecord } from '../../node-context.ts'
+import { pidOfContainer } from '../../programs/tools/processes.ts'
 import { containerSpec } from '../oci-spec.ts'
 import { logPath } from '../pod-logs.ts'
 import { runtimeTypeOf } from '../runtime-handlers.ts'
@@ -108,7 +109,8 @@ function statusOf({ record, container, labels }: ContainerEntry): object {
 function buildInspection({ ctx, flags }: Invocation, entry: ContainerEntry): object {
   const { record, container, sandbox } = entry
   const runtimeSpec = containerSpec(ctx.machine, record, container)
-  const info = { runtimeSpec, runtimeType: runtimeTypeOf(ctx, record.pod), sandboxID: sandbox }
+  const pid = pidOfContainer(ctx.machine, container.id)
+  const info = { pid, runtimeSpec, runtimeType: runtimeTypeOf(ctx, record.pod), sandboxID: sandbox }
   return { ...(!flags.has('quiet') && { info }), status: statusOf(entry) }
 }
 

@@ -9,19 +9,24 @@ import { host } from '../../host-part.ts'
 import { HOST } from '../../machine-state.ts'
 import type { NodeHost } from '../node-host.ts'
 import { bridge } from './bridge.ts'
+import { conntrack } from './conntrack.ts'
 import { dd } from './dd.ts'
 import { df, du } from './disks.ts'
-import { iptablesSaveCommand, nft } from './firewall.ts'
+import { dmesg } from './dmesg.ts'
 import { ip } from './ip.ts'
-import { iptables } from './iptables.ts'
+import { iptables } from './iptables/iptables.ts'
+import { iptablesRestore, iptablesSaveCommand } from './iptables/save-restore.ts'
 import { ipset, ipvsadm } from './ipvs.ts'
-import { hasCapability, isBusybox } from './kernel-view.ts'
+import { lsmod, modprobe } from './kernel-modules.ts'
 import { fallocate, largeWrite, truncate } from './large-files.ts'
 import { arp, ifconfig, netstat, route, ss } from './net-tools.ts'
-import { gpg, lsbRelease, lsmod, modprobe, su, swapon } from './node-setup.ts'
+import { nft } from './nft.ts'
+import { gpg, lsbRelease, su, swapon } from './node-setup.ts'
+import { nsenter, withIpNetns } from './nsenter.ts'
 import { apk, apt } from './packages.ts'
 import { ping, traceroute } from './ping.ts'
 import { free, nproc, pgrep, pidof, pkill, ps, top, uptime } from './processes.ts'
+import { tcpdump } from './tcpdump/tcpdump.ts'
 import { telnet } from './telnet.ts'
 
 type CommandFactory = (host: NodeHost) => Command
@@ -37,19 +42,6 @@ const withFiles =
   (run: (host: NodeHost, command: CommandHost) => CommandResult): CommandFactory =>
   (host) =>
     simpleCommand((command) => run(host, command))
-
-/**
- * Reading the kernel log requires CAP_SYSLOG, except in a gVisor sandbox, which has its own kernel. gVisor's joke boot
- * messages are left out.
- */
-function dmesg(program: NodeHost): CommandResult {
-  const { ctx, pod } = program.kernel()
-  if (host().isInGvisor(ctx, pod.pod)) return { out: '[   0.000000] Starting gVisor...\n' }
-  if (hasCapability(program, 'SYSLOG'))
-    return { err: 'dmesg: kubefold does not model the messages of the kernel\n', code: 1 }
-  const syscall = isBusybox(program) ? 'klogctl' : 'read kernel buffer failed'
-  return { err: `dmesg: ${syscall}: Operation not permitted\n`, code: 1 }
-}
 
 /** Commands that administer a machine. */
 const onHost =
@@ -82,6 +74,7 @@ const TOOLS: Readonly<Record<string, CommandFactory>> = {
   arp: withArgv(arp),
   bridge: withArgv(bridge),
   chroot: onHost('chroot'),
+  conntrack: withArgv(conntrack),
   containerd: withArgv((_host, argv) =>
     argv.slice(1).join(' ') === 'config default'
       ? { out: host().CONTAINERD_DEFAULTS }
@@ -97,10 +90,11 @@ const TOOLS: Readonly<Record<string, CommandFactory>> = {
   free: withArgv(free),
   gpg: withFiles((_host, command) => gpg(command)),
   ifconfig: withArgv(ifconfig),
-  ip: withArgv(ip),
+  ip: (host) => withIpNetns(host, withArgv(ip)(host)),
   ipset: withArgv(ipset),
   iptables: withArgv(iptables),
-  'iptables-save': withArgv(iptablesSaveCommand),
+  'iptables-restore': iptablesRestore,
+  'iptables-save': withFiles(iptablesSaveCommand),
   ipvsadm: withArgv(ipvsadm),
   journalctl: onHost('journalctl'),
   k: (program) => kubectl().kubectl(program),
@@ -111,22 +105,25 @@ const TOOLS: Readonly<Record<string, CommandFactory>> = {
   ),
   lsb_release: withArgv((_host, argv) => lsbRelease(argv)),
   lsmod: withArgv(lsmod),
-  modprobe: withArgv((_host, argv) => modprobe(argv)),
+  modprobe: withArgv(modprobe),
   netstat: withArgv(netstat),
   nft: withArgv(nft),
   nproc: withArgv(nproc),
+  nsenter,
   pgrep: withArgv(pgrep),
   pidof: withArgv(pidof),
   openssl: () => openssl,
   ping: ping as CommandFactory,
   pkill: withArgv(pkill),
   ps: withArgv(ps),
+  rmmod: withArgv(modprobe),
   route: withArgv(route),
   ss: withArgv(ss),
   su: withArgv(su),
   swapoff: withArgv(() => ({})),
   swapon: withArgv((_host, argv) => swapon(argv)),
   systemctl: onHost('systemctl'),
+  tcpdump: tcpdump as CommandFactory,
   telnet: telnet as CommandFactory,
   top: top as CommandFactory,
   traceroute: traceroute as CommandFactory,

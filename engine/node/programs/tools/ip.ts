@@ -2,12 +2,10 @@
  * The `ip` command: links, addresses, routes and neighbors of a Pod, or of the machine for a hostNetwork Pod.
  *
  * Upstream: busybox 1.36, and iproute2 6.1 in images that have it
- * Left out: tunnels, policy routing, statistics, and all modifications except `ip link set` on a Pod's veth. The
- * kubelet's probes do not notice a veth that is down.
+ * Left out: tunnels, policy routing, statistics, and all modifications except `ip link set`.
  */
 
 import type { CommandResult } from '../../../shell/command.ts'
-import { setSorted, sortedValues } from '../../../std/sorted.ts'
 import {
   addressLines,
   busyboxLinkLines,
@@ -18,10 +16,10 @@ import {
   stateOf,
   textOf,
 } from '../../network/iproute2.ts'
-import { vethOf } from '../../network/machine-network.ts'
 import { routeTo as lookUpRoute } from '../../network/route.ts'
 import type { NodeHost } from '../node-host.ts'
 import { filterByDevice } from './bridge.ts'
+import { setLink } from './ip-link-set.ts'
 import {
   busyboxUsage,
   gatewayIn,
@@ -140,28 +138,8 @@ const RULES = ['0:\tfrom all lookup local ', '32766:\tfrom all lookup main ', '3
 
 const CHANGES: ReadonlySet<string> = new Set(['add', 'append', 'change', 'delete', 'flush', 'replace', 'set'])
 
-/** `ip link set veth… up|down`, the only supported modification. */
-function setLinkState(host: NodeHost, { object, verb, rest }: IpCommand): CommandResult | undefined {
-  const { ctx } = host.kernel()
-  const [name, desiredState] = rest.filter((arg) => arg !== 'dev')
-  const link = sortedValues(ctx.machine.network.pods).find((candidate) => vethOf(candidate) === name)
-  if (object !== 'link' || verb !== 'set' || !link || !isHostNetwork(host) || !hasCapability(host, 'NET_ADMIN'))
-    return undefined
-  if (desiredState !== 'up' && desiredState !== 'down') return undefined
-  const { isDown: _isDown, ...up } = link
-  const pods = setSorted(
-    ctx.machine.network.pods,
-    link.uid,
-    desiredState === 'up' ? up : { ...up, isDown: true as const },
-  )
-  ctx.machine = { ...ctx.machine, network: { ...ctx.machine.network, pods } }
-  return {}
-}
-
-function modify(host: NodeHost, command: IpCommand): CommandResult {
-  const { object } = command
-  const done = setLinkState(host, command)
-  if (done) return done
+function modify(host: NodeHost, { object, verb, rest }: IpCommand): CommandResult {
+  if (object === 'link' && verb === 'set' && hasCapability(host, 'NET_ADMIN')) return setLink(host, rest)
   if (hasIproute2(host)) return networkChangeError(host, 'RTNETLINK answers', 2)
   return networkChangeError(host, object === 'link' ? 'ip: SIOCSIFFLAGS' : 'ip: RTNETLINK answers', 2)
 }

@@ -1,41 +1,13 @@
 /**
- * The commands that installation guides use to prepare a machine for kubeadm: disabling swap, loading kernel modules,
+ * The commands that installation guides use to prepare a machine for kubeadm: disabling swap and
  * importing repository keys. Simulated machines are already prepared, and the commands respond accordingly.
  *
- * Upstream: kmod 30, util-linux 2.38, gnupg 2.2, lsb-release 12
+ * Upstream: util-linux 2.38, gnupg 2.2, lsb-release 12
  * Left out: all other uses of these commands.
  */
 
 import type { CommandHost, CommandResult } from '../../../shell/command.ts'
-import { KERNEL_VERSION } from '../../machine-state.ts'
 import type { NodeHost } from '../node-host.ts'
-
-const MODULES: readonly (readonly [name: string, bytes: number, usedBy: string])[] = [
-  ['vxlan', 155_648, '0'],
-  ['br_netfilter', 36_864, '0'],
-  ['bridge', 389_120, '1 br_netfilter'],
-  ['overlay', 217_088, '8'],
-  ['nf_conntrack', 204_800, '2 nf_nat,xt_conntrack'],
-]
-
-/** Modules that modprobe accepts but lsmod does not list. */
-const LOADABLE_MODULES = ['ip_vs', 'ip_vs_rr', 'ip_vs_sh', 'ip_vs_wrr', 'nf_nat', 'rbd', 'xt_conntrack']
-
-export const lsmod = (): CommandResult => {
-  const rows = MODULES.map(([name, bytes, usedBy]) => `${name.padEnd(20)} ${String(bytes).padStart(7)}  ${usedBy}\n`)
-  return { out: `Module                  Size  Used by\n${rows.join('')}` }
-}
-
-export function modprobe(argv: readonly string[]): CommandResult {
-  const unknown = argv
-    .slice(1)
-    .find((arg) => !arg.startsWith('-') && !LOADABLE_MODULES.includes(arg) && !MODULES.some(([name]) => name === arg))
-  if (unknown === undefined) return {}
-  return {
-    err: `modprobe: FATAL: Module ${unknown} not found in directory /lib/modules/${KERNEL_VERSION}\n`,
-    code: 1,
-  }
-}
 
 /** Machines have no swap, so the listing is empty. */
 export const swapon = ([, ...args]: readonly string[]): CommandResult =>

@@ -3,16 +3,18 @@
  * ClusterIP does not reply, because it is a virtual address.
  *
  * Upstream: busybox 1.36, and iputils 20221126 in images that have it
- * Left out: IPv6, the effect of packet size on latency, the ICMP errors shown by -v.
+ * Left out: IPv6, the effect of packet size on latency, the path MTU cache.
  */
 
 import { isFileError } from '../../../images/file-tree.ts'
 import type { FetchFailure } from '../../../images/program.ts'
 import type { Command, CommandHost, CommandOutput } from '../../../shell/command.ts'
-import { type Arguments, parseArguments } from '../../../shell/commands/arguments.ts'
+import { type Arguments, type OptionSpec, parseArguments } from '../../../shell/commands/arguments.ts'
 import type { Draw } from '../../../std/draw.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import type { Echo } from '../../network/echo.ts'
+import { icmpTypeOf } from '../../network/netfilter.ts'
+import type { Payload } from '../../network/payload.ts'
 import type { NodeHost } from '../node-host.ts'
 import { busyboxUsage, hasIproute2 } from './kernel-view.ts'
 
@@ -23,15 +25,15 @@ function lookupHosts({ files }: NodeHost, name: string): string | undefined {
   return lines.find(([address, ...names]) => !address?.includes(':') && names.includes(name))?.[0]
 }
 
-/** Sends a packet to a name or an address. */
-type SendProbe = (name: string, protocol: 'icmp' | 'udp') => Echo | FetchFailure
+/** Sends a packet to a name or an address. Without a payload, it leaves no trace on the machines. */
+type SendProbe = (name: string, protocol: 'icmp' | 'udp', payload?: Payload) => Echo | FetchFailure
 
 const probeFrom =
   (host: NodeHost): SendProbe =>
-  (name, protocol) => {
+  (name, protocol, payload) => {
     const { ctx, pod } = host.kernel()
     const from = { machine: ctx.machine.name, pod: pod.pod.metadata.uid }
-    return ctx.at.outside?.().echo(from, lookupHosts(host, name) ?? name, protocol) ?? { error: 'unreachable' }
+    return ctx.at.outside?.().echo(from, lookupHosts(host, name) ?? name, protocol, payload) ?? { error: 'unreachable' }
   }
 
 const isFailure = (reply: Echo | FetchFailure): reply is FetchFailure => 'error' in reply
@@ -51,6 +53,7 @@ interface PingState {
   readonly sent: number
   /** The round-trip times of the replies. */
   readonly times: readonly number[]
+  readonly errors?: number
   readonly isOver: boolean
   /** The name did not resolve, and the error is reported after a delay. */
   readonly isUnknown?: boolean
@@ -60,6 +63,9 @@ interface PingFormat {
   readonly first: (name: string, address: string, size: number) => string
   readonly reply: (size: number, address: string, sequence: number, ttl: number, time: number) => string
   readonly end: (name: string, pingState: PingState, now: Millis) => string
+  /** Reports an ICMP error or a packet that is too long. */
+  readonly error?: (reply: Echo, sequence: number) => CommandOutput | undefined
+  readonly grammar: OptionSpec
   readonly unknown: (name: string) => string
   readonly unknownCode: number
 }
@@ -87,17 +93,37 @@ const BUSYBOX: PingFormat = {
   },
   unknown: (name) => `ping: bad address '${name}'\n`,
   unknownCode: 1,
+  grammar: { flags: '46Aqnv', values: 'cstiIWwp' },
+}
+
+const ICMP_ERRORS: Readonly<Record<number, string>> = {
+  0: 'Destination Net Unreachable',
+  1: 'Destination Host Unreachable',
+  2: 'Destination Protocol Unreachable',
+  3: 'Destination Port Unreachable',
+  9: 'Destination Net Prohibited',
+  10: 'Destination Host Prohibited',
+  13: 'Packet filtered',
+}
+
+function errorReport({ exceededMtu, icmpError }: Echo, sequence: number): CommandOutput | undefined {
+  if (exceededMtu !== undefined) return { stderr: `ping: local error: message too long, mtu=${exceededMtu}\n` }
+  if (!icmpError) return undefined
+  const text = ICMP_ERRORS[icmpTypeOf(icmpError.note)[1]] ?? `Frag needed and DF set (mtu = ${icmpError.mtu})`
+  return { stdout: `From ${icmpError.from} icmp_seq=${sequence + 1} ${text}\n` }
 }
 
 const IPUTILS: PingFormat = {
+  error: errorReport,
+  grammar: { flags: '46Aqnv', values: 'cstiIMWwp' },
   first: (name, address, size) => `PING ${name} (${address}) ${size}(${size + 28}) bytes of data.\n`,
   reply: (size, address, sequence, ttl, time) => {
     const shown = time < 1000 ? millis(time) : (time / 1000).toFixed(2)
     return `${size + 8} bytes from ${address}: icmp_seq=${sequence + 1} ttl=${ttl} time=${shown} ms\n`
   },
   end: (name, pingState, now) => {
-    const { sent, times, begun } = pingState
-    const totals = `${sent} packets transmitted, ${times.length} received, ${loss(pingState)}, time ${now - begun}ms\n`
+    const { sent, times, begun, errors } = pingState
+    const totals = `${sent} packets transmitted, ${times.length} received, ${errors ? `+${errors} errors, ` : ''}${loss(pingState)}, time ${now - begun}ms\n`
     const summary =
       times.length > 0 ? `rtt min/avg/max/mdev = ${minAvgMax(times)}/${millis(deviation(times))} ms\n` : '\n'
     return `\n--- ${name} ping statistics ---\n${totals}${summary}`
@@ -130,18 +156,33 @@ const finish = ({ words: format, name }: Ping, pingState: PingState, now: Millis
 function send(ping: Ping, before: PingState, { draw, now }: CommandHost, prefix = ''): PingStep {
   const { sendProbe, words: format, options: args } = ping
   const size = numberOf(args, 's', 56)
-  const reply = sendProbe(before.address, 'icmp')
+  const id = 1 + (before.begun % 65_535)
+  const message = { bytes: size, summary: `id ${id}, seq ${before.sent + (format.error ? 1 : 0)}` }
+  const isWhole = /^(do|probe)$/.test(args.values.M ?? '')
+  const reply = sendProbe(before.address, 'icmp', {
+    request: message,
+    reply: message,
+    id,
+    ...(isWhole && { dontFragment: true }),
+  })
+  const error = isFailure(reply) ? undefined : format.error?.(reply, before.sent)
   const isAnswered = !isFailure(reply) && reply.hasReply
   const time = isAnswered ? roundTrip(draw, reply, before.sent, now()) : 0
-  const line = isAnswered ? format.reply(size, before.address, before.sent, reply.ttl, time) : ''
+  const line = isAnswered ? format.reply(size, before.address, before.sent, reply.ttl, time) : (error?.stdout ?? '')
   const isLast = before.sent + 1 === numberOf(args, 'c', Number.POSITIVE_INFINITY)
   const times = isAnswered ? [...before.times, time] : before.times
-  const next: PingState = { ...before, sent: before.sent + 1, times, isOver: isLast }
+  const next: PingState = {
+    ...before,
+    sent: before.sent + 1,
+    times,
+    isOver: isLast,
+    ...(error && { errors: (before.errors ?? 0) + 1 }),
+  }
   const out = prefix + (args.flags.has('q') ? '' : line)
-  if (isLast && isAnswered) return finish(ping, next, now(), out)
+  if (isLast && (isAnswered || error?.stdout)) return finish(ping, next, now(), out)
   const replyTimeout = times.length > 0 ? seconds(1) : seconds(numberOf(args, 'W', LONGEST_WAIT / 1000))
-  const wakeAt = now() + (isLast ? replyTimeout : seconds(numberOf(args, 'i', 1)))
-  return [next, { ...(out && { stdout: out }), wakeAt }]
+  const wakeAt = now() + (isLast ? (error ? 0 : replyTimeout) : seconds(numberOf(args, 'i', 1)))
+  return [next, { ...(out && { stdout: out }), ...(error?.stderr && { stderr: error.stderr }), wakeAt }]
 }
 
 const UNKNOWN: PingState = { address: '', begun: 0, sent: 0, times: [], isOver: false, isUnknown: true }
@@ -176,16 +217,24 @@ function interrupted(ping: Ping, pingState: PingState | null | undefined, now: M
   return [null, { stdout: stdout.slice(1), exit: exit! }]
 }
 
-const PING_GRAMMAR = { flags: '46Aqnv', values: 'cstiIWwp' }
+const MAX_SIZE = 65_507
+
+function optionProblem({ values: { s = '0', M = 'want' } }: Arguments): string | undefined {
+  if (!/^\d+$/.test(s) || Number(s) > MAX_SIZE)
+    return `invalid -s value: '${s}': out of range: 0 <= value <= ${MAX_SIZE}`
+  return /^(do|dont|want|probe)$/.test(M) ? undefined : `invalid -M argument: ${M}`
+}
 
 const pingState = (sendProbe: SendProbe, format: PingFormat): Command<PingState | null> => ({
   run: (state, input, command) => {
-    const args = parseArguments(command.argv, PING_GRAMMAR)
+    const args = parseArguments(command.argv, format.grammar)
     if (typeof args === 'string' || args.operands[0] === undefined) {
       const problem = typeof args === 'string' ? args.split('\n')[0]!.replace('ping: ', '') : undefined
       const { err, code = 1 } = busyboxUsage('ping', '[OPTIONS] HOST', problem)
       return [null, { stderr: err!, exit: code }]
     }
+    const problem = optionProblem(args)
+    if (problem) return [null, { stderr: `ping: ${problem}\n`, exit: format.unknownCode }]
     const context: Ping = { sendProbe, words: format, name: args.operands[0], options: args }
     if (input.type === 'signal') return interrupted(context, state, command.now())
     return state ? resume(context, state, command) : start(context, command)

@@ -20,7 +20,7 @@ import { recordsIn } from '../../kubelet/compact-pod.ts'
 import { containerNamed } from '../../kubelet/container-kind.ts'
 import type { PodRecord } from '../../kubelet/pod-record.ts'
 import { contextOf, treeOf } from '../../kubelet/process-context.ts'
-import type { Machine } from '../../machine-state.ts'
+import { HOST, type Machine } from '../../machine-state.ts'
 import { scheduleAfter } from '../../node-context.ts'
 import { containerById, processById } from '../../runtime/cri.ts'
 import { usedMemory } from '../../runtime/node-usage.ts'
@@ -99,6 +99,28 @@ const PID_STEP = 6
 
 export const processesIn = (host: NodeHost): readonly ProcessRow[] =>
   visibleProcesses(host).map((item, i) => ({ ...item, pid: 1 + i * PID_STEP }))
+
+/** The Pod and the simulated process of each PID on the host. The daemons come first. */
+const hostProcesses = (machine: Machine): readonly { readonly pod: string; readonly id?: string | undefined }[] => [
+  ...DAEMONS.map(() => ({ pod: HOST })),
+  ...recordsIn(machine).flatMap((record) =>
+    [PAUSE, ...processesOf(record, machine, () => true)].map(({ id }) => ({ pod: record.pod.metadata.uid, id })),
+  ),
+]
+
+/** The UID of the Pod that a visible process belongs to, or HOST. */
+export function podOfProcess(host: NodeHost, pid: number): string | undefined {
+  const { ctx, pod } = host.kernel()
+  const index = processesIn(host).findIndex((row) => row.pid === pid)
+  if (index < 0) return undefined
+  return pod.pod.spec.hostPID ? hostProcesses(ctx.machine)[index]?.pod : pod.pod.metadata.uid
+}
+
+/** The PID of a container's main process on the host, or 0 if it does not run. */
+export function pidOfContainer(machine: Machine, containerId: string): number {
+  const index = hostProcesses(machine).findIndex(({ id }) => id === containerId)
+  return index < 0 ? 0 : 1 + index * PID_STEP
+}
 
 /** The root file system of a visible process. A child process has its parent's. */
 export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefined {

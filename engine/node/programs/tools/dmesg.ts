@@ -1,0 +1,32 @@
+/**
+ * `dmesg`: the kernel's log. Reading it requires CAP_SYSLOG, except in a gVisor sandbox, which has its own kernel.
+ *
+ * Upstream: util-linux 2.38
+ * Left out: all messages but those of netfilter; gVisor's joke boot messages.
+ */
+
+import { ignoredOptionsWarning } from '../../../images/ignored-options.ts'
+import type { CommandResult } from '../../../shell/command.ts'
+import { joinLines } from '../../../shell/commands/arguments.ts'
+import { strftime } from '../../../shell/commands/strftime.ts'
+import { host } from '../../host-part.ts'
+import type { NodeHost } from '../node-host.ts'
+import { packetLogOf } from './kernel-state.ts'
+import { hasCapability, isBusybox } from './kernel-view.ts'
+
+export function dmesg(program: NodeHost, [, ...args]: readonly string[]): CommandResult {
+  const { ctx, pod } = program.kernel()
+  if (host().isInGvisor(ctx, pod.pod)) return { out: '[   0.000000] Starting gVisor...\n' }
+  if (!hasCapability(program, 'SYSLOG')) {
+    const syscall = isBusybox(program) ? 'klogctl' : 'read kernel buffer failed'
+    return { err: `dmesg: ${syscall}: Operation not permitted\n`, code: 1 }
+  }
+  const { messages } = packetLogOf(program)
+  if (messages.length === 0)
+    return { err: 'dmesg: kubefold models only the messages of netfilter, and there are none\n' }
+  const ignored = args.filter((arg) => !/^(-T|--ctime)$/.test(arg))
+  const timeOf = (at: number): string =>
+    ignored.length < args.length ? strftime(at, '%a %b %e %T %Y') : (at / 1000).toFixed(6).padStart(12)
+  const out = joinLines(messages.map(({ at, text }) => `[${timeOf(at)}] ${text}`))
+  return { out, ...(ignored.length > 0 && { err: ignoredOptionsWarning('dmesg', ignored) }) }
+}

@@ -1,0 +1,28 @@
+/** Reads and writes the kernel state that network tools change: the settings of the machine, and its packet log. */
+
+import { type KernelSettings, withKernelSettings } from '../../network/kernel-settings.ts'
+import type { PacketLog } from '../../network/packet-log.ts'
+import type { NodeHost } from '../node-host.ts'
+
+export const kernelSettingsOf = (host: NodeHost): KernelSettings => host.kernel().ctx.machine.network.kernel ?? {}
+
+export function changeKernel(host: NodeHost, settings: KernelSettings): void {
+  const { ctx } = host.kernel()
+  ctx.machine = { ...ctx.machine, network: withKernelSettings(ctx.machine.network, settings) }
+}
+
+export function packetLogOf(host: NodeHost): PacketLog {
+  const { at, machine } = host.kernel().ctx
+  return at.outside!().packetLog(machine.name)
+}
+
+export function storePacketLog(host: NodeHost, log: PacketLog): void {
+  const { at, machine } = host.kernel().ctx
+  at.outside!().storePacketLog(machine.name, log)
+}
+
+/** The UID of the Pod whose network namespace the process is in, or undefined for the host's. */
+export function namespaceOf(host: NodeHost): string | undefined {
+  const { metadata, spec } = host.kernel().pod.pod
+  return spec.hostNetwork ? undefined : metadata.uid
+}
