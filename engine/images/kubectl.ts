@@ -59,6 +59,7 @@ const podTransport =
       local: `${server.host}:${server.port}`,
       isSecure: server.isSecure,
       ...(request.credentials.clientCertificate && { certificate: request.credentials.clientCertificate }),
+      ...(!request.credentials.skipsTlsVerify && { verifiesServer: true }),
       looksAgain: true,
     })
     if (!isFetchFailure(response)) return toApiResponse(response)

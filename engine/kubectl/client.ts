@@ -35,6 +35,8 @@ export interface Credentials {
   readonly password?: string
   /** PEM-encoded. */
   readonly clientCertificate?: string
+  /** `insecure-skip-tls-verify`. */
+  readonly skipsTlsVerify?: true
 }
 
 export interface HttpResponse {

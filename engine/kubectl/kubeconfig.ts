@@ -286,6 +286,8 @@ function impersonationOf(flags: FlagValues, user: JsonObject): Connection['imper
   return headers
 }
 
+const SKIP_VERIFY = 'insecure-skip-tls-verify'
+
 function credentialsOf(client: Client, config: Kubeconfig, flags: FlagValues, resolved: ResolvedContext): Credentials {
   const { user, userName } = resolved
   const pick = (flag: string, field: string): string => flags.text(flag) || textOf(user, field)
@@ -299,6 +301,7 @@ function credentialsOf(client: Client, config: Kubeconfig, flags: FlagValues, re
     ...(username && { username }),
     ...(password && { password }),
     ...(clientCertificate && { clientCertificate }),
+    ...((flags.on(SKIP_VERIFY) || resolved.cluster[SKIP_VERIFY] === true) && { skipsTlsVerify: true }),
   }
 }
 

@@ -16,6 +16,8 @@ export interface HttpRequest {
   readonly dialled?: string
   /** The TLS client certificate, in PEM. */
   readonly certificate?: string
+  /** The client rejects an API server whose certificate has expired. The response then has code 0 and the error. */
+  readonly verifiesServer?: true
   /** Marks a UDP datagram. The request body is the payload and the response body is the reply. */
   readonly isDatagram?: true
   /** The client polls: a watch returns the events so far instead of staying open. */

@@ -12,10 +12,12 @@ import type { HttpRequest } from '../../apiserver/http/message.ts'
 import { ANONYMOUS, type Request, type Response } from '../../apiserver/request.ts'
 import { propose } from '../../etcd/raft/group.ts'
 import { LATEST } from '../../images/registry/releases.ts'
+import type { Credentials } from '../../kubectl/client.ts'
 import type { HttpRequest as Asked, HttpResponse } from '../../std/http.ts'
 import { getSorted, hasSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import type { World } from '../world.ts'
+import { kubeletAuthenticationError, servingCertificateError } from './certificates.ts'
 import {
   controlPlaneOf,
   endpointMachineOf,
@@ -83,8 +85,10 @@ const VERSION = /^\/version(\?|$)/
 export function interceptHttpRequest(
   world: World,
   machine: string | undefined,
-  { method, path }: Asked,
+  { method, path, verifiesServer }: Asked,
 ): HttpResponse | undefined {
+  const tlsError = verifiesServer && servingCertificateError(world, machine)
+  if (tlsError) return { code: 0, body: tlsError }
   const health = machine === undefined ? healthFor(world, { user: ANONYMOUS }) : healthOf(world, machine)
   const status = statusOf(health, method === 'GET')
   if (status) return { code: status.code!, body: JSON.stringify(status) }
@@ -109,6 +113,18 @@ function writeWithoutQuorum(ctx: { world: World }, user: Request['user'], reques
     ctx.world = applyRaftEffects(withControlPlane(ctx.world, { etcd: members }), effects)
   }
   return { code: 504, body: timedOut(false), after: WRITE_TIMEOUT }
+}
+
+const UNAUTHORIZED = failure(401, 'Unauthorized', 'Unauthorized')
+
+/** The response if a certificate that a user's request depends on has expired. */
+export function interceptExpired(world: World, path: string, credentials: Credentials): DelayedResponse | undefined {
+  const tlsError = credentials.skipsTlsVerify ? undefined : servingCertificateError(world)
+  if (tlsError) return { code: 0, body: tlsError, after: 0 }
+  const { adminExpiry = world.now } = controlPlaneOf(world)
+  const isStale = credentials.token === 'kubernetes-admin' && !credentials.clientCertificate && world.now > adminExpiry
+  const body = isStale ? UNAUTHORIZED : kubeletAuthenticationError(world, path)
+  return body && healthFor(world, { user: ANONYMOUS }) !== 'refused' ? { code: body.code!, body, after: 0 } : undefined
 }
 
 /**

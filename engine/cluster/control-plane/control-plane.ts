@@ -29,12 +29,14 @@ import { LAZY_ROUTES } from '../lazy-routes.ts'
 import { newClusterContext } from '../routes.ts'
 import { storeOf, type World, withMachine } from '../world.ts'
 import { flushAuditLog, onApiServerStarted } from './apiserver-options.ts'
+import { loadCredentials } from './certificates.ts'
 import { controlPlaneOf, healthOf, raftNetworkOf, withControlPlane } from './connectivity.ts'
 import { onEndpointsDue, scheduleEndpointSync } from './endpoint-reconciler.ts'
 import { checkQuota } from './etcd-quota.ts'
 import { restoreFromSnapshot } from './etcd-restore.ts'
 import { hasData, initCluster, newControlPlane, withData } from './initial-state.ts'
-import { checkLeaseRenewals, onLeaseExpired, tryAcquireExpiredLeases } from './leader-election.ts'
+import { checkLeaseRenewals, onLeaseExpired, stopExpiredLeaders, tryAcquireExpiredLeases } from './leader-election.ts'
+import { ELECTED } from './leaders.ts'
 import { applyRaftEffects } from './raft-effects.ts'
 import type { Component, ControlPlaneEvent, Running } from './state.ts'
 
@@ -70,7 +72,10 @@ function syncRunningComponents(world: World, name: string): World {
   if (hasStarted && startsEmpty(world, name)) return syncRunningComponents(initCluster(world, name), name)
   const found = hasStarted ? withData(restoreFromSnapshot(world, getSorted(world.machines, name)!), name) : world
   const members = before.etcd === now.etcd ? etcd : setSorted(etcd, name, restarted(getSorted(etcd, name)!))
-  const next = withControlPlane(found, { etcd: members, running: setSorted(running, name, now) })
+  const next = ELECTED.filter((component) => now[component] && now[component] !== before[component]).reduce(
+    (loading, component) => loadCredentials(loading, name, component),
+    withControlPlane(found, { etcd: members, running: setSorted(running, name, now) }),
+  )
   const hasServer = now['kube-apiserver'] && now['kube-apiserver'] !== before['kube-apiserver']
   return hasServer ? onApiServerStarted(next, name) : next
 }
@@ -130,7 +135,7 @@ const wakeProbers = (before: World, after: World): World =>
 
 /** Updates the control plane after a fact has been handled. */
 export function syncControlPlane(before: World, reduced: World): World {
-  const after = flushAuditLog(reduced)
+  const after = stopExpiredLeaders(flushAuditLog(reduced))
   const started = controlPlaneOf(after).etcd.size === 0 ? firstMember(after) : after
   let world = controlPlaneOf(started).logged < storeOf(started).revision ? logWrites(started) : started
   for (const name of sortedKeys(controlPlaneOf(world).etcd)) {

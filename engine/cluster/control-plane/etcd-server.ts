@@ -9,11 +9,13 @@
 import { canServe } from '../../etcd/raft/group.ts'
 import type { Member } from '../../etcd/raft/member.ts'
 import { readCertificate } from '../../std/certificate.ts'
+import { expiryOf, serverExpiryError } from '../../std/certificate-expiry.ts'
 import { sha1 } from '../../std/digests.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { own } from '../../std/own.ts'
 import { getSorted } from '../../std/sorted.ts'
-import { storeOf, type World } from '../world.ts'
+import { machineOf, storeOf, type World } from '../world.ts'
+import { flagExpiry } from './certificates.ts'
 import { controlPlaneOf, raftNetworkOf } from './connectivity.ts'
 import { type Body, type EtcdContext, type EtcdHandler, type EtcdResponse, TIMED_OUT } from './etcd-handler.ts'
 import { deleteRange, put, range } from './etcd-kv.ts'
@@ -61,7 +63,11 @@ const CLIENTS: ReadonlySet<string> = new Set(['kube-apiserver-etcd-client', 'kub
 const CA_FILE = '/etc/kubernetes/pki/etcd/ca.crt'
 
 /** Requires a client certificate issued by the etcd CA. */
-function tlsErrorOf(world: World, { certificate }: HttpRequest): string | undefined {
+function tlsErrorOf(world: World, machine: string, { certificate }: HttpRequest): string | undefined {
+  const expired = serverExpiryError(flagExpiry(machineOf(world, machine), 'cert-file', 'etcd'), world.now)
+  if (expired) return `transport: authentication handshake failed: ${expired}`
+  if (world.now > expiryOf(certificate ?? ''))
+    return 'error reading server preface: remote error: tls: expired certificate'
   const commonName = certificate === undefined ? undefined : readCertificate(certificate)?.commonName
   if (commonName === undefined) return 'error reading server preface: remote error: tls: certificate required'
   const isKnown = CLIENTS.has(commonName) || getSorted(controlPlaneOf(world).etcd, commonName) !== undefined
@@ -80,7 +86,7 @@ function route(ctx: EtcdContext, member: Member, path: string, body: Body): Etcd
 /** The response carries the server's CA certificate, as a TLS handshake would. */
 export function handleEtcdRequest(ctx: EtcdContext, machine: string, request: HttpRequest): HttpResponse {
   const certificate = getSorted(getSorted(ctx.world.machines, machine)!.files, CA_FILE)?.text ?? ''
-  const tlsError = tlsErrorOf(ctx.world, request)
+  const tlsError = tlsErrorOf(ctx.world, machine, request)
   if (tlsError) return { code: 0, body: tlsError, certificate }
   const member = getSorted(controlPlaneOf(ctx.world).etcd, machine)!
   const result = route(ctx, member, request.path, JSON.parse(request.body || '{}') as Body)

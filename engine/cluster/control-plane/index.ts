@@ -3,7 +3,12 @@
  * component; that is left to control-plane.ts and configured-scheduler.ts, which the same lazy part provides.
  */
 
-export { interceptHttpRequest, interceptUserRequest, unavailableResponse } from './apiserver-availability.ts'
+export {
+  interceptExpired,
+  interceptHttpRequest,
+  interceptUserRequest,
+  unavailableResponse,
+} from './apiserver-availability.ts'
 export { etcdMetrics } from './etcd-metrics.ts'
 export { handleEtcdRequest } from './etcd-server.ts'
 export { mayRun, withRenewTime } from './leaders.ts'

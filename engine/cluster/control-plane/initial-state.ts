@@ -7,10 +7,12 @@ import { SERVER_HOST } from '../../apiserver/address.ts'
 import type { Members } from '../../etcd/raft/group.ts'
 import { newMember } from '../../etcd/raft/member.ts'
 import { withTextFile } from '../../images/file-tree.ts'
+import { fileOn } from '../../node/host/files.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { emptySorted, hasSorted, sortedFrom } from '../../std/sorted.ts'
 import { bootstrap, firstServer } from '../presets/cluster.ts'
 import { machineOf, storeOf, type World, withMachine } from '../world.ts'
+import { kubeconfigExpiry } from './certificates.ts'
 import { controlPlaneOf } from './connectivity.ts'
 import type { ControlPlane, Leadership } from './state.ts'
 
@@ -66,6 +68,7 @@ export function initCluster(world: World, name: string): World {
 export function newControlPlane(world: World, machines: readonly string[]): World {
   const { revision } = storeOf(world)
   const free: Leadership = { freeSince: world.now }
+  const first = machineOf(world, machines[0]!)
   return {
     ...world,
     controlPlane: {
@@ -73,6 +76,7 @@ export function newControlPlane(world: World, machines: readonly string[]): Worl
       running: sortedFrom(machines.map((name) => [name, {}] as const)),
       leaders: { 'kube-controller-manager': free, 'kube-scheduler': free },
       logged: revision,
+      adminExpiry: kubeconfigExpiry(first, fileOn(first, '/etc/kubernetes/admin.conf')?.text),
       endpoints: [SERVER_HOST],
       endpointsDue: -1,
     },

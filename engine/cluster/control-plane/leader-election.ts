@@ -14,6 +14,7 @@ import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
 import { killComponent, startComponent } from '../faults/component-faults.ts'
 import { type ClientIdentity, recordEvent, send, sendAs } from '../send.ts'
 import { atOf, scheduleFact, type World } from '../world.ts'
+import { canAuthenticate, loadCredentials } from './certificates.ts'
 import { canWrite, controlPlaneOf, instanceIdOf } from './connectivity.ts'
 import { ELECTED, isRunning, LEADER_CLIENTS, RETRY_PERIOD } from './leaders.ts'
 import type { ElectedComponent, Holder, Leadership } from './state.ts'
@@ -28,6 +29,21 @@ const withLeadership = (world: World, lease: ElectedComponent, leadership: Leade
   return { ...world, controlPlane: { ...plane, leaders: { ...plane.leaders, [lease]: leadership } } }
 }
 
+/**
+ * Stops each leader whose client certificate has expired. Upstream it exits and is restarted, so it reads its
+ * kubeconfig again, and continues if that has been renewed.
+ */
+export function stopExpiredLeaders(world: World): World {
+  let next = world
+  for (const lease of ELECTED) {
+    const { holder, freeSince } = controlPlaneOf(next).leaders[lease]
+    if (freeSince !== null || !holder || canAuthenticate(next, holder.machine, lease)) continue
+    next = loadCredentials(next, holder.machine, lease)
+    if (!canAuthenticate(next, holder.machine, lease)) next = LEADER_CLIENTS[lease].reduce(killComponent, next)
+  }
+  return next
+}
+
 /** Checks that each Lease is still being renewed. When a leader exits, its clients stop at once. */
 export function checkLeaseRenewals(before: World, world: World): World {
   let next = world
@@ -35,7 +51,7 @@ export function checkLeaseRenewals(before: World, world: World): World {
     const { holder, freeSince } = controlPlaneOf(next).leaders[lease]
     const runs = isRunning(next, lease, holder)
     if (!runs && isRunning(before, lease, holder)) next = LEADER_CLIENTS[lease].reduce(killComponent, next)
-    const isRenewed = runs && canWrite(next, holder.machine)
+    const isRenewed = runs && canWrite(next, holder.machine) && canAuthenticate(next, holder.machine, lease)
     if (isRenewed === (freeSince === null)) continue
     next = withLeadership(next, lease, { ...(holder && { holder }), freeSince: isRenewed ? null : next.now })
     if (!isRenewed) next = scheduleExpiry(next, lease, holder ? LEASE_DURATION : 0, next.now)
@@ -53,7 +69,8 @@ const scheduleExpiry = (world: World, lease: ElectedComponent, after: Millis, si
 export function onLeaseExpired(world: World, lease: ElectedComponent, since: Millis): World {
   if (controlPlaneOf(world).leaders[lease].freeSince !== since) return world
   const candidates = sortedKeys(controlPlaneOf(world).etcd).filter(
-    (machine) => instanceIdOf(world, machine, lease) && canWrite(world, machine),
+    (machine) =>
+      instanceIdOf(world, machine, lease) && canWrite(world, machine) && canAuthenticate(world, machine, lease),
   )
   if (candidates.length === 0) return world
   const drawn = controlPlaneOf(world).leaders[lease].holder ? atOf(world).draw('leader', lease, world.now) : 0

@@ -4,6 +4,7 @@ import type { Lease } from '../../api/types.generated.ts'
 import { controllers } from '../../controllers/index.ts'
 import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
 import type { World } from '../world.ts'
+import { canAuthenticate, loadedExpiry } from './certificates.ts'
 import { controlPlaneOf, instanceIdOf } from './connectivity.ts'
 import type { ElectedComponent, Holder } from './state.ts'
 
@@ -20,7 +21,9 @@ export const LEADER_CLIENTS: Readonly<Record<ElectedComponent, readonly string[]
 /** Whether the component that hosts this client is running and is the leader. */
 export function mayRun(world: World, client: string): boolean {
   const lease = ELECTED.find((name) => LEADER_CLIENTS[name].includes(client))
-  return lease === undefined || isRunning(world, lease, controlPlaneOf(world).leaders[lease].holder)
+  if (lease === undefined) return true
+  const { holder } = controlPlaneOf(world).leaders[lease]
+  return isRunning(world, lease, holder) && canAuthenticate(world, holder.machine, lease)
 }
 
 export const isRunning = (world: World, lease: ElectedComponent, holder: Holder | undefined): holder is Holder =>
@@ -30,7 +33,8 @@ export const isRunning = (world: World, lease: ElectedComponent, holder: Holder 
 export function withRenewTime(world: World, object: Lease): Lease {
   const { holder, freeSince } = controlPlaneOf(world).leaders[object.metadata.name as ElectedComponent] ?? {}
   if (!holder) return object
-  const until = freeSince ?? world.now
+  const expiry = loadedExpiry(world, holder.machine, object.metadata.name as ElectedComponent)
+  const until = Math.min(freeSince ?? world.now, expiry)
   const at = until - ((until - holder.since) % RETRY_PERIOD)
   return { ...object, spec: { ...object.spec, renewTime: microTimestamp(at) } }
 }

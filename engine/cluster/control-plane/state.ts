@@ -74,6 +74,10 @@ export interface ControlPlane {
   readonly encryption?: readonly { readonly since: number; readonly how: readonly Encryption[] }[]
   /** The data directory and snapshot hash of the last restore. */
   readonly restored?: string
+  /** The expiry of the client certificate that each elected component has loaded, by `MACHINE COMPONENT`. */
+  readonly credentials?: Sorted<Millis>
+  /** The expiry of the first admin.conf. The token in the user's initial kubeconfig stands for a copy of it. */
+  readonly adminExpiry?: Millis
   /** The API server addresses in the endpoints of the `kubernetes` Service. */
   readonly endpoints: readonly string[]
   /** When the endpoints are next updated; in the past if no update is pending. */

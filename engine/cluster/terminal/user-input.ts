@@ -132,7 +132,10 @@ function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
     },
     body: bodyText(request.body),
   }
-  const intercepted = ctx.world.controlPlane && controlPlane().interceptUserRequest(ctx, ADMINISTRATOR, http)
+  const intercepted =
+    ctx.world.controlPlane &&
+    (controlPlane().interceptExpired(ctx.world, http.path, request.credentials) ??
+      controlPlane().interceptUserRequest(ctx, ADMINISTRATOR, http))
   if (intercepted) return intercepted
   const start = ctx.world
   const before = start.server

@@ -77,6 +77,7 @@ export function callApi(
     remote: '127.0.0.1:40000',
     local: authority,
     isSecure: true,
+    verifiesServer: true,
     ...(certificate && { certificate }),
   })
   if (isFetchFailure(response))

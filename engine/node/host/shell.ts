@@ -16,6 +16,7 @@ import { type NodeContext, storeRecord } from '../node-context.ts'
 import { type ContainerRecord, withProcess } from '../runtime/cri.ts'
 import { NO_OUTPUT } from '../runtime/output.ts'
 import type { Environment, Process } from '../runtime/process.ts'
+import { withRotatedCertificate } from './certificate-rotation.ts'
 import { networkMounts } from './cni-files.ts'
 import { socketFiles } from './cri-sockets.ts'
 import { filesBelow } from './files.ts'
@@ -88,6 +89,7 @@ const processOf = ({ session, command, terminal }: Login): Process => ({
 })
 
 export function onLogin(ctx: NodeContext, fact: Login): void {
+  ctx.machine = withRotatedCertificate(ctx.machine, ctx.at.now)
   const record = ctx.machine.host ?? newHostRecord(ctx.machine)
   const shellProcess = processOf(fact)
   const waiting = { ...record, processes: withProcess(record.processes, shellProcess) }

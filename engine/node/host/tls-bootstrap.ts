@@ -3,7 +3,6 @@
  * and switches to its node identity once the certificate is issued.
  *
  * Upstream: pkg/kubelet/certificate/bootstrap
- * Left out: certificate rotation.
  */
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
 import { withTextFile } from '../../images/file-tree.ts'

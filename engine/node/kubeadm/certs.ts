@@ -3,6 +3,7 @@
  *
  * Upstream: cmd/kubeadm/app/cmd/certs.go, cmd/kubeadm/app/phases/certs/renewal
  */
+import type { ConfigMap } from '../../api/types.generated.ts'
 import { readCertificate } from '../../std/certificate.ts'
 import { humanDuration } from '../../std/human-duration.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
@@ -74,10 +75,13 @@ const readConfigStep =
       `[${phase}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
       `[${phase}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`,
       '',
-      '',
     ].join('\n')
-    callAsAdmin(ctx, ['GET', KUBEADM_CONFIG_PATH])
-    return { out }
+    const { code, body } = callAsAdmin(ctx, ['GET', KUBEADM_CONFIG_PATH])
+    if (code !== 200)
+      return {
+        out: `${out}[${phase}] Error reading configuration from the Cluster. Falling back to default configuration\n\n`,
+      }
+    return { out: `${out}\n`, keeps: { configuration: (body as Partial<ConfigMap>).data?.ClusterConfiguration ?? '' } }
   }
 
 /** Reads a certificate from a PEM file or a kubeconfig. */
@@ -105,15 +109,22 @@ const checkExpiration: Step = (ctx) => {
   return { out: `${own}\n${alignRows([['CERTIFICATE AUTHORITY', ...heads, 'EXTERNALLY MANAGED'], ...authorities])}` }
 }
 
-function renew(ctx: KubeadmContext, { path }: RenewableCert): void {
+/** Issues a certificate again with the same names. Returns false if there is none to renew. */
+function renew(ctx: KubeadmContext, { path }: RenewableCert): boolean {
+  const old = readCertificate(certificateAt(ctx, path))
+  if (!old) return false
   const node = { name: machineName(ctx), address: nodeContextOf(ctx).machine.identity.address }
   const certSpec = certSpecsFor(node).find((cert) => path === `pki/${cert.path}.crt`)
-  if (certSpec) return writeFiles(ctx, generateCertAndKey(certSpec, ctx.now))
-  const parsed = parseYaml(textAt(ctx, `/etc/kubernetes/${path}`) ?? '')
+  const parsed = parseYaml(certSpec ? '' : (textAt(ctx, `/etc/kubernetes/${path}`) ?? ''))
   const server = String((parsed.ok && jsonAtPath(parsed.value, 'clusters', 0, 'cluster', 'server')) || '')
-  const authority = textAt(ctx, `${PKI}/ca.crt`) ?? ''
-  const text = kubeconfigFor(path.replace('.conf', ''), node.name, { server, authority }, ctx.now)
-  writeFiles(ctx, { [`/etc/kubernetes/${path}`]: text })
+  const endpoint = { server, authority: textAt(ctx, `${PKI}/ca.crt`) ?? '' }
+  writeFiles(
+    ctx,
+    certSpec
+      ? generateCertAndKey({ ...certSpec, names: old.names }, ctx.now)
+      : { [`/etc/kubernetes/${path}`]: kubeconfigFor(path.replace('.conf', ''), node.name, endpoint, ctx.now) },
+  )
+  return true
 }
 
 /** Renews a certificate by the name that `certs check-expiration` lists. */
@@ -125,8 +136,7 @@ const renewStep: Step = (ctx) => {
   const [certName = ''] = ctx.words
   const chosen = certName === 'all' ? RENEWABLE_CERTS : RENEWABLE_CERTS.filter(({ name }) => name === certName)
   if (chosen.length === 0) return { fails: `unknown command "${certName}" for "kubeadm certs renew"` }
-  for (const cert of chosen) renew(ctx, cert)
-  const out = chosen.map(({ title }) => `${title} renewed\n`).join('')
+  const out = chosen.map((cert) => (renew(ctx, cert) ? `${cert.title} renewed\n` : `MISSING! ${cert.title}\n`)).join('')
   const advice =
     '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n'
   return { out: certName === 'all' ? out + advice : out }

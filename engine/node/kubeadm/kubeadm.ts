@@ -88,6 +88,10 @@ const JOIN: Subcommand = {
 const UNMODELLED_UPGRADE_FLAGS =
   'allow-experimental-upgrades allow-release-candidate-upgrades config etcd-upgrade kubeconfig print-config'
 
+const RENEWAL_FLAG: Flags = {
+  'certificate-renewal': { ...boolFlag('Renew the certificates of the upgraded components.'), default: 'true' },
+}
+
 const pullSteps = (at: number): readonly Step[] => [
   (ctx) => pullImage(ctx, imagesFor(kubeadmVersionOf(ctx))[at]!),
   (ctx) => ({ out: `[config/images] Pulled ${imagesFor(kubeadmVersionOf(ctx))[at]}\n` }),
@@ -131,7 +135,8 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   'upgrade apply': {
     flags: {
       ...PREFLIGHT_FLAGS,
-      ...unmodelled(`${UNMODELLED_UPGRADE_FLAGS} dry-run certificate-renewal patches skip-phases`),
+      ...unmodelled(`${UNMODELLED_UPGRADE_FLAGS} dry-run patches skip-phases`),
+      ...RENEWAL_FLAG,
       force: { ...boolFlag('Upgrade despite non-fatal version skew errors.'), short: 'f' },
       yes: { ...boolFlag('Do not ask.'), short: 'y' },
     },
@@ -140,7 +145,8 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   'upgrade node': {
     flags: {
       ...PREFLIGHT_FLAGS,
-      ...unmodelled(`${UNMODELLED_UPGRADE_FLAGS} dry-run certificate-renewal patches skip-phases`),
+      ...unmodelled(`${UNMODELLED_UPGRADE_FLAGS} dry-run patches skip-phases`),
+      ...RENEWAL_FLAG,
     },
     steps: NODE_STEPS,
   },

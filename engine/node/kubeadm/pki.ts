@@ -4,6 +4,7 @@
  *
  * Upstream: cmd/kubeadm/app/phases/{certs,kubeconfig}
  */
+import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { base64OfText, utf8Bytes } from '../../std/base64.ts'
 import { certificateText, pemText } from '../../std/certificate.ts'
 import type { Millis } from '../../std/time.ts'
@@ -121,10 +122,11 @@ export function pkiFor(node: ControlPlaneNode, now: Millis): FileTexts {
     {},
     ...certSpecsFor(node).map((certSpec) => generateCertAndKey(certSpec, now)),
   ) as FileTexts
-  const endpoint = { server: `https://${node.address}:6443`, authority: pairs[`${PKI}/ca.crt`]! }
+  const authority = pairs[`${PKI}/ca.crt`]!
+  const serverOf = (name: string) => `https://${name.endsWith('admin') ? SERVER_HOST : node.address}:${SERVER_PORT}`
   const configurations = KUBECONFIGS.map((name) => [
     `/etc/kubernetes/${name}.conf`,
-    kubeconfigFor(name, node.name, endpoint, now),
+    kubeconfigFor(name, node.name, { server: serverOf(name), authority }, now),
   ])
   return { ...pairs, ...serviceAccountKeys(now), ...(Object.fromEntries(configurations) as FileTexts) }
 }

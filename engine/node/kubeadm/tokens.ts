@@ -29,12 +29,22 @@ const ID_PATTERN = '"\\\\A([a-z0-9]{6})\\\\z"'
 
 const ALPHABET = 'abcdefghijklmnopqrstuvwxyz0123456789'
 
-export function newToken(draw: Draw, now: Millis): string {
-  const chars = Array.from({ length: 22 }, (_, at) => ALPHABET[Math.floor(draw('token', now, at) * ALPHABET.length)])
+export function newToken(draw: Draw, now: Millis, ...attempt: readonly number[]): string {
+  const chars = Array.from(
+    { length: 22 },
+    (_, at) => ALPHABET[Math.floor(draw('token', now, at, ...attempt) * ALPHABET.length)],
+  )
   return `${chars.slice(0, 6).join('')}.${chars.slice(6).join('')}`
 }
 
-export const newTokenAt = ({ host, now }: KubeadmContext): string => newToken(host.draw, now)
+/** Draws a token whose ID is not in use, so that two commands at one instant get different tokens. */
+export function newTokenAt(ctx: KubeadmContext): string {
+  const isTaken = (token: string) =>
+    callAsAdmin(ctx, ['GET', `${SECRETS}/bootstrap-token-${token.slice(0, 6)}`]).code === 200
+  let token = newToken(ctx.host.draw, ctx.now)
+  for (let attempt = 1; isTaken(token); attempt++) token = newToken(ctx.host.draw, ctx.now, attempt)
+  return token
+}
 
 export interface TokenSpec {
   readonly token: string

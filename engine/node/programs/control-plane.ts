@@ -134,11 +134,20 @@ const ETCD_RETRY_INTERVAL: Millis = seconds(1)
 
 const CONNECTING = 'connecting since '
 
-/** Whether the first address in `--etcd-servers` accepts connections. */
-function canReachEtcd(host: NodeHost): boolean {
+/** Connects to the first address in `--etcd-servers`. Undefined on success; otherwise the lines to log, if any. */
+function etcdConnectionError(host: NodeHost): string | undefined {
   const [, address = '', port = ''] = /^https?:\/\/([^:]+):(\d+)/.exec(flagOf(host, 'etcd-servers') ?? '') ?? []
+  const certificate = host.files().read(flagOf(host, 'etcd-certfile') ?? '')
   const request = { method: 'GET', path: '/health', headers: [], body: '', remote: '', local: `${address}:${port}` }
-  return !isFetchFailure(host.fetch(address, Number(port), request))
+  const response = host.fetch(address, Number(port), {
+    ...request,
+    ...(typeof certificate === 'string' && { certificate }),
+  })
+  if (isFetchFailure(response)) return ''
+  if (response.code !== 0 || !response.body.includes('expired')) return undefined
+  const target = `{Addr: "${request.local}", ServerName: "${request.local}", }`
+  const message = `[core] grpc: addrConn.createTransport failed to connect to ${target}. Err: connection error: desc = "${response.body}"`
+  return klogLine('W', EPOCH + host.now(), 'logging.go:55', message)
 }
 
 /** Flags that name configuration files which are validated at startup. */
@@ -177,10 +186,14 @@ const apiServer: NodeProgram<string> = {
     const isConnecting = state?.startsWith(CONNECTING) ?? false
     if (input.type !== 'start' && !(isConnecting && input.type === 'woke')) return server.run(state, input, host)
     const started = server.run(undefined, { type: 'start' }, host)
-    if (started[1].exit !== undefined || canReachEtcd(host)) return started
+    const logged = started[1].exit === undefined ? etcdConnectionError(host) : undefined
+    if (logged === undefined) return started
     const since = isConnecting ? Number(state!.slice(CONNECTING.length)) : host.now()
     if (host.now() - since < ETCD_CONNECT_TIMEOUT)
-      return [`${CONNECTING}${since}`, { wakeAt: host.now() + ETCD_RETRY_INTERVAL }]
+      return [
+        `${CONNECTING}${since}`,
+        { ...(logged && !isConnecting && { stderr: logged }), wakeAt: host.now() + ETCD_RETRY_INTERVAL },
+      ]
     return ['', { stderr: commandFailed(host, 'error creating storage factory: context deadline exceeded'), exit: 1 }]
   },
 }

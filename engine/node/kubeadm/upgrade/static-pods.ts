@@ -78,7 +78,7 @@ const replace =
       const out = `${preparing}${PREFIX} Current and new manifests of ${component} are equal, skipping upgrade\n`
       return { out, keeps: { waits: '' } }
     }
-    const names = CERTIFICATES[component]!
+    const names = ctx.flags.on('certificate-renewal') ? CERTIFICATES[component]! : []
     for (const name of names) renewNamed(ctx, name)
     const renewed = names.map((name) => `${PREFIX} Renewing ${name} certificate\n`).join('')
     const moved = hasChanged(ctx, component)
@@ -118,6 +118,11 @@ const waitForComponent =
     return ctx.now - ctx.since < RESTART_TIMEOUT ? { takes: seconds(1), again: true } : rollBack(ctx, component)
   }
 
+const finish: Step = (ctx) => {
+  if (ctx.flags.on('certificate-renewal')) for (const name of ['admin.conf', 'super-admin.conf']) renewNamed(ctx, name)
+  return { out: '[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n' }
+}
+
 /** Requires `target` (the version) and `configuration` (the ClusterConfiguration) in the workflow data. */
 export const STATIC_POD_UPGRADE_STEPS: readonly Step[] = [
   begin,
@@ -126,5 +131,5 @@ export const STATIC_POD_UPGRADE_STEPS: readonly Step[] = [
     waitForComponent(component),
     ...(component === 'etcd' ? [printStep('[upgrade/etcd] Waiting for etcd to become available')] : []),
   ]),
-  printStep('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!'),
+  finish,
 ]
