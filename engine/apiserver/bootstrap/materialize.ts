@@ -32,7 +32,12 @@ function replayRequest(server: ApiServer, startup: StartupRequest, revision: num
 }
 
 /** Creates a resource's bootstrap objects, bypassing dynamic admission, which did not exist at startup. */
-export function withBootstrapObjects(server: ApiServer, resource: ResourceName, { draw }: ServerContext): ApiServer {
+export function withBootstrapObjects(
+  server: ApiServer,
+  resource: ResourceName,
+  { draw }: Pick<ServerContext, 'draw'>,
+  serviceRange?: string,
+): ApiServer {
   const { isGuarded, ...unguarded } = server
   const { store, bootstrap } = server
   const kinds = relatedResources(resource)
@@ -41,7 +46,7 @@ export function withBootstrapObjects(server: ApiServer, resource: ResourceName, 
     ...unguarded,
     bootstrap: { ...bootstrap!, written: [...bootstrap!.written, ...kinds].sort() },
   }
-  for (const [index, startup] of startupRequests(at).entries())
+  for (const [index, startup] of startupRequests(at, serviceRange).entries())
     if (kinds.includes(startup.resource)) next = replayRequest(next, startup, index + 1, at)
   const { revision, history } = store
   return { ...next, ...(isGuarded && { isGuarded }), store: { ...next.store, revision, history } }

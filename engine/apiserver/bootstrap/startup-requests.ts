@@ -196,8 +196,8 @@ const readyServiceCidr = (since: Millis, more: object): Draft => ({
 
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer'
 
-const serviceCidrRequests = ({ now }: At): readonly StartupRequest[] => [
-  createRequest(API_SERVER)({ ...serviceCidr, spec: { cidrs: ['10.96.0.0/16'] } }),
+const serviceCidrRequests = ({ now }: At, cidr: string): readonly StartupRequest[] => [
+  createRequest(API_SERVER)({ ...serviceCidr, spec: { cidrs: [cidr] } }),
   applyRequest(
     'kubernetes-service-cidr-controller',
     'status',
@@ -223,14 +223,14 @@ const accounts: readonly Draft[] = [...controllerNames, 'bootstrap-signer', 'tok
   .filter((name) => !NOT_RUNNING.includes(name))
   .map((name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace: 'kube-system' } }))
 
-export function startupRequests(at: At): readonly StartupRequest[] {
+export function startupRequests(at: At, serviceRange = '10.96.0.0/16'): readonly StartupRequest[] {
   const fromApiServer = [
     createRequest(API_SERVER)(identityLease(at)),
     ...[...priorityLevels, ...flowSchemas].map(createRequest('api-priority-and-fairness-config-producer-v1')),
     ...flowSchemaStatuses(timestamp(at.now)).map(
       applyRequest('api-priority-and-fairness-config-consumer-v1', 'status'),
     ),
-    ...serviceCidrRequests(at),
+    ...serviceCidrRequests(at, serviceRange),
     ...[tokenTracking(at), authentication, ...apiServices, ...bootstrapPolicy].map(createRequest(API_SERVER)),
   ]
   const withScheduler = [

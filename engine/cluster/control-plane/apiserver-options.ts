@@ -29,7 +29,7 @@ export const podOf = ({ manifests = [] }: Machine, component: Component): Pod | 
 
 const serverOn = (machine: Machine): Pod | undefined => podOf(machine, SERVER)
 
-const flagIn = (pod: Pod | undefined, name: string): string | undefined =>
+export const flagIn = (pod: Pod | undefined, name: string): string | undefined =>
   pod?.spec.containers[0]?.command?.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3)
 
 const flagOf = (machine: Machine, name: string): string | undefined => flagIn(serverOn(machine), name)

@@ -4,14 +4,17 @@
  */
 
 import { SERVER_HOST } from '../../apiserver/address.ts'
+import { withBootstrapObjects } from '../../apiserver/bootstrap/materialize.ts'
 import type { Members } from '../../etcd/raft/group.ts'
 import { newMember } from '../../etcd/raft/member.ts'
 import { withTextFile } from '../../images/file-tree.ts'
 import { fileOn } from '../../node/host/files.ts'
 import type { Machine } from '../../node/machine-state.ts'
+import { nth, parseCidr } from '../../std/ipv4.ts'
 import { emptySorted, hasSorted, sortedFrom } from '../../std/sorted.ts'
 import { bootstrap, firstServer } from '../presets/cluster.ts'
-import { machineOf, storeOf, type World, withMachine } from '../world.ts'
+import { atOf, machineOf, storeOf, type World, withMachine } from '../world.ts'
+import { customServiceCidr } from './address-ranges.ts'
 import { kubeconfigExpiry } from './certificates.ts'
 import { controlPlaneOf } from './connectivity.ts'
 import type { ControlPlane, Leadership } from './state.ts'
@@ -61,7 +64,10 @@ export function initCluster(world: World, name: string): World {
   // Advances the revision so that clients of an earlier cluster see its objects as deleted.
   const revision = storeOf(world).revision + Number(controlPlaneOf(world).etcd.size > 0)
   const store = { ...server.store, revision }
-  return newControlPlane(bootstrap({ ...written, server: { ...server, store } }, false), [name])
+  const range = customServiceCidr(machineOf(world, name))
+  const empty = { ...server, store }
+  const first = range ? withBootstrapObjects(empty, 'servicecidrs.networking.k8s.io', atOf(world), range) : empty
+  return newControlPlane(bootstrap({ ...written, server: first }, false, range && nth(parseCidr(range), 1)), [name])
 }
 
 /** Hands control to the machines, once the preset has done kubeadm's work for them. */

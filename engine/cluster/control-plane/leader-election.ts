@@ -14,6 +14,7 @@ import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
 import { killComponent, startComponent } from '../faults/component-faults.ts'
 import { type ClientIdentity, recordEvent, send, sendAs } from '../send.ts'
 import { atOf, scheduleFact, type World } from '../world.ts'
+import { configureNodeIpam } from './address-ranges.ts'
 import { canAuthenticate, loadCredentials } from './certificates.ts'
 import { canWrite, controlPlaneOf, instanceIdOf } from './connectivity.ts'
 import { ELECTED, isRunning, LEADER_CLIENTS, RETRY_PERIOD } from './leaders.ts'
@@ -117,7 +118,11 @@ function acquireLease(world: World, lease: ElectedComponent, machine: string): W
     body: { ...stored, spec: { ...stored.spec, holderIdentity: identity, ...transition } },
   })
   const recorded = isFirst ? written : recordLeaderEvent(written, lease, body as KubeObject, identity)
-  return LEADER_CLIENTS[lease].reduce((next, client) => startComponent(killComponent(next, client), client), recorded)
+  const started = LEADER_CLIENTS[lease].reduce(
+    (next, client) => startComponent(killComponent(next, client), client),
+    recorded,
+  )
+  return lease === 'kube-controller-manager' ? configureNodeIpam(started, machine) : started
 }
 
 /** Each process instance has a unique identity. The first leader keeps the identity of the bootstrap Lease. */

@@ -130,19 +130,19 @@ const priorityClass = (name: string, value: number): Draft => ({
 })
 
 /** The Service through which Pods reach the API server. */
-const kubernetesService: Draft = {
+const kubernetesService = (clusterIP: string): Draft => ({
   apiVersion: 'v1',
   kind: 'Service',
   metadata: { name: 'kubernetes', labels: { component: 'apiserver', provider: 'kubernetes' } },
   spec: {
-    clusterIP: '10.96.0.1',
+    clusterIP,
     type: 'ClusterIP',
     ports: [{ name: 'https', port: 443, protocol: 'TCP', targetPort: SERVER_PORT }],
     sessionAffinity: 'None',
     ipFamilyPolicy: 'SingleStack',
     internalTrafficPolicy: 'Cluster',
   },
-}
+})
 
 const SERVER_PORTS = [{ name: 'https', port: SERVER_PORT, protocol: 'TCP' }]
 
@@ -164,12 +164,13 @@ const kubernetesSlice: Draft = {
 }
 
 /** Creates the system namespaces, PriorityClasses and `kubernetes` Service, and optionally CoreDNS. */
-export function bootstrap(world: World, addons: boolean): World {
+export function bootstrap(world: World, addons: boolean, clusterIP = '10.96.0.1'): World {
   let next = world
   for (const name of ['kube-system', 'kube-public', 'default', 'kube-node-lease']) next = create(next, namespace(name))
   next = create(next, priorityClass('system-node-critical', 2_000_001_000))
   next = create(next, priorityClass('system-cluster-critical', 2_000_000_000))
-  for (const object of [kubernetesService, kubernetesEndpoints, kubernetesSlice]) next = create(next, object, 'default')
+  for (const object of [kubernetesService(clusterIP), kubernetesEndpoints, kubernetesSlice])
+    next = create(next, object, 'default')
   return addons ? corednsObjects.reduce((reached, object) => create(reached, object, 'kube-system'), next) : next
 }
 

@@ -88,6 +88,8 @@ function initialWorld({ controlPlanes, workers, version, ...options }: StackedCl
     ...(version && { files: installedTexts(version) }),
   }))
   const controlPlaneNodes = specs.slice(0, controlPlanes)
+  const endpoint = `${SERVER_HOST}:${SERVER_PORT}`
+  const config = { podSubnet: POD_SUBNET, ...(version && { version }), ...(controlPlanes > 1 && { endpoint }) }
   const machines = specs.map((place, i) =>
     i < controlPlanes
       ? {
@@ -96,7 +98,7 @@ function initialWorld({ controlPlanes, workers, version, ...options }: StackedCl
           taints: [{ key: ROLE, effect: 'NoSchedule' }],
           files: {
             ...place.files,
-            ...manifestsFor(place, controlPlaneNodes.slice(0, i), POD_SUBNET, version),
+            ...manifestsFor(place, controlPlaneNodes.slice(0, i), config),
             ...pkiFor(place, options.now ?? 0),
           },
         }
@@ -104,12 +106,10 @@ function initialWorld({ controlPlanes, workers, version, ...options }: StackedCl
   )
   const cluster = newCluster({ ...options, machines })
   const empty = version ? withKubelets(cluster, version) : cluster
-  const place = `${SERVER_HOST}:${SERVER_PORT}`
-  const config = { podSubnet: POD_SUBNET, ...(version && { version }), ...(controlPlanes > 1 && { endpoint: place }) }
   const authority = pkiFor(controlPlaneNodes[0]!, options.now ?? 0)[`${PKI}/ca.crt`]!
   const objects = [
-    ...kubeadmObjects(config, { server: `https://${place}`, authority }),
-    ...(version ? kubeProxy(version, `https://${place}`, POD_SUBNET) : []),
+    ...kubeadmObjects(config, { server: `https://${endpoint}`, authority }),
+    ...(version ? kubeProxy(config, `https://${endpoint}`) : []),
   ]
   const filled = objects.reduce(
     (world, { object, resource, namespace }) => create(world, object, resource, namespace),

@@ -1,15 +1,16 @@
 /**
- * The node IPAM controller assigns each node the next free /24 as its Pod CIDR. Allocation is round-robin, so a
- * released CIDR is not reused immediately.
+ * The node IPAM controller assigns each node the next free part of the cluster CIDR as its Pod CIDR. Allocation is
+ * round-robin, so a released CIDR is not reused immediately.
  *
  * Upstream: pkg/controller/nodeipam/ipam/range_allocator.go, pkg/controller/nodeipam/ipam/cidrset
- * Left out: IPv6, mask sizes other than /24, and exhausting 10.244.0.0/16. After 256 nodes, allocation continues at
+ * Left out: IPv6, and exhausting the default range, 10.244.0.0/16. After 256 nodes, allocation continues at
  * 10.245.0.0, and then at 10.112.0.0, above the Service CIDR.
  */
 import { isDeleting, type Key } from '../../api/object.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { resourceAggregate } from '../../client/incremental-aggregate.ts'
 import type { Node } from '../../kinds/core/node/node.ts'
+import { nth, parseCidr } from '../../std/ipv4.ts'
 import { patch } from '../requests.ts'
 
 const [FIRST, LAST, BEHIND_SERVICES] = [244, 255, 112]
@@ -23,13 +24,32 @@ function cidrAt(number: number): string {
 }
 
 /** All nodes share one queue key, because they share the allocation cursor. */
-const ALL: Key = 'nodes'
+export const IPAM_KEY: Key = 'nodes'
+
+/** The memory of a controller whose flags are not the default. Otherwise it is only the cursor. */
+export interface IpamMemory {
+  readonly next: number
+  /** Null without `--allocate-node-cidrs`. */
+  readonly range: { readonly cidr: string; readonly maskSize: number } | null
+}
+
+interface Pool {
+  readonly size: number
+  readonly at: (number: number) => string
+}
+
+function poolOf(range: IpamMemory['range'] | undefined): Pool {
+  if (!range) return { size: MAX_CIDRS, at: cidrAt }
+  const [cluster, { maskSize }] = [parseCidr(range.cidr), range]
+  const size = Math.floor(2 ** (maskSize - cluster.length))
+  return { size, at: (number) => `${nth(cluster, number * 2 ** (32 - maskSize))}/${maskSize}` }
+}
 
 /** The first free CIDR from `start`. Undefined if all are in use. */
-function nextFree(taken: readonly Pick<ReadonlySet<string>, 'has'>[], start: number): number | undefined {
-  for (let i = 0; i < MAX_CIDRS; i++) {
-    const number = (start + i) % MAX_CIDRS
-    if (!taken.some((ranges) => ranges.has(cidrAt(number)))) return number
+function nextFree(pool: Pool, taken: readonly Pick<ReadonlySet<string>, 'has'>[], start: number): number | undefined {
+  for (let i = 0; i < pool.size; i++) {
+    const number = (start + i) % pool.size
+    if (!taken.some((ranges) => ranges.has(pool.at(number)))) return number
   }
   return undefined
 }
@@ -62,18 +82,20 @@ const cidrUsageOf = resourceAggregate<Node, CidrUsage>(
 
 function reconcile(view: View, _key: Key, memory: unknown): readonly Command[] {
   const { taken, waiting } = cidrUsageOf(view)
-  if (waiting.size === 0) return []
+  const configured = typeof memory === 'object' ? (memory as IpamMemory) : undefined
+  if (waiting.size === 0 || configured?.range === null) return []
+  const pool = poolOf(configured?.range)
   const assigned = new Set<string>()
-  let next = (memory as number | undefined) ?? 0
+  let next = configured?.next ?? (memory as number | undefined) ?? 0
   const commands: Command[] = []
   for (const name of [...waiting.keys()].sort()) {
-    const number = nextFree([taken, assigned], next)
+    const number = nextFree(pool, [taken, assigned], next)
     if (number === undefined) break
-    assigned.add(cidrAt(number))
+    assigned.add(pool.at(number))
     next = number + 1
-    commands.push(assign(waiting.get(name)!, cidrAt(number)))
+    commands.push(assign(waiting.get(name)!, pool.at(number)))
   }
-  return [{ do: 'remember', value: next }, ...commands]
+  return [{ do: 'remember', value: configured ? { ...configured, next } : next }, ...commands]
 }
 
 export const nodeIpamController: Controller = {
@@ -81,6 +103,6 @@ export const nodeIpamController: Controller = {
   identity: 'node-controller',
   eventSource: 'cidrAllocator',
   workers: 1,
-  watches: { nodes: ({ after }) => (after && !(after as Node).spec?.podCIDR ? [ALL] : []) },
+  watches: { nodes: ({ after }) => (after && !(after as Node).spec?.podCIDR ? [IPAM_KEY] : []) },
   reconcile,
 }

@@ -17,10 +17,11 @@ import {
   withExecutables,
   wrappedServerImage,
 } from './base-images.ts'
-import { createImageLookup, type ImageDefinition, nginxImage, serverImage } from './core-images.ts'
+import { coreImages, createImageLookup, type ImageDefinition, nginxImage, serverImage } from './core-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import { imageFiles } from './image-files.ts'
 import type { ImageReference } from './image-reference.ts'
+import { mirroredRepository } from './mirrors.ts'
 import { officialImages } from './official-images.ts'
 import { ALL_SERIES, componentVersionsOf, RELEASES } from './releases.ts'
 import { thirdPartyImages } from './third-party-images.ts'
@@ -260,7 +261,14 @@ const lookupRepository = (reference: ImageReference): readonly RegistryImage[] |
  * digest resolves by its tag.
  */
 export function publicImages(reference: ImageReference): readonly RegistryImage[] | undefined {
-  const { tag, digest } = reference
+  const { repository, tag, digest } = reference
+  const origin = mirroredRepository(repository)
+  if (origin) {
+    const path = origin.slice(origin.indexOf('/') + 1)
+    const copied =
+      coreImages(origin) ?? publicImages({ ...reference, repository: origin, registry: 'registry.k8s.io', path })
+    return copied?.map((image) => ({ ...image, repository }))
+  }
   const images = lookupRepository(reference)
   if (!images || !tag || !digest || images.some((image) => image.digest === digest)) return images
   const tagged = lookupRepository({ ...reference, digest: undefined })?.find(({ tags }) => tags.includes(tag))

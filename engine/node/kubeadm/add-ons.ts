@@ -4,11 +4,20 @@
  * Upstream: cmd/kubeadm/app/phases/addons
  */
 import type { Draft } from '../../api/object.ts'
-import { componentVersionsOf } from '../../images/registry/releases.ts'
+import { type JsonObject, withJsonAtPath } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
+import { proxyConfiguration } from '../proxy/default-configuration.ts'
+import {
+  type ClusterOptions,
+  imageOf,
+  merged,
+  parseMap,
+  serviceAddressOf,
+  settingOf,
+  stringAt,
+} from './config/cluster-configuration.ts'
 import { container, deployment, LABELS, SUPPORTING_OBJECTS } from './coredns.ts'
 import { BOOTSTRAP_GROUP, configMap, readAccess, roleBinding, serviceAccountSubject } from './objects.ts'
-import { proxyConfiguration } from './proxy-configuration.ts'
 import type { ObjectToApply } from './workflow.ts'
 
 const SYSTEM = 'kube-system'
@@ -58,12 +67,12 @@ const ANTI_AFFINITY: Draft = {
 }
 
 /** The CoreDNS Deployment of preconfigured clusters, plus health ports, a readiness probe and pod anti-affinity. */
-function corednsDeployment(version: string): Draft {
+function corednsDeployment(options: ClusterOptions): Draft {
   const { spec, ...others } = deployment as { readonly spec: { readonly template: { readonly spec: Draft } } & Draft }
   const { ports, livenessProbe } = container as { readonly ports: readonly Draft[]; readonly livenessProbe: Draft }
   const corednsContainer = {
     ...container,
-    image: `registry.k8s.io/coredns/coredns:${componentVersionsOf(version).coredns}`,
+    image: imageOf(options, 'coredns'),
     ports: [...ports, ...HEALTH_PORTS],
     livenessProbe: { ...livenessProbe, httpGet: { path: '/health', port: 'liveness-probe', scheme: 'HTTP' } },
     readinessProbe: { httpGet: { path: '/ready', port: 'readiness-probe', scheme: 'HTTP' } },
@@ -73,11 +82,27 @@ function corednsDeployment(version: string): Draft {
   return { ...others, spec: { ...spec, template: { ...template, spec: pod } } }
 }
 
-export const coredns = (version: string): readonly ObjectToApply[] => [
-  ...SUPPORTING_OBJECTS.map((object) => ({ object, resource: RESOURCES[String(object.kind)]!, namespace: SYSTEM })),
+/** Sets the cluster's domain in the Corefile, and its DNS address in the Service. */
+function withClusterSettings(draft: Draft, options: ClusterOptions): Draft {
+  const object = draft as JsonObject
+  if (object.kind === 'Service')
+    return withJsonAtPath(object, ['spec', 'clusterIP'], serviceAddressOf(options, 'kube-dns')) as Draft
+  const Corefile = stringAt(object, 'data.Corefile').replaceAll(
+    'cluster.local',
+    settingOf(options, 'networking.dnsDomain'),
+  )
+  return Corefile ? { ...draft, data: { Corefile } } : draft
+}
+
+export const coredns = (options: ClusterOptions): readonly ObjectToApply[] => [
+  ...SUPPORTING_OBJECTS.map((object) => ({
+    object: withClusterSettings(object, options),
+    resource: RESOURCES[String(object.kind)]!,
+    namespace: SYSTEM,
+  })),
   COREDNS_ROLE,
   roleBinding('ClusterRoleBinding', 'system:coredns', 'system:coredns', [serviceAccountSubject('coredns')]),
-  { object: corednsDeployment(version), resource: 'deployments', namespace: SYSTEM },
+  { object: corednsDeployment(options), resource: 'deployments', namespace: SYSTEM },
 ]
 
 const kubeconfigOf = (server: string): string => {
@@ -101,11 +126,11 @@ const hostPath = (name: string, path: string, type?: string): Draft => ({
   hostPath: type === undefined ? { path } : { path, type },
 })
 
-const proxyPod = (version: string): Draft => ({
+const proxyPod = (image: string): Draft => ({
   containers: [
     {
       name: PROXY,
-      image: `registry.k8s.io/kube-proxy:${version}`,
+      image,
       imagePullPolicy: 'IfNotPresent',
       command: [
         '/usr/local/bin/kube-proxy',
@@ -139,14 +164,14 @@ const PROXY_ACCOUNT: ObjectToApply = {
   namespace: SYSTEM,
 }
 
-const proxyDaemonSet = (version: string): ObjectToApply => ({
+const proxyDaemonSet = (image: string): ObjectToApply => ({
   object: {
     apiVersion: 'apps/v1',
     kind: 'DaemonSet',
     metadata: { name: PROXY, labels: PROXY_LABELS },
     spec: {
       selector: { matchLabels: PROXY_LABELS },
-      template: { metadata: { labels: PROXY_LABELS }, spec: proxyPod(version) },
+      template: { metadata: { labels: PROXY_LABELS }, spec: proxyPod(image) },
       updateStrategy: { type: 'RollingUpdate' },
     },
   },
@@ -154,15 +179,19 @@ const proxyDaemonSet = (version: string): ObjectToApply => ({
   namespace: SYSTEM,
 })
 
-export const kubeProxy = (version: string, server: string, podSubnet = ''): readonly ObjectToApply[] => [
+/** `settings` is a KubeProxyConfiguration in YAML that overrides the defaults. */
+export const kubeProxy = (options: ClusterOptions, server: string, settings = ''): readonly ObjectToApply[] => [
   configMap(
     SYSTEM,
     PROXY,
-    { 'config.conf': proxyConfiguration(podSubnet), 'kubeconfig.conf': kubeconfigOf(server) },
+    {
+      'config.conf': formatYaml(merged(parseMap(proxyConfiguration(options.podSubnet ?? '')), parseMap(settings))),
+      'kubeconfig.conf': kubeconfigOf(server),
+    },
     { labels: { app: PROXY } },
   ),
   PROXY_ACCOUNT,
   roleBinding('ClusterRoleBinding', 'kubeadm:node-proxier', 'system:node-proxier', [serviceAccountSubject(PROXY)]),
   ...readAccess(SYSTEM, PROXY, PROXY, [BOOTSTRAP_GROUP]),
-  proxyDaemonSet(version),
+  proxyDaemonSet(imageOf(options, PROXY)),
 ]

@@ -12,6 +12,8 @@ import { alignRows } from '../../std/tabwriter.ts'
 import { instantOf } from '../../std/time.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { parseConnection } from '../host/api-client.ts'
+import { loadInitConfiguration } from './config/load.ts'
+import { clusterOptionsOf } from './configuration.ts'
 import { certSpecsFor, generateCertAndKey, kubeconfigFor, PKI } from './pki.ts'
 import {
   callAsAdmin,
@@ -71,6 +73,7 @@ const KUBEADM_CONFIG_PATH = '/api/v1/namespaces/kube-system/configmaps/kubeadm-c
 const readConfigStep =
   (phase: string): Step =>
   (ctx) => {
+    if (ctx.flags.isSet('config')) return loadInitConfiguration(false)(ctx)
     const out = [
       `[${phase}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
       `[${phase}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`,
@@ -121,8 +124,16 @@ function renew(ctx: KubeadmContext, { path }: RenewableCert): boolean {
   writeFiles(
     ctx,
     certSpec
-      ? generateCertAndKey({ ...certSpec, names: old.names }, ctx.now)
-      : { [`/etc/kubernetes/${path}`]: kubeconfigFor(path.replace('.conf', ''), node.name, endpoint, ctx.now) },
+      ? generateCertAndKey({ ...certSpec, names: old.names }, ctx.now, clusterOptionsOf(ctx))
+      : {
+          [`/etc/kubernetes/${path}`]: kubeconfigFor(
+            path.replace('.conf', ''),
+            node.name,
+            endpoint,
+            ctx.now,
+            clusterOptionsOf(ctx),
+          ),
+        },
   )
   return true
 }

@@ -1,10 +1,9 @@
 /** Reads the ClusterConfiguration from the kubeadm-config ConfigMap, and detects control plane nodes. */
 import type { ConfigMap } from '../../api/types.generated.ts'
-import { jsonAtPath } from '../../std/json-value.ts'
-import { parseYaml } from '../../std/yaml.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import type { RestResponse } from '../host/api-client.ts'
 import { KUBECONFIG } from '../host/files.ts'
-import type { ClusterOptions } from './objects.ts'
+import { type ClusterOptions, clusterOptionsFrom, parseMap } from './config/cluster-configuration.ts'
 import { KUBE_SYSTEM_PATH } from './upgrade/versions.ts'
 import {
   ADMIN_KUBECONFIG,
@@ -24,16 +23,14 @@ const get = (ctx: KubeadmContext, path: string): RestResponse =>
 export const configMapText = (ctx: KubeadmContext, path: string, field: string): string =>
   (get(ctx, path).body as Partial<ConfigMap>).data?.[field] ?? ''
 
-export function parseClusterOptions(text: string): ClusterOptions {
-  const parsed = parseYaml(text)
-  const at = (...path: readonly string[]) => (parsed.ok ? String(jsonAtPath(parsed.value, ...path) ?? '') : '')
-  const [endpoint, podSubnet] = [at('controlPlaneEndpoint'), at('networking', 'podSubnet')]
-  return {
-    version: at('kubernetesVersion'),
-    ...(endpoint && { endpoint }),
-    ...(podSubnet && { podSubnet }),
-  }
-}
+/** The ClusterConfiguration that an earlier step has read, with the target version of an upgrade. */
+export const clusterOptionsOf = ({ notes }: KubeadmContext): ClusterOptions => ({
+  ...clusterOptionsFrom(parseMap(notes.configuration)),
+  ...(notes.target && { version: notes.target }),
+})
+
+/** The InitConfiguration or JoinConfiguration. */
+export const nodeConfigurationOf = ({ notes }: KubeadmContext): JsonObject => parseMap(notes.node)
 
 /** `prefix` is the phase name in the output. */
 export const readConfigStep =

@@ -3,12 +3,14 @@
  *
  * Upstream: cmd/kubeadm/app/phases/{certs,kubeconfig,markcontrolplane}, cmd/kubeadm/app/util/apiclient/wait.go
  */
-import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
+import { SERVER_PORT } from '../../apiserver/address.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, seconds } from '../../std/time.ts'
+import { clusterOptionsOf } from './configuration.ts'
+import { configuredTaints } from './kubelet.ts'
 import type { ControlPlaneNode } from './manifests.ts'
-import { type CertSpec, generateCertAndKey, kubeconfigFor, PKI } from './pki.ts'
+import { type CertSpec, generateCertAndKey, isAddress, kubeconfigFor, PKI } from './pki.ts'
 import {
   callAsAdmin,
   type KubeadmContext,
@@ -25,26 +27,19 @@ export const localNodeOf = (ctx: KubeadmContext): ControlPlaneNode => ({
   address: nodeContextOf(ctx).machine.identity.address,
 })
 
-/** The IP SANs of the serving certificates. The API server's include the load balancer address. */
-const IP_SANS: Readonly<Record<string, (node: ControlPlaneNode) => readonly string[]>> = {
-  apiserver: ({ address }) => [...new Set(['10.96.0.1', address, SERVER_HOST])],
-  'etcd/server': ({ address }) => [address, '127.0.0.1', '::1'],
-  'etcd/peer': ({ address }) => [address, '127.0.0.1', '::1'],
-}
-
 export const KEY_GENERATION_TIME: Millis = 200
 
-function formatGenerated({ path, names = [] }: CertSpec, node: ControlPlaneNode): string {
+function formatGenerated({ path, names = [] }: CertSpec): string {
   const line = `[certs] Generating "${path}" certificate and key\n`
-  const addresses = IP_SANS[path]?.(node)
-  return addresses
-    ? `${line}[certs] ${path} serving cert is signed for DNS names [${names.join(' ')}] and IPs [${addresses.join(' ')}]\n`
-    : line
+  if (names.length === 0) return line
+  const addresses = [...names.filter(isAddress), ...(path === 'apiserver' ? [] : ['::1'])]
+  const hosts = names.filter((name) => !isAddress(name))
+  return `${line}[certs] ${path} serving cert is signed for DNS names [${hosts.join(' ')}] and IPs [${addresses.join(' ')}]\n`
 }
 
 export function generateCertificate(ctx: KubeadmContext, certSpec: CertSpec): StepResult {
-  writeFiles(ctx, generateCertAndKey(certSpec, ctx.now))
-  return { out: formatGenerated(certSpec, localNodeOf(ctx)), takes: KEY_GENERATION_TIME }
+  writeFiles(ctx, generateCertAndKey(certSpec, ctx.now, clusterOptionsOf(ctx)))
+  return { out: formatGenerated(certSpec), takes: KEY_GENERATION_TIME }
 }
 
 export const caCertOf = (ctx: KubeadmContext): string => textAt(ctx, `${PKI}/ca.crt`) ?? ''
@@ -57,7 +52,9 @@ export const localApiServerUrl = (ctx: KubeadmContext): string => `https://${loc
 /** `server` is the control plane endpoint. */
 export function writeKubeconfig(ctx: KubeadmContext, name: string, server: string): StepResult {
   const endpoint = { server: USES_LOCAL_ENDPOINT.has(name) ? localApiServerUrl(ctx) : server, authority: caCertOf(ctx) }
-  writeFiles(ctx, { [`/etc/kubernetes/${name}.conf`]: kubeconfigFor(name, machineName(ctx), endpoint, ctx.now) })
+  writeFiles(ctx, {
+    [`/etc/kubernetes/${name}.conf`]: kubeconfigFor(name, machineName(ctx), endpoint, ctx.now, clusterOptionsOf(ctx)),
+  })
   return { out: `[kubeconfig] Writing "${name}.conf" kubeconfig file\n` }
 }
 
@@ -127,9 +124,12 @@ export const markControlPlane: Step = (ctx): StepResult => {
   const path = `/api/v1/nodes/${machineName(ctx)}`
   const { code, body } = callAsAdmin(ctx, ['GET', path])
   if (code !== 200) return { takes: seconds(0.5), again: true }
-  const others = ((body as NodeLike).spec?.taints ?? []).filter(({ key }) => key !== ROLE)
-  const taints = [...others, { key: ROLE, effect: 'NoSchedule' }]
+  const added = configuredTaints(ctx) ?? [{ key: ROLE, effect: 'NoSchedule' }]
+  const others = ((body as NodeLike).spec?.taints ?? []).filter(({ key }) => !added.some((taint) => taint.key === key))
+  const taints = [...others, ...added]
   callAsAdmin(ctx, ['PATCH', path, { metadata: { labels: { [ROLE]: '', [EXCLUDED]: '' } }, spec: { taints } }])
   const marking = `[mark-control-plane] Marking the node ${machineName(ctx)} as control-plane by adding the`
-  return { out: `${marking} labels: [${ROLE} ${EXCLUDED}]\n${marking} taints [${ROLE}:NoSchedule]\n` }
+  const texts = added.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
+  const tainted = texts.length > 0 ? `${marking} taints [${texts.join(' ')}]\n` : ''
+  return { out: `${marking} labels: [${ROLE} ${EXCLUDED}]\n${tainted}` }
 }

@@ -1,12 +1,11 @@
 /**
- * The list of control plane images, and pulling them through the CRI.
+ * Pulls the control plane images through the CRI.
  *
  * Upstream: cmd/kubeadm/app/images
  */
 
-import { type ImageReference, parseImage } from '../../images/registry/image-reference.ts'
+import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchImage, pullTime } from '../../images/registry/registry.ts'
-import { componentVersionsOf } from '../../images/registry/releases.ts'
 import { seconds } from '../../std/time.ts'
 import { RUNTIME_ENDPOINT } from '../host/kubelet-configuration.ts'
 import { runtimeConnectionError } from '../host/kubelet-startup.ts'
@@ -15,20 +14,6 @@ import type { NodeContext } from '../node-context.ts'
 import { scheduleNodeStatusUpdate } from '../node-registration.ts'
 import { imageOnDisk, withImage } from '../runtime/image-store.ts'
 import { type KubeadmContext, nodeContextOf, type StepResult } from './workflow.ts'
-
-export const IMAGE_COUNT = 7
-
-export function imagesFor(version: string): readonly string[] {
-  const { coredns, pause, etcd } = componentVersionsOf(version)
-  return [
-    ...['apiserver', 'controller-manager', 'scheduler', 'proxy'].map(
-      (name) => `registry.k8s.io/kube-${name}:${version}`,
-    ),
-    `registry.k8s.io/coredns/coredns:${coredns}`,
-    `registry.k8s.io/pause:${pause}`,
-    `registry.k8s.io/etcd:${etcd}-0`,
-  ]
-}
 
 /** Returns the connection error if the container runtime is down. */
 export const criError = ({ machine }: NodeContext): string | undefined =>
@@ -41,7 +26,8 @@ export function pullImage(ctx: KubeadmContext, image: string): StepResult {
   const nodeCtx = nodeContextOf(ctx)
   const problem = criError(nodeCtx)
   if (problem) return { fails: problem }
-  const reference = parseImage(image) as ImageReference
+  const reference = parseImage(image)
+  if (isInvalidReference(reference)) return { fails: `failed to pull image ${image}: ${reference.problem}` }
   const { images, mirror, identity } = nodeCtx.machine
   if (imageOnDisk(images, reference)) return { takes: seconds(0.1) }
   const fetched = fetchImage(reference, mirror, undefined, identity.nameserver)

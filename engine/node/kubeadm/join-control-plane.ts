@@ -5,7 +5,8 @@
  * Upstream: cmd/kubeadm/app/cmd/phases/join
  */
 import type { RestRequest, RestResponse } from '../host/api-client.ts'
-import { parseClusterOptions } from './configuration.ts'
+import type { ClusterOptions } from './config/cluster-configuration.ts'
+import { clusterOptionsOf } from './configuration.ts'
 import {
   generateCertificate,
   localNodeOf,
@@ -17,16 +18,13 @@ import {
 import { addLearner, checkEtcd, etcdJoinError, promoteLearner } from './etcd-member.ts'
 import { apiServerUrl } from './init-options.ts'
 import { type ControlPlaneNode, manifestsFor } from './manifests.ts'
-import type { ClusterOptions } from './objects.ts'
 import { type CertSpec, certSpecsFor, PKI } from './pki.ts'
 import { CONTROL_PLANE_JOIN_CHECKS, preflightStep } from './preflight.ts'
 import { prePullSteps } from './pull.ts'
 import { CERTS_SECRET_PATH, DOWNLOADING, readDownloadedCerts } from './upload-certs.ts'
-import { type KubeadmContext, kubeadmVersionOf, printStep, type Step, textAt, writeFiles } from './workflow.ts'
+import { type KubeadmContext, printStep, type Step, textAt, writeFiles } from './workflow.ts'
 
 export const isControlPlaneJoin = ({ flags }: KubeadmContext): boolean => flags.on('control-plane')
-
-const clusterOptionsOf = ({ notes }: KubeadmContext): ClusterOptions => parseClusterOptions(notes.configuration ?? '')
 
 const notReady = (cause: string): string => `error execution phase preflight: 
 One or more conditions for hosting a new control plane instance is not satisfied.
@@ -84,14 +82,14 @@ const downloadCertsStep =
     return { out: `${DOWNLOADING}[download-certs] Saving the certificates to the folder: "${PKI}"\n` }
   }
 
-const ownCertificates = (node: ControlPlaneNode): readonly CertSpec[] =>
-  certSpecsFor(node).filter(({ issuer }) => issuer !== undefined)
+const ownCertificates = (node: ControlPlaneNode, options: ClusterOptions = {}): readonly CertSpec[] =>
+  certSpecsFor(node, options).filter(({ issuer }) => issuer !== undefined)
 
 /** Generates a certificate unless one was provided. */
 const certificateStep =
   (at: number): Step =>
   (ctx) => {
-    const certSpec = ownCertificates(localNodeOf(ctx))[at]!
+    const certSpec = ownCertificates(localNodeOf(ctx), clusterOptionsOf(ctx))[at]!
     return textAt(ctx, `${PKI}/${certSpec.path}.crt`) === undefined
       ? generateCertificate(ctx, certSpec)
       : { out: `[certs] Using the existing "${certSpec.path}" certificate and key\n` }
@@ -100,8 +98,7 @@ const certificateStep =
 const ETCD = '/etc/kubernetes/manifests/etcd.yaml'
 
 function manifestsOf(ctx: KubeadmContext, peers: readonly ControlPlaneNode[]) {
-  const { podSubnet } = clusterOptionsOf(ctx)
-  const { [ETCD]: etcd = '', ...others } = manifestsFor(localNodeOf(ctx), peers, podSubnet, kubeadmVersionOf(ctx))
+  const { [ETCD]: etcd = '', ...others } = manifestsFor(localNodeOf(ctx), peers, clusterOptionsOf(ctx))
   return { etcd, others }
 }
 
@@ -136,7 +133,7 @@ export const controlPlanePrepareSteps = (
     checkControlPlanePrerequisites,
     printStep('[preflight] Running pre-flight checks before initializing the new control plane instance'),
     preflightStep(CONTROL_PLANE_JOIN_CHECKS),
-    ...prePullSteps('preflight', kubeadmVersionOf),
+    ...prePullSteps('preflight'),
     downloadCertsStep(call),
     printStep(`[certs] Using certificateDir folder "${PKI}"`),
     ...ownCertificates({ name: '', address: '' }).map((_spec, at) => certificateStep(at)),

@@ -15,6 +15,9 @@ import { EPOCH, minutes, seconds } from '../../std/time.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Connection } from '../host/api-client.ts'
 import { BOOTSTRAP_KUBECONFIG, CA_CERT_PATH, KUBECONFIG } from '../host/files.ts'
+import { stringAt } from './config/cluster-configuration.ts'
+import { loadJoinConfiguration } from './config/load.ts'
+import { nodeConfigurationOf } from './configuration.ts'
 import { localApiServerUrl } from './control-plane.ts'
 import { validateIgnoredChecks } from './init-options.ts'
 import {
@@ -31,6 +34,7 @@ import { caCertHash } from './tokens.ts'
 import { validateCertificateKey } from './upload-certs.ts'
 import {
   callAs,
+  inPhase,
   type KubeadmContext,
   machineName,
   printStep,
@@ -47,6 +51,9 @@ const connectionOf = (ctx: KubeadmContext): Connection => ({
   token: ctx.flags.text('tls-bootstrap-token') || ctx.flags.text('token'),
 })
 
+const endpointOf = (ctx: KubeadmContext): string =>
+  ctx.words[0] ?? stringAt(nodeConfigurationOf(ctx), 'discovery.bootstrapToken.apiServerEndpoint')
+
 const INVALID = 'Invalid value:'
 const TOKEN = /^[a-z0-9]{6}\.[a-z0-9]{16}$/
 
@@ -54,8 +61,8 @@ const UNPINNED =
   'using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue'
 
 const validateJoinFlags: Step = (ctx) => {
-  const { flags, words } = ctx
-  if (words.length === 0) return { fails: `discovery: ${INVALID} "": bootstrapToken or file must be set` }
+  const { flags } = ctx
+  if (endpointOf(ctx) === '') return { fails: `discovery: ${INVALID} "": bootstrapToken or file must be set` }
   const isPinned =
     flags.list('discovery-token-ca-cert-hash').length > 0 || flags.on('discovery-token-unsafe-skip-ca-verification')
   const errors = [
@@ -90,7 +97,7 @@ function caPinError({ flags }: KubeadmContext, authority: string): string | unde
 }
 
 const discover: Step = (ctx) => {
-  const server = `https://${ctx.words[0]}`
+  const server = `https://${endpointOf(ctx)}`
   const path = '/api/v1/namespaces/kube-public/configmaps/cluster-info'
   const { code, body, message } = callAs(ctx, { server }, ['GET', path])
   if (code !== 200)
@@ -135,7 +142,9 @@ const readConfiguration: Step = (ctx) => {
   if (code !== 200)
     return { out, fails: `error execution phase preflight: unable to fetch the kubeadm-config ConfigMap: ${message}` }
   const configuration = (body as Partial<ConfigMap>).data?.ClusterConfiguration ?? ''
-  return { out, err: klogLine('W', EPOCH + ctx.now, 'utils.go:69', PROXY_ADVICE, 640), keeps: { configuration } }
+  const shared = callAs(ctx, connectionOf(ctx), ['GET', path.replace('kubeadm-config', 'kubelet-config')]).body
+  const keeps = { configuration, kubelet: stringAt(shared, 'data.kubelet') }
+  return { out, err: klogLine('W', EPOCH + ctx.now, 'utils.go:69', PROXY_ADVICE, 640), keeps }
 }
 
 const isReady = ({ status }: Partial<Node>): boolean =>
@@ -186,11 +195,12 @@ Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 `
 
 export const JOIN_STEPS: readonly Step[] = [
-  validateIgnoredChecks,
-  validateCertificateKey,
+  loadJoinConfiguration,
+  (ctx) => ({ ...validateCertificateKey(ctx), ...validateIgnoredChecks(ctx) }),
   validateJoinFlags,
-  printStep('[preflight] Running pre-flight checks'),
-  (ctx) => preflightStep(joinChecks(isControlPlaneJoin(ctx)))(ctx),
+  ...inPhase('preflight', printStep('[preflight] Running pre-flight checks'), (ctx) =>
+    preflightStep(joinChecks(isControlPlaneJoin(ctx)))(ctx),
+  ),
   discover,
   readConfiguration,
   ...controlPlanePrepareSteps((ctx, request) => callAs(ctx, connectionOf(ctx), request)),

@@ -2,8 +2,8 @@
  * The `kubeadm` command: its subcommands, their flags, and dispatch.
  *
  * Upstream: cmd/kubeadm
- * Left out: configuration files, single phases other than `init phase upload-certs`, dry runs, patches. Each is
- * rejected with a message.
+ * Left out: single phases other than `init phase upload-certs`, dry runs, file discovery, and configuration files for
+ * `upgrade` and `reset`. Each is rejected with a message.
  */
 
 import { minorOf } from '../../images/registry/releases.ts'
@@ -12,7 +12,8 @@ import { type Command, simpleCommand } from '../../shell/command.ts'
 import { own } from '../../std/own.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { CHECK_STEPS, RENEW_STEPS } from './certs.ts'
-import { IMAGE_COUNT, imagesFor, pullImage } from './images.ts'
+import { CONFIG_STEPS } from './config/commands.ts'
+import { loadInitConfiguration, notModelled } from './config/load.ts'
 import { INIT_STEPS } from './init.ts'
 import { JOIN_STEPS } from './join.ts'
 import { BOOTSTRAP_GROUP } from './objects.ts'
@@ -47,19 +48,47 @@ const CERTIFICATE_KEY: Flags = {
   'certificate-key': stringFlag('Key that encrypts the uploaded control plane certificates.'),
 }
 
+const CONFIG_FLAG: Flags = { config: stringFlag('Path of a kubeadm configuration file.') }
+
+const CRI_SOCKET_FLAG: Flags = { 'cri-socket': stringFlag('CRI endpoint of the container runtime.') }
+
+const IMAGE_FLAGS: Flags = {
+  ...CONFIG_FLAG,
+  'feature-gates': stringFlag("kubeadm's feature gates."),
+  'image-repository': stringFlag('Registry from which the control plane images are pulled.'),
+  'kubernetes-version': stringFlag('Kubernetes version of the control plane.'),
+}
+
+/** The flags that `init` and `join` share. */
+const NODE_FLAGS: Flags = {
+  ...PREFLIGHT_FLAGS,
+  ...CONFIG_FLAG,
+  ...CRI_SOCKET_FLAG,
+  'apiserver-advertise-address': stringFlag('IP address that the API server advertises.'),
+  'apiserver-bind-port': { kind: 'int32', default: '6443', help: 'Port of the API server.' },
+  'node-name': stringFlag('Name of the Node.'),
+  patches: stringFlag('Directory with patches for the static Pod manifests.'),
+  'skip-phases': listFlag('Phases to skip.'),
+}
+
 const UPLOAD_FLAGS: Flags = {
   ...CERTIFICATE_KEY,
+  ...CONFIG_FLAG,
+  'skip-certificate-key-print': boolFlag('Do not print the certificate key.'),
   'upload-certs': boolFlag("Store the control plane's certificates in a Secret for joining nodes."),
 }
 
 const INIT: Subcommand = {
   flags: {
-    ...PREFLIGHT_FLAGS,
+    ...NODE_FLAGS,
+    ...IMAGE_FLAGS,
     ...UPLOAD_FLAGS,
-    ...unmodelled(
-      'apiserver-bind-port apiserver-cert-extra-sans cert-dir config cri-socket dry-run feature-gates image-repository kubernetes-version node-name patches service-cidr service-dns-domain skip-certificate-key-print skip-phases skip-token-print',
-    ),
-    'apiserver-advertise-address': stringFlag('IP address that the API server advertises.'),
+    ...unmodelled('dry-run'),
+    'apiserver-cert-extra-sans': listFlag("Additional names and addresses in the API server's certificate."),
+    'cert-dir': stringFlag('Directory of the certificates.'),
+    'service-cidr': stringFlag('CIDR range for the cluster IPs of Services.'),
+    'service-dns-domain': stringFlag('DNS domain of Services.'),
+    'skip-token-print': boolFlag('Do not print the bootstrap token.'),
     'control-plane-endpoint': stringFlag('Stable DNS name or IP address of the control plane.'),
     'pod-network-cidr': stringFlag('CIDR range for Pod IP addresses.'),
     token: stringFlag('Initial bootstrap token for joining nodes.'),
@@ -70,12 +99,10 @@ const INIT: Subcommand = {
 
 const JOIN: Subcommand = {
   flags: {
-    ...PREFLIGHT_FLAGS,
+    ...NODE_FLAGS,
     ...CERTIFICATE_KEY,
     'control-plane': boolFlag('Join as a control plane node.'),
-    ...unmodelled(
-      'apiserver-advertise-address apiserver-bind-port config cri-socket discovery-file dry-run node-name patches skip-phases',
-    ),
+    ...unmodelled('discovery-file dry-run'),
     'discovery-token': stringFlag('Token that verifies the cluster-info ConfigMap.'),
     'discovery-token-ca-cert-hash': listFlag("Expected hash of the cluster's CA public key: sha256:…"),
     'discovery-token-unsafe-skip-ca-verification': boolFlag('Accept any cluster CA.'),
@@ -92,11 +119,6 @@ const RENEWAL_FLAG: Flags = {
   'certificate-renewal': { ...boolFlag('Renew the certificates of the upgraded components.'), default: 'true' },
 }
 
-const pullSteps = (at: number): readonly Step[] => [
-  (ctx) => pullImage(ctx, imagesFor(kubeadmVersionOf(ctx))[at]!),
-  (ctx) => ({ out: `[config/images] Pulled ${imagesFor(kubeadmVersionOf(ctx))[at]}\n` }),
-]
-
 const version: Step = (ctx) => {
   const gitVersion = kubeadmVersionOf(ctx)
   if (ctx.flags.text('output') === 'short') return { out: `${gitVersion}\n` }
@@ -109,7 +131,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   init: INIT,
   'init phase upload-certs': {
     flags: UPLOAD_FLAGS,
-    steps: [validateCertificateKey, requireAdminKubeconfig, uploadCertsStep],
+    steps: [loadInitConfiguration(false), validateCertificateKey, requireAdminKubeconfig, uploadCertsStep],
   },
   join: JOIN,
   'token create': {
@@ -126,10 +148,23 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   'token delete': { flags: {}, steps: TOKEN_STEPS.delete },
   'token generate': { flags: {}, steps: TOKEN_STEPS.generate },
   'token list': { flags: {}, steps: TOKEN_STEPS.list },
-  'certs check-expiration': { flags: {}, steps: CHECK_STEPS },
-  'certs renew': { flags: {}, steps: RENEW_STEPS },
-  'images list': { flags: {}, steps: [(ctx) => ({ out: `${imagesFor(kubeadmVersionOf(ctx)).join('\n')}\n` })] },
-  'images pull': { flags: {}, steps: Array.from({ length: IMAGE_COUNT }, (_, at) => pullSteps(at)).flat() },
+  'certs check-expiration': { flags: CONFIG_FLAG, steps: CHECK_STEPS },
+  'certs renew': { flags: CONFIG_FLAG, steps: RENEW_STEPS },
+  'config images list': { flags: IMAGE_FLAGS, steps: CONFIG_STEPS.list },
+  'config images pull': { flags: { ...IMAGE_FLAGS, ...CRI_SOCKET_FLAG }, steps: CONFIG_STEPS.pull },
+  'config migrate': {
+    flags: {
+      'old-config': stringFlag('File to convert.'),
+      'new-config': stringFlag('File to write instead of stdout.'),
+    },
+    steps: CONFIG_STEPS.migrate,
+  },
+  'config print init-defaults': {
+    flags: { 'component-configs': listFlag('Also print these kinds: KubeletConfiguration, KubeProxyConfiguration.') },
+    steps: CONFIG_STEPS.initDefaults,
+  },
+  'config print join-defaults': { flags: {}, steps: CONFIG_STEPS.joinDefaults },
+  'config validate': { flags: CONFIG_FLAG, steps: CONFIG_STEPS.validate },
   reset: { flags: { force: { ...boolFlag('Do not ask.'), short: 'f' } }, steps: RESET_STEPS },
   'upgrade plan': { flags: { ...PREFLIGHT_FLAGS, ...unmodelled(UNMODELLED_UPGRADE_FLAGS) }, steps: PLAN_STEPS },
   'upgrade apply': {
@@ -156,13 +191,14 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   },
 }
 
+const VERBOSITY: Flag = { kind: 'int32', short: 'v', help: 'Log level.' }
+
 const UNMODELLED = /^(kubeconfig|completion|config|certs|help)$/
 
 const errorCommand = (message: string): Command => simpleCommand(() => ({ err: errorText(message), code: 1 }))
 
 /** Finds the longest prefix of the arguments that names a subcommand. */
 function findSubcommand(args: readonly string[]): readonly [name: string, rest: readonly string[]] | undefined {
-  if (args[0] === 'config' && args[1] === 'images') return findSubcommand(args.slice(1))
   const nameOf = (length: number): string => args.slice(0, length).join(' ')
   const length = [3, 2, 1].find((count) => count <= args.length && Object.hasOwn(SUBCOMMANDS, nameOf(count)))
   return length === undefined ? undefined : [nameOf(length), args.slice(length)]
@@ -174,12 +210,13 @@ function commandFor(host: NodeHost, args: readonly string[]): Command {
   if (!found) return errorCommand(`unknown command "${args[0] ?? ''}" for "kubeadm"`)
   const [name, rest] = found
   const { flags, steps } = SUBCOMMANDS[name]!
-  const line = parseFlags(flags, rest)
+  const line = parseFlags({ ...flags, v: VERBOSITY }, rest)
   if ('problem' in line) return errorCommand(line.problem)
   const ignored = line.provided.find((flag) => own(flags, flag)?.notModelled)
   if (ignored) return errorCommand(`kubefold does not model --${ignored} of kubeadm ${name}`)
   if (line.args[0] === 'phase') return errorCommand('kubefold does not model single phases of kubeadm')
-  return workflow(host, steps, { flags: line.values, words: line.args }) as Command
+  const verbosity = line.values.isSet('v') ? [() => ({ err: notModelled('--v') })] : []
+  return workflow(host, [...verbosity, ...steps], { flags: line.values, words: line.args }) as Command
 }
 
 export const kubeadm = (host: NodeHost): Command => ({

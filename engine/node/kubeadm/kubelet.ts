@@ -5,10 +5,24 @@
  */
 import { formatDuration } from '../../std/duration.ts'
 import { minutes, seconds } from '../../std/time.ts'
-import { KUBELET_SETTINGS } from '../host/files.ts'
+import { formatYaml } from '../../std/yaml.ts'
+import { KUBELET_CONFIG, kubeletSettings } from '../host/files.ts'
+import { kubeletConfiguration, RUNTIME_ENDPOINT } from '../host/kubelet-configuration.ts'
 import { isUp, servicesOf } from '../host/unit-state.ts'
+import type { Machine } from '../machine-state.ts'
 import { scheduleAfter } from '../node-context.ts'
-import { nodeContextOf, printStep, type Step, writeFiles } from './workflow.ts'
+import {
+  argumentsAt,
+  listAt,
+  merged,
+  parseMap,
+  serviceAddressOf,
+  settingOf,
+  stringAt,
+  valueAt,
+} from './config/cluster-configuration.ts'
+import { clusterOptionsOf, nodeConfigurationOf } from './configuration.ts'
+import { type KubeadmContext, nodeContextOf, printStep, type Step, writeFiles } from './workflow.ts'
 
 const FLAGS = '[kubelet-start] Writing kubelet environment file with flags to file "/var/lib/kubelet/kubeadm-flags.env"'
 
@@ -18,8 +32,48 @@ const CONFIGURATION = [
   '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"',
 ]
 
+/** The cluster's KubeletConfiguration: kubeadm's defaults, and then the user's document or the downloaded one. */
+export function kubeletConfigurationOf(ctx: KubeadmContext): string {
+  const options = clusterOptionsOf(ctx)
+  const dns = {
+    clusterDNS: [serviceAddressOf(options, 'kube-dns')],
+    clusterDomain: settingOf(options, 'networking.dnsDomain'),
+  }
+  return formatYaml(merged({ ...parseMap(kubeletConfiguration()), ...dns }, parseMap(ctx.notes.kubelet)))
+}
+
+/** `nodeRegistration.taints`. An empty list removes the taint of a control plane node. */
+export function configuredTaints(ctx: KubeadmContext): Machine['taints'] | undefined {
+  const node = nodeConfigurationOf(ctx)
+  if (!valueAt(node, 'nodeRegistration.taints')) return undefined
+  return listAt(node, 'nodeRegistration.taints').map((taint) => {
+    const value = stringAt(taint, 'value')
+    return { key: stringAt(taint, 'key'), ...(value && { value }), effect: stringAt(taint, 'effect') }
+  })
+}
+
+/** Writes the kubelet's files, and sets the labels and taints that it registers its Node with. */
+function configureKubelet(ctx: KubeadmContext): void {
+  const endpoint = ctx.flags.text('cri-socket').replace(/^\//, 'unix:///') || RUNTIME_ENDPOINT
+  const extraArgs = argumentsAt(nodeConfigurationOf(ctx), 'nodeRegistration.kubeletExtraArgs')
+  writeFiles(ctx, {
+    ...kubeletSettings(endpoint),
+    [KUBELET_CONFIG]: formatYaml({ ...parseMap(kubeletConfigurationOf(ctx)), containerRuntimeEndpoint: endpoint }),
+    '/var/lib/kubelet/kubeadm-flags.env': `KUBELET_KUBEADM_ARGS="${extraArgs.map(([name, value]) => `--${name}=${value}`).join(' ')}"\n`,
+  })
+  const pairs = extraArgs.flatMap(([name, value]) => (name === 'node-labels' ? value.split(',') : []))
+  const labels = Object.fromEntries(pairs.map((pair) => [pair.split('=')[0]!, pair.split('=')[1] ?? '']))
+  const nodeCtx = nodeContextOf(ctx)
+  const { machine } = nodeCtx
+  nodeCtx.machine = {
+    ...machine,
+    labels: { ...machine.labels, ...labels },
+    taints: configuredTaints(ctx) ?? machine.taints,
+  }
+}
+
 const start: Step = (ctx) => {
-  writeFiles(ctx, KUBELET_SETTINGS)
+  configureKubelet(ctx)
   scheduleAfter(nodeContextOf(ctx), 0, { type: 'service/asked', service: 'kubelet', verb: 'restart' })
   return { out: '[kubelet-start] Starting the kubelet\n', takes: seconds(0.5) }
 }

@@ -4,9 +4,17 @@
  * Upstream: cmd/kubeadm/app/phases/{controlplane,etcd}, cmd/kubeadm/app/util/staticpod
  */
 
-import { componentVersionsOf, LATEST } from '../../images/registry/releases.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
+import {
+  argumentsAt,
+  type ClusterOptions,
+  imageOf,
+  listAt,
+  settingOf,
+  stringAt,
+  valueAt,
+} from './config/cluster-configuration.ts'
 
 const PKI = '/etc/kubernetes/pki'
 
@@ -22,7 +30,10 @@ interface Probe {
 interface Volume {
   readonly name: string
   readonly path: string
-  readonly isFile?: true
+  /** Defaults to `path`. */
+  readonly hostPath?: string
+  /** Defaults to DirectoryOrCreate. */
+  readonly type?: string
   readonly isWritten?: true
 }
 
@@ -34,6 +45,7 @@ interface Component {
   readonly requests: Readonly<Record<string, string>>
   readonly probe: Probe
   readonly volumes: readonly Volume[]
+  readonly env?: readonly JsonValue[]
   readonly annotations?: Readonly<Record<string, string>>
 }
 
@@ -45,8 +57,9 @@ const httpProbe = ({ host, scheme }: Probe, path: string, timing: object): JsonV
 
 const SLOW_PROBE_TIMING = { initialDelaySeconds: 10, periodSeconds: 10 }
 
-const containerOf = ({ name, image, flags, port, requests, probe, volumes }: Component): JsonValue => ({
+const containerOf = ({ name, image, flags, port, requests, probe, volumes, env = [] }: Component): JsonValue => ({
   command: [name, ...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)],
+  ...(env.length > 0 && { env }),
   image,
   imagePullPolicy: 'IfNotPresent',
   livenessProbe: httpProbe(probe, probe.live, { ...SLOW_PROBE_TIMING, failureThreshold: 8 }),
@@ -81,8 +94,8 @@ function manifest(component: Component): string {
       priority: 2_000_001_000,
       priorityClassName: 'system-node-critical',
       securityContext: { seccompProfile: { type: 'RuntimeDefault' } },
-      volumes: [...volumes].sort(byName).map(({ name: volume, path, isFile }) => ({
-        hostPath: { path, type: isFile ? 'FileOrCreate' : 'DirectoryOrCreate' },
+      volumes: [...volumes].sort(byName).map(({ name: volume, path, hostPath = path, type = 'DirectoryOrCreate' }) => ({
+        hostPath: { path: hostPath, type },
         name: volume,
       })),
     },
@@ -100,7 +113,7 @@ export interface ControlPlaneNode {
 const peerUrl = ({ address }: ControlPlaneNode): string => `https://${address}:2380`
 
 /** `peers` are the existing etcd members. */
-function etcd(node: ControlPlaneNode, peers: readonly ControlPlaneNode[], version: string): Component {
+function etcd(node: ControlPlaneNode, peers: readonly ControlPlaneNode[], options: ClusterOptions): Component {
   const client = `https://${node.address}:2379`
   const tlsFlags = (prefix: string, name: string) => ({
     [`${prefix}cert-file`]: `${PKI}/etcd/${name}.crt`,
@@ -109,7 +122,7 @@ function etcd(node: ControlPlaneNode, peers: readonly ControlPlaneNode[], versio
   const members = [...peers, node].map((member) => `${member.name}=${peerUrl(member)}`)
   return {
     name: 'etcd',
-    image: `registry.k8s.io/etcd:${componentVersionsOf(version).etcd}-0`,
+    image: imageOf(options, 'etcd'),
     annotations: { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': client },
     flags: {
       'advertise-client-urls': client,
@@ -152,9 +165,9 @@ const OTHER_CERTIFICATES: readonly Volume[] = [
   { name: 'usr-share-ca-certificates', path: '/usr/share/ca-certificates' },
 ]
 
-const apiServer = ({ address }: ControlPlaneNode, version: string): Component => ({
+const apiServer = ({ address }: ControlPlaneNode, options: ClusterOptions): Component => ({
   name: 'kube-apiserver',
-  image: `registry.k8s.io/kube-apiserver:${version}`,
+  image: imageOf(options, 'kube-apiserver'),
   annotations: { 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${address}:6443` },
   flags: {
     'advertise-address': address,
@@ -178,10 +191,10 @@ const apiServer = ({ address }: ControlPlaneNode, version: string): Component =>
     'requestheader-group-headers': 'X-Remote-Group',
     'requestheader-username-headers': 'X-Remote-User',
     'secure-port': '6443',
-    'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
+    'service-account-issuer': `https://kubernetes.default.svc.${settingOf(options, 'networking.dnsDomain')}`,
     'service-account-key-file': `${PKI}/sa.pub`,
     'service-account-signing-key-file': `${PKI}/sa.key`,
-    'service-cluster-ip-range': '10.96.0.0/12',
+    'service-cluster-ip-range': settingOf(options, 'networking.serviceSubnet'),
     'tls-cert-file': `${PKI}/apiserver.crt`,
     'tls-private-key-file': `${PKI}/apiserver.key`,
   },
@@ -200,19 +213,19 @@ const authFlags = (name: string): Readonly<Record<string, string>> => ({
 const kubeconfig = (name: string): Volume => ({
   name: 'kubeconfig',
   path: `/etc/kubernetes/${name}.conf`,
-  isFile: true,
+  type: 'FileOrCreate',
 })
 
 /** Node CIDRs are allocated only if a Pod subnet was configured. */
-const controllerManager = (podSubnet: string | undefined, version: string): Component => ({
+const controllerManager = ({ podSubnet, ...options }: ClusterOptions): Component => ({
   name: 'kube-controller-manager',
-  image: `registry.k8s.io/kube-controller-manager:${version}`,
+  image: imageOf(options, 'kube-controller-manager'),
   flags: {
     ...(podSubnet !== undefined && { 'allocate-node-cidrs': 'true' }),
     ...authFlags('controller-manager'),
     'client-ca-file': `${PKI}/ca.crt`,
     ...(podSubnet !== undefined && { 'cluster-cidr': podSubnet }),
-    'cluster-name': 'kubernetes',
+    'cluster-name': settingOf(options, 'clusterName'),
     'cluster-signing-cert-file': `${PKI}/ca.crt`,
     'cluster-signing-key-file': `${PKI}/ca.key`,
     controllers: '*,bootstrapsigner,tokencleaner',
@@ -221,7 +234,7 @@ const controllerManager = (podSubnet: string | undefined, version: string): Comp
     'requestheader-client-ca-file': `${PKI}/front-proxy-ca.crt`,
     'root-ca-file': `${PKI}/ca.crt`,
     'service-account-private-key-file': `${PKI}/sa.key`,
-    'service-cluster-ip-range': '10.96.0.0/12',
+    'service-cluster-ip-range': settingOf(options, 'networking.serviceSubnet'),
     'use-service-account-credentials': 'true',
   },
   port: 10_257,
@@ -230,9 +243,9 @@ const controllerManager = (podSubnet: string | undefined, version: string): Comp
   volumes: [...CERTIFICATES, kubeconfig('controller-manager'), ...OTHER_CERTIFICATES],
 })
 
-const scheduler = (version: string): Component => ({
+const scheduler = (options: ClusterOptions): Component => ({
   name: 'kube-scheduler',
-  image: `registry.k8s.io/kube-scheduler:${version}`,
+  image: imageOf(options, 'kube-scheduler'),
   flags: { ...authFlags('scheduler'), kubeconfig: '/etc/kubernetes/scheduler.conf', 'leader-elect': 'true' },
   port: 10_259,
   requests: { cpu: '100m' },
@@ -240,18 +253,36 @@ const scheduler = (version: string): Component => ({
   volumes: [kubeconfig('scheduler')],
 })
 
+const extraVolume = (mount: JsonValue): Volume => ({
+  name: stringAt(mount, 'name'),
+  path: stringAt(mount, 'mountPath'),
+  hostPath: stringAt(mount, 'hostPath'),
+  type: stringAt(mount, 'pathType'),
+  ...(valueAt(mount, 'readOnly') !== true && { isWritten: true }),
+})
+
+/** Applies the `extraArgs`, `extraVolumes` and `extraEnvs` in a section of the ClusterConfiguration. */
+function withExtras(component: Component, { fields }: ClusterOptions, section: string): Component {
+  const added = listAt(fields, `${section}.extraVolumes`).map(extraVolume)
+  return {
+    ...component,
+    flags: { ...component.flags, ...Object.fromEntries(argumentsAt(fields, `${section}.extraArgs`)) },
+    volumes: [...component.volumes.filter(({ name }) => !added.some((volume) => volume.name === name)), ...added],
+    env: listAt(fields, `${section}.extraEnvs`),
+  }
+}
+
 /** Builds all manifests, keyed by path. */
 export const manifestsFor = (
   node: ControlPlaneNode,
   peers: readonly ControlPlaneNode[],
-  podSubnet?: string,
-  version = LATEST,
+  options: ClusterOptions,
 ): Readonly<Record<string, string>> =>
   Object.fromEntries(
     [
-      etcd(node, peers, version),
-      apiServer(node, version),
-      controllerManager(podSubnet, version),
-      scheduler(version),
+      withExtras(etcd(node, peers, options), options, 'etcd.local'),
+      withExtras(apiServer(node, options), options, 'apiServer'),
+      withExtras(controllerManager(options), options, 'controllerManager'),
+      withExtras(scheduler(options), options, 'scheduler'),
     ].map((component) => [`/etc/kubernetes/manifests/${component.name}.yaml`, manifest(component)]),
   )

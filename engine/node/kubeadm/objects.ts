@@ -5,10 +5,10 @@
  * Upstream: cmd/kubeadm/app/phases/{uploadconfig,kubelet,bootstraptoken}
  */
 import type { Draft } from '../../api/object.ts'
-import { LATEST } from '../../images/registry/releases.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { kubeletConfiguration } from '../host/kubelet-configuration.ts'
+import { type ClusterOptions, clusterConfiguration } from './config/cluster-configuration.ts'
 import type { Endpoint } from './pki.ts'
 
 export interface KubeadmObject {
@@ -20,40 +20,6 @@ export interface KubeadmObject {
 const RBAC = 'rbac.authorization.k8s.io'
 export const BOOTSTRAP_GROUP = 'system:bootstrappers:kubeadm:default-node-token'
 const CLUSTER_INFO = 'cluster-info'
-
-export interface ClusterOptions {
-  /** `--control-plane-endpoint`. */
-  readonly endpoint?: string
-  /** `--pod-network-cidr`. Without it, Nodes get no Pod CIDR. */
-  readonly podSubnet?: string
-  /** Defaults to the latest release. */
-  readonly version?: string
-}
-
-export const clusterConfiguration = ({ endpoint, podSubnet, version = LATEST }: ClusterOptions): string =>
-  formatYaml({
-    apiServer: {},
-    apiVersion: 'kubeadm.k8s.io/v1beta4',
-    caCertificateValidityPeriod: '87600h0m0s',
-    certificateValidityPeriod: '8760h0m0s',
-    certificatesDir: '/etc/kubernetes/pki',
-    clusterName: 'kubernetes',
-    ...(endpoint !== undefined && { controlPlaneEndpoint: endpoint }),
-    controllerManager: {},
-    dns: {},
-    encryptionAlgorithm: 'RSA-2048',
-    etcd: { local: { dataDir: '/var/lib/etcd' } },
-    imageRepository: 'registry.k8s.io',
-    kind: 'ClusterConfiguration',
-    kubernetesVersion: version,
-    networking: {
-      dnsDomain: 'cluster.local',
-      ...(podSubnet !== undefined && { podSubnet }),
-      serviceSubnet: '10.96.0.0/12',
-    },
-    proxy: {},
-    scheduler: {},
-  })
 
 const infoText = ({ server, authority }: Endpoint): string =>
   formatYaml({
@@ -149,11 +115,11 @@ export const kubeadmConfigObjects = (options: ClusterOptions): readonly KubeadmO
   ...readAccess('kube-system', 'kubeadm:nodes-kubeadm-config', 'kubeadm-config', [BOOTSTRAP_GROUP, 'system:nodes']),
 ]
 
-export const KUBELET_CONFIG_OBJECTS: readonly KubeadmObject[] = [
+export const kubeletConfigObjects = (kubelet: string): readonly KubeadmObject[] => [
   configMap(
     'kube-system',
     'kubelet-config',
-    { kubelet: kubeletConfiguration() },
+    { kubelet },
     { annotations: { [HASH]: 'sha256:26488e9fc7c5cb5fdda9996cda2e6651a9af5febce07ea02de11bd3ef3f49e9c' } },
   ),
   ...readAccess('kube-system', 'kubeadm:kubelet-config', 'kubelet-config', ['system:nodes', BOOTSTRAP_GROUP]),
@@ -183,7 +149,7 @@ export const clusterInfo = (endpoint: Endpoint): readonly KubeadmObject[] => [
 export const kubeadmObjects = (options: ClusterOptions, endpoint: Endpoint): readonly KubeadmObject[] => [
   CLUSTER_ADMINS_BINDING,
   ...kubeadmConfigObjects(options),
-  ...KUBELET_CONFIG_OBJECTS,
+  ...kubeletConfigObjects(kubeletConfiguration()),
   ...BOOTSTRAP_RBAC,
   ...clusterInfo(endpoint),
 ]

@@ -4,16 +4,23 @@
  *
  * Upstream: cmd/kubeadm/app/phases/{certs,kubeconfig}
  */
+
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { base64OfText, utf8Bytes } from '../../std/base64.ts'
 import { certificateText, pemText } from '../../std/certificate.ts'
+import { parseIpv4 } from '../../std/ipv4.ts'
 import type { Millis } from '../../std/time.ts'
 import { formatYaml } from '../../std/yaml.ts'
+import {
+  type ClusterOptions,
+  listAt,
+  serviceAddressOf,
+  settingOf,
+  validityDaysOf,
+} from './config/cluster-configuration.ts'
 import type { ControlPlaneNode } from './manifests.ts'
 
 export const PKI = '/etc/kubernetes/pki'
-
-const YEAR = 365
 
 /** A placeholder key made from its path and creation time. Nothing is encrypted with it. */
 const keyOf = (path: string, from: Millis): readonly number[] => utf8Bytes(`key of ${path} since ${from}`)
@@ -28,42 +35,57 @@ export interface CertSpec {
   readonly issuer?: string
 }
 
-const API_SERVICE_NAMES = [
-  'kubernetes',
-  'kubernetes.default',
-  'kubernetes.default.svc',
-  'kubernetes.default.svc.cluster.local',
-]
+export const isAddress = (name: string): boolean => parseIpv4(name) !== undefined
+
+/** The DNS names in alphabetical order, then the IP addresses. `field` has the additional ones. */
+function alternativeNames(names: readonly string[], options: ClusterOptions, field: string): readonly string[] {
+  const all = [...new Set([...names, ...listAt(options.fields, field).map(String)])]
+  return [...all.filter((name) => !isAddress(name)).sort(), ...all.filter(isAddress)]
+}
+
+function apiServerNames({ name, address }: ControlPlaneNode, options: ClusterOptions): readonly string[] {
+  const service = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc']
+  const qualified = `kubernetes.default.svc.${settingOf(options, 'networking.dnsDomain')}`
+  const addresses = [serviceAddressOf(options, 'kubernetes'), address, SERVER_HOST]
+  return alternativeNames([name, ...service, qualified, ...addresses], options, 'apiServer.certSANs')
+}
+
+const etcdNames = ({ name, address }: ControlPlaneNode, options: ClusterOptions, field: string): readonly string[] =>
+  alternativeNames([name, 'localhost', address, '127.0.0.1'], options, `etcd.local.${field}`)
 
 /** The certificates in generation order. */
-export const certSpecsFor = ({ name }: ControlPlaneNode): readonly CertSpec[] => [
+export const certSpecsFor = (node: ControlPlaneNode, options: ClusterOptions = {}): readonly CertSpec[] => [
   { path: 'ca', commonName: 'kubernetes' },
-  { path: 'apiserver', commonName: 'kube-apiserver', names: [name, ...API_SERVICE_NAMES], issuer: 'kubernetes' },
+  { path: 'apiserver', commonName: 'kube-apiserver', names: apiServerNames(node, options), issuer: 'kubernetes' },
   { path: 'apiserver-kubelet-client', commonName: 'kube-apiserver-kubelet-client', issuer: 'kubernetes' },
   { path: 'front-proxy-ca', commonName: 'front-proxy-ca' },
   { path: 'front-proxy-client', commonName: 'front-proxy-client', issuer: 'front-proxy-ca' },
   { path: 'etcd/ca', commonName: 'etcd-ca' },
-  { path: 'etcd/server', commonName: name, names: [name, 'localhost'], issuer: 'etcd-ca' },
-  { path: 'etcd/peer', commonName: name, names: [name, 'localhost'], issuer: 'etcd-ca' },
+  { path: 'etcd/server', commonName: node.name, names: etcdNames(node, options, 'serverCertSANs'), issuer: 'etcd-ca' },
+  { path: 'etcd/peer', commonName: node.name, names: etcdNames(node, options, 'peerCertSANs'), issuer: 'etcd-ca' },
   { path: 'etcd/healthcheck-client', commonName: 'kube-etcd-healthcheck-client', issuer: 'etcd-ca' },
   { path: 'apiserver-etcd-client', commonName: 'kube-apiserver-etcd-client', issuer: 'etcd-ca' },
 ]
 
-const certificateFor = ({ path, names = [], issuer, ...subject }: CertSpec, from: Millis): string =>
+const certificateFor = (
+  { path, names = [], issuer, ...subject }: CertSpec,
+  from: Millis,
+  options: ClusterOptions,
+): string =>
   certificateText({
     ...subject,
     ...(issuer && { issuer }),
     names,
     from,
-    days: issuer ? YEAR : 10 * YEAR,
+    days: validityDaysOf(options, !issuer),
     key: keyOf(path, from),
   })
 
 export type FileTexts = Readonly<Record<string, string>>
 
 /** Generates a certificate and its key, keyed by path. */
-export const generateCertAndKey = (certSpec: CertSpec, now: Millis): FileTexts => ({
-  [`${PKI}/${certSpec.path}.crt`]: certificateFor(certSpec, now),
+export const generateCertAndKey = (certSpec: CertSpec, now: Millis, options: ClusterOptions): FileTexts => ({
+  [`${PKI}/${certSpec.path}.crt`]: certificateFor(certSpec, now, options),
   [`${PKI}/${certSpec.path}.key`]: pemText('RSA PRIVATE KEY', keyOf(certSpec.path, now)),
 })
 
@@ -89,12 +111,18 @@ const KUBECONFIG_SUBJECTS: Readonly<Record<string, (node: string) => Subject>> =
 /** In the order in which they are written. */
 export const KUBECONFIGS: readonly string[] = Object.keys(KUBECONFIG_SUBJECTS)
 
-export const kubeconfigText = (server: string, authority: string, user: string, credentials: FileTexts): string =>
+export const kubeconfigText = (
+  server: string,
+  authority: string,
+  user: string,
+  credentials: FileTexts,
+  cluster = 'kubernetes',
+): string =>
   formatYaml({
     apiVersion: 'v1',
-    clusters: [{ cluster: { 'certificate-authority-data': base64OfText(authority), server }, name: 'kubernetes' }],
-    contexts: [{ context: { cluster: 'kubernetes', user }, name: `${user}@kubernetes` }],
-    'current-context': `${user}@kubernetes`,
+    clusters: [{ cluster: { 'certificate-authority-data': base64OfText(authority), server }, name: cluster }],
+    contexts: [{ context: { cluster, user }, name: `${user}@${cluster}` }],
+    'current-context': `${user}@${cluster}`,
     kind: 'Config',
     users: [{ name: user, user: credentials }],
   })
@@ -107,26 +135,38 @@ export interface Endpoint {
 }
 
 /** `name`: one of KUBECONFIGS. */
-export function kubeconfigFor(name: string, node: string, { server, authority }: Endpoint, now: Millis): string {
+export function kubeconfigFor(
+  name: string,
+  node: string,
+  { server, authority }: Endpoint,
+  now: Millis,
+  options: ClusterOptions,
+): string {
   const owner = KUBECONFIG_SUBJECTS[name]!(node)
-  const clientCert = certificateFor({ path: owner.commonName, issuer: 'kubernetes', ...owner }, now)
-  return kubeconfigText(server, authority, owner.commonName, {
-    'client-certificate-data': base64OfText(clientCert),
-    'client-key-data': base64OfText(pemText('RSA PRIVATE KEY', keyOf(owner.commonName, now))),
-  })
+  const clientCert = certificateFor({ path: owner.commonName, issuer: 'kubernetes', ...owner }, now, options)
+  return kubeconfigText(
+    server,
+    authority,
+    owner.commonName,
+    {
+      'client-certificate-data': base64OfText(clientCert),
+      'client-key-data': base64OfText(pemText('RSA PRIVATE KEY', keyOf(owner.commonName, now))),
+    },
+    settingOf(options, 'clusterName'),
+  )
 }
 
 /** Generates all certificates, keys and kubeconfigs, keyed by path. */
 export function pkiFor(node: ControlPlaneNode, now: Millis): FileTexts {
   const pairs = Object.assign(
     {},
-    ...certSpecsFor(node).map((certSpec) => generateCertAndKey(certSpec, now)),
+    ...certSpecsFor(node).map((certSpec) => generateCertAndKey(certSpec, now, {})),
   ) as FileTexts
   const authority = pairs[`${PKI}/ca.crt`]!
   const serverOf = (name: string) => `https://${name.endsWith('admin') ? SERVER_HOST : node.address}:${SERVER_PORT}`
   const configurations = KUBECONFIGS.map((name) => [
     `/etc/kubernetes/${name}.conf`,
-    kubeconfigFor(name, node.name, { server: serverOf(name), authority }, now),
+    kubeconfigFor(name, node.name, { server: serverOf(name), authority }, now, {}),
   ])
   return { ...pairs, ...serviceAccountKeys(now), ...(Object.fromEntries(configurations) as FileTexts) }
 }

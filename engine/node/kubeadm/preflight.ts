@@ -10,6 +10,7 @@ import { installedVersion } from '../host/packages.ts'
 import { servicesOf } from '../host/unit-state.ts'
 import { recordsIn } from '../kubelet/compact-pod.ts'
 import type { NodeContext } from '../node-context.ts'
+import { clusterOptionsOf } from './configuration.ts'
 import { criError } from './images.ts'
 import { type KubeadmContext, kubeadmVersionOf, nodeContextOf, type Step, type StepResult, textAt } from './workflow.ts'
 
@@ -105,7 +106,10 @@ const SKEWED =
 
 /** Version skew: a kubelet may be up to three minor versions older than the API server, and never newer. */
 function kubeletVersion(ctx: KubeadmContext): CheckResult {
-  const [own, kubelet] = [kubeadmVersionOf(ctx), installedVersion(ctx.files, 'kubelet')]
+  const [own, kubelet] = [
+    clusterOptionsOf(ctx).version ?? kubeadmVersionOf(ctx),
+    installedVersion(ctx.files, 'kubelet'),
+  ]
   if (minorOf(kubelet) < minorOf(own) - 3)
     return errorIf(
       true,

@@ -73,6 +73,7 @@ function dataOf({ token, description, ttl, usages = USAGES, groups = [BOOTSTRAP_
 const SECRETS = '/api/v1/namespaces/kube-system/secrets'
 
 export const createToken = (ctx: KubeadmContext, spec: TokenSpec): StepResult => {
+  if (!TOKEN.test(spec.token)) return { fails: `the bootstrap token "${spec.token}" was not of the form ${PATTERN}` }
   const id = spec.token.slice(0, 6)
   const { code, message } = callAsAdmin(ctx, [
     'POST',
@@ -121,7 +122,6 @@ export const requireAdminKubeconfig: Step = (ctx) =>
 const create: Step = (ctx) => {
   const { flags, words } = ctx
   const token = words[0] ?? newTokenAt(ctx)
-  if (!TOKEN.test(token)) return { fails: `the bootstrap token "${token}" was not of the form ${PATTERN}` }
   const description = flags.text('description')
   const { fails } = createToken(ctx, {
     token,

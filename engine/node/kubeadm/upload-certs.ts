@@ -121,7 +121,10 @@ export const uploadCertsStep: Step = (ctx): StepResult => {
   const out = `[upload-certs] Storing the certificates in ${PLACE}\n`
   const problem = upload(ctx, certificateKey)
   if (problem) return { out, fails: `error execution phase upload-certs: error uploading certs: ${problem}` }
-  return { out: `${out}[upload-certs] Using certificate key:\n${certificateKey}\n`, keeps: { certificateKey } }
+  const printed = flags.on('skip-certificate-key-print')
+    ? ''
+    : `[upload-certs] Using certificate key:\n${certificateKey}\n`
+  return { out: out + printed, keeps: { certificateKey } }
 }
 
 const GONE = `Secret "${NAME}" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`

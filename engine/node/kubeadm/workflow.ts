@@ -7,7 +7,8 @@
 
 import type { Draft } from '../../api/object.ts'
 import type { FlagValues } from '../../kubectl/flags.ts'
-import { type Command, type CommandOutput, isFileFailure, type ShellFiles } from '../../shell/command.ts'
+import { absolutePath, type Command, type CommandOutput, isFileFailure, type ShellFiles } from '../../shell/command.ts'
+import { own } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Connection, callApi, parseConnection, type RestRequest, type RestResponse } from '../host/api-client.ts'
 import { installedVersion } from '../host/packages.ts'
@@ -20,6 +21,8 @@ export type WorkflowData = Readonly<Record<string, string>>
 export interface KubeadmContext {
   readonly host: NodeHost
   readonly files: ShellFiles
+  /** The working directory. */
+  readonly directory: string
   readonly now: Millis
   readonly flags: FlagValues
   /** The positional arguments. */
@@ -43,6 +46,13 @@ export interface StepResult {
 
 export type Step = (ctx: KubeadmContext) => StepResult
 
+/** Leaves out steps if `--skip-phases` names their phase or its parent. */
+export const inPhase = (phase: string, ...steps: readonly Step[]): readonly Step[] =>
+  steps.map(
+    (step) => (ctx) =>
+      ctx.flags.list('skip-phases').some((name) => `${phase}/`.startsWith(`${name}/`)) ? {} : step(ctx),
+  )
+
 /** A step that only prints lines. */
 export const printStep =
   (...lines: readonly string[]): Step =>
@@ -59,6 +69,8 @@ export function textAt({ files }: Pick<KubeadmContext, 'files'>, path: string): 
   const text = files.read(path)
   return isFileFailure(text) ? undefined : text
 }
+
+export const pathFrom = ({ directory }: KubeadmContext, path: string): string => absolutePath(directory, path)
 
 function makeDirectory(files: ShellFiles, path: string): void {
   if (path === '' || files.stat(path)) return
@@ -134,6 +146,16 @@ interface State {
 export const errorText = (message: string): string =>
   `error: ${message}\nTo see the stack trace of this error execute with --v=5 or higher\n`
 
+/** Adds the flag values that a configuration file implies, which are in the workflow data as JSON. */
+function withImpliedFlags(flags: FlagValues, notes: WorkflowData): FlagValues {
+  const implied = JSON.parse(notes.flags ?? '{}') as Readonly<Record<string, unknown>>
+  const read =
+    <Value>(given: (name: string) => Value) =>
+    (name: string): Value =>
+      (own(implied, name) as Value | undefined) ?? given(name)
+  return { ...flags, text: read(flags.text), on: read(flags.on), list: read(flags.list) }
+}
+
 function runSteps(
   steps: readonly Step[],
   initial: State,
@@ -142,7 +164,14 @@ function runSteps(
   let { at, since, notes } = initial
   let stdout = ''
   while (at < steps.length) {
-    const { out = '', err = '', keeps, takes = 0, again, fails } = steps[at]!({ ...ctx, notes, since })
+    const {
+      out = '',
+      err = '',
+      keeps,
+      takes = 0,
+      again,
+      fails,
+    } = steps[at]!({ ...ctx, flags: withImpliedFlags(ctx.flags, notes), notes, since })
     stdout += out
     notes = keeps ? { ...notes, ...keeps } : notes
     if (fails !== undefined) return [initial, { stdout, stderr: err + errorText(fails), exit: 1 }]
@@ -161,9 +190,9 @@ export const workflow = (
   steps: readonly Step[],
   line: Pick<KubeadmContext, 'flags' | 'words'>,
 ): Command<State> => ({
-  run: (state, input, { files, now }) => {
+  run: (state, input, { files, directory, now }) => {
     const initial = state ?? { at: 0, since: now(), notes: {} }
     if (input.type === 'signal') return [initial, { exit: 130 }]
-    return runSteps(steps, initial, { ...line, host, files, now: now() })
+    return runSteps(steps, initial, { ...line, host, files, directory, now: now() })
   },
 })

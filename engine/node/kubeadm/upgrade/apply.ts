@@ -5,7 +5,7 @@
  * Upstream: cmd/kubeadm/app/cmd/upgrade/{apply,node}.go, cmd/kubeadm/app/cmd/phases/upgrade
  * Left out: the confirmation prompt; --yes is required instead.
  */
-import { isControlPlane, parseClusterOptions, readConfigStep, requireAdminClient } from '../configuration.ts'
+import { clusterOptionsOf, isControlPlane, readConfigStep, requireAdminClient } from '../configuration.ts'
 import { RBAC_MESSAGES } from '../init.ts'
 import { BOOTSTRAP_RBAC, configMap } from '../objects.ts'
 import { preflightStep, UPGRADE_CHECKS } from '../preflight.ts'
@@ -73,7 +73,7 @@ export const APPLY_STEPS: readonly Step[] = [
   ...healthCheckSteps('error execution phase preflight: '),
   validateTarget,
   requireConfirmation,
-  ...prePullSteps('upgrade/preflight', targetOf),
+  ...prePullSteps('upgrade/preflight'),
   announceUpgrade,
   ...STATIC_POD_UPGRADE_STEPS,
   applyStep(
@@ -96,8 +96,8 @@ export const APPLY_STEPS: readonly Step[] = [
 ]
 
 /** The target is the version in the ClusterConfiguration. */
-const targetClusterVersion: Step = ({ notes }) => ({
-  keeps: { target: parseClusterOptions(notes.configuration ?? '').version ?? '' },
+const targetClusterVersion: Step = (ctx) => ({
+  keeps: { target: clusterOptionsOf(ctx).version ?? '' },
 })
 
 const onControlPlane = (steps: readonly Step[], skipMessage: string): readonly Step[] => [
@@ -118,7 +118,7 @@ export const NODE_STEPS: readonly Step[] = [
   targetClusterVersion,
   printStep('[upgrade/preflight] Running pre-flight checks'),
   preflightStep(UPGRADE_CHECKS),
-  ...onControlPlane(prePullSteps('upgrade/preflight', targetOf), '[upgrade/preflight] Skipping prepull.'),
+  ...onControlPlane(prePullSteps('upgrade/preflight'), '[upgrade/preflight] Skipping prepull.'),
   ...onControlPlane([announceNodeUpgrade, ...STATIC_POD_UPGRADE_STEPS], '[upgrade/control-plane] Skipping phase.'),
   ...onControlPlane([kubeconfigs], '[upgrade/kubeconfig] Skipping phase.'),
   configureKubelet,

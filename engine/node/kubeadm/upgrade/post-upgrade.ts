@@ -7,12 +7,12 @@ import { EPOCH } from '../../../std/time.ts'
 import { KUBELET_CONFIG } from '../../host/files.ts'
 import { RUNTIME_ENDPOINT } from '../../host/kubelet-configuration.ts'
 import { coredns, kubeProxy } from '../add-ons.ts'
-import { configMapText, isControlPlane, parseClusterOptions } from '../configuration.ts'
+import { valueAt } from '../config/cluster-configuration.ts'
+import { clusterOptionsOf, configMapText, isControlPlane } from '../configuration.ts'
 import { apiServerUrl } from '../init-options.ts'
 import {
   applyObjects,
   type KubeadmContext,
-  kubeadmVersionOf,
   machineName,
   type Step,
   type StepResult,
@@ -62,11 +62,11 @@ export const upgradeAddOns: Step = (ctx): StepResult => {
 }
 
 function replaceAddOns(ctx: KubeadmContext): StepResult {
-  const options = parseClusterOptions(ctx.notes.configuration ?? '')
-  const version = ctx.notes.target ?? kubeadmVersionOf(ctx)
+  const options = clusterOptionsOf(ctx)
+  const proxySettings = configMapText(ctx, `${KUBE_SYSTEM_PATH}/configmaps/kube-proxy`, 'config.conf')
   const problem = applyObjects(ctx, [
-    ...coredns(version),
-    ...kubeProxy(version, apiServerUrl(options), options.podSubnet),
+    ...(valueAt(options.fields, 'dns.disabled') ? [] : coredns(options)),
+    ...(valueAt(options.fields, 'proxy.disabled') ? [] : kubeProxy(options, apiServerUrl(options), proxySettings)),
   ])
   return problem
     ? { fails: `error execution phase addon/coredns: ${problem}` }

@@ -9,7 +9,7 @@ import type { Pod } from '../../../api/types.generated.ts'
 import { minutes, seconds, timestamp } from '../../../std/time.ts'
 import { CONFIG_HASH } from '../../kubelet/static-pod-manifest.ts'
 import { renewNamed } from '../certs.ts'
-import { parseClusterOptions } from '../configuration.ts'
+import { clusterOptionsOf } from '../configuration.ts'
 import { localNodeOf } from '../control-plane.ts'
 import { manifestsFor } from '../manifests.ts'
 import {
@@ -45,10 +45,7 @@ const timestampSuffix = (ctx: KubeadmContext): string => timestamp(ctx.now).slic
 export const tempDirectory = (ctx: KubeadmContext, name: string): string =>
   `/etc/kubernetes/tmp/${name}-${timestampSuffix(ctx)}`
 
-function newManifests(ctx: KubeadmContext): WorkflowData {
-  const { podSubnet } = parseClusterOptions(ctx.notes.configuration ?? '')
-  return manifestsFor(localNodeOf(ctx), [], podSubnet, ctx.notes.target)
-}
+const newManifests = (ctx: KubeadmContext): WorkflowData => manifestsFor(localNodeOf(ctx), [], clusterOptionsOf(ctx))
 
 const hasChanged = (ctx: KubeadmContext, component: string): boolean =>
   newManifests(ctx)[pathOf(component)] !== textAt(ctx, pathOf(component))

@@ -1,0 +1,112 @@
+/** Finds the settings of a kubeadm configuration that have no effect in the simulation. */
+import { type JsonObject, type JsonValue, jsonEquals } from '../../../std/json-value.ts'
+import { own } from '../../../std/own.ts'
+import { kubeletConfiguration } from '../../host/kubelet-configuration.ts'
+import { changedPaths, unmodelledProxySettings } from '../../proxy/settings.ts'
+import { argumentsAt, CLUSTER_DEFAULTS, listAt, parseMap, stringAt, valueAt } from './cluster-configuration.ts'
+import type { Documents } from './config-file.ts'
+
+export const DEFAULT_TIMEOUTS: JsonObject = {
+  controlPlaneComponentHealthCheck: '4m0s',
+  discovery: '5m0s',
+  etcdAPICall: '2m0s',
+  kubeletHealthCheck: '4m0s',
+  kubernetesAPICall: '1m0s',
+  tlsBootstrap: '5m0s',
+  upgradeManifests: '5m0s',
+}
+
+/** The phases that `skipPhases` can name. */
+const SKIPPABLE = [
+  'preflight',
+  'upload-certs',
+  'mark-control-plane',
+  'addon',
+  'addon/coredns',
+  'addon/kube-proxy',
+  'show-join-command',
+]
+
+/** The flags of each component that take effect. */
+const MODELLED_FLAGS: Readonly<Record<string, readonly string[]>> = {
+  apiServer: ['audit-log-path', 'audit-policy-file', 'encryption-provider-config'],
+  controllerManager: ['allocate-node-cidrs', 'cluster-cidr', 'node-cidr-mask-size', 'node-cidr-mask-size-ipv4'],
+  scheduler: ['config'],
+  'etcd.local': ['quota-backend-bytes'],
+}
+
+const KUBELET_FIELDS = ['clusterDNS', 'clusterDomain', 'containerRuntimeEndpoint', 'rotateCertificates']
+
+/** The paths whose value is set and is not the one that the simulation assumes. */
+const differing = (document: JsonObject, assumed: Readonly<Record<string, JsonValue>>): readonly string[] =>
+  Object.entries(assumed).flatMap(([path, value]) =>
+    jsonEquals(valueAt(document, path) ?? value, value) || valueAt(document, path) === '' ? [] : [path],
+  )
+
+const inCluster = (cluster: JsonObject): readonly string[] => [
+  ...differing(cluster, {
+    ...Object.fromEntries(
+      ['certificatesDir', 'encryptionAlgorithm', 'etcd.local.dataDir'].map((path) => [
+        path,
+        stringAt(CLUSTER_DEFAULTS, path),
+      ]),
+    ),
+    'apiServer.timeoutForControlPlane': '4m0s',
+    featureGates: {},
+  }),
+  ...Object.entries(MODELLED_FLAGS).flatMap(([component, flags]) =>
+    argumentsAt(cluster, `${component}.extraArgs`).flatMap(([name]) =>
+      flags.includes(name) ? [] : [`${component}.extraArgs[${name}]`],
+    ),
+  ),
+]
+
+export interface LocalMachine {
+  readonly name: string
+  readonly address: string
+}
+
+const inNode = (node: JsonObject, { name, address }: LocalMachine): readonly string[] => [
+  ...differing(node, {
+    caCertPath: '/etc/kubernetes/pki/ca.crt',
+    'controlPlane.localAPIEndpoint.advertiseAddress': address,
+    'controlPlane.localAPIEndpoint.bindPort': 6443,
+    'discovery.timeout': '5m0s',
+    'localAPIEndpoint.bindPort': 6443,
+    'nodeRegistration.imagePullPolicy': 'IfNotPresent',
+    'nodeRegistration.imagePullSerial': true,
+    'nodeRegistration.name': name,
+    'patches.directory': '',
+    ...Object.fromEntries(Object.entries(DEFAULT_TIMEOUTS).map(([field, value]) => [`timeouts.${field}`, value])),
+  }),
+  ...argumentsAt(node, 'nodeRegistration.kubeletExtraArgs')
+    .filter(
+      ([flag, value]) =>
+        flag !== 'node-labels' &&
+        own({ 'node-ip': address, 'hostname-override': name, 'cgroup-driver': 'systemd' }, flag) !== value,
+    )
+    .map(([flag]) => `nodeRegistration.kubeletExtraArgs[${flag}]`),
+  ...listAt(node, 'skipPhases').flatMap((phase) => (SKIPPABLE.includes(String(phase)) ? [] : [`skipPhases[${phase}]`])),
+]
+
+const inKubelet = (kubelet: JsonObject): readonly string[] =>
+  changedPaths(kubelet, parseMap(kubeletConfiguration())).filter(
+    (path) => !KUBELET_FIELDS.includes(path.split('.')[0]!),
+  )
+
+/** Each setting as its kind and path. */
+export function unmodelledSettings(
+  documents: Documents,
+  machine: LocalMachine,
+): readonly (readonly [kind: string, path: string])[] {
+  const finders: Readonly<Record<string, (document: JsonObject) => readonly string[]>> = {
+    ClusterConfiguration: inCluster,
+    InitConfiguration: (document) => inNode(document, machine),
+    JoinConfiguration: (document) => inNode(document, machine),
+    KubeletConfiguration: inKubelet,
+    KubeProxyConfiguration: unmodelledProxySettings,
+  }
+  return Object.entries(documents).flatMap(([kind, document]) =>
+    finders[kind]!(document!).map((path) => [kind, path] as const),
+  )
+}
