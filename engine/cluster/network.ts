@@ -26,9 +26,9 @@ import { machineTables } from '../node/network/tables.ts'
 import type { NetworkTopology } from '../node/network/topology.ts'
 import { type Connection, connect, type Trace } from '../node/network/trace.ts'
 import type { KernelRules } from '../node/node-context.ts'
-import { type ProxyState, proxyConfigOf } from '../node/proxy/config.ts'
+import { DEFAULT_PROXY_CONFIG, type ProxyConfig, type ProxyState, runningProxyOf } from '../node/proxy/config.ts'
 import { iptablesShown, proxyTables } from '../node/proxy/mode.ts'
-import type { ProxyNode } from '../node/proxy/objects.ts'
+import type { ProxyNode, ProxyView } from '../node/proxy/objects.ts'
 import { proxyViewOf } from '../node/proxy/proxy-view.ts'
 import { isServing } from '../node/served-request.ts'
 import { memoize } from '../std/cache.ts'
@@ -91,15 +91,29 @@ const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'
 const hasPolicies = (world: World): boolean =>
   (getSorted(storeOf(world).collections, 'networkpolicies.networking.k8s.io')?.objects.size ?? 0) > 0
 
+const NO_SERVICES: ProxyView = { services: [], endpointSlices: [] }
+
+/**
+ * The settings and the Services behind a machine's rules. Without a kube-proxy Pod, they are what the last one left.
+ * A machine that is not bare and never had one has kube-proxy built in.
+ */
+function programmedOn(world: World, machine: Machine): readonly [ProxyConfig, ProxyView] {
+  const running = world.controlPlane && runningProxyOf(machine)
+  const stopped =
+    !running && world.controlPlane?.stoppedProxies && getSorted(world.controlPlane.stoppedProxies, machine.name)
+  if (stopped) return [stopped.config, stopped.bootId === machine.identity.bootId ? stopped.view : NO_SERVICES]
+  if (!running && machine.bare) return [DEFAULT_PROXY_CONFIG, NO_SERVICES]
+  return [running ?? DEFAULT_PROXY_CONFIG, proxyViewOf(sharedInformerOf(world, 'kube-proxies').seen)]
+}
+
 /** kube-proxy's mode and cached view on a machine. Only nftables mode needs the Service CIDRs. */
 export function proxyingOn(world: World, name: string): ProxyState {
   const machine = machineOf(world, name)
-  const choice = proxyConfigOf(machine)
-  const node: ProxyNode = { name, address: machine.identity.address }
-  const range = choice.mode === 'nftables' ? getObject(storeOf(world), SERVICE_CIDRS, 'kubernetes') : undefined
+  const [{ mode, scheduler, ...settings }, view] = programmedOn(world, machine)
+  const node: ProxyNode = { name, address: machine.identity.address, ...settings }
+  const range = mode === 'nftables' ? getObject(storeOf(world), SERVICE_CIDRS, 'kubernetes') : undefined
   const serviceCidrs = (range as ServiceCIDR | undefined)?.spec?.cidrs
-  const view = proxyViewOf(sharedInformerOf(world, 'kube-proxies').seen)
-  return { ...choice, view, node: serviceCidrs ? { ...node, serviceCidrs } : node }
+  return { mode, scheduler, view, node: serviceCidrs ? { ...node, serviceCidrs } : node }
 }
 
 /** The network interface that packet traces use. */

@@ -36,7 +36,13 @@ function emptyWorld(exercise: Exercise, shape: Omit<ClusterOptions, 'machines'>)
   const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
   if (bare) return kubeadm().bareMachines({ ...shape, workers, ...(controlPlanes && { controlPlanes }) })
   if (controlPlanes > 0)
-    return kubeadm().stackedCluster({ ...shape, controlPlanes, workers, ...(version && { version }) })
+    return kubeadm().stackedCluster({
+      ...shape,
+      controlPlanes,
+      workers,
+      hasBuiltInNetwork: true,
+      ...(version && { version }),
+    })
   const make = cloud ? bareCloudCluster : newCluster
   return settle(make({ ...shape, machines: nodes(workers) }), minutes(5))
 }

@@ -39,6 +39,7 @@ import { checkLeaseRenewals, onLeaseExpired, stopExpiredLeaders, tryAcquireExpir
 import { ELECTED } from './leaders.ts'
 import { applyRaftEffects } from './raft-effects.ts'
 import type { Component, ControlPlaneEvent, Running } from './state.ts'
+import { syncStoppedProxies } from './stopped-proxies.ts'
 
 /** The instance ID of each running container. A server that does not listen yet does not count. */
 function instancesOf(machine: Machine, { metadata }: Pod): readonly (readonly [string, string])[] {
@@ -135,7 +136,7 @@ const wakeProbers = (before: World, after: World): World =>
 
 /** Updates the control plane after a fact has been handled. */
 export function syncControlPlane(before: World, reduced: World): World {
-  const after = stopExpiredLeaders(flushAuditLog(reduced))
+  const after = stopExpiredLeaders(syncStoppedProxies(before, flushAuditLog(reduced)))
   const started = controlPlaneOf(after).etcd.size === 0 ? firstMember(after) : after
   let world = controlPlaneOf(started).logged < storeOf(started).revision ? logWrites(started) : started
   for (const name of sortedKeys(controlPlaneOf(world).etcd)) {

@@ -6,6 +6,8 @@ import type { Members } from '../../etcd/raft/group.ts'
 import type { RaftFact } from '../../etcd/raft/member.ts'
 import type { Store } from '../../etcd/store.ts'
 import type { Encryption } from '../../images/apiserver-config.ts'
+import type { ProxyConfig } from '../../node/proxy/config.ts'
+import type { ProxyView } from '../../node/proxy/objects.ts'
 import type { Sorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
@@ -58,6 +60,13 @@ export interface StorageUsage {
   readonly alarm?: string
 }
 
+/** What a kube-proxy last programmed on its machine. */
+export interface StoppedProxy {
+  readonly config: ProxyConfig
+  readonly view: ProxyView
+  readonly bootId: string
+}
+
 export interface ControlPlane {
   /** Keyed by machine name. */
   readonly etcd: Members
@@ -78,6 +87,8 @@ export interface ControlPlane {
   readonly credentials?: Sorted<Millis>
   /** The expiry of the first admin.conf. The token in the user's initial kubeconfig stands for a copy of it. */
   readonly adminExpiry?: Millis
+  /** Keyed by machine name. */
+  readonly stoppedProxies?: Sorted<StoppedProxy>
   /** The API server addresses in the endpoints of the `kubernetes` Service. */
   readonly endpoints: readonly string[]
   /** When the endpoints are next updated; in the past if no update is pending. */

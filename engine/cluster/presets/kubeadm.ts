@@ -3,24 +3,25 @@
  * Several control plane nodes get an external load balancer.
  *
  * Upstream: cmd/kubeadm/app/phases
- * Left out: Flannel as a DaemonSet, and kube-proxy as one unless a version is specified (both are built into each
- * machine).
  */
 import type { Draft } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { installedTexts } from '../../node/host/packages.ts'
 import { kubeProxy } from '../../node/kubeadm/add-ons.ts'
+import { parseMap, stringAt } from '../../node/kubeadm/config/cluster-configuration.ts'
 import { manifestsFor } from '../../node/kubeadm/manifests.ts'
-import { kubeadmObjects } from '../../node/kubeadm/objects.ts'
+import { type KubeadmObject, kubeadmObjects } from '../../node/kubeadm/objects.ts'
 import { PKI, pkiFor } from '../../node/kubeadm/pki.ts'
 import type { MachineSpecification } from '../../node/machine-state.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { minutes, seconds } from '../../std/time.ts'
+import { splitYaml } from '../../std/yaml.ts'
 import { settle } from '../run.ts'
 import { send } from '../send.ts'
 import { dispatchWatchEvents } from '../watch-dispatch.ts'
 import { scheduleFact, type World, withMachine } from '../world.ts'
+import { FLANNEL } from './add-ons.ts'
 import { type ClusterOptions, newCluster, nodes } from './cluster.ts'
 
 const ROLE = 'node-role.kubernetes.io/control-plane'
@@ -68,6 +69,15 @@ const create = (world: World, object: Draft, resource: string, namespace?: strin
   return next
 }
 
+const flannelObjects = (): readonly KubeadmObject[] =>
+  splitYaml(FLANNEL).map(({ text }) => {
+    const object = parseMap(text)
+    const group = stringAt(object, 'apiVersion').split('/').slice(0, -1)
+    const resource = [`${stringAt(object, 'kind').toLowerCase()}s`, ...group].join('.')
+    const namespace = stringAt(object, 'metadata.namespace')
+    return { object, resource, ...(namespace && { namespace }) }
+  })
+
 /** The time that the kubelets need to start the static Pods. */
 const STARTUP_TIME = seconds(45)
 
@@ -76,13 +86,24 @@ export interface StackedClusterOptions extends Omit<ClusterOptions, 'machines'> 
   readonly workers: number
   /** For example `v1.35.7`. Defaults to the latest. */
   readonly version?: string
+  /**
+   * Flannel is built into each machine instead of running as a DaemonSet, and so is kube-proxy unless a version is
+   * specified. Exercises set this, because their stored sessions replay on such a cluster.
+   */
+  readonly hasBuiltInNetwork?: true
 }
 
 /** A cluster with ready nodes and a running control plane. */
 export const stackedCluster = (stacked: StackedClusterOptions): World =>
   settle(initialWorld(stacked), (stacked.now ?? 0) + minutes(5), minutes(1))
 
-function initialWorld({ controlPlanes, workers, version, ...options }: StackedClusterOptions): World {
+function initialWorld({
+  controlPlanes,
+  workers,
+  version,
+  hasBuiltInNetwork,
+  ...options
+}: StackedClusterOptions): World {
   const specs = machineSpecsFor(controlPlaneNames(controlPlanes), workers).map((place) => ({
     ...place,
     ...(version && { files: installedTexts(version) }),
@@ -109,7 +130,8 @@ function initialWorld({ controlPlanes, workers, version, ...options }: StackedCl
   const authority = pkiFor(controlPlaneNodes[0]!, options.now ?? 0)[`${PKI}/ca.crt`]!
   const objects = [
     ...kubeadmObjects(config, { server: `https://${endpoint}`, authority }),
-    ...(version ? kubeProxy(config, `https://${endpoint}`) : []),
+    ...(version || !hasBuiltInNetwork ? kubeProxy(config, `https://${endpoint}`) : []),
+    ...(hasBuiltInNetwork ? [] : flannelObjects()),
   ]
   const filled = objects.reduce(
     (world, { object, resource, namespace }) => create(world, object, resource, namespace),

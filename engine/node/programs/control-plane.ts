@@ -1,27 +1,23 @@
 /**
- * The processes in control plane Pods and kube-proxy Pods. They check the files named by their flags at startup and
+ * The processes in control plane Pods. They check the files named by their flags at startup and
  * serve health endpoints. The components' logic runs elsewhere in the simulation.
  *
- * Upstream: cmd/kube-apiserver, cmd/kube-controller-manager, cmd/kube-scheduler, cmd/kube-proxy; go.etcd.io/etcd,
+ * Upstream: cmd/kube-apiserver, cmd/kube-controller-manager, cmd/kube-scheduler; go.etcd.io/etcd,
  * server/etcdmain
- * Left out: logs other than startup errors and kube-proxy's mode; the warning Event about that mode; errors for unknown
- * flags. kube-proxy's rules exist even without its Pod.
+ * Left out: logs other than startup errors; errors for unknown flags.
  */
 
 import { validateConfigFile } from '../../images/apiserver-config.ts'
 import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
-import { isFetchFailure, type ProgramOutput } from '../../images/program.ts'
+import { isFetchFailure } from '../../images/program.ts'
 import { parseSchedulerConfig } from '../../images/scheduler-config.ts'
 import { httpServer, isProbe, textResponse } from '../../images/web-server.ts'
-import { type HttpRequest, type HttpResponse, pathOf } from '../../std/http.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH, type Millis, microTimestamp, seconds } from '../../std/time.ts'
-import { parseProxyConfig } from '../proxy/config.ts'
+import { commandFailed, flagOf, health } from './component-process.ts'
+import { kubeProxy } from './kube-proxy.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
-
-/** The value of a flag, `--kubeconfig=/etc/…` */
-const flagOf = ({ argv }: NodeHost, name: string): string | undefined =>
-  argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
 
 /** Flags that name files, in the order in which they are read, each with its error prefix. */
 type FileFlags = readonly (readonly [flag: string, says: string])[]
@@ -76,13 +72,6 @@ function findMissingFile(fileFlags: FileFlags, host: NodeHost): MissingFile | un
   return undefined
 }
 
-/** Quotes a value like klog: multi-line values become an indented block. */
-const klogQuote = (reason: string): string =>
-  reason.includes('\n') ? `<\n\t${reason.trimEnd().replaceAll('\n', '\n\t')}\n >` : JSON.stringify(reason)
-
-const commandFailed = (host: NodeHost, reason: string): string =>
-  klogLine('E', EPOCH + host.now(), 'run.go:72', `"command failed" err=${klogQuote(reason)}`)
-
 const checkFiles =
   (fileFlags: FileFlags) =>
   (host: NodeHost): string | undefined => {
@@ -98,8 +87,6 @@ function checkEtcdFiles(host: NodeHost): string | undefined {
   return `${JSON.stringify({ level: 'fatal', ts: microTimestamp(host.now()), caller, msg: missingFile.message, error })}\n`
 }
 
-const HEALTH_PATHS: ReadonlySet<string> = new Set(['/healthz', '/livez', '/readyz'])
-
 /** Forwards requests to the simulated component, which has the stored data. */
 const forwardTo =
   (component: 'etcd' | 'kube-apiserver') =>
@@ -111,9 +98,6 @@ const forwardTo =
     const handle = ctx.at.outside!().component(ctx.machine.name, component, forwarded)
     return isProbe(request) && handle.code !== 200 ? textResponse('etcd failed: reason withheld', 500) : handle
   }
-
-const health = (request: HttpRequest): HttpResponse =>
-  HEALTH_PATHS.has(pathOf(request)) ? textResponse('ok') : textResponse('404 page not found\n', 404)
 
 /** Startup depends on files, so the program has no precomputed start output. */
 function componentProgram(ports: readonly number[], handle: Handler, checkStartup: StartupCheck): NodeProgram<string> {
@@ -195,56 +179,6 @@ const apiServer: NodeProgram<string> = {
         { ...(logged && !isConnecting && { stderr: logged }), wakeAt: host.now() + ETCD_RETRY_INTERVAL },
       ]
     return ['', { stderr: commandFailed(host, 'error creating storage factory: context deadline exceeded'), exit: 1 }]
-  },
-}
-
-const METRICS_PORT = 10_249
-
-const proxy = httpServer({ ports: [METRICS_PORT, 10_256], handle: health })
-
-const MODES = ['iptables', 'ipvs', 'nftables']
-
-const UNKNOWN_MODE =
-  'must be iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])'
-
-const DEPRECATED =
-  "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead."
-
-const LOG_LINE_NUMBERS: Readonly<Record<string, number>> = { iptables: 137, ipvs: 194, nftables: 254 }
-
-/**
- * Validates and logs the proxy mode. The machine's network stack reads the mode and the IPVS scheduler from the
- * returned state.
- */
-function startProxy(host: NodeHost): readonly [string, ProgramOutput] {
-  const path = flagOf(host, 'config') ?? ''
-  const text = host.files().read(path)
-  if (path && typeof text !== 'string')
-    return ['', { stderr: commandFailed(host, `failed complete: open ${path}: no such file or directory`), exit: 1 }]
-  const { mode, scheduler } = parseProxyConfig(typeof text === 'string' ? text : '')
-  const invalidMode = `KubeProxyConfiguration.Mode.ProxyMode: Invalid value: ${JSON.stringify(mode)}: ${UNKNOWN_MODE}`
-  if (mode && !MODES.includes(mode))
-    return ['', { stderr: commandFailed(host, `failed validate: ${invalidMode}`), exit: 1 }]
-  const used = mode || 'iptables'
-  const log = (level: 'E' | 'I', line: number, message: string) =>
-    klogLine(level, EPOCH + host.now(), `server_linux.go:${line}`, JSON.stringify(message))
-  const stderr = [
-    ...(mode ? [] : [log('I', 49, 'Using iptables proxy')]),
-    log('I', LOG_LINE_NUMBERS[used]!, `Using ${used} Proxier`),
-    ...(used === 'ipvs' ? [log('E', 196, DEPRECATED)] : []),
-  ]
-  return [`${used} ${scheduler || 'rr'}`, { stderr: stderr.join('') }]
-}
-
-const kubeProxy: NodeProgram<string> = {
-  ignoresEnvironment: true,
-  run: (state, input, host) => {
-    const isModeRequest = input.type === 'http' && input.port === METRICS_PORT && pathOf(input.request) === '/proxyMode'
-    if (isModeRequest) return [state ?? '', { response: textResponse((state ?? '').split(' ', 1)[0]!) }]
-    const [, output] = proxy.run(state, input, host)
-    if (input.type !== 'start' || output.exit !== undefined) return [state ?? '', output]
-    const [started, startOutput] = startProxy(host)
-    return [started, { ...output, ...startOutput }]
   },
 }
 

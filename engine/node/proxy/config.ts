@@ -1,4 +1,4 @@
-/** The mode and IPVS scheduler that a machine's kube-proxy read from its configuration at startup. */
+/** The settings that a machine's kube-proxy read from its configuration at startup. */
 import { weakCache } from '../../std/cache.ts'
 import { visitSorted } from '../../std/sorted.ts'
 import { recordIn } from '../kubelet/compact-pod.ts'
@@ -11,6 +11,8 @@ export interface ProxyConfig {
   readonly mode: ProxyMode
   /** The IPVS scheduler, such as `rr` for round-robin. */
   readonly scheduler: string
+  readonly clusterCidr?: string
+  readonly masqueradeAll?: boolean
 }
 
 /** A machine's kube-proxy: its configuration and the objects that it has seen. */
@@ -19,15 +21,11 @@ export interface ProxyState extends ProxyConfig {
   readonly node: ProxyNode
 }
 
-const DEFAULT_CONFIG: ProxyConfig = { mode: 'iptables', scheduler: 'rr' }
+export const DEFAULT_PROXY_CONFIG: ProxyConfig = { mode: 'iptables', scheduler: 'rr' }
 
-const matchValue = (text: string, key: RegExp): string => key.exec(text)?.[1] ?? ''
-
-/** Extracts `mode` and `ipvs.scheduler`. Each is empty if unset. */
-export const parseProxyConfig = (configuration: string): { readonly mode: string; readonly scheduler: string } => ({
-  mode: matchValue(configuration, /^mode:[ \t]*["']?([^\s"'#]*)/m),
-  scheduler: matchValue(configuration, /^ipvs:\n(?:[ \t].*\n)*?[ \t]+scheduler:[ \t]*["']?([^\s"'#]*)/m),
-})
+/** The state of the kube-proxy process. It is empty while the process cannot watch the API server. */
+export const formatProxyState = ({ mode, scheduler, clusterCidr = '', masqueradeAll }: ProxyConfig): string =>
+  [mode, scheduler, clusterCidr, masqueradeAll ? 'masquerade' : ''].join(' ')
 
 const METRICS_PORT = 10_249
 
@@ -45,11 +43,16 @@ function readState(machine: Machine): string {
   return found
 }
 
-/** Defaults to iptables mode unless a kube-proxy Pod is running on the machine. */
-export function proxyConfigOf(machine: Machine): ProxyConfig {
-  if (!machine.bare) return DEFAULT_CONFIG
+/** The settings of the kube-proxy Pod on a machine; undefined if none is running. */
+export function runningProxyOf(machine: Machine): ProxyConfig | undefined {
   const state = stateOn.get(machine.pods) ?? readState(machine)
   stateOn.set(machine.pods, state)
-  const [mode, scheduler] = state.split(' ')
-  return scheduler ? { mode: mode as ProxyMode, scheduler } : DEFAULT_CONFIG
+  const [mode, scheduler, clusterCidr, masquerade] = state.split(' ')
+  if (!scheduler) return undefined
+  return {
+    mode: mode as ProxyMode,
+    scheduler,
+    ...(clusterCidr && { clusterCidr }),
+    ...(masquerade && { masqueradeAll: true }),
+  }
 }

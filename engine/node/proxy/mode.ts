@@ -2,8 +2,7 @@
  * Dispatches on kube-proxy's `mode`: iptables, IPVS or nftables. The mode is read once, at startup.
  *
  * Upstream: cmd/kube-proxy/app/server_linux.go, pkg/proxy/apis/config/validation
- * Left out: all configuration except the mode and the IPVS scheduler; stale rules that a previous mode leaves until
- * reboot.
+ * Left out: the settings that settings.ts reports; stale rules that a previous mode leaves until reboot.
  */
 import type { Tables } from '../network/rule.ts'
 import { NO_TABLES } from '../network/tables.ts'

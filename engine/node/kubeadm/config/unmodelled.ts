@@ -3,6 +3,7 @@ import { type JsonObject, type JsonValue, jsonEquals } from '../../../std/json-v
 import { own } from '../../../std/own.ts'
 import { kubeletConfiguration } from '../../host/kubelet-configuration.ts'
 import { changedPaths, unmodelledProxySettings } from '../../proxy/settings.ts'
+import { manifestsFor } from '../manifests.ts'
 import { argumentsAt, CLUSTER_DEFAULTS, listAt, parseMap, stringAt, valueAt } from './cluster-configuration.ts'
 import type { Documents } from './config-file.ts'
 
@@ -43,6 +44,9 @@ const differing = (document: JsonObject, assumed: Readonly<Record<string, JsonVa
     jsonEquals(valueAt(document, path) ?? value, value) || valueAt(document, path) === '' ? [] : [path],
   )
 
+const isDefaultFlag = (name: string, value: string): boolean =>
+  Object.values(manifestsFor({ name: '', address: '' }, [], {})).some((text) => text.includes(`- --${name}=${value}\n`))
+
 const inCluster = (cluster: JsonObject): readonly string[] => [
   ...differing(cluster, {
     ...Object.fromEntries(
@@ -55,8 +59,8 @@ const inCluster = (cluster: JsonObject): readonly string[] => [
     featureGates: {},
   }),
   ...Object.entries(MODELLED_FLAGS).flatMap(([component, flags]) =>
-    argumentsAt(cluster, `${component}.extraArgs`).flatMap(([name]) =>
-      flags.includes(name) ? [] : [`${component}.extraArgs[${name}]`],
+    argumentsAt(cluster, `${component}.extraArgs`).flatMap(([name, value]) =>
+      flags.includes(name) || isDefaultFlag(name, value) ? [] : [`${component}.extraArgs[${name}]`],
     ),
   ),
 ]
