@@ -3,7 +3,7 @@
  * so that other clients get exactly the responses of a real API server.
  */
 import { settingName, type UnmodelledSetting, unmodelledSettings } from '../kinds/unmodelled-settings.ts'
-import { isMap, type JsonValue } from '../std/json-value.ts'
+import { isMap, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import type { HttpRequest, HttpResponse } from './client.ts'
 import { bodyText } from './session.ts'
 import type { Send } from './shell-command.ts'
@@ -20,6 +20,8 @@ const isNamedIn = (patch: string, { path }: UnmodelledSetting): boolean =>
 function addWarnings({ method, body }: HttpRequest, response: HttpResponse): HttpResponse {
   const object = response.body as JsonValue
   if (method === 'GET' || method === 'DELETE' || response.code >= 300 || !isMap(object)) return response
+  // `kubectl debug node` sets hostIPC on its own.
+  if (jsonAtPath(object, 'metadata', 'labels', 'app.kubernetes.io/managed-by') === 'kubectl-debug') return response
   const added = unmodelledSettings(object)
     .filter((setting) => method !== 'PATCH' || isNamedIn(bodyText(body), setting))
     .map((setting) => `${PREFIX}${settingName(setting)}: ${setting.effect}`)
