@@ -15,6 +15,7 @@ import type { Millis } from '../std/time.ts'
 import type { Services } from './host/unit-state.ts'
 import type { StoredPod } from './kubelet/compact-pod.ts'
 import type { EvictionState, ResourceSettings } from './kubelet/eviction/state.ts'
+import type { ClusterDns } from './kubelet/pod-dns.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { type MachineNetwork, machineNetwork, NODE_NETWORK } from './network/machine-network.ts'
 import type { ImageOnDisk } from './runtime/image-store.ts'
@@ -107,7 +108,17 @@ export interface RequestedResources {
   readonly pods: number
 }
 
+/** The settings that the kubelet read at startup, where they differ from kubeadm's. */
+export interface KubeletSettings {
+  readonly dns?: ClusterDns
+  readonly staticPodPath?: string
+  readonly allowedUnsafeSysctls?: readonly string[]
+  /** The machine's Pod capacity before maxPods changed it. */
+  readonly defaultMaxPods?: number
+}
+
 export interface Kubelet {
+  readonly settings?: KubeletSettings
   readonly running: boolean
   readonly startedAt: Millis
   /** When it stopped, which is when Lease renewal ended. */

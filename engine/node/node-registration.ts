@@ -286,9 +286,17 @@ export function updateNodeStatus(ctx: NodeContext): void {
     return before ? { ...condition, lastTransitionTime: before.lastTransitionTime! } : condition
   })
   updateKubelet(ctx, { statusDue: false })
-  // Only a kubelet that was restarted on the host can have other reservations.
-  const allocatable = ctx.machine.services && node && { ...node.status?.allocatable, ...allocatableOf(ctx.machine) }
-  const status = { ...mutableStatus(ctx.machine), conditions, ...(allocatable && { allocatable }) }
+  // Only a kubelet that was restarted on the host can have other reservations or another maxPods.
+  const pods = String(ctx.machine.capacity.pods)
+  const capacity = ctx.machine.services && node && { ...node.status?.capacity, pods }
+  const allocatable = ctx.machine.services &&
+    node && { ...node.status?.allocatable, ...allocatableOf(ctx.machine), pods }
+  const status = {
+    ...mutableStatus(ctx.machine),
+    conditions,
+    ...(allocatable && { allocatable }),
+    ...(capacity && { capacity }),
+  }
   patchNode(ctx, 'status', { status }, node && precomputeStatusPatch(node, status))
   recordPressureChanges(ctx, stored, conditions)
   const ready = conditions.at(-1)!.status

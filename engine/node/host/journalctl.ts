@@ -16,12 +16,13 @@ import { own } from '../../std/own.ts'
 import { EPOCH, type Millis, minutes, parseUnix, seconds, timestamp } from '../../std/time.ts'
 import { recordsIn } from '../kubelet/compact-pod.ts'
 import type { Failure, PodRecord } from '../kubelet/pod-record.ts'
-import { manifestsOf } from '../kubelet/static-pod-manifest.ts'
+import { manifestsOf, staticPodPathOf } from '../kubelet/static-pod-manifest.ts'
 import type { Machine } from '../machine-state.ts'
 import type { NodeContext } from '../node-context.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { reportedVersion, runtimeOf } from '../runtime/runtimes.ts'
 import { fileOn } from './files.ts'
+import { EXEC_FAILURE, exitStatusOf } from './kubelet-command-line.ts'
 import { RESTART_DELAY, type ServiceEvent, type ServiceName, servicesOf } from './unit-state.ts'
 import { programOf, SERVICE_NAMES, serviceNamed, unitTitle } from './units.ts'
 
@@ -76,7 +77,7 @@ const startupEntries = (machine: Machine): readonly KlogEntry[] => [
   versionLine(machine),
   [312, 'I', 'server.go:547', '"Golang settings" GOGC="" GOMAXPROCS="" GOTRACEBACK=""'],
   [620, 'I', 'kubelet.go:485', '"Attempting to sync node with API server"'],
-  [620, 'I', 'kubelet.go:386', '"Adding static pod path" path="/etc/kubernetes/manifests"'],
+  [620, 'I', 'kubelet.go:386', `"Adding static pod path" path=${goQuote(staticPodPathOf(machine))}`],
   [621, 'I', 'kubelet.go:397', '"Adding apiserver pod source"'],
   [
     640,
@@ -130,8 +131,8 @@ const stopLines = ({ at, service }: ServiceEvent): readonly JournalLine[] => [
   bySystemd(at, `Stopped ${unitTitle(service)}.`),
 ]
 
-const exitLines = (service: ServiceName, at: Millis): readonly JournalLine[] => [
-  bySystemd(at, `${service}.service: Main process exited, code=exited, status=1/FAILURE`),
+const exitLines = (service: ServiceName, at: Millis, cause = ''): readonly JournalLine[] => [
+  bySystemd(at, `${service}.service: Main process exited, code=exited, status=${exitStatusOf(cause)}`),
   bySystemd(at, `${service}.service: Failed with result 'exit-code'.`),
 ]
 
@@ -141,6 +142,12 @@ function failedStartLines(machine: Machine, service: ServiceName, at: Millis, ca
   const program = programOf(service).slice('/usr/bin/'.length)
   if (service !== 'kubelet')
     return [began, { at, from: `${program}[${pid}]`, text: `${program}: ${cause}` }, ...exitLines(service, at)]
+  if (cause.startsWith(EXEC_FAILURE))
+    return [
+      began,
+      { at, from: `(kubelet)[${pid}]`, text: `kubelet.service: ${cause}` },
+      ...exitLines(service, at, cause),
+    ]
   const late: readonly KlogEntry[] = cause.startsWith('failed to run') ? [versionLine(machine)] : []
   const entry: KlogEntry = [330, 'E', 'run.go:72', `"command failed" err=${goQuote(cause)}`]
   return [began, ...[...late, entry].map((one) => kubeletLine(at, pid, one)), ...exitLines(service, at + 340)]

@@ -3,7 +3,7 @@
  * reach the API server keeps running, unregistered.
  *
  * Upstream: cmd/kubelet/app/server.go, pkg/kubelet/kubeletconfig/configfiles
- * Left out: type checks of rarely edited fields, range checks, the flags in /var/lib/kubelet.
+ * Left out: type checks of rarely edited fields, range checks.
  */
 
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
@@ -14,6 +14,7 @@ import type { Machine } from '../machine-state.ts'
 import type { RuntimeName } from '../runtime/runtimes.ts'
 import { runtimeAt } from './cri-sockets.ts'
 import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
+import { commandLineError } from './kubelet-command-line.ts'
 import { resourceSettingsError } from './resource-settings.ts'
 
 const textOf = (machine: Machine, path: string): string | undefined => {
@@ -115,7 +116,7 @@ function runError(machine: Machine, config: JsonObject): string | undefined {
 /** Returns the error that makes the kubelet exit, or undefined if it starts. */
 export function kubeletStartupError(machine: Machine): string | undefined {
   const text = textOf(machine, KUBELET_CONFIG)
-  const unread = configError(text)
+  const unread = commandLineError(machine) ?? configError(text)
   if (unread) return unread
   const config = kubeletConfigOn(machine)
   const invalid = resourceSettingsError(config, machine.capacity, loadError)

@@ -35,6 +35,9 @@ const MAPS = [
 const DURATIONS = ['evictionPressureTransitionPeriod', 'imageMinimumGCAge', 'imageMaximumGCAge'] as const
 const NUMBERS = ['evictionMaxPodGracePeriod', 'imageGCHighThresholdPercent', 'imageGCLowThresholdPercent'] as const
 
+/** The fields that are read here. */
+export const RESOURCE_FIELDS: readonly string[] = [...MAPS, ...DURATIONS, ...NUMBERS, 'mergeDefaultEvictionSettings']
+
 const SIGNALS = ['memory.available', 'allocatableMemory.available', 'nodefs.available', 'imagefs.available']
 
 /** The kubelet ignores the containerfs signals, too. */

@@ -15,9 +15,11 @@ import { scheduleAfter } from '../node-context.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { fileOn, KUBELET_DROP_IN } from './files.ts'
 import { formatJournalLine, journalOf, lastPid } from './journalctl.ts'
+import { exitStatusOf } from './kubelet-command-line.ts'
 import { listUnitFiles, listUnits, stateOf } from './unit-lists.ts'
 import { isUp, RESTART_DELAY, type Service, type ServiceName, serviceOn } from './unit-state.ts'
 import { programOf, serviceNamed, UNITS, unitPath, unitTitle } from './units.ts'
+import { unmodelledServiceSettings } from './unmodelled-settings.ts'
 
 type QueryOutput = CommandOutput & { readonly exit: number }
 
@@ -77,7 +79,7 @@ function statusText(host: NodeHost, name: ServiceName, { lines: maxLines }: Opti
   const [unit, dropIn] = filesOf(name)
   const pid = lastPid(machine, name)
   const program = UNITS[name].command
-  const outcome = service.problem ? 'code=exited, status=1/FAILURE' : 'code=exited, status=0/SUCCESS'
+  const outcome = `code=exited, status=${service.problem ? exitStatusOf(service.problem) : '0/SUCCESS'}`
   const up = isUp(service)
   const lines = [
     `${service.wanted ? '●' : '○'} ${unitTitle(name)}`,
@@ -180,9 +182,20 @@ const mergeOutputs = (one: CommandOutput, other: CommandOutput): CommandOutput =
   ...(one.exit && { exit: one.exit }),
 })
 
+/** Runs after the job, so that it sees files which the same command line has just written. */
+function finishJob({ kernel }: NodeHost, { verb, now, units }: Options): CommandOutput {
+  const started = verb.endsWith('start') || (verb === 'enable' && now) ? units : []
+  const { machine } = kernel().ctx
+  const warnings = started
+    .flatMap((unit) => serviceNamed(unit) ?? [])
+    .filter((name) => !servicesOf(machine)[name]?.problem)
+    .flatMap((name) => unmodelledServiceSettings(machine, name))
+  return { exit: 0, ...(warnings.length > 0 && { stderr: warnings.map((text) => `Warning: ${text}\n`).join('') }) }
+}
+
 export const systemctl = (host: NodeHost): Command<null> => ({
   run: (_state, input, command) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    return [null, input.type === 'woke' ? { exit: 0 } : runSystemctl(host, command)]
+    return [null, input.type === 'woke' ? finishJob(host, parseOptions(command.argv)) : runSystemctl(host, command)]
   },
 })

@@ -13,15 +13,17 @@ import { switchRuntime } from '../boot.ts'
 import type { MachineFact } from '../fact.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { completeWork } from '../kubelet/pod-worker.ts'
+import { staticPodPathOf } from '../kubelet/static-pod-manifest.ts'
 import { readManifests } from '../kubelet/static-pods.ts'
-import { STATIC_POD_PATH } from '../kubelet/volumes/host-path.ts'
 import type { Kubelet, Machine } from '../machine-state.ts'
 import { type NodeContext, record as recordEvent, scheduleAfter } from '../node-context.ts'
 import { kubeletStarted, kubeletStopped, resumePods, updateNodeStatus } from '../node-registration.ts'
 import { NETWORK_NOT_READY } from '../node-status.ts'
 import { runtimeOf } from '../runtime/runtimes.ts'
+import { recordUnmodelledCniSettings } from './cni-settings.ts'
 import { isRuntimeUp } from './cri-sockets.ts'
 import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
+import { withKubeletSettings } from './kubelet-settings.ts'
 import { apiServerDialError, configuredRuntime, kubeletConfigOn, kubeletStartupError } from './kubelet-startup.ts'
 import { configuredResolvConf } from './node-resolver.ts'
 import { DPKG_STATUS, parsePackages } from './packages.ts'
@@ -40,6 +42,7 @@ import {
   withService,
 } from './unit-state.ts'
 import { SERVICE_NAMES } from './units.ts'
+import { recordUnmodelledSettings } from './unmodelled-settings.ts'
 
 type ServiceRequest = Extract<MachineFact, { readonly type: 'service/asked' }>
 type HostFact = Extract<
@@ -91,6 +94,8 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
   const resolvConf = configuredResolvConf(ctx.machine)
   if (resolvConf !== ctx.machine.kubelet.resolvConf) updateKubelet(ctx, { resolvConf })
   applyResourceSettings(ctx, kubeletConfigOn(ctx.machine))
+  ctx.machine = withKubeletSettings(ctx.machine)
+  recordUnmodelledSettings(ctx, 'kubelet')
   return deaf === undefined
 }
 
@@ -167,6 +172,7 @@ function startRuntimeService(ctx: NodeContext, name: ServiceName): void {
   const read = name === 'containerd' && { runtimes: configuredRuntimes(ctx.machine) }
   updateUnit(ctx, name, { wanted: true, ...read, ...(problem && { problem }) }, problem ? 'failing' : 'started')
   if (problem) return
+  recordUnmodelledSettings(ctx, name)
   if (name === 'docker' && serviceOf(ctx, 'cri-docker').problem) startRuntimeService(ctx, 'cri-docker')
   retryKubelet(ctx)
   scheduleAfter(ctx, untilRuntimeCheck(ctx), { type: 'service/asked', service: name, verb: 'found' })
@@ -249,11 +255,13 @@ function onServiceRequest(ctx: NodeContext, { service, verb }: ServiceRequest): 
 
 /** Handles changed host files. Static Pod manifests apply at once; kubelet settings apply at the next start. */
 function onFilesChanged(ctx: NodeContext): void {
-  const hasManifests = ctx.machine.manifests !== undefined || filesBelow(ctx.machine, STATIC_POD_PATH).size > 1
+  const hasManifests =
+    ctx.machine.manifests !== undefined || filesBelow(ctx.machine, staticPodPathOf(ctx.machine)).size > 1
   if (hasManifests && !ctx.machine.manifests) ctx.machine = { ...ctx.machine, manifests: [] }
   if (hasManifests && ctx.machine.kubelet.running) readManifests(ctx)
   ctx.machine = { ...ctx.machine, services: servicesOf(ctx.machine) }
   retryKubelet(ctx)
+  recordUnmodelledCniSettings(ctx)
   if ((ctx.machine.kubelet.trouble?.message ?? undefined) !== notReadyMessage(ctx)) scheduleReadinessUpdate(ctx)
 }
 

@@ -48,11 +48,18 @@ const SAFE_SYSCTLS: ReadonlySet<string> = new Set([
 ])
 
 /** The first sysctl of a Pod that a kubelet must allow explicitly. */
-export const unsafeSysctlOf = (spec: Pod['spec']): { readonly name: string } | undefined =>
-  spec.securityContext?.sysctls?.find(({ name }) => !SAFE_SYSCTLS.has(name))
+export const unsafeSysctlOf = (
+  spec: Pod['spec'],
+  allowed: readonly string[] = [],
+): { readonly name: string } | undefined =>
+  spec.securityContext?.sysctls?.find(
+    ({ name }) =>
+      !SAFE_SYSCTLS.has(name) &&
+      !allowed.some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern)),
+  )
 
 export function sysctlFailure({ machine }: NodeContext, { spec }: Pod): Failure | undefined {
-  const unsafe = machine.isStandIn ? undefined : unsafeSysctlOf(spec)
+  const unsafe = machine.isStandIn ? undefined : unsafeSysctlOf(spec, machine.kubelet.settings?.allowedUnsafeSysctls)
   return unsafe && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${unsafe.name}" not allowlisted` }
 }
 

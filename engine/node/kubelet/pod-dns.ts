@@ -7,7 +7,6 @@ import type { Pod } from '../../api/types.generated.ts'
 import type { MachineIdentity } from '../machine-state.ts'
 
 const CLUSTER_DOMAIN = 'cluster.local'
-const CLUSTER_DNS = '10.96.0.10'
 const MAX_HOSTNAME_LENGTH = 63
 
 const domainOf = ({ metadata, spec }: Pod): string | undefined =>
@@ -55,19 +54,31 @@ export function hostsFile(pod: Pod, podIp: string, machine: string, identity: Ma
 
 export const NODE_RESOLV_CONF = '/etc/resolv.conf'
 
+/** The kubelet's clusterDNS and clusterDomain. */
+export interface ClusterDns {
+  readonly nameservers: readonly string[]
+  readonly domain: string
+}
+
+export const DEFAULT_DNS: ClusterDns = { nameservers: ['10.96.0.10'], domain: CLUSTER_DOMAIN }
+
 export interface Resolver {
+  /** Set on a node's resolver if the kubelet's settings are not the default. */
+  readonly cluster?: ClusterDns
   readonly search: readonly string[]
   readonly nameservers: readonly string[]
   readonly options: readonly string[]
 }
 
-const clusterResolver = (namespace: string, host: Resolver): Resolver => ({
-  search: [`${namespace}.svc.${CLUSTER_DOMAIN}`, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN, ...host.search],
-  nameservers: [CLUSTER_DNS],
-  options: ['ndots:5'],
-})
+/** Without clusterDNS, the kubelet falls back to the Default policy. */
+function clusterResolver(namespace: string, host: Resolver): Resolver {
+  const { nameservers, domain } = host.cluster ?? DEFAULT_DNS
+  if (nameservers.length === 0) return host
+  const search = domain ? [`${namespace}.svc.${domain}`, `svc.${domain}`, domain, ...host.search] : host.search
+  return { search, nameservers, options: ['ndots:5'] }
+}
 
-const hostResolver = (identity: MachineIdentity): Resolver => ({
+export const hostResolver = (identity: MachineIdentity): Resolver => ({
   search: [identity.searchDomain],
   nameservers: [identity.nameserver],
   options: ['ndots:0', 'edns0', 'trust-ad'],

@@ -3,7 +3,7 @@
  * appends the node name to the Pod's name.
  *
  * Upstream: pkg/kubelet/config/{file,common}.go
- * Left out: manifests from a URL, PodLists, a custom staticPodPath.
+ * Left out: manifests from a URL, PodLists.
  */
 import { decodeAs } from '../../api/decode-body.ts'
 import type { FieldError } from '../../api/field-error.ts'
@@ -17,6 +17,7 @@ import { isMap } from '../../std/json-value.ts'
 import { visitSorted } from '../../std/sorted.ts'
 import { timestamp } from '../../std/time.ts'
 import { parseYaml } from '../../std/yaml.ts'
+import type { Machine } from '../machine-state.ts'
 import type { NodeContext } from '../node-context.ts'
 import { STATIC_POD_PATH } from './volumes/host-path.ts'
 
@@ -92,10 +93,14 @@ function loadManifest(ctx: NodeContext, path: string, text: string): ManifestRes
   return resource ? { path, problem: `static pods may not reference ${resource}` } : { path, pod }
 }
 
+/** Empty if the kubelet runs no static Pods. */
+export const staticPodPathOf = ({ kubelet }: Machine): string => kubelet.settings?.staticPodPath ?? STATIC_POD_PATH
+
 /** Reads every file in the manifest directory, except for hidden files and subdirectories. */
 export function manifestsOf(ctx: NodeContext): readonly ManifestResult[] {
   const found: ManifestResult[] = []
-  const from = `${STATIC_POD_PATH}/`
+  const from = `${staticPodPathOf(ctx.machine)}/`
+  if (from === '/') return found
   visitSorted(
     ctx.machine.files,
     ({ kind, text }, path) => {

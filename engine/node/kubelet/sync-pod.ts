@@ -16,7 +16,7 @@ import { enforceActiveDeadline, scheduleActiveDeadline } from './active-deadline
 import { hasRestartRules } from './container-kind.ts'
 import { hostPortsOf } from './container-ports.ts'
 import { computePodActions, containersToStart, NO_ACTIONS, type PodActions } from './pod-actions.ts'
-import { NODE_RESOLV_CONF } from './pod-dns.ts'
+import { hostResolver, NODE_RESOLV_CONF } from './pod-dns.ts'
 import { type PodRecord, type Step, withWorker } from './pod-record.ts'
 import { completeAndRelist, completeWork, errorDelay } from './pod-worker.ts'
 import { addProbeWorkers, syncProbeWorkers } from './probe-schedule.ts'
@@ -101,12 +101,14 @@ export function onSandboxCreated(ctx: NodeContext, record: PodRecord): PodRecord
   if (step?.is !== 'sandbox') return record
   const problem = record.pod.spec.runtimeClassName && host().runtimeHandlerError(ctx, record.pod, step.attempt)
   if (problem) return sandboxFailed(ctx, record, problem)
-  const { kubelet, files } = ctx.machine
-  const resolver =
+  const { kubelet, files, identity } = ctx.machine
+  const onNode =
     kubelet.resolvConf !== undefined || hasSorted(files, NODE_RESOLV_CONF)
       ? host().nodeResolver(ctx.machine)
       : undefined
-  if (typeof resolver === 'string') return sandboxFailed(ctx, record, resolver, '')
+  if (typeof onNode === 'string') return sandboxFailed(ctx, record, onNode, '')
+  const cluster = kubelet.settings?.dns
+  const resolver = cluster ? { ...(onNode ?? hostResolver(identity)), cluster } : onNode
   const ip = setUpPodNetwork(ctx, record)
   if (ip === undefined) return sandboxFailed(ctx, record, sandboxNetworkError(ctx, record, step.attempt))
   const sandbox = { attempt: step.attempt, ready: true, createdAt: ctx.at.now, ip, ...(resolver && { resolver }) }

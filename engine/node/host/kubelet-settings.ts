@@ -1,0 +1,65 @@
+/**
+ * Applies the settings for Pods that a starting kubelet reads from its configuration file and flags: maxPods,
+ * clusterDNS, clusterDomain, staticPodPath and allowedUnsafeSysctls.
+ *
+ * Upstream: cmd/kubelet/app/options/options.go, pkg/kubelet/apis/config/v1beta1/defaults.go
+ * Left out: clusterDomain in a Pod's own FQDN; it changes only the DNS search path.
+ */
+
+import { equalJson } from '../../api/equal.ts'
+import { isList, type JsonObject, type JsonValue } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
+import { DEFAULT_DNS } from '../kubelet/pod-dns.ts'
+import { STATIC_POD_PATH } from '../kubelet/volumes/host-path.ts'
+import type { KubeletSettings, Machine } from '../machine-state.ts'
+import { filesBelow } from './files.ts'
+import { kubeletCommandLine } from './kubelet-command-line.ts'
+import { kubeletConfigOn } from './kubelet-startup.ts'
+
+/** The flags that override a field which is read here. */
+export const SETTING_FLAGS: Readonly<Record<string, string>> = {
+  'allowed-unsafe-sysctls': 'allowedUnsafeSysctls',
+  'cluster-dns': 'clusterDNS',
+  'cluster-domain': 'clusterDomain',
+  'max-pods': 'maxPods',
+  'pod-manifest-path': 'staticPodPath',
+}
+
+function configWithFlags(machine: Machine): JsonObject {
+  const overrides = kubeletCommandLine(machine).flags.flatMap(({ name, value }) => {
+    const field = own(SETTING_FLAGS, name)
+    return field ? [[field, value] as const] : []
+  })
+  return { ...kubeletConfigOn(machine), ...Object.fromEntries(overrides) }
+}
+
+/** A flag separates items with commas. */
+const listOf = (value: JsonValue | undefined): readonly string[] =>
+  (value && isList(value) ? value.map(String) : String(value ?? '').split(',')).filter(Boolean)
+
+function settingsIn(config: JsonObject): KubeletSettings {
+  const dns = { nameservers: listOf(config.clusterDNS), domain: String(config.clusterDomain ?? '') }
+  const staticPodPath = String(config.staticPodPath ?? '').replace(/\/+$/, '')
+  const allowedUnsafeSysctls = listOf(config.allowedUnsafeSysctls)
+  return {
+    ...(!equalJson(dns, DEFAULT_DNS) && { dns }),
+    ...(staticPodPath !== STATIC_POD_PATH && { staticPodPath }),
+    ...(allowedUnsafeSysctls.length > 0 && { allowedUnsafeSysctls }),
+  }
+}
+
+export function withKubeletSettings(machine: Machine): Machine {
+  const config = configWithFlags(machine)
+  const { settings: before, ...kubelet } = machine.kubelet
+  const defaultMaxPods = before?.defaultMaxPods ?? machine.capacity.pods
+  const pods = Number(config.maxPods) > 0 ? Number(config.maxPods) : defaultMaxPods
+  const settings = { ...settingsIn(config), ...(pods !== defaultMaxPods && { defaultMaxPods }) }
+  const path = settings.staticPodPath ?? STATIC_POD_PATH
+  const hasFirstManifest = !machine.manifests && path !== '' && filesBelow(machine, path).size > 1
+  return {
+    ...machine,
+    kubelet: Object.keys(settings).length > 0 ? { ...kubelet, settings } : kubelet,
+    ...(pods !== machine.capacity.pods && { capacity: { ...machine.capacity, pods } }),
+    ...(hasFirstManifest && { manifests: [] }),
+  }
+}
