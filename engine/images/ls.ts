@@ -21,6 +21,7 @@ interface LsOptions {
   readonly follow: boolean
   readonly recursive: boolean
   readonly numeric: boolean
+  readonly human: boolean
 }
 
 function parseOptions(argv: readonly string[]): LsOptions | string {
@@ -37,6 +38,7 @@ function parseOptions(argv: readonly string[]): LsOptions | string {
     listsDirectory: has('d'),
     follow: has('L'),
     recursive: has('R'),
+    human: letters.includes('h'),
     numeric: has('n'),
   }
 }
@@ -76,6 +78,15 @@ function linkCount(listing: Listing, path: string): number {
 
 type Cells = readonly string[]
 
+/** GNU rounds up, and shows one decimal of small numbers. busybox always shows one. */
+function humanSize({ host }: Listing, bytes: number): string {
+  if (bytes < 1024) return String(bytes)
+  const power = Math.min(4, Math.floor(Math.log2(bytes) / 10))
+  const count = bytes / 1024 ** power
+  const gnu = count < 10 ? (Math.ceil(count * 10) / 10).toFixed(1) : String(Math.ceil(count))
+  return `${hasBusybox(host) ? count.toFixed(1) : gnu}${'KMGT'[power - 1]}`
+}
+
 function longLine(listing: Listing, path: string, name: string, node: FileNode): Cells {
   const { numeric } = listing.options
   const isDirectory = node.kind === 'directory'
@@ -85,7 +96,15 @@ function longLine(listing: Listing, path: string, name: string, node: FileNode):
   const size = isDirectory ? directorySize(entriesOf(listing, path).length) : (node.size ?? node.text.length)
   const links = isDirectory ? linkCount(listing, path) : 1
   const displayName = `${name}${node.kind === 'link' ? ` -> ${node.text}` : ''}`
-  return [formatMode(node), String(links), user, group, String(size), formatDate(node.modified), displayName]
+  return [
+    formatMode(node),
+    String(links),
+    user,
+    group,
+    listing.options.human ? humanSize(listing, size) : String(size),
+    formatDate(node.modified),
+    displayName,
+  ]
 }
 
 const cellsOf = (listing: Listing, path: string, name: string, node: FileNode): Cells =>
@@ -126,7 +145,8 @@ function totalOf(listing: Listing, path: string, names: readonly string[]): numb
 function directoryLines(listing: Listing, path: string): string[] {
   const { options } = listing
   const children = entriesOf(listing, path).filter((name) => options.all || !name.startsWith('.'))
-  const lines = options.long ? [`total ${totalOf(listing, path, children)}`] : []
+  const total = options.long ? totalOf(listing, path, children) : 0
+  const lines = options.long ? [`total ${options.human ? humanSize(listing, total * 1024) : total}`] : []
   const rows: Cells[] = []
   if (options.all)
     for (const name of ['.', '..']) {
