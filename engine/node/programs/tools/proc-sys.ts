@@ -92,9 +92,9 @@ export function withProcSys(host: NodeHost, base: ShellFiles): ShellFiles {
   return {
     ...base,
     read: (path) => valueAt(path)?.concat('\n') ?? (isUnloaded(path) ? missing : base.read(path)),
-    write: (path, text) => {
+    write: (path, text, origin) => {
       if (valueAt(path) !== undefined) return writeFile(host, nameAt(path), text)
-      return path.startsWith(ROOT) && isLogin(host) ? missing : base.write(path, text)
+      return path.startsWith(ROOT) && isLogin(host) ? missing : base.write(path, text, origin)
     },
     list: (path) => (entriesAt(path).length > 0 ? [...new Set(entriesAt(path))] : base.list(path)),
     access: (path, access) => (valueAt(path) === undefined ? base.access?.(path, access) : undefined),
