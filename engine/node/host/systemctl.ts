@@ -17,7 +17,7 @@ import { fileOn, KUBELET_DROP_IN } from './files.ts'
 import { formatJournalLine, journalOf, lastPid } from './journalctl.ts'
 import { exitStatusOf } from './kubelet-command-line.ts'
 import { listUnitFiles, listUnits, stateOf } from './unit-lists.ts'
-import { isUp, RESTART_DELAY, type Service, type ServiceName, serviceOn } from './unit-state.ts'
+import { isUp, RESTART_DELAY, type Service, type ServiceName, serviceOn, servicesOf } from './unit-state.ts'
 import { programOf, serviceNamed, UNITS, unitPath, unitTitle } from './units.ts'
 import { unmodelledServiceSettings } from './unmodelled-settings.ts'
 
