@@ -11,9 +11,10 @@ import type { Draft } from '../../api/object.ts'
 import { PATCH_OPERATIONS } from '../../api/patch-limits.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { isPatchError, strategicMerge } from '../../api/strategic-merge.ts'
+import { invalid as invalidField } from '../../api/validate/field-errors.ts'
 import type { PatchType } from '../request.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
-import { conflict, MODIFIED, notFound, rejected } from '../status-errors.ts'
+import { conflict, invalid, MODIFIED, notFound, rejected } from '../status-errors.ts'
 
 type Patched = { readonly draft: Draft } | Status
 
@@ -39,11 +40,22 @@ const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, ct
   },
 }
 
+/**
+ * Built-in components put the uid in a patch so that it fails on a re-created object of the same name. Their requests
+ * skip validation, which rejects such a patch from any other client.
+ */
+function changedUidError({ resource, old }: RequestContext, { metadata }: Draft): Status | undefined {
+  const { uid } = metadata as { readonly uid?: string }
+  if (!uid || uid === old!.metadata.uid) return undefined
+  return invalid(resource.errorKind, old!.metadata.name, [invalidField('metadata.uid', uid, 'field is immutable')])
+}
+
 export const patch: Stage = (ctx) => {
   const { request, resource, old } = ctx
   if (!old) return notFound(resource, request.name ?? '')
   if (request.foreseen) return conflict(resource, request.name!, MODIFIED)
   const patchType = request.patchType as Exclude<PatchType, 'apply'>
   const patched = PATCHES[patchType](old, ctx)
-  return 'draft' in patched ? { ...ctx, body: patched.draft } : patched
+  if (!('draft' in patched)) return patched
+  return (request.trusted && changedUidError(ctx, patched.draft)) || { ...ctx, body: patched.draft }
 }
