@@ -8,6 +8,7 @@
 
 import { amountOf, milliOf } from '../../api/quantity-units.ts'
 import { qualityOfService } from '../../kinds/core/pod/qos.ts'
+import { RUNTIMES, runtimeOf } from '../../node/runtime/runtimes.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
 import type { ContainerStats, MachineStats, PodStats, Usage } from './kubelet-stats.ts'
 import { counter, gauge, type Labels, type MetricFamily, type Sample } from './prometheus.ts'
@@ -42,7 +43,7 @@ function groupOfContainer(measured: ContainerStats, podLabels: Labels): Cgroup {
   const { container, spec } = measured
   const labels = {
     container: spec.name,
-    id: `${podLabels['id']}/cri-containerd-${container.id}.scope`,
+    id: `${podLabels['id']}/${RUNTIMES[runtimeOf(container)].scope}-${container.id}.scope`,
     image: container.imageName,
     name: container.id,
   }

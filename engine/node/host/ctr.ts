@@ -28,6 +28,7 @@ import { parseImageArchive } from '../podman/archives.ts'
 import { toRegistryImage } from '../podman/registries.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { type ImageOnDisk, withImage } from '../runtime/image-store.ts'
+import { runtimeOf } from '../runtime/runtimes.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
 import { SANDBOX_IMAGE } from './files.ts'
 import { CRI_SOCKET, runtimeConnectionError } from './kubelet-startup.ts'
@@ -41,6 +42,7 @@ interface Invocation {
   readonly ctx: NodeContext
   readonly host: CommandHost
   readonly namespace: string
+  /** Whether the namespace holds the kubelet's images and containers. With Docker or CRI-O, none does. */
   readonly isCluster: boolean
   readonly operands: readonly string[]
   readonly isQuiet: boolean
@@ -251,7 +253,7 @@ export const ctr = (program: NodeHost): Command<string> =>
       ctx,
       host,
       namespace,
-      isCluster: namespace === CRI_NAMESPACE,
+      isCluster: namespace === CRI_NAMESPACE && runtimeOf(ctx.machine) === 'containerd',
       operands,
       isQuiet,
       input,

@@ -16,6 +16,8 @@ import { strftime } from '../../../shell/commands/strftime.ts'
 import { own } from '../../../std/own.ts'
 import { sortedValues } from '../../../std/sorted.ts'
 import { hours, type Millis, minutes, seconds } from '../../../std/time.ts'
+import { isUp, serviceOn } from '../../host/unit-state.ts'
+import { SERVICE_NAMES, UNITS as SYSTEMD_UNITS } from '../../host/units.ts'
 import { recordsIn } from '../../kubelet/compact-pod.ts'
 import { containerNamed } from '../../kubelet/container-kind.ts'
 import type { PodRecord } from '../../kubelet/pod-record.ts'
@@ -75,8 +77,13 @@ function processesOf(
   })
 }
 
-/** The machine's daemons, visible with `hostPID`. */
-const DAEMONS = ['/sbin/init', '/usr/bin/containerd', '/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml']
+/** The machine's running daemons, visible with `hostPID`. */
+const daemonsOf = (machine: Machine): readonly string[] => [
+  '/sbin/init',
+  ...SERVICE_NAMES.filter((name) => isUp(serviceOn(machine, name))).map((name) =>
+    name === 'kubelet' ? '/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml' : SYSTEMD_UNITS[name].command,
+  ),
+]
 
 const PAUSE: ProcessInfo = { user: '65535', name: 'pause', command: '/pause' }
 
@@ -87,7 +94,10 @@ function visibleProcesses(host: NodeHost): readonly ProcessInfo[] {
   const podProcesses = (item: PodRecord) => [PAUSE, ...processesOf(item, machine, () => true)]
   const { hostPID, shareProcessNamespace } = record.pod.spec
   if (hostPID)
-    return [...DAEMONS.map((line) => processInfo('root', line.split(' '))), ...recordsIn(machine).flatMap(podProcesses)]
+    return [
+      ...daemonsOf(machine).map((line) => processInfo('root', line.split(' '))),
+      ...recordsIn(machine).flatMap(podProcesses),
+    ]
   if (shareProcessNamespace) return podProcesses(record)
   const { targetContainerName = container.name } = container as { readonly targetContainerName?: string }
   const names = [targetContainerName, container.name]
@@ -102,7 +112,7 @@ export const processesIn = (host: NodeHost): readonly ProcessRow[] =>
 
 /** The Pod and the simulated process of each PID on the host. The daemons come first. */
 const hostProcesses = (machine: Machine): readonly { readonly pod: string; readonly id?: string | undefined }[] => [
-  ...DAEMONS.map(() => ({ pod: HOST })),
+  ...daemonsOf(machine).map(() => ({ pod: HOST })),
   ...recordsIn(machine).flatMap((record) =>
     [PAUSE, ...processesOf(record, machine, () => true)].map(({ id }) => ({ pod: record.pod.metadata.uid, id })),
   ),
