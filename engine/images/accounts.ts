@@ -1,5 +1,5 @@
 /** User and group lookups in a container's /etc/passwd and /etc/group. */
-export const USERS: Readonly<Record<number, string>> = { 0: 'root', 1000: 'app', 65534: 'nobody' }
+export const USERS: Readonly<Record<number, string>> = { 0: 'root', 65534: 'nobody' }
 
 export const userName = (uid: number): string => USERS[uid] ?? String(uid)
 

@@ -33,6 +33,8 @@ export interface ImageContent {
   readonly tools?: readonly string[]
   /** Additional users, each with a group of the same name and ID: `{ nginx: 101 }`. */
   readonly accounts?: Readonly<Record<string, number>>
+  /** The members of the distribution's groups, separated by commas: `{ sudo: 'ubuntu' }`. */
+  readonly groupMembers?: Readonly<Record<string, string>>
   /** Directories that belong to one of the accounts. */
   readonly directories?: Readonly<Record<string, readonly [owner: string, mode: number]>>
   /** Files added on top of the base file system. */

@@ -6,13 +6,10 @@ import { lazy, weakCache } from '../../std/cache.ts'
 import { getSorted, setSorted } from '../../std/sorted.ts'
 import { directory, type Files, link, noFiles, parentOf, textFile } from '../file-tree.ts'
 import type { ImageContent } from './image-content.ts'
+import { accountFiles } from './system-accounts.ts'
 
 const DIRECTORIES =
   '/bin /dev /etc /home /proc /proc/1 /proc/self /run /sbin /srv /sys /usr /usr/bin /usr/local /usr/local/bin /usr/sbin /usr/share /var /var/log /var/run'
-
-const PASSWD =
-  'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\napp:x:1000:1000:app:/:/bin/sh\n'
-const GROUP = 'root:x:0:\napp:x:1000:\nnogroup:x:65534:\nextra:x:2000:app\n'
 
 const DEBIAN_OS_RELEASE = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
 NAME="Debian GNU/Linux"
@@ -55,10 +52,8 @@ function buildRootFs(content: ImageContent | undefined): Files {
   files = setSorted(setSorted(files, '/root', directory(0o700)), '/var/tmp', directory(0o1777))
   if (content?.shell === 'debian')
     for (const name of ['bin', 'sbin']) files = setSorted(files, `/${name}`, link(`usr/${name}`))
-  const accounts = Object.entries(content?.accounts ?? {})
-  const users = accounts.map(([name, id]) => `${name}:x:${id}:${id}:${name}:/nonexistent:/bin/false\n`)
-  files = setSorted(files, '/etc/passwd', textFile(PASSWD + users.join('')))
-  files = setSorted(files, '/etc/group', textFile(GROUP + accounts.map(([name, id]) => `${name}:x:${id}:\n`).join('')))
+  const [passwd, group] = accountFiles(content)
+  files = setSorted(setSorted(files, '/etc/passwd', textFile(passwd)), '/etc/group', textFile(group))
   files = setSorted(files, '/dev/null', textFile('', 0o666))
   files = setSorted(files, '/dev/termination-log', textFile('', 0o666))
   if (content?.shell === 'debian') files = setSorted(files, '/etc/os-release', textFile(DEBIAN_OS_RELEASE))

@@ -3,7 +3,7 @@
  * Servers that are not modeled still run and accept connections.
  *
  * Upstream: github.com/docker-library/official-images
- * Left out: differences between versions, except for nginx.
+ * Left out: differences between versions, except for nginx and Ubuntu's accounts.
  */
 
 import {
@@ -51,6 +51,25 @@ const dataDirectory = (account: string, path: string, mode = 0o1777): Partial<Im
 })
 
 const MYSQL_DATA = dataDirectory('mysql', '/var/lib/mysql')
+
+/** An account with uid 1000 and a home directory. */
+const loginAccount = (name: string, mode: number): Partial<ImageDefinition> => ({
+  accounts: { [name]: 1000 },
+  directories: { [`/home/${name}`]: [name, mode] },
+})
+
+const UBUNTU_GROUPS = 'adm dialout cdrom floppy sudo audio dip video plugdev'
+
+/** The `ubuntu` account exists since 23.04. */
+const ubuntuImage = (version: string): ImageDefinition => ({
+  ...shellImage([], 29, ['/bin/bash']),
+  ...DEBIAN,
+  ...UBUNTU,
+  ...(Number.parseInt(version, 10) >= 23 && {
+    ...loginAccount('ubuntu', 0o750),
+    groupMembers: Object.fromEntries(UBUNTU_GROUPS.split(' ').map((group) => [group, 'ubuntu'])),
+  }),
+})
 
 type ImageSource = ImageDefinition | ((version: string) => ImageDefinition)
 
@@ -103,7 +122,7 @@ const OFFICIAL: Readonly<Record<keyof typeof OFFICIAL_VERSIONS, ImageSource>> = 
   neo4j: standInImage(7474, 300),
   nextcloud: standInImage(80, 400),
   nginx: (version) => nginxImage([], 72, version),
-  node: languageImage('node', 390, 'npm npx yarn pnpm corepack'),
+  node: { ...languageImage('node', 390, 'npm npx yarn pnpm corepack'), ...loginAccount('node', 0o755) },
   openjdk: languageImage('jshell', 230, 'java javac jar'),
   perl: {
     ...shellImage([], 340, ['perl']),
@@ -138,7 +157,7 @@ const OFFICIAL: Readonly<Record<keyof typeof OFFICIAL_VERSIONS, ImageSource>> = 
   solr: standInImage(8983, 290),
   tomcat: standInImage(8080, 160),
   traefik: standInImage(80, 47),
-  ubuntu: { ...shellImage([], 29, ['/bin/bash']), ...DEBIAN, ...UBUNTU },
+  ubuntu: ubuntuImage,
   vault: standInImage(8200, 80),
   wordpress: wrappedServerImage('wordpress', '/usr/local/bin/apache2-foreground', [], 210),
 }

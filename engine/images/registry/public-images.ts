@@ -81,7 +81,7 @@ const ARTIFACT = Object.entries({ '/dir/file': '1\n', '/file': '2\n' }).reduce(w
 const ZOOKEEPER = withExecutables(
   '/usr/bin',
   { 'start-zookeeper': 'zookeeper', 'zookeeper-ready': 'zookeeper-ready', 'zkCli.sh': 'zookeeper-cli' },
-  { ...shellImage(['1.0-3.4.10'], 150, ['/bin/bash']), ...DEBIAN, ...UBUNTU },
+  { ...shellImage(['1.0-3.4.10'], 150, ['/bin/bash']), ...DEBIAN, ...UBUNTU, accounts: { zookeeper: 1000 } },
 )
 
 /** Adds a directory and its missing parents, owned by `user`. */

@@ -10,6 +10,13 @@ const SERVER = [{ path: '/app', program: 'switchable-server' }] as const
 const WEB: Content = { command: ['/app', 'web'], executables: SERVER, shell: true }
 const SHELL: Content = { command: ['sh'], shell: true }
 
+/** Every image of the recorder has these accounts. */
+const ACCOUNT_FILES = {
+  '/etc/passwd':
+    'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\napp:x:1000:1000:app:/:/bin/sh\n',
+  '/etc/group': 'root:x:0:\napp:x:1000:\nnogroup:x:65534:\nextra:x:2000:app\n',
+}
+
 const image = (
   repository: string,
   tag: string,
@@ -17,6 +24,7 @@ const image = (
   digestSource = `${repository}:${tag}`,
 ): RegistryImage => ({
   ...content,
+  files: ACCOUNT_FILES,
   repository: `docker.io/${repository}`,
   tags: [tag],
   digest: digestOf(digestSource),
