@@ -67,10 +67,10 @@ export function loadedExpiry(world: World, machine: string, component: ElectedCo
 export const canAuthenticate = (world: World, machine: string, component: ElectedComponent): boolean =>
   world.now <= loadedExpiry(world, machine, component)
 
-/** Reads a component's kubeconfig, and logs its failure to read the Lease if the certificate has expired. */
-export function loadCredentials(world: World, name: string, component: ElectedComponent): World {
-  const machine = machineOf(world, name)
-  const expiry = kubeconfigExpiry(machine, readFlagFile(machine, 'kubeconfig', component))
+/** Reads a component's kubeconfig in `asOf`, and logs its failure to get the Lease if the certificate has expired. */
+export function loadCredentials(world: World, name: string, component: ElectedComponent, asOf = world): World {
+  const [machine, files] = [machineOf(world, name), machineOf(asOf, name)]
+  const expiry = kubeconfigExpiry(files, readFlagFile(files, 'kubeconfig', component))
   const { credentials = emptySorted<Millis>() } = controlPlaneOf(world)
   const loaded = withControlPlane(world, { credentials: setSorted(credentials, keyOf(name, component), expiry) })
   const pod = podOf(machine, component)

@@ -136,7 +136,7 @@ const wakeProbers = (before: World, after: World): World =>
 
 /** Updates the control plane after a fact has been handled. */
 export function syncControlPlane(before: World, reduced: World): World {
-  const after = stopExpiredLeaders(syncStoppedProxies(before, flushAuditLog(reduced)))
+  const after = stopExpiredLeaders(before, syncStoppedProxies(before, flushAuditLog(reduced)))
   const started = controlPlaneOf(after).etcd.size === 0 ? firstMember(after) : after
   let world = controlPlaneOf(started).logged < storeOf(started).revision ? logWrites(started) : started
   for (const name of sortedKeys(controlPlaneOf(world).etcd)) {

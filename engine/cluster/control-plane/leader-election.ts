@@ -32,14 +32,14 @@ const withLeadership = (world: World, lease: ElectedComponent, leadership: Leade
 
 /**
  * Stops each leader whose client certificate has expired. Upstream it exits and is restarted, so it reads its
- * kubeconfig again, and continues if that has been renewed.
+ * kubeconfig again, and continues if that was renewed before the current fact.
  */
-export function stopExpiredLeaders(world: World): World {
+export function stopExpiredLeaders(before: World, world: World): World {
   let next = world
   for (const lease of ELECTED) {
     const { holder, freeSince } = controlPlaneOf(next).leaders[lease]
     if (freeSince !== null || !holder || canAuthenticate(next, holder.machine, lease)) continue
-    next = loadCredentials(next, holder.machine, lease)
+    next = loadCredentials(next, holder.machine, lease, before)
     if (!canAuthenticate(next, holder.machine, lease)) next = LEADER_CLIENTS[lease].reduce(killComponent, next)
   }
   return next
