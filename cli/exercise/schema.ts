@@ -54,6 +54,7 @@ const EXERCISE = fields({
   scene: fields({
     apply: texts,
     files: texts,
+    elapsedDays: count,
     onNodes: textMap,
     command: text,
     traffic: fields({ url: text, minutes: positive, everySeconds: positive }),

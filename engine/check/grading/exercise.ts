@@ -171,6 +171,8 @@ export interface Exercise {
   readonly files: readonly string[]
   /** Setup commands by node name. */
   readonly onNodes: Readonly<Record<string, string>>
+  /** The days that pass after the manifests are applied. */
+  readonly elapsedDays?: number
   /** A final setup command, run in a separate terminal. May be empty. */
   readonly command: string
   /** Background traffic during the exercise. */
@@ -340,6 +342,7 @@ function parseExercise(value: unknown): Exercise {
     scene: apply as string[],
     files: files as string[],
     onNodes: onNodes as Record<string, string>,
+    ...((scene as Fields).elapsedDays !== undefined && { elapsedDays: Number((scene as Fields).elapsedDays) }),
     command: String(command),
     ...(traffic !== undefined && { traffic: parseTraffic(traffic) }),
     incidents: (incidents as unknown[]).map((incident, at) => parseIncident(incident, `scene.incidents[${at}]`)),

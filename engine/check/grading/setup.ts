@@ -59,7 +59,8 @@ export function beginExercise(
   const world = emptyWorld(exercise, { seed, files: { ...ADD_ONS, ...files } })
   const manifests = [...exercise.addOns.map(addOnLocation), ...exercise.scene]
   const ready = manifests.reduce(applyManifest, world)
-  const prepared = runNodeCommands(ready, exercise)
+  const aged = exercise.elapsedDays ? run(ready, ready.now + hours(24 * exercise.elapsedDays)) : ready
+  const prepared = runNodeCommands(aged, exercise)
   const configured = exercise.command === '' ? prepared : runInSeparateTerminal(prepared, exercise.command, hours(1))
   const opened = exercise.traffic ? startTraffic(configured, exercise.traffic) : configured
   return scheduleIncidents(opened, exercise.incidents)

@@ -14,13 +14,17 @@ const TERMINAL = 'what-if'
 
 const KUBECONFIG = `${HOME}/.kube/config`
 
-/** A separate terminal with the user's files. The user's own may be busy or use another namespace. */
+/**
+ * A separate terminal with the user's files. The user's own may be busy or use another namespace. It has the initial
+ * kubeconfig, unless that has expired.
+ */
 function withOwnTerminal(world: World): World {
   const fresh = newTerminal()
   const { files } = terminalOf(world, 'main')
+  const hasExpired = world.now > (world.controlPlane?.adminExpiry ?? world.now)
   return withTerminal(world, TERMINAL, {
     ...fresh,
-    files: setSorted(files, KUBECONFIG, getSorted(fresh.files, KUBECONFIG)!),
+    files: hasExpired ? files : setSorted(files, KUBECONFIG, getSorted(fresh.files, KUBECONFIG)!),
   })
 }
 
