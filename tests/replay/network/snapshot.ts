@@ -231,7 +231,9 @@ function* differences(fixtures: Fixtures, item: Item): Iterable<string | undefin
     const last = /last_reserved_ip\.0: ([\d.]+)/.exec(recorded['host-local']!)?.[1] ?? ''
     // The Pods were created with VXLAN, and kept their MTU when flanneld was restarted with another backend.
     const withPods = addRecordedPods({ ...fresh, backend: 'vxlan' }, item.pods, last)
-    const network = withFlannelBackend(withPods, fresh.backend, {})
+    // The index of flannel0 depends on how many interfaces had come and gone, which was not recorded.
+    const nextIndex = Number(/(\d+): flannel0/.exec(recorded['ip addr']!)?.[1] ?? withPods.nextIndex)
+    const network = withFlannelBackend({ ...withPods, nextIndex }, fresh.backend, {})
     all.set(node, network)
     for (const difference of nodeDifferences(fixtures, network, recorded, symbols))
       yield difference && `${node} ${difference}`
