@@ -2,18 +2,21 @@
  * What the CNI agents of a machine learn from the rest of the cluster. It is computed when a network is read, so a new
  * node costs the other nodes no facts.
  *
- * Left out: the time that BGP takes to converge, and to withdraw the routes of a node that is down.
+ * Left out: BGP's timers. A firewall ends a session at once, and the routes of a node that is down are never withdrawn.
  */
 
 import { collectionOf, listObjects } from '../etcd/store.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import type { Machine } from '../node/machine-state.ts'
-import { addressOf, type CalicoNetwork, isWithin } from '../node/network/cni/calico.ts'
+import { addressOf, BGP_PORT, type CalicoNetwork, isWithin } from '../node/network/cni/calico.ts'
 import { IP_POOLS, poolSettings, validPools } from '../node/network/cni/calico-ipam.ts'
 import { leasesOf, withFlannelLeases } from '../node/network/cni/flannel.ts'
 import type { MachineNetwork } from '../node/network/machine-network.ts'
+import { NO_TABLES } from '../node/network/tables.ts'
+import type { NetworkTopology } from '../node/network/topology.ts'
+import { connect } from '../node/network/trace.ts'
 import { sortedValues, visitSorted } from '../std/sorted.ts'
-import { sharedInformerOf, storeOf, type World } from './world.ts'
+import { atOf, sharedInformerOf, storeOf, type World } from './world.ts'
 
 /** Whether a hostNetwork Pod on the machine runs the program. */
 export function runsAgent(machine: Machine, agent: string): boolean {
@@ -28,28 +31,48 @@ export function runsAgent(machine: Machine, agent: string): boolean {
   return found
 }
 
+/** Whether the firewalls of two machines let either one connect to the other's BGP port. */
+function canPeer(world: World, a: MachineNetwork, b: MachineNetwork): boolean {
+  if (!a.kernel?.firewall && !b.kernel?.firewall) return true
+  const pair: NetworkTopology = {
+    network: (name) => [a, b].find(({ node }) => node === name),
+    proxyTables: () => NO_TABLES,
+    nodeOf: (ip) => [a, b].find(({ address }) => address === ip)?.node,
+    listens: () => true,
+    draw: atOf(world).draw,
+    now: world.now,
+  }
+  const connects = ({ node }: MachineNetwork, { address }: MachineNetwork): boolean =>
+    connect(pair, { of: 'machine', node }, address, BGP_PORT).error === undefined
+  return connects(a, b) || connects(b, a)
+}
+
 /** Adds the IPPools, and a route for each block of another node. Blocks outside every pool are not advertised. */
-function learnedByCalico(world: World, name: string, calico: CalicoNetwork): CalicoNetwork {
+function learnedByCalico(world: World, local: MachineNetwork, calico: CalicoNetwork): CalicoNetwork {
   const pools = validPools(listObjects(storeOf(world), IP_POOLS)).map(({ spec }) => poolSettings(spec))
   const poolOf = (block: string) => pools.find(({ cidr }) => isWithin(cidr, addressOf(block)))
   const peers = sortedValues(world.machines).flatMap(({ network }) =>
-    network.calico && network.node !== name ? network : [],
+    network.calico && network.node !== local.node ? network : [],
   )
+  const blockedPeers = peers.flatMap((peer) => (canPeer(world, local, peer) ? [] : peer.address))
   const routes = peers.flatMap(({ node, address: publicIp, calico: peer }) =>
     peer!.blocks
       .filter(poolOf)
       .map((block, _at, [first]) => ({ node, block, publicIp, tunnelAddress: addressOf(first!) }))
-      .filter(({ block }) => poolOf(block)!.tunnel === 'vxlan' || (calico.usesBgp && peer!.usesBgp)),
+      .filter(
+        ({ block }) =>
+          poolOf(block)!.tunnel === 'vxlan' || (calico.usesBgp && peer!.usesBgp && !blockedPeers.includes(publicIp)),
+      ),
   )
   const claimed = peers.flatMap((peer) => peer.calico!.blocks)
-  return { ...calico, blocks: calico.blocks.filter(poolOf), pools, routes, claimed }
+  return { ...calico, blocks: calico.blocks.filter(poolOf), pools, routes, claimed, blockedPeers }
 }
 
 export function podNetworkOf(world: World, machine: Machine): MachineNetwork {
   const nodes = collectionOf(sharedInformerOf(world, 'kube-proxies').seen, 'nodes').objects
   const { calico } = machine.network
   const leased = withFlannelLeases(machine.network, leasesOf(nodes))
-  const network = calico ? { ...leased, calico: learnedByCalico(world, machine.name, calico) } : leased
+  const network = calico ? { ...leased, calico: learnedByCalico(world, machine.network, calico) } : leased
   if (network.backend !== 'udp') return network
   return {
     ...network,

@@ -32,7 +32,6 @@ export const VOLUME_SNAPSHOTS: Readonly<Record<string, string>> = Object.fromEnt
 
 /** Add-ons that are too large for every home directory are applied by URL. */
 const PUBLISHED: Readonly<Record<string, string>> = {
-  calico: 'https://raw.githubusercontent.com/projectcalico/calico/v3.31.2/manifests/calico.yaml',
   'gateway-api': 'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.6.1/standard-install.yaml',
 }
 

@@ -7,6 +7,7 @@
  */
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { arpFromBridge, arpFromPod } from './arp.ts'
+import { isWithin, poolOf } from './cni/calico.ts'
 import { gatewayOf } from './cni/flannel.ts'
 import { rewriteSource } from './conntrack.ts'
 import { filtersBridgedPackets, forwardsPackets, IP_FORWARD } from './kernel-settings.ts'
@@ -251,6 +252,9 @@ function intoMachine(state: TraceState, node: string, packet: Packet): Arrival {
   return 'arrived' in current ? current : routePacket(state, current)
 }
 
+const isPodAddress = (network: MachineNetwork, address: string): boolean =>
+  (network.overlay && isWithin(network.clusterCidr, address)) || poolOf(network, address) !== undefined
+
 function overUplink(state: TraceState, current: PacketState, { nextHop }: Route): Arrival {
   const { node, packet, network } = current
   const peer = state.machines.nodeOf(nextHop)
@@ -259,6 +263,11 @@ function overUplink(state: TraceState, current: PacketState, { nextHop }: Route)
   const frame: Frame = { source: `${node}/eth0`, destination: peer ? `${peer}/eth0` : 'outside/br0' }
   recordHop(state, { node, interface: 'eth0', frame, packet })
   if (isCut(state, node, peer ?? 'outside')) return linkCut(node, peer ?? 'outside')
+  if (peer === undefined && isPodAddress(network, packet.destination))
+    return stoppedWith(
+      'lost',
+      `${node} has no route to ${packet.destination}, and its default gateway drops the packet`,
+    )
   if (peer === undefined) return arrivedAt({ of: 'outside' }, packet)
   if (!state.machines.network(peer)) return machineOff(peer)
   recordHop(state, { node: peer, interface: 'eth0', frame, packet })

@@ -184,7 +184,9 @@ export const machineLinks = (network: MachineNetwork): readonly Link[] =>
   [
     LOOPBACK,
     uplinkOf(network),
-    ...tunnelDevices(network).map((device, at) => tunnelLink(network, device, at === 0 ? 3 : network.nextIndex + at)),
+    ...tunnelDevices(network).map((device, at) =>
+      tunnelLink(network, device, device.index ?? (at === 0 ? 3 : network.nextIndex + at)),
+    ),
     ...(network.bridged ? [bridgeOf(network)] : []),
     ...linksOf(network).map((link) => vethLink(network, link)),
   ]

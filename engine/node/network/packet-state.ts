@@ -100,7 +100,8 @@ export const TABLE_FULL = 'nf_conntrack: nf_conntrack: table full, dropping pack
 export const machineOff = (node: string): Stopped =>
   stoppedWith('lost', `${node} is not running, so the packet is not forwarded`)
 
-const endpointText = ({ destination, destinationPort }: Packet): string => `${destination}:${destinationPort}`
+const endpointText = ({ protocol, destination, destinationPort }: Packet): string =>
+  protocol === 'ipip' ? destination : `${destination}:${destinationPort}`
 
 export const podFrame = (link: PodLink): string => `${link.name}/eth0`
 

@@ -4,6 +4,7 @@
  *
  * Upstream: projectcalico/calico, cni-plugin/pkg/install and node/pkg/lifecycle/startup
  * Left out: Typha; BGP peers other than the node-to-node mesh; Calico's own policy kinds. Unknown settings are logged.
+ * Once the readiness probe passes, it does not notice a lost BGP session until the Pod restarts.
  */
 
 import { defaultSignalAction, getEnv, type ProgramOutput } from '../../images/program.ts'
@@ -164,8 +165,9 @@ function startNode(host: NodeHost): ProgramOutput {
 function runCheck(host: NodeHost): ProgramOutput {
   if (!host.argv.includes('-bird-ready')) return { exit: 0 }
   const { machine, at } = host.kernel().ctx
-  const { usesBgp, blockedPeers = [] } = at.outside!().network(machine).calico ?? {}
-  if (usesBgp && blockedPeers.length === 0) return { exit: 0 }
+  const { usesBgp, blockedPeers = [], routes = [] } = at.outside!().network(machine).calico ?? {}
+  // One established session is enough.
+  if (usesBgp && (blockedPeers.length === 0 || routes.length > 0)) return { exit: 0 }
   const cause = usesBgp
     ? `BGP not established with ${blockedPeers.join(',')}`
     : 'Error querying BIRD: unable to connect to BIRDv4 socket'
