@@ -15,6 +15,7 @@ const FOLDER = join(import.meta.dirname, 'transcripts')
 const CLUSTERS: Readonly<Record<string, ClusterOptions>> = {
   'calico.txt': { nodes: 1, bare: true },
   'control-plane.txt': { nodes: 2, controlPlanes: 1 },
+  'control-plane-firewall.txt': { nodes: 2, controlPlanes: 1 },
   'control-plane-secrets.txt': { nodes: 1, controlPlanes: 1 },
   'control-plane-tools.txt': { nodes: 1, controlPlanes: 1 },
   'metrics-control-plane.txt': { nodes: 1, controlPlanes: 1 },

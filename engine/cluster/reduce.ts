@@ -11,6 +11,7 @@ import { configureImages } from './configure-images.ts'
 import { onControllerFact } from './controller-runner.ts'
 import type { Fact } from './fact.ts'
 import { onFault } from './faults/faults.ts'
+import { changedNetworks } from './network-changes.ts'
 import { dispatchWatchEvents } from './watch-dispatch.ts'
 import { type World, withoutExpired } from './world.ts'
 
@@ -66,7 +67,9 @@ function applyFact(world: World, fact: Fact): World {
 
 export function reduce(before: World, fact: Fact): World {
   const world = withoutExpired(before)
-  const happened = applyFact(world, fact)
+  const applied = applyFact(world, fact)
+  const changed = changedNetworks(world, applied, fact)
+  const happened = changed ? network().syncReachability(applied, changed) : applied
   const after = happened.controlPlane ? controlPlane().syncControlPlane(world, happened) : happened
   return dispatchWatchEvents(
     world,

@@ -3,3 +3,4 @@
 export { onHttpFact, ROUTES, readerFor, serveProgramRequest } from './api-endpoint.ts'
 export { callCloudProvider } from './cloud-api.ts'
 export { onDnsAnswered } from './coredns-server.ts'
+export { syncReachability } from './reachability.ts'

@@ -67,6 +67,7 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'reservation/checked': { ...CLIENT, pod: NAME },
   'kubelet/started': MACHINE,
   'kubelet/stopped': MACHINE,
+  'kubelet/reconnected': MACHINE,
   'node/statusDue': MACHINE,
   'node/judged': MACHINE,
   'files/changed': MACHINE,

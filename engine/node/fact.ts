@@ -12,6 +12,8 @@ export type MachineFact =
   /** The kubelet starts and registers its Node. */
   | { readonly type: 'kubelet/started' }
   | { readonly type: 'kubelet/stopped' }
+  /** The network lets the kubelet reach the API server again. */
+  | { readonly type: 'kubelet/reconnected' }
   /** The Node status may have changed and is recomputed. */
   | { readonly type: 'node/statusDue' }
   /** Configuration files on the machine changed. */

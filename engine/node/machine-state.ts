@@ -124,6 +124,8 @@ export interface Kubelet {
   /** When it stopped, which is when Lease renewal ended. */
   readonly stoppedAt: Millis | null
   readonly registered: boolean
+  /** Set while a firewall or a partition keeps it from the API server. It does not count as running then. */
+  readonly cutOff?: { readonly since: Millis; readonly error: string }
   /** The `resolvConf` setting at startup, unless it is the default. */
   readonly resolvConf?: string | undefined
   /** When it became Ready. */

@@ -30,6 +30,7 @@ import type { Machine } from './machine-state.ts'
 import { newTurn } from './new-turn.ts'
 import { deleteRecord, type NodeContext, recordOf, storeRecord } from './node-context.ts'
 import {
+  kubeletReconnected,
   kubeletStarted,
   kubeletStopped,
   NODE_CREATED,
@@ -115,9 +116,13 @@ const RUNTIME_FACTS: ReadonlySet<string> = new Set([
 /** Whether both the kubelet and the container runtime are up. */
 const canSyncPods = ({ machine }: NodeContext): boolean => machine.kubelet.running && machine.runtimeUp
 
+/** A kubelet that cannot reach the API server still serves exec and attach. */
+const isSessionWhileCutOff = ({ machine }: NodeContext, { type }: PodFact): boolean =>
+  machine.kubelet.cutOff !== undefined && machine.runtimeUp && type.startsWith('session/')
+
 function onPodFact(ctx: NodeContext, fact: PodFact): void {
   const record = recordOf(ctx, fact.pod)
-  if (!record || (!canSyncPods(ctx) && !RUNTIME_FACTS.has(fact.type))) return
+  if (!record || (!canSyncPods(ctx) && !RUNTIME_FACTS.has(fact.type) && !isSessionWhileCutOff(ctx, fact))) return
   if (fact.type === 'pod/forgotten') {
     deleteRecord(ctx, fact.pod)
     if (ctx.machine.manifests) onStaticPodForgotten(ctx, record.pod)
@@ -155,6 +160,9 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
       break
     case 'kubelet/started':
       kubeletStarted(ctx)
+      break
+    case 'kubelet/reconnected':
+      kubeletReconnected(ctx)
       break
     case 'kubelet/stopped':
       kubeletStopped(ctx)

@@ -64,6 +64,7 @@ export function kubeletStarted(ctx: NodeContext): void {
   if (kubelet.running) return register(ctx)
   if ((services || bare) && !host().prepareKubeletStart(ctx)) return
   const { now } = ctx.at
+  if (kubelet.cutOff) return updateKubelet(ctx, { readyAt: isNetworkReady(ctx.machine) ? now : null })
   updateKubelet(ctx, {
     running: true,
     startedAt: now,
@@ -74,6 +75,13 @@ export function kubeletStarted(ctx: NodeContext): void {
   for (const reason of NO_PRESSURE_REASONS)
     recordNodeEvent(ctx, reason, `Node ${ctx.machine.name} status is now: ${reason}`)
   recordNodeEvent(ctx, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
+  register(ctx)
+  resumePods(ctx)
+}
+
+export function kubeletReconnected(ctx: NodeContext): void {
+  if (ctx.machine.kubelet.running || ctx.machine.kubelet.cutOff) return
+  updateKubelet(ctx, { running: true, stoppedAt: null })
   register(ctx)
   resumePods(ctx)
 }

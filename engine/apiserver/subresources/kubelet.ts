@@ -12,8 +12,10 @@ import type { Node, Pod } from '../../api/types.generated.ts'
 import { forbidden as forbiddenField, invalid as invalidField } from '../../api/validate/field-errors.ts'
 import { getObject } from '../../etcd/store.ts'
 import { hasOwn, own } from '../../std/own.ts'
+import { type Millis, seconds } from '../../std/time.ts'
 import type { Verb } from '../request.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
+import { spendTime } from '../request-timer.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
@@ -97,6 +99,10 @@ function containerOf(pod: Pod, asked: string): string | Status {
   return badRequest(`a container name must be specified for pod ${pod.metadata.name}, choose one of: ${listed(choice)}`)
 }
 
+const TIMED_OUT = 'i/o timeout'
+
+const DIAL_TIMEOUT: Millis = seconds(30)
+
 const DEFAULT_KUBELET_PORT = 10250
 
 /** The kubelet's names for these endpoints and stream parameters. */
@@ -124,7 +130,7 @@ export function kubeletUnreachableError(
 ): Status {
   const { subresource, namespace, pod, container } = kubeletRequest
   const address = `${host}:${port}`
-  const reason = `dial tcp ${address}: connect: ${why}`
+  const reason = `dial tcp ${address}: ${why === TIMED_OUT ? '' : 'connect: '}${why}`
   const url = `https://${address}/${own(PATHS, subresource) ?? subresource}/${namespace}/${pod}/${container}${queryOf(kubeletRequest)}`
   if (subresource === 'log') return failure(500, '', `Get "${url}": ${reason}`)
   if (subresource === 'portforward') return failure(500, '', `error dialing backend: ${reason}`)
@@ -147,6 +153,7 @@ function connectionRefusedError(kubeletRequest: KubeletRequest, server: ApiServe
 /** Streams are plain data here, so a missing Upgrade header matters only if no kubelet responds. */
 function asked(kubeletRequest: KubeletRequest, server: ApiServer, at: ServerContext, withoutUpgrade: boolean): unknown {
   const result = at.call?.(`kubelet/${kubeletRequest.node}`, kubeletRequest)
+  if (isStatus(result) && result.message?.endsWith(TIMED_OUT)) spendTime(at.timer, DIAL_TIMEOUT)
   if (result !== undefined) return result
   return withoutUpgrade && kubeletRequest.subresource !== 'log'
     ? badRequest('Upgrade request required')

@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
  * Left out: sending five discovery requests in parallel, of which one must succeed. Upstream repeats the check every 30
- * seconds; here it is repeated when a NetworkPolicy changes.
+ * seconds; here it is repeated when a NetworkPolicy, a firewall or a partition changes.
  */
 import { type Key, namespaceOf } from '../../api/object.ts'
 import type { APIService, EndpointSlice, Service } from '../../api/types.generated.ts'

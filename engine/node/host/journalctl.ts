@@ -7,6 +7,7 @@
  * the container runtimes.
  */
 
+import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { LATEST } from '../../images/registry/releases.ts'
 import { compileRegex, type Regex } from '../../lang/regexp/regex.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
@@ -231,9 +232,17 @@ function nodeLines({ kubelet, name }: Machine): readonly JournalLine[] {
   return [kubeletLine(since, pidAt('kubelet', kubelet.startedAt), [0, 'I', 'setters.go:547', text])]
 }
 
+function cutOffLines({ kubelet, name }: Machine): readonly JournalLine[] {
+  if (!kubelet.cutOff) return []
+  const { since, error } = kubelet.cutOff
+  const url = `https://${SERVER_HOST}:${SERVER_PORT}/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}?timeout=10s`
+  const text = `"Failed to ensure lease exists, will retry" err=${goQuote(`Get "${url}": ${error}`)} interval="7s"`
+  return [kubeletLine(since, pidAt('kubelet', kubelet.startedAt), [10_000, 'E', 'controller.go:201', text])]
+}
+
 function runningKubeletLines(ctx: NodeContext): readonly JournalLine[] {
   const { machine } = ctx
-  if (!machine.kubelet.running) return []
+  if (!machine.kubelet.running) return cutOffLines(machine)
   return [
     ...recordsIn(machine).flatMap((record) => podLines(machine, record)),
     ...manifestLines(ctx),

@@ -1,0 +1,30 @@
+/** Finds the machines whose connectivity a fact has changed, without looking at the others. */
+import { getSorted } from '../std/sorted.ts'
+import { visitDifferences } from '../std/sorted-differences.ts'
+import type { Fact } from './fact.ts'
+import type { World } from './world.ts'
+
+/** Only a command can change kernel settings, and only a reboot resets them. */
+const MAY_CHANGE_KERNEL: ReadonlySet<Fact['type']> = new Set([
+  'process/woke',
+  'container/started',
+  'container/typed',
+  'login/opened',
+  'machine/crashed',
+  'machine/booted',
+])
+
+const kernelOf = (world: World, name: string) => getSorted(world.machines, name)?.network.kernel
+
+export function changedNetworks(before: World, after: World, fact: Fact): readonly string[] | undefined {
+  if (before.faults === after.faults && !('terminal' in fact) && !MAY_CHANGE_KERNEL.has(fact.type)) return undefined
+  const names: string[] = []
+  visitDifferences(before.faults.cut, after.faults.cut, (link) => void names.push(...link.split(' ')))
+  // A machine that boots behind a partition cannot reach the API server.
+  if (after.faults.cut.size > 0)
+    visitDifferences(before.faults.down, after.faults.down, (name) => void names.push(name))
+  const compare = (name: string) => void (kernelOf(before, name) !== kernelOf(after, name) && names.push(name))
+  if ('machine' in fact) compare(fact.machine)
+  else visitDifferences(before.machines, after.machines, compare)
+  return names.length > 0 ? names : undefined
+}
