@@ -37,6 +37,7 @@ const assignments = (text: string): readonly (readonly [name: string, value: str
   [...text.replaceAll('\\\n', ' ').matchAll(/^[ \t]*(\w+)=(.*)/gm)].map(([, name, value]) => [name!, value!])
 
 export interface CommandLine {
+  readonly text: string
   readonly program: string
   readonly flags: readonly CommandFlag[]
 }
@@ -49,7 +50,7 @@ export function kubeletCommandLine(machine: Machine): CommandLine {
   const variables = new Map(assignments([...words.map(unquoted), ...files].join('\n')))
   const line = (valuesOf('ExecStart').at(-1) ?? '').replace(/\$\{?(\w+)\}?/g, (_, name) => variables.get(name) ?? '')
   const [program = '', ...args] = unquoted(line).trim().split(/\s+/)
-  return { program, flags: commandFlags(args) }
+  return { text: [program, ...args].join(' '), program, flags: commandFlags(args) }
 }
 
 const MISSING = 'no such file or directory'

@@ -15,7 +15,7 @@ import { scheduleAfter } from '../node-context.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { fileOn, KUBELET_DROP_IN } from './files.ts'
 import { formatJournalLine, journalOf, lastPid } from './journalctl.ts'
-import { exitStatusOf } from './kubelet-command-line.ts'
+import { exitStatusOf, kubeletCommandLine } from './kubelet-command-line.ts'
 import { listUnitFiles, listUnits, stateOf } from './unit-lists.ts'
 import { isUp, RESTART_DELAY, type Service, type ServiceName, serviceOn, servicesOf } from './unit-state.ts'
 import { programOf, serviceNamed, UNITS, unitPath, unitTitle } from './units.ts'
@@ -78,7 +78,7 @@ function statusText(host: NodeHost, name: ServiceName, { lines: maxLines }: Opti
   const service = serviceOn(machine, name)
   const [unit, dropIn] = filesOf(name)
   const pid = lastPid(machine, name)
-  const program = UNITS[name].command
+  const program = name === 'kubelet' ? kubeletCommandLine(machine).text : UNITS[name].command
   const outcome = `code=exited, status=${service.problem ? exitStatusOf(service.problem) : '0/SUCCESS'}`
   const up = isUp(service)
   const lines = [

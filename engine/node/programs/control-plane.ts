@@ -4,7 +4,7 @@
  *
  * Upstream: cmd/kube-apiserver, cmd/kube-controller-manager, cmd/kube-scheduler; go.etcd.io/etcd,
  * server/etcdmain
- * Left out: logs other than startup errors; errors for unknown flags.
+ * Left out: logs other than startup errors.
  */
 
 import { validateConfigFile } from '../../images/apiserver-config.ts'
