@@ -20,6 +20,7 @@ import { type NodeContext, record as recordEvent, scheduleAfter } from '../node-
 import { kubeletStarted, kubeletStopped, resumePods, updateNodeStatus } from '../node-registration.ts'
 import { NETWORK_NOT_READY } from '../node-status.ts'
 import { runtimeOf } from '../runtime/runtimes.ts'
+import { expiredCertificateError, withRotatedCertificate } from './certificate-rotation.ts'
 import { recordUnmodelledCniSettings } from './cni-settings.ts'
 import { isRuntimeUp } from './cri-sockets.ts'
 import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
@@ -75,7 +76,8 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
   startEnabledUnits(ctx)
   const kubelet = serviceOf(ctx, 'kubelet')
   if (!kubelet.wanted) return false
-  const problem = kubeletStartupError(ctx.machine)
+  ctx.machine = withRotatedCertificate(ctx.machine, ctx.at.now)
+  const problem = expiredCertificateError(ctx.machine, ctx.at.now) ?? kubeletStartupError(ctx.machine)
   if (problem) {
     if (problem !== kubelet.problem) updateUnit(ctx, 'kubelet', { problem }, 'failing')
     return false
