@@ -1,6 +1,6 @@
 /**
  * Applies the settings for Pods that a starting kubelet reads from its configuration file and flags: maxPods,
- * clusterDNS, clusterDomain, staticPodPath and allowedUnsafeSysctls.
+ * clusterDNS, clusterDomain, staticPodPath, allowedUnsafeSysctls and --node-labels.
  *
  * Upstream: cmd/kubelet/app/options/options.go, pkg/kubelet/apis/config/v1beta1/defaults.go
  * Left out: clusterDomain in a Pod's own FQDN; it changes only the DNS search path.
@@ -48,6 +48,12 @@ function settingsIn(config: JsonObject): KubeletSettings {
   }
 }
 
+/** The labels with which the kubelet registers its Node. They do not change a Node that exists. */
+const labelsFromFlags = (machine: Machine): readonly (readonly [key: string, value: string])[] =>
+  kubeletCommandLine(machine)
+    .flags.flatMap(({ name, value }) => (name === 'node-labels' ? listOf(value) : []))
+    .map((pair) => [pair.split('=')[0]!, pair.split('=')[1] ?? ''])
+
 export function withKubeletSettings(machine: Machine): Machine {
   const config = configWithFlags(machine)
   const { settings: before, ...kubelet } = machine.kubelet
@@ -56,8 +62,10 @@ export function withKubeletSettings(machine: Machine): Machine {
   const settings = { ...settingsIn(config), ...(pods !== defaultMaxPods && { defaultMaxPods }) }
   const path = settings.staticPodPath ?? STATIC_POD_PATH
   const hasFirstManifest = !machine.manifests && path !== '' && filesBelow(machine, path).size > 1
+  const labels = labelsFromFlags(machine)
   return {
     ...machine,
+    ...(labels.length > 0 && { labels: { ...machine.labels, ...Object.fromEntries(labels) } }),
     kubelet: Object.keys(settings).length > 0 ? { ...kubelet, settings } : kubelet,
     ...(pods !== machine.capacity.pods && { capacity: { ...machine.capacity, pods } }),
     ...(hasFirstManifest && { manifests: [] }),

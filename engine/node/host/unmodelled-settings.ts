@@ -53,13 +53,16 @@ const KUBELET_FIELDS: readonly string[] = [
   ...RESOURCE_FIELDS,
 ]
 
-function kubeletFields(machine: Machine): readonly string[] {
+export function unmodelledKubeletFields(config: JsonValue): readonly string[] {
   const written = parseYaml(kubeletConfiguration())
   const defaults = new Map(leavesOf(written.ok ? written.value : null, ''))
-  return changed(new Map(leavesOf(kubeletConfigOn(machine), '')), defaults).filter(
+  return changed(new Map(leavesOf(config, '')), defaults).filter(
     (path) => !KUBELET_FIELDS.some((field) => `${path}.`.startsWith(`${field}.`)),
   )
 }
+
+export const isModelledKubeletFlag = (name: string): boolean =>
+  own(SETTING_FLAGS, name) !== undefined || ['container-runtime-endpoint', 'fail-swap-on', 'node-labels'].includes(name)
 
 function kubeletFlags(machine: Machine): readonly string[] {
   const defaults = new Map([
@@ -71,7 +74,7 @@ function kubeletFlags(machine: Machine): readonly string[] {
   ])
   const flags = new Map(kubeletCommandLine(machine).flags.map(({ name, value }) => [name, value]))
   return changed(flags, defaults)
-    .filter((name) => !own(SETTING_FLAGS, name) && name !== 'container-runtime-endpoint' && name !== 'fail-swap-on')
+    .filter((name) => !isModelledKubeletFlag(name))
     .map((name) => `--${name}`)
 }
 
@@ -123,7 +126,7 @@ export function unmodelledServiceSettings(machine: Machine, service: ServiceName
   if (service === 'crio') return messageFor(`in ${CRIO_DIRECTORY}`, crioKeys(machine))
   if (service !== 'kubelet') return []
   return [
-    ...messageFor(`in ${KUBELET_CONFIG}`, kubeletFields(machine)),
+    ...messageFor(`in ${KUBELET_CONFIG}`, unmodelledKubeletFields(kubeletConfigOn(machine))),
     ...messageFor("on the kubelet's command line", kubeletFlags(machine)),
   ]
 }

@@ -1,15 +1,18 @@
 /** Validates the addresses and the ignored checks of `kubeadm init`. */
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { parseIpv4 } from '../../std/ipv4.ts'
-import type { ClusterOptions } from './config/cluster-configuration.ts'
 import { clusterOptionsOf } from './configuration.ts'
-import { type KubeadmContext, nodeContextOf, type Step } from './workflow.ts'
+import { type KubeadmContext, nodeContextOf, type Step, textAt } from './workflow.ts'
 
-/** The API server URL of a cluster with these options. */
-export const apiServerUrl = ({ endpoint = SERVER_HOST }: ClusterOptions): string =>
-  `https://${endpoint.includes(':') ? endpoint : `${endpoint}:${SERVER_PORT}`}`
+/** The API server URL in kubeconfigs. It has the address of the control plane endpoint, even if that is a name. */
+export const API_SERVER_URL = `https://${SERVER_HOST}:${SERVER_PORT}`
 
-export const serverOf = (ctx: KubeadmContext): string => apiServerUrl(clusterOptionsOf(ctx))
+/** Replaces the name in `HOST:PORT` with its address in the machine's /etc/hosts. The port defaults to 6443. */
+export function resolveEndpoint(ctx: KubeadmContext, endpoint: string): string {
+  const [host = '', port = SERVER_PORT] = endpoint.split(':')
+  const lines = (textAt(ctx, '/etc/hosts') ?? '').split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
+  return `${lines.find((words) => words.indexOf(host) > 0)?.[0] ?? host}:${port}`
+}
 
 const validateAdvertiseAddress = (address: string): string | undefined =>
   parseIpv4(address) === undefined
@@ -28,9 +31,11 @@ export const validateIgnoredChecks: Step = ({ flags }) => {
 
 /** The control plane endpoint is fixed in the simulation: it must be this machine or a load balancer in front of it. */
 function validateEndpoint(ctx: KubeadmContext): string | undefined {
-  const [endpointHost = ''] = serverOf(ctx).slice('https://'.length).split(':')
-  if (endpointHost !== SERVER_HOST)
-    return `kubefold models a control plane only at ${SERVER_HOST}, not at ${endpointHost}`
+  const { endpoint = SERVER_HOST } = clusterOptionsOf(ctx)
+  if (`https://${resolveEndpoint(ctx, endpoint)}` !== API_SERVER_URL) {
+    const advice = /^[\d.:]+$/.test(endpoint) ? '' : `; map the name to ${SERVER_HOST} in /etc/hosts`
+    return `kubefold models a control plane only at ${SERVER_HOST}:${SERVER_PORT}, not at ${endpoint}${advice}`
+  }
   const nodeAddress = nodeContextOf(ctx).machine.identity.address
   const isReachable = nodeAddress === SERVER_HOST || clusterOptionsOf(ctx).endpoint !== undefined
   return isReachable
@@ -47,5 +52,11 @@ export const validateInitOptions: Step = (ctx) => {
       advertised !== nodeAddress &&
       `kubefold supports only the machine's own address, ${nodeAddress}, as the advertise address`) ||
     validateEndpoint(ctx)
-  return fails ? { fails } : {}
+  if (fails) return { fails }
+  const { endpoint = SERVER_HOST } = clusterOptionsOf(ctx)
+  return endpoint.startsWith(SERVER_HOST)
+    ? {}
+    : {
+        err: `Warning: kubefold does not model names in kubeconfigs; they get ${API_SERVER_URL} instead of ${endpoint}\n`,
+      }
 }

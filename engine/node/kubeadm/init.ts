@@ -23,7 +23,7 @@ import {
   waitControlPlaneSteps,
   writeKubeconfig,
 } from './control-plane.ts'
-import { serverOf, validateIgnoredChecks, validateInitOptions } from './init-options.ts'
+import { API_SERVER_URL, validateIgnoredChecks, validateInitOptions } from './init-options.ts'
 import { kubeletConfigurationOf, kubeletStartSteps, waitKubeletSteps } from './kubelet.ts'
 import { manifestsFor } from './manifests.ts'
 import {
@@ -216,7 +216,7 @@ export const INIT_STEPS: readonly Step[] = [
   ...KUBECONFIGS.map(
     (name): Step =>
       (ctx) =>
-        writeKubeconfig(ctx, name, serverOf(ctx)),
+        writeKubeconfig(ctx, name, API_SERVER_URL),
   ),
   writeManifests,
   ...kubeletStartSteps(false),
@@ -242,7 +242,7 @@ export const INIT_STEPS: readonly Step[] = [
   applyStep('bootstrap-token', () => BOOTSTRAP_RBAC, ...RBAC_MESSAGES),
   applyStep(
     'bootstrap-token',
-    (ctx) => clusterInfo({ server: serverOf(ctx), authority: caCertOf(ctx) }),
+    (ctx) => clusterInfo({ server: API_SERVER_URL, authority: caCertOf(ctx) }),
     '[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace',
   ),
   finalize,
@@ -256,7 +256,7 @@ export const INIT_STEPS: readonly Step[] = [
     'proxy',
     applyStep(
       'addon/kube-proxy',
-      (ctx) => kubeProxy(clusterOptionsOf(ctx), serverOf(ctx), ctx.notes.proxy),
+      (ctx) => kubeProxy(clusterOptionsOf(ctx), API_SERVER_URL, ctx.notes.proxy),
       '[addons] Applied essential addon: kube-proxy',
     ),
   ),

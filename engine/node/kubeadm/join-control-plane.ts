@@ -16,7 +16,7 @@ import {
   writeKubeconfig,
 } from './control-plane.ts'
 import { addLearner, checkEtcd, etcdJoinError, promoteLearner } from './etcd-member.ts'
-import { apiServerUrl } from './init-options.ts'
+import { API_SERVER_URL } from './init-options.ts'
 import { type ControlPlaneNode, manifestsFor } from './manifests.ts'
 import { type CertSpec, certSpecsFor, PKI } from './pki.ts'
 import { CONTROL_PLANE_JOIN_CHECKS, preflightStep } from './preflight.ts'
@@ -119,7 +119,7 @@ const joinEtcd: Step = (ctx) => {
 const kubeconfig =
   (name: string): Step =>
   (ctx) =>
-    writeKubeconfig(ctx, name, apiServerUrl(clusterOptionsOf(ctx)))
+    writeKubeconfig(ctx, name, API_SERVER_URL)
 
 /** Skips the steps on worker nodes. */
 const controlPlaneOnly = (steps: readonly Step[]): readonly Step[] =>

@@ -19,7 +19,7 @@ import { stringAt } from './config/cluster-configuration.ts'
 import { loadJoinConfiguration } from './config/load.ts'
 import { nodeConfigurationOf } from './configuration.ts'
 import { localApiServerUrl } from './control-plane.ts'
-import { validateIgnoredChecks } from './init-options.ts'
+import { resolveEndpoint, validateIgnoredChecks } from './init-options.ts'
 import {
   CONTROL_PLANE_JOIN_STEPS,
   CONTROL_PLANE_JOINED,
@@ -97,7 +97,7 @@ function caPinError({ flags }: KubeadmContext, authority: string): string | unde
 }
 
 const discover: Step = (ctx) => {
-  const server = `https://${endpointOf(ctx)}`
+  const server = `https://${resolveEndpoint(ctx, endpointOf(ctx))}`
   const path = '/api/v1/namespaces/kube-public/configmaps/cluster-info'
   const { code, body, message } = callAs(ctx, { server }, ['GET', path])
   if (code !== 200)

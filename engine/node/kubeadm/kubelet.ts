@@ -52,7 +52,7 @@ export function configuredTaints(ctx: KubeadmContext): Machine['taints'] | undef
   })
 }
 
-/** Writes the kubelet's files, and sets the labels and taints that it registers its Node with. */
+/** Writes the kubelet's files, and sets the taints that it registers its Node with. */
 function configureKubelet(ctx: KubeadmContext): void {
   const endpoint = ctx.flags.text('cri-socket').replace(/^\//, 'unix:///') || RUNTIME_ENDPOINT
   const extraArgs = argumentsAt(nodeConfigurationOf(ctx), 'nodeRegistration.kubeletExtraArgs')
@@ -61,15 +61,8 @@ function configureKubelet(ctx: KubeadmContext): void {
     [KUBELET_CONFIG]: formatYaml({ ...parseMap(kubeletConfigurationOf(ctx)), containerRuntimeEndpoint: endpoint }),
     '/var/lib/kubelet/kubeadm-flags.env': `KUBELET_KUBEADM_ARGS="${extraArgs.map(([name, value]) => `--${name}=${value}`).join(' ')}"\n`,
   })
-  const pairs = extraArgs.flatMap(([name, value]) => (name === 'node-labels' ? value.split(',') : []))
-  const labels = Object.fromEntries(pairs.map((pair) => [pair.split('=')[0]!, pair.split('=')[1] ?? '']))
-  const nodeCtx = nodeContextOf(ctx)
-  const { machine } = nodeCtx
-  nodeCtx.machine = {
-    ...machine,
-    labels: { ...machine.labels, ...labels },
-    taints: configuredTaints(ctx) ?? machine.taints,
-  }
+  const [nodeCtx, taints] = [nodeContextOf(ctx), configuredTaints(ctx)]
+  if (taints) nodeCtx.machine = { ...nodeCtx.machine, taints }
 }
 
 const start: Step = (ctx) => {

@@ -47,7 +47,11 @@ function apiServerNames({ name, address }: ControlPlaneNode, options: ClusterOpt
   const service = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc']
   const qualified = `kubernetes.default.svc.${settingOf(options, 'networking.dnsDomain')}`
   const addresses = [serviceAddressOf(options, 'kubernetes'), address, SERVER_HOST]
-  return alternativeNames([name, ...service, qualified, ...addresses], options, 'apiServer.certSANs')
+  return alternativeNames(
+    [name, ...service, qualified, ...addresses, (options.endpoint ?? name).split(':')[0]!],
+    options,
+    'apiServer.certSANs',
+  )
 }
 
 const etcdNames = ({ name, address }: ControlPlaneNode, options: ClusterOptions, field: string): readonly string[] =>

@@ -36,7 +36,8 @@ const MODELLED_FLAGS: Readonly<Record<string, string>> = {
     requestheader-group-headers=X-Remote-Group requestheader-username-headers=X-Remote-User secure-port=6443
     service-account-issuer=https://kubernetes.default.svc.cluster.local service-account-key-file
     service-account-signing-key-file service-cluster-ip-range tls-cert-file tls-private-key-file`,
-  'kube-controller-manager': `${DELEGATED_AUTH} allocate-node-cidrs=true client-ca-file cluster-cidr cluster-name
+  'kube-controller-manager': `${DELEGATED_AUTH} allocate-node-cidrs client-ca-file cluster-cidr cluster-name
+    node-cidr-mask-size node-cidr-mask-size-ipv4
     cluster-signing-cert-file cluster-signing-key-file controllers=*,bootstrapsigner,tokencleaner
     requestheader-client-ca-file root-ca-file service-account-private-key-file service-cluster-ip-range
     use-service-account-credentials=true`,

@@ -5,7 +5,7 @@ import { parseYaml } from '../../std/yaml.ts'
 import { proxyConfiguration } from './default-configuration.ts'
 
 /** The dotted paths of the values that differ from the defaults. */
-export const changedPaths = (config: JsonObject, defaults: JsonObject): readonly string[] =>
+const changedPaths = (config: JsonObject, defaults: JsonObject): readonly string[] =>
   Object.entries(config).flatMap(([field, value]) => {
     const standard = own(defaults, field)
     if (isMap(value) && isMap(standard)) return changedPaths(value, standard).map((path) => `${field}.${path}`)

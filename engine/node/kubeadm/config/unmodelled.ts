@@ -1,10 +1,10 @@
 /** Finds the settings of a kubeadm configuration that have no effect in the simulation. */
 import { type JsonObject, type JsonValue, jsonEquals } from '../../../std/json-value.ts'
 import { own } from '../../../std/own.ts'
-import { kubeletConfiguration } from '../../host/kubelet-configuration.ts'
-import { changedPaths, unmodelledProxySettings } from '../../proxy/settings.ts'
+import { isModelledKubeletFlag, unmodelledKubeletFields } from '../../host/unmodelled-settings.ts'
+import { unmodelledProxySettings } from '../../proxy/settings.ts'
 import { manifestsFor } from '../manifests.ts'
-import { argumentsAt, CLUSTER_DEFAULTS, listAt, parseMap, stringAt, valueAt } from './cluster-configuration.ts'
+import { argumentsAt, CLUSTER_DEFAULTS, listAt, stringAt, valueAt } from './cluster-configuration.ts'
 import type { Documents } from './config-file.ts'
 
 export const DEFAULT_TIMEOUTS: JsonObject = {
@@ -30,13 +30,17 @@ const SKIPPABLE = [
 
 /** The flags of each component that take effect. */
 const MODELLED_FLAGS: Readonly<Record<string, readonly string[]>> = {
-  apiServer: ['audit-log-path', 'audit-policy-file', 'encryption-provider-config'],
+  apiServer: [
+    'audit-log-path',
+    'audit-policy-file',
+    'disable-admission-plugins',
+    'enable-admission-plugins',
+    'encryption-provider-config',
+  ],
   controllerManager: ['allocate-node-cidrs', 'cluster-cidr', 'node-cidr-mask-size', 'node-cidr-mask-size-ipv4'],
   scheduler: ['config'],
   'etcd.local': ['quota-backend-bytes'],
 }
-
-const KUBELET_FIELDS = ['clusterDNS', 'clusterDomain', 'containerRuntimeEndpoint', 'rotateCertificates']
 
 /** The paths whose value is set and is not the one that the simulation assumes. */
 const differing = (document: JsonObject, assumed: Readonly<Record<string, JsonValue>>): readonly string[] =>
@@ -86,17 +90,12 @@ const inNode = (node: JsonObject, { name, address }: LocalMachine): readonly str
   ...argumentsAt(node, 'nodeRegistration.kubeletExtraArgs')
     .filter(
       ([flag, value]) =>
-        flag !== 'node-labels' &&
+        !isModelledKubeletFlag(flag) &&
         own({ 'node-ip': address, 'hostname-override': name, 'cgroup-driver': 'systemd' }, flag) !== value,
     )
     .map(([flag]) => `nodeRegistration.kubeletExtraArgs[${flag}]`),
   ...listAt(node, 'skipPhases').flatMap((phase) => (SKIPPABLE.includes(String(phase)) ? [] : [`skipPhases[${phase}]`])),
 ]
-
-const inKubelet = (kubelet: JsonObject): readonly string[] =>
-  changedPaths(kubelet, parseMap(kubeletConfiguration())).filter(
-    (path) => !KUBELET_FIELDS.includes(path.split('.')[0]!),
-  )
 
 /** Each setting as its kind and path. */
 export function unmodelledSettings(
@@ -107,7 +106,7 @@ export function unmodelledSettings(
     ClusterConfiguration: inCluster,
     InitConfiguration: (document) => inNode(document, machine),
     JoinConfiguration: (document) => inNode(document, machine),
-    KubeletConfiguration: inKubelet,
+    KubeletConfiguration: unmodelledKubeletFields,
     KubeProxyConfiguration: unmodelledProxySettings,
   }
   return Object.entries(documents).flatMap(([kind, document]) =>

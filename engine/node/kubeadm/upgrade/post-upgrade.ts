@@ -9,7 +9,7 @@ import { RUNTIME_ENDPOINT } from '../../host/kubelet-configuration.ts'
 import { coredns, kubeProxy } from '../add-ons.ts'
 import { valueAt } from '../config/cluster-configuration.ts'
 import { clusterOptionsOf, configMapText, isControlPlane } from '../configuration.ts'
-import { apiServerUrl } from '../init-options.ts'
+import { API_SERVER_URL } from '../init-options.ts'
 import {
   applyObjects,
   type KubeadmContext,
@@ -66,7 +66,7 @@ function replaceAddOns(ctx: KubeadmContext): StepResult {
   const proxySettings = configMapText(ctx, `${KUBE_SYSTEM_PATH}/configmaps/kube-proxy`, 'config.conf')
   const problem = applyObjects(ctx, [
     ...(valueAt(options.fields, 'dns.disabled') ? [] : coredns(options)),
-    ...(valueAt(options.fields, 'proxy.disabled') ? [] : kubeProxy(options, apiServerUrl(options), proxySettings)),
+    ...(valueAt(options.fields, 'proxy.disabled') ? [] : kubeProxy(options, API_SERVER_URL, proxySettings)),
   ])
   return problem
     ? { fails: `error execution phase addon/coredns: ${problem}` }
