@@ -29,6 +29,26 @@ import { thirdPartyImages } from './third-party-images.ts'
 const guestbook = (tags: readonly string[]): ImageDefinition =>
   wrappedServerImage('guestbook-frontend', '/usr/local/bin/apache2-foreground', tags, 165, { tools: ['curl'] })
 
+/** The tags that published versions of kube-flannel.yml use. */
+const FLANNEL_TAGS = '26.3 26.4 26.6 26.7 27.0 27.2 27.3 27.4 28.1 28.2 28.3 28.4 28.5 28.6 28.7 28.8 28.9'
+  .split(' ')
+  .map((version) => `v0.${version}`)
+const FLANNEL_PLUGIN_TAGS = [
+  ...['6.2', '7.1', '8.0', '9.0', '9.1'].map((version) => `v1.${version}-flannel1`),
+  'v1.9.1-flannel2',
+  'v1.9.1-flannel3',
+]
+
+const flannelImage = (tag: string): ImageDefinition =>
+  serverImage('flanneld', '/opt/bin/flanneld', [tag], 32, {
+    shell: true,
+    files: { '/opt/bin/install-conf': '#!/bin/sh\ncp -f "$1" "$2"\n' },
+    executables: [
+      { path: '/opt/bin/flanneld', program: 'flanneld' },
+      { path: '/opt/bin/install-conf', program: 'shell' },
+    ],
+  })
+
 /** Placeholders for agnhost's TLS certificate and key. */
 const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nkubefold\n-----END CERTIFICATE-----\n'
 const KEY = '-----BEGIN PRIVATE KEY-----\nkubefold\n-----END PRIVATE KEY-----\n'
@@ -105,8 +125,11 @@ const IMAGES: Readonly<Record<string, readonly ImageDefinition[]>> = {
     ),
   ],
   ...controlPlaneImages,
-  'ghcr.io/flannel-io/flannel': [serverImage('flanneld', '/opt/bin/flanneld', ['v0.28.4'], 32, { shell: true })],
-  'ghcr.io/flannel-io/flannel-cni-plugin': [{ ...shellImage(['v1.8.0-flannel1'], 5.2), files: { '/flannel': '' } }],
+  'ghcr.io/flannel-io/flannel': FLANNEL_TAGS.map(flannelImage),
+  'ghcr.io/flannel-io/flannel-cni-plugin': FLANNEL_PLUGIN_TAGS.map((tag) => ({
+    ...shellImage([tag], 5.2),
+    files: { '/flannel': '' },
+  })),
   'registry.k8s.io/nginx-slim': [nginxImage(['0.8', '0.21', '0.24', '0.27'], 45)],
   'gcr.io/google-containers/busybox': [shellImage(['latest', '1.24', '1.27'], 0.7)],
   'registry.k8s.io/busybox': [shellImage(['latest', '1.27', '1.27.2', '1.24'], 0.7)],

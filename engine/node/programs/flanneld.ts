@@ -8,6 +8,8 @@
 
 import type { Node } from '../../api/types.generated.ts'
 import { defaultSignalAction, type ProgramOutput } from '../../images/program.ts'
+import { textResponse } from '../../images/web-server.ts'
+import { type HttpRequest, type HttpResponse, pathOf } from '../../std/http.ts'
 import { parseCidr } from '../../std/ipv4.ts'
 import { klogLine, type LogLevel } from '../../std/klog.ts'
 import { EPOCH } from '../../std/time.ts'
@@ -24,7 +26,7 @@ type LogEntry = readonly [level: LogLevel, caller: string, message: string]
 
 type Flags = readonly (readonly [name: string, value: string])[]
 
-const MODELLED_FLAGS = ['ip-masq', 'kube-subnet-mgr', 'iface', 'net-config-path']
+const MODELLED_FLAGS = ['ip-masq', 'kube-subnet-mgr', 'iface', 'net-config-path', 'healthz-port']
 
 /** The flags, preceded by the FLANNELD_* variables that stand for flags. */
 const flagsOf = ({ argv, environment }: NodeHost): Flags => [
@@ -128,13 +130,21 @@ function startupLog(host: NodeHost): readonly LogEntry[] {
 function start(host: NodeHost): ProgramOutput {
   const log = startupLog(host)
   const stderr = log.map(([level, caller, message]) => klogLine(level, EPOCH + host.now(), caller, message)).join('')
-  return log.at(-1)![0] === 'E' ? { stderr, exit: 1 } : { stderr }
+  if (log.at(-1)![0] === 'E') return { stderr, exit: 1 }
+  const port = Number(flagValues(flagsOf(host), 'healthz-port').at(-1))
+  return port > 0 ? { stderr, listens: [port] } : { stderr }
 }
+
+const healthResponse = (request: HttpRequest): HttpResponse =>
+  ['/healthz', '/readyz'].includes(pathOf(request))
+    ? textResponse('flanneld is running')
+    : textResponse('404 page not found\n', 404)
 
 export const flanneld: NodeProgram<null> = {
   run: (_state, input, host) => {
     if (input.type === 'signal')
       return [null, input.signal === 'SIGTERM' ? { exit: 0 } : defaultSignalAction(input.signal, host)]
+    if (input.type === 'http') return [null, { response: healthResponse(input.request) }]
     return [null, input.type === 'start' ? start(host) : {}]
   },
 }
