@@ -12,7 +12,7 @@ import { own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Machine } from '../machine-state.ts'
 import type { RuntimeName } from '../runtime/runtimes.ts'
-import { runtimeAt } from './cri-sockets.ts'
+import { hasSocketAt, runtimeAt } from './cri-sockets.ts'
 import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
 import { commandLineError } from './kubelet-command-line.ts'
 import { resourceSettingsError } from './resource-settings.ts'
@@ -104,13 +104,19 @@ export const unavailableError = (endpoint: string): string =>
 export const runtimeConnectionError = (endpoint: string): string =>
   `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${unavailableError(endpoint)}`
 
+/** The error of a CRI client for an endpoint at which no runtime answers. */
+export const criConnectionError = (machine: Machine, endpoint: string): string =>
+  hasSocketAt(machine, endpoint)
+    ? `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService`
+    : runtimeConnectionError(endpoint)
+
 function runError(machine: Machine, config: JsonObject): string | undefined {
   if (textOf(machine, KUBECONFIG) === undefined && textOf(machine, BOOTSTRAP_KUBECONFIG) === undefined)
     return `unable to load bootstrap kubeconfig: stat ${BOOTSTRAP_KUBECONFIG}: ${MISSING}`
   const authority = jsonAtPath(config, 'authentication', 'x509', 'clientCAFile')
   if (typeof authority === 'string' && !fileOn(machine, authority)) return `open ${authority}: ${MISSING}`
   const endpoint = runtimeEndpoint(machine, config)
-  return runtimeAt(machine, endpoint) ? undefined : runtimeConnectionError(endpoint)
+  return runtimeAt(machine, endpoint) ? undefined : criConnectionError(machine, endpoint)
 }
 
 /** Returns the error that makes the kubelet exit, or undefined if it starts. */

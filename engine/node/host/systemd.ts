@@ -22,6 +22,7 @@ import { NETWORK_NOT_READY } from '../node-status.ts'
 import { runtimeOf } from '../runtime/runtimes.ts'
 import { expiredCertificateError, withRotatedCertificate } from './certificate-rotation.ts'
 import { recordUnmodelledCniSettings } from './cni-settings.ts'
+import { containerdConfigError, containerdSettings } from './containerd-config.ts'
 import { isRuntimeUp } from './cri-sockets.ts'
 import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
 import { withKubeletSettings } from './kubelet-settings.ts'
@@ -29,7 +30,6 @@ import { apiServerDialError, configuredRuntime, kubeletConfigOn, kubeletStartupE
 import { configuredResolvConf } from './node-resolver.ts'
 import { DPKG_STATUS, parsePackages } from './packages.ts'
 import { applyResourceSettings } from './resource-settings.ts'
-import { configuredRuntimes } from './runtime-handlers.ts'
 import { onLogin } from './shell.ts'
 import { bootstrap } from './tls-bootstrap.ts'
 import {
@@ -117,7 +117,7 @@ function startEnabledUnits(ctx: NodeContext): void {
   ctx.machine = { ...ctx.machine, services: { ...services, bootId } }
   for (const name of SERVICE_NAMES.filter((one) => services[one])) {
     const { enabled } = services[name]!
-    const read = name === 'containerd' && { runtimes: configuredRuntimes(ctx.machine) }
+    const read = name === 'containerd' && containerdSettings(ctx.machine)
     updateUnit(ctx, name, { wanted: enabled, ...read }, enabled ? 'started' : 'stopped')
   }
 }
@@ -143,14 +143,6 @@ function retryKubelet(ctx: NodeContext): void {
   scheduleAfter(ctx, wait, { type: 'service/asked', service: 'kubelet', verb: 'retry' })
 }
 
-function containerdConfigError(machine: Machine): string | undefined {
-  const text = fileOn(machine, '/etc/containerd/config.toml')?.text ?? ''
-  const row = text.split('\n').findIndex((line) => /^\s*\[[^\]]*$/.test(line))
-  if (row < 0) return undefined
-  const column = text.split('\n')[row]!.trimEnd().length
-  return `failed to unmarshal TOML at row ${row + 1} column ${column}: toml: expected ']' to close table name`
-}
-
 const isOwnRuntimeUp = ({ machine }: NodeContext): boolean => isRuntimeUp(machine, runtimeOf(machine))
 
 function stopRuntimeService(ctx: NodeContext, name: ServiceName): void {
@@ -171,7 +163,7 @@ function startRuntimeService(ctx: NodeContext, name: ServiceName): void {
   if (isUp(serviceOf(ctx, name))) return
   if (name === 'docker') startRuntimeService(ctx, 'containerd')
   const problem = startupError(ctx, name)
-  const read = name === 'containerd' && { runtimes: configuredRuntimes(ctx.machine) }
+  const read = name === 'containerd' && containerdSettings(ctx.machine)
   updateUnit(ctx, name, { wanted: true, ...read, ...(problem && { problem }) }, problem ? 'failing' : 'started')
   if (problem) return
   recordUnmodelledSettings(ctx, name)

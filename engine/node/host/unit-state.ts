@@ -25,6 +25,8 @@ export interface Service {
   readonly asked?: string
   /** The runtime handlers that containerd read at its last start. */
   readonly runtimes?: Runtimes
+  /** Whether containerd's CRI plugin was disabled at its last start. */
+  readonly criDisabled?: boolean
 }
 
 export interface ServiceEvent {

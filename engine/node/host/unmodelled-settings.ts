@@ -8,11 +8,12 @@
 
 import { isMap, type JsonValue } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
-import { sortedValues } from '../../std/sorted.ts'
+import { sortedKeys, sortedValues } from '../../std/sorted.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Machine } from '../machine-state.ts'
 import { type NodeContext, record as recordEvent } from '../node-context.ts'
 import { nodeReference } from '../node-registration.ts'
+import { disabledPlugins, isCriPlugin } from './containerd-config.ts'
 import {
   BOOTSTRAP_KUBECONFIG,
   CONTAINERD_CONFIG,
@@ -95,7 +96,19 @@ const CONTAINERD_KEYS = /^version$|\.containerd\.runtimes\.[\w-]+\.(?:runtime_ty
 
 const containerdKeys = (machine: Machine): readonly string[] =>
   changed(tomlSettings(fileOn(machine, CONTAINERD_CONFIG)?.text ?? ''), tomlSettings(CONTAINERD_DEFAULTS)).filter(
-    (key) => !CONTAINERD_KEYS.test(key),
+    (key) => (key === 'disabled_plugins' ? !disabledPlugins(machine).every(isCriPlugin) : !CONTAINERD_KEYS.test(key)),
+  )
+
+const REGISTRY_HOSTS = '/etc/containerd/certs.d'
+
+/** The files that configure registry mirrors and certificates. */
+const registryHostFiles = (machine: Machine): readonly string[] =>
+  sortedKeys(filesBelow(machine, REGISTRY_HOSTS)).flatMap((path) => (path.endsWith('/hosts.toml') ? path.slice(1) : []))
+
+/** A real kubelet refuses to start after these are activated, unless failSwapOn is false. */
+const swapEntries = (machine: Machine): readonly string[] =>
+  [...(fileOn(machine, '/etc/fstab')?.text ?? '').matchAll(/^([^#\s]+)[ \t]+\S+[ \t]+swap\b/gm)].map(
+    ([, device]) => `swap on ${device}`,
   )
 
 const DOCKER_CONFIG = '/etc/docker/daemon.json'
@@ -121,13 +134,18 @@ function messageFor(place: string, names: readonly string[]): readonly string[] 
 
 /** The warnings for a service that starts now. */
 export function unmodelledServiceSettings(machine: Machine, service: ServiceName): readonly string[] {
-  if (service === 'containerd') return messageFor(`in ${CONTAINERD_CONFIG}`, containerdKeys(machine))
+  if (service === 'containerd')
+    return [
+      ...messageFor(`in ${CONTAINERD_CONFIG}`, containerdKeys(machine)),
+      ...messageFor(`in ${REGISTRY_HOSTS}`, registryHostFiles(machine)),
+    ]
   if (service === 'docker') return messageFor(`in ${DOCKER_CONFIG}`, dockerKeys(machine))
   if (service === 'crio') return messageFor(`in ${CRIO_DIRECTORY}`, crioKeys(machine))
   if (service !== 'kubelet') return []
   return [
     ...messageFor(`in ${KUBELET_CONFIG}`, unmodelledKubeletFields(kubeletConfigOn(machine))),
     ...messageFor("on the kubelet's command line", kubeletFlags(machine)),
+    ...messageFor('in /etc/fstab', swapEntries(machine)),
   ]
 }
 

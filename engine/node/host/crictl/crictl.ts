@@ -17,7 +17,7 @@ import { RUNTIMES, type RuntimeName, reportedVersion, runtimeOf } from '../../ru
 import { onSessionOpened, onSessionTyped } from '../../session.ts'
 import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from '../attachment.ts'
 import { runningRuntimes, runtimeAt } from '../cri-sockets.ts'
-import { CRI_SOCKET, runtimeConnectionError } from '../kubelet-startup.ts'
+import { CRI_SOCKET, criConnectionError } from '../kubelet-startup.ts'
 import { findContainer, inspect, logs, rm, stats, stop } from './containers.ts'
 import { parseCommandLine, valueOf } from './flags.ts'
 import { images, pull } from './images.ts'
@@ -98,7 +98,7 @@ function start(host: NodeHost, { argv, environment, files }: CommandHost): Attac
   const runtime = runtimeAt(machine, endpoint)
   return runtime
     ? runSubcommand(host, runtime, line.operands)
-    : [null, fail({ host }, runtimeConnectionError(endpoint))]
+    : [null, fail({ host }, criConnectionError(machine, endpoint))]
 }
 
 export const crictl = (host: NodeHost): Command<Attachment | null> => ({

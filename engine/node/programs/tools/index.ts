@@ -121,7 +121,7 @@ const TOOLS: Readonly<Record<string, CommandFactory>> = {
   ss: withArgv(ss),
   su: withArgv(su),
   swapoff: withArgv(() => ({})),
-  swapon: withArgv((_host, argv) => swapon(argv)),
+  swapon: withFiles((_host, command) => swapon(command)),
   systemctl: onHost('systemctl'),
   tcpdump: tcpdump as CommandFactory,
   telnet: telnet as CommandFactory,

@@ -9,11 +9,14 @@
 import type { CommandHost, CommandResult } from '../../../shell/command.ts'
 import type { NodeHost } from '../node-host.ts'
 
-/** Machines have no swap, so the listing is empty. */
-export const swapon = ([, ...args]: readonly string[]): CommandResult =>
-  args.every((arg) => /^(-[as]|--(all|show|summary))$/.test(arg))
-    ? {}
-    : { err: 'swapon: kubefold does not model swap\n', code: 1 }
+/** Machines have no swap, so the listing is empty, and `-a` succeeds only if /etc/fstab has no swap entry. */
+export function swapon({ argv: [, ...args], files }: CommandHost): CommandResult {
+  const fstab = files.read('/etc/fstab')
+  const hasEntry = typeof fstab === 'string' && /^[^#\n]+\sswap\s/m.test(fstab)
+  const isNoOp = (arg: string): boolean =>
+    /^(-s|--show|--summary)$/.test(arg) || (/^(-a|--all)$/.test(arg) && !hasEntry)
+  return args.every(isNoOp) ? {} : { err: 'swapon: kubefold does not model swap\n', code: 1 }
+}
 
 /** `sudo su -` does nothing for root. */
 export const su = ({ user }: NodeHost, [, ...args]: readonly string[]): CommandResult =>
