@@ -27,6 +27,7 @@ const CLUSTERS: Readonly<Record<string, ClusterOptions>> = {
   'kubeadm-flags.txt': { nodes: 1, bare: true },
   'certificate-expiry.txt': { nodes: 1, controlPlanes: 1 },
   'kube-proxy-stopped.txt': { nodes: 1, controlPlanes: 1 },
+  'kubeadm-cri-socket.txt': { nodes: 1, bare: true },
   'kubeadm-reset.txt': { nodes: 2, bare: true },
   'kubeadm-refusals.txt': { nodes: 2, bare: true },
   'kubeadm-as-printed.txt': { nodes: 1, bare: true },

@@ -7,24 +7,24 @@
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchImage, pullTime } from '../../images/registry/registry.ts'
 import { seconds } from '../../std/time.ts'
-import { RUNTIME_ENDPOINT } from '../host/kubelet-configuration.ts'
-import { runtimeConnectionError } from '../host/kubelet-startup.ts'
-import { isUp, servicesOf } from '../host/unit-state.ts'
-import type { NodeContext } from '../node-context.ts'
+import { runtimeAt } from '../host/cri-sockets.ts'
+import { criConnectionError } from '../host/kubelet-startup.ts'
 import { scheduleNodeStatusUpdate } from '../node-registration.ts'
 import { imageOnDisk, withImage } from '../runtime/image-store.ts'
+import { criEndpointOf } from './cri-socket.ts'
 import { type KubeadmContext, nodeContextOf, type StepResult } from './workflow.ts'
 
 /** Returns the connection error if the container runtime is down. */
-export const criError = ({ machine }: NodeContext): string | undefined =>
-  isUp(servicesOf(machine).containerd)
-    ? undefined
-    : `failed to create new CRI runtime service: ${runtimeConnectionError(RUNTIME_ENDPOINT)}`
+export function criError(ctx: KubeadmContext): string | undefined {
+  const [{ machine }, endpoint] = [nodeContextOf(ctx), criEndpointOf(ctx)]
+  if (runtimeAt(machine, endpoint)) return undefined
+  return `failed to create new CRI runtime service: ${criConnectionError(machine, endpoint)}`
+}
 
 /** Pulls one image, and reports how long that takes. */
 export function pullImage(ctx: KubeadmContext, image: string): StepResult {
   const nodeCtx = nodeContextOf(ctx)
-  const problem = criError(nodeCtx)
+  const problem = criError(ctx)
   if (problem) return { fails: problem }
   const reference = parseImage(image)
   if (isInvalidReference(reference)) return { fails: `failed to pull image ${image}: ${reference.problem}` }

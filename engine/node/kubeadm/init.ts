@@ -5,6 +5,7 @@
  * Upstream: cmd/kubeadm/app/cmd/init.go and phases/init
  * Left out: single phases other than upload-certs.
  */
+
 import { parseDuration } from '../../std/duration.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { minutes, seconds } from '../../std/time.ts'
@@ -23,6 +24,7 @@ import {
   waitControlPlaneSteps,
   writeKubeconfig,
 } from './control-plane.ts'
+import { chooseCriSocket } from './cri-socket.ts'
 import { API_SERVER_URL, validateIgnoredChecks, validateInitOptions } from './init-options.ts'
 import { kubeletConfigurationOf, kubeletStartSteps, waitKubeletSteps } from './kubelet.ts'
 import { manifestsFor } from './manifests.ts'
@@ -203,6 +205,7 @@ const CERTIFICATES = certSpecsFor({ name: '', address: '' })
 
 export const INIT_STEPS: readonly Step[] = [
   loadInitConfiguration(true),
+  chooseCriSocket,
   (ctx) => ({ ...validateCertificateKey(ctx), ...validateIgnoredChecks(ctx) }),
   validateInitOptions,
   (ctx) => ({

@@ -6,6 +6,7 @@
  * Left out: file and URL discovery, single phases. A control plane kubelet gets its certificate before its local API
  * server is up.
  */
+
 import type { ConfigMap, Node } from '../../api/types.generated.ts'
 import { JWS_KEY_PREFIX, signDetached } from '../../kinds/core/secret/bootstrap-token.ts'
 import { textOfBase64 } from '../../std/base64.ts'
@@ -19,6 +20,7 @@ import { stringAt } from './config/cluster-configuration.ts'
 import { loadJoinConfiguration } from './config/load.ts'
 import { nodeConfigurationOf } from './configuration.ts'
 import { localApiServerUrl } from './control-plane.ts'
+import { chooseCriSocket } from './cri-socket.ts'
 import { resolveEndpoint, validateIgnoredChecks } from './init-options.ts'
 import {
   CONTROL_PLANE_JOIN_STEPS,
@@ -196,6 +198,7 @@ Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 
 export const JOIN_STEPS: readonly Step[] = [
   loadJoinConfiguration,
+  chooseCriSocket,
   (ctx) => ({ ...validateCertificateKey(ctx), ...validateIgnoredChecks(ctx) }),
   validateJoinFlags,
   ...inPhase('preflight', printStep('[preflight] Running pre-flight checks'), (ctx) =>

@@ -165,7 +165,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   },
   'config print join-defaults': { flags: {}, steps: CONFIG_STEPS.joinDefaults },
   'config validate': { flags: CONFIG_FLAG, steps: CONFIG_STEPS.validate },
-  reset: { flags: { force: { ...boolFlag('Do not ask.'), short: 'f' } }, steps: RESET_STEPS },
+  reset: { flags: { ...CRI_SOCKET_FLAG, force: { ...boolFlag('Do not ask.'), short: 'f' } }, steps: RESET_STEPS },
   'upgrade plan': { flags: { ...PREFLIGHT_FLAGS, ...unmodelled(UNMODELLED_UPGRADE_FLAGS) }, steps: PLAN_STEPS },
   'upgrade apply': {
     flags: {

@@ -3,11 +3,12 @@
  *
  * Upstream: cmd/kubeadm/app/phases/kubelet
  */
+
 import { formatDuration } from '../../std/duration.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { KUBELET_CONFIG, kubeletSettings } from '../host/files.ts'
-import { kubeletConfiguration, RUNTIME_ENDPOINT } from '../host/kubelet-configuration.ts'
+import { kubeletConfiguration } from '../host/kubelet-configuration.ts'
 import { isUp, servicesOf } from '../host/unit-state.ts'
 import type { Machine } from '../machine-state.ts'
 import { scheduleAfter } from '../node-context.ts'
@@ -22,6 +23,7 @@ import {
   valueAt,
 } from './config/cluster-configuration.ts'
 import { clusterOptionsOf, nodeConfigurationOf } from './configuration.ts'
+import { criEndpointOf } from './cri-socket.ts'
 import { type KubeadmContext, nodeContextOf, printStep, type Step, writeFiles } from './workflow.ts'
 
 const FLAGS = '[kubelet-start] Writing kubelet environment file with flags to file "/var/lib/kubelet/kubeadm-flags.env"'
@@ -54,7 +56,7 @@ export function configuredTaints(ctx: KubeadmContext): Machine['taints'] | undef
 
 /** Writes the kubelet's files, and sets the taints that it registers its Node with. */
 function configureKubelet(ctx: KubeadmContext): void {
-  const endpoint = ctx.flags.text('cri-socket').replace(/^\//, 'unix:///') || RUNTIME_ENDPOINT
+  const endpoint = criEndpointOf(ctx)
   const extraArgs = argumentsAt(nodeConfigurationOf(ctx), 'nodeRegistration.kubeletExtraArgs')
   writeFiles(ctx, {
     ...kubeletSettings(endpoint),

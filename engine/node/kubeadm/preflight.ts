@@ -52,7 +52,7 @@ function dirAvailableCheck(path: string): Check {
 }
 
 const checkRuntime = (ctx: KubeadmContext): CheckResult => {
-  const problem = criError(nodeContextOf(ctx))
+  const problem = criError(ctx)
   return problem ? { errors: [`could not connect to the container runtime: ${problem}`] } : {}
 }
 

@@ -3,12 +3,18 @@
  *
  * Upstream: cmd/kubeadm/app/cmd/reset.go
  */
+
 import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH, seconds } from '../../std/time.ts'
+import { runtimeAt } from '../host/cri-sockets.ts'
 import { recordsIn } from '../kubelet/compact-pod.ts'
 import { scheduleAfter } from '../node-context.ts'
+import { runtimeOf } from '../runtime/runtimes.ts'
+import { formatWarnings } from './config/load.ts'
+import { chooseCriSocketForReset, criEndpointOf } from './cri-socket.ts'
 import { removeEtcdMember } from './etcd-member.ts'
+import { criError } from './images.ts'
 import { nodeContextOf, printStep, type Step } from './workflow.ts'
 
 const CONFIGURATIONS = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'].map(
@@ -40,14 +46,19 @@ const stop: Step = (ctx) => {
   return { out: '[reset] Stopping the kubelet service\n', takes: seconds(1) }
 }
 
-/** Kills the containers, because the stopped kubelet no longer will. */
+/** Kills the containers of the chosen runtime, because the stopped kubelet no longer will. */
 const killContainers: Step = (ctx) => {
   const nodeCtx = nodeContextOf(ctx)
-  for (const record of recordsIn(nodeCtx.machine))
+  const isOwnRuntime = runtimeAt(nodeCtx.machine, criEndpointOf(ctx)) === runtimeOf(nodeCtx.machine)
+  const problem = criError(ctx)
+  const err = problem
+    ? formatWarnings(ctx, [['cleanupnode.go:105', `[reset] Failed to remove containers: ${problem}`]])
+    : ''
+  for (const record of isOwnRuntime ? recordsIn(nodeCtx.machine) : [])
     for (const { id, state } of record.runtime.containers)
       if (state === 'running')
         scheduleAfter(nodeCtx, 0, { type: 'process/killed', pod: record.pod.metadata.uid, container: id })
-  return { out: '[reset] Unmounting mounted directories in "/var/lib/kubelet"\n', takes: seconds(1) }
+  return { out: '[reset] Unmounting mounted directories in "/var/lib/kubelet"\n', err, takes: seconds(1) }
 }
 
 /** Removes the etcd member and its data directory. */
@@ -69,6 +80,7 @@ const remove: Step = ({ files }) => {
 }
 
 export const RESET_STEPS: readonly Step[] = [
+  chooseCriSocketForReset,
   requireForce,
   printStep('[preflight] Running pre-flight checks'),
   removeData,

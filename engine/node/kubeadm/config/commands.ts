@@ -3,6 +3,7 @@
  *
  * Upstream: cmd/kubeadm/app/cmd/config.go
  */
+
 import { seriesOf } from '../../../images/registry/releases.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import { own } from '../../../std/own.ts'
@@ -10,6 +11,7 @@ import { formatYaml } from '../../../std/yaml.ts'
 import { kubeletConfiguration, RUNTIME_ENDPOINT } from '../../host/kubelet-configuration.ts'
 import { proxyConfiguration } from '../../proxy/default-configuration.ts'
 import { clusterOptionsOf } from '../configuration.ts'
+import { chooseCriSocket } from '../cri-socket.ts'
 import { pullImage } from '../images.ts'
 import { BOOTSTRAP_GROUP } from '../objects.ts'
 import { type KubeadmContext, kubeadmVersionOf, machineName, pathFrom, type Step, writeFiles } from '../workflow.ts'
@@ -117,6 +119,6 @@ export const CONFIG_STEPS = {
   joinDefaults: [printJoinDefaults],
   list: [loadInitConfiguration(false), (ctx) => ({ out: `${imagesOf(ctx).join('\n')}\n` })],
   migrate: [migrate],
-  pull: [loadInitConfiguration(false), ...IMAGE_NAMES.flatMap((_name, at) => pullSteps(at))],
+  pull: [loadInitConfiguration(false), chooseCriSocket, ...IMAGE_NAMES.flatMap((_name, at) => pullSteps(at))],
   validate: [validate],
 } as const satisfies Readonly<Record<string, readonly Step[]>>

@@ -5,10 +5,10 @@
 import { klogLine } from '../../../std/klog.ts'
 import { EPOCH } from '../../../std/time.ts'
 import { KUBELET_CONFIG } from '../../host/files.ts'
-import { RUNTIME_ENDPOINT } from '../../host/kubelet-configuration.ts'
 import { coredns, kubeProxy } from '../add-ons.ts'
 import { valueAt } from '../config/cluster-configuration.ts'
 import { clusterOptionsOf, configMapText, isControlPlane } from '../configuration.ts'
+import { criEndpointOf } from '../cri-socket.ts'
 import { API_SERVER_URL } from '../init-options.ts'
 import {
   applyObjects,
@@ -26,7 +26,7 @@ export const configureKubelet: Step = (ctx) => {
   const directory = tempDirectory(ctx, 'kubeadm-kubelet-config')
   const warning = `Using temporary directory ${directory} for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR`
   const text = configMapText(ctx, `${KUBE_SYSTEM_PATH}/configmaps/kubelet-config`, 'kubelet')
-  const own = text.replace('containerRuntimeEndpoint: ""', `containerRuntimeEndpoint: ${RUNTIME_ENDPOINT}`)
+  const own = text.replace('containerRuntimeEndpoint: ""', `containerRuntimeEndpoint: ${criEndpointOf(ctx)}`)
   writeFiles(ctx, { [`${directory}/config.yaml`]: textAt(ctx, KUBELET_CONFIG) ?? '', [KUBELET_CONFIG]: own })
   return {
     err: klogLine('W', EPOCH + ctx.now, 'postupgrade.go:105', warning, 640),
