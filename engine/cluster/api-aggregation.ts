@@ -11,7 +11,7 @@ import type { APIService, Node, Pod, Service } from '../api/types.generated.ts'
 import type { HttpRequest } from '../apiserver/http/message.ts'
 import { parseUrl } from '../apiserver/http/url.ts'
 import type { User } from '../apiserver/request.ts'
-import type { AggregatedRequest, AggregatedResponse, ComponentRequest } from '../apiserver/server.ts'
+import type { AggregatedRequest, AggregatedResponse } from '../apiserver/server.ts'
 import type { ProxyResponse } from '../apiserver/subresources/proxy.ts'
 import { getObject, listObjects } from '../etcd/store.ts'
 import type { MetricsServerState } from '../images/metrics-server.ts'
@@ -85,19 +85,11 @@ const remoteUserHeaders = ({ name, groups }: User) => [
   ...groups.map((group) => ['X-Remote-Group', group] as const),
 ]
 
-/** Handles a request that the API server delegates to an extension API server or to a component's HTTP endpoint. */
-export const handleDelegatedRequest = (
-  routes: Routes,
-  world: World,
-  query: AggregatedRequest | ComponentRequest,
-): AggregatedResponse =>
-  'program' in query ? routes.serveForApiServer(world, query) : proxyToApiService(routes, world, query)
-
 /**
  * Proxies a request to the APIService's backend. Changes to the backend's state are kept only if the caller provides
  * `call`.
  */
-function proxyToApiService(
+export function proxyToApiService(
   routes: Routes,
   world: World,
   { api, user, http, call }: AggregatedRequest,

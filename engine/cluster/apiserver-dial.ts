@@ -12,6 +12,7 @@ import type { Pod, Service } from '../api/types.generated.ts'
 import { SERVER_HOST } from '../apiserver/address.ts'
 import { pickServiceEndpoint } from '../apiserver/subresources/proxy.ts'
 import { getObject } from '../etcd/store.ts'
+import { GO_DIAL_ERRORS } from '../images/http-clients.ts'
 import type { FetchFailure } from '../images/program.ts'
 import { type NetworkLocation, OUTSIDE } from '../node/network/packet.ts'
 import { type Connection, connect } from '../node/network/trace.ts'
@@ -68,4 +69,12 @@ export function dialAddress(world: World, address: string, port: number): Dialle
   if (node === undefined) return { error: 'refused', address }
   const options = { attempt: world.happened }
   return resultOf(world, connect(machinesOf(world), { of: 'machine', node }, address, port, 'tcp', options), address)
+}
+
+const KUBELET_PORT = 10_250
+
+/** Why the network keeps the API server from the kubelet at this address; undefined if it does not. */
+export function kubeletConnectionError(world: World, address: string): string | undefined {
+  const connection = connectFromApiServer(world, address, KUBELET_PORT)
+  return connection.error && GO_DIAL_ERRORS[failureOf(connection, address).error].replace('connect: ', '')
 }

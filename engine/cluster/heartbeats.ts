@@ -11,9 +11,10 @@ import type { ServerContext } from '../apiserver/server.ts'
 import { leaseAsOf, nodeAsOf } from '../node/heartbeat.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
-import { handleDelegatedRequest } from './api-aggregation.ts'
 import type { Routes } from './routes.ts'
 import type { World } from './world.ts'
+
+const network = part<typeof import('./traffic.ts')>('network')
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
 
@@ -23,7 +24,8 @@ const NODE_LEASES = 'kube-node-lease'
 export const serverHooksOf = (routes: Routes, world: World): Pick<ServerContext, 'present' | 'behind' | 'runs'> => ({
   present: withCurrentHeartbeats(world),
   runs: (program) => isRunning(world, program),
-  behind: (query) => handleDelegatedRequest(routes, world, query),
+  behind: (query) =>
+    'program' in query ? routes.serveForApiServer(world, query) : network().proxyToApiService(routes, world, query),
 })
 
 /** With a control plane on machines, one running instance is sufficient. */

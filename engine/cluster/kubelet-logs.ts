@@ -9,17 +9,14 @@ import type { Status } from '../api/status.ts'
 import { badRequest } from '../apiserver/status-errors.ts'
 import { type KubeletRequest, kubeletUnreachableError } from '../apiserver/subresources/kubelet.ts'
 import { getObject } from '../etcd/store.ts'
-import { GO_DIAL_ERRORS } from '../images/http-clients.ts'
 import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import { type LogOptions, readContainerLog } from '../node/log.ts'
-import type { Machine } from '../node/machine-state.ts'
 import { latestContainer } from '../node/runtime/cri.ts'
 import { own } from '../std/own.ts'
+import { part } from '../std/part.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
 import { instantOf } from '../std/time.ts'
-import { connectFromApiServer } from './apiserver-dial.ts'
-import { failureOf } from './network.ts'
 import type { World } from './world.ts'
 
 /** The error for an unreachable kubelet; undefined if it is reachable. */
@@ -30,16 +27,12 @@ export function kubeletDialError(world: World, query: KubeletRequest): Status | 
   const isListening = machine?.kubelet.running || machine?.kubelet.cutOff
   const cause = isDown
     ? 'no route to host'
-    : (networkError(world, machine) ?? (isListening ? undefined : 'connection refused'))
+    : (network().kubeletConnectionError(world, machine.identity.address) ??
+      (isListening ? undefined : 'connection refused'))
   return cause === undefined ? undefined : kubeletUnreachableError(query, machine?.identity.address ?? node, cause)
 }
 
-const KUBELET_PORT = 10_250
-
-function networkError(world: World, { identity: { address } }: Machine): string | undefined {
-  const connection = connectFromApiServer(world, address, KUBELET_PORT)
-  return connection.error && GO_DIAL_ERRORS[failureOf(connection, address).error].replace('connect: ', '')
-}
+const network = part<typeof import('./traffic.ts')>('network')
 
 export function uidOf(world: World, { namespace, pod }: KubeletRequest): string {
   const found = getObject(world.server.store, 'pods', `${namespace}/${pod}`)

@@ -3,12 +3,12 @@ import { part } from '../std/part.ts'
 import type { Routes } from './routes.ts'
 import { send } from './send.ts'
 
-const network = part<typeof import('./traffic.ts')>('network')
+export const networkPart = part<typeof import('./traffic.ts')>('network')
 
 export const LAZY_ROUTES: Routes = {
   send,
-  serveProgramRequest: (world, request) => network().ROUTES.serveProgramRequest(world, request),
-  serveEndpoint: (world, to, request) => network().ROUTES.serveEndpoint(world, to, request),
-  serveForApiServer: (world, request) => network().ROUTES.serveForApiServer(world, request),
-  networkOf: (ctx) => network().ROUTES.networkOf(ctx),
+  serveProgramRequest: (world, request) => networkPart().ROUTES.serveProgramRequest(world, request),
+  serveEndpoint: (world, to, request) => networkPart().ROUTES.serveEndpoint(world, to, request),
+  serveForApiServer: (world, request) => networkPart().ROUTES.serveForApiServer(world, request),
+  networkOf: (ctx) => networkPart().ROUTES.networkOf(ctx),
 }

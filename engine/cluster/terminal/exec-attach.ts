@@ -7,7 +7,7 @@ import { failure, type Status } from '../../api/status.ts'
 import { badRequest } from '../../apiserver/status-errors.ts'
 import type { KubeletRequest } from '../../apiserver/subresources/kubelet.ts'
 import type { MachineFact } from '../../node/fact.ts'
-import { CRI_SOCKET, unavailableError } from '../../node/host/kubelet-startup.ts'
+import { RUNTIMES, runtimeOf, unavailableError } from '../../node/runtime/runtimes.ts'
 import {
   closeSession,
   containerState,
@@ -97,7 +97,8 @@ function startError(world: World, { stderr = '' }: Streamed): Status | undefined
 export function execInContainer(world: World, target: KubeletRequest, request: StreamRequest): StreamResult {
   const { node, container } = target
   const pod = uidOf(world, target)
-  if (!machineOf(world, node).runtimeUp) return [world, badRequest(unavailableError(CRI_SOCKET))]
+  const endpoint = RUNTIMES[runtimeOf(machineOf(world, node))].endpoint.replace('/var/run/', '/run/')
+  if (!machineOf(world, node).runtimeUp) return [world, badRequest(unavailableError(endpoint))]
   if (request.stream === undefined && !runningContainer(machineOf(world, node), pod, container))
     return [world, badRequest(`container not found ("${container}")`)]
   const dispatch: Dispatch = (state, fact) => onMachineFact(state, node, fact)

@@ -4,11 +4,11 @@ import { part } from '../../std/part.ts'
 import { hasSorted, sortedKeys } from '../../std/sorted.ts'
 import type { FaultFact } from '../fact.ts'
 import { onFault } from '../faults/faults.ts'
+import { networkPart } from '../lazy-routes.ts'
 import type { World } from '../world.ts'
 import { cloudCommand } from './cloud-command.ts'
 import { explainScheduling } from './explain-scheduling-command.ts'
 import { HOME } from './terminal.ts'
-import { traceFrom } from './trace-command.ts'
 
 interface CommandContext {
   world: World
@@ -69,7 +69,7 @@ export const teachingCommands = (ctx: CommandContext): Readonly<Record<string, C
   kubefold,
   ...cloudCommand(ctx),
   trace: simpleCommand(
-    ({ argv }) => traceFrom(ctx.world, argv),
+    ({ argv }) => networkPart().traceFrom(ctx.world, argv),
     'Trace the network path of a TCP connection: trace POD HOST:PORT',
   ),
   // An alias from an earlier release. Without a description, `help` does not list it.

@@ -29,14 +29,13 @@ import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
 import { isIdle, takeTypeAhead, withScript, withSyntaxError } from '../../shell/state.ts'
 import { parseDuration } from '../../std/duration.ts'
 import { part } from '../../std/part.ts'
-import { isEgressCall, performEgressCall } from '../apiserver-egress.ts'
 import type { ExternalCommand } from '../external-client.ts'
 import type { UserFact } from '../fact.ts'
 import { serverHooksOf } from '../heartbeats.ts'
 import { ADMINISTRATOR, TOKENS } from '../identities.ts'
 import { withPage } from '../internet.ts'
 import { isLogAtEnd, kubeletDialError, logOptions, logText } from '../kubelet-logs.ts'
-import { LAZY_ROUTES } from '../lazy-routes.ts'
+import { LAZY_ROUTES, networkPart } from '../lazy-routes.ts'
 import { atOf, scheduleFact, terminalOf, type World, withTerminal } from '../world.ts'
 import { helmCommand, kubectlCommand } from './api-clients.ts'
 import { attachToContainer, execInContainer } from './exec-attach.ts'
@@ -82,7 +81,8 @@ interface Stream {
 const kubeletCalls =
   (ctx: TerminalContext, { query = {}, body }: HttpRequest, stream: Stream) =>
   (service: string, payload: unknown): unknown => {
-    if (isEgressCall(service)) return performEgressCall(LAZY_ROUTES, ctx, service, payload)
+    if (service === 'proxy' || service === 'webhook')
+      return networkPart().performEgressCall(LAZY_ROUTES, ctx, service, payload)
     const kubeletRequest: KubeletRequest = { ...(payload as KubeletRequest), parameters: query }
     const dialError = kubeletDialError(ctx.world, kubeletRequest)
     if (dialError) return dialError

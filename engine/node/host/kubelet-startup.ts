@@ -11,7 +11,7 @@ import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../.
 import { own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Machine } from '../machine-state.ts'
-import type { RuntimeName } from '../runtime/runtimes.ts'
+import { type RuntimeName, unavailableError } from '../runtime/runtimes.ts'
 import { hasSocketAt, runtimeAt } from './cri-sockets.ts'
 import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
 import { commandLineError } from './kubelet-command-line.ts'
@@ -97,9 +97,6 @@ export function configuredRuntime(machine: Machine): RuntimeName | undefined {
   const parsed = parseYaml(textOf(machine, KUBELET_CONFIG) ?? '')
   return runtimeAt(machine, runtimeEndpoint(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {}))
 }
-
-export const unavailableError = (endpoint: string): string =>
-  `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: ${MISSING}"`
 
 export const runtimeConnectionError = (endpoint: string): string =>
   `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${unavailableError(endpoint)}`

@@ -28,3 +28,7 @@ export const runtimeOf = ({ runtime }: { readonly runtime?: RuntimeName }): Runt
 /** The version in a runtime's answer to the CRI's Version request. */
 export const reportedVersion = (name: RuntimeName): string =>
   (name === 'containerd' ? 'v' : '') + RUNTIMES[name].version
+
+/** gRPC's error for a runtime that does not listen at its endpoint. */
+export const unavailableError = (endpoint: string): string =>
+  `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: no such file or directory"`
