@@ -13,6 +13,7 @@ import {
   isHook,
   markText,
   not,
+  protocolName,
   rangesText,
   type TableView,
 } from './iptables-save.ts'
@@ -160,7 +161,7 @@ function ruleLine(table: TableView, chain: string, rule: Rule, index: number, op
   return [
     hasLineNumbers ? `${String(index + 1).padEnd(4)} ` : '',
     isVerbose ? counts.join('') : '',
-    `${nameOf(rule.target).padEnd(9)} ${rule.isProtocolNegated ? '!' : ' '}${(rule.protocol ?? 'all').padEnd(4)} -- `,
+    `${nameOf(rule.target).padEnd(9)} ${rule.isProtocolNegated ? '!' : ' '}${protocolName(rule.protocol ?? 'all').padEnd(4)} -- `,
     isVerbose ? ` ${interfaceColumn(rule.input, options)}${interfaceColumn(rule.output, options)}` : '',
     rangeColumn(rule.source, options),
     rangeColumn(rule.destination, options),

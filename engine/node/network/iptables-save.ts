@@ -95,6 +95,9 @@ function printTarget(target: Target, isManual = false): string {
 const printRange = (flag: string, range: Range | undefined): string[] =>
   range ? [`${not(range)}${flag} ${range.cidr.text}`] : []
 
+/** In /etc/protocols, IP-in-IP is `ipencap`, and `ipip` is another protocol. */
+export const protocolName = (protocol: string): string => (protocol === 'ipip' ? 'ipencap' : protocol)
+
 const printInterface = (flag: string, pattern: InterfacePattern | undefined): string[] =>
   pattern ? [`${not(pattern)}${flag} ${pattern.name}`] : []
 
@@ -108,7 +111,7 @@ export function printRule(chain: string, rule: Rule): string {
     ...printRange('-d', rule.destination),
     ...printInterface('-i', rule.input),
     ...printInterface('-o', rule.output),
-    ...(rule.protocol ? [`${rule.isProtocolNegated ? '! ' : ''}-p ${rule.protocol}`] : []),
+    ...(rule.protocol ? [`${rule.isProtocolNegated ? '! ' : ''}-p ${protocolName(rule.protocol)}`] : []),
     ...rule.matches.map((match) =>
       rule.isManual && match.match === 'comment'
         ? `-m comment --comment ${quoted(match.comment)}`
