@@ -18,7 +18,7 @@ import { type NetworkLocation, OUTSIDE } from '../node/network/packet.ts'
 import { type Connection, connect } from '../node/network/trace.ts'
 import { getSorted, hasSorted, sortedEntries } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
-import { failureOf, machinesOf, type Reached, reachedServer } from './network.ts'
+import { failureOf, forLongLivedConnections, type Reached, reachedServer } from './network.ts'
 import { atOf, storeOf, type World } from './world.ts'
 
 export type Dialled = Reached | FetchFailure
@@ -32,7 +32,7 @@ export function apiServerLocation({ controlPlane, faults }: World): NetworkLocat
 
 /** `node` is the machine that has the address, if the caller knows it. */
 export function connectFromApiServer(world: World, address: string, port: number, node?: string): Connection {
-  const { judge, ...network } = machinesOf(world)
+  const { judge, ...network } = forLongLivedConnections(world)
   // The address of the control plane behind a stand-in node is unknown, so no ipBlock could be said to exclude it.
   const isPoliced = node === undefined || !getSorted(world.machines, node)?.isStandIn
   const topology = { ...network, ...(judge && isPoliced && { judge }), ...(node && { outsideRoute: () => node }) }
@@ -68,7 +68,11 @@ export function dialAddress(world: World, address: string, port: number): Dialle
   const [node] = sortedEntries(world.machines).find(([name]) => !hasSorted(world.faults.down, name)) ?? []
   if (node === undefined) return { error: 'refused', address }
   const options = { attempt: world.happened }
-  return resultOf(world, connect(machinesOf(world), { of: 'machine', node }, address, port, 'tcp', options), address)
+  return resultOf(
+    world,
+    connect(forLongLivedConnections(world), { of: 'machine', node }, address, port, 'tcp', options),
+    address,
+  )
 }
 
 const KUBELET_PORT = 10_250

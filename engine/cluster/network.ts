@@ -138,6 +138,12 @@ export function machinesOf(world: World): NetworkTopology {
   }
 }
 
+/** The network for the control plane's long-lived connections, which a full conntrack table does not interrupt. */
+export const forLongLivedConnections = (world: World): NetworkTopology => ({
+  ...machinesOf(world),
+  assuredFlows: () => 0,
+})
+
 /** The kernel rules installed by kube-proxy, the kubelet, Flannel and the NetworkPolicy agent. */
 export function rulesOf(world: World, name: string): KernelRules {
   const proxy = proxyingOn(world, name)

@@ -18,7 +18,7 @@ import { hasSorted, sortedKeys } from '../std/sorted.ts'
 import { ROUTES } from './api-endpoint.ts'
 import { dialErrorText } from './apiserver-egress.ts'
 import { kubeletIdentity } from './effects.ts'
-import { failureOf, machinesOf } from './network.ts'
+import { failureOf, forLongLivedConnections } from './network.ts'
 import { machineOf, scheduleFact, storeOf, type World, withMachine } from './world.ts'
 
 const controlPlaneNodes = ({ controlPlane }: World): readonly string[] =>
@@ -35,7 +35,7 @@ function apiServerAddresses(world: World): readonly string[] {
 /** The kubelet's error if the network keeps it from every API server. */
 function cutOffError(world: World, node: string): string | undefined {
   if (hasSorted(world.faults.down, node) || controlPlaneNodes(world).includes(node)) return undefined
-  const network = machinesOf(world)
+  const network = forLongLivedConnections(world)
   const connections = apiServerAddresses(world).map((address) =>
     connect(network, { of: 'machine', node }, address, SERVER_PORT),
   )
