@@ -268,6 +268,7 @@ export const formatJournalLine = (machine: Machine, { at, from, text }: JournalL
   `${formatTimestamp(at)} ${machine.name} ${from}: ${text}\n`
 
 interface JournalOptions {
+  readonly isKernel: boolean
   readonly units: readonly ServiceName[]
   readonly maxLines: number
   readonly since: Millis
@@ -314,6 +315,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   '--quiet': 'q',
   '--boot': 'b',
   '--grep': 'g',
+  '--dmesg': 'k',
 }
 
 const WITH_VALUE = 'unSog'
@@ -355,6 +357,7 @@ function parseOptions(argv: readonly string[], now: Millis): JournalOptions | st
   if ('problem' in pattern) return `Bad pattern "${source}": ${pattern.problem}\n`
   return {
     pattern,
+    isKernel: flags.has('k'),
     units: units.flatMap((unit) => serviceNamed(unit) ?? []),
     maxLines: Number(flags.get('n')?.[0] || (follows || flags.has('n') ? 10 : Number.POSITIVE_INFINITY)),
     since: instant,
@@ -364,8 +367,13 @@ function parseOptions(argv: readonly string[], now: Millis): JournalOptions | st
   }
 }
 
+const kernelLines = ({ at, machine }: NodeContext): readonly JournalLine[] =>
+  at.outside!()
+    .packetLog(machine.name)
+    .messages.map((message) => ({ ...message, from: 'kernel' }))
+
 function formatJournal({ ctx }: ReturnType<NodeHost['kernel']>, options: JournalOptions): string {
-  const lines = journalOf(ctx, options.units).filter(
+  const lines = (options.isKernel ? kernelLines(ctx) : journalOf(ctx, options.units)).filter(
     ({ at, text }) => at >= options.since && options.pattern.test(text),
   )
   const shown =
