@@ -128,7 +128,7 @@ cka:
       - en: Services and networking
         zh-cn: 服务与网络
         lessons: [networking/services, networking/dns, troubleshooting/broken-paths]
-        tasks: [troubleshooting/broken-paths, cka/lost-property]
+        tasks: [troubleshooting/broken-paths, troubleshooting/host-firewall, troubleshooting/mtu-mismatch, cka/lost-property]
 ckad:
   - en: Application design and build
     zh-cn: 应用设计与构建

@@ -1,0 +1,28 @@
+id: troubleshooting/host-firewall
+level: fix
+minutes: 15
+world: { nodes: 2, seed: 571 }
+scene:
+  apply: [scene/shop.yaml]
+  onNodes:
+    node-2: |
+      iptables -A INPUT -i lo -j ACCEPT
+      iptables -A INPUT -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT
+      iptables -A INPUT -p icmp -j ACCEPT
+      iptables -A INPUT -p tcp --dport 22 -j ACCEPT
+      iptables -A INPUT -j DROP
+tasks:
+  overlay:
+    weight: 2
+    check:
+      all:
+        - { reach: "catalog:80", from: { name: frontend }, message: no-overlay }
+        - { reach: "172.18.0.4:10256", from: { name: frontend }, not: true, message: firewall-open }
+    keep:
+      - { object: { resource: pods, name: frontend } }
+      - { object: { resource: pods, name: catalog } }
+  kubelet:
+    check:
+      all:
+        - { command: kubectl logs catalog, contains: catalog started, message: no-logs }
+        - { reach: "172.18.0.4:10256", from: { name: frontend }, not: true, message: firewall-open }
