@@ -74,3 +74,13 @@ test.each(['--tail=2', '--since=2s'])('kubectl logs --follow %s goes on after th
   expect(numbers.length).toBeGreaterThan(10)
   expect(numbers).toEqual(numbers.map((_, index) => numbers[0]! + index))
 })
+
+test('a complete Deployment that loses its Pods is not requeued every second', () => {
+  const { run, advance, world } = cluster({ nodes: 1 })
+  run('kubectl create deployment web --image=nginx; kubectl rollout status deployment web; kubectl cordon node-1')
+  run('kubectl delete pods -l app=web')
+  advance('20m')
+  const before = world().happened
+  advance('1h')
+  expect(world().happened - before).toBeLessThan(300)
+})

@@ -191,5 +191,7 @@ export function deadlineIn(deployment: Deployment, status: DeploymentStatus, now
   const progressing = findCondition(status, 'Progressing')
   if (!hasDeadline(deployment) || !progressing) return undefined
   if (isComplete(deployment, status) || progressing.reason === TIMED_OUT) return undefined
+  // A rollout that has completed cannot time out, even if it loses its Pods later.
+  if (progressing.reason === PROGRESS_DONE) return undefined
   return Math.max(deadlineOf(deployment, progressing) - now, 0) + seconds(1)
 }
