@@ -14,7 +14,7 @@ import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
 import type { Routes } from './routes.ts'
 import type { World } from './world.ts'
 
-const network = part<typeof import('./traffic.ts')>('network')
+const aggregation = part<typeof import('./api-aggregation.ts')>('network')
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
 
@@ -25,7 +25,7 @@ export const serverHooksOf = (routes: Routes, world: World): Pick<ServerContext,
   present: withCurrentHeartbeats(world),
   runs: (program) => isRunning(world, program),
   behind: (query) =>
-    'program' in query ? routes.serveForApiServer(world, query) : network().proxyToApiService(routes, world, query),
+    'program' in query ? routes.serveForApiServer(world, query) : aggregation().proxyToApiService(routes, world, query),
 })
 
 /** With a control plane on machines, one running instance is sufficient. */

@@ -32,7 +32,7 @@ export function kubeletDialError(world: World, query: KubeletRequest): Status | 
   return cause === undefined ? undefined : kubeletUnreachableError(query, machine?.identity.address ?? node, cause)
 }
 
-const network = part<typeof import('./traffic.ts')>('network')
+const network = part<typeof import('./apiserver-dial.ts')>('network')
 
 export function uidOf(world: World, { namespace, pod }: KubeletRequest): string {
   const found = getObject(world.server.store, 'pods', `${namespace}/${pod}`)

@@ -1,8 +1,6 @@
 /** Entry points of the lazy part "network": everything that answers a request, whether to a Pod, a webhook or the API server over HTTP. */
 
-export { proxyToApiService } from './api-aggregation.ts'
 export { onHttpFact, ROUTES, readerFor, serveProgramRequest } from './api-endpoint.ts'
-export { kubeletConnectionError } from './apiserver-dial.ts'
 export { performEgressCall } from './apiserver-egress.ts'
 export { callCloudProvider } from './cloud-api.ts'
 export { onDnsAnswered } from './coredns-server.ts'

@@ -1,5 +1,7 @@
 /** Routing, kube-proxy rules and CoreDNS. Loaded at the first connection between programs. */
+import { proxyToApiService } from '../cluster/api-aggregation.ts'
+import { kubeletConnectionError } from '../cluster/apiserver-dial.ts'
 import * as network from '../cluster/traffic.ts'
 import { registerPart } from '../std/part.ts'
 
-registerPart('network', network)
+registerPart('network', { ...network, kubeletConnectionError, proxyToApiService })
