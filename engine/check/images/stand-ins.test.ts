@@ -13,7 +13,7 @@ function configured(...rules: readonly ImageRule[]): Cluster {
 }
 
 function apply({ run }: Cluster, object: object): void {
-  expect(run(`kubectl apply -f - <<'EOF'\n${JSON.stringify(object)}\nEOF`).err).toBe('')
+  expect(run(`kubectl apply -f - <<'EOF'\n${JSON.stringify(object)}\nEOF`).code).toBe(0)
 }
 
 function start(target: Cluster, container: object, spec: object = {}, name = 'web'): void {
