@@ -43,7 +43,7 @@ function HeaderStack({ step: { header, before, tunnel }, strings }: Omit<DetailP
   const vni = tunnel.vni === undefined ? '' : ` (VNI ${tunnel.vni})`
   return (
     <div class="packet-header is-outer">
-      <b>{`${strings.outer} · ${tunnel.outer.protocol} · ${tunnel.name}${vni}`}</b>
+      <b>{`${strings.outer} · ${[...new Set([tunnel.outer.protocol, tunnel.name])].join(' · ')}${vni}`}</b>
       <Fields header={tunnel.outer} strings={strings} />
       {inner}
     </div>
