@@ -1,7 +1,8 @@
 /** Routing, kube-proxy rules and CoreDNS. Loaded at the first connection between programs. */
+import { checkReachability } from '../check/grading/reach.ts'
 import { proxyToApiService } from '../cluster/api-aggregation.ts'
 import { kubeletConnectionError } from '../cluster/apiserver-dial.ts'
 import * as network from '../cluster/traffic.ts'
 import { registerPart } from '../std/part.ts'
 
-registerPart('network', { ...network, kubeletConnectionError, proxyToApiService })
+registerPart('network', { ...network, checkReachability, kubeletConnectionError, proxyToApiService })

@@ -12,16 +12,17 @@ import { groupsOf } from '../../apiserver/implicit-groups.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, type LoggedChange, listObjects } from '../../etcd/store.ts'
 import { own } from '../../std/own.ts'
-import { part } from '../../std/part.ts'
+import { part, part } from '../../std/part.ts'
 import { isSameAnswer } from './answers.ts'
 import { checkAvailability } from './background-activity.ts'
 import type { Check, Exercise, Subject, Task, Where } from './exercise.ts'
 import { checkExternalRequest } from './external-request.ts'
 import { checkKept } from './kept.ts'
-import { checkReachability } from './reach.ts'
 import { failingPaths, isSubject, objectsOf, subjectName, valueAt, valueText } from './selection.ts'
 import { checkVersionSkew } from './skew.ts'
 import { checkAdmission, checkCommandOutput, checkEventually, checkThroughout } from './what-if.ts'
+
+const network = part<typeof import('./reach.ts')>('network')
 
 const checks = part<typeof import('../spec/command.ts')>('checks')
 
@@ -141,7 +142,7 @@ function checkPodsReach(world: World, check: Extract<Check, { reach: unknown }>)
   const subject = { ...check.from, resource: 'pods' }
   const pods = objectsOf(world, subject) as readonly Pod[]
   if (pods.length === 0) return notFoundFailure(world, subject)
-  return pods.map((pod) => checkReachability(world, pod, check)).find((failure) => failure !== undefined)
+  return pods.map((pod) => network().checkReachability(world, pod, check)).find((failure) => failure !== undefined)
 }
 
 function checkCount(
