@@ -7,6 +7,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { type LoggedChange, objectChangesSince } from '../../etcd/store.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
+import { firedFaults } from './fired-faults.ts'
 import {
   type Always,
   descriptionOfProperty,
@@ -21,7 +22,7 @@ import {
 export interface MonitoredRun {
   readonly world: World
   readonly broken: readonly PropertyViolation[]
-  /** The `sometimes` properties that have been reached. */
+  /** The descriptions of the properties that were exercised or reached, and the names of the faults that fired. */
   readonly seen: ReadonlySet<string>
   readonly facts: number
 }
@@ -65,20 +66,54 @@ function checkChange(
   }
 }
 
+/** The descriptions of the properties that this write is the first to exercise or reach. */
+function newlyCovered(
+  properties: ResourceProperties,
+  change: LoggedChange,
+  { world, seen }: Pick<MonitoredRun, 'world' | 'seen'>,
+  fact: Fact,
+): readonly string[] {
+  const { before, after } = change
+  const covered: string[] = []
+  if (after)
+    for (const property of properties.always)
+      if (!seen.has(property.always) && isTouched(property, before, after))
+        if (property.exercised?.(after, world) ?? true) covered.push(property.always)
+  for (const { eachStep, exercised } of properties.eachStep)
+    if (!seen.has(eachStep) && (exercised?.(change, world, fact) ?? true)) covered.push(eachStep)
+  for (const { eventually, exercised } of properties.eventually)
+    if (!seen.has(eventually) && exercised?.(change, world)) covered.push(eventually)
+  for (const property of properties.sometimes)
+    if (!seen.has(property.sometimes) && property.seen(change, world)) covered.push(property.sometimes)
+  return covered
+}
+
+const withSeen = (seen: ReadonlySet<string>, names: readonly string[]): ReadonlySet<string> =>
+  names.every((name) => seen.has(name)) ? seen : new Set([...seen, ...names])
+
+/** A property that was false had something to judge, whatever its `exercised` says. */
+export const withExercised = (monitored: MonitoredRun, violations: readonly PropertyViolation[]): MonitoredRun => ({
+  ...monitored,
+  seen: withSeen(
+    monitored.seen,
+    violations.map(({ sentence }) => sentence),
+  ),
+})
+
 function checkStep(index: PropertyIndex, monitored: MonitoredRun, world: World, fact: Fact): MonitoredRun {
   const facts = monitored.facts + 1
-  let { seen, broken } = monitored
+  const { broken } = monitored
+  let seen = withSeen(monitored.seen, firedFaults(monitored.world, world, fact, monitored.seen))
   const { revision: from, collections } = storeOf(monitored.world)
   if (storeOf(world).collections === collections) return { world, broken, seen, facts }
   const found: PropertyViolation[] = []
   for (const change of objectChangesSince(storeOf(world), from) ?? []) {
     const properties = index.forResource(change.resource)
     checkChange(properties, change, world, fact, found)
-    for (const property of properties.sometimes)
-      if (!seen.has(property.sometimes) && property.seen(change, world)) seen = new Set([...seen, property.sometimes])
+    seen = withSeen(seen, newlyCovered(properties, change, { world, seen }, fact))
   }
-  if (found.length > 0) broken = [...broken, ...found]
-  return { world, broken, seen, facts }
+  if (found.length === 0) return { world, broken, seen, facts }
+  return withExercised({ world, broken: [...broken, ...found], seen, facts }, found)
 }
 
 /** Runs until the given time, checking after each fact. Stops at the first violation. */

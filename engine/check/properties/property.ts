@@ -3,6 +3,9 @@
  * live display all use them.
  *
  * Most are defined per object, so that only changed objects are checked after each fact.
+ *
+ * A property is exercised in a run if it had something to judge. `exercised` says when that is. It only feeds the
+ * coverage report and never skips a check, so a mistake in it cannot hide a violation.
  */
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Fact } from '../../cluster/fact.ts'
@@ -20,6 +23,8 @@ export interface Violation {
 
 interface WithRationale {
   readonly because: string
+  /** Whether a cluster can exercise the property at all, given its initial world. By default every cluster can. */
+  readonly appliesTo?: (world: World) => boolean
 }
 
 /** An invariant. It is checked for each changed object of the resource. */
@@ -28,6 +33,8 @@ export interface Always extends WithRationale {
   readonly of: ResourceName
   /** The part of the object that the invariant depends on. The check is skipped while it is reference-equal. */
   readonly predicates?: (object: KubeObject) => unknown
+  /** Whether this object is one that the invariant constrains. By default every changed object is. */
+  readonly exercised?: (object: KubeObject, world: World) => boolean
   readonly broken: (object: KubeObject, world: World) => string | undefined
 }
 
@@ -36,6 +43,8 @@ export interface EachStep extends WithRationale {
   readonly eachStep: string
   /** Only writes of this resource; all when absent. */
   readonly of?: ResourceName
+  /** Whether this write is one that the property constrains. By default every write is. */
+  readonly exercised?: (change: LoggedChange, world: World, fact: Fact) => boolean
   readonly broken: (change: LoggedChange, world: World, fact: Fact) => string | undefined
 }
 
@@ -43,6 +52,13 @@ export interface EachStep extends WithRationale {
 export interface Eventually extends WithRationale {
   readonly eventually: string
   readonly within: Millis
+  /** The resource whose writes `exercised` receives; all when absent. */
+  readonly of?: ResourceName
+  /**
+   * Whether this write gives the cluster something to converge on. The property also counts as exercised if it is
+   * false when the faults stop.
+   */
+  readonly exercised?: (change: LoggedChange, world: World) => boolean
   readonly broken: (world: World) => readonly Violation[]
 }
 
@@ -96,6 +112,8 @@ export interface ResourceProperties {
   readonly always: readonly Always[]
   readonly eachStep: readonly EachStep[]
   readonly sometimes: readonly Sometimes[]
+  /** The liveness properties that a write can exercise. */
+  readonly eventually: readonly Eventually[]
 }
 
 /** Properties indexed by resource, so that a change checks only the relevant ones. */
@@ -110,6 +128,9 @@ function propertiesFor(properties: readonly Property[], resource: ResourceName):
     always: withUniformShape(relevant.filter((property) => 'always' in property)),
     eachStep: withUniformShape(relevant.filter((property) => 'eachStep' in property)),
     sometimes: withUniformShape(relevant.filter((property) => 'sometimes' in property)),
+    eventually: withUniformShape(
+      relevant.filter((property) => 'eventually' in property).filter(({ exercised }) => exercised),
+    ),
   }
 }
 

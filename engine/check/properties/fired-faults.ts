@@ -1,0 +1,132 @@
+/**
+ * Detects the faults that had an effect. Injecting a fault is not enough: a client may send no request to lose, and a
+ * stalled watch may have no event to hold back.
+ */
+
+import type { Fact } from '../../cluster/fact.ts'
+import { dispatchWatchEvents } from '../../cluster/watch-dispatch.ts'
+import { NO_FAULTS, storeOf, type World } from '../../cluster/world.ts'
+import { withoutApiFaults } from '../../controllers/cloud/provider.ts'
+import { getSorted, hasSorted, sortedEntries, sortedKeys, sortedValues } from '../../std/sorted.ts'
+
+export interface FaultType {
+  readonly name: string
+  /** Whether the fault can occur in a cluster, given its initial world. By default it can. */
+  readonly appliesTo?: (world: World) => boolean
+  /** Whether the fault had an effect in the step from `before` to `after`. */
+  readonly fired: (before: World, after: World, fact: Fact) => boolean
+}
+
+type Fired = FaultType['fired']
+
+const wentDown = (before: World, after: World, name: string): boolean =>
+  !hasSorted(before.faults.down, name) && hasSorted(after.faults.down, name)
+
+const controllerCrashed: Fired = (before, after, fact) =>
+  fact.type === 'component/crashed' &&
+  hasSorted(before.controllers, fact.client) &&
+  wentDown(before, after, fact.client)
+
+/** The controller had sent some requests of a reconcile, and had more to send. */
+const crashedBetweenWrites: Fired = (before, after, fact) =>
+  fact.type === 'component/crashed' &&
+  controllerCrashed(before, after, fact) &&
+  sortedValues(getSorted(before.controllers, fact.client)!.plans).some(({ commands, next }) =>
+    commands.slice(0, next).some((command) => command.do === 'ask'),
+  )
+
+const isKubeletRunning = (world: World, name: string): boolean =>
+  getSorted(world.machines, name)?.kubelet.running === true
+
+const kubeletCrashed: Fired = (before, after, fact) =>
+  fact.type === 'component/crashed' && isKubeletRunning(before, fact.client) && !isKubeletRunning(after, fact.client)
+
+/** A request used up a pending loss. */
+const lost =
+  (answer: boolean): Fired =>
+  (before, after, fact) => {
+    const client = fact.type === 'request/arrived' ? fact.client : fact.type === 'ask/arrived' ? fact.from : undefined
+    const loss = client === undefined ? undefined : getSorted(before.faults.losing, client)
+    return loss?.answer === answer && getSorted(after.faults.losing, client!) !== loss
+  }
+
+const isDelivering = (world: World, client: string): boolean =>
+  (getSorted(world.controllers, client) ?? getSorted(world.cohorts, client))?.delivering === true
+
+/** Dispatches the step's writes again without the stall, to see whether a stalled client would have received one. */
+const eventHeldBack: Fired = (before, after, fact) => {
+  if (after.faults.stalled.size === 0 || storeOf(before).collections === storeOf(after).collections) return false
+  const resumed = { ...after, faults: { ...after.faults, stalled: NO_FAULTS.stalled } }
+  const dispatched = dispatchWatchEvents(before, resumed, 'client' in fact ? fact.client : undefined)
+  return sortedKeys(after.faults.stalled).some(
+    (client) => isDelivering(dispatched, client) && !isDelivering(after, client),
+  )
+}
+
+const mustRelist = (world: World, client: string): boolean =>
+  ((getSorted(world.controllers, client)?.behind ?? getSorted(world.cohorts, client))?.seen.revision ?? 0) < 0
+
+const relisted: Fired = (before, after, fact) =>
+  fact.type === 'changes/delivered' && mustRelist(before, fact.client) && !mustRelist(after, fact.client)
+
+/** A cut link matters only if it changes what a control plane component or a container can reach. */
+const partitioned: Fired = (before, after, fact) =>
+  fact.type === 'link/cut' &&
+  after.faults.cut.size > before.faults.cut.size &&
+  (after.controlPlane !== before.controlPlane || after.machines !== before.machines)
+
+const cloudRequestFailed: Fired = (before, after, fact) => {
+  if (fact.type !== 'request/arrived' || before.cloud?.failure === undefined) return false
+  const controller = getSorted(before.controllers, fact.client)!
+  const plan = getSorted(controller.plans, fact.key)
+  const request = plan?.commands.slice(plan.next).find((command) => command.do === 'ask')
+  return Boolean(request?.beyond) && getSorted(after.controllers, fact.client) !== controller
+}
+
+const loadBalancerDelayed: Fired = ({ cloud: before }, { cloud, now }) =>
+  before !== undefined &&
+  cloud !== undefined &&
+  before.balancers !== cloud.balancers &&
+  sortedEntries(cloud.balancers).some(
+    ([name, { readyAt }]) =>
+      readyAt !== getSorted(before.balancers, name)?.readyAt && readyAt > now + withoutApiFaults(cloud).slowness,
+  )
+
+const inCloud = (world: World): boolean => world.cloud !== undefined
+
+export const FAULT_TYPES: readonly FaultType[] = [
+  { name: 'a controller crashed', fired: controllerCrashed },
+  { name: 'a controller crashed between two writes of one reconcile', fired: crashedBetweenWrites },
+  {
+    name: 'the scheduler crashed',
+    fired: (before, after, { type }) => type === 'component/crashed' && wentDown(before, after, 'kube-scheduler'),
+  },
+  { name: 'a kubelet crashed', fired: kubeletCrashed },
+  { name: 'a request was lost', fired: lost(false) },
+  { name: 'a request took effect and its response was lost', fired: lost(true) },
+  { name: 'a stalled watch held back an event', fired: eventHeldBack },
+  { name: 'a dropped watch forced a relist', fired: relisted },
+  {
+    name: 'a machine lost power',
+    fired: (before, after, fact) => fact.type === 'machine/crashed' && wentDown(before, after, fact.machine),
+  },
+  {
+    name: 'a partition cut off a control plane component or a client in a Pod',
+    appliesTo: (world) => world.controlPlane !== undefined && world.machines.size > 1,
+    fired: partitioned,
+  },
+  {
+    name: 'a cloud instance was stopped',
+    appliesTo: inCloud,
+    fired: (before, after, { type }) => type === 'cloud/touched' && after.faults.down.size > before.faults.down.size,
+  },
+  { name: 'a request to the cloud provider failed', appliesTo: inCloud, fired: cloudRequestFailed },
+  { name: 'a load balancer was provisioned late', appliesTo: inCloud, fired: loadBalancerDelayed },
+]
+
+/** The names of the faults that fired in one step, except those already `seen`. */
+export function firedFaults(before: World, after: World, fact: Fact, seen: ReadonlySet<string>): readonly string[] {
+  const names: string[] = []
+  for (const { name, fired } of FAULT_TYPES) if (!seen.has(name) && fired(before, after, fact)) names.push(name)
+  return names
+}
