@@ -4,44 +4,32 @@
  *
  * Left out: exhaustive state exploration.
  */
-import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import { actMonitored, type MonitoredRun, pendingLiveness, runMonitored, startMonitoring } from './monitor.ts'
+import { generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './plan.ts'
 import type { Property, PropertyIndex, PropertyViolation } from './property.ts'
 import { indexProperties } from './property.ts'
 
-/** An action and its delay after the previous one. */
-export interface PlannedAction {
-  readonly after: Millis
-  readonly fact: Fact
-}
+export type { Plan, PlannedAction } from './plan.ts'
 
-export type Plan = readonly PlannedAction[]
-
-export interface SearchTask {
+export interface SearchTask extends PlanSpace {
   /** Builds the initial world for a seed. */
   readonly begin: (seed: number) => World
   readonly properties: readonly Property[]
-  /** The generator of faults and user actions. */
-  readonly actions: fc.Arbitrary<Fact>
   /** The facts that start the recovery phase. By default all faults are healed. */
   readonly recovery?: readonly Fact[]
-  readonly maxActions?: number
   readonly runs: number
-  readonly seed: number
-  /** An exclusive upper bound on world seeds. */
-  readonly worlds?: number
   /** The maximum number of shrink attempts. Each is a full run. */
   readonly maxShrinks?: number
   /** Called after each run, including shrink runs. */
   readonly onRun?: (runs: number) => void
-  /** The usual maximum delay between actions. Some delays are up to 20 times longer. */
-  readonly pause?: Millis
 }
 
 export interface Counterexample {
+  /** The number of the run that failed, from 0. */
+  readonly run?: number
   readonly seed: number
   readonly plan: Plan
   readonly broken: readonly PropertyViolation[]
@@ -49,12 +37,16 @@ export interface Counterexample {
   readonly shrinks: number
 }
 
-export interface SearchReport {
+/** Plain data that adds up over runs, threads and shards. Runs for shrinking are not counted. */
+export interface SearchTotals {
   readonly runs: number
   readonly facts: number
-  readonly found: Counterexample | undefined
   /** How many runs saw each `sometimes`. */
   readonly seen: Readonly<Record<string, number>>
+}
+
+export interface SearchReport extends SearchTotals {
+  readonly found: Counterexample | undefined
 }
 
 const HEAL_ALL: readonly Fact[] = [{ type: 'calm/restored' }]
@@ -114,44 +106,69 @@ function recover(index: PropertyIndex, monitored: MonitoredRun): MonitoredRun {
   return state
 }
 
-/**
- * Most delays are short, so that actions overlap. Some are long enough for a lease to expire or a rollout to finish.
- */
-const pauses = (pause: Millis): fc.Arbitrary<Millis> =>
-  fc.oneof({ weight: 3, arbitrary: fc.nat(pause) }, { weight: 1, arbitrary: fc.nat(pause * LONG_PAUSE) })
+const MAX_SHRINKS = 200
 
-const LONG_PAUSE = 20
+export const NO_TOTALS: SearchTotals = { runs: 0, facts: 0, seen: {} }
 
-const MAX_SHRINKS = 60
+const totalsOf = ({ facts, seen }: MonitoredRun): SearchTotals => ({
+  runs: 1,
+  facts,
+  seen: Object.fromEntries([...seen].map((sentence) => [sentence, 1])),
+})
 
-const planOf = ({ actions, maxActions = 8, pause = 5000 }: SearchTask): fc.Arbitrary<Plan> =>
-  fc.array(fc.record({ after: pauses(pause), fact: actions }), { minLength: 1, maxLength: maxActions })
+/** Adds two numbers, or two records of the same shape key by key. */
+export function addTotals<Totals>(one: Totals, other: Totals): Totals {
+  if (typeof one === 'number') return (one + (other as number)) as Totals
+  const sums = new Map<string, unknown>(Object.entries(one as object))
+  for (const [key, value] of Object.entries(other as object))
+    sums.set(key, sums.has(key) ? addTotals(sums.get(key), value) : value)
+  return Object.fromEntries(sums) as Totals
+}
 
-export function search(task: SearchTask): SearchReport {
+/** A search as independent runs. Each result depends only on the task and the number of the run. */
+export interface Searcher {
+  readonly run: (run: number) => { readonly totals: SearchTotals; readonly hasFailed: boolean }
+  /** Shrinks a run that has failed to a plan that violates the same property. */
+  readonly shrink: (run: number, onAttempt?: () => void) => Counterexample
+}
+
+export function searcherFor(task: Omit<SearchTask, 'runs'>): Searcher {
   const index = indexProperties(task.properties)
-  const seen: Record<string, number> = {}
-  let [runs, facts] = [0, 0]
-  let shrinksLeft = task.maxShrinks ?? MAX_SHRINKS
-  let failed = false
-  const holds = (seed: number, plan: Plan) => {
-    if (failed && shrinksLeft-- <= 0) return true
-    const last = runPlanCatching(index, task.begin(seed), plan, task.recovery)
-    failed ||= last.broken.length > 0
-    runs++
-    facts += last.facts
-    task.onRun?.(runs)
-    for (const sentence of last.seen) seen[sentence] = (seen[sentence] ?? 0) + 1
-    return last.broken.length === 0
+  const execute = (seed: number, plan: Plan) => runPlanCatching(index, task.begin(seed), plan, task.recovery)
+  return {
+    run(run) {
+      const { seed, steps } = generate(task, run)
+      const last = execute(seed, planOf(steps))
+      return { totals: totalsOf(last), hasFailed: last.broken.length > 0 }
+    },
+    shrink(run, onAttempt) {
+      const { seed, steps } = generate(task, run)
+      let { broken } = execute(seed, planOf(steps))
+      const fails = (plan: Plan): boolean => {
+        const last = execute(seed, plan)
+        onAttempt?.()
+        if (last.broken[0]?.sentence !== broken[0]!.sentence) return false
+        broken = last.broken
+        return true
+      }
+      const { plan, shrinks } = shrinkPlan(task, steps, fails, task.maxShrinks ?? MAX_SHRINKS)
+      return { run, seed, plan, broken, shrinks }
+    },
   }
-  const details = fc.check(
-    fc.property(fc.nat(task.worlds === undefined ? undefined : task.worlds - 1), planOf(task), holds),
-    { numRuns: task.runs, seed: task.seed },
-  )
-  if (!details.failed) return { runs, facts, found: undefined, seen }
-  if (!details.counterexample) throw details.errorInstance
-  const [seed, plan] = details.counterexample
-  const { broken } = runPlanCatching(index, task.begin(seed), plan, task.recovery)
-  return { runs, facts, seen, found: { seed, plan, broken, shrinks: details.numShrinks } }
+}
+
+/** Does the runs in order, and stops at the first that fails. */
+export function search(task: SearchTask): SearchReport {
+  const searcher = searcherFor(task)
+  let [totals, done] = [NO_TOTALS, 0]
+  const onRun = (): void => task.onRun?.(++done)
+  for (let run = 0; run < task.runs; run++) {
+    const result = searcher.run(run)
+    totals = addTotals(totals, result.totals)
+    onRun()
+    if (result.hasFailed) return { ...totals, found: searcher.shrink(run, onRun) }
+  }
+  return { ...totals, found: undefined }
 }
 
 export function formatCounterexample({ seed, plan, broken }: Counterexample): string {
