@@ -1,4 +1,5 @@
 /** Cluster-wide invariants and liveness properties, and the list of all built-in properties. */
+import type { KubeObject } from '../../api/object.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
@@ -19,9 +20,15 @@ type WithStatus = {
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] }
 }
 
+const isNotReady = (node: KubeObject | undefined): boolean =>
+  (node as WithStatus | undefined)?.status?.conditions?.some(
+    ({ type, status }) => type === 'Ready' && status !== 'True',
+  ) ?? false
+
 const clusterProperties: readonly Property[] = [
   eachStep('each write has the revision after the one before', {
     because: 'watches resume from a revision, so a gap would be a lost event',
+    exercised: ({ after }) => after !== undefined,
     broken: ({ revision, after }) =>
       after && after.metadata.resourceVersion !== String(revision)
         ? `it was written at revision ${revision} but has resourceVersion ${after.metadata.resourceVersion}`
@@ -29,6 +36,7 @@ const clusterProperties: readonly Property[] = [
   }),
   eachStep('an object keeps its uid, its name and its time of creation', {
     because: 'clients must be able to distinguish an object from a recreated one with the same name',
+    exercised: ({ before, after }) => before !== undefined && after !== undefined,
     broken: ({ before, after }) =>
       before &&
       after &&
@@ -39,6 +47,7 @@ const clusterProperties: readonly Property[] = [
   }),
   eachStep('metadata.generation never decreases', {
     because: 'observedGeneration is compared with it',
+    exercised: ({ before, after }) => after !== undefined && (before?.metadata.generation ?? 0) > 0,
     broken: ({ before, after }) =>
       before && after && (after.metadata.generation ?? 0) < (before.metadata.generation ?? 0)
         ? `it was ${before.metadata.generation} and is ${after.metadata.generation}`
@@ -46,6 +55,7 @@ const clusterProperties: readonly Property[] = [
   }),
   eachStep('a deletionTimestamp is never removed', {
     because: 'finalizers may already have run, and cleanup cannot be undone',
+    exercised: ({ before, after }) => after !== undefined && before?.metadata.deletionTimestamp !== undefined,
     broken: ({ before, after }) =>
       after && before?.metadata.deletionTimestamp !== undefined && after.metadata.deletionTimestamp === undefined
         ? 'its deletionTimestamp is gone'
@@ -53,6 +63,7 @@ const clusterProperties: readonly Property[] = [
   }),
   eachStep('no object is created in a namespace that does not exist', {
     because: 'the namespace controller would never delete it',
+    exercised: ({ before, after }) => !before && after?.metadata.namespace !== undefined,
     broken: ({ before, after }, world) => {
       const namespace = !before && after?.metadata.namespace
       return namespace && !getObject(storeOf(world), 'namespaces', namespace)
@@ -63,6 +74,8 @@ const clusterProperties: readonly Property[] = [
   eventually('every running node is Ready', {
     because: 'its kubelet renews its lease again, and the taints go',
     within: minutes(8),
+    of: 'nodes',
+    exercised: ({ after }) => isNotReady(after),
     broken: (world) =>
       listObjects(storeOf(world), 'nodes')
         .filter(
@@ -74,6 +87,8 @@ const clusterProperties: readonly Property[] = [
   eventually('no namespace stays Terminating', {
     because: 'its finalizer is removed once its contents are deleted',
     within: minutes(8),
+    of: 'namespaces',
+    exercised: ({ after }) => after?.metadata.deletionTimestamp !== undefined,
     broken: (world) =>
       listObjects(storeOf(world), 'namespaces')
         .filter((namespace) => namespace.metadata.deletionTimestamp !== undefined)
@@ -82,10 +97,7 @@ const clusterProperties: readonly Property[] = [
   sometimes('a node was not ready', {
     because: 'the search must cover node failures',
     of: 'nodes',
-    seen: ({ after }) =>
-      (after as WithStatus | undefined)?.status?.conditions?.some(
-        ({ type, status }) => type === 'Ready' && status !== 'True',
-      ) ?? false,
+    seen: ({ after }) => isNotReady(after),
   }),
 ]
 

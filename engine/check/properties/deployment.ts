@@ -4,6 +4,7 @@ import type { Deployment } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
+import { hasObservedGeneration, hasReplicas } from './preconditions.ts'
 import { always, eventually, type Property, sometimes } from './property.ts'
 import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 
@@ -24,16 +25,23 @@ export const deploymentProperties: readonly Property[] = [
   always('availableReplicas of a Deployment never exceeds replicas', {
     because: 'available Pods are a subset of all Pods',
     of: 'deployments.apps',
+    exercised: hasReplicas('available'),
     broken: exceedsReplicas('available'),
   }),
   always('a Deployment has not observed a generation that does not exist yet', {
     because: 'kubectl rollout status trusts it',
     of: 'deployments.apps',
+    exercised: hasObservedGeneration,
     broken: observesFutureGeneration,
   }),
   eventually('every Deployment completes its rollout: all Pods are updated and available', {
     because: 'once faults stop, the cluster must converge on the desired state',
     within: minutes(12),
+    of: 'deployments.apps',
+    exercised: ({ after }) =>
+      after !== undefined &&
+      !isPaused(after as Deployment) &&
+      incompleteRolloutReason(after as Deployment) !== undefined,
     broken: (world) =>
       (listObjects(storeOf(world), 'deployments.apps') as Deployment[])
         .filter((deployment) => !isPaused(deployment) && deployment.metadata.deletionTimestamp === undefined)

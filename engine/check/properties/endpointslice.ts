@@ -1,5 +1,6 @@
 /** Invariants and liveness properties of EndpointSlices. */
 
+import type { KubeObject } from '../../api/object.ts'
 import type { EndpointSlice, Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
@@ -12,6 +13,9 @@ const readyAddresses = (slices: readonly EndpointSlice[]): readonly string[] =>
   slices.flatMap(({ endpoints }) =>
     (endpoints ?? []).filter(({ conditions }) => conditions?.ready === true).flatMap(({ addresses }) => addresses),
   )
+
+const readyCount = (slice: KubeObject | undefined): number =>
+  slice ? readyAddresses([slice as EndpointSlice]).length : 0
 
 function expectedAddresses(world: World, service: Service): readonly string[] {
   const selector = Object.entries(service.spec.selector ?? {})
@@ -37,6 +41,7 @@ export const endpointSliceProperties: readonly Property[] = [
   always('an EndpointSlice has at most 100 endpoints and no duplicates', {
     because: 'small slices keep updates cheap to distribute',
     of: 'endpointslices.discovery.k8s.io',
+    exercised: (object) => ((object as EndpointSlice).endpoints ?? []).length > 1,
     broken: (object) => {
       const endpoints = (object as EndpointSlice).endpoints ?? []
       if (endpoints.length > 100) return `it has ${endpoints.length}`
@@ -51,6 +56,8 @@ export const endpointSliceProperties: readonly Property[] = [
   eventually('the ready endpoints of every Service with a selector are exactly its ready Pods', {
     because: 'traffic must reach ready Pods only',
     within: minutes(8),
+    of: 'endpointslices.discovery.k8s.io',
+    exercised: ({ before, after }) => readyCount(before) !== readyCount(after),
     broken: (world) =>
       (listObjects(storeOf(world), 'services') as Service[])
         .filter(({ spec }) => Object.keys(spec.selector ?? {}).length > 0 && spec.type !== 'ExternalName')
@@ -59,6 +66,9 @@ export const endpointSliceProperties: readonly Property[] = [
   eventually('no EndpointSlice outlives its Service', {
     because: 'stale endpoints misroute traffic',
     within: minutes(8),
+    of: 'services',
+    exercised: ({ key, after }, world) =>
+      !after && objectsByIndex(storeOf(world), 'endpointslices.discovery.k8s.io', 'service', key).length > 0,
     broken: (world) =>
       listObjects(storeOf(world), 'endpointslices.discovery.k8s.io')
         .filter(({ metadata }) => {

@@ -8,6 +8,7 @@ import { dispatchWatchEvents } from '../../cluster/watch-dispatch.ts'
 import { NO_FAULTS, storeOf, type World } from '../../cluster/world.ts'
 import { withoutApiFaults } from '../../controllers/cloud/provider.ts'
 import { getSorted, hasSorted, sortedEntries, sortedKeys, sortedValues } from '../../std/sorted.ts'
+import { inCloud } from './preconditions.ts'
 
 export interface FaultType {
   readonly name: string
@@ -69,11 +70,19 @@ const mustRelist = (world: World, client: string): boolean =>
 const relisted: Fired = (before, after, fact) =>
   fact.type === 'changes/delivered' && mustRelist(before, fact.client) && !mustRelist(after, fact.client)
 
-/** A cut link matters only if it changes what a control plane component or a container can reach. */
+const isCutOff = (world: World, name: string): boolean => getSorted(world.machines, name)?.kubelet.cutOff !== undefined
+
+const runsEtcd = (world: World, name: string): boolean =>
+  world.controlPlane !== undefined &&
+  !hasSorted(world.faults.down, name) &&
+  getSorted(world.controlPlane.running, name)?.etcd !== undefined
+
+/** Only these connections are in constant use, so a link that carries neither may be cut without any effect. */
 const partitioned: Fired = (before, after, fact) =>
   fact.type === 'link/cut' &&
   after.faults.cut.size > before.faults.cut.size &&
-  (after.controlPlane !== before.controlPlane || after.machines !== before.machines)
+  (fact.between.every((name) => runsEtcd(before, name)) ||
+    fact.between.some((name) => isCutOff(after, name) && !isCutOff(before, name)))
 
 const cloudRequestFailed: Fired = (before, after, fact) => {
   if (fact.type !== 'request/arrived' || before.cloud?.failure === undefined) return false
@@ -92,8 +101,6 @@ const loadBalancerDelayed: Fired = ({ cloud: before }, { cloud, now }) =>
       readyAt !== getSorted(before.balancers, name)?.readyAt && readyAt > now + withoutApiFaults(cloud).slowness,
   )
 
-const inCloud = (world: World): boolean => world.cloud !== undefined
-
 export const FAULT_TYPES: readonly FaultType[] = [
   { name: 'a controller crashed', fired: controllerCrashed },
   { name: 'a controller crashed between two writes of one reconcile', fired: crashedBetweenWrites },
@@ -111,7 +118,7 @@ export const FAULT_TYPES: readonly FaultType[] = [
     fired: (before, after, fact) => fact.type === 'machine/crashed' && wentDown(before, after, fact.machine),
   },
   {
-    name: 'a partition cut off a control plane component or a client in a Pod',
+    name: 'a partition separated two etcd members, or a kubelet from the API server',
     appliesTo: (world) => world.controlPlane !== undefined && world.machines.size > 1,
     fired: partitioned,
   },

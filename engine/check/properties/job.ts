@@ -9,6 +9,8 @@ export const jobProperties: readonly Property[] = [
   always('status.succeeded of a Job never exceeds spec.completions', {
     because: 'each Pod is counted once, even if the controller crashes',
     of: 'jobs.batch',
+    exercised: (object) =>
+      (object as Job).spec.completions !== undefined && ((object as Job).status?.succeeded ?? 0) > 0,
     broken: (object) => {
       const { spec, status } = object as Job
       const done = status?.succeeded ?? 0
@@ -20,6 +22,8 @@ export const jobProperties: readonly Property[] = [
   eachStep('a Job finishes only after all terminated Pods are counted', {
     because: 'clients read the final counts as soon as the Job finishes',
     of: 'jobs.batch',
+    exercised: ({ before, after }) =>
+      after !== undefined && isFinishedJob(after as Job) && !(before && isFinishedJob(before as Job)),
     broken: ({ before, after }, world) => {
       const [was, is] = [before as Job | undefined, after as Job | undefined]
       if (!is || !isFinishedJob(is) || (was && isFinishedJob(was))) return undefined

@@ -1,8 +1,9 @@
 /** Properties of the actual state of machines and their network, independent of what the API reports. */
+import type { KubeObject } from '../../api/object.ts'
 import type { Pod, Service } from '../../api/types.generated.ts'
 import { machinesOf } from '../../cluster/network.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import { listObjects, objectsByIndex } from '../../etcd/store.ts'
+import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { uidOnMachine } from '../../kinds/core/pod/pod-state.ts'
 import { containersIn, recordsIn, type StoredPod } from '../../node/kubelet/compact-pod.ts'
 import { isFinished } from '../../node/kubelet/pod-record.ts'
@@ -10,6 +11,7 @@ import type { Machine } from '../../node/machine-state.ts'
 import { connect } from '../../node/network/trace.ts'
 import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
+import { isRunningPodDeleted } from './preconditions.ts'
 import { always, eventually, type Property, sometimes, type Violation } from './property.ts'
 
 /** Reads compact Pod state without expanding it. */
@@ -61,6 +63,9 @@ const hasReadyPods = (world: World, { metadata }: Service): boolean =>
     ).some(({ conditions }) => conditions?.ready),
   )
 
+const serviceOf = (world: World, { metadata }: KubeObject): Service | undefined =>
+  getObject(storeOf(world), 'services', `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`)
+
 function unreachableFromNodes(world: World, service: Service): readonly Violation[] {
   const port = service.spec.ports?.find(({ protocol }) => (protocol ?? 'TCP') === 'TCP')?.port
   if (port === undefined || !isRoutedBySelector(service) || !hasReadyPods(world, service)) return []
@@ -78,6 +83,10 @@ export const machineProperties: readonly Property[] = [
   always('a machine never runs two containers of one name for a Pod', {
     because: 'the second would find its port taken and its files in use',
     of: 'pods',
+    exercised: (object) =>
+      ((object as Pod).status?.containerStatuses ?? []).some(
+        ({ state, restartCount }) => state?.running && restartCount > 0,
+      ),
     broken: (object, world) => {
       const twice = runningTwice(world, object as Pod)
       return twice && `container ${twice} runs twice`
@@ -86,16 +95,25 @@ export const machineProperties: readonly Property[] = [
   eventually('no containers keep running for a deleted Pod', {
     because: 'orphaned containers would never be stopped',
     within: minutes(8),
+    of: 'pods',
+    exercised: isRunningPodDeleted,
     broken: (world) => sortedValues(world.machines).flatMap((machine) => orphanedPods(world, machine)),
   }),
   eventually('a kubelet allocates resources only for its active Pods', {
     because: 'leaked allocations block later Pods',
     within: minutes(8),
+    of: 'pods',
+    exercised: ({ before, after }) => !after && (before as Pod).spec.nodeName !== undefined,
     broken: (world) => sortedValues(world.machines).flatMap(allocationMismatch),
   }),
   eventually('a Service with ready Pods is reachable from every node', {
     because: 'EndpointSlices, kube-proxy rules and routes must converge',
     within: minutes(8),
+    of: 'endpointslices.discovery.k8s.io',
+    exercised: ({ after }, world) => {
+      const service = after && serviceOf(world, after)
+      return service !== undefined && isRoutedBySelector(service) && hasReadyPods(world, service)
+    },
     broken: (world) =>
       listObjects(storeOf(world), 'services').flatMap((service) => unreachableFromNodes(world, service)),
   }),

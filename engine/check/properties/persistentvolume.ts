@@ -1,15 +1,24 @@
 /** Invariants of PersistentVolumes and their attachments. */
 import type { PersistentVolume, PersistentVolumeClaim, VolumeAttachment } from '../../api/types.generated.ts'
-import { storeOf } from '../../cluster/world.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, objectsByIndex } from '../../etcd/store.ts'
 import { always, type Property } from './property.ts'
 
 const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 
+/** Whether a volume that only one node may use is attached. */
+function isExclusiveAttachment({ spec, status }: VolumeAttachment, world: World): boolean {
+  const name = spec.source.persistentVolumeName ?? ''
+  const volume = getObject(storeOf(world), 'persistentvolumes', name) as PersistentVolume | undefined
+  const isShared = volume?.spec?.accessModes?.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany')
+  return status?.attached === true && volume !== undefined && !isShared
+}
+
 export const persistentVolumeProperties: readonly Property[] = [
   always('no two PVCs are bound to the same PersistentVolume', {
     because: 'two uncoordinated writers corrupt a volume',
     of: 'persistentvolumeclaims',
+    exercised: (object) => (object as PersistentVolumeClaim).status?.phase === 'Bound',
     broken: (object, world) => {
       const { metadata, spec, status } = object as PersistentVolumeClaim
       if (!spec?.volumeName || status?.phase !== 'Bound') return undefined
@@ -23,12 +32,11 @@ export const persistentVolumeProperties: readonly Property[] = [
   always('a ReadWriteOnce volume is attached to at most one node', {
     because: 'mounting a file system on two nodes corrupts it',
     of: ATTACHMENTS,
+    exercised: (object, world) => isExclusiveAttachment(object as VolumeAttachment, world),
     broken: (object, world) => {
-      const { metadata, spec, status } = object as VolumeAttachment
-      const name = spec.source.persistentVolumeName ?? ''
-      const volume = getObject(storeOf(world), 'persistentvolumes', name) as PersistentVolume | undefined
-      const isShared = volume?.spec?.accessModes?.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany')
-      if (!status?.attached || !volume || isShared) return undefined
+      if (!isExclusiveAttachment(object as VolumeAttachment, world)) return undefined
+      const { metadata, spec } = object as VolumeAttachment
+      const name = spec.source.persistentVolumeName
       const others = objectsByIndex(storeOf(world), ATTACHMENTS, 'uses', `persistentvolumes/${name}`)
       const other = others.find((one) => one.metadata.name !== metadata.name && one.status?.attached)
       return other && `${name} is attached to ${spec.nodeName} and to ${other.spec.nodeName}`

@@ -70,6 +70,10 @@ const restartsOf = (pod: Pod | undefined): Restarts => pod?.status?.containerSta
 
 const specOf = (pod: KubeObject): unknown => asPod(pod)?.spec
 
+const isBound = (pod: KubeObject | undefined): boolean => asPod(pod)?.spec.nodeName !== undefined
+
+const hasPodNetworkIp = ({ spec, status }: Pod): boolean => !spec.hostNetwork && status?.podIP !== undefined
+
 const PHASES = ['Pending', 'Running', 'Succeeded', 'Failed']
 
 export const podProperties: readonly Property[] = [
@@ -77,17 +81,20 @@ export const podProperties: readonly Property[] = [
     because: 'requests are guaranteed, so the scheduler must not overcommit them',
     of: 'pods',
     predicates: specOf,
+    exercised: (pod) => isBound(pod) && requestedCpu((pod as Pod).spec) > 0,
     broken: (pod, world) => overcommitted(pod as Pod, world),
   }),
   always('no node runs more Pods than it allows', {
     because: 'each Pod needs an IP address and one of the maxPods slots of the kubelet',
     of: 'pods',
     predicates: specOf,
+    exercised: isBound,
     broken: (pod, world) => exceedsMaxPods(pod as Pod, world),
   }),
   eachStep('a Pod stays on the node it was bound to', {
     because: 'Pods are never moved, only replaced',
     of: 'pods',
+    exercised: ({ before, after }) => after !== undefined && isBound(before),
     broken: ({ before, after }) => {
       const [from, to] = [asPod(before)?.spec.nodeName, asPod(after)?.spec.nodeName]
       return from && after && from !== to ? `it moved from ${from} to ${to ?? 'nowhere'}` : undefined
@@ -96,6 +103,7 @@ export const podProperties: readonly Property[] = [
   eachStep('a Pod never leaves a terminal phase', {
     because: 'Succeeded and Failed are final; another run needs a new Pod',
     of: 'pods',
+    exercised: ({ before, after }) => before !== undefined && after !== undefined && isPodTerminal(before as Pod),
     broken: ({ before, after }) =>
       before && after && isPodTerminal(before as Pod) && !isPodTerminal(after as Pod)
         ? `it was ${asPod(before)!.status!.phase} and is ${asPod(after)!.status?.phase}`
@@ -104,6 +112,8 @@ export const podProperties: readonly Property[] = [
   eachStep('restartCount never decreases', {
     because: 'a lower count would hide a crash',
     of: 'pods',
+    exercised: ({ before, after }) =>
+      after !== undefined && restartsOf(asPod(before)).some(({ restartCount }) => restartCount > 0),
     broken({ before, after }) {
       const old = restartsOf(asPod(before))
       for (const { name, restartCount } of restartsOf(asPod(after))) {
@@ -116,6 +126,7 @@ export const podProperties: readonly Property[] = [
   always('a Pod with a running container has a node and an address', {
     because: 'a container runs somewhere, and other Pods must be able to reach it',
     of: 'pods',
+    exercised: (pod) => asPod(pod)?.status?.containerStatuses?.some(({ state }) => state?.running) ?? false,
     broken: (object) => {
       const { spec, status } = object as Pod
       if (!status?.containerStatuses?.some(({ state }) => state?.running)) return undefined
@@ -126,6 +137,7 @@ export const podProperties: readonly Property[] = [
   always('a Pod is ready only while it runs', {
     because: 'Ready means that traffic may be sent to it now',
     of: 'pods',
+    exercised: (pod) => isPodReady(pod as Pod),
     broken: (object) => {
       const pod = object as Pod
       return isPodReady(pod) && pod.status?.phase !== 'Running' ? `it is Ready and ${pod.status?.phase}` : undefined
@@ -134,6 +146,7 @@ export const podProperties: readonly Property[] = [
   always('a Pod is in one of its four phases', {
     because: 'Unknown has not been reported by a kubelet for years',
     of: 'pods',
+    exercised: (pod) => asPod(pod)?.status?.phase !== undefined,
     broken: (object) => {
       const phase = (object as Pod).status?.phase
       return phase === undefined || PHASES.includes(phase) ? undefined : `its phase is ${phase}`
@@ -143,6 +156,8 @@ export const podProperties: readonly Property[] = [
     because: 'IPAM releases an address before it reuses it',
     of: 'pods',
     predicates: (pod) => asPod(pod)?.status?.podIP,
+    exercised: (pod, world) =>
+      hasPodNetworkIp(pod as Pod) && podsOn(world, (pod as Pod).spec.nodeName ?? '').filter(hasPodNetworkIp).length > 1,
     broken: (object, world) => {
       const pod = object as Pod
       const duplicate = isPodTerminal(pod) ? undefined : podWithSameIp(pod, world)
@@ -152,6 +167,9 @@ export const podProperties: readonly Property[] = [
   eventually('no Pod stays Terminating', {
     because: 'the kubelet removes a Pod without finalizers after its grace period',
     within: minutes(8),
+    of: 'pods',
+    exercised: ({ after }) =>
+      after?.metadata.deletionTimestamp !== undefined && (after.metadata.finalizers ?? []).length === 0,
     broken: (world) =>
       listObjects(storeOf(world), 'pods')
         .filter((pod) => pod.metadata.deletionTimestamp !== undefined && (pod.metadata.finalizers ?? []).length === 0)

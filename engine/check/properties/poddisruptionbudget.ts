@@ -6,6 +6,7 @@ export const podDisruptionBudgetProperties: readonly Property[] = [
   always('disruptionsAllowed of a PodDisruptionBudget never exceeds currentHealthy minus desiredHealthy', {
     because: 'a node drain evicts that many Pods',
     of: 'poddisruptionbudgets.policy',
+    exercised: (object) => ((object as PodDisruptionBudget).status?.expectedPods ?? 0) > 0,
     broken: (object) => {
       const {
         disruptionsAllowed = 0,

@@ -5,6 +5,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
+import { changesOwnedCount, hasObservedGeneration, hasReplicas } from './preconditions.ts'
 import { always, eachStep, eventually, type Property, sometimes, type Violation } from './property.ts'
 import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 
@@ -31,6 +32,7 @@ export const replicaSetProperties: readonly Property[] = [
   eachStep('a ReplicaSet never has more Pods than its highest desired replica count', {
     because: 'a controller that reads its own writes does not create duplicates',
     of: 'pods',
+    exercised: (change) => !change.before && changesOwnedCount('ReplicaSet', change),
     broken: ({ before, after }, world) => {
       const owner =
         !before && after?.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind === 'ReplicaSet')
@@ -46,16 +48,20 @@ export const replicaSetProperties: readonly Property[] = [
   always('readyReplicas of a ReplicaSet never exceeds replicas', {
     because: 'a rolling update would scale down Pods that still serve traffic',
     of: 'replicasets.apps',
+    exercised: hasReplicas('ready'),
     broken: exceedsReplicas('ready'),
   }),
   always('a ReplicaSet has not observed a generation that does not exist yet', {
     because: 'observedGeneration identifies the spec that the status describes',
     of: 'replicasets.apps',
+    exercised: hasObservedGeneration,
     broken: observesFutureGeneration,
   }),
   eventually('every ReplicaSet has its desired number of Pods', {
     because: 'once faults stop, the cluster must converge on the desired state',
     within: minutes(8),
+    of: 'pods',
+    exercised: (change) => changesOwnedCount('ReplicaSet', change),
     broken: (world) =>
       (listObjects(storeOf(world), 'replicasets.apps') as ReplicaSet[])
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)

@@ -4,6 +4,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
+import { inCloud } from './preconditions.ts'
 import { eventually, type Property } from './property.ts'
 
 const loadBalancerServices = (world: World): readonly Service[] =>
@@ -15,6 +16,9 @@ export const serviceProperties: readonly Property[] = [
   eventually('in a cloud every Service of type LoadBalancer has an address', {
     because: 'external clients cannot connect without one',
     within: minutes(10),
+    appliesTo: inCloud,
+    of: 'services',
+    exercised: ({ after }, world) => inCloud(world) && (after as Service | undefined)?.spec?.type === 'LoadBalancer',
     broken: (world) =>
       (world.cloud ? loadBalancerServices(world) : [])
         .filter(({ status }) => (status?.loadBalancer?.ingress ?? []).length === 0)
@@ -26,6 +30,12 @@ export const serviceProperties: readonly Property[] = [
   eventually('no load balancer outlives its Service', {
     because: 'a leaked load balancer costs money',
     within: minutes(10),
+    appliesTo: inCloud,
+    of: 'services',
+    exercised: ({ key, after }, { cloud }) =>
+      cloud !== undefined &&
+      (!after || after.metadata.deletionTimestamp !== undefined) &&
+      sortedValues(cloud.balancers).some(({ service }) => service === key),
     broken: (world) =>
       (world.cloud ? sortedValues(world.cloud.balancers) : [])
         .filter(({ service }) => !getObject(storeOf(world), 'services', service))

@@ -5,6 +5,7 @@ import { isOrdinalInRange, ordinalOf } from '../../controllers/statefulset/ident
 import { isAvailablePod } from '../../controllers/statefulset/sync-state.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
+import { changesOwnedCount } from './preconditions.ts'
 import { eventually, type Property, type Violation } from './property.ts'
 
 /** An unready Pod blocks the creation of later ones, so the check applies only when all Pods are available. */
@@ -26,6 +27,8 @@ export const statefulSetProperties: readonly Property[] = [
   eventually('every StatefulSet whose Pods are available has exactly its desired ordinals', {
     because: 'a missing or extra member can cost a clustered application its quorum',
     within: minutes(8),
+    of: 'pods',
+    exercised: (change) => changesOwnedCount('StatefulSet', change),
     broken: (world) =>
       listObjects(storeOf(world), 'statefulsets.apps')
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
