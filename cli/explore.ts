@@ -4,6 +4,7 @@
  */
 import { actionsFor, healAllFaults, sceneOf } from '../engine/check/properties/arbitraries.ts'
 import { PROPERTIES } from '../engine/check/properties/cluster.ts'
+import { coverageGaps, coverageOf } from '../engine/check/properties/coverage.ts'
 import { descriptionOfProperty, type Property } from '../engine/check/properties/property.ts'
 import { type SearchReport, search } from '../engine/check/properties/search.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
@@ -77,7 +78,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const report = runSearch(args, properties)
   const exploration: Exploration = {
     report,
-    properties,
+    coverage: coverageOf(properties, report.seen, initialHistory(presetOf(args), 0).world),
     seconds: (performance.now() - startedAt) / 1000,
     preset: presetOf(args),
     seed: seedOf(args),
@@ -91,7 +92,8 @@ async function run(args: ParsedArgs): Promise<number> {
       ? JSON.stringify(await explorationJson(exploration), null, 2)
       : await explorationText(exploration),
   )
-  return report.found ? EXIT.failed : EXIT.ok
+  const lacksCoverage = args.isSet('require-coverage') && coverageGaps(exploration.coverage).length > 0
+  return report.found || lacksCoverage ? EXIT.failed : EXIT.ok
 }
 
 export const explore: Subcommand = {
@@ -101,12 +103,15 @@ export const explore: Subcommand = {
     'Injects random faults into a simulated cluster, searches for a violated property, and shrinks the counterexample.',
   details: `Exit codes:
   0  no violation was found
-  1  a violation was found
+  1  a violation was found, or --require-coverage is not met
   2  the command line is invalid
   3  internal error`,
   flags: {
     runs: { value: 'N', default: '300', help: 'The number of runs. The search stops at the first violation.' },
     only: { value: 'TEXT', help: 'Check only the properties whose description contains this text.' },
+    'require-coverage': {
+      help: 'Fail if a property had nothing to judge in any run, or a type of fault never had an effect.',
+    },
     list: { help: 'List the properties and exit.' },
     page: PAGE_FLAG,
     json: { help: 'Print the result as JSON.' },

@@ -1,14 +1,14 @@
 /** The result of `kubefold explore`, as text and as JSON. */
-import { descriptionOfProperty, type Property } from '../../engine/check/properties/property.ts'
+import type { Coverage } from '../../engine/check/properties/coverage.ts'
 import { formatCounterexample, type SearchReport } from '../../engine/check/properties/search.ts'
 import type { Shared } from '../../engine/cluster/history.ts'
 import { linkFor } from '../../lessons/site/page/link.ts'
-import { columns } from '../command.ts'
 import { shellWord } from '../shell-word.ts'
+import { coverageJson, coverageText, noViolationText } from './coverage.ts'
 
 export interface Exploration {
   readonly report: SearchReport
-  readonly properties: readonly Property[]
+  readonly coverage: Coverage
   readonly seconds: number
   readonly preset: string
   readonly seed: number
@@ -25,38 +25,15 @@ function commandFor({ runs, preset, seed, only }: Exploration): string {
   return [...words, ...(only === undefined ? [] : [`--only ${shellWord(only)}`])].join(' ')
 }
 
-interface Coverage {
-  readonly sentence: string
-  readonly runs: number
-}
-
-const coverage = ({ report, properties }: Exploration): readonly Coverage[] =>
-  properties
-    .filter((property) => 'sometimes' in property)
-    .map((property) => ({
-      sentence: descriptionOfProperty(property),
-      runs: report.seen[descriptionOfProperty(property)] ?? 0,
-    }))
-
 const rounded = (value: number): number => Math.round(value * 10) / 10
 
 function throughputText({ report, seconds }: Exploration): string {
   return `${report.runs} runs and ${report.facts} facts in ${rounded(seconds)} s: ${rounded(report.runs / seconds)} runs per second`
 }
 
-function coverageText(exploration: Exploration): string {
-  const rows = coverage(exploration).map(
-    ({ sentence, runs }) => [runs === 0 ? 'never' : `${runs} runs`, sentence] as const,
-  )
-  return rows.length === 0 ? '' : `Coverage:\n${columns(rows)}`
-}
-
 async function foundText(exploration: Exploration): Promise<string> {
   const { report, shared, page } = exploration
-  if (!report.found) {
-    const count = exploration.properties.filter((property) => !('sometimes' in property)).length
-    return `No violation found (${count} ${count === 1 ? 'property' : 'properties'} checked).`
-  }
+  if (!report.found) return noViolationText(exploration.coverage)
   const link = shared ? await linkFor(shared, page) : ''
   return [
     formatCounterexample(report.found),
@@ -66,7 +43,11 @@ async function foundText(exploration: Exploration): Promise<string> {
 }
 
 export const explorationText = async (exploration: Exploration): Promise<string> =>
-  [await foundText(exploration), coverageText(exploration), throughputText(exploration)].filter(Boolean).join('\n\n')
+  [
+    await foundText(exploration),
+    coverageText(exploration.coverage, exploration.report.found !== undefined),
+    throughputText(exploration),
+  ].join('\n\n')
 
 export async function explorationJson(exploration: Exploration) {
   const { report, seconds, shared, page, seed, preset } = exploration
@@ -77,7 +58,7 @@ export async function explorationJson(exploration: Exploration) {
     facts: report.facts,
     seconds: rounded(seconds),
     runsPerSecond: rounded(report.runs / seconds),
-    reached: Object.fromEntries(coverage(exploration).map(({ sentence, runs }) => [sentence, runs])),
+    ...coverageJson(exploration.coverage),
     found: report.found
       ? {
           ...report.found,

@@ -7,7 +7,14 @@
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { type Millis, minutes } from '../../std/time.ts'
-import { actMonitored, type MonitoredRun, pendingLiveness, runMonitored, startMonitoring } from './monitor.ts'
+import {
+  actMonitored,
+  type MonitoredRun,
+  pendingLiveness,
+  runMonitored,
+  startMonitoring,
+  withExercised,
+} from './monitor.ts'
 import { generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './plan.ts'
 import type { Property, PropertyIndex, PropertyViolation } from './property.ts'
 import { indexProperties } from './property.ts'
@@ -41,7 +48,7 @@ export interface Counterexample {
 export interface SearchTotals {
   readonly runs: number
   readonly facts: number
-  /** How many runs saw each `sometimes`. */
+  /** In how many runs each property was exercised or reached, and each fault fired. See coverage.ts. */
   readonly seen: Readonly<Record<string, number>>
 }
 
@@ -100,6 +107,7 @@ function recover(index: PropertyIndex, monitored: MonitoredRun): MonitoredRun {
     pending = pendingLiveness(index, state.world)
   ) {
     if (pending.length === 0) return state
+    state = withExercised(state, pending)
     if (state.world.now >= end) return { ...state, broken: pending }
     state = runMonitored(index, state, Math.min(end, state.world.now + 1000))
   }

@@ -1,0 +1,43 @@
+/** What a search covered: in how many runs each property had something to judge, and each fault had an effect. */
+import type { World } from '../../cluster/world.ts'
+import { own } from '../../std/own.ts'
+import { FAULT_TYPES } from './fired-faults.ts'
+import { descriptionOfProperty, type Property } from './property.ts'
+
+export interface CoverageCount {
+  readonly name: string
+  readonly runs: number
+  /** False if this cluster cannot cover it, such as a property of load balancers without a cloud provider. */
+  readonly applicable: boolean
+}
+
+export interface Coverage {
+  readonly properties: readonly CoverageCount[]
+  /** The `sometimes` properties. */
+  readonly situations: readonly CoverageCount[]
+  readonly faults: readonly CoverageCount[]
+}
+
+/** `seen` is that of a search report, and `world` is an initial world of the search. */
+export function coverageOf(
+  properties: readonly Property[],
+  seen: Readonly<Record<string, number>>,
+  world: World,
+): Coverage {
+  const count = (name: string, { appliesTo }: Pick<Property, 'appliesTo'>): CoverageCount => {
+    const runs = own(seen, name) ?? 0
+    return { name, runs, applicable: runs > 0 || (appliesTo?.(world) ?? true) }
+  }
+  const countProperty = (property: Property): CoverageCount => count(descriptionOfProperty(property), property)
+  return {
+    properties: properties.filter((property) => !('sometimes' in property)).map(countProperty),
+    situations: properties.filter((property) => 'sometimes' in property).map(countProperty),
+    faults: FAULT_TYPES.map((fault) => count(fault.name, fault)),
+  }
+}
+
+/** The names of everything that the cluster can cover and that no run did. */
+export const coverageGaps = ({ properties, situations, faults }: Coverage): readonly string[] =>
+  [...properties, ...situations, ...faults]
+    .filter(({ runs, applicable }) => applicable && runs === 0)
+    .map(({ name }) => name)
