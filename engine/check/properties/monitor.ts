@@ -102,12 +102,18 @@ export const withExercised = (monitored: MonitoredRun, violations: readonly Prop
 
 function checkStep(index: PropertyIndex, monitored: MonitoredRun, world: World, fact: Fact): MonitoredRun {
   const facts = monitored.facts + 1
-  const { broken } = monitored
   let seen = withSeen(monitored.seen, firedFaults(monitored.world, world, fact, monitored.seen))
   const { revision: from, collections } = storeOf(monitored.world)
-  if (storeOf(world).collections === collections) return { world, broken, seen, facts }
+  const { broken } = monitored
   const found: PropertyViolation[] = []
-  for (const change of objectChangesSince(storeOf(world), from) ?? []) {
+  for (const property of index.eachFact) {
+    const violation = property.broken(monitored.world, world, fact)
+    if (violation) found.push(violationOf(property, violation, world.now))
+    if (!seen.has(property.eachFact) && property.exercised(monitored.world, world, fact))
+      seen = withSeen(seen, [property.eachFact])
+  }
+  const changes = storeOf(world).collections === collections ? undefined : objectChangesSince(storeOf(world), from)
+  for (const change of changes ?? []) {
     const properties = index.forResource(change.resource)
     checkChange(properties, change, world, fact, found)
     seen = withSeen(seen, newlyCovered(properties, change, { world, seen }, fact))

@@ -48,6 +48,14 @@ export interface EachStep extends WithRationale {
   readonly broken: (change: LoggedChange, world: World, fact: Fact) => string | undefined
 }
 
+/** A property of state outside the API, such as etcd's Raft logs. It compares the worlds before and after each fact. */
+export interface EachFact extends WithRationale {
+  readonly eachFact: string
+  /** Whether this step is one that the property constrains. */
+  readonly exercised: (before: World, after: World, fact: Fact) => boolean
+  readonly broken: (before: World, after: World, fact: Fact) => Violation | undefined
+}
+
 /** A liveness property: it holds again within a deadline after faults stop. */
 export interface Eventually extends WithRationale {
   readonly eventually: string
@@ -70,12 +78,17 @@ export interface Sometimes extends WithRationale {
   readonly seen: (change: LoggedChange, world: World) => boolean
 }
 
-export type Property = Always | EachStep | Eventually | Sometimes
+export type Property = Always | EachStep | EachFact | Eventually | Sometimes
 
 export const always = (sentence: string, rest: Omit<Always, 'always'>): Property => ({ always: sentence, ...rest })
 
 export const eachStep = (sentence: string, rest: Omit<EachStep, 'eachStep'>): Property => ({
   eachStep: sentence,
+  ...rest,
+})
+
+export const eachFact = (sentence: string, rest: Omit<EachFact, 'eachFact'>): Property => ({
+  eachFact: sentence,
   ...rest,
 })
 
@@ -96,7 +109,9 @@ export const descriptionOfProperty = (property: Property): string =>
       ? property.eachStep
       : 'eventually' in property
         ? property.eventually
-        : property.sometimes
+        : 'eachFact' in property
+          ? property.eachFact
+          : property.sometimes
 
 /** A violation with the property it breaks. */
 export interface PropertyViolation extends Violation {
@@ -119,6 +134,7 @@ export interface ResourceProperties {
 /** Properties indexed by resource, so that a change checks only the relevant ones. */
 export interface PropertyIndex {
   readonly forResource: (resource: ResourceName) => ResourceProperties
+  readonly eachFact: readonly EachFact[]
   readonly eventually: readonly Eventually[]
 }
 
@@ -141,5 +157,9 @@ export function indexProperties(properties: readonly Property[]): PropertyIndex 
     cache.set(resource, forResource)
     return forResource
   }
-  return { forResource, eventually: properties.filter((property) => 'eventually' in property) }
+  return {
+    forResource,
+    eachFact: properties.filter((property) => 'eachFact' in property),
+    eventually: properties.filter((property) => 'eventually' in property),
+  }
 }
