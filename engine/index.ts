@@ -15,6 +15,22 @@ export { check } from './library/check.ts'
 export type { CheckFiles, CheckInput, CheckOptions, CheckReport } from './library/check-types.ts'
 export { cluster, clusterFrom } from './library/cluster.ts'
 export type { ConfigInput, ImageOptions, NodePoolOptions } from './library/config-types.ts'
+export {
+  addFinalizer,
+  isApiError,
+  removeFinalizer,
+  setControllerReference,
+} from './library/controller/controllerutil.ts'
+export { defineController } from './library/controller/define.ts'
+export type {
+  ApiError,
+  Client,
+  ControllerDefinition,
+  Reader,
+  ReconcileContext,
+  ReconcileRequest,
+  ReconcileResult,
+} from './library/controller/types.ts'
 export type { KubernetesObject, ObjectOf, ResourceName } from './library/resource-types.ts'
 export type {
   Answer,

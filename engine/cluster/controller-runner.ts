@@ -251,8 +251,15 @@ function requeueWithBackoff(world: World, client: string, key: Key): World {
   return wakeWorkers(scheduleFact(world, delay, { type: 'key/due', client, key }), client, failed)
 }
 
+function runUserController(world: World, fact: ControllerFact): World {
+  const run = world.userControllers?.run
+  if (run) return run(world, fact)
+  throw new Error(`This world needs the controller "${fact.client}". Open it with clusterFrom(world, { controllers }).`)
+}
+
 export function onControllerFact(world: World, fact: ControllerFact): World {
   if (hasSorted(world.faults.down, fact.client)) return world
+  if (world.userControllers?.names.includes(fact.client)) return runUserController(world, fact)
   switch (fact.type) {
     case 'changes/delivered':
       return onDelivered(world, fact.client)
@@ -262,5 +269,7 @@ export function onControllerFact(world: World, fact: ControllerFact): World {
       return onKeyDue(world, fact.client, fact.key)
     case 'request/arrived':
       return onRequestsArrived(world, fact)
+    default:
+      return world
   }
 }

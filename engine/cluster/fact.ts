@@ -15,7 +15,21 @@ import type { ControlPlaneFact } from './control-plane/state.ts'
 import type { DnsFact } from './coredns-server.ts'
 import type { Page } from './internet.ts'
 
+/** Faults in the cache of a controller that a user has defined. */
+export type InformerFact =
+  /** The informer of one resource receives no events after `revision`, by default the current one, until it resumes. */
+  | {
+      readonly type: 'informer/stalled'
+      readonly client: string
+      readonly resource: string
+      readonly revision?: number
+    }
+  | { readonly type: 'informer/resumed'; readonly client: string; readonly resource: string }
+  /** The controller restarts and lists from an API server that is at an earlier revision, until `watch/resumed`. */
+  | { readonly type: 'cache/rewound'; readonly client: string; readonly revision: number }
+
 export type ControllerFact =
+  | InformerFact
   /** All pending watch events reach this client. */
   | { readonly type: 'changes/delivered'; readonly client: string }
   /** A worker takes the next key from the workqueue and computes a plan. */

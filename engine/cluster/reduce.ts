@@ -28,6 +28,9 @@ function applyFact(world: World, fact: Fact): World {
     case 'key/taken':
     case 'key/due':
     case 'request/arrived':
+    case 'informer/stalled':
+    case 'informer/resumed':
+    case 'cache/rewound':
       return onControllerFact(world, fact)
     case 'ask/arrived':
       return onRequestArrived(world, fact)

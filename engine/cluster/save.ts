@@ -75,7 +75,7 @@ const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
     Array.isArray(node)
       ? `[${node.map(part).join()}]`
       : `{${Object.entries(node)
-          .filter(([, value]) => value !== undefined)
+          .filter(([, value]) => value !== undefined && typeof value !== 'function')
           .map(([name, value]) => `${JSON.stringify(name)}:${part(value)}`)
           .join()}}`,
   )

@@ -157,5 +157,10 @@ export function dispatchWatchEvents(before: World, after: World, writer?: string
   const view = viewOf(store, atOf(after))
   let world = after
   for (const change of changes) world = dispatchChange(world, change, cached, writer, view)
-  return withOwnWrites(world, after, writer, changes)
+  world = withOwnWrites(world, after, writer, changes)
+  if (!world.userControllers) return world
+  // A user's controller may read any resource from its cache, so it receives every change.
+  const { names, onChanges } = world.userControllers
+  for (const name of names) world = sendWatchEvents(world, name, cached)
+  return onChanges ? onChanges(world, changes) : world
 }

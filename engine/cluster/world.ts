@@ -7,7 +7,7 @@ import type { ControllerState } from '../client/informer.ts'
 import type { ControllerSettings } from '../client/rate-limit.ts'
 import type { Cloud } from '../controllers/cloud/provider.ts'
 import { expire } from '../etcd/expiry.ts'
-import type { Store } from '../etcd/store.ts'
+import type { LoggedChange, Store } from '../etcd/store.ts'
 import type { Files } from '../images/file-tree.ts'
 import type { Machine } from '../node/machine.ts'
 import type { PacketLog } from '../node/network/packet-log.ts'
@@ -19,7 +19,7 @@ import { type Draw, drawForSeed } from '../std/draw.ts'
 import { emptySorted, getNamed, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/state.ts'
-import type { Fact } from './fact.ts'
+import type { ControllerFact, Fact } from './fact.ts'
 import type { Page } from './internet.ts'
 import type { Terminal } from './terminal/terminal.ts'
 
@@ -54,6 +54,14 @@ export interface Faults {
   readonly cut: Sorted<true>
 }
 
+/** The controllers that a user of the library has defined. Saving keeps only their names. */
+export interface UserControllers {
+  readonly names: readonly string[]
+  readonly run?: (world: World, fact: ControllerFact) => World
+  /** Observes every write, and may schedule facts. */
+  readonly onChanges?: ((world: World, changes: readonly LoggedChange[]) => World) | undefined
+}
+
 export interface World {
   readonly seed: number
   /** Replaces the draws of the seed, to replay the names in a recording. It is not saved. */
@@ -64,6 +72,7 @@ export interface World {
   readonly agenda: Agenda<Fact>
   readonly server: ApiServer
   readonly controllers: Sorted<ControllerState>
+  readonly userControllers?: UserControllers
   readonly controllerSettings: ControllerSettings
   /** The shared informers: `kube-scheduler`, `kubelets`, `kube-proxies` and `coredns`. */
   readonly cohorts: Sorted<SharedInformer>

@@ -4,7 +4,8 @@ import { act, run, settle } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
 import { cacheSlot } from '../std/cache.ts'
 import { applyObjects } from './apply.ts'
-import { fail, isRecord, millisOf, requireType, STRING, valueText } from './arguments.ts'
+import { ARRAY, fail, isRecord, millisOf, requireOptions, requireType, STRING, valueText } from './arguments.ts'
+import { withControllers } from './controller/install.ts'
 import { validFact } from './facts.ts'
 import { faultsOf } from './faults.ts'
 import { readLogs } from './logs.ts'
@@ -60,35 +61,39 @@ function bind(world: World, protect: () => void): Cluster {
 }
 
 /**
- * Returns a cluster that continues from a state: one from `world()`, or from `loadWorld`.
+ * Returns a cluster that continues from a state: one from `world()`, or from `loadWorld`. A loaded world needs its
+ * `controllers` again, because code is not saved.
  * @example const copy = clusterFrom(original.world())
  */
-export function clusterFrom(world: World): Cluster {
+export function clusterFrom(world: World, options: Pick<ClusterOptions, 'controllers'> = {}): Cluster {
   if (typeof world === 'string')
     fail(`clusterFrom: expected a world, but got the text ${valueText(String(world).slice(0, 200))}.`)
   if (!isRecord(world) || !isRecord(world.server))
     fail(`clusterFrom: expected the result of world() or loadWorld(), but got ${valueText(world)}.`)
-  return bind(world, () => {})
+  requireOptions('clusterFrom', options, { controllers: ARRAY })
+  const hasCode = options.controllers === undefined && world.userControllers?.run
+  return bind(hasCode ? world : withControllers('clusterFrom', world, options.controllers ?? []), () => {})
 }
 
 /** Makes clusters that share their initial state. It is frozen before any of them exposes it, so that none can change another. */
-function sharing(world: World): () => Cluster {
+function sharing(world: World): (options: ClusterOptions) => Cluster {
   const frozen = new Set<unknown>()
-  return () => bind(world, () => freezeDeeply(world, frozen))
+  return ({ controllers = [] }) =>
+    bind(withControllers('cluster', world, controllers), () => freezeDeeply(world, frozen))
 }
 
 /** Tests start the same cluster again and again, so the last initial state is kept. `defaultWorld` is a prebuilt one for no options. */
 export function clusterFactory(defaultWorld?: () => World): (options?: ClusterOptions) => Cluster {
-  const latest = cacheSlot<{ readonly key: string; readonly create: () => Cluster }>()
+  const latest = cacheSlot<{ readonly key: string; readonly create: (options: ClusterOptions) => Cluster }>()
   return (options = {}) => {
     const plan = planOf(options)
     const key = JSON.stringify(plan)
     const cached = latest.get()
-    if (cached?.key === key) return cached.create()
+    if (cached?.key === key) return cached.create(options)
     const isDefault = key === JSON.stringify(planOf({}))
     return latest
       .set({ key, create: sharing(isDefault && defaultWorld ? defaultWorld() : initialWorld(plan)) })
-      .create()
+      .create(options)
   }
 }
 

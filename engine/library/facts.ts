@@ -45,6 +45,9 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'watch/stalled': CLIENT,
   'watch/resumed': CLIENT,
   'watch/dropped': CLIENT,
+  'informer/stalled': { ...CLIENT, resource: NAME, revision: optional(integer(0)) },
+  'informer/resumed': { ...CLIENT, resource: NAME },
+  'cache/rewound': { ...CLIENT, revision: integer(0) },
   'requests/lost': { ...CLIENT, count: integer(0), answer: FLAG },
   'cloud/touched': { deed: OBJECT },
   'calm/restored': {},
@@ -138,6 +141,8 @@ function requireTargets(call: string, world: World, fact: Fact): void {
   if ('machine' in fact) requireNode(call, world, fact.machine)
   else if ('terminal' in fact) requireKnown(call, 'terminal', fact.terminal, sortedKeys(world.terminals))
   if ('client' in fact) requireKnown(call, 'client', fact.client, clientsOf(world))
+  if (fact.type === 'informer/stalled' || fact.type === 'informer/resumed' || fact.type === 'cache/rewound')
+    requireKnown(call, 'user-defined controller', fact.client, world.userControllers?.names ?? [])
   if ('between' in fact) for (const end of fact.between) if (end !== OUTSIDE) requireNode(call, world, end)
 }
 

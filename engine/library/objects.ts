@@ -1,4 +1,5 @@
 /** `get`, `list`, `events` and `delete`. Reading does not change the cluster. */
+import type { ServedKind } from '../api/schema.ts'
 import { joinGroupVersion } from '../api/schema-table.ts'
 import type { World } from '../cluster/world.ts'
 import { BOOLEAN, either, integer, oneOf, requireOptions, STRING, STRING_MAP } from './arguments.ts'
@@ -30,17 +31,17 @@ const selectorText = (selector: NonNullable<ListOptions['labelSelector']>): stri
         .map((label) => label.join('='))
         .join(',')
 
-export function listObjects(world: World, resource: string, scope: string | ListOptions = {}): KubernetesObject[] {
+export function listPath(kind: ServedKind, scope: string | ListOptions): string {
   const options = typeof scope === 'string' ? { namespace: scope } : scope
-  const kind = resolveResource('list', world, resource)
   requireOptions<ListOptions>('list', options, LIST_OPTIONS)
   const { namespace, labelSelector = '', fieldSelector = '' }: ListOptions = options
   const query = `labelSelector=${encodeURIComponent(selectorText(labelSelector))}&fieldSelector=${encodeURIComponent(fieldSelector)}`
-  const response = request<{ items: KubernetesObject[] | null }>(
-    world,
-    'GET',
-    `${collectionPath(kind, namespace)}?${query}`,
-  )
+  return `${collectionPath(kind, namespace)}?${query}`
+}
+
+export function listObjects(world: World, resource: string, scope: string | ListOptions = {}): KubernetesObject[] {
+  const kind = resolveResource('list', world, resource)
+  const response = request<{ items: KubernetesObject[] | null }>(world, 'GET', listPath(kind, scope))
   // The items of a built-in list have no apiVersion and kind. kubectl adds them too.
   const typeMeta = { apiVersion: joinGroupVersion(kind.group, kind.version), kind: kind.kind }
   return (succeeded('list', response).body.items ?? []).map((item) => ({ ...typeMeta, ...item }))
@@ -72,7 +73,7 @@ export const listEvents = (world: World, resource?: string, key?: string): Event
           : 1,
     )
 
-const DELETE_OPTIONS = {
+export const DELETE_OPTIONS = {
   gracePeriodSeconds: integer(0),
   propagationPolicy: oneOf('Background', 'Foreground', 'Orphan'),
   ignoreNotFound: BOOLEAN,

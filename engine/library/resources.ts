@@ -11,11 +11,19 @@ const namesOf = ({ plural, singular, kind }: ServedKind): readonly string[] => [
 const isIn = ({ group, version }: ServedKind, qualifier: string): boolean =>
   qualifier === `${version}.${group}` || group.startsWith(qualifier) || (group === '' && qualifier === version)
 
-export function resolveResource(call: string, world: World, resource: string): ServedKind {
+export const resolveResource = (call: string, world: World, resource: string): ServedKind =>
+  resolveAmong(
+    call,
+    kindsIn(world.server.store),
+    resource,
+    'For a custom resource, apply its CustomResourceDefinition first.',
+  )
+
+/** `hint` ends the error for a name that resembles no resource. */
+export function resolveAmong(call: string, all: readonly ServedKind[], resource: string, hint: string): ServedKind {
   requireType(`${call}: the resource`, resource, NAME)
   const [name = '', ...rest] = resource.toLowerCase().split('.')
   const qualifier = rest.join('.')
-  const all = kindsIn(world.server.store)
   const kinds = [...all.filter(({ group }) => group === qualifier), ...all.filter((kind) => isIn(kind, qualifier))]
   const found =
     kinds.find((kind) => namesOf(kind).includes(name)) ?? kinds.find(({ shortNames }) => shortNames?.includes(name))
@@ -28,9 +36,7 @@ export function resolveResource(call: string, world: World, resource: string): S
   const suggestion = elsewhere
     ? `Did you mean "${elsewhere.plural}${elsewhere.group && `.${elsewhere.group}`}"?`
     : didYouMean(name, names)
-  return fail(
-    `${call}: unknown resource "${resource}". ${suggestion ?? 'For a custom resource, apply its CustomResourceDefinition first.'}`,
-  )
+  return fail(`${call}: unknown resource "${resource}". ${suggestion ?? hint}`)
 }
 
 export interface Target {

@@ -26,6 +26,7 @@ const OPTIONS = {
   cloud: BOOLEAN,
   seed: type('an integer', Number.isInteger),
   files: STRING_MAP,
+  controllers: ARRAY,
 }
 
 /** The options, with defaults and with the Config resolved. */

@@ -3,6 +3,7 @@
 import type { Fact } from '../cluster/fact.ts'
 import type { World } from '../cluster/world.ts'
 import type { ConfigInput, ImageOptions, NodePoolOptions } from './config-types.ts'
+import type { ControllerDefinition } from './controller/types.ts'
 import type { KubernetesObject, ObjectOf, ResourceName } from './resource-types.ts'
 
 /** Simulated time: milliseconds, or a string such as `'30s'`, `'2m'` or `'1h30m'`. */
@@ -36,6 +37,8 @@ export interface ClusterOptions {
   readonly seed?: number | undefined
   /** Files for the home directory of the terminal, by relative path. */
   readonly files?: Readonly<Record<string, string>> | undefined
+  /** Your own controllers, from `defineController`. */
+  readonly controllers?: readonly ControllerDefinition[] | undefined
 }
 
 /** The result of a command line. */

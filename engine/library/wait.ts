@@ -7,6 +7,7 @@ import { listObjects } from '../etcd/store.ts'
 import { formatDuration } from '../std/duration.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import { DURATION, fail, isRecord, millisOf, requireOptions, requireType, type, valueText } from './arguments.ts'
+import { reconcileErrors } from './controller/install.ts'
 import type { State } from './state.ts'
 import type { WaitOptions } from './types.ts'
 
@@ -42,7 +43,7 @@ function unreadyObjects(world: World): readonly string[] {
 }
 
 function timeoutMessage(world: World, timeout: Millis, value: unknown): string {
-  const unready = unreadyObjects(world)
+  const unready = [...reconcileErrors(world).map((line) => `  ${line}`), ...unreadyObjects(world)]
   const more = unready.length > MAX_REPORTED ? [`  and ${unready.length - MAX_REPORTED} more`] : []
   return [
     `waitFor: timed out after ${formatDuration(timeout)} of simulated time. The predicate last returned ${valueText(value)}.`,

@@ -1,0 +1,54 @@
+/**
+ * Owner references, finalizers and API errors, for users' controllers.
+ *
+ * Upstream: sigs.k8s.io/controller-runtime/pkg/controller/controllerutil
+ */
+import { controllerReference, type KubeObject, type OwnerReference } from '../../api/object.ts'
+import { fail } from '../arguments.ts'
+import type { ApiError, WritableObject } from './types.ts'
+
+interface Metadata {
+  namespace?: string | undefined
+  ownerReferences?: OwnerReference[]
+  finalizers?: string[]
+}
+
+/** Whether a client call threw this, and if reasons are given, for one of them: `isApiError(error, 'Conflict')`. */
+export const isApiError = (error: unknown, ...reasons: readonly string[]): error is ApiError =>
+  error instanceof Error &&
+  error.name === 'ApiError' &&
+  (reasons.length === 0 || reasons.includes((error as ApiError).reason))
+
+/** Makes `owner` the controller of `object`, for `owns` and garbage collection. Changes and returns `object`. */
+export function setControllerReference<T extends WritableObject>(owner: WritableObject, object: T): T {
+  const reference = controllerReference(owner as KubeObject)
+  const metadata: Metadata = object.metadata
+  const { namespace } = owner.metadata
+  if (!reference.uid)
+    fail('setControllerReference: the owner has no UID. Pass an object that the client returned first.')
+  if (namespace && namespace !== (metadata.namespace ?? 'default'))
+    fail(`setControllerReference: the object must be in the namespace of its owner. Set it to "${namespace}".`)
+  const others = (metadata.ownerReferences ?? []).filter(
+    ({ kind, name }) => kind !== reference.kind || name !== reference.name,
+  )
+  const rival = others.find(({ controller }) => controller)
+  if (rival) fail(`setControllerReference: the object is already controlled by ${rival.kind} "${rival.name}".`)
+  metadata.ownerReferences = [...others, reference]
+  return object
+}
+
+/** Adds a finalizer to the object, and returns whether it changed. Call `client.update` to store it. */
+export function addFinalizer(object: WritableObject, finalizer: string): boolean {
+  const metadata: Metadata = object.metadata
+  if (metadata.finalizers?.includes(finalizer)) return false
+  metadata.finalizers = [...(metadata.finalizers ?? []), finalizer]
+  return true
+}
+
+/** Removes a finalizer from the object, and returns whether it changed. Call `client.update` to store it. */
+export function removeFinalizer(object: WritableObject, finalizer: string): boolean {
+  const metadata: Metadata = object.metadata
+  if (!metadata.finalizers?.includes(finalizer)) return false
+  metadata.finalizers = metadata.finalizers.filter((other) => other !== finalizer)
+  return true
+}

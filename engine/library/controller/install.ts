@@ -1,0 +1,51 @@
+/** Adds users' controllers to a world. Their state is saved with it; their code is not. */
+import { newControllerState } from '../../client/informer.ts'
+import { sendWatchEvents } from '../../cluster/watch-dispatch.ts'
+import { controllerStateOf, type UserControllers, type World, withController } from '../../cluster/world.ts'
+import { hasSorted, sortedKeys } from '../../std/sorted.ts'
+import { fail } from '../arguments.ts'
+import { defineController } from './define.ts'
+import { lastErrorOf, type OnReconciled, runController } from './runner.ts'
+import type { ControllerDefinition } from './types.ts'
+
+export interface Observers {
+  readonly onReconciled?: OnReconciled
+  readonly onChanges?: UserControllers['onChanges']
+}
+
+/** Starts the controllers that the world does not have yet, and supplies the code of those that it has. */
+export function withControllers(
+  call: string,
+  before: World,
+  controllers: readonly ControllerDefinition[],
+  { onReconciled, onChanges }: Observers = {},
+): World {
+  const byName = new Map(controllers.map((one) => [defineController(one).name, one]))
+  const [names, existing] = [controllers.map(({ name }) => name), before.userControllers?.names ?? []]
+  const added = names.filter((name) => !existing.includes(name))
+  const taken = names.find((name, index) => names.indexOf(name) !== index || hasSorted(before.machines, name))
+  if (taken) fail(`${call}: the name "${taken}" is used by another controller or a node. Choose another one.`)
+  const missing = existing.find((name) => !byName.has(name))
+  if (missing)
+    fail(
+      `${call}: this world runs the controller "${missing}", whose code is not saved. Pass it in the option "controllers".`,
+    )
+  if (names.length === 0 && !onChanges) return before
+  const userControllers: UserControllers = {
+    names: [...existing, ...added],
+    run: (world, fact) => runController(world, byName.get(fact.client)!, fact, onReconciled),
+    ...(onChanges && { onChanges }),
+  }
+  const start = (world: World, name: string): World =>
+    sendWatchEvents(withController(world, name, newControllerState()), name)
+  return added.reduce(start, { ...before, userControllers })
+}
+
+/** One line for each object whose last reconcile failed. */
+export const reconcileErrors = (world: World): readonly string[] =>
+  (world.userControllers?.names ?? []).flatMap((name) => {
+    const state = controllerStateOf(world, name)
+    return sortedKeys(state.queue.failures).map(
+      (key) => `controller "${name}" cannot reconcile ${key}: ${lastErrorOf(state, key)}`,
+    )
+  })
