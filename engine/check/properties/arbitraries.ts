@@ -91,7 +91,7 @@ const cloudFaults = ({ machines }: Scene): Actions =>
     )
     .map((action) => ({ type: 'cloud/touched', deed: action }))
 
-const IMAGES = ['nginx:1.25', 'nginx:1.26', 'nginx:1.27']
+export const IMAGES = ['nginx:1.25', 'nginx:1.26', 'nginx:1.27']
 const MAX_REPLICAS = 5
 
 const makeLoadBalancer = (service: string): string =>
@@ -138,16 +138,19 @@ function commandLines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<s
 const userCommands = (scene: Scene): Actions =>
   commandLines(scene).map((line) => ({ type: 'line/entered', terminal: scene.terminal, line }))
 
-export const actionsFor = (scene: Scene): Actions =>
+export const faultsFor = (scene: Scene): Actions =>
   fc.oneof(
-    { weight: 6, arbitrary: userCommands(scene) },
     { weight: 3, arbitrary: crashes(scene) },
     { weight: 3, arbitrary: lostRequests(scene) },
     { weight: 3, arbitrary: watchFaults(scene) },
-    { weight: 3, arbitrary: powerFaults(scene) },
+    ...(scene.machines.length > 0 ? [{ weight: 3, arbitrary: powerFaults(scene) }] : []),
     ...(scene.inCloud ? [{ weight: 3, arbitrary: cloudFaults(scene) }] : []),
     ...(scene.machines.length > 1 ? [{ weight: 1, arbitrary: partitions(scene) }] : []),
   )
+
+/** Faults, and commands on the Deployments of the scene. */
+export const actionsFor = (scene: Scene): Actions =>
+  fc.oneof({ weight: 6, arbitrary: userCommands(scene) }, { weight: 13, arbitrary: faultsFor(scene) })
 
 /** Starts the recovery phase: heals all faults, interrupts the terminal and uncordons the nodes. */
 export const healAllFaults = ({ machines, terminal }: Scene): readonly Fact[] => [

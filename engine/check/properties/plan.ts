@@ -12,7 +12,17 @@ export interface PlannedAction {
 
 export type Plan = readonly PlannedAction[]
 
+/** Swarm testing: each run starts from a world with a few features, and its actions concern only those. */
+export interface Swarm {
+  readonly worlds: fc.Arbitrary<number>
+  readonly actionsIn: (world: number) => fc.Arbitrary<Fact>
+  /** The seeds of the worlds with one feature less. */
+  readonly simpler: (world: number) => readonly number[]
+}
+
 export interface PlanSpace {
+  /** Takes the place of `worlds` and `actions`. */
+  readonly swarm?: Swarm
   /** The generator of faults and user actions. */
   readonly actions: fc.Arbitrary<Fact>
   readonly seed: number
@@ -65,15 +75,20 @@ const pauses = (pause: Millis): fc.Arbitrary<Millis> =>
 /** One run in this many prefers extreme values, such as very short delays. */
 const BIASED_EVERY = 4
 
+const seedFor = ({ seed }: PlanSpace, purpose: string, run: number): number =>
+  Math.floor(draw(seed, purpose, run) * 2 ** 32)
+
 /** Depends only on the space and the number of the run, so runs can be done in any order and on any machine. */
 export function generate(space: PlanSpace, run: number): Generated {
-  const { actions, worlds, maxActions = 8, pause = 5000 } = space
+  const { swarm, worlds, maxActions = 8, pause = 5000 } = space
+  const world = swarm && fc.sample(swarm.worlds, { seed: seedFor(space, 'world', run), numRuns: 1, unbiased: true })[0]!
+  const actions = swarm ? swarm.actionsIn(world!) : space.actions
   const step = fc.record({ after: pauses(pause), action: new WithContext(actions) })
   const arbitrary = fc.record({
-    seed: fc.nat(worlds === undefined ? undefined : worlds - 1),
+    seed: swarm ? fc.constant(world!) : fc.nat(worlds === undefined ? undefined : worlds - 1),
     steps: fc.array(step, { minLength: 1, maxLength: maxActions, size: 'max' }),
   })
-  const seed = Math.floor(draw(space.seed, 'run', run) * 2 ** 32)
+  const seed = seedFor(space, 'run', run)
   return fc.sample(arbitrary, { seed, numRuns: 1, unbiased: run % BIASED_EVERY !== BIASED_EVERY - 1 })[0]!
 }
 

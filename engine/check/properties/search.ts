@@ -150,16 +150,19 @@ export function searcherFor(task: Omit<SearchTask, 'runs'>): Searcher {
       return { totals: totalsOf(last), hasFailed: last.broken.length > 0 }
     },
     shrink(run, onAttempt) {
-      const { seed, steps } = generate(task, run)
+      let { seed, steps } = generate(task, run)
       let { broken } = execute(seed, planOf(steps))
-      const fails = (plan: Plan): boolean => {
-        const last = execute(seed, plan)
+      const fails = (plan: Plan, world = seed): boolean => {
+        const last = execute(world, plan)
         onAttempt?.()
         if (last.broken[0]?.sentence !== broken[0]!.sentence) return false
         broken = last.broken
         return true
       }
-      const { plan, shrinks } = shrinkPlan(task, steps, fails, task.maxShrinks ?? MAX_SHRINKS)
+      const space = { ...task, actions: task.swarm?.actionsIn(seed) ?? task.actions }
+      const { plan, shrinks } = shrinkPlan(space, steps, fails, task.maxShrinks ?? MAX_SHRINKS)
+      const simplerWorld = () => task.swarm?.simpler(seed).find((world) => fails(plan, world))
+      for (let world = simplerWorld(); world !== undefined; world = simplerWorld()) seed = world
       return { run, seed, plan, broken, shrinks }
     },
   }

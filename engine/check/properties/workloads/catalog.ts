@@ -1,0 +1,277 @@
+/** The workloads that a search combines. Together they give every workload controller something to do. */
+import {
+  namespaced,
+  object,
+  oneOf,
+  patch,
+  replicated,
+  somePod,
+  template,
+  type UserCommand,
+  type Workload,
+} from './workload.ts'
+
+const scale =
+  (target: string): UserCommand =>
+  ({ count }) =>
+    `scale ${target} --replicas=${count}`
+
+const setImage =
+  (target: string): UserCommand =>
+  ({ image }) =>
+    `set image ${target} '*=${image}'`
+
+const WEB_COMMANDS: readonly UserCommand[] = [
+  scale('deployment web'),
+  scale('deployment web'),
+  setImage('deployment web'),
+  setImage('deployment web'),
+  ({ count }) => `delete ${somePod('default', count)} --wait=false`,
+  () => 'delete replicaset -l app=web --wait=false',
+  () => 'rollout restart deployment web',
+  () => 'rollout undo deployment web',
+  ({ count }) => `delete deployment web --cascade=${oneOf(['background', 'foreground', 'orphan'], count)} --wait=false`,
+  () => 'delete service web --wait=false',
+  () => 'apply -f web.yaml',
+  () => 'apply -f web.yaml',
+]
+
+const exposeWeb: UserCommand = ({ count }) =>
+  `kubectl ${patch('service web', { type: count === 5 ? 'ClusterIP' : 'LoadBalancer' })}`
+
+const web: Workload = {
+  name: 'web',
+  controllers: ['deployment-controller', 'replicaset-controller', 'endpointslice-controller'],
+  commands: WEB_COMMANDS.map((command) => (choices) => `kubectl ${command(choices)}`),
+  cloudCommands: [exposeWeb, exposeWeb, exposeWeb, exposeWeb, exposeWeb],
+}
+
+const RETENTION = ['Delete', 'Retain']
+
+const statefulSet = (name: string, policy: string, storageClass: string, addOn: string): Workload =>
+  namespaced({
+    name,
+    addOns: [addOn],
+    controllers: ['statefulset-controller', 'persistent-volume-binder', 'attachdetach-controller'],
+    objects: [
+      object('apps/v1', 'StatefulSet', name, [
+        ...replicated(name, 2, ', volumeMounts: [{name: data, mountPath: /data}]'),
+        `serviceName: ${name}`,
+        `podManagementPolicy: ${policy}`,
+        'volumeClaimTemplates:',
+        '- metadata: {name: data}',
+        `  spec: {accessModes: [ReadWriteOnce], storageClassName: ${storageClass}, resources: {requests: {storage: 1Gi}}}`,
+      ]),
+      object('v1', 'Service', name, ['clusterIP: None', `selector: {app: ${name}}`, 'ports: [{port: 80}]']),
+    ],
+    commands: [
+      scale(`statefulset ${name}`),
+      setImage(`statefulset ${name}`),
+      ({ count }) => `delete pvc data-${name}-${count % 3} --wait=false`,
+      ({ count }) =>
+        patch(`statefulset ${name}`, {
+          persistentVolumeClaimRetentionPolicy: {
+            whenScaled: oneOf(RETENTION, count),
+            whenDeleted: oneOf(RETENTION, count >> 1),
+          },
+        }),
+    ],
+  })
+
+const daemon = namespaced({
+  name: 'daemon',
+  controllers: ['daemon-set-controller'],
+  objects: [
+    object('apps/v1', 'DaemonSet', 'agent', [
+      'selector: {matchLabels: {app: agent}}',
+      `template: ${template('agent')}`,
+    ]),
+  ],
+  commands: [
+    setImage('daemonset agent'),
+    () => 'rollout undo daemonset agent',
+    ({ count }) =>
+      patch('daemonset agent', {
+        updateStrategy: { rollingUpdate: { maxSurge: count % 2, maxUnavailable: 1 - (count % 2) } },
+      }),
+    ({ count }) =>
+      patch('daemonset agent', { template: { spec: { nodeSelector: count < 4 ? { agent: 'on' } : null } } }),
+    ({ count, node }) => `label node ${node} --overwrite ${count < 4 ? 'agent=on' : 'agent-'}`,
+  ],
+})
+
+const task = (script: string, restartPolicy = 'Never'): string =>
+  `{spec: {restartPolicy: ${restartPolicy}, terminationGracePeriodSeconds: 5, containers: [{name: main, image: "busybox:1.36", command: [sh, -c, "${script}"]}]}}`
+
+const JOBS = ['job queue', 'job indexed', 'job failing']
+
+/** The Jobs are still running when the first action comes. */
+const jobs = namespaced({
+  name: 'jobs',
+  controllers: ['job-controller'],
+  objects: [
+    object('batch/v1', 'Job', 'queue', ['completions: 4', 'parallelism: 2', `template: ${task('sleep 20')}`]),
+    object('batch/v1', 'Job', 'indexed', [
+      'completions: 3',
+      'parallelism: 2',
+      'completionMode: Indexed',
+      'podReplacementPolicy: Failed',
+      'ttlSecondsAfterFinished: 30',
+      `template: ${task('sleep 25', 'OnFailure')}`,
+    ]),
+    object('batch/v1', 'Job', 'failing', ['backoffLimit: 1', `template: ${task('sleep 15; exit 1')}`]),
+  ],
+  commands: [
+    ({ count }) => patch(oneOf(JOBS, count), { suspend: true }),
+    ({ count }) => patch(oneOf(JOBS, count), { suspend: false }),
+    ({ count }) => patch(oneOf(JOBS, count), { parallelism: 1 + (count >> 1) }),
+    ({ count }) => patch(oneOf(JOBS, count), { activeDeadlineSeconds: 40 }),
+  ],
+})
+
+const cron = namespaced({
+  name: 'cron',
+  controllers: ['cronjob-controller', 'job-controller'],
+  objects: [
+    object('batch/v1', 'CronJob', 'report', [
+      'schedule: "* * * * *"',
+      'concurrencyPolicy: Forbid',
+      'successfulJobsHistoryLimit: 1',
+      `jobTemplate: {spec: {template: ${task('sleep 20')}}}`,
+    ]),
+  ],
+  commands: [
+    ({ count }) => patch('cronjob report', { suspend: count % 2 === 0 }),
+    ({ count }) => patch('cronjob report', { concurrencyPolicy: oneOf(['Replace', 'Allow', 'Forbid'], count) }),
+    ({ count }) => patch('cronjob report', { successfulJobsHistoryLimit: count % 3 }),
+    ({ count }) => `create job manual-${count} --from=cronjob/report`,
+    () => 'delete jobs --all --wait=false',
+  ],
+})
+
+/** An nginx Pod uses about 5Mi, so a lower target scales up and a higher one scales down. */
+const memoryTarget = (mebibytes: number): object => ({
+  type: 'Resource',
+  resource: { name: 'memory', target: { type: 'AverageValue', averageValue: `${mebibytes}Mi` } },
+})
+
+const autoscaled = namespaced({
+  name: 'autoscaled',
+  controllers: ['horizontal-pod-autoscaler', 'deployment-controller', 'replicaset-controller'],
+  addOns: ['metrics-server'],
+  objects: [
+    object('apps/v1', 'Deployment', 'api', replicated('api', 2)),
+    object('autoscaling/v2', 'HorizontalPodAutoscaler', 'api', [
+      'scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: api}',
+      'minReplicas: 2',
+      'maxReplicas: 4',
+      `metrics: [${JSON.stringify(memoryTarget(8))}]`,
+      'behavior: {scaleDown: {stabilizationWindowSeconds: 30}}',
+    ]),
+  ],
+  commands: [
+    scale('deployment api'),
+    setImage('deployment api'),
+    ({ count }) => patch('hpa api', { metrics: [memoryTarget(oneOf([1, 3, 50], count))] }),
+    ({ count }) => patch('hpa api', { minReplicas: 1 + (count % 3), maxReplicas: 1 + count }),
+  ],
+})
+
+const budget = namespaced({
+  name: 'budget',
+  controllers: ['disruption-controller', 'deployment-controller', 'replicaset-controller'],
+  objects: [
+    object('apps/v1', 'Deployment', 'quorum', replicated('quorum', 3)),
+    object('policy/v1', 'PodDisruptionBudget', 'quorum', ['minAvailable: 2', 'selector: {matchLabels: {app: quorum}}']),
+  ],
+  commands: [
+    scale('deployment quorum'),
+    setImage('deployment quorum'),
+    ({ count }) => patch('pdb quorum', { minAvailable: oneOf([1, 3, '50%'], count), maxUnavailable: null }),
+    ({ count }) => patch('pdb quorum', { minAvailable: null, maxUnavailable: count % 3 }),
+    ({ node }) => `drain ${node} --pod-selector=app=quorum --force --timeout=60s &`,
+  ],
+})
+
+const quota = namespaced({
+  name: 'quota',
+  controllers: ['resourcequota-controller', 'replicaset-controller'],
+  objects: [
+    object('apps/v1', 'ReplicaSet', 'worker', replicated('worker', 2)),
+    object('v1', 'ResourceQuota', 'pods', ['hard: {pods: "3"}']),
+  ],
+  commands: [
+    scale('replicaset worker'),
+    ({ count }) => patch('resourcequota pods', { hard: { pods: String(count) } }),
+    ({ count, image }) => `run extra-${count} --image=${image}`,
+  ],
+})
+
+const allowFrom = (app: string): object => ({ from: [{ podSelector: { matchLabels: { app } } }] })
+
+const isolated = namespaced({
+  name: 'isolated',
+  controllers: ['deployment-controller', 'replicaset-controller'],
+  addOns: ['kube-network-policies'],
+  objects: [
+    object('apps/v1', 'Deployment', 'server', replicated('server', 2)),
+    object('apps/v1', 'Deployment', 'client', replicated('client', 1)),
+    object('networking.k8s.io/v1', 'NetworkPolicy', 'server', [
+      'podSelector: {matchLabels: {app: server}}',
+      `ingress: [${JSON.stringify(allowFrom('client'))}]`,
+    ]),
+  ],
+  commands: [
+    scale('deployment server'),
+    setImage('deployment client'),
+    ({ count }) => patch('networkpolicy server', { ingress: oneOf([[], [allowFrom('server')], [{}]], count) }),
+    ({ count }) => `label ${somePod('isolated', count)} --overwrite app=other`,
+  ],
+})
+
+const priorityClass = (name: string, value: number): string =>
+  `apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\nmetadata: {name: ${name}}\nvalue: ${value}`
+
+/** Two of these Pods fill a node. */
+const large = (name: string, replicas: number) =>
+  object(
+    'apps/v1',
+    'ReplicaSet',
+    name,
+    replicated(name, replicas, ', resources: {requests: {cpu: 700m}}', `, priorityClassName: ${name}`),
+  )
+
+const priorities = namespaced({
+  name: 'priorities',
+  controllers: ['replicaset-controller'],
+  clusterScoped: [priorityClass('low', -10), priorityClass('high', 1000)],
+  objects: [large('low', 5), large('high', 1)],
+  commands: [
+    scale('replicaset high'),
+    ({ count }) => `scale replicaset high --replicas=${count + 3}`,
+    ({ count }) => `scale replicaset low --replicas=${2 * count}`,
+  ],
+})
+
+/** A world's seed refers to workloads by position, so add new ones at the end. */
+export const WORKLOADS: readonly Workload[] = [
+  web,
+  statefulSet('database', 'OrderedReady', 'disk', 'disk-driver'),
+  statefulSet('cache', 'Parallel', 'local-path', 'local-path-storage'),
+  daemon,
+  autoscaled,
+  budget,
+  quota,
+  isolated,
+  priorities,
+  cron,
+  jobs,
+]
+
+/** Node maintenance, which affects every workload. */
+export const NODE_COMMANDS: readonly UserCommand[] = [
+  ({ node }) => `kubectl cordon ${node}`,
+  ({ node }) => `kubectl uncordon ${node}`,
+  ({ node }) => `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force --timeout=60s &`,
+  ({ node }) => `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force --timeout=60s &`,
+]

@@ -1,0 +1,75 @@
+/**
+ * The search of `kubefold explore` on a preset. It uses swarm testing: each run enables up to three workloads, so that
+ * its few actions and faults meet the same controllers. A counterexample keeps only the workloads that it needs.
+ */
+import fc from 'fast-check'
+import type { Fact } from '../../../cluster/fact.ts'
+import { faultsFor, healAllFaults, IMAGES, type Scene, sceneOf } from '../arbitraries.ts'
+import { PROPERTIES } from '../cluster.ts'
+import type { Swarm } from '../plan.ts'
+import type { SearchTask } from '../search.ts'
+import { NODE_COMMANDS, WORKLOADS } from './catalog.ts'
+import type { UserCommand, Workload } from './workload.ts'
+import { CLUSTER_SEEDS, initialHistory, workloadsOf, worldSeed } from './worlds.ts'
+
+const MAX_WORKLOADS = 3
+const MAX_ACTIONS = 12
+const MAX_COUNT = 5
+
+function commandsFrom(commands: readonly UserCommand[], { machines, terminal }: Scene): fc.Arbitrary<Fact> {
+  const choices = fc.record({
+    count: fc.nat(MAX_COUNT),
+    image: fc.constantFrom(...IMAGES),
+    node: fc.constantFrom(...(machines.length > 0 ? machines : ['node-1'])),
+  })
+  return fc
+    .tuple(fc.constantFrom(...commands), choices)
+    .map(([command, chosen]) => ({ type: 'line/entered', terminal, line: command(chosen) }))
+}
+
+/** These act on every workload. */
+const GENERIC_CONTROLLERS = ['generic-garbage-collector', 'namespace-controller']
+
+function actionsOn(workloads: readonly Workload[], scene: Scene, faults?: fc.Arbitrary<Fact>): fc.Arbitrary<Fact> {
+  const commands = workloads.map(({ commands, cloudCommands = [] }) =>
+    commandsFrom(scene.inCloud ? [...commands, ...cloudCommands] : commands, scene),
+  )
+  const controllers = [...workloads.flatMap((workload) => workload.controllers), ...GENERIC_CONTROLLERS]
+  return fc.oneof(
+    { weight: 10, arbitrary: fc.oneof(...commands) },
+    { weight: 2, arbitrary: commandsFrom(NODE_COMMANDS, scene) },
+    { weight: 5, arbitrary: faultsFor({ ...scene, controllers }) },
+    { weight: 5, arbitrary: faultsFor(scene) },
+    ...(faults ? [{ weight: 10, arbitrary: faults }] : []),
+  )
+}
+
+export interface PresetOptions {
+  /** The workloads to choose from. The default is all of them. */
+  readonly workloads?: readonly Workload[]
+  /** Further faults, which make up about a third of the actions. */
+  readonly faults?: fc.Arbitrary<Fact>
+}
+
+function swarmOf(scene: Scene, { workloads = WORKLOADS, faults }: PresetOptions): Swarm {
+  const enabled = fc.subarray([...workloads], { minLength: 1, maxLength: Math.min(MAX_WORKLOADS, workloads.length) })
+  return {
+    worlds: fc.tuple(fc.nat(CLUSTER_SEEDS - 1), enabled).map(([seed, chosen]) => worldSeed(seed, chosen)),
+    actionsIn: (world) => actionsOn(workloadsOf(world), scene, faults),
+    simpler: (world) => workloadsOf(world).map((workload) => world - worldSeed(0, [workload])),
+  }
+}
+
+/** Everything of a search but its seed and its number of runs. The preset must have a cluster. */
+export function presetTask(preset: string, options: PresetOptions = {}): Omit<SearchTask, 'runs' | 'seed'> {
+  const scene = sceneOf(initialHistory(preset, 0).world, [])
+  const swarm = swarmOf(scene, options)
+  return {
+    begin: (seed) => initialHistory(preset, seed).world,
+    properties: PROPERTIES,
+    swarm,
+    actions: swarm.actionsIn(worldSeed(0, options.workloads ?? WORKLOADS)),
+    recovery: healAllFaults(scene),
+    maxActions: MAX_ACTIONS,
+  }
+}

@@ -1,0 +1,58 @@
+/**
+ * The initial worlds of a search: a preset with some workloads running, as a history that the playground can replay. A
+ * world's seed holds both the cluster's seed and the set of workloads.
+ */
+import type { Fact } from '../../../cluster/fact.ts'
+import { advanceHistory, applyAction, beginHistory, type History } from '../../../cluster/history.ts'
+import { presetWorld } from '../../../cluster/presets/presets.ts'
+import { HOME } from '../../../cluster/terminal/terminal.ts'
+import { boundedCache } from '../../../std/cache.ts'
+import { type Millis, seconds } from '../../../std/time.ts'
+import { WORKLOADS } from './catalog.ts'
+import type { Workload } from './workload.ts'
+
+export const CLUSTER_SEEDS = 2
+
+const bitOf = (workload: Workload): number => CLUSTER_SEEDS << WORKLOADS.indexOf(workload)
+
+export const worldSeed = (clusterSeed: number, workloads: readonly Workload[]): number =>
+  workloads.reduce((seed, workload) => seed | bitOf(workload), clusterSeed)
+
+export const workloadsOf = (seed: number): readonly Workload[] =>
+  WORKLOADS.filter((workload) => (seed & bitOf(workload)) !== 0)
+
+/** How long a workload runs before the next one is installed, or the first action comes. */
+const WARM_UP: Millis = seconds(30)
+
+/** The kubelets' serving certificates are self-signed, as in a kubeadm cluster. */
+const TRUST_KUBELETS = `kubectl -n kube-system patch deployment metrics-server --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'`
+
+const installAddOn = (name: string): readonly string[] => [
+  `kubectl apply -f add-ons/${name}.yaml`,
+  ...(name === 'metrics-server' ? [TRUST_KUBELETS] : []),
+]
+
+function install(history: History, { name, manifest, addOns = [] }: Workload): History {
+  const lines = [...addOns.flatMap(installAddOn), `kubectl apply -f ${name}.yaml`]
+  const path = `${HOME}/${name}.yaml`
+  const facts: readonly Fact[] = [
+    ...(manifest ? [{ type: 'file/saved', terminal: 'main', path, text: manifest } as const] : []),
+    { type: 'line/entered', terminal: 'main', line: lines.join('; ') },
+  ]
+  return advanceHistory(facts.reduce(applyAction, history), history.world.now + WARM_UP)
+}
+
+const prepared = boundedCache<string, History>(600)
+
+/** Each world is built on the one without its last workload, so they share most of their time and memory. */
+export function initialHistory(preset: string, seed: number): History {
+  const key = `${preset} ${seed}`
+  const found = prepared.get(key)
+  if (found) return found
+  const last = workloadsOf(seed).at(-1)
+  const history = last
+    ? install(initialHistory(preset, seed - bitOf(last)), last)
+    : beginHistory(preset, seed, presetWorld(preset, seed)!)
+  prepared.set(key, history)
+  return history
+}
