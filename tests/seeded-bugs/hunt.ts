@@ -1,0 +1,64 @@
+/** Looks for one seeded bug with the search that `kubefold explore` does. Import it after `seedBugs`. */
+import '../../engine/parts/index.ts'
+import { DEPLOYMENTS, initialHistory } from '../../cli/explore/history.ts'
+import { actionsFor, healAllFaults, sceneOf } from '../../engine/check/properties/arbitraries.ts'
+import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
+import { indexProperties } from '../../engine/check/properties/property.ts'
+import { type Plan, runPlan, type SearchTask, searcherFor } from '../../engine/check/properties/search.ts'
+import { type SeededBug, withBug } from './seed.ts'
+
+export interface Finding {
+  /** The number of the run that found the bug, from 0. */
+  readonly run: number
+  readonly violated: string
+  readonly plan: Plan
+  /** What the shrunk plan violates without the bug. It must be nothing. */
+  readonly violatedWithoutBug: readonly string[]
+}
+
+type Task = Omit<SearchTask, 'runs'>
+
+const SEED = 0
+
+/** The initial worlds are built without the bug, because all bugs share them. */
+function taskFor(preset: string): Task {
+  const begin = (seed: number) => withBug(undefined, () => initialHistory(preset, seed).world)
+  const scene = sceneOf(begin(0), DEPLOYMENTS)
+  return {
+    begin,
+    properties: PROPERTIES,
+    actions: actionsFor(scene),
+    recovery: healAllFaults(scene),
+    worlds: 4,
+    seed: SEED,
+  }
+}
+
+/** Enough to remove the actions that do not matter. Further attempts mostly shorten delays. */
+const MAX_SHRINKS = 24
+
+/** Does these runs until one violates the property that the bug names. `onOther` receives other violations. */
+export function hunt(
+  { name, preset = 'three-nodes', violates }: SeededBug,
+  runs: Iterable<number>,
+  onOther: (run: number, violated: string) => void,
+): Finding | undefined {
+  const task = taskFor(preset)
+  const searcher = searcherFor({ ...task, maxShrinks: 0 })
+  for (const run of runs) {
+    if (!withBug(name, () => searcher.run(run)).hasFailed) continue
+    if (searcher.run(run).hasFailed) {
+      onOther(run, `${searcher.shrink(run).broken[0]!.sentence}, even without the bug`)
+      continue
+    }
+    const violated = withBug(name, () => searcher.shrink(run)).broken[0]!.sentence
+    if (!violated.startsWith(violates)) {
+      onOther(run, violated)
+      continue
+    }
+    const { seed, plan } = withBug(name, () => searcherFor({ ...task, maxShrinks: MAX_SHRINKS }).shrink(run))
+    const { broken } = runPlan(indexProperties(task.properties), task.begin(seed), plan, task.recovery)
+    return { run, violated, plan, violatedWithoutBug: broken.map(({ sentence }) => sentence) }
+  }
+  return undefined
+}

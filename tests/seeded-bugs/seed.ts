@@ -1,0 +1,68 @@
+/**
+ * Seeds bugs into the engine as Node loads it, so shipped code has no switch for them. Each patched expression becomes
+ * a choice between the original and the bug, so one process can try all bugs in turn.
+ */
+import { readFileSync } from 'node:fs'
+import { registerHooks } from 'node:module'
+
+export interface Patch {
+  /** Relative to `engine/`. */
+  readonly file: string
+  /** An expression inside a function. Its text must occur exactly once in the file. */
+  readonly replace: string
+  readonly with: string
+}
+
+export interface SeededBug {
+  /** `component: what it does wrong`. */
+  readonly name: string
+  readonly patches: readonly Patch[]
+  /** By default `three-nodes`. */
+  readonly preset?: string
+  /** The description of the property that catches it, or its beginning. */
+  readonly violates: string
+  /** The types of the faults without which it does not show. The shrunk plan has at least one of them. */
+  readonly needs?: readonly string[]
+  /** The most actions that its shrunk plan may have. By default 3. */
+  readonly maxActions?: number
+}
+
+const ENGINE = new URL('../../engine/', import.meta.url)
+
+const ACTIVE = 'activeSeededBug'
+
+function patched(source: string, name: string, patch: Patch): string {
+  const parts = source.split(patch.replace)
+  if (parts.length === 2)
+    return parts.join(`(globalThis.${ACTIVE} === ${JSON.stringify(name)} ? (${patch.with}) : (${patch.replace}))`)
+  throw new Error(
+    `seeded bug "${name}": engine/${patch.file} has ${parts.length - 1} occurrences of \`${patch.replace}\` and must have one. Update the patch in tests/seeded-bugs/.`,
+  )
+}
+
+/** Call it before the engine is imported. Throws if a patch no longer applies. */
+export function seedBugs(bugs: readonly SeededBug[]): void {
+  const sources = new Map<string, string>()
+  for (const { name, patches } of bugs)
+    for (const patch of patches) {
+      const url = new URL(patch.file, ENGINE)
+      sources.set(url.href, patched(sources.get(url.href) ?? readFileSync(url, 'utf8'), name, patch))
+    }
+  registerHooks({
+    load(url, context, nextLoad) {
+      const loaded = nextLoad(url, context)
+      return sources.has(url) ? { ...loaded, source: sources.get(url)! } : loaded
+    },
+  })
+}
+
+/** Runs `body` with one bug, or with none. */
+export function withBug<Result>(name: string | undefined, body: () => Result): Result {
+  const before: unknown = Reflect.get(globalThis, ACTIVE)
+  Reflect.set(globalThis, ACTIVE, name)
+  try {
+    return body()
+  } finally {
+    Reflect.set(globalThis, ACTIVE, before)
+  }
+}
