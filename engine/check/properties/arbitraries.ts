@@ -81,7 +81,7 @@ const partitions = ({ machines }: Scene): Actions =>
 const MAX_LOAD_BALANCER_DELAY = 180_000
 
 /** Cloud provider faults. Instances are never deleted, because the cluster could not recover. */
-const cloudFaults = ({ machines }: Scene): Actions =>
+export const cloudFaults = ({ machines }: Scene): Actions =>
   fc
     .oneof(
       fc.record({ do: fc.constantFrom('stop' as const, 'start' as const), machine: fc.constantFrom(...machines) }),
@@ -147,6 +147,30 @@ export const faultsFor = (scene: Scene): Actions =>
     ...(scene.inCloud ? [{ weight: 3, arbitrary: cloudFaults(scene) }] : []),
     ...(scene.machines.length > 1 ? [{ weight: 1, arbitrary: partitions(scene) }] : []),
   )
+
+/** A crash after one of the first writes is the most likely to interrupt a reconcile. */
+const FIRST_WRITES = 3
+
+/** The faults of one component. `clients` send its requests, and `watcher` receives its watch events. */
+export function faultsOfComponent(clients: readonly string[], watcher: string): Actions {
+  const client = fc.constantFrom(...clients)
+  const crash = { type: fc.constant('component/crashed' as const), client, restartAfter: fc.nat(MAX_RESTART_DELAY) }
+  const loss = {
+    type: fc.constant('requests/lost' as const),
+    client,
+    count: fc.integer({ min: 1, max: MAX_LOST_REQUESTS }),
+  }
+  const watch = (type: `watch/${'stalled' | 'dropped' | 'resumed'}`): Actions => fc.constant({ type, client: watcher })
+  return fc.oneof(
+    { weight: 2, arbitrary: fc.record(crash) },
+    { weight: 3, arbitrary: fc.record({ ...crash, afterWrites: fc.integer({ min: 1, max: FIRST_WRITES }) }) },
+    { weight: 2, arbitrary: fc.record(loss) },
+    { weight: 2, arbitrary: fc.record({ ...loss, answer: fc.constant(true as const) }) },
+    { weight: 3, arbitrary: watch('watch/stalled') },
+    { weight: 2, arbitrary: watch('watch/dropped') },
+    { weight: 1, arbitrary: watch('watch/resumed') },
+  )
+}
 
 /** Faults, and commands on the Deployments of the scene. */
 export const actionsFor = (scene: Scene): Actions =>

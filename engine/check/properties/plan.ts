@@ -15,7 +15,8 @@ export type Plan = readonly PlannedAction[]
 /** Swarm testing: each run starts from a world with a few features, and its actions concern only those. */
 export interface Swarm {
   readonly worlds: fc.Arbitrary<number>
-  readonly actionsIn: (world: number) => fc.Arbitrary<Fact>
+  /** `focus` is a random 32-bit integer that is fixed for a run, so that its actions can have one target. */
+  readonly actionsIn: (world: number, focus?: number) => fc.Arbitrary<Fact>
   /** The seeds of the worlds with one feature less. */
   readonly simpler: (world: number) => readonly number[]
 }
@@ -26,6 +27,7 @@ export interface PlanSpace {
   /** The generator of faults and user actions. */
   readonly actions: fc.Arbitrary<Fact>
   readonly seed: number
+  readonly minActions?: number
   readonly maxActions?: number
   /** An exclusive upper bound on world seeds. */
   readonly worlds?: number
@@ -78,15 +80,18 @@ const BIASED_EVERY = 4
 const seedFor = ({ seed }: PlanSpace, purpose: string, run: number): number =>
   Math.floor(draw(seed, purpose, run) * 2 ** 32)
 
+export const actionsOfRun = (space: PlanSpace, run: number, world: number): fc.Arbitrary<Fact> =>
+  space.swarm?.actionsIn(world, seedFor(space, 'focus', run)) ?? space.actions
+
 /** Depends only on the space and the number of the run, so runs can be done in any order and on any machine. */
 export function generate(space: PlanSpace, run: number): Generated {
-  const { swarm, worlds, maxActions = 8, pause = 5000 } = space
+  const { swarm, worlds, minActions = 1, maxActions = 8, pause = 5000 } = space
   const world = swarm && fc.sample(swarm.worlds, { seed: seedFor(space, 'world', run), numRuns: 1, unbiased: true })[0]!
-  const actions = swarm ? swarm.actionsIn(world!) : space.actions
+  const actions = actionsOfRun(space, run, world ?? 0)
   const step = fc.record({ after: pauses(pause), action: new WithContext(actions) })
   const arbitrary = fc.record({
     seed: swarm ? fc.constant(world!) : fc.nat(worlds === undefined ? undefined : worlds - 1),
-    steps: fc.array(step, { minLength: 1, maxLength: maxActions, size: 'max' }),
+    steps: fc.array(step, { minLength: Math.min(minActions, maxActions), maxLength: maxActions, size: 'max' }),
   })
   const seed = seedFor(space, 'run', run)
   return fc.sample(arbitrary, { seed, numRuns: 1, unbiased: run % BIASED_EVERY !== BIASED_EVERY - 1 })[0]!

@@ -15,7 +15,7 @@ import {
   startMonitoring,
   withExercised,
 } from './monitor.ts'
-import { generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './plan.ts'
+import { actionsOfRun, generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './plan.ts'
 import type { Property, PropertyIndex, PropertyViolation } from './property.ts'
 import { indexProperties } from './property.ts'
 
@@ -159,7 +159,7 @@ export function searcherFor(task: Omit<SearchTask, 'runs'>): Searcher {
         broken = last.broken
         return true
       }
-      const space = { ...task, actions: task.swarm?.actionsIn(seed) ?? task.actions }
+      const space = { ...task, actions: actionsOfRun(task, run, seed) }
       const { plan, shrinks } = shrinkPlan(space, steps, fails, task.maxShrinks ?? MAX_SHRINKS)
       const simplerWorld = () => task.swarm?.simpler(seed).find((world) => fails(plan, world))
       for (let world = simplerWorld(); world !== undefined; world = simplerWorld()) seed = world

@@ -4,7 +4,15 @@
  */
 import fc from 'fast-check'
 import type { Fact } from '../../../cluster/fact.ts'
-import { faultsFor, healAllFaults, IMAGES, type Scene, sceneOf } from '../arbitraries.ts'
+import {
+  cloudFaults,
+  faultsFor,
+  faultsOfComponent,
+  healAllFaults,
+  IMAGES,
+  type Scene,
+  sceneOf,
+} from '../arbitraries.ts'
 import { PROPERTIES } from '../cluster.ts'
 import type { Swarm } from '../plan.ts'
 import type { SearchTask } from '../search.ts'
@@ -13,8 +21,11 @@ import type { UserCommand, Workload } from './workload.ts'
 import { CLUSTER_SEEDS, initialHistory, workloadsOf, worldSeed } from './worlds.ts'
 
 const MAX_WORKLOADS = 3
+/** A fault has an effect only if later actions give its component work, so a short plan is mostly wasted. */
+const MIN_ACTIONS = 8
 const MAX_ACTIONS = 12
 const MAX_COUNT = 5
+const HALF_OF_FOCUS_RANGE = 2 ** 31
 
 function commandsFrom(commands: readonly UserCommand[], { machines, terminal }: Scene): fc.Arbitrary<Fact> {
   const choices = fc.record({
@@ -30,7 +41,29 @@ function commandsFrom(commands: readonly UserCommand[], { machines, terminal }: 
 /** These act on every workload. */
 const GENERIC_CONTROLLERS = ['generic-garbage-collector', 'namespace-controller']
 
-function actionsOn(workloads: readonly Workload[], scene: Scene, faults?: fc.Arbitrary<Fact>): fc.Arbitrary<Fact> {
+/**
+ * The faults of the one component that a run concentrates on. Spread over all components, most faults would hit an idle
+ * one, and two faults would hardly ever hit the same.
+ */
+function focusedFaults(workloads: readonly Workload[], scene: Scene, focus: number): fc.Arbitrary<Fact> {
+  const { machines, inCloud } = scene
+  const usesCloud = inCloud && workloads.some(({ cloudCommands }) => cloudCommands)
+  if (usesCloud && focus >= HALF_OF_FOCUS_RANGE) return cloudFaults(scene)
+  const clients = [
+    ...workloads.flatMap(({ controllers }) => controllers),
+    'kube-scheduler',
+    'generic-garbage-collector',
+  ]
+  const client = clients[focus % (clients.length + Math.min(machines.length, 1))]
+  return client === undefined ? faultsOfComponent(machines, 'kubelets') : faultsOfComponent([client], client)
+}
+
+function actionsOn(
+  workloads: readonly Workload[],
+  scene: Scene,
+  focus: number,
+  faults?: fc.Arbitrary<Fact>,
+): fc.Arbitrary<Fact> {
   const commands = workloads.map(({ commands, cloudCommands = [] }) =>
     commandsFrom(scene.inCloud ? [...commands, ...cloudCommands] : commands, scene),
   )
@@ -38,8 +71,9 @@ function actionsOn(workloads: readonly Workload[], scene: Scene, faults?: fc.Arb
   return fc.oneof(
     { weight: 10, arbitrary: fc.oneof(...commands) },
     { weight: 2, arbitrary: commandsFrom(NODE_COMMANDS, scene) },
-    { weight: 5, arbitrary: faultsFor({ ...scene, controllers }) },
-    { weight: 5, arbitrary: faultsFor(scene) },
+    { weight: 6, arbitrary: focusedFaults(workloads, scene, focus) },
+    { weight: 3, arbitrary: faultsFor({ ...scene, controllers }) },
+    { weight: 3, arbitrary: faultsFor(scene) },
     ...(faults ? [{ weight: 10, arbitrary: faults }] : []),
   )
 }
@@ -55,7 +89,7 @@ function swarmOf(scene: Scene, { workloads = WORKLOADS, faults }: PresetOptions)
   const enabled = fc.subarray([...workloads], { minLength: 1, maxLength: Math.min(MAX_WORKLOADS, workloads.length) })
   return {
     worlds: fc.tuple(fc.nat(CLUSTER_SEEDS - 1), enabled).map(([seed, chosen]) => worldSeed(seed, chosen)),
-    actionsIn: (world) => actionsOn(workloadsOf(world), scene, faults),
+    actionsIn: (world, focus = 0) => actionsOn(workloadsOf(world), scene, focus, faults),
     simpler: (world) => workloadsOf(world).map((workload) => world - worldSeed(0, [workload])),
   }
 }
@@ -70,6 +104,7 @@ export function presetTask(preset: string, options: PresetOptions = {}): Omit<Se
     swarm,
     actions: swarm.actionsIn(worldSeed(0, options.workloads ?? WORKLOADS)),
     recovery: healAllFaults(scene),
+    minActions: MIN_ACTIONS,
     maxActions: MAX_ACTIONS,
   }
 }

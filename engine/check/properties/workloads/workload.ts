@@ -18,7 +18,7 @@ export interface Workload {
   readonly manifest?: string
   /** The names of files in `add-ons/`. */
   readonly addOns?: readonly string[]
-  /** The controllers that manage it. Half of the faults of controllers hit these. */
+  /** The controllers that manage it. Most faults of controllers hit these. */
   readonly controllers: readonly string[]
   readonly commands: readonly UserCommand[]
   /** Further commands for clusters in a cloud. */
