@@ -37,7 +37,9 @@ import { restoreFromSnapshot } from './etcd-restore.ts'
 import { hasData, initCluster, newControlPlane, withData } from './initial-state.ts'
 import { checkLeaseRenewals, onLeaseExpired, stopExpiredLeaders, tryAcquireExpiredLeases } from './leader-election.ts'
 import { ELECTED } from './leaders.ts'
+import { onMemberFault } from './member-faults.ts'
 import { applyRaftEffects } from './raft-effects.ts'
+import { onRegisterClient } from './register-client.ts'
 import type { Component, ControlPlaneEvent, Running } from './state.ts'
 import { syncStoppedProxies } from './stopped-proxies.ts'
 
@@ -164,6 +166,11 @@ export function onControlPlaneEvent(world: World, event: ControlPlaneEvent): Wor
       return appendEtcdLog(world, event.member, event.text)
     case 'lease/expired':
       return onLeaseExpired(world, event.lease, event.since)
+    case 'member/killed':
+    case 'member/isolated':
+      return onMemberFault(world, event)
+    case 'client/called':
+      return onRegisterClient(world, event)
     case 'endpoints/due':
       return onEndpointsDue(world)
   }

@@ -74,7 +74,7 @@ function tlsErrorOf(world: World, machine: string, { certificate }: HttpRequest)
   return isKnown ? undefined : 'error reading server preface: remote error: tls: unknown certificate authority'
 }
 
-function route(ctx: EtcdContext, member: Member, path: string, body: Body): EtcdResponse | undefined {
+export function routeEtcdRequest(ctx: EtcdContext, member: Member, path: string, body: Body): EtcdResponse | undefined {
   const local = own(LOCAL, path) ?? own(WRITES, path) ?? (body.serializable ? own(LINEARIZABLE, path) : undefined)
   const handler = local ?? own(LINEARIZABLE, path)
   if (!handler) return undefined
@@ -89,7 +89,7 @@ export function handleEtcdRequest(ctx: EtcdContext, machine: string, request: Ht
   const tlsError = tlsErrorOf(ctx.world, machine, request)
   if (tlsError) return { code: 0, body: tlsError, certificate }
   const member = getSorted(controlPlaneOf(ctx.world).etcd, machine)!
-  const result = route(ctx, member, request.path, JSON.parse(request.body || '{}') as Body)
+  const result = routeEtcdRequest(ctx, member, request.path, JSON.parse(request.body || '{}') as Body)
   if (!result) return { code: 404, body: 'Not Found', certificate }
   const after = getSorted(controlPlaneOf(ctx.world).etcd, machine)!
   const body = 'error' in result ? result : { header: header(ctx.world, after), ...result }

@@ -67,6 +67,16 @@ export interface StoppedProxy {
   readonly bootId: string
 }
 
+/** A completed operation of a register client. */
+export interface ClientOperation {
+  readonly verb: 'read' | 'write'
+  /** The etcd member that the client called; absent if it called the API server. */
+  readonly member?: string
+  readonly value: number
+  /** A write that timed out may take effect at any later time, or never. One that failed has no effect. */
+  readonly outcome: 'ok' | 'timeout' | 'failed'
+}
+
 export interface ControlPlane {
   /** Keyed by machine name. */
   readonly etcd: Members
@@ -89,13 +99,33 @@ export interface ControlPlane {
   readonly adminExpiry?: Millis
   /** Keyed by machine name. */
   readonly stoppedProxies?: Sorted<StoppedProxy>
+  /** The operations of register clients, numbered from 1. */
+  readonly history?: Sorted<ClientOperation, number>
   /** The API server addresses in the endpoints of the `kubernetes` Service. */
   readonly endpoints: readonly string[]
   /** When the endpoints are next updated; in the past if no update is pending. */
   readonly endpointsDue: Millis
 }
 
+/** Without `machine`, the fault hits the machine of the component's current leader. */
+export type MemberFault = { readonly component: Component; readonly machine?: string } & (
+  | { readonly type: 'member/killed' }
+  /** The machine loses its links to the other members. `client` runs when that begins, and again when it ends. */
+  | { readonly type: 'member/isolated'; readonly duration: Millis; readonly client?: RegisterClient }
+)
+
+/** A client that writes and reads one value, with one operation per interval. */
+export interface RegisterClient {
+  readonly type: 'client/called'
+  /** The etcd members among which it chooses for each operation; absent if it calls the API server. */
+  readonly members?: readonly string[]
+  readonly operations: number
+  readonly interval: Millis
+}
+
 export type ControlPlaneEvent =
+  | MemberFault
+  | RegisterClient
   /** The preset is complete and the machines take over. */
   | { readonly type: 'kubeadm/finished'; readonly machines: readonly string[] }
   | { readonly type: 'etcd/happened'; readonly member: string; readonly fact: RaftFact }

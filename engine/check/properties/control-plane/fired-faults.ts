@@ -1,0 +1,45 @@
+/** Detects the faults of control plane members that had an effect. */
+import type { Component, ControlPlane } from '../../../cluster/control-plane/state.ts'
+import type { World } from '../../../cluster/world.ts'
+import { getSorted, sortedEntries, sortedValues } from '../../../std/sorted.ts'
+import type { FaultType } from '../fired-faults.ts'
+import { hasControlPlane, hasSeveralMembers } from './scope.ts'
+
+const whenChanged =
+  (part: keyof ControlPlane, fired: (before: ControlPlane, after: ControlPlane) => boolean): FaultType['fired'] =>
+  ({ controlPlane: before }: World, { controlPlane: after }: World) =>
+    before !== undefined && after !== undefined && before[part] !== after[part] && fired(before, after)
+
+const stopped = (name: string, component: Component, leads: (plane: ControlPlane, machine: string) => boolean) => ({
+  name,
+  appliesTo: hasControlPlane,
+  fired: whenChanged('running', (before, after) =>
+    sortedEntries(before.running).some(
+      ([machine, running]) =>
+        running[component] && !getSorted(after.running, machine)?.[component] && leads(before, machine),
+    ),
+  ),
+})
+
+export const MEMBER_FAULT_TYPES: readonly FaultType[] = [
+  stopped('the etcd leader stopped', 'etcd', ({ etcd }, machine) => getSorted(etcd, machine)?.role === 'leader'),
+  stopped('an API server stopped', 'kube-apiserver', () => true),
+  ...(['kube-controller-manager', 'kube-scheduler'] as const).map((name) =>
+    stopped(`the leading ${name} stopped`, name, ({ leaders }, machine) => leaders[name].holder?.machine === machine),
+  ),
+  {
+    name: 'an etcd leader lost its quorum and stepped down',
+    appliesTo: hasSeveralMembers,
+    fired: whenChanged('etcd', (before, after) =>
+      sortedValues(before.etcd).some(
+        ({ name, role, silentSince }) =>
+          role === 'leader' && silentSince !== null && getSorted(after.etcd, name)?.role === 'follower',
+      ),
+    ),
+  },
+  {
+    name: "a client's write timed out",
+    appliesTo: hasControlPlane,
+    fired: whenChanged('history', (_before, { history }) => getSorted(history!, history!.size)?.outcome === 'timeout'),
+  },
+]

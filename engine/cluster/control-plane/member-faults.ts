@@ -1,0 +1,54 @@
+/**
+ * Faults that are aimed at a member of the control plane. Without a machine they hit the current leader, which a plan
+ * cannot know in advance. Each ends by itself: the kubelet restarts the process, and the partition heals.
+ *
+ * Upstream: no counterpart; compare the failpoints of etcd's robustness tests.
+ */
+import { runningContainer } from '../../node/session.ts'
+import { getSorted, hasSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
+import type { Millis } from '../../std/time.ts'
+import { onMachineFact } from '../components.ts'
+import { onFault } from '../faults/faults.ts'
+import { machineOf, scheduleFact, type World } from '../world.ts'
+import { controlPlaneOf, instanceIdOf } from './connectivity.ts'
+import type { Component, MemberFault } from './state.ts'
+
+/** The machine of the running etcd leader with the highest term. */
+const etcdLeaderOf = (world: World): string | undefined =>
+  sortedValues(controlPlaneOf(world).etcd)
+    .filter(({ name, role }) => role === 'leader' && instanceIdOf(world, name, 'etcd') !== undefined)
+    .sort((one, other) => other.term - one.term)[0]?.name
+
+/** API servers elect no leader, so the one next to etcd's leader stands for it. */
+const leaderOf = (world: World, component: Component): string | undefined =>
+  component === 'etcd' || component === 'kube-apiserver'
+    ? etcdLeaderOf(world)
+    : controlPlaneOf(world).leaders[component].holder?.machine
+
+function killProcess(world: World, machine: string, component: Component): World {
+  if (hasSorted(world.faults.down, machine)) return world
+  const host = machineOf(world, machine)
+  const pod = host.manifests?.find(({ metadata }) => metadata.labels?.component === component)?.metadata.uid
+  const container = pod && runningContainer(host, pod, component)
+  return pod && container ? onMachineFact(world, machine, { type: 'process/killed', pod, container }) : world
+}
+
+/** Cuts the machine's links to the other control plane machines. */
+function isolate(world: World, machine: string, duration: Millis): World {
+  return sortedKeys(controlPlaneOf(world).etcd)
+    .filter((other) => other !== machine)
+    .reduce((next, other) => {
+      const between = [machine, other] as const
+      return scheduleFact(onFault(next, { type: 'link/cut', between }), duration, { type: 'link/healed', between })
+    }, world)
+}
+
+export function onMemberFault(world: World, fault: MemberFault): World {
+  const machine = fault.machine ?? leaderOf(world, fault.component)
+  if (machine === undefined || !getSorted(controlPlaneOf(world).etcd, machine)) return world
+  if (fault.type === 'member/killed') return killProcess(world, machine, fault.component)
+  const isolated = isolate(world, machine, fault.duration)
+  if (!fault.client) return isolated
+  const call = { type: 'control-plane/happened', event: fault.client } as const
+  return scheduleFact(scheduleFact(isolated, 0, call), fault.duration, call)
+}
