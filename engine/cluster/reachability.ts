@@ -36,11 +36,13 @@ function apiServerAddresses(world: World): readonly string[] {
 function cutOffError(world: World, node: string): string | undefined {
   if (hasSorted(world.faults.down, node) || controlPlaneNodes(world).includes(node)) return undefined
   const network = forLongLivedConnections(world)
-  const connections = apiServerAddresses(world).map((address) =>
-    connect(network, { of: 'machine', node }, address, SERVER_PORT),
-  )
-  const arrives = connections.some(({ verdict }) => verdict.outcome === 'answered' || verdict.outcome === 'closed')
-  return arrives || !connections[0] ? undefined : dialErrorText(failureOf(connections[0], SERVER_HOST), SERVER_PORT)
+  let error: string | undefined
+  for (const address of apiServerAddresses(world)) {
+    const connection = connect(network, { of: 'machine', node }, address, SERVER_PORT)
+    if (connection.verdict.outcome === 'answered' || connection.verdict.outcome === 'closed') return undefined
+    error ??= dialErrorText(failureOf(connection, SERVER_HOST), SERVER_PORT)
+  }
+  return error
 }
 
 function withKubelet(world: World, node: string, change: (kubelet: Kubelet) => Kubelet): World {

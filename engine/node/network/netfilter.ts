@@ -5,7 +5,7 @@
  * Upstream: the kernel's netfilter
  */
 
-import { optimizationsEnabled, weakCache } from '../../std/cache.ts'
+import { memoizeWithDependency, optimizationsEnabled, weakCache } from '../../std/cache.ts'
 import { contains, type Ipv4 } from '../../std/ipv4.ts'
 import { printRule } from './iptables-save.ts'
 import {
@@ -202,12 +202,15 @@ function applyTarget(target: Target, evaluation: Evaluation): boolean {
   return true
 }
 
+/** The same rules match packet after packet. */
+const ruleText = memoizeWithDependency((rule: Rule, chain: string) => printRule(chain, rule))
+
 function evaluateChain(chain: string, evaluation: Evaluation): boolean {
   const rules = evaluation.chains[chain] ?? []
   for (const index of candidates(rules, evaluation.passing.destination)) {
     const rule = rules[index]!
     if (!(rule.target || rule.isManual) || !matches(rule, evaluation, chain, index)) continue
-    evaluation.rules.push(printRule(chain, rule))
+    evaluation.rules.push(ruleText(rule, chain))
     if (rule.target?.to === 'RETURN') return false
     if (rule.target && applyTarget(rule.target, evaluation)) return true
   }
