@@ -8,6 +8,7 @@ import { dispatchWatchEvents } from '../../cluster/watch-dispatch.ts'
 import { NO_FAULTS, storeOf, type World } from '../../cluster/world.ts'
 import { withoutApiFaults } from '../../controllers/cloud/provider.ts'
 import { getSorted, hasSorted, sortedEntries, sortedKeys, sortedValues } from '../../std/sorted.ts'
+import { MEMBER_FAULT_TYPES } from './control-plane/fired-faults.ts'
 import { inCloud } from './preconditions.ts'
 
 export interface FaultType {
@@ -129,6 +130,7 @@ export const FAULT_TYPES: readonly FaultType[] = [
   },
   { name: 'a request to the cloud provider failed', appliesTo: inCloud, fired: cloudRequestFailed },
   { name: 'a load balancer was provisioned late', appliesTo: inCloud, fired: loadBalancerDelayed },
+  ...MEMBER_FAULT_TYPES,
 ]
 
 /** The names of the faults that fired in one step, except those already `seen`. */
