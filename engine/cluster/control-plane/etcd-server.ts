@@ -17,7 +17,7 @@ import { getSorted } from '../../std/sorted.ts'
 import { machineOf, storeOf, type World } from '../world.ts'
 import { flagExpiry } from './certificates.ts'
 import { controlPlaneOf, raftNetworkOf } from './connectivity.ts'
-import { type Body, type EtcdContext, type EtcdHandler, type EtcdResponse, TIMED_OUT } from './etcd-handler.ts'
+import { type Body, catchUp, type EtcdContext, type EtcdHandler, type EtcdResponse, TIMED_OUT } from './etcd-handler.ts'
 import { deleteRange, put, range } from './etcd-kv.ts'
 import { alarms, compact, defragment, hash, snapshot, status } from './etcd-maintenance.ts'
 import { decimal, memberId } from './etcd-member-id.ts'
@@ -75,11 +75,14 @@ function tlsErrorOf(world: World, machine: string, { certificate }: HttpRequest)
 }
 
 export function routeEtcdRequest(ctx: EtcdContext, member: Member, path: string, body: Body): EtcdResponse | undefined {
-  const local = own(LOCAL, path) ?? own(WRITES, path) ?? (body.serializable ? own(LINEARIZABLE, path) : undefined)
-  const handler = local ?? own(LINEARIZABLE, path)
+  const local = own(LOCAL, path) ?? (body.serializable ? own(LINEARIZABLE, path) : undefined)
+  if (local) return local(ctx, member, body)
+  const write = own(WRITES, path)
+  const handler = write ?? own(LINEARIZABLE, path)
   if (!handler) return undefined
-  return local || canServe(controlPlaneOf(ctx.world).etcd, member.name, raftNetworkOf(ctx.world))
-    ? handler(ctx, member, body)
+  const current = catchUp(ctx, member)
+  return write || canServe(controlPlaneOf(ctx.world).etcd, member.name, raftNetworkOf(ctx.world))
+    ? handler(ctx, current, body)
     : TIMED_OUT
 }
 

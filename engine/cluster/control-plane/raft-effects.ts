@@ -31,7 +31,7 @@ function applyRaftEffect(world: World, effect: MemberEffect): World {
     case 'send':
       return sendRaftMessage(world, effect)
     case 'apply':
-      return applyTimedOutWrite(applyUserWrite(world, member, effect.entry), member, effect.entry)
+      return applyTimedOutWrite(applyUserWrite(world, member, effect.entry), member, effect.index, effect.entry)
     case 'restore':
       return restoreUserKeys(world, member)
     case 'tell':

@@ -84,6 +84,8 @@ export interface ControlPlane {
   readonly leaders: Readonly<Record<ElectedComponent, Leadership>>
   /** The latest revision in the Raft log. */
   readonly logged: number
+  /** The log index of the last write that took effect after it had timed out. */
+  readonly lastTimedOutWrite?: number
   /** The keys that users wrote directly, per member. */
   readonly keys?: Sorted<UserKeys>
   /** Snapshot contents, by hash. */

@@ -12,7 +12,7 @@ import type { Entry } from '../../etcd/raft/log.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
 import { scheduleFact } from '../world.ts'
-import { controlPlaneOf } from './connectivity.ts'
+import { controlPlaneOf, withControlPlane } from './connectivity.ts'
 
 export interface TimedOutWrite {
   readonly request: HttpRequest
@@ -22,8 +22,9 @@ export interface TimedOutWrite {
 const isTimedOutWrite = (data: unknown): data is TimedOutWrite =>
   typeof data === 'object' && data !== null && 'request' in data
 
-/** Every member applies the entry, but the write runs only once, on the leader. */
-export function applyTimedOutWrite(world: World, member: string, { data }: Entry): World {
+/** Every member applies the entry, but the write runs only once, on the first leader that commits it. */
+export function applyTimedOutWrite(world: World, member: string, index: number, { data }: Entry): World {
   if (!isTimedOutWrite(data) || getSorted(controlPlaneOf(world).etcd, member)!.role !== 'leader') return world
-  return scheduleFact(world, 0, { type: 'http/arrived', ...data })
+  if (index <= (controlPlaneOf(world).lastTimedOutWrite ?? 0)) return world
+  return scheduleFact(withControlPlane(world, { lastTimedOutWrite: index }), 0, { type: 'http/arrived', ...data })
 }

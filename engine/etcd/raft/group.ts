@@ -5,7 +5,7 @@
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/rafthttp
  */
 import type { At } from '../../std/at.ts'
-import { getSorted, type Sorted, setSorted, sortedKeys, visitSorted } from '../../std/sorted.ts'
+import { getSorted, hasSorted, type Sorted, setSorted, sortedKeys, visitSorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Entry, lastIndex, lastPosition, termAt } from './log.ts'
 import { allMembersOf, isVoter, type Member, quorumOf, type RaftEffect, type RaftFact } from './member.ts'
@@ -151,10 +151,29 @@ export function leaderFor(members: Members, name: string, network: RaftNetwork):
   return found?.role === 'leader' && network.canReach(name, found.name) ? found : undefined
 }
 
-/** Whether a member can serve requests: its leader has a quorum and has committed an entry in its term. */
+/** After a partition, a leader may reach a member with a later term. Its next message makes it step down. */
+function isDeposed(members: Members, { name, term, progress }: Member, { canReach }: RaftNetwork): boolean {
+  return !visitSorted(
+    members,
+    (other) => other.term <= term || !hasSorted(progress, other.name) || !canReach(name, other.name),
+  )
+}
+
+/** Whether a member can serve requests: its leader is current, has a quorum and has committed an entry in its term. */
 export function canServe(members: Members, name: string, network: RaftNetwork): boolean {
   const leader = leaderFor(members, name, network)
-  return leader !== undefined && reachesQuorum(leader, network) && termAt(leader.log, leader.committed) === leader.term
+  if (!leader || isDeposed(members, leader, network)) return false
+  return reachesQuorum(leader, network) && termAt(leader.log, leader.committed) === leader.term
+}
+
+/**
+ * ReadIndex: before a linearizable read, the leader exchanges heartbeats with its followers, and the member applies all
+ * that the leader has committed. Only a member that lags needs to simulate that.
+ */
+export function readIndex(members: Members, name: string, network: RaftNetwork): GroupResult {
+  const leader = leaderFor(members, name, network)
+  const lags = leader !== undefined && getSorted(members, name)!.committed < leader.committed
+  return lags ? stepUntilIdle(members, leader.name, { type: 'heartbeat/due' }, network) : [members, []]
 }
 
 /** Proposes an entry. If it does not reach a quorum now, it may be committed later or never. */
