@@ -109,8 +109,17 @@ function recover(index: PropertyIndex, monitored: MonitoredRun): MonitoredRun {
     if (pending.length === 0) return state
     state = withExercised(state, pending)
     if (state.world.now >= end) return { ...state, broken: pending }
-    state = runMonitored(index, state, Math.min(end, state.world.now + 1000))
+    state = waitFor(index, state, pending[0]!.sentence, end)
   }
+  return state
+}
+
+/** Polls only one property that is false, because the others cannot end the run until it holds. */
+function waitFor(index: PropertyIndex, monitored: MonitoredRun, sentence: string, end: Millis): MonitoredRun {
+  const awaited = index.eventually.find(({ eventually }) => eventually === sentence)!
+  let state = monitored
+  do state = runMonitored(index, state, Math.min(end, state.world.now + 1000))
+  while (state.broken.length === 0 && state.world.now < end && awaited.broken(state.world).length > 0)
   return state
 }
 
