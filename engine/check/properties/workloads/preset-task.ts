@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check'
 import type { Fact } from '../../../cluster/fact.ts'
+import { ALL_PROPERTIES } from '../all.ts'
 import {
   cloudFaults,
   faultsFor,
@@ -13,7 +14,8 @@ import {
   type Scene,
   sceneOf,
 } from '../arbitraries.ts'
-import { PROPERTIES } from '../cluster.ts'
+import { controlPlaneActions } from '../control-plane/actions.ts'
+import { hasControlPlane } from '../control-plane/scope.ts'
 import type { Swarm } from '../plan.ts'
 import type { SearchTask } from '../search.ts'
 import { NODE_COMMANDS, WORKLOADS } from './catalog.ts'
@@ -81,7 +83,7 @@ function actionsOn(
 export interface PresetOptions {
   /** The workloads to choose from. The default is all of them. */
   readonly workloads?: readonly Workload[]
-  /** Further faults, which make up about a third of the actions. */
+  /** Further faults, which make up about a third of the actions. By default those of a control plane on machines. */
   readonly faults?: fc.Arbitrary<Fact>
 }
 
@@ -96,11 +98,12 @@ function swarmOf(scene: Scene, { workloads = WORKLOADS, faults }: PresetOptions)
 
 /** Everything of a search but its seed and its number of runs. The preset must have a cluster. */
 export function presetTask(preset: string, options: PresetOptions = {}): Omit<SearchTask, 'runs' | 'seed'> {
-  const scene = sceneOf(initialHistory(preset, 0).world, [])
-  const swarm = swarmOf(scene, options)
+  const { world } = initialHistory(preset, 0)
+  const scene = sceneOf(world, [])
+  const swarm = swarmOf(scene, { ...(hasControlPlane(world) && { faults: controlPlaneActions(world) }), ...options })
   return {
     begin: (seed) => initialHistory(preset, seed).world,
-    properties: PROPERTIES,
+    properties: ALL_PROPERTIES,
     swarm,
     actions: swarm.actionsIn(worldSeed(0, options.workloads ?? WORKLOADS)),
     recovery: healAllFaults(scene),
