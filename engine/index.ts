@@ -31,6 +31,14 @@ export type {
   ReconcileRequest,
   ReconcileResult,
 } from './library/controller/types.ts'
+export { explore } from './library/explore/explore.ts'
+export type {
+  ControllerFault,
+  ExploreFailure,
+  ExploreOptions,
+  ExplorePlan,
+  ExploreReport,
+} from './library/explore/types.ts'
 export type { KubernetesObject, ObjectOf, ResourceName } from './library/resource-types.ts'
 export type {
   Answer,

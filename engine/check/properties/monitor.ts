@@ -100,7 +100,7 @@ export const withExercised = (monitored: MonitoredRun, violations: readonly Prop
   ),
 })
 
-function checkStep(index: PropertyIndex, monitored: MonitoredRun, world: World, fact: Fact): MonitoredRun {
+export function checkStep(index: PropertyIndex, monitored: MonitoredRun, world: World, fact: Fact): MonitoredRun {
   const facts = monitored.facts + 1
   let seen = withSeen(monitored.seen, firedFaults(monitored.world, world, fact, monitored.seen))
   const { revision: from, collections } = storeOf(monitored.world)

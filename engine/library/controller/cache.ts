@@ -24,7 +24,7 @@ import { getSorted, setSorted } from '../../std/sorted.ts'
 import { fail, isRecord, valueText } from '../arguments.ts'
 import type { KubernetesObject } from '../resource-types.ts'
 import { resolveResource } from '../resources.ts'
-import { sourceOf } from './define.ts'
+import { sourceOf, sourcesOf } from './define.ts'
 import type { ControllerDefinition, Reader, WatchSource } from './types.ts'
 
 /** The key in the controller's memory of the store at which an informer has stalled. */
@@ -58,6 +58,11 @@ export function watchedKind(world: World, { resource }: WatchSource): ServedKind
     return undefined
   }
 }
+
+export const watchedResources = (world: World, definition: ControllerDefinition): readonly ResourceName[] =>
+  sourcesOf(definition)
+    .flatMap((source) => watchedKind(world, source) ?? [])
+    .map(resourceNameOf)
 
 const copyOf = (object: KubeObject): KubernetesObject => JSON.parse(stringifyJson(expandStored(object)))
 

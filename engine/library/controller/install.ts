@@ -1,7 +1,8 @@
 /** Adds users' controllers to a world. Their state is saved with it; their code is not. */
+import { BOOTSTRAP_RESOURCES, ensureBootstrapped } from '../../apiserver/bootstrap/on-demand.ts'
 import { newControllerState } from '../../client/informer.ts'
-import { sendWatchEvents } from '../../cluster/watch-dispatch.ts'
-import { controllerStateOf, type UserControllers, type World, withController } from '../../cluster/world.ts'
+import { dispatchWatchEvents, sendWatchEvents } from '../../cluster/watch-dispatch.ts'
+import { atOf, controllerStateOf, type UserControllers, type World, withController } from '../../cluster/world.ts'
 import { hasSorted, sortedKeys } from '../../std/sorted.ts'
 import { fail } from '../arguments.ts'
 import { defineController } from './define.ts'
@@ -11,6 +12,15 @@ import type { ControllerDefinition } from './types.ts'
 export interface Observers {
   readonly onReconciled?: OnReconciled
   readonly onChanges?: UserControllers['onChanges']
+}
+
+/** Creates the objects that the API server otherwise creates on first access, so that an informer lists them. */
+function bootstrapped(world: World): World {
+  const server = BOOTSTRAP_RESOURCES.reduce(
+    (next, resource) => ensureBootstrapped(next, resource, atOf(world)),
+    world.server,
+  )
+  return dispatchWatchEvents(world, { ...world, server })
 }
 
 /** Starts the controllers that the world does not have yet, and supplies the code of those that it has. */
@@ -38,7 +48,7 @@ export function withControllers(
   }
   const start = (world: World, name: string): World =>
     sendWatchEvents(withController(world, name, newControllerState()), name)
-  return added.reduce(start, { ...before, userControllers })
+  return added.reduce(start, { ...(added.length > 0 ? bootstrapped(before) : before), userControllers })
 }
 
 /** One line for each object whose last reconcile failed. */

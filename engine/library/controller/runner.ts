@@ -43,11 +43,14 @@ export const messageOf = (error: unknown): string => (error instanceof Error ? e
 export const lastErrorOf = (state: ControllerState, key: Key): string | undefined =>
   getSorted(state.memory, errorKey(key)) as string | undefined
 
+export const isControllerError = (error: unknown): boolean => error instanceof Error && error.name === 'ControllerError'
+
 function guarded<T>({ name }: ControllerDefinition, activity: string, run: () => T): T {
   try {
     return run()
   } catch (cause) {
-    throw new Error(`controller "${name}" failed while ${activity}: ${messageOf(cause)}`, { cause })
+    const message = `controller "${name}" failed while ${activity}: ${messageOf(cause)}`
+    throw Object.assign(new Error(message, { cause }), { name: 'ControllerError' })
   }
 }
 

@@ -1,0 +1,178 @@
+/**
+ * `explore`: tests users' controllers. It runs a scenario without faults, then once for each point at which a fault can
+ * occur, and shrinks the runs that end differently or violate an invariant.
+ */
+import { descriptionOfProperty, indexProperties } from '../../check/properties/property.ts'
+import { draw, pick } from '../../std/draw.ts'
+import { fail } from '../arguments.ts'
+import { cluster } from '../cluster.ts'
+import { sourcesOf } from '../controller/define.ts'
+import { resolveResource } from '../resources.ts'
+import { FAULT_TYPES, faultPoints, sample } from './fault-points.ts'
+import { requireExploreOptions, stepsOf, validPlan } from './options.ts'
+import { reportText, timelineOf } from './report.ts'
+import { callStep, type Run, runPlan, type Scenario, settled } from './run-plan.ts'
+import type { ControllerFault, ExploreFailure, ExploreOptions, ExplorePlan, ExploreReport } from './types.ts'
+
+const DEFAULT_MAX_RUNS = 2000
+const MAX_FAILURES = 10
+
+function scenarioOf(options: ExploreOptions): Scenario {
+  const { controllers, setup = () => {}, invariants = [] } = options
+  const world = cluster({ ...options.cluster, controllers }).world()
+  return {
+    options,
+    start: settled(callStep('explore: "setup"', world, setup)),
+    invariants: indexProperties(invariants),
+  }
+}
+
+/** A controller that never runs would pass every comparison. */
+function requireActivity({ world, recording }: Run, { controllers }: ExploreOptions): void {
+  for (const definition of controllers) {
+    const call = `explore: controller "${definition.name}"`
+    for (const { resource } of sourcesOf(definition)) resolveResource(call, world, resource)
+    if (!recording.cachedReads.has(definition.name))
+      fail(`${call} never reconciled during the steps. Add a step that changes an object that it watches.`)
+  }
+}
+
+/** Fault-free runs are remembered by their steps. */
+function runnerOf(scenario: Scenario): (plan: ExplorePlan) => Run {
+  const baselines = new Map<string, Run>()
+  return (plan) => {
+    const key = JSON.stringify(plan.steps)
+    const baseline = baselines.get(key) ?? runPlan(scenario, { steps: plan.steps, faults: [] })
+    baselines.set(key, baseline)
+    return baseline.verdict || plan.faults.length === 0 ? baseline : runPlan(scenario, plan, baseline)
+  }
+}
+
+const symptomOf = ({ verdict }: Run): string | undefined => verdict?.problems[0]?.symptom
+
+/** The plans with one fault or one step less, later steps first. */
+function smallerPlans({ steps, faults }: ExplorePlan): readonly ExplorePlan[] {
+  const removable = steps.length > 1 ? steps.filter((step) => !faults.flatMap(stepsOf).includes(step)) : []
+  return [
+    ...(faults.length > 1 ? faults.map((_, index) => ({ steps, faults: faults.toSpliced(index, 1) })) : []),
+    ...removable.toReversed().map((step) => ({ steps: steps.filter((other) => other !== step), faults })),
+  ]
+}
+
+function shrink(failed: Run, execute: (plan: ExplorePlan) => Run): Run {
+  for (const plan of smallerPlans(failed.plan)) {
+    const smaller = execute(plan)
+    const isSame = symptomOf(smaller) === symptomOf(failed) && smaller.plan.faults.length === plan.faults.length
+    if (isSame) return shrink(smaller, execute)
+  }
+  return failed
+}
+
+const failureOf = ({ verdict, plan, recording }: Run, { start }: Scenario): ExploreFailure => ({
+  kind: verdict!.kind,
+  problems: verdict!.problems.map(({ text }) => text),
+  plan,
+  timeline: timelineOf(recording.lines, start.now),
+})
+
+/** What the report needs of a run. Its worlds can be released. */
+interface Outcome {
+  readonly fired: readonly ControllerFault[]
+  readonly seen: ReadonlySet<string>
+  readonly comparisons: number
+  readonly hasFailed: boolean
+}
+
+const outcomeOf = ({ plan, recording, checkpoints, verdict }: Run): Outcome => ({
+  fired: [...recording.fired],
+  seen: recording.monitored.seen,
+  comparisons: plan.faults.length > 0 ? checkpoints.size : 0,
+  hasFailed: verdict !== undefined,
+})
+
+interface Findings {
+  readonly outcomes: readonly Outcome[]
+  readonly failures: readonly ExploreFailure[]
+  readonly points: readonly ControllerFault[]
+  readonly isExhaustive: boolean
+}
+
+/** Combines faults that are harmless alone, because the others would only repeat a known failure. */
+function randomFaults(harmless: readonly ControllerFault[], seed: number, index: number): readonly ControllerFault[] {
+  const length = draw(seed, 'fault count', index) < 0.5 ? 2 : 3
+  const types = [...new Set(harmless.map(({ type }) => type))]
+  const drawn = Array.from({ length }, (_, ordinal) => {
+    const type = pick(types, draw(seed, 'fault type', index, ordinal))
+    const candidates = harmless.filter((fault) => fault.type === type)
+    return pick(candidates, draw(seed, 'fault point', index, ordinal))
+  })
+  // A controller has only one pending crash.
+  return [...new Map(drawn.map((one) => [one.type === 'crash' ? `${one.controller} ${one.step}` : one, one])).values()]
+}
+
+function search(scenario: Scenario): Findings {
+  const { options } = scenario
+  const { faultTypes = FAULT_TYPES, maxRuns = DEFAULT_MAX_RUNS, randomRuns = 0, seed = 1 } = options
+  const [steps, execute] = [Object.keys(options.steps), runnerOf(scenario)]
+  const [outcomes, failures] = [[] as Outcome[], new Map<string, ExploreFailure>()]
+  const attempt = (faults: readonly ControllerFault[]): Run => {
+    const run = execute({ steps, faults })
+    const symptom = symptomOf(run)
+    outcomes.push(outcomeOf(run))
+    if (symptom !== undefined && !failures.has(symptom) && failures.size < MAX_FAILURES)
+      failures.set(symptom, failureOf(faults.length > 0 ? shrink(run, execute) : run, scenario))
+    return run
+  }
+  const baseline = attempt([])
+  if (baseline.verdict) return { outcomes, failures: [...failures.values()], points: [], isExhaustive: true }
+  requireActivity(baseline, options)
+  const points = faultPoints(baseline, options.controllers).filter(({ type }) => faultTypes.includes(type))
+  const harmless = sample(points, maxRuns).filter((fault) => !attempt([fault]).verdict)
+  for (let index = 0; index < randomRuns && harmless.length > 0; index++) attempt(randomFaults(harmless, seed, index))
+  return { outcomes, failures: [...failures.values()], points, isExhaustive: points.length <= maxRuns }
+}
+
+function replay(scenario: Scenario, plan: ExplorePlan): Findings {
+  const run = runnerOf(scenario)(plan)
+  const failures = run.verdict ? [failureOf(run, scenario)] : []
+  return { outcomes: [outcomeOf(run)], failures, points: plan.faults, isExhaustive: true }
+}
+
+function reportOf({ outcomes, failures, points, isExhaustive }: Findings, options: ExploreOptions): ExploreReport {
+  const faults = FAULT_TYPES.map((type) => {
+    const fired = outcomes.filter((outcome) => outcome.fired.some((fault) => fault.type === type))
+    const failed = fired.filter(({ hasFailed }) => hasFailed).length
+    return { type, points: points.filter((point) => point.type === type).length, fired: fired.length, failed }
+  })
+  const report = {
+    ok: failures.length === 0,
+    runs: outcomes.length,
+    isExhaustive,
+    comparisons: outcomes.reduce((sum, { comparisons }) => sum + comparisons, 0),
+    faults: faults.filter((count) => count.points > 0),
+    invariants: (options.invariants ?? []).map(descriptionOfProperty).map((description) => ({
+      description,
+      exercised: outcomes.filter(({ seen }) => seen.has(description)).length,
+    })),
+    failures,
+  }
+  return { ...report, text: reportText(report) }
+}
+
+/**
+ * Tests controllers against crashes between their writes, stale caches and missed events. A failure is part of the
+ * report; only invalid options and a failing `setup` throw.
+ * @example
+ * const report = explore({
+ *   controllers: [operator],
+ *   setup: ({ apply }) => apply(crd),
+ *   steps: { 'create a database': ({ apply }) => apply(database) },
+ * })
+ * expect(report.ok, report.text).toBe(true)
+ */
+export function explore(options: ExploreOptions): ExploreReport {
+  requireExploreOptions(options)
+  const plan = options.replay === undefined ? undefined : validPlan(options.replay, options)
+  const scenario = scenarioOf(options)
+  return reportOf(plan ? replay(scenario, plan) : search(scenario), options)
+}

@@ -1,0 +1,62 @@
+/** Enumerates the faults that a fault-free run allows: one for each write and each watch event, not for each instant. */
+import { watchedResources } from '../controller/cache.ts'
+import type { ControllerDefinition } from '../controller/types.ts'
+import { changesOf, type StepLog } from './recorder.ts'
+import type { Run } from './run-plan.ts'
+import type { ControllerFault } from './types.ts'
+
+export const FAULT_TYPES = ['crash', 'staleCache', 'downtime', 'missedEvents', 'restartOnOldCache'] as const
+
+/** The numbers of the events that begin a batch. A fault in the middle of a batch would repeat the same run. */
+const eventNumbers = (log: StepLog, resources: readonly string[]): readonly number[] =>
+  changesOf(log, resources).flatMap(({ batch }, index, all) => (batch === all[index - 1]?.batch ? [] : [index + 1]))
+
+function pointsOf({ recording, world }: Run, definition: ControllerDefinition): readonly ControllerFault[] {
+  const controller = definition.name
+  const watched = watchedResources(world, definition)
+  const cached = [...new Set([...watched, ...(recording.cachedReads.get(controller) ?? [])])]
+  return recording.steps.flatMap((log, index, all): ControllerFault[] => {
+    const at = { controller, step: log.name }
+    const ends = all.slice(index, index + 2).map(({ name }) => name)
+    return [
+      ...(log.writes.get(controller) ?? []).flatMap(({ hasEffect }, before) =>
+        hasEffect ? [{ type: 'crash', ...at, afterWrite: before + 1 } as const] : [],
+      ),
+      ...cached.flatMap((resource) =>
+        eventNumbers(log, [resource]).map((fromEvent) => ({ type: 'staleCache', ...at, resource, fromEvent }) as const),
+      ),
+      ...ends.flatMap((untilStep) => [
+        { type: 'downtime', ...at, untilStep } as const,
+        ...eventNumbers(log, watched).map(
+          (fromEvent) => ({ type: 'missedEvents', ...at, fromEvent, untilStep }) as const,
+        ),
+      ]),
+      ...all
+        .slice(0, index + 1)
+        .flatMap((earlier) =>
+          eventNumbers(earlier, watched).map(
+            (beforeEvent) => ({ type: 'restartOnOldCache', ...at, cacheStep: earlier.name, beforeEvent }) as const,
+          ),
+        ),
+    ]
+  })
+}
+
+export const faultPoints = (baseline: Run, controllers: readonly ControllerDefinition[]): readonly ControllerFault[] =>
+  controllers.flatMap((definition) => pointsOf(baseline, definition))
+
+/** At most `limit` points, simplest type first. Each type gets an equal share, which is spread evenly over its points. */
+export function sample(points: readonly ControllerFault[], limit: number): readonly ControllerFault[] {
+  const groups = FAULT_TYPES.map((type) => points.filter((point) => point.type === type))
+  const shares = new Map<readonly ControllerFault[], number>()
+  let left = limit
+  for (const group of groups.toSorted((a, b) => a.length - b.length)) {
+    const share = Math.min(group.length, Math.ceil(left / (groups.length - shares.size)))
+    shares.set(group, share)
+    left -= share
+  }
+  return groups.flatMap((group) => {
+    const length = shares.get(group)!
+    return Array.from({ length }, (_, index) => group[Math.floor((index * group.length) / length)]!)
+  })
+}

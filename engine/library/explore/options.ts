@@ -1,0 +1,90 @@
+/** Validates the options of `explore`, and a plan to replay. */
+import { descriptionOfProperty } from '../../check/properties/property.ts'
+import {
+  ARRAY,
+  either,
+  type Fields,
+  fail,
+  integer,
+  isRecord,
+  NAME,
+  OBJECT,
+  optional,
+  requireFields,
+  requireKnown,
+  requireType,
+  STRING,
+  STRINGS,
+  type,
+} from '../arguments.ts'
+import { defineController, FUNCTION } from '../controller/define.ts'
+import { FAULT_TYPES } from './fault-points.ts'
+import type { ControllerFault, ExploreOptions, ExplorePlan } from './types.ts'
+
+const OPTIONS: Readonly<Record<keyof ExploreOptions, Fields[string]>> = {
+  controllers: type('a non-empty array of controllers', (value) => Array.isArray(value) && value.length > 0),
+  steps: type('an object with one function for each step', (value) => isRecord(value) && Object.keys(value).length > 0),
+  cluster: optional(OBJECT),
+  setup: optional(FUNCTION),
+  invariants: optional(ARRAY),
+  mask: optional(FUNCTION),
+  faultTypes: optional(STRINGS),
+  randomRuns: optional(integer(0)),
+  seed: optional(type('an integer', Number.isInteger)),
+  maxRuns: optional(integer(1)),
+  replay: optional(either(OBJECT, STRING)),
+}
+
+const PROPERTY = type('a property, such as the result of always()', (value) =>
+  Boolean(isRecord(value) && descriptionOfProperty(value as never)),
+)
+
+export function requireExploreOptions(options: ExploreOptions): void {
+  requireFields('explore', 'option', options, OPTIONS)
+  for (const controller of options.controllers) defineController(controller)
+  for (const [name, step] of Object.entries(options.steps)) requireType(`explore: the step "${name}"`, step, FUNCTION)
+  for (const one of options.invariants ?? []) requireType('explore: each invariant', one, PROPERTY)
+  for (const name of options.faultTypes ?? []) requireKnown('explore', 'fault type', name, FAULT_TYPES)
+  if (options.cluster && 'controllers' in options.cluster)
+    fail('explore: set "controllers" among the options of explore, not in "cluster".')
+}
+
+const FAULT_FIELDS: Readonly<Record<ControllerFault['type'], Fields>> = {
+  crash: { afterWrite: integer(1) },
+  downtime: { untilStep: NAME },
+  staleCache: { resource: NAME, fromEvent: integer(1) },
+  restartOnOldCache: { cacheStep: NAME, beforeEvent: integer(1) },
+  missedEvents: { fromEvent: integer(1), untilStep: NAME },
+}
+
+export const stepsOf = (fault: ControllerFault): readonly string[] => [
+  fault.step,
+  ...('untilStep' in fault ? [fault.untilStep] : 'cacheStep' in fault ? [fault.cacheStep] : []),
+]
+
+const CALL = 'explore: replay'
+
+function parsePlan(text: string): ExplorePlan {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return fail(`${CALL}: the plan is not valid JSON. Copy the whole plan of a failure.`)
+  }
+}
+
+export function validPlan(replay: ExplorePlan | string, { steps, controllers }: ExploreOptions): ExplorePlan {
+  const plan = typeof replay === 'string' ? parsePlan(replay) : replay
+  requireFields(CALL, 'field', plan, { steps: STRINGS, faults: ARRAY })
+  if (plan.steps.length === 0 || new Set(plan.steps).size < plan.steps.length)
+    fail(`${CALL}: "steps" must name at least one step, and none twice.`)
+  for (const step of plan.steps) requireKnown(CALL, 'step', step, Object.keys(steps))
+  const names = controllers.map(({ name }) => name)
+  for (const fault of plan.faults) {
+    requireType(`${CALL}: each fault`, fault, OBJECT)
+    requireKnown(CALL, 'fault type', fault.type, FAULT_TYPES)
+    requireFields(CALL, 'field', fault, { type: NAME, controller: NAME, step: NAME, ...FAULT_FIELDS[fault.type] })
+    requireKnown(CALL, 'controller', fault.controller, names)
+    for (const step of stepsOf(fault)) requireKnown(CALL, 'step', step, plan.steps)
+  }
+  return plan
+}

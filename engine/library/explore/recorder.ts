@@ -1,0 +1,158 @@
+/** Observes one run: records writes and watch events, checks the invariants, and injects the faults that wait for an event. */
+import type { ResourceName } from '../../api/object.ts'
+import { checkStep, type MonitoredRun, startMonitoring } from '../../check/properties/monitor.ts'
+import type { PropertyIndex } from '../../check/properties/property.ts'
+import type { Fact } from '../../cluster/fact.ts'
+import { act } from '../../cluster/run.ts'
+import { scheduleFact, type World } from '../../cluster/world.ts'
+import type { LoggedChange } from '../../etcd/store.ts'
+import { formatDuration } from '../../std/duration.ts'
+import { type Millis, minutes, seconds } from '../../std/time.ts'
+import { watchedResources } from '../controller/cache.ts'
+import type { Session, Write } from '../controller/client.ts'
+import type { Observers } from '../controller/install.ts'
+import type { ControllerDefinition } from '../controller/types.ts'
+import type { Deletion } from './end-state.ts'
+import type { ControllerFault } from './types.ts'
+
+export const RESTART_DELAY: Millis = seconds(5)
+export const CACHE_LAG: Millis = seconds(2)
+
+/** A fault that lasts for whole steps ends after this time, so that a step which waits for the controller can go on. */
+export const MAX_OUTAGE: Millis = minutes(3)
+
+export interface Line {
+  readonly at: Millis
+  readonly actor: string
+  readonly text: string
+}
+
+export interface RecordedChange {
+  readonly change: LoggedChange
+  /** Changes with the same number came from one fact, and reach a watch together. */
+  readonly batch: number
+}
+
+/** What happened during one step. */
+export interface StepLog {
+  readonly name: string
+  readonly changes: RecordedChange[]
+  /** The write requests of each controller. */
+  readonly writes: Map<string, Write[]>
+}
+
+export interface Recording {
+  readonly lines: Line[]
+  readonly steps: StepLog[]
+  deletions: Deletion[]
+  /** For each controller that has reconciled, the resources that it read from its cache. */
+  readonly cachedReads: Map<string, Set<ResourceName>>
+  /** The faults that have not been injected yet. */
+  readonly pending: Set<ControllerFault>
+  readonly fired: Set<ControllerFault>
+  monitored: MonitoredRun
+}
+
+export const newRecording = (world: World, faults: readonly ControllerFault[]): Recording => ({
+  ...{ lines: [], steps: [], deletions: [], cachedReads: new Map() },
+  ...{ pending: new Set(faults), fired: new Set(), monitored: startMonitoring(world) },
+})
+
+/** The timeline ends at the first violation of an invariant. */
+export function note(recording: Recording, at: Millis, actor: string, text: string): void {
+  if (recording.monitored.broken.length === 0) recording.lines.push({ at, actor, text })
+}
+
+export function fire(recording: Recording, fault: ControllerFault, at: Millis, text: string): void {
+  recording.pending.delete(fault)
+  recording.fired.add(fault)
+  note(recording, at, 'FAULT', `${fault.controller} ${text}`)
+}
+
+export function changeText({ key, before, after }: LoggedChange): string {
+  const isDeletion = !after || (after.metadata.deletionTimestamp && !before?.metadata.deletionTimestamp)
+  return `${isDeletion ? 'the deletion' : before ? 'an update' : 'the creation'} of ${(after ?? before)!.kind} ${key}`
+}
+
+export const changesOf = ({ changes }: StepLog, resources: readonly ResourceName[]): readonly RecordedChange[] =>
+  changes.filter(({ change }) => resources.includes(change.resource))
+
+function onReconciled(recording: Recording, { world, definition: { name }, writes, cachedReads }: Session): void {
+  recording.cachedReads.set(name, new Set([...(recording.cachedReads.get(name) ?? []), ...cachedReads]))
+  const step = recording.steps.at(-1)
+  if (!step) return
+  const all = step.writes.get(name) ?? []
+  step.writes.set(name, all)
+  for (const write of writes) {
+    const { verb, kind, resource, key, error, hasEffect } = write
+    all.push(write)
+    if (verb === 'delete' && hasEffect) recording.deletions.push([resource, key])
+    if (hasEffect || error)
+      note(recording, world.now, name, `${verb} ${kind} ${key}${error ? `: ${error.reason}` : ''}`)
+    for (const fault of recording.pending)
+      if (
+        fault.type === 'crash' &&
+        fault.controller === name &&
+        fault.step === step.name &&
+        fault.afterWrite === all.length
+      )
+        fire(
+          recording,
+          fault,
+          world.now,
+          `crashes after this write, and restarts ${formatDuration(RESTART_DELAY)} later`,
+        )
+  }
+}
+
+export const relistFacts = (client: string): readonly Fact[] => [
+  { type: 'watch/dropped', client },
+  { type: 'watch/resumed', client },
+]
+
+function injectAtEvent(recording: Recording, world: World, fault: ControllerFault, of: ControllerDefinition): World {
+  const [step, client] = [recording.steps.at(-1)!, fault.controller]
+  if (fault.step !== step.name || !('fromEvent' in fault)) return world
+  const resources = fault.type === 'staleCache' ? [fault.resource] : watchedResources(world, of)
+  const change = changesOf(step, resources)[fault.fromEvent - 1]?.change
+  if (!change) return world
+  if (fault.type === 'missedEvents') {
+    fire(recording, fault, world.now, `receives no watch events, starting with ${changeText(change)}`)
+    const stalled = act(world, { type: 'watch/stalled', client })
+    return relistFacts(client).reduce((next, fact) => scheduleFact(next, MAX_OUTAGE, fact), stalled)
+  }
+  const { resource } = fault
+  const lag = formatDuration(CACHE_LAG)
+  fire(
+    recording,
+    fault,
+    world.now,
+    `has a stale cache of ${resource} for ${lag}: it does not see ${changeText(change)}`,
+  )
+  const stalled = act(world, { type: 'informer/stalled', client, resource, revision: change.revision - 1 })
+  return scheduleFact(stalled, CACHE_LAG, { type: 'informer/resumed', client, resource })
+}
+
+/** The properties that users can build do not depend on the fact that caused a write. */
+const ANY_FACT: Fact = { type: 'changes/delivered', client: 'kubefold' }
+
+export const observersOf = (
+  recording: Recording,
+  controllers: readonly ControllerDefinition[],
+  invariants: PropertyIndex,
+): Observers => ({
+  onReconciled: (session) => onReconciled(recording, session),
+  onChanges: (after, changes) => {
+    const step = recording.steps.at(-1)
+    if (recording.monitored.broken.length === 0)
+      recording.monitored = checkStep(invariants, recording.monitored, after, ANY_FACT)
+    if (!step) return after
+    const batch = step.changes.length
+    for (const change of changes) step.changes.push({ change, batch })
+    return [...recording.pending].reduce(
+      (world, fault) =>
+        injectAtEvent(recording, world, fault, controllers.find(({ name }) => name === fault.controller)!),
+      after,
+    )
+  },
+})

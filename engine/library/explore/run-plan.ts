@@ -1,0 +1,250 @@
+/** Runs the steps of one plan with its faults, and judges the run after each step at which no fault is in progress. */
+import { pendingLiveness, withExercised } from '../../check/properties/monitor.ts'
+import type { PropertyIndex, PropertyViolation } from '../../check/properties/property.ts'
+import { cancelPendingCrash } from '../../cluster/faults/machine-faults.ts'
+import { act, run, settle } from '../../cluster/run.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { getObject } from '../../etcd/store.ts'
+import { hasSorted } from '../../std/sorted.ts'
+import { minutes, seconds } from '../../std/time.ts'
+import { fail, isRecord } from '../arguments.ts'
+import { clusterFrom } from '../cluster.ts'
+import { watchedResources } from '../controller/cache.ts'
+import { reconcileErrors, withControllers } from '../controller/install.ts'
+import { isControllerError, messageOf } from '../controller/runner.ts'
+import { type Comparison, type Deletion, extraDeletions, type Problem, stateDifferences } from './end-state.ts'
+import {
+  CACHE_LAG,
+  changesOf,
+  changeText,
+  fire,
+  MAX_OUTAGE,
+  newRecording,
+  note,
+  observersOf,
+  RESTART_DELAY,
+  type Recording,
+  relistFacts,
+} from './recorder.ts'
+import type { ControllerFault, ExploreFailure, ExploreOptions, ExplorePlan, Step } from './types.ts'
+
+export interface Scenario {
+  readonly options: ExploreOptions
+  /** The settled world after the set-up. */
+  readonly start: World
+  readonly invariants: PropertyIndex
+}
+
+interface Checkpoint {
+  readonly world: World
+  readonly deletions: readonly Deletion[]
+}
+
+export interface Verdict {
+  readonly kind: ExploreFailure['kind']
+  readonly problems: readonly Problem[]
+}
+
+export interface Run {
+  readonly plan: ExplorePlan
+  readonly recording: Recording
+  /** The state after each step that was judged. */
+  readonly checkpoints: Map<string, Checkpoint>
+  world: World
+  verdict?: Verdict | undefined
+}
+
+/** Longer than the default grace period of a Pod, during which nothing is written. */
+const SILENCE = seconds(45)
+
+/** Longer than the workqueue's longest backoff. A run that differs gets this time to catch up. */
+const CATCH_UP = minutes(20)
+
+export const settled = (world: World): World => settle(world, world.now + minutes(10), SILENCE)
+
+export function callStep(subject: string, world: World, step: Step): World {
+  const cluster = clusterFrom(world)
+  const result = step(cluster)
+  if (isRecord(result) && typeof result.then === 'function')
+    fail(`${subject} returned a Promise. It must be synchronous, like all methods of a cluster.`)
+  return cluster.world()
+}
+
+type Outage = Extract<ControllerFault, { untilStep: string }>
+
+const outagesOf = ({ recording, world }: Run): readonly Outage[] =>
+  [...recording.fired]
+    .filter((fault) => 'untilStep' in fault)
+    .filter(({ type, controller }) => hasSorted(world.faults[type === 'downtime' ? 'down' : 'stalled'], controller))
+
+function endOutages(current: Run, outages: readonly Outage[]): void {
+  for (const { type, controller: client } of outages) {
+    note(current.recording, current.world.now, client, type === 'downtime' ? 'starts again' : 'relists')
+    const facts = type === 'downtime' ? [{ type: 'component/started', client } as const] : relistFacts(client)
+    current.world = facts.reduce(act, current.world)
+  }
+  if (outages.length > 0) current.world = settled(current.world)
+}
+
+function injectBeforeStep(current: Run, step: string): void {
+  for (const fault of current.recording.pending) {
+    if (fault.step !== step) continue
+    const crash = { type: 'component/crashed', client: fault.controller } as const
+    if (fault.type === 'crash')
+      current.world = act(current.world, { ...crash, afterWrites: fault.afterWrite, restartAfter: RESTART_DELAY })
+    if (fault.type !== 'downtime') continue
+    fire(current.recording, fault, current.world.now, 'goes down')
+    current.world = act(current.world, { ...crash, restartAfter: MAX_OUTAGE })
+  }
+}
+
+function restartOnOldCaches(current: Run, { controllers }: ExploreOptions, step: string): void {
+  const { recording } = current
+  for (const fault of recording.pending) {
+    const client = fault.controller
+    if (fault.type !== 'restartOnOldCache' || fault.step !== step) continue
+    if (outagesOf(current).some(({ controller }) => controller === client)) continue
+    const watched = watchedResources(current.world, controllers.find(({ name }) => name === client)!)
+    const log = recording.steps.find(({ name }) => name === fault.cacheStep)
+    const change = log && changesOf(log, watched)[fault.beforeEvent - 1]?.change
+    const rewound = change && act(current.world, { type: 'cache/rewound', client, revision: change.revision - 1 })
+    // The fact has no effect if the revision has been compacted.
+    if (!rewound || !hasSorted(rewound.faults.stalled, client)) continue
+    fire(
+      recording,
+      fault,
+      rewound.now,
+      `restarts with a cache from before ${changeText(change)} in "${fault.cacheStep}"`,
+    )
+    const lagged = run(rewound, rewound.now + CACHE_LAG)
+    note(recording, lagged.now, client, 'catches up')
+    current.world = settled(act(lagged, { type: 'watch/resumed', client }))
+  }
+}
+
+/** Like `kubectl delete`, the scenario waits for finalizers before it goes on. */
+const isDeletionPending = ({ recording, world }: Run): boolean =>
+  recording.steps
+    .at(-1)!
+    .changes.some(
+      ({ change: { resource, key, after } }) =>
+        after?.metadata.deletionTimestamp && getObject(storeOf(world), resource, key)?.metadata.deletionTimestamp,
+    )
+
+/** A step may need what a controller has yet to do. If it throws during an outage, it is repeated after the outage. */
+function performStep(current: Run, name: string, step: Step): void {
+  const { recording } = current
+  const [lines, deletions, { monitored }] = [recording.lines.length, recording.deletions.length, recording]
+  const attempt = (): void => {
+    recording.steps.push({ name, changes: [], writes: new Map() })
+    injectBeforeStep(current, name)
+    note(recording, current.world.now, 'user', name)
+    current.world = callStep('it', current.world, step)
+  }
+  const [before, isInOutage] = [current.world, outagesOf(current).length > 0]
+  try {
+    attempt()
+  } catch (error) {
+    const begun = [...recording.fired].filter((fault) => fault.step === name)
+    if (isControllerError(error) || !(isInOutage || begun.some((fault) => 'untilStep' in fault))) throw error
+    for (const fault of begun) recording.fired.delete(fault)
+    recording.lines.length = lines
+    recording.deletions.length = deletions
+    recording.steps.pop()
+    recording.monitored = monitored
+    current.world = before
+    endOutages(current, outagesOf(current))
+    attempt()
+  }
+}
+
+function runStep(current: Run, options: ExploreOptions, name: string): void {
+  performStep(current, name, options.steps[name]!)
+  current.world = options.controllers.reduce(
+    (world, one) => cancelPendingCrash(world, one.name),
+    settled(current.world),
+  )
+  const mustEnd = name === current.plan.steps.at(-1) || isDeletionPending(current)
+  endOutages(
+    current,
+    outagesOf(current).filter(({ untilStep }) => mustEnd || untilStep === name),
+  )
+  restartOnOldCaches(current, options, name)
+}
+
+function violated([violation]: readonly PropertyViolation[]): Verdict | undefined {
+  if (!violation) return undefined
+  const { sentence, object, says } = violation
+  const text = [`"${sentence}" is violated`, object, says].filter(Boolean).join(': ')
+  return { kind: 'invariant', problems: [{ text, symptom: sentence }] }
+}
+
+function comparisonOf({ recording }: Run, { mask }: ExploreOptions): Comparison {
+  const writes = recording.steps.flatMap((step) => [...step.writes.values()].flat())
+  const changed = writes.filter(({ verb }) => verb !== 'delete' && verb !== 'evict')
+  return { mask, written: new Set(changed.map(({ resource }) => resource)) }
+}
+
+function compare(current: Run, baseline: Run, options: ExploreOptions, step: string): Verdict | undefined {
+  const [expected, comparison] = [baseline.checkpoints.get(step)!, comparisonOf(baseline, options)]
+  const differences = (other: World): readonly Problem[] => [
+    ...stateDifferences(storeOf(current.world), storeOf(other), comparison),
+    ...extraDeletions(current.recording.deletions, expected.deletions, storeOf(other), comparison),
+  ]
+  if (differences(expected.world).length === 0) return undefined
+  current.world = run(current.world, current.world.now + CATCH_UP)
+  if (differences(expected.world).length === 0) return undefined
+  // Something slow may have happened in the meantime, so the fault-free run gets the same time.
+  const problems = differences(run(withControllers('explore', expected.world, options.controllers), current.world.now))
+  return problems.length > 0 ? { kind: 'endState', problems } : undefined
+}
+
+function judgeEnd(current: Run, { invariants }: Scenario): Verdict | undefined {
+  const { recording } = current
+  if (reconcileErrors(current.world).length > 0) current.world = run(current.world, current.world.now + CATCH_UP)
+  const errors = reconcileErrors(current.world)
+  if (errors.length > 0)
+    return { kind: 'error', problems: errors.map((text) => ({ text, symptom: 'reconcile error' })) }
+  const from = current.world.now
+  for (const property of invariants.eventually.toSorted((a, b) => a.within - b.within)) {
+    const pending = () => pendingLiveness({ ...invariants, eventually: [property] }, current.world)
+    recording.monitored = withExercised(recording.monitored, pending())
+    while (pending().length > 0 && current.world.now < from + property.within)
+      current.world = run(current.world, Math.min(current.world.now + seconds(1), from + property.within))
+    if (pending().length > 0) return violated(pending())
+  }
+  return violated(recording.monitored.broken)
+}
+
+function runSteps(current: Run, scenario: Scenario, baseline: Run | undefined): Verdict | undefined {
+  const { recording } = current
+  for (const name of current.plan.steps) {
+    runStep(current, scenario.options, name)
+    if (recording.monitored.broken.length > 0) return violated(recording.monitored.broken)
+    if (outagesOf(current).length > 0 || (baseline && recording.fired.size === 0)) continue
+    const verdict = baseline && compare(current, baseline, scenario.options, name)
+    current.checkpoints.set(name, { world: current.world, deletions: [...recording.deletions] })
+    // The runs agree so far, so only later deletions can make a difference.
+    if (baseline) recording.deletions = [...baseline.checkpoints.get(name)!.deletions]
+    if (verdict) return violated(recording.monitored.broken) ?? verdict
+  }
+  return judgeEnd(current, scenario)
+}
+
+/** `baseline` is the fault-free run of the same steps. */
+export function runPlan(scenario: Scenario, plan: ExplorePlan, baseline?: Run): Run {
+  const { start, options, invariants } = scenario
+  const recording = newRecording(start, plan.faults)
+  const observers = observersOf(recording, options.controllers, invariants)
+  const world = withControllers('explore', start, options.controllers, observers)
+  const current: Run = { plan, recording, world, checkpoints: new Map() }
+  try {
+    current.verdict = runSteps(current, scenario, baseline)
+  } catch (error) {
+    const subject = isControllerError(error) ? '' : `the step "${recording.steps.at(-1)?.name}" failed: `
+    const text = subject + messageOf(error)
+    const problems = [{ text, symptom: subject || text.split(': ').slice(1).join() }]
+    current.verdict = violated(recording.monitored.broken) ?? { kind: 'error', problems }
+  }
+  return current
+}

@@ -1,0 +1,104 @@
+/** The public types of `explore`. */
+
+import type { Property } from '../../check/properties/property.ts'
+import type { ControllerDefinition } from '../controller/types.ts'
+import type { KubernetesObject } from '../resource-types.ts'
+import type { Cluster, ClusterOptions } from '../types.ts'
+
+/** A user action. It is called once in every run, and must do the same each time. */
+export type Step = (cluster: Cluster) => unknown
+
+export interface ExploreOptions {
+  /** The controllers under test, from `defineController`. */
+  readonly controllers: readonly ControllerDefinition[]
+  /** The options of `cluster()`. */
+  readonly cluster?: Omit<ClusterOptions, 'controllers'> | undefined
+  /** Runs once, without faults: apply CRDs, RBAC and namespaces here. */
+  readonly setup?: Step | undefined
+  /** The scenario: user actions by name, in order. The cluster settles after each. */
+  readonly steps: Readonly<Record<string, Step>>
+  /** Properties that every run must satisfy. */
+  readonly invariants?: readonly Property[] | undefined
+  /**
+   * Hides legitimate differences between runs. Delete fields from the copy that it receives, or return false to leave
+   * the object out of the comparison.
+   */
+  readonly mask?: ((object: KubernetesObject) => unknown) | undefined
+  /** The types of fault to inject. By default, all. */
+  readonly faultTypes?: readonly ControllerFault['type'][] | undefined
+  /**
+   * The number of further runs, each with two or three faults chosen at random.
+   * @defaultValue 0
+   */
+  readonly randomRuns?: number | undefined
+  /**
+   * The seed of the random runs.
+   * @defaultValue 1
+   */
+  readonly seed?: number | undefined
+  /**
+   * The limit on runs with a single fault. Beyond it, each type of fault is sampled evenly, and the report says so.
+   * @defaultValue 2000
+   */
+  readonly maxRuns?: number | undefined
+  /** Runs only this plan, from a failure of an earlier report. An object, or JSON text. */
+  readonly replay?: ExplorePlan | string | undefined
+}
+
+/** A fault in one controller. Writes and watch events are counted from 1 within their step. */
+export type ControllerFault = { readonly controller: string; readonly step: string } & (
+  | /** It crashes right after a write, and restarts 5 seconds later. */
+  { readonly type: 'crash'; readonly afterWrite: number }
+  /** It is down from the start of `step` to the end of `untilStep`. */
+  | { readonly type: 'downtime'; readonly untilStep: string }
+  /** The events of one resource are delayed by 2 seconds, while the others arrive. */
+  | { readonly type: 'staleCache'; readonly resource: string; readonly fromEvent: number }
+  /** After `step`, it restarts and for 2 seconds sees the cluster as it was before an earlier event. */
+  | { readonly type: 'restartOnOldCache'; readonly cacheStep: string; readonly beforeEvent: number }
+  /** It receives no events until the end of `untilStep`. Then it relists, and sees only the latest state. */
+  | { readonly type: 'missedEvents'; readonly fromEvent: number; readonly untilStep: string }
+)
+
+/** Everything that distinguishes one run. It is plain JSON. */
+export interface ExplorePlan {
+  readonly steps: readonly string[]
+  readonly faults: readonly ControllerFault[]
+}
+
+export interface ExploreFailure {
+  /** `endState`: the run differs from the fault-free one. `error`: a controller or a step threw, or a reconcile keeps failing. */
+  readonly kind: 'endState' | 'invariant' | 'error'
+  /** What is wrong, one line for each difference. */
+  readonly problems: readonly string[]
+  /** The shrunk plan. It has no faults if the fault-free run fails. */
+  readonly plan: ExplorePlan
+  /** The steps, the faults and the controllers' writes, one line each. */
+  readonly timeline: readonly string[]
+}
+
+export interface FaultCount {
+  readonly type: ControllerFault['type']
+  /** The number of points at which the fault-free run allows this fault. */
+  readonly points: number
+  /** The number of runs in which it was injected. */
+  readonly fired: number
+  readonly failed: number
+}
+
+export interface ExploreReport {
+  /** No run failed. */
+  readonly ok: boolean
+  /** The number of runs, with the fault-free one and without those for shrinking. */
+  readonly runs: number
+  /** False if `maxRuns` left fault points out. */
+  readonly isExhaustive: boolean
+  /** The number of times that a settled cluster was compared with the fault-free run. */
+  readonly comparisons: number
+  readonly faults: readonly FaultCount[]
+  /** For each invariant, the number of runs in which it had something to judge. */
+  readonly invariants: readonly { readonly description: string; readonly exercised: number }[]
+  /** One shrunk failure for each distinct symptom, at most ten. */
+  readonly failures: readonly ExploreFailure[]
+  /** The report as the command prints it. */
+  readonly text: string
+}
