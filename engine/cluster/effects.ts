@@ -102,5 +102,6 @@ export function applyEffects(
 export function machineEnvironment(ctx: ClusterContext): AtMachine {
   const at = atOf(ctx.world)
   const view = viewOf(sharedInformerOf(ctx.world, 'kubelets').seen, at)
-  return { now: at.now, draw: at.draw, view, outside: () => ctx.routes.networkOf(ctx) }
+  const { definedImages } = ctx.world
+  return { now: at.now, draw: at.draw, view, outside: () => ctx.routes.networkOf(ctx), definedImages }
 }

@@ -12,6 +12,7 @@ import type { Files } from '../images/file-tree.ts'
 import type { Machine } from '../node/machine.ts'
 import type { PacketLog } from '../node/network/packet-log.ts'
 import type { LocalImage } from '../node/podman/local-image.ts'
+import type { DefinedImages } from '../node/programs/defined-image.ts'
 import type { Scheduler } from '../scheduler/scheduler.ts'
 import { type Agenda, schedule } from '../std/agenda.ts'
 import type { At } from '../std/at.ts'
@@ -73,6 +74,7 @@ export interface World {
   readonly server: ApiServer
   readonly controllers: Sorted<ControllerState>
   readonly userControllers?: UserControllers
+  readonly definedImages?: DefinedImages
   readonly controllerSettings: ControllerSettings
   /** The shared informers: `kube-scheduler`, `kubelets`, `kube-proxies` and `coredns`. */
   readonly cohorts: Sorted<SharedInformer>

@@ -8,6 +8,7 @@ import { ARRAY, fail, isRecord, millisOf, requireOptions, requireType, STRING, v
 import { withControllers } from './controller/install.ts'
 import { validFact } from './facts.ts'
 import { faultsOf } from './faults.ts'
+import { withImages } from './image/define-image.ts'
 import { readLogs } from './logs.ts'
 import { deleteObject, getObject, listEvents, listObjects } from './objects.ts'
 import { initialWorld, planOf } from './start.ts'
@@ -62,15 +63,16 @@ function bind(world: World, protect: () => void): Cluster {
 
 /**
  * Returns a cluster that continues from a state: one from `world()`, or from `loadWorld`. A loaded world needs its
- * `controllers` again, because code is not saved.
+ * `controllers` and defined `images` again, because code is not saved.
  * @example const copy = clusterFrom(original.world())
  */
-export function clusterFrom(world: World, options: Pick<ClusterOptions, 'controllers'> = {}): Cluster {
+export function clusterFrom(world: World, options: Pick<ClusterOptions, 'controllers' | 'images'> = {}): Cluster {
   if (typeof world === 'string')
     fail(`clusterFrom: expected a world, but got the text ${valueText(String(world).slice(0, 200))}.`)
   if (!isRecord(world) || !isRecord(world.server))
     fail(`clusterFrom: expected the result of world() or loadWorld(), but got ${valueText(world)}.`)
-  requireOptions('clusterFrom', options, { controllers: ARRAY })
+  requireOptions('clusterFrom', options, { controllers: ARRAY, images: ARRAY })
+  if (options.images || !world.definedImages) world = withImages('clusterFrom', world, options.images)
   const hasCode = options.controllers === undefined && world.userControllers?.run
   return bind(hasCode ? world : withControllers('clusterFrom', world, options.controllers ?? []), () => {})
 }
@@ -78,8 +80,10 @@ export function clusterFrom(world: World, options: Pick<ClusterOptions, 'control
 /** Makes clusters that share their initial state. It is frozen before any of them exposes it, so that none can change another. */
 function sharing(world: World): (options: ClusterOptions) => Cluster {
   const frozen = new Set<unknown>()
-  return ({ controllers = [] }) =>
-    bind(withControllers('cluster', world, controllers), () => freezeDeeply(world, frozen))
+  return ({ controllers = [], images }) =>
+    bind(withControllers('cluster', withImages('cluster', world, images), controllers), () =>
+      freezeDeeply(world, frozen),
+    )
 }
 
 /** Tests start the same cluster again and again, so the last initial state is kept. `defaultWorld` is a prebuilt one for no options. */

@@ -12,6 +12,7 @@ import { hasSorted, sortedKeys } from '../std/sorted.ts'
 import { minutes } from '../std/time.ts'
 import { BOOLEAN, DURATION, fail, millisOf, requireKnown, requireOptions } from './arguments.ts'
 import { requireNode } from './facts.ts'
+import { injectFault } from './properties/inject.ts'
 import { request, succeeded } from './request.ts'
 import { resolveTarget } from './resources.ts'
 import type { State } from './state.ts'
@@ -131,6 +132,7 @@ export function faultsOf(state: State): Faults {
     crashController: update((world, name, downtime = DEFAULT_DOWNTIME) =>
       inject('crashController', world, 'ControllerCrash', name, downtime),
     ),
+    inject: update(injectFault),
     delayWatch: update((world, name, duration) => inject('delayWatch', world, 'WatchDelay', name, duration)),
   }
 }

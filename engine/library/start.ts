@@ -12,6 +12,7 @@ import { ALL_SERIES, isSeries, LATEST, seriesOf } from '../images/registry/relea
 import { minutes } from '../std/time.ts'
 import { ARRAY, BOOLEAN, either, fail, integer, OBJECT, requireOptions, STRING, STRING_MAP, type } from './arguments.ts'
 import { configOf } from './config.ts'
+import { rulesOfImages } from './image/define-image.ts'
 import type { ClusterOptions } from './types.ts'
 
 export const MAX_NODES = 5000
@@ -65,7 +66,7 @@ export function planOf(options: ClusterOptions): Plan {
   const plan: Plan = {
     nodes:
       typeof nodes === 'object' ? configOf('cluster', { cluster: { nodes } }).nodes! : (nodes ?? config?.nodes ?? 3),
-    images: images ? [...configOf('cluster', { images }).images, ...(config?.images ?? [])] : config?.images,
+    images: images ? [...rulesOfImages('cluster', images), ...(config?.images ?? [])] : config?.images,
     version: version?.replace(/^v?/, 'v'),
     ...{ controlPlanes, bare, cloud, seed, files },
   }

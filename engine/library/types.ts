@@ -4,6 +4,8 @@ import type { Fact } from '../cluster/fact.ts'
 import type { World } from '../cluster/world.ts'
 import type { ConfigInput, ImageOptions, NodePoolOptions } from './config-types.ts'
 import type { ControllerDefinition } from './controller/types.ts'
+import type { DefinedImage } from './image/types.ts'
+import type { Fault } from './properties/fault-types.ts'
 import type { KubernetesObject, ObjectOf, ResourceName } from './resource-types.ts'
 
 /** Simulated time: milliseconds, or a string such as `'30s'`, `'2m'` or `'1h30m'`. */
@@ -18,8 +20,8 @@ export interface ClusterOptions {
    * @defaultValue 3
    */
   readonly nodes?: number | readonly NodePoolOptions[] | undefined
-  /** How containers behave. With this option, an image that kubefold has no model of runs as a stand-in. */
-  readonly images?: readonly ImageOptions[] | undefined
+  /** How containers behave: rules, or results of `defineImage`. With this option, an image that kubefold has no model of runs as a stand-in. */
+  readonly images?: readonly (ImageOptions | DefinedImage)[] | undefined
   /** The contents of `kubefold.yaml`, as an object or as YAML text. Its nodes and images apply, and unknown images run as stand-ins. */
   readonly config?: ConfigInput | string | undefined
   /** The number of control plane nodes, set up as by kubeadm. By default, the control plane runs outside the nodes. */
@@ -124,6 +126,8 @@ export interface Faults {
   readonly crashController: (controller: string, downtime?: Duration) => void
   /** Withholds watch events from a controller or `kube-scheduler` for `duration`, so that its cache is stale. */
   readonly delayWatch: (controller: string, duration: Duration) => void
+  /** Injects a fault, such as one that `faults()` has generated, and schedules its end. */
+  readonly inject: (fault: Fault) => void
 }
 
 /**

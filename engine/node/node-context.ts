@@ -21,6 +21,7 @@ import type { MachineNetwork } from './network/machine-network.ts'
 import type { PacketLog } from './network/packet-log.ts'
 import type { Payload } from './network/payload.ts'
 import type { Protocol, Tables } from './network/rule.ts'
+import type { DefinedImages } from './programs/defined-image.ts'
 import type { ProxyState } from './proxy/config.ts'
 
 /** Sends a request from a process to another host. The cluster provides the implementation. */
@@ -81,6 +82,7 @@ export interface ClusterAccess {
 export interface AtMachine extends ClientContext {
   /** The network outside the machine. Lazy, because most facts do not need it. */
   readonly outside?: () => ClusterAccess
+  readonly definedImages?: DefinedImages | undefined
 }
 
 /**

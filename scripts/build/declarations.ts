@@ -123,9 +123,16 @@ function vendor(specifier: string): string {
   return posix.join('vendor', name!, subpath ? `${subpath}/index.js` : types.replace(/\.d\.c?ts$/, '.js'))
 }
 
+/** An optional peer dependency: its types must be those of the user's copy. Without that copy, they are `any`. */
+const PEER = 'fast-check'
+
 function fileText(file: string, items: readonly Item[]): string {
   let text = [...items.map((item) => item.text), 'export {};\n'].join('\n')
   for (const specifier of new Set(items.flatMap(({ imports = [] }) => imports.map(([each]) => each)))) {
+    if (specifier === PEER) {
+      text = text.replaceAll(/^(?=import .* from 'fast-check')/gm, '// @ts-ignore\n')
+      continue
+    }
     const target = isRelative(specifier)
       ? specifier.replace(/\.ts$/, '.js')
       : `./${posix.relative(posix.dirname(file), vendor(specifier))}`

@@ -60,6 +60,8 @@ export interface EachFact extends WithRationale {
 export interface Eventually extends WithRationale {
   readonly eventually: string
   readonly within: Millis
+  /** By default, the longest `within` of all properties is the deadline of each. */
+  readonly hasOwnDeadline?: boolean
   /** The resource whose writes `exercised` receives; all when absent. */
   readonly of?: ResourceName
   /**

@@ -100,6 +100,8 @@ function runPlanCatching(index: PropertyIndex, world: World, plan: Plan, recover
 /** Polls, because the cluster may recover long before the deadline. */
 function recover(index: PropertyIndex, monitored: MonitoredRun): MonitoredRun {
   const end = monitored.world.now + recoveryDeadlineOf(index)
+  const strict = index.eventually.filter(({ hasOwnDeadline }) => hasOwnDeadline)
+  const deadlines = new Map(strict.map(({ eventually, within }) => [eventually, monitored.world.now + within]))
   let state = monitored
   for (
     let pending = pendingLiveness(index, state.world);
@@ -108,8 +110,11 @@ function recover(index: PropertyIndex, monitored: MonitoredRun): MonitoredRun {
   ) {
     if (pending.length === 0) return state
     state = withExercised(state, pending)
-    if (state.world.now >= end) return { ...state, broken: pending }
-    state = waitFor(index, state, pending[0]!.sentence, end)
+    const { now } = state.world
+    const late = pending.filter(({ sentence }) => now >= (deadlines.get(sentence) ?? end))
+    if (late.length > 0) return { ...state, broken: late }
+    const next = Math.min(end, ...[...deadlines.values()].filter((deadline) => deadline > now))
+    state = waitFor(index, state, pending[0]!.sentence, next)
   }
   return state
 }

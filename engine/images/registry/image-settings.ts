@@ -21,6 +21,8 @@ export interface ImageRule {
   readonly milliCpu?: { readonly startup?: number; readonly idle?: number }
   /** `host:port` addresses. The container is not ready while it cannot reach one of them. */
   readonly needs?: readonly string[]
+  /** The image runs a user's model, which also provides these executables. */
+  readonly defined?: { readonly commands: readonly string[] }
 }
 
 export interface ImageSettings {

@@ -268,7 +268,7 @@ export function deliverWithOutput(
   return { record: next, output, steady: !askedTime && state === instance.state }
 }
 
-/** An exception while handling an HTTP request becomes a 500 response, and the program continues. */
+/** An exception while handling an HTTP request becomes a 500 response, and the program continues, except in a user's model. */
 function runProgram(
   { program, state }: Process,
   input: ProgramInput,
@@ -277,7 +277,7 @@ function runProgram(
   try {
     return getProgram(program).run(state, input, host)
   } catch (fault) {
-    if (input.type !== 'http' || !(fault instanceof Error) || isMissingPart(fault)) throw fault
+    if (input.type !== 'http' || program === 'defined' || !(fault instanceof Error) || isMissingPart(fault)) throw fault
     return [state, { response: { code: 500, headers: [], body: `kubefold: ${fault.message}\n` } }]
   }
 }

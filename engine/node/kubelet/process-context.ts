@@ -127,15 +127,19 @@ export function argumentsOf(context: ContainerContext): readonly string[] {
   return [...(content.entrypoint ?? []), ...(args ?? content.command ?? [])]
 }
 
-/** In a stand-in container, only `kubectl exec` runs the requested command. */
-export const programFor = (
+/** In a stand-in container, only `kubectl exec` runs the requested command. A user's model runs what it defines. */
+export function programFor(
   context: ContainerContext,
   argv: readonly string[],
   purpose: Process['purpose']['is'],
-): Executable =>
-  context.running.standIn && purpose !== 'session'
-    ? { program: `stand-in-${purpose}` }
-    : executableFor(argv, context.content, () => treeOf(context))
+): Executable {
+  const { standIn } = context.running
+  const defined = standIn?.rule?.defined
+  if (defined && (purpose === 'main' || defined.commands.includes(argv[0]!))) return { program: 'defined' }
+  if (standIn && !defined && purpose !== 'session') return { program: `stand-in-${purpose}` }
+  const content = defined ? { ...context.content, otherwise: undefined } : context.content
+  return executableFor(argv, content as ImageContent, () => treeOf(context))
+}
 
 const NO_PORTS: readonly number[] = []
 

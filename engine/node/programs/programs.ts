@@ -47,6 +47,7 @@ import { calicoInstall, calicoNode } from './calico.ts'
 import { CLIENTS } from './clients.ts'
 import { withFlagCheck } from './component-flags.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
+import { definedImage } from './defined-image.ts'
 import { flanneld } from './flanneld.ts'
 import { metricsAdapter } from './metrics-adapter/server.ts'
 import type { NodeProgram } from './node-host.ts'
@@ -113,6 +114,7 @@ export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   'serve-hostname': serveHostname,
   shell,
   'stand-in-hook': standInHook,
+  defined: definedImage,
   'stand-in-main': standInServer,
   'stand-in-probe': standInProbe,
   stress,

@@ -1,0 +1,59 @@
+/**
+ * fast-check arbitraries for faults. They come from the bundled copy of fast-check, which recognizes arbitraries by
+ * their methods, so they combine with those of the user's copy. The published types refer to the user's copy.
+ */
+import fc, { type Arbitrary } from 'fast-check'
+import { FAULT_KINDS, targetTypeOf } from '../../check/spec/faults.ts'
+import { DURATION, fail, integer, millisOf, requireKnown, requireOptions, STRINGS, type } from '../arguments.ts'
+import type { Fault, FaultKind, FaultOptions, PlanOptions, Step } from './fault-types.ts'
+
+const NAMES = type('a non-empty array of strings', (value) => STRINGS.accepts(value) && (value as string[]).length > 0)
+
+const FAULT_OPTIONS = { kinds: NAMES, nodes: NAMES, controllers: NAMES, maxDuration: DURATION }
+
+const MAX_INDEX = 999
+
+/** Undefined if the options leave no target. */
+function targets(kind: FaultKind, { nodes, controllers }: FaultOptions): Arbitrary<string | number> | undefined {
+  const pairs = nodes?.flatMap((one, index) => nodes.slice(index + 1).map((other) => `${one} ${other}`))
+  const names = { node: nodes, 'pair of nodes': pairs, controller: controllers, Pod: undefined }[targetTypeOf(kind)]
+  return !names ? fc.nat(MAX_INDEX) : names.length > 0 ? fc.constantFrom(...names) : undefined
+}
+
+function faultArbitrary(call: string, options: FaultOptions): Arbitrary<Fault> {
+  const duration = fc.nat(Math.floor(millisOf(call, options.maxDuration ?? '2m')))
+  const choices = (options.kinds ?? FAULT_KINDS).flatMap((fault): Arbitrary<Fault>[] => {
+    requireKnown(call, 'fault', fault, FAULT_KINDS)
+    const target = targets(fault, options)
+    if (!target && options.kinds) fail(`${call}: ${fault} needs two nodes. Add one to the option "nodes".`)
+    if (!target) return []
+    if (targetTypeOf(fault) === 'Pod') return [target.map((target) => ({ fault, target }))]
+    return [fc.tuple(target, duration).map(([target, duration]) => ({ fault, target, duration }))]
+  })
+  return fc.oneof(...choices)
+}
+
+/**
+ * Generates one fault, for `inject`.
+ * @example fc.property(faults({ kinds: ['NodeCrash', 'PodDeletion'] }), (fault) => { … })
+ */
+export function faults(options: FaultOptions = {}): Arbitrary<Fault> {
+  requireOptions('faults', options, FAULT_OPTIONS)
+  return faultArbitrary('faults', options)
+}
+
+/**
+ * Generates a sequence of faults and commands with delays, for `verify`.
+ * @example fc.property(faultPlans({ maxSteps: 3 }), (plan) => void verify(base, { plan, properties }))
+ */
+export function faultPlans(options: PlanOptions = {}): Arbitrary<Step[]> {
+  const types = { ...FAULT_OPTIONS, maxSteps: integer(1, 1000), maxDelay: DURATION, commands: STRINGS }
+  requireOptions('faultPlans', options, types)
+  const { commands = [], maxSteps = 4, maxDelay = '30s' } = options
+  const lines = commands.length > 0 ? [fc.constantFrom(...commands).map((run) => ({ run }))] : []
+  const action = fc.oneof(faultArbitrary('faultPlans', options), ...lines)
+  const delay = fc.nat(Math.floor(millisOf('faultPlans', maxDelay)))
+  const step = fc.tuple(delay, action).map(([after, action]): Step => ({ after, ...action }))
+  // With `minLength: 1`, fast-check would never try to remove the last step.
+  return fc.array(step, { maxLength: maxSteps, size: 'max' }).filter((steps) => steps.length > 0)
+}

@@ -1,0 +1,194 @@
+/** Builds properties from a user's predicates over API objects. */
+import { keyOf } from '../../api/object.ts'
+import { PROPERTIES } from '../../check/properties/cluster.ts'
+import { descriptionOfProperty, nameOfObject, type Violation } from '../../check/properties/property.ts'
+import type { World } from '../../cluster/world.ts'
+import type { LoggedChange } from '../../etcd/store.ts'
+import {
+  DURATION,
+  type Fields,
+  fail,
+  isRecord,
+  millisOf,
+  NAME,
+  optional,
+  requireFields,
+  requireType,
+  STRING,
+  type,
+} from '../arguments.ts'
+import type { KubernetesObject } from '../resource-types.ts'
+import type { ClusterView, Property, PropertyBuilder, WritePropertyBuilder } from './types.ts'
+import { memoizeByReads, servedCopy, sourceOf, viewOf } from './view.ts'
+
+type Callback = (...args: readonly unknown[]) => unknown
+
+/** The arguments of a builder, after validation. */
+interface Definition {
+  readonly call: string
+  readonly description: string
+  readonly because: string
+  readonly of?: string
+  readonly when?: Callback
+  /** The option `holds` or `happens`. */
+  readonly predicate: Callback
+  readonly message?: Callback
+  readonly within?: unknown
+}
+
+const FUNCTION = type(
+  'a synchronous function',
+  (value) => typeof value === 'function' && value.constructor.name !== 'AsyncFunction',
+)
+
+const COMMON: Fields = { of: optional(NAME), because: optional(STRING) }
+const JUDGING: Fields = { ...COMMON, when: optional(FUNCTION), message: optional(FUNCTION) }
+
+function definitionOf(builder: string, description: string, given: unknown, name: string, fields: Fields): Definition {
+  requireType(`${builder}: the description`, description, NAME)
+  const call = `${builder}("${description}")`
+  const options = (typeof given === 'function' ? { [name]: given } : given) as Partial<Definition>
+  requireFields(call, 'option', options, { ...fields, [name]: FUNCTION })
+  const predicate = options[name as 'predicate']!
+  return { ...options, call, description, predicate, because: options.because ?? '' }
+}
+
+function isTrue(predicate: Callback, args: readonly unknown[]): boolean {
+  const result = predicate(...args)
+  if (isRecord(result) && typeof result.then === 'function') fail('it returned a Promise, but must be synchronous')
+  return Boolean(result)
+}
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
+
+/** Undefined if the precondition is false, and '' if the predicate is as expected. An exception is a violation. */
+function judge(definition: Definition, expected: boolean, args: readonly unknown[]): string | undefined {
+  const { when, predicate, message } = definition
+  try {
+    if (when && !isTrue(when, args)) return undefined
+    if (isTrue(predicate, args) === expected) return ''
+    return String(message?.(...args) || (expected ? 'the property does not hold' : 'the forbidden state was reached'))
+  } catch (error) {
+    return `the property threw: ${messageOf(error)}`
+  }
+}
+
+/** What the predicates are called with, and its name. */
+type Subject = readonly [name: string, args: readonly unknown[]]
+
+const subjectsOf = ({ of }: Definition, view: ClusterView): readonly Subject[] =>
+  of === undefined
+    ? [['the cluster', [view]]]
+    : view.list<KubernetesObject>(of).map((object) => [nameOfObject(object.kind, keyOf(object)), [object, view]])
+
+interface Judgement {
+  readonly isExercised: boolean
+  readonly violations: readonly Violation[]
+}
+
+const judgeState = (definition: Definition, expected: boolean): ((world: World) => Judgement) =>
+  memoizeByReads((view, world) => {
+    if (definition.of) sourceOf(definition.call, world, definition.of)
+    const verdicts = subjectsOf(definition, view).flatMap(([object, args]) => {
+      const says = judge(definition, expected, args)
+      return says === undefined ? [] : [{ object, says }]
+    })
+    return { isExercised: verdicts.length > 0, violations: verdicts.filter(({ says }) => says !== '') }
+  })
+
+/** A predicate may read any resource, so the state is judged after every write. */
+function invariant(definition: Definition, expected: boolean): Property {
+  const { description, because } = definition
+  const judged = judgeState(definition, expected)
+  const broken = ({ key, before, after }: LoggedChange, world: World): string | undefined => {
+    const [first] = judged(world).violations
+    if (!first || first.object === nameOfObject((after ?? before)!.kind, key)) return first?.says
+    return `after this write, for ${first.object}: ${first.says}`
+  }
+  const exercised = (_change: LoggedChange, world: World): boolean => judged(world).isExercised
+  return { description, eachStep: description, because, broken, exercised, judgeState: judged } as Property
+}
+
+/** The judgement of a state by `always` or `never`, which needs no write. Undefined for other properties. */
+export const judgementOf = (property: Property, world: World): Judgement | undefined =>
+  (property as { readonly judgeState?: (world: World) => Judgement }).judgeState?.(world)
+
+/**
+ * An invariant: it is true after every write to the API.
+ * @example always('web has two ready replicas', ({ get }) => get('deployment', 'web')?.status.readyReplicas === 2)
+ */
+export const always: PropertyBuilder<'always'> = (description: string, options: unknown) =>
+  invariant(definitionOf('always', description, options, 'holds', JUDGING), true)
+
+/**
+ * An invariant: it is false after every write to the API.
+ * @example never('a Pod fails', { of: 'pods', happens: (pod) => pod.status.phase === 'Failed' })
+ */
+export const never: PropertyBuilder<'never'> = (description: string, options: unknown) =>
+  invariant(definitionOf('never', description, options, 'happens', JUDGING), false)
+
+/**
+ * A liveness property: it is true again at most `within` after the faults end.
+ * @example eventually('Jobs finish', { of: 'jobs', within: '10m', holds: (job) => job.status.completionTime })
+ */
+export const eventually: PropertyBuilder<'eventually'> = (description: string, options: unknown) => {
+  const fields = { ...JUDGING, within: optional(DURATION) }
+  const definition = definitionOf('eventually', description, options, 'holds', fields)
+  const judged = judgeState(definition, true)
+  return {
+    ...{ description, eventually: description, because: definition.because },
+    within: millisOf(definition.call, definition.within ?? '5m'),
+    hasOwnDeadline: true,
+    exercised: (_change: LoggedChange, world: World) => judged(world).isExercised,
+    broken: (world: World) => judged(world).violations,
+  }
+}
+
+/**
+ * A situation that the runs should reach. It is counted, and cannot be violated.
+ * @example sometimes('a Pod waits for a node', { of: 'pods', happens: (pod) => !pod.spec.nodeName })
+ */
+export const sometimes: PropertyBuilder<'sometimes'> = (description: string, options: unknown) => {
+  const definition = definitionOf('sometimes', description, options, 'happens', COMMON)
+  const isReached = memoizeByReads((view) => {
+    try {
+      return subjectsOf(definition, view).some(([, args]) => isTrue(definition.predicate, args))
+    } catch (cause) {
+      throw new Error(`${definition.call} threw: ${messageOf(cause)}`, { cause })
+    }
+  })
+  return {
+    description,
+    sometimes: description,
+    because: definition.because,
+    seen: (_change: LoggedChange, world: World) => isReached(world),
+  }
+}
+
+/**
+ * A property of each creation, update and deletion of one resource.
+ * @example
+ * eachWrite('no claim is deleted', { of: 'pvc', holds: ({ type }) => type !== 'delete' })
+ */
+export const eachWrite: WritePropertyBuilder = (description: string, options: unknown) => {
+  const definition = definitionOf('eachWrite', description, options, 'holds', { ...JUDGING, of: NAME })
+  const sourceIn = memoizeByReads((_view, world) => sourceOf(definition.call, world, definition.of!))
+  const verdictOf = ({ resource, before, after }: LoggedChange, world: World): string | undefined => {
+    const source = sourceIn(world)
+    if (source.stored === 'events') fail(`${definition.call}: writes of Events are not observed. Use "never" instead.`)
+    if (resource !== source.stored) return undefined
+    const type = !before ? 'create' : after ? 'update' : 'delete'
+    const write = { type, before: before && servedCopy(source, before), after: after && servedCopy(source, after) }
+    return judge(definition, true, [write, viewOf(world)])
+  }
+  return {
+    ...{ description, eachStep: description, because: definition.because },
+    exercised: (change: LoggedChange, world: World) => verdictOf(change, world) !== undefined,
+    broken: (change: LoggedChange, world: World) => verdictOf(change, world) || undefined,
+  }
+}
+
+/** The properties of Kubernetes itself, which `kubefold explore --list` prints. Filter them by `description`. */
+export const builtInProperties: readonly Property[] = Object.freeze(
+  PROPERTIES.map((property) => ({ ...property, description: descriptionOfProperty(property) })),
+)

@@ -1,0 +1,61 @@
+/** Faults and plans as plain data, which fast-check can generate, shrink and print. */
+import type { Duration } from '../types.ts'
+
+/** The faults of a `kind: Check`. */
+export type FaultKind =
+  | 'NodeCrash'
+  | 'NodeDrain'
+  | 'PodDeletion'
+  | 'ContainerCrash'
+  | 'NetworkPartition'
+  | 'ControllerCrash'
+  | 'KubeletCrash'
+  | 'WatchDelay'
+
+export interface Fault {
+  readonly fault: FaultKind
+  /**
+   * A node, a controller, a Pod as `namespace/name`, or two nodes as `'node-1 node-2'`. A number is an index, which
+   * wraps around, into the targets that exist when the fault is injected.
+   */
+  readonly target: string | number
+  /**
+   * The time until the fault ends. Faults on a Pod ignore it.
+   * @defaultValue '10s'
+   */
+  readonly duration?: Duration | undefined
+}
+
+/** A shell command line. The plan goes on while it runs. */
+export interface Command {
+  readonly run: string
+}
+
+/** A fault or a command, and its delay after the previous step. */
+export type Step = (Fault | Command) & { readonly after?: Duration | undefined }
+
+export interface FaultOptions {
+  /** By default, all kinds. */
+  readonly kinds?: readonly FaultKind[] | undefined
+  /** The targets of faults on nodes. By default, all nodes. */
+  readonly nodes?: readonly string[] | undefined
+  /** The targets of `ControllerCrash` and `WatchDelay`. By default, all controllers and the scheduler. */
+  readonly controllers?: readonly string[] | undefined
+  /** @defaultValue '2m' */
+  readonly maxDuration?: Duration | undefined
+}
+
+export interface PlanOptions extends FaultOptions {
+  /**
+   * The maximum number of steps.
+   * @defaultValue 4
+   */
+  readonly maxSteps?: number | undefined
+  /**
+   * The maximum delay between two steps.
+   * @defaultValue '30s'
+   */
+  readonly maxDelay?: Duration | undefined
+  /** Command lines to mix in with the faults. */
+  readonly commands?: readonly string[] | undefined
+}
