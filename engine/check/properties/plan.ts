@@ -50,23 +50,11 @@ export interface Generated {
 export const planOf = (steps: readonly Step[]): Plan =>
   steps.map(({ after, action }) => ({ after, fact: action.value }))
 
-/** Generates the values of another arbitrary together with their shrinking context. */
-class WithContext<Item> extends fc.Arbitrary<fc.Value<Item>> {
-  private readonly inner: fc.Arbitrary<Item>
-  constructor(inner: fc.Arbitrary<Item>) {
-    super()
-    this.inner = inner
-  }
-  generate(random: fc.Random, bias: number | undefined): fc.Value<fc.Value<Item>> {
-    return new fc.Value(this.inner.generate(random, bias), undefined)
-  }
-  canShrinkWithoutContext(_value: unknown): _value is fc.Value<Item> {
-    return false
-  }
-  shrink(): fc.Stream<fc.Value<fc.Value<Item>>> {
-    return fc.Stream.nil()
-  }
-}
+/** Generates the values of an arbitrary together with their shrinking context. The result is only sampled, never shrunk. */
+const withContext = <Item>(inner: fc.Arbitrary<Item>): fc.Arbitrary<fc.Value<Item>> =>
+  Object.assign(fc.constant(undefined as never), {
+    generate: (random: fc.Random, bias: number | undefined) => new fc.Value(inner.generate(random, bias), undefined),
+  })
 
 const LONG_PAUSE = 20
 
@@ -88,7 +76,7 @@ export function generate(space: PlanSpace, run: number): Generated {
   const { swarm, worlds, minActions = 1, maxActions = 8, pause = 5000 } = space
   const world = swarm && fc.sample(swarm.worlds, { seed: seedFor(space, 'world', run), numRuns: 1, unbiased: true })[0]!
   const actions = actionsOfRun(space, run, world ?? 0)
-  const step = fc.record({ after: pauses(pause), action: new WithContext(actions) })
+  const step = fc.record({ after: pauses(pause), action: withContext(actions) })
   const arbitrary = fc.record({
     seed: swarm ? fc.constant(world!) : fc.nat(worlds === undefined ? undefined : worlds - 1),
     steps: fc.array(step, { minLength: Math.min(minActions, maxActions), maxLength: maxActions, size: 'max' }),
