@@ -1,5 +1,6 @@
 /** Checks all applications of a repository, each in a cluster of its own. */
 import { type ApplicationOptions, checkApplication } from './application.ts'
+import { BATCH_IDS, type Executor, IN_ORDER, mapWith } from './executor.ts'
 import type { Assumption } from './manifests/assumption.ts'
 import type { Finding } from './manifests/finding.ts'
 import { inventoryOf } from './manifests/inventory.ts'
@@ -23,10 +24,11 @@ export const assumptionError = ({ subject, message, place }: Assumption): Findin
 export function checkApplications(
   applications: readonly Application[],
   options: ApplicationOptions,
+  executor: Executor = IN_ORDER,
 ): readonly ApplicationResult[] {
   const isSplit = applications.length > 1 && applications.some(({ type }) => type === 'manifests')
   const everything = isSplit ? inventoryOf(applications.flatMap(({ manifests }) => manifests)) : undefined
-  return applications.map((application, index) => {
+  return mapWith(executor, BATCH_IDS.applications, applications, (application, index) => {
     const label =
       applications.length > 1 ? `${application.name} (${index + 1} of ${applications.length})` : application.name
     const onProgress = (text: string): void => options.onProgress?.(`${label}: ${text}`)

@@ -4,6 +4,7 @@ import type { Millis } from '../std/time.ts'
 import { assumptionError, checkApplications } from './applications.ts'
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
+import type { Executor } from './executor.ts'
 import type { Choice } from './lints/lints.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
 import { readManifests } from './manifests/manifest.ts'
@@ -23,6 +24,9 @@ export interface RunOptions extends SourceOptions {
   readonly timeout: Millis
   readonly nodeCount: number | undefined
   readonly runs: number | undefined
+  /** Ends the search of each Check after this many of its runs. */
+  readonly stopAfter?: number | undefined
+  readonly executor?: Executor
   readonly lints: Choice
   readonly scenarios: readonly ScenarioName[] | undefined
   readonly isStatic: boolean
@@ -86,11 +90,15 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
   const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
     (one) => ({ ...one, builtImages: builtImages(files, one.path) }),
   )
-  const results = checkApplications(applications, {
-    ...{ environment, seed, timeout, isStatic, onProgress },
-    lints: [options.lints, config.lints],
-    scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
-  })
+  const results = checkApplications(
+    applications,
+    {
+      ...{ environment, seed, timeout, isStatic, onProgress },
+      lints: [options.lints, config.lints],
+      scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
+    },
+    options.executor,
+  )
   const checks = isStatic ? [] : runChecks(files, sources.checkFiles, { ...options, environment })
   const assumptions = [...results, ...checks].flatMap((one) => ('assumptions' in one ? one.assumptions : []))
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []

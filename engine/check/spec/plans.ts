@@ -117,13 +117,25 @@ function randomPlans({ check, seeds }: SearchSpace, rules: readonly RangedRule[]
   return count > 0 ? fc.sample(plan, { seed: seeds[0]!, numRuns: count }) : []
 }
 
-/** At most `count` plans, for the runs after those without faults. */
-export function plansFor(space: SearchSpace, count: number): readonly Plan[] {
+export interface Plans {
+  readonly count: number
+  readonly at: (index: number) => Plan | undefined
+}
+
+/** At most `count` plans, for the runs after those without faults. Random ones are generated when they are needed. */
+export function plansFor(space: SearchSpace, count: number): Plans {
   const { check, seeds, initialState } = space
   const rules = rangedRules(initialState(seeds[0]!))
-  if (!check.faults && rules.length === 0) return []
+  if (!check.faults && rules.length === 0) return { count: 0, at: () => undefined }
   const startups = Object.fromEntries(rules.map(({ match, minStartup }) => [match, minStartup]))
   const fastest = rules.length > 0 ? [{ seed: seeds[0]!, faults: [], startups }] : []
   const fixed = [...(check.faults ? systematicPlans(space, check.faults, count) : []), ...fastest].slice(0, count)
-  return [...fixed, ...randomPlans(space, rules, count - fixed.length)]
+  let plans = fixed
+  const at = (index: number): Plan | undefined => {
+    // A longer sample begins with the shorter one.
+    if (index >= plans.length)
+      plans = [...fixed, ...randomPlans(space, rules, Math.min(count, 4 * index + 64) - fixed.length)]
+    return plans[index]
+  }
+  return { count: Math.max(0, count), at }
 }

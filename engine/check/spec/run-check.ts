@@ -21,7 +21,7 @@ import { type LoadedInputs, manifestsInSteps, pathsInSteps } from './inputs.ts'
 import { type ObjectRef, readinessAt } from './objects.ts'
 import type { CheckResult } from './result.ts'
 import type { InitialState } from './run.ts'
-import { search } from './search.ts'
+import { type Scheduling, search } from './search.ts'
 import { judgeSearch, type Reporter, type Verdicts, verdictOf } from './verdicts.ts'
 
 export interface CheckOptions {
@@ -38,6 +38,7 @@ export interface CheckOptions {
   readonly lints?: Choice
   /** Leaves out lints and counterexamples, for callers that need only the verdicts. */
   readonly isVerdictsOnly?: boolean
+  readonly scheduling?: Scheduling
   readonly onRun?: (done: number, runs: number) => void
 }
 
@@ -160,7 +161,14 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
   const deployWith = deployer(check, inputs, options)
   const deployed = deployWith(seed)
   const initialState = (of: number) => (hasStarted(deployWith(of)) ? initialStateOf(deployWith(of)) : undefined)
-  const result = search({ check, initialState, runs, seed, onRun: (done) => onRun?.(done, runs) })
+  const result = search({
+    ...options.scheduling,
+    check,
+    initialState,
+    runs,
+    seed,
+    onRun: (done) => onRun?.(done, runs),
+  })
   const { unreadySeed } = result
   const verdicts =
     unreadySeed === undefined

@@ -2,6 +2,7 @@
 
 import type { Millis } from '../../std/time.ts'
 import type { Environment } from '../cluster/deploy.ts'
+import { BATCH_IDS, type Executor, IN_ORDER, mapWith } from '../executor.ts'
 import type { Choice } from '../lints/lints.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
@@ -13,11 +14,14 @@ import { inputsFor } from './inputs.ts'
 import { replayLink } from './link.ts'
 import type { CheckResult } from './result.ts'
 import { runCheck } from './run-check.ts'
+import type { Scheduling } from './search.ts'
 
 export interface CheckFlags extends Pick<SourceOptions, 'paths' | 'values' | 'set' | 'namespace'> {
   readonly seed: number
   /** Overrides the `runs` of every Check. */
   readonly runs: number | undefined
+  readonly stopAfter?: number | undefined
+  readonly executor?: Executor
   readonly lints: Choice
   /** The address of the playground, for links. */
   readonly page: string
@@ -39,7 +43,19 @@ function withLink(result: CheckResult, page: string, embedded: readonly string[]
   return { ...result, findings: result.findings.map(linked) }
 }
 
-function runOne(files: FileTree, manifest: Manifest, documents: readonly Manifest[], flags: CheckFlags): CheckResult {
+interface FoundCheck {
+  readonly path: string
+  readonly manifest: Manifest
+  /** All documents of its file. */
+  readonly documents: readonly Manifest[]
+}
+
+function runOne(
+  files: FileTree,
+  { manifest, documents }: FoundCheck,
+  flags: CheckFlags,
+  scheduling: Scheduling,
+): CheckResult {
   const { seed, runs, lints, environment, values, set, namespace, onProgress } = flags
   const source = inputSource(files, manifest, documents, { config: environment?.config, values, set, namespace })
   const { file } = manifest.place
@@ -49,6 +65,7 @@ function runOne(files: FileTree, manifest: Manifest, documents: readonly Manifes
     seed,
     timeout: flags.timeout,
     lints,
+    scheduling,
     ...(environment && { environment }),
     ...(runs !== undefined && { runs }),
     onRun: (done, of) => onProgress?.(`${file}: ${done <= of ? `run ${done} of ${of}` : 'shrinking'}…`),
@@ -74,14 +91,21 @@ export function runChecks(
   checkFiles: Sources['checkFiles'],
   flags: CheckFlags,
 ): readonly CheckResult[] {
-  return checkFiles.flatMap(({ path, text }) => {
-    const { manifests } = readManifests(text, path)
-    const checks = manifests.filter(({ object }) => isCheck(object))
-    return checks.map((manifest) => {
-      const read = new Set([path])
-      const result = runOne(recordingReads(files, read), manifest, manifests, flags)
-      const outsideFiles = filesOutside(files, [...read].slice(1), flags.paths)
-      return withLink({ ...result, ...(outsideFiles.length > 0 && { outsideFiles }) }, flags.page, [...read])
-    })
+  const { executor = IN_ORDER, stopAfter } = flags
+  const checks = checkFiles.flatMap(({ path, text }): readonly FoundCheck[] => {
+    const documents = readManifests(text, path).manifests
+    return documents.filter(({ object }) => isCheck(object)).map((manifest) => ({ path, manifest, documents }))
+  })
+  const run = (check: FoundCheck, scheduling: Scheduling): CheckResult => {
+    const read = new Set([check.path])
+    const result = runOne(recordingReads(files, read), check, flags, { ...scheduling, stopAfter })
+    const outsideFiles = filesOutside(files, [...read].slice(1), flags.paths)
+    return withLink({ ...result, ...(outsideFiles.length > 0 && { outsideFiles }) }, flags.page, [...read])
+  }
+  if (checks.length >= (executor.wholeChecksFrom ?? Number.POSITIVE_INFINITY))
+    return mapWith(executor, BATCH_IDS.checks, checks, (check) => run(check, {}))
+  return checks.flatMap((check, index) => {
+    const id = BATCH_IDS.firstSearch + index
+    return executor.isDone?.(id) ? [] : run(check, { executor, id, timeShares: checks.length - index })
   })
 }

@@ -2,15 +2,26 @@
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
+import { BATCH_IDS, type Executor, IN_ORDER } from '../executor.ts'
 import { type CheckFile, conditionsOf, type Expectation } from './check-file.ts'
 import { type FaultKind, interruptsWrites } from './faults.ts'
-import { type Plan, plansFor, rangedRules, stepsOf, type Write } from './plans.ts'
+import { type Plan, type Plans, plansFor, rangedRules, stepsOf, type Write } from './plans.ts'
 import type { Problem } from './problem.ts'
 import type { Reference } from './references.ts'
 import { type InitialState, type Run, type RunObserver, runOnce, type StepProblem } from './run.ts'
 import { shrink } from './shrink.ts'
 
-export interface SearchTask {
+/** Who does the runs with faults, and when they end. */
+export interface Scheduling {
+  readonly executor?: Executor
+  /** The id of their batch. */
+  readonly id?: number
+  readonly timeShares?: number
+  /** Ends the search after this many runs. Unlike a lower `runs`, it does not change which runs these are. */
+  readonly stopAfter?: number | undefined
+}
+
+export interface SearchTask extends Scheduling {
   readonly check: CheckFile
   /** Undefined if the manifests do not become ready with this seed. */
   readonly initialState: (seed: number) => InitialState | undefined
@@ -71,7 +82,7 @@ function record(result: SearchResult, seed: number, run: Run): void {
   }
 }
 
-function execute(task: SearchTask, result: SearchResult, plan: Plan, writes?: Write[]): Run {
+function observeRun(task: SearchTask, result: SearchResult, plan: Plan, writes?: Write[]): Run {
   const initial = task.initialState(plan.seed)!
   const match = (world: World) => {
     for (const reference of result.unmatched)
@@ -86,8 +97,17 @@ function execute(task: SearchTask, result: SearchResult, plan: Plan, writes?: Wr
   match(initial.world)
   const run = runOnce(task.check, initial, stepsOf(task.check, plan), { onFact })
   record(result, plan.seed, run)
+  return run
+}
+
+function countRun(task: SearchTask, result: SearchResult): void {
   result.runs++
   task.onRun?.(result.runs)
+}
+
+function execute(task: SearchTask, result: SearchResult, plan: Plan, writes?: Write[]): Run {
+  const run = observeRun(task, result, plan, writes)
+  countRun(task, result)
   return run
 }
 
@@ -100,13 +120,73 @@ function shrunk(task: SearchTask, result: SearchResult, plan: Plan, first: Run):
 
 const lacksTarget = (run: Run): boolean => stepError(run)?.kind === 'no target'
 
-const emptyResult = ({ expect }: CheckFile): SearchResult => ({
+const referencesOf = ({ expect }: CheckFile): readonly Reference[] =>
+  expect.flatMap(conditionsOf).flatMap(({ references }) => references)
+
+const emptyResult = (check: CheckFile): SearchResult => ({
   runs: 0,
   reached: new Set(),
   unmodelled: new Map(),
-  unmatched: new Set(expect.flatMap(conditionsOf).flatMap(({ references }) => references)),
+  unmatched: new Set(referencesOf(check)),
   injected: new Set(),
 })
+
+/** What one run has shown, as plain data. Expectations and references are named by their position in the Check. */
+interface RunSummary {
+  readonly hasFailed: boolean
+  readonly isIncomplete: boolean
+  readonly reached: readonly number[]
+  readonly unmodelled: readonly (readonly [number, Problem])[]
+  readonly unmatched: readonly number[]
+  readonly injected: readonly FaultKind[]
+}
+
+function summaryOf(check: CheckFile, run: Run, shown: SearchResult): RunSummary {
+  const references = referencesOf(check)
+  return {
+    hasFailed: failureKey(run) !== undefined && !lacksTarget(run),
+    isIncomplete: shown.incomplete !== undefined,
+    reached: [...shown.reached].map((expectation) => check.expect.indexOf(expectation)),
+    unmodelled: [...shown.unmodelled].map(([expectation, problem]) => [check.expect.indexOf(expectation), problem]),
+    unmatched: [...shown.unmatched].map((reference) => references.indexOf(reference)),
+    injected: [...shown.injected],
+  }
+}
+
+function addSummary(check: CheckFile, result: SearchResult, summary: RunSummary): void {
+  for (const index of summary.reached) result.reached.add(check.expect[index]!)
+  for (const [index, problem] of summary.unmodelled) result.unmodelled.set(check.expect[index]!, problem)
+  for (const kind of summary.injected) result.injected.add(kind)
+  const references = referencesOf(check)
+  const unmatched = new Set(summary.unmatched.map((index) => references[index]))
+  for (const reference of result.unmatched) if (!unmatched.has(reference)) result.unmatched.delete(reference)
+}
+
+/** A run that the report describes is repeated here if another thread or shard did it. */
+function searchWithFaults(task: SearchTask, result: SearchResult, plans: Plans): SearchResult {
+  const { check, executor = IN_ORDER, id = BATCH_IDS.firstSearch, timeShares = 1, stopAfter = task.runs } = task
+  let latest: { readonly index: number; readonly run: Run; readonly shown: SearchResult } | undefined
+  const runAt = (index: number) => {
+    if (latest?.index === index) return latest
+    const shown = { ...emptyResult(check), unmatched: new Set(result.unmatched) }
+    latest = { index, run: observeRun(task, shown, plans.at(index)!), shown }
+    return latest
+  }
+  const summaries = executor.results({
+    id,
+    timeShares,
+    count: Math.max(0, Math.min(plans.count, stopAfter - result.runs)),
+    compute: (index) => summaryOf(check, runAt(index).run, runAt(index).shown),
+    isLast: ({ hasFailed }) => hasFailed,
+  })
+  for (const [index, summary] of summaries) {
+    addSummary(check, result, summary)
+    countRun(task, result)
+    if (summary.isIncomplete) result.incomplete ??= runAt(index).shown.incomplete!
+    if (summary.hasFailed) return shrunk(task, result, plans.at(index)!, runAt(index).run)
+  }
+  return result
+}
 
 /** A Pod that a step names exists with one seed only, so a missing target is an error only if it is missing with every seed. */
 export function search(task: SearchTask): SearchResult {
@@ -127,9 +207,5 @@ export function search(task: SearchTask): SearchResult {
   }
   if (seeds.length === 0) return { ...result, failure: withoutTarget! }
   const space = { check, seeds, writes, initialState: (seed: number) => task.initialState(seed)! }
-  for (const plan of plansFor(space, runs - result.runs)) {
-    const run = execute(task, result, plan)
-    if (failureKey(run) && !lacksTarget(run)) return shrunk(task, result, plan, run)
-  }
-  return result
+  return searchWithFaults(task, result, plansFor(space, runs - result.runs))
 }

@@ -1,0 +1,49 @@
+/**
+ * The seam between a search and the threads or machines that do it. The checker describes its independent work as batches and reads
+ * their results in order, so its report does not depend on who computed them.
+ */
+
+export interface Batch<Result> {
+  /** Names the batch in every thread and shard. Batches run in the order of their ids. */
+  readonly id: number
+  readonly count: number
+  /** Depends only on the index, and returns plain data. */
+  readonly compute: (index: number) => Result
+  /** No later result is needed after this one. */
+  readonly isLast?: (result: Result) => boolean
+  /** Set if a time budget may end the batch early: how many such batches, including this one, share the remaining time. */
+  readonly timeShares?: number
+}
+
+export interface Executor {
+  /** The results with their indexes, in ascending order. A shard, a helper thread or a time budget leaves some out. */
+  readonly results: <Result>(batch: Batch<Result>) => Iterable<readonly [number, Result]>
+  /** True if no result of the batch is needed any more, so it need not be prepared. */
+  readonly isDone?: (id: number) => boolean
+  /** From this many Checks on, each Check is one item of a batch. With fewer, the runs of each are a batch. */
+  readonly wholeChecksFrom?: number
+}
+
+export const BATCH_IDS = { applications: 0, checks: 1, firstSearch: 2 } as const
+
+/** Computes everything on the calling thread. */
+export const IN_ORDER: Executor = {
+  *results({ count, compute, isLast }) {
+    for (let index = 0; index < count; index++) {
+      const result = compute(index)
+      yield [index, result]
+      if (isLast?.(result)) return
+    }
+  },
+}
+
+/** Like `items.map(compute)`. */
+export function mapWith<Item, Result>(
+  executor: Executor,
+  id: number,
+  items: readonly Item[],
+  compute: (item: Item, index: number) => Result,
+): readonly Result[] {
+  const batch = { id, count: items.length, compute: (index: number) => compute(items[index]!, index) }
+  return Array.from(executor.results(batch), ([, result]) => result)
+}
