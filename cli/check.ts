@@ -2,28 +2,47 @@
 import { DEFAULT_CONFIG } from '../engine/check/config/config.ts'
 import type { Report } from '../engine/check/report.ts'
 import { checkSources, loadEnvironment, type RunOptions } from '../engine/check/run.ts'
+import type { FileTree } from '../engine/check/sources/file-tree.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
 import { loadConfig } from './check/config.ts'
 import { diskFiles, manifestFiles, readStandardInput } from './check/files.ts'
-import { CHECK_FLAGS, nodeCountOf, runsOf, scenariosOf, timeoutOf } from './check/flags.ts'
+import { CHECK_FLAGS, nodeCountOf, runsOf, scenariosOf, stopAfterOf, timeoutOf } from './check/flags.ts'
 import { ABOUT, DETAILS } from './check/help.ts'
 import { choiceOf, listOfLints } from './check/lints.ts'
 import {
   annotations,
+  type ExitOptions,
   exitCodeOf,
+  type ReportFile,
   reportFiles,
   reportJsonText,
   reportText,
   sourceReader,
   writeReports,
 } from './check/report/index.ts'
-import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import {
+  mergingExecutor,
+  onlyInputs,
+  type RecordedBatches,
+  recordingInputs,
+  requireInputs,
+  shardExecutor,
+  withoutShardFiles,
+} from './check/shards.ts'
+import { withTimeNotes } from './check/time-budget.ts'
+import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
+import { type FoundShard, shardLine } from './merge/shard-file.ts'
+import { flagWords, jobsOf, ONE_JOB, type Shard, shardOf, timeOf } from './parallel/flags.ts'
+import { type HelperData, help, helperData } from './parallel/helper.ts'
+import { type PoolOptions, withPool } from './parallel/pool.ts'
 import { startProgress } from './progress.ts'
 import { seedOf } from './world-flags.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
+  const unsupported = ['jobs', 'time', 'shard', 'stop-after'].find((flag) => args.text(flag) !== undefined)
+  if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const [runs, checks] = [runsOf(args), manifestFiles(args.positionals)]
   const { environment } = loadEnvironment(
     diskFiles,
@@ -56,6 +75,7 @@ async function optionsOf(args: ParsedArgs): Promise<RunOptions> {
     timeout: timeoutOf(args),
     nodeCount: nodeCountOf(args),
     runs: runsOf(args),
+    stopAfter: stopAfterOf(args),
     lints: choiceOf(args),
     scenarios: scenariosOf(args),
     isStatic: args.isSet('static'),
@@ -66,16 +86,104 @@ async function optionsOf(args: ParsedArgs): Promise<RunOptions> {
   const config = await loadConfig(args.positionals, args.text('config'))
   if (args.positionals.length === 0 && config === DEFAULT_CONFIG)
     throw new UsageError('name the files or folders to check, for example: kubefold check .')
-  return { ...flags, config, stdin: readStandardInput(args.positionals) }
+  return { ...flags, config, stdin: helperData()?.stdin ?? readStandardInput(args.positionals) }
 }
 
-function checkWithProgress(options: RunOptions): Report {
+function checkWithProgress(files: FileTree, options: RunOptions, poll?: () => void): Report {
   const progress = startProgress()
+  const onProgress = (text: string): void => {
+    poll?.()
+    progress.update(() => text)
+  }
   try {
-    return checkSources(diskFiles, { ...options, onProgress: (text) => progress.update(() => text) })
+    return checkSources(files, { ...options, onProgress })
   } finally {
     progress.end()
   }
+}
+
+const wordsOf = (args: ParsedArgs, omitted?: readonly string[]): readonly string[] => [
+  ...flagWords(check, args, omitted),
+  '--',
+  ...args.positionals,
+]
+
+/** A pipe, such as `<(helm template .)`, can be read only once, so other threads and machines cannot read it. */
+const readsPipe = (args: ParsedArgs): boolean =>
+  [...args.positionals, ...args.list('values').flatMap((files) => files.split(',')), args.text('config')].some(
+    (path) => path !== undefined && diskFiles.stat(path)?.isSpecial,
+  )
+
+function poolOptions(args: ParsedArgs, { stdin }: RunOptions): PoolOptions {
+  const [jobs, time, splitsChecks] = [jobsOf(args), timeOf(args), shardOf(args) !== undefined]
+  const argv = ['check', ...wordsOf(args)]
+  return { argv, time, splitsChecks, stdin: stdin as Uint8Array | undefined, jobs: readsPipe(args) ? ONE_JOB : jobs }
+}
+
+const exitOptionsOf = (args: ParsedArgs): ExitOptions => ({
+  strict: args.isSet('strict'),
+  allowInconclusive: args.isSet('allow-inconclusive'),
+})
+
+/** The flags that choose the form of the report. With shards, they belong to `kubefold merge`. */
+const OUTPUT_FLAGS = ['json', 'report', 'verbose']
+
+async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
+  if (args.positionals.includes('-') || readsPipe(args))
+    throw new UsageError('--shard cannot read standard input or a pipe, because `kubefold merge` reads the files again')
+  if (args.list('report').length > 0)
+    throw new UsageError('a shard writes no reports. Give --report to `kubefold merge`')
+  const options = await optionsOf(args)
+  const inputs = new Map<string, string>()
+  const files = recordingInputs(withoutShardFiles(diskFiles), inputs)
+  if (options.config.file) files.read(options.config.file)
+  const result: RecordedBatches = {}
+  const report = withPool(poolOptions(args, options), (pool) =>
+    checkWithProgress(files, { ...options, executor: shardExecutor(pool, shard, result) }, pool.poll),
+  )
+  const words = wordsOf(args, [...OUTPUT_FLAGS, 'jobs', 'shard'])
+  console.log(shardLine({ command: 'check', arguments: words, inputs: Object.fromEntries(inputs), shard, result }))
+  // Only all shards together can tell whether the result is inconclusive.
+  return exitCodeOf(report, { allowInconclusive: true })
+}
+
+/** `output` has the output flags, and `args` all others. */
+function print(checked: Report, options: RunOptions, args: ParsedArgs, output: ParsedArgs): number {
+  const time = args.text('time')
+  const report = time === undefined ? checked : withTimeNotes(checked, time, options.runs!)
+  const exit = exitCodeOf(report, exitOptionsOf(args))
+  const isJson = output.isSet('json')
+  const style = { exit, verbose: output.isSet('verbose'), readSource: sourceReader(options.stdin) }
+  console.log(isJson ? reportJsonText(report, exit) : reportText(report, style))
+  if (process.env.GITHUB_ACTIONS === 'true' && !isJson) console.log(annotations(report).join('\n'))
+  writeReports(reportFilesOf(output), report, exit)
+  return exit
+}
+
+const reportFilesOf = (args: ParsedArgs): readonly ReportFile[] =>
+  reportFiles(args.list('report').join(',') || undefined)
+
+/** `kubefold merge` for shards of this command. */
+export async function mergeCheck(shards: readonly FoundShard[], output: ParsedArgs): Promise<number> {
+  reportFilesOf(output)
+  requireInputs(shards[0]!)
+  const args = parseFlags(check, shards[0]!.arguments)
+  const options = await optionsOf(args)
+  const executor = mergingExecutor(shards as readonly FoundShard<RecordedBatches>[], timeOf(args) !== undefined)
+  const files = onlyInputs(withoutShardFiles(diskFiles), shards[0]!)
+  if (options.config.file) files.read(options.config.file)
+  return print(checkWithProgress(files, { ...options, executor }), options, args, output)
+}
+
+async function runAsHelper(args: ParsedArgs, data: HelperData): Promise<number> {
+  const shard = shardOf(args)
+  await help(data, async (executor) =>
+    checkSources(shard ? withoutShardFiles(diskFiles) : diskFiles, {
+      ...(await optionsOf(args)),
+      executor: shard ? shardExecutor(executor, shard) : executor,
+    }),
+  )
+  return EXIT.ok
 }
 
 async function run(args: ParsedArgs): Promise<number> {
@@ -83,18 +191,17 @@ async function run(args: ParsedArgs): Promise<number> {
     console.log(listOfLints())
     return EXIT.ok
   }
-  const each = args.text('each')
+  const [each, shard, data] = [args.text('each'), shardOf(args), helperData()]
   if (each) return runEach(args, each.split(','))
-  const files = reportFiles(args.list('report').join(',') || undefined)
+  if (data) return runAsHelper(args, data)
+  if (shard) return runShard(args, shard)
+  // A wrong extension fails before the check.
+  reportFilesOf(args)
   const options = await optionsOf(args)
-  const report = checkWithProgress(options)
-  const exit = exitCodeOf(report, { strict: args.isSet('strict'), allowInconclusive: args.isSet('allow-inconclusive') })
-  const isJson = args.isSet('json')
-  const style = { exit, verbose: args.isSet('verbose'), readSource: sourceReader(options.stdin) }
-  console.log(isJson ? reportJsonText(report, exit) : reportText(report, style))
-  if (process.env.GITHUB_ACTIONS === 'true' && !isJson) console.log(annotations(report).join('\n'))
-  writeReports(files, report, exit)
-  return exit
+  const report = withPool(poolOptions(args, options), (pool) =>
+    checkWithProgress(diskFiles, { ...options, executor: pool }, pool.poll),
+  )
+  return print(report, options, args, args)
 }
 
 export const check: Subcommand = {

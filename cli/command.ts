@@ -55,6 +55,9 @@ export interface Subcommand {
   readonly run: (args: ParsedArgs) => Promise<number> | number
 }
 
+/** What parsing needs to know of a command. */
+export type Syntax = Pick<Subcommand, 'flags' | 'maxPositionals'>
+
 /** Exit codes. `kubefold check --help` documents them. */
 export const EXIT = { ok: 0, failed: 1, usage: 2, internal: 3, inconclusive: 4 } as const
 
@@ -62,7 +65,7 @@ export const EXIT = { ok: 0, failed: 1, usage: 2, internal: 3, inconclusive: 4 }
 export class UsageError extends Error {}
 
 /** The flags of a command, including `--help`. */
-export const flagsOf = (command: Subcommand): Readonly<Record<string, Flag>> => ({
+export const flagsOf = (command: Syntax): Readonly<Record<string, Flag>> => ({
   ...command.flags,
   help: { help: 'Show this help.' },
 })
@@ -118,7 +121,7 @@ function validateFlag(token: FlagToken, word: string, flags: Readonly<Record<str
     throw new UsageError(`${rawName} needs a value. If "${value}" is the value, write ${rawName}=${value}`)
 }
 
-function validatePositionals({ flags, maxPositionals = 0 }: Subcommand, positionals: readonly string[]): void {
+function validatePositionals({ flags, maxPositionals = 0 }: Syntax, positionals: readonly string[]): void {
   const extra = positionals[maxPositionals]
   if (extra === undefined) return
   const hint = Object.hasOwn(flags, extra) ? `. Did you mean "--${extra}"?` : ''
@@ -130,7 +133,7 @@ const optionOf = (name: string, flag: Flag) =>
     ? { type: 'string' as const, multiple: flag.isRepeatable ?? false }
     : { type: 'boolean' as const, ...(name === 'help' && { short: 'h' }) }
 
-export function parseFlags(command: Subcommand, argv: readonly string[]): ParsedArgs {
+export function parseFlags(command: Syntax, argv: readonly string[]): ParsedArgs {
   const flags = flagsOf(command)
   const options = Object.fromEntries(Object.entries(flags).map(([name, flag]) => [name, optionOf(name, flag)]))
   // Not strict: Node's own errors differ between versions and suggest nothing.

@@ -1,4 +1,5 @@
 /** The entry point of the `kubefold` command: selects a subcommand and turns its errors into exit codes. */
+import { isMainThread } from 'node:worker_threads'
 import { EXIT, helpText, parseFlags, UsageError } from './command.ts'
 import { type CommandTable, helpCommand, loadCommand, overview } from './help.ts'
 import { tuneV8 } from './tune-v8.ts'
@@ -15,6 +16,10 @@ const COMMANDS: CommandTable = {
   explore: [
     'Inject random faults and search for a violation of a cluster property.',
     async () => (await import('./explore.ts')).explore,
+  ],
+  merge: [
+    'Combine the results of check or explore with --shard into one report.',
+    async () => (await import('./merge.ts')).merge,
   ],
   serve: [
     'Serve the API of a simulated cluster on localhost, for kubectl and other clients.',
@@ -80,7 +85,8 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   process.exit(EXIT.ok)
 })
 
-tuneV8()
+// Helper threads of --jobs run this file too. The flags of V8 belong to the process.
+if (isMainThread) tuneV8()
 try {
   process.exitCode = await main(process.argv.slice(2))
 } catch (error) {

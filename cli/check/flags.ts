@@ -6,6 +6,7 @@ import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
+import { JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
 import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
@@ -41,6 +42,16 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   'allow-inconclusive': { help: 'Exit with 0 instead of 4 if the result is inconclusive.' },
   'allow-empty': { help: 'Pass instead of exiting with 2 if the paths contain no Kubernetes objects.' },
   runs: { value: 'N', help: 'The number of runs of each Check, instead of its spec.runs.' },
+  'stop-after': {
+    value: 'N',
+    help: 'End each Check after the first N of its runs. This repeats a search with --time.',
+  },
+  time: {
+    value: 'TIME',
+    help: 'A budget of real time, such as 10m. The Checks share it, and run until it ends or --runs is reached.',
+  },
+  jobs: JOBS_FLAG,
+  shard: SHARD_FLAG,
   each: {
     value: 'FILES',
     isList: true,
@@ -66,7 +77,11 @@ const optionalCount = (args: ParsedArgs, flag: string, max: number): number | un
 
 export const nodeCountOf = (args: ParsedArgs): number | undefined => optionalCount(args, 'nodes', MAX_NODES)
 
-export const runsOf = (args: ParsedArgs): number | undefined => optionalCount(args, 'runs', MAX_RUNS)
+/** With a time budget and without `--runs`, only the budget ends a search. */
+export const runsOf = (args: ParsedArgs): number | undefined =>
+  optionalCount(args, 'runs', MAX_RUNS) ?? (args.text('time') === undefined ? undefined : MAX_RUNS)
+
+export const stopAfterOf = (args: ParsedArgs): number | undefined => optionalCount(args, 'stop-after', MAX_RUNS)
 
 export function timeoutOf(args: ParsedArgs): Millis {
   const text = args.text('timeout') ?? ''

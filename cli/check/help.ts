@@ -14,6 +14,7 @@ Examples:
   kubefold check .                                    check everything in a repository
   kubefold check deploy/prod --scenarios all          also drain nodes, roll out, lose a node and a zone, and re-apply
   kubefold check charts/web --values prod.yaml        render a chart with values
+  kubefold check checks/ --time 10m                   search for counterexamples on all cores for ten minutes
   kubectl get all -o yaml | kubefold check -          check what a cluster runs today
 
 A document of kind Check states what must hold for the other documents of its file, or for the manifests that it names.

@@ -1,70 +1,86 @@
-/** The result of `kubefold explore`, as text and as JSON. */
-import type { Coverage } from '../../engine/check/properties/coverage.ts'
-import { formatCounterexample, type SearchReport } from '../../engine/check/properties/search.ts'
-import type { Shared } from '../../engine/cluster/history.ts'
+/** The result of `kubefold explore`, as text and as JSON, and its exit code. */
+import { coverageGaps } from '../../engine/check/properties/coverage.ts'
+import { type Counterexample, formatCounterexample } from '../../engine/check/properties/search.ts'
 import { linkFor } from '../../lessons/site/page/link.ts'
+import { EXIT, type ParsedArgs } from '../command.ts'
 import { shellWord } from '../shell-word.ts'
+import { presetOf, seedOf } from '../world-flags.ts'
 import { coverageJson, coverageText, noViolationText } from './coverage.ts'
+import type { RunRange } from './flags.ts'
+import type { Exploration } from './search.ts'
 
-export interface Exploration {
-  readonly report: SearchReport
-  readonly coverage: Coverage
-  readonly seconds: number
-  readonly preset: string
-  readonly seed: number
-  /** The value of `--runs`. It does not include the runs for shrinking. */
-  readonly runs: number
-  readonly only: string | undefined
-  readonly page: string
-  readonly shared: Shared | undefined
+/** The command that repeats these runs. */
+function commandFor(args: ParsedArgs, { first, runs }: RunRange): string {
+  const only = args.text('only')
+  return [
+    `kubefold explore --preset ${presetOf(args)} --seed ${seedOf(args)}`,
+    ...(first === 0 ? [] : [`--first-run ${first}`]),
+    `--runs ${runs}`,
+    ...(only === undefined ? [] : [`--only ${shellWord(only)}`]),
+  ].join(' ')
 }
 
-/** The command that reproduces the result. */
-function commandFor({ runs, preset, seed, only }: Exploration): string {
-  const words = ['kubefold explore', `--preset ${preset}`, `--seed ${seed}`, `--runs ${runs}`]
-  return [...words, ...(only === undefined ? [] : [`--only ${shellWord(only)}`])].join(' ')
-}
+const reproduction = (args: ParsedArgs, { run = 0 }: Counterexample): string =>
+  commandFor(args, { first: run, runs: 1 })
+
+const repetitions = (args: ParsedArgs, { ranges }: Exploration): readonly string[] =>
+  ranges.map((range) => commandFor(args, range))
+
+const runCount = ({ ranges }: Exploration): number => ranges.reduce((sum, { runs }) => sum + runs, 0)
 
 const rounded = (value: number): number => Math.round(value * 10) / 10
 
-function throughputText({ report, seconds }: Exploration): string {
-  return `${report.runs} runs and ${report.facts} facts in ${rounded(seconds)} s: ${rounded(report.runs / seconds)} runs per second`
+function throughputText(exploration: Exploration, args: ParsedArgs): string {
+  const [runs, { facts, seconds }] = [runCount(exploration), exploration]
+  const line = `${runs} ${runs === 1 ? 'run' : 'runs'} and ${facts} facts in ${rounded(seconds)} s: ${rounded(runs / seconds)} runs per second`
+  if (args.text('time') === undefined || exploration.found) return line
+  return [`${line}\nTo repeat these runs:`, ...repetitions(args, exploration)].join('\n  ')
 }
 
-async function foundText(exploration: Exploration): Promise<string> {
-  const { report, shared, page } = exploration
-  if (!report.found) return noViolationText(exploration.coverage)
-  const link = shared ? await linkFor(shared, page) : ''
+async function foundText({ found, shared, coverage }: Exploration, args: ParsedArgs): Promise<string> {
+  if (!found) return noViolationText(coverage)
   return [
-    formatCounterexample(report.found),
-    `Shrunk in ${report.found.shrinks} steps. To reproduce it:\n  ${commandFor(exploration)}`,
-    `To replay it in the browser:\n  ${link}`,
+    formatCounterexample(found),
+    `Shrunk in ${found.shrinks} steps. To reproduce it:\n  ${reproduction(args, found)}`,
+    ...(shared ? [`To replay it in the browser:\n  ${await linkFor(shared, args.text('page')!)}`] : []),
   ].join('\n\n')
 }
 
-export const explorationText = async (exploration: Exploration): Promise<string> =>
+const explorationText = async (exploration: Exploration, args: ParsedArgs): Promise<string> =>
   [
-    await foundText(exploration),
-    coverageText(exploration.coverage, exploration.report.found !== undefined),
-    throughputText(exploration),
+    await foundText(exploration, args),
+    coverageText(exploration.coverage, exploration.found !== undefined),
+    throughputText(exploration, args),
   ].join('\n\n')
 
-export async function explorationJson(exploration: Exploration) {
-  const { report, seconds, shared, page, seed, preset } = exploration
+async function explorationJson(exploration: Exploration, args: ParsedArgs) {
+  const [runs, { facts, seconds, found, shared }] = [runCount(exploration), exploration]
   return {
-    preset,
-    seed,
-    runs: report.runs,
-    facts: report.facts,
+    preset: presetOf(args),
+    seed: seedOf(args),
+    runs,
+    facts,
     seconds: rounded(seconds),
-    runsPerSecond: rounded(report.runs / seconds),
+    runsPerSecond: rounded(runs / seconds),
+    repeat: repetitions(args, exploration),
     ...coverageJson(exploration.coverage),
-    found: report.found
+    found: found
       ? {
-          ...report.found,
-          command: commandFor(exploration),
-          ...(shared && { shared, link: await linkFor(shared, page) }),
+          ...found,
+          command: reproduction(args, found),
+          ...(shared && { shared, link: await linkFor(shared, args.text('page')!) }),
         }
       : null,
   }
+}
+
+/** Returns the exit code. */
+export async function printExploration(exploration: Exploration, args: ParsedArgs, isJson: boolean): Promise<number> {
+  console.log(
+    isJson
+      ? JSON.stringify(await explorationJson(exploration, args), null, 2)
+      : await explorationText(exploration, args),
+  )
+  const lacksCoverage = args.isSet('require-coverage') && coverageGaps(exploration.coverage).length > 0
+  return exploration.found || lacksCoverage ? EXIT.failed : EXIT.ok
 }

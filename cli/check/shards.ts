@@ -1,0 +1,113 @@
+/**
+ * Shards of `kubefold check`. A shard computes every n-th application and every n-th run of each Check, and records the results.
+ * `kubefold merge` runs the checker on the same files and takes these results in place of computing them.
+ */
+import type { Batch, Executor } from '../../engine/check/executor.ts'
+import type { FileTree } from '../../engine/check/sources/file-tree.ts'
+import { decodeText } from '../../engine/check/sources/text.ts'
+import { UsageError } from '../command.ts'
+import { digestOf, fileDigest } from '../merge/inputs.ts'
+import { damaged, type FoundShard, SHARD_START } from '../merge/shard-file.ts'
+import type { Shard } from '../parallel/flags.ts'
+
+/** Most runs have the same result, so each distinct one is stored once. */
+interface RecordedBatch {
+  readonly values: unknown[]
+  /** For each item of the shard, in order, the position of its result in `values`. */
+  readonly items: number[]
+}
+
+/** By the id of the batch. */
+export type RecordedBatches = Record<number, RecordedBatch>
+
+/** The first item of a batch that belongs to a shard. It rotates, so that small batches do not all go to the first shard. */
+const firstItem = ({ index, count }: Shard, id: number): number => (index - 1 + id) % count
+
+export function shardExecutor(inner: Executor, shard: Shard, recorded: RecordedBatches = {}): Executor {
+  return {
+    ...inner,
+    *results(batch) {
+      const first = firstItem(shard, batch.id)
+      const indexOf = (item: number): number => first + item * shard.count
+      const count = Math.max(0, Math.ceil((batch.count - first) / shard.count))
+      const record: RecordedBatch = { values: [], items: [] }
+      const positions = new Map<string, number>()
+      recorded[batch.id] = record
+      for (const [item, result] of inner.results({ ...batch, count, compute: (at) => batch.compute(indexOf(at)) })) {
+        const key = JSON.stringify(result)
+        if (!positions.has(key)) positions.set(key, record.values.push(result) - 1)
+        record.items.push(positions.get(key)!)
+        yield [indexOf(item), result]
+      }
+    },
+  }
+}
+
+function recordedResults<Result>(shards: readonly FoundShard<RecordedBatches>[], id: number): Map<number, Result> {
+  const entries = shards.flatMap(({ shard, result, source }) => {
+    const { values, items } = result[id] ?? {}
+    if (!Array.isArray(values) || !Array.isArray(items)) throw damaged(source)
+    return items.map((at, item) => [firstItem(shard, id) + item * shard.count, values[at] as Result] as const)
+  })
+  return new Map(entries.sort(([one], [other]) => one - other))
+}
+
+/** With a time budget the shards get unequally far. The runs up to the first gap count, and beyond it only a failed one. */
+export const mergingExecutor = (shards: readonly FoundShard<RecordedBatches>[], hasTimeBudget: boolean): Executor => ({
+  *results<Result>({ id, count, isLast, timeShares }: Batch<Result>) {
+    let next = 0
+    for (const [index, result] of recordedResults<Result>(shards, id)) {
+      const isFailure = isLast?.(result) === true
+      if (index >= count) throw changedInput('the input has fewer applications or runs than the shards')
+      if (index === next) next++
+      else if (!isFailure) continue
+      yield [index, result] as const
+      if (isFailure) return
+    }
+    if (next < count && !(hasTimeBudget && timeShares))
+      throw changedInput('the shards lack applications or runs of the input')
+  },
+})
+
+const changedInput = (cause: string): UsageError =>
+  new UsageError(
+    `${cause}. To merge shards of \`kubefold check\`, run in a folder with the same files as the shards had.`,
+  )
+
+/** Hides the results of shards, which `> shard-1.json` may put in the folder that is checked. One that is being written is empty. */
+export const withoutShardFiles = (files: FileTree): FileTree => ({
+  ...files,
+  stat(path) {
+    const info = files.stat(path)
+    if (!info || info.isFolder || info.isSpecial || !path.endsWith('.json')) return info
+    const isShard = info.size === 0 || decodeText(files.read(path))?.startsWith(SHARD_START)
+    return isShard ? undefined : info
+  },
+})
+
+/** Adds the digest of each file that is read to `inputs`. */
+export const recordingInputs = (files: FileTree, inputs: Map<string, string>): FileTree => ({
+  ...files,
+  read(path) {
+    const bytes = files.read(path)
+    inputs.set(path, digestOf(bytes))
+    return bytes
+  },
+})
+
+/** Throws unless the files that the shards read are here, unchanged. */
+export function requireInputs({ inputs }: FoundShard): void {
+  for (const [path, digest] of Object.entries(inputs)) {
+    const found = fileDigest(path)
+    if (found !== digest) throw changedInput(`${path} ${found ? 'has changed since the shards read it' : 'is missing'}`)
+  }
+}
+
+/** Refuses files that the shards did not read. */
+export const onlyInputs = (files: FileTree, { inputs }: FoundShard): FileTree => ({
+  ...files,
+  read(path) {
+    if (!Object.hasOwn(inputs, path)) throw changedInput(`the shards did not read ${path}`)
+    return files.read(path)
+  },
+})

@@ -1,0 +1,25 @@
+/** Tells how far each Check got within `--time`, and how to repeat those runs without a clock. */
+import type { Finding } from '../../engine/check/manifests/finding.ts'
+import type { Report } from '../../engine/check/report.ts'
+import type { CheckResult } from '../../engine/check/spec/result.ts'
+
+function noteFor({ name, place, runs }: CheckResult, time: string, maxRuns: number): Finding {
+  return {
+    severity: 'note',
+    rule: 'check/time-budget',
+    place,
+    object: `Check ${name}`,
+    message: `${runs} ${runs === 1 ? 'run was' : 'runs were'} done with a time budget of ${time}`,
+    because: [`To repeat them, replace --time with: --runs ${maxRuns} --stop-after ${Math.min(runs, maxRuns)}`],
+  }
+}
+
+/** A Check with a counterexample has its own instructions. */
+export const withTimeNotes = (report: Report, time: string, maxRuns: number): Report => ({
+  ...report,
+  checks: report.checks.map((check) =>
+    check.runs === 0 || check.shared
+      ? check
+      : { ...check, findings: [...check.findings, noteFor(check, time, maxRuns)] },
+  ),
+})

@@ -1,0 +1,57 @@
+/** Does a range of the runs of `kubefold explore` through an executor. */
+import type { Executor } from '../../engine/check/executor.ts'
+import type { Coverage } from '../../engine/check/properties/coverage.ts'
+import {
+  addTotals,
+  type Counterexample,
+  NO_TOTALS,
+  type Searcher,
+  type SearchTotals,
+} from '../../engine/check/properties/search.ts'
+import type { Shared } from '../../engine/cluster/history.ts'
+import { startProgress } from '../progress.ts'
+import type { RunRange } from './flags.ts'
+
+export interface Target extends Searcher {
+  readonly coverage: (totals: SearchTotals) => Coverage
+  readonly shared: (found: Counterexample) => Shared
+}
+
+/** Plain data, which is also the result of a shard. */
+export interface Exploration {
+  /** The runs that were done. */
+  readonly ranges: readonly RunRange[]
+  readonly facts: number
+  readonly coverage: Coverage
+  readonly seconds: number
+  readonly found?: Counterexample
+  readonly shared?: Shared
+}
+
+export function searchRange(target: Target, { first, runs }: RunRange, executor: Executor): Exploration {
+  const [startedAt, progress] = [performance.now(), startProgress()]
+  const results = executor.results({
+    id: 0,
+    count: runs,
+    timeShares: 1,
+    compute: (index) => target.run(first + index),
+    isLast: ({ hasFailed }) => hasFailed,
+  })
+  let totals = NO_TOTALS
+  let failed: number | undefined
+  for (const [index, result] of results) {
+    totals = addTotals(totals, result.totals)
+    if (result.hasFailed) failed = first + index
+    progress.update(() => `${totals.runs} runs…`)
+  }
+  const onAttempt = (): void => progress.update(() => `shrinking run ${failed}…`)
+  const found = failed === undefined ? undefined : target.shrink(failed, onAttempt)
+  progress.end()
+  return {
+    ranges: [{ first, runs: totals.runs }],
+    facts: totals.facts,
+    coverage: target.coverage(totals),
+    seconds: (performance.now() - startedAt) / 1000,
+    ...(found && { found, shared: target.shared(found) }),
+  }
+}

@@ -1,0 +1,61 @@
+/** `kubefold merge`: combines the results of `--shard` into the report and the exit code of the whole search. */
+import manifest from '../package.json' with { type: 'json' }
+import { readStandardInput } from './check/files.ts'
+import { type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { completeSet, type FoundShard, shardsIn } from './merge/shard-file.ts'
+import { decodeInput, readTextFile } from './text-file.ts'
+
+function shardsOf(path: string): readonly FoundShard[] {
+  const name = path === '-' ? 'standard input' : path
+  const shards = shardsIn(path === '-' ? decodeInput(readStandardInput()!, name) : readTextFile(path, 'the file'), name)
+  if (shards.length > 0) return shards
+  throw new UsageError(
+    `${name} contains no result of a shard. It should be the output of \`kubefold check\` or \`kubefold explore\` with --shard, after the command has ended.`,
+  )
+}
+
+async function run(args: ParsedArgs): Promise<number> {
+  if (args.positionals.length === 0)
+    throw new UsageError(
+      'name the results of the shards, or - for standard input, for example: kubefold merge shard-*.json',
+    )
+  const shards = completeSet(args.positionals.flatMap(shardsOf))
+  const { command, kubefold, source } = shards[0]!
+  if (kubefold !== manifest.version)
+    throw new UsageError(
+      `${source} was written by kubefold ${kubefold}, and this is ${manifest.version}. Merge it with that version.`,
+    )
+  if (command === 'check') return (await import('./check.ts')).mergeCheck(shards, args)
+  if (args.list('report').length > 0)
+    throw new UsageError('--report is for shards of `kubefold check`. For `kubefold explore`, use --json.')
+  return (await import('./explore/shards.ts')).mergeExplore(shards, args)
+}
+
+export const merge: Subcommand = {
+  name: 'merge',
+  usage: 'FILE… [flags]',
+  summary:
+    'Combines the results of `kubefold check` or `kubefold explore` with --shard into the report of the whole search.',
+  details: `A FILE is the output of one or more shards, or - for standard input. Other lines in it are ignored, so it may be a log.
+Shards of \`kubefold check\` are merged in a folder that has the same files as the shards had.
+
+Examples:
+  kubefold merge shard-*.json
+  kubectl logs -l job-name=kubefold-explore --tail=-1 | kubefold merge -
+
+The exit code is that of the whole search. It is 2 if a shard is missing, given twice, or part of another search.`,
+  flags: {
+    json: { help: 'Print the report as JSON.' },
+    report: {
+      value: 'FILES',
+      isRepeatable: true,
+      isList: true,
+      completion: 'file',
+      help: 'For check: also write reports, separated by commas: .sarif, .xml (JUnit), .md or .json.',
+    },
+    verbose: { help: 'For check: print every warning, assumption and skipped file in full.' },
+  },
+  maxPositionals: Number.POSITIVE_INFINITY,
+  completion: 'file',
+  run,
+}

@@ -1,0 +1,118 @@
+/**
+ * The result of one shard: a single line of JSON, which can be found again among the other lines of a log. docs/compatibility.md lists
+ * its version.
+ */
+import manifest from '../../package.json' with { type: 'json' }
+import { UsageError } from '../command.ts'
+import type { Shard } from '../parallel/flags.ts'
+
+export const SHARD_FORMAT = 1
+
+export const SHARD_START = '{"kubefoldShard":'
+
+export interface ShardFile<Result = unknown> {
+  readonly kubefoldShard: number
+  /** The version of kubefold. Another version may simulate the same run differently. */
+  readonly kubefold: string
+  readonly command: 'check' | 'explore'
+  /** The arguments that determine the search. */
+  readonly arguments: readonly string[]
+  /** The SHA-256 of each file that was read, by path. */
+  readonly inputs: Readonly<Record<string, string>>
+  readonly shard: Shard
+  readonly result: Result
+}
+
+export const shardLine = <Result>(file: Omit<ShardFile<Result>, 'kubefoldShard' | 'kubefold'>): string =>
+  JSON.stringify({ kubefoldShard: SHARD_FORMAT, kubefold: manifest.version, ...file })
+
+export interface FoundShard<Result = unknown> extends ShardFile<Result> {
+  /** `FILE:LINE` */
+  readonly source: string
+}
+
+const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null
+
+function isComplete({ command, arguments: words, inputs, shard, result }: Partial<ShardFile>): boolean {
+  const { index = 0, count = 0 } = shard ?? {}
+  const hasPosition = Number.isInteger(index) && Number.isInteger(count) && index >= 1 && index <= count
+  const hasArguments = Array.isArray(words) && words.every((word) => typeof word === 'string')
+  return (
+    (command === 'check' || command === 'explore') && hasPosition && hasArguments && [inputs, result].every(isObject)
+  )
+}
+
+function parse(json: string): Partial<ShardFile> | undefined {
+  try {
+    return JSON.parse(json) as Partial<ShardFile>
+  } catch {
+    return undefined
+  }
+}
+
+export const damaged = (source: string): UsageError =>
+  new UsageError(`${source}: the result of the shard is cut off or damaged. Fetch it again, or repeat the shard.`)
+
+function readShard(json: string, source: string): FoundShard {
+  const file = parse(json)
+  if (file && file.kubefoldShard !== SHARD_FORMAT)
+    throw new UsageError(
+      `${source}: the shard has format ${file.kubefoldShard}, and this kubefold reads format ${SHARD_FORMAT}. Merge it with kubefold ${file.kubefold}.`,
+    )
+  if (!file || !isComplete(file)) throw damaged(source)
+  return { ...(file as ShardFile), source }
+}
+
+/** Ignores other lines, and what `kubectl logs --prefix --timestamps` puts before a line. Also reads one shard that was reformatted. */
+export function shardsIn(text: string, name: string): readonly FoundShard[] {
+  const shards = text.split('\n').flatMap((line, index) => {
+    const start = line.indexOf(SHARD_START)
+    return start < 0 ? [] : readShard(line.slice(start), `${name}:${index + 1}`)
+  })
+  return shards.length === 0 && parse(text)?.kubefoldShard !== undefined ? [readShard(text, name)] : shards
+}
+
+const commandOf = ({ command, arguments: words }: ShardFile): string => ['kubefold', command, ...words].join(' ')
+
+function difference(one: FoundShard, other: FoundShard): string | undefined {
+  if (one.kubefold !== other.kubefold) return `they were written by kubefold ${one.kubefold} and ${other.kubefold}`
+  if (commandOf(one) !== commandOf(other)) return `they ran \`${commandOf(one)}\` and \`${commandOf(other)}\``
+  if (one.shard.count !== other.shard.count)
+    return `they are parts of ${one.shard.count} and of ${other.shard.count} shards`
+  const changed = Object.keys({ ...one.inputs, ...other.inputs }).find(
+    (path) => one.inputs[path] !== other.inputs[path],
+  )
+  return changed && `they read different versions of ${changed}`
+}
+
+const MAX_LISTED = 10
+
+function missingError(missing: readonly number[], count: number): UsageError {
+  const listed = missing.slice(0, MAX_LISTED).map((index) => `${index}/${count}`)
+  const more = missing.length > MAX_LISTED ? ` and ${missing.length - MAX_LISTED} more` : ''
+  const subject = missing.length === 1 ? `shard ${listed[0]} is` : `shards ${listed.join(', ')}${more} are`
+  return new UsageError(
+    `${subject} missing. Name the result of every shard. In a Job, shard ${listed[0]} has the completion index ${missing[0]! - 1}.`,
+  )
+}
+
+/** The shards in order. Throws unless they are exactly the parts of one search. */
+export function completeSet(shards: readonly FoundShard[]): readonly FoundShard[] {
+  const first = shards[0]!
+  const byIndex = new Map<number, FoundShard>()
+  for (const one of shards) {
+    const reason = difference(first, one)
+    if (reason) throw new UsageError(`${first.source} and ${one.source} are not shards of the same search: ${reason}`)
+    const { index, count } = one.shard
+    const earlier = byIndex.get(index)
+    if (earlier)
+      throw new UsageError(
+        `shard ${index}/${count} is given twice, in ${earlier.source} and ${one.source}. Remove one of them.`,
+      )
+    byIndex.set(index, one)
+  }
+  const indexes = Array.from({ length: first.shard.count }, (_none, index) => index + 1)
+  const missing = indexes.filter((index) => !byIndex.has(index))
+  if (missing.length > 0) throw missingError(missing, first.shard.count)
+  return indexes.map((index) => byIndex.get(index)!)
+}

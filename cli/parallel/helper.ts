@@ -1,0 +1,57 @@
+/**
+ * A helper thread. It runs the same command as the main thread, so it arrives at the same batches. There it computes the items that it
+ * can claim and sends the results. Whatever it prints is dropped.
+ */
+import { isMainThread, type MessagePort, workerData } from 'node:worker_threads'
+import type { Batch, Executor } from '../../engine/check/executor.ts'
+import { type Claims, claim, close, isClosed } from './claims.ts'
+
+export interface HelperData {
+  readonly isKubefoldHelper: true
+  readonly claims: Claims
+  /** Incremented after each message, so that the main thread can wait for one. */
+  readonly sent: Int32Array
+  readonly port: MessagePort
+  readonly stdin: Uint8Array | undefined
+  readonly wholeChecksFrom: number
+}
+
+export type HelperMessage =
+  | { readonly id: number; readonly index: number; readonly result: unknown }
+  | { readonly error: string }
+
+/** Undefined unless this thread is a helper. */
+export const helperData = (): HelperData | undefined =>
+  !isMainThread && (workerData as Partial<HelperData> | null)?.isKubefoldHelper ? (workerData as HelperData) : undefined
+
+function send({ port, sent }: HelperData, message: HelperMessage): void {
+  port.postMessage(message)
+  Atomics.add(sent, 0, 1)
+  Atomics.notify(sent, 0)
+}
+
+function computeClaimed<Result>(data: HelperData, { id, count, compute, isLast }: Batch<Result>): void {
+  while (!isClosed(data.claims, id)) {
+    const index = claim(data.claims, id)
+    if (index >= count) return
+    const result = compute(index)
+    if (isLast?.(result)) close(data.claims, id)
+    send(data, { id, index, result })
+  }
+}
+
+/** Runs a command with the executor of a helper, and tells the main thread if it fails. */
+export async function help(data: HelperData, run: (executor: Executor) => Promise<unknown>): Promise<void> {
+  try {
+    await run({
+      wholeChecksFrom: data.wholeChecksFrom,
+      isDone: (id) => isClosed(data.claims, id),
+      results(batch) {
+        computeClaimed(data, batch)
+        return []
+      },
+    })
+  } catch (error) {
+    send(data, { error: error instanceof Error ? error.message : String(error) })
+  }
+}

@@ -1,0 +1,68 @@
+/** The helper threads as the main thread sees them. The engine is synchronous, so their messages are read without the event loop. */
+import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
+import type { Millis } from '../../engine/std/time.ts'
+import type { HelperData, HelperMessage } from './helper.ts'
+
+/** In the bundle, every chunk is beside the entry point. */
+const ENTRY = new URL(import.meta.url.endsWith('.ts') ? '../main.ts' : './main.js', import.meta.url)
+
+export interface Helpers {
+  readonly start: (count: number) => void
+  readonly count: () => number
+  /** The results of a batch that have arrived, by index. The caller may change the map. */
+  readonly received: (id: number) => Map<number, unknown>
+  /** Waits for a message. Returns false if none came in time, or if a helper has failed. */
+  readonly wait: (timeout: Millis) => boolean
+  /** Ends the threads. Returns the error of the first that failed. */
+  readonly stop: () => string | undefined
+}
+
+export function newHelpers(
+  argv: readonly string[],
+  data: Pick<HelperData, 'claims' | 'stdin' | 'wholeChecksFrom'>,
+): Helpers {
+  const threads: { readonly worker: Worker; readonly port: MessagePort }[] = []
+  const sent = new Int32Array(new SharedArrayBuffer(4))
+  const results = new Map<number, Map<number, unknown>>()
+  const resultsOf = (id: number) => results.get(id) ?? results.set(id, new Map()).get(id)!
+  let seen = 0
+  let error: string | undefined
+  const receive = (): void => {
+    seen = Atomics.load(sent, 0)
+    for (const { port } of threads)
+      for (let next = receiveMessageOnPort(port); next; next = receiveMessageOnPort(port)) {
+        const message = next.message as HelperMessage
+        if ('error' in message) error ??= message.error
+        else resultsOf(message.id).set(message.index, message.result)
+      }
+  }
+  const startOne = (): void => {
+    const { port1, port2 } = new MessageChannel()
+    const workerData: HelperData = { ...data, isKubefoldHelper: true, sent, port: port2 }
+    const worker = new Worker(ENTRY, { argv: [...argv], workerData, transferList: [port2], stdout: true, stderr: true })
+    worker.on('error', ({ message }: Error) => console.error(failureWarning(message)))
+    threads.push({ worker, port: port1 })
+  }
+  return {
+    start(count) {
+      while (threads.length < count) startOne()
+    },
+    count: () => threads.length,
+    received(id) {
+      receive()
+      return resultsOf(id)
+    },
+    wait: (timeout) => error === undefined && Atomics.wait(sent, 0, seen, timeout) !== 'timed-out',
+    stop() {
+      receive()
+      for (const { worker, port } of threads) {
+        port.close()
+        void worker.terminate()
+      }
+      return error
+    },
+  }
+}
+
+export const failureWarning = (message: string): string =>
+  `kubefold: warning: a helper thread failed, so the main thread did its work: ${message}`

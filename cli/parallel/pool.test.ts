@@ -1,0 +1,57 @@
+/** Helper threads change nothing in a report. Here the main thread can claim only one item of each batch, so helpers do the rest. */
+import { expect, test, vi } from 'vitest'
+import { runCommand, withoutTimes } from '../../tests/run-command.ts'
+import { check } from '../check.ts'
+import { explore } from '../explore.ts'
+import { ONE_JOB } from './flags.ts'
+import { withPool } from './pool.ts'
+
+const main = vi.hoisted(() => ({ isLimited: false }))
+
+vi.mock('./claims.ts', async (original) => {
+  const actual = await original<typeof import('./claims.ts')>()
+  const claim: typeof actual.claim = (claims, id) =>
+    main.isLimited && actual.claimedCount(claims, id) > 0 ? Number.POSITIVE_INFINITY : actual.claim(claims, id)
+  return { ...actual, claim }
+})
+
+async function withHelper<Result>(run: () => Promise<Result>): Promise<Result> {
+  main.isLimited = true
+  try {
+    return await run()
+  } finally {
+    main.isLimited = false
+  }
+}
+
+test('explore reports the same with two jobs as with one', { timeout: 100_000 }, async () => {
+  const json = async (jobs: string) => {
+    const result = await runCommand(explore, '--runs', '4', '--json', '--jobs', jobs)
+    return { ...result, text: withoutTimes(result.text) }
+  }
+  expect(await withHelper(() => json('2'))).toEqual(await json('1'))
+})
+
+test('check reports the same counterexample with two jobs as with one', { timeout: 100_000 }, async () => {
+  const files = ['tests/checks/all-on-one-node.yaml', 'tests/checks/one-on-each-node.yaml']
+  const json = (jobs: string) => runCommand(check, ...files, '--runs=8', '--json', '--jobs', jobs)
+  const alone = await json('1')
+  expect(alone.code).toBe(1)
+  expect(await withHelper(() => json('2'))).toEqual(alone)
+})
+
+test('a time budget ends a search without gaps, and the searches share it', () => {
+  let now = 0
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now)
+  const compute = (index: number): number => {
+    now += 100
+    return index
+  }
+  const done = withPool({ argv: [], jobs: ONE_JOB, time: 600 }, (pool) =>
+    [2, 1, 1].map((timeShares, id) =>
+      Array.from(pool.results({ id, count: 99, compute, timeShares }), ([, result]) => result),
+    ),
+  )
+  clock.mockRestore()
+  expect(done).toEqual([[0, 1, 2], [0, 1, 2], [0]])
+})
