@@ -16,6 +16,7 @@ import {
 } from '../arbitraries.ts'
 import { controlPlaneActions } from '../control-plane/actions.ts'
 import { hasControlPlane } from '../control-plane/scope.ts'
+import { withControlPlaneRuns } from '../control-plane/swarm.ts'
 import type { Swarm } from '../plan.ts'
 import type { SearchTask } from '../search.ts'
 import { NODE_COMMANDS, WORKLOADS } from './catalog.ts'
@@ -100,7 +101,8 @@ function swarmOf(scene: Scene, { workloads = WORKLOADS, faults }: PresetOptions)
 export function presetTask(preset: string, options: PresetOptions = {}): Omit<SearchTask, 'runs' | 'seed'> {
   const { world } = initialHistory(preset, 0)
   const scene = sceneOf(world, [])
-  const swarm = swarmOf(scene, { ...(hasControlPlane(world) && { faults: controlPlaneActions(world) }), ...options })
+  const faults = hasControlPlane(world) ? controlPlaneActions(world) : undefined
+  const swarm = faults ? withControlPlaneRuns(swarmOf(scene, { faults, ...options }), faults) : swarmOf(scene, options)
   return {
     begin: (seed) => initialHistory(preset, seed).world,
     properties: ALL_PROPERTIES,

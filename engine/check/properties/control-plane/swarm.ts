@@ -1,0 +1,12 @@
+/** Gives a share of the runs to the control plane alone. They are cheap, and in them its faults often overlap. */
+import fc from 'fast-check'
+import type { Fact } from '../../../cluster/fact.ts'
+import type { Swarm } from '../plan.ts'
+import { CLUSTER_SEEDS, workloadsOf } from '../workloads/worlds.ts'
+
+/** A third of the runs start from a cluster without workloads, and have only these actions. */
+export const withControlPlaneRuns = (swarm: Swarm, actions: fc.Arbitrary<Fact>): Swarm => ({
+  ...swarm,
+  worlds: fc.oneof({ weight: 2, arbitrary: swarm.worlds }, { weight: 1, arbitrary: fc.nat(CLUSTER_SEEDS - 1) }),
+  actionsIn: (world, focus) => (workloadsOf(world).length === 0 ? actions : swarm.actionsIn(world, focus)),
+})
