@@ -1,10 +1,10 @@
 /** Looks for one seeded bug with the search that `kubefold explore` does. Import it after `seedBugs`. */
 import '../../engine/parts/index.ts'
-import { DEPLOYMENTS, initialHistory } from '../../cli/explore/history.ts'
-import { actionsFor, healAllFaults, sceneOf } from '../../engine/check/properties/arbitraries.ts'
-import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
+import { generate } from '../../engine/check/properties/plan.ts'
 import { indexProperties } from '../../engine/check/properties/property.ts'
 import { type Plan, runPlan, type SearchTask, searcherFor } from '../../engine/check/properties/search.ts'
+import { presetTask } from '../../engine/check/properties/workloads/preset-task.ts'
+import { workloadsOf } from '../../engine/check/properties/workloads/worlds.ts'
 import { type SeededBug, withBug } from './seed.ts'
 
 export interface Finding {
@@ -22,31 +22,28 @@ const SEED = 0
 
 /** The initial worlds are built without the bug, because all bugs share them. */
 function taskFor(preset: string): Task {
-  const begin = (seed: number) => withBug(undefined, () => initialHistory(preset, seed).world)
-  const scene = sceneOf(begin(0), DEPLOYMENTS)
-  return {
-    begin,
-    properties: PROPERTIES,
-    actions: actionsFor(scene),
-    recovery: healAllFaults(scene),
-    worlds: 4,
-    seed: SEED,
-  }
+  const task = presetTask(preset)
+  return { ...task, seed: SEED, begin: (seed) => withBug(undefined, () => task.begin(seed)) }
 }
+
+/** Saves the time of the runs in which the bug cannot show. */
+const canShow = ({ workloads }: SeededBug, task: Task, run: number): boolean =>
+  !workloads || workloadsOf(generate(task, run).seed).some(({ name }) => workloads.includes(name))
 
 /** Enough to remove the actions that do not matter. Further attempts mostly shorten delays. */
 const MAX_SHRINKS = 24
 
 /** Does these runs until one violates the property that the bug names. `onOther` receives other violations. */
 export function hunt(
-  { name, preset = 'three-nodes', violates }: SeededBug,
+  bug: SeededBug,
   runs: Iterable<number>,
   onOther: (run: number, violated: string) => void,
 ): Finding | undefined {
+  const { name, preset = 'three-nodes', violates } = bug
   const task = taskFor(preset)
   const searcher = searcherFor({ ...task, maxShrinks: 0 })
   for (const run of runs) {
-    if (!withBug(name, () => searcher.run(run)).hasFailed) continue
+    if (!canShow(bug, task, run) || !withBug(name, () => searcher.run(run)).hasFailed) continue
     if (searcher.run(run).hasFailed) {
       onOther(run, `${searcher.shrink(run).broken[0]!.sentence}, even without the bug`)
       continue

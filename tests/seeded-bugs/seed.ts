@@ -19,6 +19,8 @@ export interface SeededBug {
   readonly patches: readonly Patch[]
   /** By default `three-nodes`. */
   readonly preset?: string
+  /** If only these workloads use the component, the runs that have none of them are skipped. */
+  readonly workloads?: readonly string[]
   /** The description of the property that catches it, or its beginning. */
   readonly violates: string
   /** The types of the faults without which it does not show. The shrunk plan has at least one of them. */
