@@ -51,7 +51,7 @@ export type {
 } from './library/image/types.ts'
 export { faultPlans, faults } from './library/properties/arbitraries.ts'
 export { always, builtInProperties, eachWrite, eventually, never, sometimes } from './library/properties/builders.ts'
-export type { Fault, FaultKind, FaultOptions, PlanOptions, Step } from './library/properties/fault-types.ts'
+export type { Fault, FaultKind, FaultOptions, PlanOptions, PlanStep } from './library/properties/fault-types.ts'
 export type { ClusterView, Property, Write } from './library/properties/types.ts'
 export { type Verification, type VerifyOptions, verify } from './library/properties/verify.ts'
 export type { KubernetesObject, ObjectOf, ResourceName } from './library/resource-types.ts'

@@ -5,7 +5,7 @@
 import fc, { type Arbitrary } from 'fast-check'
 import { FAULT_KINDS, targetTypeOf } from '../../check/spec/faults.ts'
 import { DURATION, fail, integer, millisOf, requireKnown, requireOptions, STRINGS, type } from '../arguments.ts'
-import type { Fault, FaultKind, FaultOptions, PlanOptions, Step } from './fault-types.ts'
+import type { Fault, FaultKind, FaultOptions, PlanOptions, PlanStep } from './fault-types.ts'
 
 const NAMES = type('a non-empty array of strings', (value) => STRINGS.accepts(value) && (value as string[]).length > 0)
 
@@ -44,16 +44,16 @@ export function faults(options: FaultOptions = {}): Arbitrary<Fault> {
 
 /**
  * Generates a sequence of faults and commands with delays, for `verify`.
- * @example fc.property(faultPlans({ maxSteps: 3 }), (plan) => void verify(base, { plan, properties }))
+ * @example fc.property(faultPlans({ maxSteps: 3 }), (plan) => void verify(base, { plan, invariants }))
  */
-export function faultPlans(options: PlanOptions = {}): Arbitrary<Step[]> {
+export function faultPlans(options: PlanOptions = {}): Arbitrary<PlanStep[]> {
   const types = { ...FAULT_OPTIONS, maxSteps: integer(1, 1000), maxDelay: DURATION, commands: STRINGS }
   requireOptions('faultPlans', options, types)
   const { commands = [], maxSteps = 4, maxDelay = '30s' } = options
   const lines = commands.length > 0 ? [fc.constantFrom(...commands).map((run) => ({ run }))] : []
   const action = fc.oneof(faultArbitrary('faultPlans', options), ...lines)
   const delay = fc.nat(Math.floor(millisOf('faultPlans', maxDelay)))
-  const step = fc.tuple(delay, action).map(([after, action]): Step => ({ after, ...action }))
+  const step = fc.tuple(delay, action).map(([after, action]): PlanStep => ({ after, ...action }))
   // With `minLength: 1`, fast-check would never try to remove the last step.
   return fc.array(step, { maxLength: maxSteps, size: 'max' }).filter((steps) => steps.length > 0)
 }

@@ -32,7 +32,7 @@ export interface Command {
 }
 
 /** A fault or a command, and its delay after the previous step. */
-export type Step = (Fault | Command) & { readonly after?: Duration | undefined }
+export type PlanStep = (Fault | Command) & { readonly after?: Duration | undefined }
 
 export interface FaultOptions {
   /** By default, all kinds. */

@@ -11,8 +11,8 @@ import {
   faultPlans,
   faults,
   never,
+  type PlanStep,
   type Property,
-  type Step,
   sometimes,
   verify,
 } from '../../index.ts'
@@ -24,12 +24,12 @@ const base = cluster({ nodes: 2 })
 base.run('kubectl create deployment web --image=nginx --replicas=2')
 base.settle()
 
-const DELETE_POD: Step = { after: '5s', fault: 'PodDeletion', target: 0 }
+const DELETE_POD: PlanStep = { after: '5s', fault: 'PodDeletion', target: 0 }
 
 const verifying =
-  (property: Property, ...plan: readonly Step[]) =>
+  (property: Property, ...plan: readonly PlanStep[]) =>
   () =>
-    verify(base, { properties: [property], plan })
+    verify(base, { invariants: [property], plan })
 
 const twoReady = always('web has two ready replicas', ({ get }) => get('deployment', 'web')?.status.readyReplicas === 2)
 
@@ -65,7 +65,7 @@ test('each builder reports whether it had something to judge', () => {
     ...pair('eachWrite', (text, is) => eachWrite(text, { of: is ? 'pods' : 'secrets', holds: () => is })),
     ...pair('sometimes', (text, is) => sometimes(text, { of: 'pods', happens: ({ spec }) => is && !spec.nodeName })),
   ]
-  const { exercised, notExercised } = verify(base, { properties, plan: [DELETE_POD] })
+  const { exercised, notExercised } = verify(base, { invariants: properties, plan: [DELETE_POD] })
   expect(exercised.map((text) => text.split(' ')[1])).toEqual(Array(5).fill('yes'))
   expect(notExercised).toHaveLength(5)
 })
@@ -73,7 +73,7 @@ test('each builder reports whether it had something to judge', () => {
 test('eventually has its own deadline, from the end of the faults', () => {
   const ready = (within: string) =>
     eventually('web is ready', { of: 'deploy', within, holds: ({ status }) => status.readyReplicas === 2 })
-  const crash: Step = { fault: 'NodeCrash', target: 'node-1', duration: '2m' }
+  const crash: PlanStep = { fault: 'NodeCrash', target: 'node-1', duration: '2m' }
   expect(verifying(ready('1m'), crash)).not.toThrow()
   expect(verifying(ready('20s'), { run: 'kubectl scale deployment web --replicas=1' })).toThrow(/\+50s +Deployment/)
 })
@@ -103,7 +103,7 @@ test('another copy of fast-check generates, combines and shrinks plans', () => {
 test('every kind of fault can be injected, and the built-in properties hold', () => {
   const sample = fc.sample(faults({ maxDuration: '20s' }), { seed: 1, numRuns: 60 })
   const plan = FAULT_KINDS.map((kind) => sample.find(({ fault }) => fault === kind)!)
-  expect(verify(base, { properties: builtInProperties, plan }).exercised.length).toBeGreaterThan(10)
+  expect(verify(base, { invariants: builtInProperties, plan }).exercised.length).toBeGreaterThan(10)
   const { inject, get, waitFor } = base.fork()
   const isReady = () =>
     get('node', 'node-2')?.status.conditions?.find(({ type }) => type === 'Ready')?.status === 'True'
@@ -120,7 +120,7 @@ test.each<[() => unknown, RegExp]>([
   [verifying(never('a', ({ get }) => get('pod', 'gone')!.spec)), /the property threw: Cannot read/],
   [verifying(twoReady, { fault: 'NodeCrash', target: 'node-9' }), /plan\[0\]: unknown node "node-9"/],
   [verifying(twoReady, { fault: 'NetworkPartition', target: 'node-1' }), /must be two nodes/],
-  [verifying((() => true) as never), /properties\[0\] must be a result of always/],
-  [() => verify(base, { properties: [twoReady, twoReady] }), /two properties have the description/],
+  [verifying((() => true) as never), /invariants\[0\] must be a result of always/],
+  [() => verify(base, { invariants: [twoReady, twoReady] }), /two properties have the description/],
   [() => faults({ kinds: ['NodeCrush' as never] }), /Did you mean "NodeCrash"/],
 ])('mistake %#', (call, message) => expect(call).toThrow(message))

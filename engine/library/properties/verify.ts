@@ -27,14 +27,14 @@ import {
 import { clusterFrom } from '../cluster.ts'
 import type { Cluster, Duration } from '../types.ts'
 import { judgementOf } from './builders.ts'
-import type { Step } from './fault-types.ts'
+import type { PlanStep } from './fault-types.ts'
 import { faultText, resolveFault, scheduleRecovery } from './inject.ts'
 import type { Property } from './types.ts'
 
 export interface VerifyOptions {
-  readonly properties: readonly Property[]
+  readonly invariants: readonly Property[]
   /** By default, no steps. */
-  readonly plan?: readonly Step[] | undefined
+  readonly plan?: readonly PlanStep[] | undefined
   /**
    * How long the invariants are still checked after the last step and the end of the last fault.
    * @defaultValue '30s'
@@ -57,8 +57,8 @@ const PROPERTY = type(
 )
 
 /** Coverage is counted by description, so each must be unique. */
-export function requireProperties(call: string, properties: readonly Property[]): void {
-  for (const [index, property] of properties.entries()) requireType(`${call}: properties[${index}]`, property, PROPERTY)
+function requireProperties(call: string, properties: readonly Property[]): void {
+  for (const [index, property] of properties.entries()) requireType(`${call}: invariants[${index}]`, property, PROPERTY)
   const repeated = properties.map(descriptionOfProperty).find((one, index, all) => all.indexOf(one) !== index)
   if (repeated) fail(`${call}: two properties have the description "${repeated}". Change one.`)
 }
@@ -81,7 +81,7 @@ interface Progress {
   readonly faultsEnd: Millis
 }
 
-function takeStep(index: PropertyIndex, progress: Progress, step: Step, position: number): Progress {
+function takeStep(index: PropertyIndex, progress: Progress, step: PlanStep, position: number): Progress {
   if (progress.run.broken.length > 0) return progress
   const call = `verify: plan[${position}]`
   requireType(call, step, OBJECT)
@@ -126,19 +126,19 @@ function violationText(start: Millis, { timeline }: Progress, violation: Propert
   return [`Property violated: ${sentence}`, ...rows, ...(because ? [`Why it matters: ${because}`] : [])].join('\n')
 }
 
-const OPTIONS = { properties: ARRAY, plan: optional(ARRAY), observe: optional(DURATION) }
+const OPTIONS = { invariants: ARRAY, plan: optional(ARRAY), observe: optional(DURATION) }
 
 const CLUSTER = type('a result of cluster()', (value) => isRecord(value) && typeof value.world === 'function')
 
 /**
  * Runs a plan on a fork of the cluster, ends all faults, and waits for recovery. Throws with a timeline at the first
  * violation of a property.
- * @example verify(base, { properties, plan: [{ after: '5s', fault: 'NodeCrash', target: 'node-1', duration: '1m' }] })
+ * @example verify(base, { invariants, plan: [{ after: '5s', fault: 'NodeCrash', target: 'node-1', duration: '1m' }] })
  */
 export function verify(cluster: Cluster, options: VerifyOptions): Verification {
   requireType('verify: the first argument', cluster, CLUSTER)
   requireFields('verify', 'option', options, OPTIONS)
-  const { properties, plan = [], observe = '30s' } = options
+  const { invariants: properties, plan = [], observe = '30s' } = options
   requireProperties('verify', properties)
   const [index, world] = [indexProperties(properties), cluster.world()]
   const progress = plan.reduce<Progress>((before, step, position) => takeStep(index, before, step, position), {
