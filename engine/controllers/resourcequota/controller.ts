@@ -1,9 +1,9 @@
 /**
  * The ResourceQuota controller computes the usage of new quotas, and replenishes quota when objects are deleted.
- * Admission charges new objects.
+ * Admission charges new objects. A status that is wrong for any other reason is corrected at the next five-minute resync,
+ * which is scheduled only while there is something to correct.
  *
  * Upstream: pkg/controller/resourcequota
- * Left out: the five-minute full resync, except for a quota whose `status.hard` was changed externally.
  */
 
 import { type Key, type KubeObject, keyOf, namespaceOf, type ResourceName } from '../../api/object.ts'
@@ -62,8 +62,8 @@ const RESYNC_KEY_PREFIX = 'later/'
 function reconcile(view: View, key: Key, due: unknown): readonly Command[] {
   if (!key.startsWith(RESYNC_KEY_PREFIX)) return syncResourceQuota(view, key)
   const remaining = typeof due === 'number' ? due - view.now : RESYNC_PERIOD - (view.now % RESYNC_PERIOD)
-  if (remaining <= 0)
-    return [{ do: 'remember', value: undefined }, ...syncResourceQuota(view, key.slice(RESYNC_KEY_PREFIX.length))]
+  const corrections = syncResourceQuota(view, key.slice(RESYNC_KEY_PREFIX.length))
+  if (remaining <= 0 || corrections.length === 0) return [{ do: 'remember', value: undefined }, ...corrections]
   return [
     { do: 'remember', value: view.now + remaining },
     { do: 'lookAgain', after: remaining },
@@ -75,23 +75,20 @@ const isTerminal = (object: KubeObject | undefined): boolean => object !== undef
 /** Quota is replenished when an object is deleted or a Pod becomes terminal. */
 const replenishesQuota = ({ before, after }: Change): boolean => !after || (!isTerminal(before) && isTerminal(after))
 
-const quotasToReplenish = (change: Change, view: View): readonly Key[] =>
-  replenishesQuota(change) ? view.list<KubeObject>('resourcequotas', namespaceOf(change.key)).map(keyOf) : []
+/** A new object may be uncharged, because admission ignores a quota that has no status yet. */
+function quotasAffectedBy(change: Change, view: View): readonly Key[] {
+  const isReplenished = replenishesQuota(change)
+  if (change.before && !isReplenished) return []
+  const keys = view.list<KubeObject>('resourcequotas', namespaceOf(change.key)).map(keyOf)
+  return isReplenished ? keys : keys.map((key) => RESYNC_KEY_PREFIX + key)
+}
 
 const isNew = ({ before, after }: Change): boolean =>
   after !== undefined && (!before || (before as ResourceQuota).spec !== (after as ResourceQuota).spec)
 
-/** Whether `status.hard` differs from the spec. The next resync corrects it. */
-function hasStaleHardLimits({ after }: Change): boolean {
-  const { spec, status } = after as ResourceQuota
-  return (
-    status?.hard !== undefined && !sameAmounts((spec?.hard ?? {}) as ResourceAmounts, status.hard as ResourceAmounts)
-  )
-}
-
 const ownKeys = (change: Change): readonly Key[] => {
   if (isNew(change)) return [change.key]
-  return change.after && hasStaleHardLimits(change) ? [RESYNC_KEY_PREFIX + change.key] : []
+  return change.after ? [RESYNC_KEY_PREFIX + change.key] : []
 }
 
 export const resourceQuotaController: Controller = {
@@ -99,7 +96,7 @@ export const resourceQuotaController: Controller = {
   workers: 5,
   predicates: REPLENISHMENT_PREDICATES,
   watches: {
-    ...Object.fromEntries(QUOTA_RESOURCES.map((resource) => [resource, quotasToReplenish])),
+    ...Object.fromEntries(QUOTA_RESOURCES.map((resource) => [resource, quotasAffectedBy])),
     resourcequotas: ownKeys,
   },
   reconcile,
