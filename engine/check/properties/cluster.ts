@@ -3,16 +3,22 @@ import type { KubeObject } from '../../api/object.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
+import { cronJobProperties } from './cronjob.ts'
 import { daemonSetProperties } from './daemonset.ts'
 import { deploymentProperties } from './deployment.ts'
 import { endpointSliceProperties } from './endpointslice.ts'
+import { garbageCollectionProperties } from './garbage-collection.ts'
+import { autoscalerProperties } from './horizontalpodautoscaler.ts'
 import { jobProperties } from './job.ts'
+import { networkPolicyProperties } from './networkpolicy.ts'
 import { machineProperties } from './node.ts'
 import { persistentVolumeProperties } from './persistentvolume.ts'
 import { podProperties } from './pod.ts'
 import { podDisruptionBudgetProperties } from './poddisruptionbudget.ts'
+import { preemptionProperties } from './preemption.ts'
 import { eachStep, eventually, type Property, sometimes } from './property.ts'
 import { replicaSetProperties } from './replicaset.ts'
+import { resourceQuotaProperties } from './resourcequota.ts'
 import { serviceProperties } from './service.ts'
 import { statefulSetProperties } from './statefulset.ts'
 
@@ -114,4 +120,10 @@ export const PROPERTIES: readonly Property[] = [
   ...podDisruptionBudgetProperties,
   ...deploymentProperties,
   ...endpointSliceProperties,
+  ...cronJobProperties,
+  ...autoscalerProperties,
+  ...resourceQuotaProperties,
+  ...networkPolicyProperties,
+  ...preemptionProperties,
+  ...garbageCollectionProperties,
 ]

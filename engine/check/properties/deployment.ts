@@ -4,7 +4,7 @@ import type { Deployment } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
-import { hasObservedGeneration, hasReplicas } from './preconditions.ts'
+import { hasNodes, hasObservedGeneration, hasReplicas } from './preconditions.ts'
 import { always, eventually, type Property, sometimes } from './property.ts'
 import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 
@@ -37,6 +37,7 @@ export const deploymentProperties: readonly Property[] = [
   eventually('every Deployment completes its rollout: all Pods are updated and available', {
     because: 'once faults stop, the cluster must converge on the desired state',
     within: minutes(12),
+    appliesTo: hasNodes,
     of: 'deployments.apps',
     exercised: ({ after }) =>
       after !== undefined &&
@@ -44,7 +45,10 @@ export const deploymentProperties: readonly Property[] = [
       incompleteRolloutReason(after as Deployment) !== undefined,
     broken: (world) =>
       (listObjects(storeOf(world), 'deployments.apps') as Deployment[])
-        .filter((deployment) => !isPaused(deployment) && deployment.metadata.deletionTimestamp === undefined)
+        .filter(
+          (deployment) =>
+            hasNodes(world) && !isPaused(deployment) && deployment.metadata.deletionTimestamp === undefined,
+        )
         .flatMap((deployment) => {
           const says = incompleteRolloutReason(deployment)
           return says === undefined

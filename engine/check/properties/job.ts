@@ -1,9 +1,21 @@
-/** Invariants of Jobs. */
+/** Invariants and liveness properties of Jobs. */
+
 import type { Job, Pod } from '../../api/types.generated.ts'
-import { storeOf } from '../../cluster/world.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
 import { isFinishedJob, isTracked } from '../../controllers/job/job.ts'
-import { objectsByIndex } from '../../etcd/store.ts'
-import { always, eachStep, type Property } from './property.ts'
+import { listObjects, objectsByIndex } from '../../etcd/store.ts'
+import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
+import { minutes } from '../../std/time.ts'
+import { hasNodes } from './preconditions.ts'
+import { always, eachStep, eventually, type Property } from './property.ts'
+import { forEach, violationBy } from './violations.ts'
+
+function unfinished(job: Job, world: World): string | undefined {
+  if (!hasNodes(world) || isFinishedJob(job) || job.spec.suspend || job.spec.parallelism === 0) return undefined
+  return `it has ${job.status?.active ?? 0} active, ${job.status?.succeeded ?? 0} succeeded and ${job.status?.failed ?? 0} failed Pods`
+}
+
+const isUncounted = (pod: Pod): boolean => isTracked(pod) && isPodTerminal(pod)
 
 export const jobProperties: readonly Property[] = [
   always('status.succeeded of a Job never exceeds spec.completions', {
@@ -31,5 +43,23 @@ export const jobProperties: readonly Property[] = [
       const uncounted = pods.filter(isTracked).map(({ metadata }) => metadata.name)
       return uncounted.length > 0 ? `${uncounted.join(', ')} still waits to be counted` : undefined
     },
+  }),
+  eventually('every Job finishes, unless it is suspended', {
+    because: 'lost Pods are replaced until the Job completes or reaches its backoffLimit',
+    within: minutes(12),
+    appliesTo: hasNodes,
+    of: 'jobs.batch',
+    exercised: ({ after }) => after !== undefined && !isFinishedJob(after as Job),
+    broken: forEach('jobs.batch', unfinished),
+  }),
+  eventually('no terminated Pod keeps the finalizer of its Job', {
+    because: 'the Pod and its namespace could never be deleted',
+    within: minutes(8),
+    of: 'pods',
+    exercised: ({ after }) => after !== undefined && isUncounted(after as Pod),
+    broken: (world) =>
+      listObjects(storeOf(world), 'pods')
+        .filter(isUncounted)
+        .flatMap((pod) => violationBy(pod, 'it has terminated and is still tracked')),
   }),
 ]

@@ -1,8 +1,12 @@
-/** Invariants of PersistentVolumes and their attachments. */
+/** Invariants and liveness properties of PersistentVolumes and their attachments. */
+
 import type { PersistentVolume, PersistentVolumeClaim, VolumeAttachment } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, objectsByIndex } from '../../etcd/store.ts'
-import { always, type Property } from './property.ts'
+import { minutes } from '../../std/time.ts'
+import { hasNodes } from './preconditions.ts'
+import { always, eventually, type Property } from './property.ts'
+import { forEach } from './violations.ts'
 
 const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 
@@ -12,6 +16,13 @@ function isExclusiveAttachment({ spec, status }: VolumeAttachment, world: World)
   const volume = getObject(storeOf(world), 'persistentvolumes', name) as PersistentVolume | undefined
   const isShared = volume?.spec?.accessModes?.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany')
   return status?.attached === true && volume !== undefined && !isShared
+}
+
+function leaked({ spec }: PersistentVolume, world: World): string | undefined {
+  const { namespace, name, uid } = spec?.claimRef ?? {}
+  if (!uid || spec?.persistentVolumeReclaimPolicy !== 'Delete') return undefined
+  const claim = getObject(storeOf(world), 'persistentvolumeclaims', `${namespace}/${name}`)
+  return claim?.metadata.uid === uid ? undefined : `its claim ${namespace}/${name} is gone`
 }
 
 export const persistentVolumeProperties: readonly Property[] = [
@@ -41,5 +52,13 @@ export const persistentVolumeProperties: readonly Property[] = [
       const other = others.find((one) => one.metadata.name !== metadata.name && one.status?.attached)
       return other && `${name} is attached to ${spec.nodeName} and to ${other.spec.nodeName}`
     },
+  }),
+  eventually('no PersistentVolume with reclaim policy Delete outlives its claim', {
+    because: 'a leaked disk costs money',
+    within: minutes(12),
+    appliesTo: hasNodes,
+    of: 'persistentvolumes',
+    exercised: ({ after }) => (after as PersistentVolume | undefined)?.status?.phase === 'Released',
+    broken: forEach('persistentvolumes', leaked),
   }),
 ]

@@ -13,20 +13,20 @@ import { always, eachStep, eventually, type Property, sometimes } from './proper
 
 const asPod = (object: KubeObject | undefined): Pod | undefined => object as Pod | undefined
 
-const milli = (text: string): number => {
+export const milli = (text: string): number => {
   const quantity = parseQuantity(text)
   return quantity ? milliValueOfQuantity(quantity) : 0
 }
 
 /** The sum of the containers' CPU requests, in millicores. */
-const requestedCpu = memoize(({ containers }: Pod['spec']): number =>
+export const requestedCpu = memoize(({ containers }: Pod['spec']): number =>
   containers.reduce((sum, { resources }) => sum + milli(resources?.requests?.['cpu'] ?? '0'), 0),
 )
 
 const lastPodsOnNode = cacheSlot<{ readonly store: Store; readonly node: string; readonly pods: readonly Pod[] }>()
 
 /** The non-terminal Pods on a node. The last result is cached, because several properties need it in turn. */
-function podsOn(world: World, node: string): readonly Pod[] {
+export function podsOn(world: World, node: string): readonly Pod[] {
   const store = storeOf(world)
   const last = lastPodsOnNode.get()
   if (last?.store === store && last.node === node) return last.pods

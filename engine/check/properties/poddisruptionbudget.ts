@@ -1,6 +1,23 @@
-/** Invariants of PodDisruptionBudgets. */
+/** Invariants and liveness properties of PodDisruptionBudgets. */
+
+import { matchesSelector } from '../../api/selector.ts'
 import type { PodDisruptionBudget } from '../../api/types.generated.ts'
-import { always, type Property } from './property.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { listObjects } from '../../etcd/store.ts'
+import { isPodActive, isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { minutes } from '../../std/time.ts'
+import { always, eventually, type Property } from './property.ts'
+import { forEach } from './violations.ts'
+
+/** When the controller cannot find the scale of a Pod's owner, it allows no disruption and stops counting. */
+function wrongCount({ metadata, spec, status }: PodDisruptionBudget, world: World): string | undefined {
+  if (status?.conditions?.some(({ reason }) => reason === 'SyncFailed')) return undefined
+  const healthy = listObjects(storeOf(world), 'pods', metadata.namespace).filter(
+    (pod) => matchesSelector(spec?.selector, pod.metadata.labels) && isPodActive(pod) && isPodReady(pod),
+  ).length
+  const reported = status?.currentHealthy ?? 0
+  return reported === healthy ? undefined : `it reports ${reported} healthy Pods, and there are ${healthy}`
+}
 
 export const podDisruptionBudgetProperties: readonly Property[] = [
   always('disruptionsAllowed of a PodDisruptionBudget never exceeds currentHealthy minus desiredHealthy', {
@@ -17,5 +34,12 @@ export const podDisruptionBudgetProperties: readonly Property[] = [
         ? `it allows ${disruptionsAllowed} with ${currentHealthy} healthy Pods, of which ${desiredHealthy} must stay`
         : undefined
     },
+  }),
+  eventually('every PodDisruptionBudget counts exactly its healthy Pods', {
+    because: 'too low a count blocks drains, and too high a count lets them cause an outage',
+    within: minutes(8),
+    of: 'poddisruptionbudgets.policy',
+    exercised: ({ after }) => after !== undefined,
+    broken: forEach('poddisruptionbudgets.policy', wrongCount),
   }),
 ]

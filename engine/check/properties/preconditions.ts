@@ -4,6 +4,8 @@ import type { Deployment, Pod, ReplicaSet } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
 
+export const hasNodes = (world: World): boolean => world.machines.size > 0
+
 export const inCloud = (world: World): boolean => world.cloud !== undefined
 
 /** Whether the write creates or removes an object that a controller of this kind owns. */

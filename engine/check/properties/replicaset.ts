@@ -7,6 +7,7 @@ import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
 import { changesOwnedCount, hasObservedGeneration, hasReplicas } from './preconditions.ts'
 import { always, eachStep, eventually, type Property, sometimes, type Violation } from './property.ts'
+import { isPodQuotaExhausted } from './resourcequota.ts'
 import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 
 const podsOf = (world: World, replicaSet: ReplicaSet): readonly Pod[] =>
@@ -16,6 +17,7 @@ function findViolations(world: World, replicaSet: ReplicaSet): readonly Violatio
   const wanted = replicaSet.spec.replicas ?? 1
   const count = podsOf(world, replicaSet).filter(isPodActive).length
   const object = `ReplicaSet ${replicaSet.metadata.namespace}/${replicaSet.metadata.name}`
+  if (count < wanted && isPodQuotaExhausted(world, replicaSet.metadata.namespace)) return []
   return count === wanted ? [] : [{ object, says: `it wants ${wanted} Pods and has ${count}` }]
 }
 
@@ -57,7 +59,7 @@ export const replicaSetProperties: readonly Property[] = [
     exercised: hasObservedGeneration,
     broken: observesFutureGeneration,
   }),
-  eventually('every ReplicaSet has its desired number of Pods', {
+  eventually('every ReplicaSet has its desired number of Pods, as far as its quota allows', {
     because: 'once faults stop, the cluster must converge on the desired state',
     within: minutes(8),
     of: 'pods',

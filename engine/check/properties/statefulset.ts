@@ -1,12 +1,14 @@
 /** Liveness properties of StatefulSets. */
+
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { isOrdinalInRange, ordinalOf } from '../../controllers/statefulset/identity.ts'
 import { isAvailablePod } from '../../controllers/statefulset/sync-state.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
-import { changesOwnedCount } from './preconditions.ts'
+import { changesOwnedCount, hasNodes } from './preconditions.ts'
 import { eventually, type Property, type Violation } from './property.ts'
+import { forEach } from './violations.ts'
 
 /** An unready Pod blocks the creation of later ones, so the check applies only when all Pods are available. */
 function findViolations(world: World, set: StatefulSet): readonly Violation[] {
@@ -23,6 +25,15 @@ function findViolations(world: World, set: StatefulSet): readonly Violation[] {
   return [{ object, says: `${wanted} replicas are desired and no Pod is unavailable, but its Pods are: ${names}` }]
 }
 
+function unavailable(set: StatefulSet, world: World): string | undefined {
+  const { replicas = 1, updateStrategy } = set.spec
+  const { availableReplicas = 0, updatedReplicas = 0 } = set.status ?? {}
+  if (!hasNodes(world)) return undefined
+  if (availableReplicas !== replicas) return `${availableReplicas} of ${replicas} Pods are available`
+  const updatesAll = updateStrategy?.type === 'RollingUpdate' && !updateStrategy.rollingUpdate?.partition
+  return updatesAll && updatedReplicas !== replicas ? `${updatedReplicas} of ${replicas} Pods are updated` : undefined
+}
+
 export const statefulSetProperties: readonly Property[] = [
   eventually('every StatefulSet whose Pods are available has exactly its desired ordinals', {
     because: 'a missing or extra member can cost a clustered application its quorum',
@@ -33,5 +44,13 @@ export const statefulSetProperties: readonly Property[] = [
       listObjects(storeOf(world), 'statefulsets.apps')
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
         .flatMap((set) => findViolations(world, set)),
+  }),
+  eventually('every StatefulSet completes its rollout: all Pods are updated and available', {
+    because: 'each Pod must get its volume back, on whichever node it runs',
+    within: minutes(12),
+    appliesTo: hasNodes,
+    of: 'pods',
+    exercised: (change) => changesOwnedCount('StatefulSet', change),
+    broken: forEach('statefulsets.apps', unavailable),
   }),
 ]

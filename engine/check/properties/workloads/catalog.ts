@@ -149,7 +149,7 @@ const cron = namespaced({
   ],
 })
 
-/** An nginx Pod uses about 5Mi, so a lower target scales up and a higher one scales down. */
+/** An nginx Pod uses about 4Mi, so a lower target scales up and a higher one scales down. */
 const memoryTarget = (mebibytes: number): object => ({
   type: 'Resource',
   resource: { name: 'memory', target: { type: 'AverageValue', averageValue: `${mebibytes}Mi` } },
