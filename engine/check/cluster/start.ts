@@ -37,8 +37,18 @@ export function runCommand(history: History, line: string): History {
   return running
 }
 
-export const installAddOn = (history: History, name: string): History =>
-  runCommand(history, `kubectl apply -f ${addOnLocation(name)}`)
+const INSECURE_TLS = [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--kubelet-insecure-tls' }]
+
+/** The kubelets have self-signed serving certificates, which metrics-server rejects as it is published. */
+const METRICS_SERVER_SETUP = [
+  `kubectl patch deployment metrics-server -n kube-system --type=json -p '${JSON.stringify(INSECURE_TLS)}'`,
+  'kubectl rollout status deployment metrics-server -n kube-system',
+]
+
+export function installAddOn(history: History, name: string): History {
+  const setup = name === 'metrics-server' ? METRICS_SERVER_SETUP : []
+  return [`kubectl apply -f ${addOnLocation(name)}`, ...setup].reduce(runCommand, history)
+}
 
 export function saveFiles(history: History, files: Readonly<Record<string, string>>): History {
   const folders = new Set(Object.keys(files).flatMap((name) => /^(.+)\//.exec(name)?.[1] ?? []))

@@ -152,7 +152,9 @@ function judgeAutoscaler(world: World, autoscaler: HorizontalPodAutoscaler): Ver
   // The condition is absent until the autoscaler has raised the replicas to its minimum.
   const needsAdapter = autoscaler.spec.metrics?.some(({ pods, object, external }) => pods ?? object ?? external)
   const { status = needsAdapter ? 'False' : 'True' } = conditionOf(autoscaler, 'ScalingActive') ?? {}
-  const isActive = status !== 'False'
+  // metrics-server has no sample of a new Pod yet, so the condition starts as False.
+  const hasMetrics = getObject(world.server.store, 'apiservices.apiregistration.k8s.io', 'v1beta1.metrics.k8s.io')
+  const isActive = status !== 'False' || (hasMetrics !== undefined && !needsAdapter)
   return isActive ? READY : unjudged('the simulated cluster does not provide the metrics that it needs')
 }
 
