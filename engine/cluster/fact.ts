@@ -83,8 +83,17 @@ export type LegacyCloudOperation =
   | { readonly do: 'fail'; readonly saying: string }
   | { readonly do: 'mend' }
 
+/** An API server with a stale watch cache, as the kubelet of `node` meets it. */
+export type StaleApiServerFact =
+  | { readonly type: 'apiserver/stalled'; readonly node: string }
+  /** The kubelet restarts and lists its Pods from that API server. */
+  | { readonly type: 'apiserver/listed'; readonly node: string }
+  /** The API server catches up, and the kubelet learns that the Pods with these UIDs were deleted. */
+  | { readonly type: 'apiserver/resumed'; readonly node: string; readonly pods: readonly string[] }
+
 /** Injected faults and their recovery. */
 export type FaultFact =
+  | StaleApiServerFact
   /**
    * Kills a controller, the scheduler or a kubelet. It loses its in-memory state and restarts after `restartAfter`.
    * With `afterWrites`, it crashes right after that many writes.

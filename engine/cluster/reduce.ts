@@ -60,6 +60,9 @@ function applyFact(world: World, fact: Fact): World {
     case 'machine/booted':
     case 'link/cut':
     case 'link/healed':
+    case 'apiserver/stalled':
+    case 'apiserver/listed':
+    case 'apiserver/resumed':
     case 'calm/restored':
     case 'cloud/touched':
       return onFault(world, fact)

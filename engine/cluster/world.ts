@@ -2,6 +2,7 @@
  * The world is the complete simulation state, as plain data. It can be saved as JSON at any time, and the same seed and
  * facts always give the same bytes. Each component owns one slice; only the cluster layer combines them.
  */
+import type { Pod } from '../api/types.generated.ts'
 import type { ApiServer } from '../apiserver/server.ts'
 import type { ControllerState } from '../client/informer.ts'
 import type { ControllerSettings } from '../client/rate-limit.ts'
@@ -53,6 +54,8 @@ export interface Faults {
   readonly doomed: Sorted<PendingCrash>
   /** Partitioned links, by `linkName`. */
   readonly cut: Sorted<true>
+  /** The Pods of a node, as an API server with a stale watch cache lists them. */
+  readonly staleLists?: Sorted<readonly Pod[]>
 }
 
 /** The controllers that a user of the library has defined. Saving keeps only their names. */

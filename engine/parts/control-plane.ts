@@ -3,9 +3,17 @@
 import * as scheduler from '../cluster/control-plane/configured-scheduler.ts'
 import * as controlPlane from '../cluster/control-plane/control-plane.ts'
 import * as queries from '../cluster/control-plane/index.ts'
+import * as staleApiServer from '../cluster/control-plane/stale-api-server.ts'
 import * as presets from '../cluster/presets/kubeadm-presets.ts'
 import * as knownFlags from '../node/programs/known-flags.ts'
 import { registerPart } from '../std/part.ts'
 import './network.ts'
 
-registerPart('control-plane', { ...controlPlane, ...queries, ...scheduler, ...presets, ...knownFlags })
+registerPart('control-plane', {
+  ...controlPlane,
+  ...queries,
+  ...scheduler,
+  ...presets,
+  ...knownFlags,
+  ...staleApiServer,
+})

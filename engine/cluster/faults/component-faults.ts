@@ -27,6 +27,7 @@ import { boot, cancelPendingCrash, cancelScheduledFacts, withFaults } from './ma
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
 const configured = part<typeof import('../control-plane/configured-scheduler.ts')>('control-plane')
+const staleApiServer = part<typeof import('../control-plane/stale-api-server.ts')>('control-plane')
 
 type Crash = Extract<FaultFact, { type: 'component/crashed' }>
 
@@ -125,6 +126,10 @@ export function onComponentFault(world: World, fact: Exclude<FaultFact, MachineF
     }
     case 'cloud/touched':
       return applyCloudOperation(world, migrateCloudOperation(fact.deed))
+    case 'apiserver/stalled':
+    case 'apiserver/listed':
+    case 'apiserver/resumed':
+      return staleApiServer().onStaleApiServer(world, fact)
     case 'calm/restored':
       return healAllFaults(world)
   }
