@@ -52,6 +52,8 @@ test.each([
   ['{expect: [{always: 3}]}', 'spec.expect[0].always: must be a string'],
   ['{expect: [{always: pods.size()}]}', 'must be true or false, but has the type int'],
   ['{expect: [{always: "pods.all(p, p.fase == 1)"}]}', "undefined field 'fase' at column 14"],
+  ['{expect: [{steady: ready}]}', 'must be an integer, but has the type bool'],
+  [`{${READY}, overload: {for: 1m}}`, 'missing required field "cpuPercent"'],
   ['{expect: [{always: redy}]}', 'Did you mean "ready"?'],
   ['{expect: [{eventually: ready, within: soon}]}', 'spec.expect[0].within: "soon" is not a duration'],
   ['{expect: [{when: ready}]}', 'spec.expect[0].then: is required with "when"'],

@@ -1,15 +1,18 @@
 /** Reads `kind: Check`: validates it, fills in the defaults and compiles its conditions. */
 import { DEFAULT_PRESET } from '../../cluster/presets/presets.ts'
+import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { parseDuration } from '../../std/duration.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
+import type { NodePool } from '../config/config.ts'
 import type { Choice } from '../lints/lints.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { type FieldProblem, validate } from '../schema/problems.ts'
 import { pathAsWritten, withStandardNames } from './aliases.ts'
 import { type Condition, compileCondition } from './expression.ts'
-import { FAULT_KINDS, type Fault, type FaultKind, hasDuration } from './faults.ts'
+import { DEFAULT_FAULT_KINDS, type Fault, type FaultKind, hasDuration } from './faults.ts'
+import type { Overload } from './overload.ts'
 import { checkSchema, DEFAULTS, type ExpectationFields, type SpecFields, type StepFields } from './schema.ts'
 
 export { MAX_RUNS } from './schema.ts'
@@ -46,6 +49,7 @@ type Property =
   | { readonly is: 'always' | 'never' | 'sometimes'; readonly condition: Condition }
   | { readonly is: 'eventually'; readonly condition: Condition; readonly within: Millis; readonly for: Millis }
   | { readonly is: 'when'; readonly condition: Condition; readonly consequence: Condition; readonly within: Millis }
+  | { readonly is: 'steady'; readonly condition: Condition; readonly maxReversals: number }
   | { readonly is: 'converges'; readonly within: Millis; readonly for: Millis }
 
 export type Expectation = Property & {
@@ -62,6 +66,9 @@ export interface CheckFile {
   readonly name: string
   readonly preset: string
   readonly addOns: readonly string[]
+  readonly nodes?: readonly NodePool[]
+  readonly images?: readonly ImageRule[]
+  readonly overload?: Overload
   /** If empty, the manifests are the other documents of the file. */
   readonly manifests: readonly string[]
   /** In the order of their times. */
@@ -155,7 +162,7 @@ function readSteps(reader: Reader, all: readonly StepFields[]): readonly Step[] 
 
 function readCondition(reader: Reader, text: string | undefined, path: Path): Condition | undefined {
   if (text === undefined) return fail(reader, path, 'is required with "when"', 'Add the condition that must follow.')
-  const compiled = compileCondition(text)
+  const compiled = compileCondition(text, path.at(-1) === 'steady' ? 'int' : 'bool')
   return 'evaluate' in compiled ? compiled : fail(reader, path, compiled.message, compiled.fix!)
 }
 
@@ -168,6 +175,7 @@ const FORMS = {
   stable: ['within', 'for'],
   when: ['then', 'within'],
   converges: ['within', 'for'],
+  steady: ['maxReversals'],
 } as const
 
 type Form = keyof typeof FORMS
@@ -176,6 +184,8 @@ function readProperty(reader: Reader, fields: ExpectationFields, form: Form, pat
   const within = fields.within ?? millis(DEFAULTS.within)
   if (form === 'converges') return { is: form, within, for: fields.for ?? millis(DEFAULTS.convergesFor) }
   const condition = readCondition(reader, fields[form], [...path, form])
+  if (form === 'steady')
+    return condition && { is: form, condition, maxReversals: fields.maxReversals ?? DEFAULTS.maxReversals }
   if (form === 'when') {
     const consequence = readCondition(reader, fields.then, [...path, 'then'])
     return condition && consequence && { is: form, condition, consequence, within }
@@ -213,17 +223,26 @@ function readExpectation(reader: Reader, spec: SpecFields, index: number): Expec
 }
 
 const readBudget = ({ kinds = [], ...limits }: NonNullable<SpecFields['faults']>): FaultBudget => ({
-  kinds: kinds.length > 0 ? [...new Set(kinds)] : FAULT_KINDS,
+  kinds: kinds.length > 0 ? [...new Set(kinds)] : DEFAULT_FAULT_KINDS,
   areKindsListed: kinds.length > 0,
   max: limits.max ?? DEFAULTS.maxFaults,
   minInterval: limits.minInterval ?? millis(DEFAULTS.minInterval),
   maxDuration: limits.maxDuration ?? millis(DEFAULTS.maxDuration),
 })
 
+const readOverload = (fields: NonNullable<SpecFields['overload']>): Overload => ({
+  cpuPercent: fields.cpuPercent,
+  for: fields.for ?? millis(DEFAULTS.overloadFor),
+  downtime: fields.downtime ?? millis(DEFAULTS.downtime),
+})
+
 const readSpec = (reader: Reader, name: string, spec: SpecFields): CheckFile => ({
   name,
   preset: spec.cluster ?? DEFAULT_PRESET,
   addOns: spec.addOns ?? [],
+  ...(spec.nodes && { nodes: spec.nodes }),
+  ...(spec.images && { images: spec.images }),
+  ...(spec.overload && { overload: readOverload(spec.overload) }),
   manifests: spec.manifests ?? [],
   steps: readSteps(reader, spec.steps ?? []),
   faults: spec.faults && readBudget(spec.faults),

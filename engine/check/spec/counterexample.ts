@@ -46,7 +46,7 @@ function replay(check: CheckFile, { initial }: Run): Replay {
 }
 
 function outageOf(run: Run, { monitor: { expectation }, snapshot }: Violation): Counterexample['outage'] {
-  if (expectation.is === 'converges') return undefined
+  if (expectation.is === 'converges' || expectation.is === 'steady') return undefined
   const hasEnded = continueRun(run, MAX_OUTAGE, (state) => isGoodState(expectation, state))
   return { duration: run.world.now - snapshot.world.now, hasEnded }
 }

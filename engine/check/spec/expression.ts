@@ -12,7 +12,7 @@ import { isErrorValue } from '../../lang/cel/values.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { explain } from './explain.ts'
 import { createLibrary, isPartial, kindNamed, type Library, newContext } from './library.ts'
-import { objectAt, readinessAt, type Snapshot, visibleObjects } from './objects.ts'
+import { objectAt, readinessAt, runningPods, type Snapshot, visibleObjects } from './objects.ts'
 import type { Problem } from './problem.ts'
 import { type Reference, referencesIn } from './references.ts'
 import { allNodes, freeNames } from './syntax.ts'
@@ -24,6 +24,8 @@ export interface Evaluation {
   readonly mustHold: boolean
   /** The condition is true for some choice of endpoints. */
   readonly mayHold: boolean
+  /** The value of an integer expression. */
+  readonly count?: number
   readonly error?: string
   /** The result depends on something that is not modelled. */
   readonly unmodelled?: Problem
@@ -57,6 +59,7 @@ function evaluateNow(root: Node, library: Library, snapshot: Snapshot): Omit<Cac
   const evaluation = {
     mustHold: first === true && second === true,
     mayHold: first === true || second === true,
+    ...(typeof first === 'bigint' && { count: Number(first) }),
     ...(isErrorValue(first) && { error: first.errorMessage }),
     ...(unmodelled && { unmodelled }),
   }
@@ -67,6 +70,7 @@ function evaluateNow(root: Node, library: Library, snapshot: Snapshot): Omit<Cac
 function inputsOf(root: Node, kinds: readonly ServedKind[]): (snapshot: Snapshot) => readonly unknown[] {
   const names = allNodes(root).flatMap((node) => ('name' in node && node.is !== 'field' ? [node.name] : []))
   const uses = (...wanted: readonly string[]) => names.some((name) => wanted.includes(name))
+  if (uses('runningPods')) return ({ world }) => [world.server.store, world.machines, world.faults]
   if (uses('events', 'objects')) return ({ world }) => [world.server.store]
   if (uses('ready', 'rolledOut')) return ({ world }) => [world.server.store.collections]
   const resources = kinds.map(resourceNameOf)
@@ -98,7 +102,7 @@ function compileError(problem: string, library: Library): Problem {
 const unreadyObjects = ({ world, applied }: Snapshot): readonly KubeObject[] =>
   applied.filter((ref) => readinessAt(world, ref).is === 'not ready').flatMap((ref) => objectAt(world, ref) ?? [])
 
-export function compileCondition(text: string): Condition | Problem {
+export function compileCondition(text: string, type: 'bool' | 'int' = 'bool'): Condition | Problem {
   const root = parse(text)
   const names = 'is' in root ? [...new Set(freeNames(root))] : []
   const [kinds, readsReady] = [names.flatMap((name) => kindNamed(name) ?? []), names.includes('ready')]
@@ -106,13 +110,16 @@ export function compileCondition(text: string): Condition | Problem {
   const variables = { ready: BOOL, ...Object.fromEntries(kinds.map((kind) => [kind.plural, listOf(jsonType(kind))])) }
   const program = compile(text, { variables, functions: library.functions })
   if (isCompileFailure(program)) return compileError(program.problem, library)
-  if (typeText(program.type) !== 'bool')
+  if (type === 'int' && typeText(program.type) !== type)
+    return { message: `must be an integer, but has the type ${typeText(program.type)}`, fix: 'Use size() or int().' }
+  if (typeText(program.type) !== type)
     return { message: `must be true or false, but has the type ${typeText(program.type)}`, fix: 'Add a comparison.' }
   const references = referencesIn(root as Node, library)
   const subjects = (snapshot: Snapshot): readonly KubeObject[] => {
     const named = references.flatMap((reference) => reference.subjects?.(snapshot) ?? [])
     const listed = named.length > 0 ? [] : kinds.flatMap((kind) => visibleObjects(snapshot.world, resourceNameOf(kind)))
-    return [...named, ...listed, ...(readsReady ? unreadyObjects(snapshot) : [])]
+    const running = /\brunningPods\(/.test(text) ? runningPods(snapshot.world) : []
+    return [...named, ...listed, ...running, ...(readsReady ? unreadyObjects(snapshot) : [])]
   }
   return {
     text,

@@ -21,6 +21,8 @@ interface Definition {
   readonly targetType: TargetType
   /** It interrupts a program, so the search injects it right after each write of that program. */
   readonly interruptsWrites?: true
+  /** Kubernetes rules it out by default, so a Check must name it. */
+  readonly isOptIn?: true
   readonly inject: (fault: Fault, world: World) => readonly Fact[]
   readonly recover?: (fault: Fault) => Fact
 }
@@ -108,6 +110,14 @@ const DEFINITIONS = {
     inject: ({ target }) => [{ type: 'watch/stalled', client: target }],
     recover: ({ target }) => ({ type: 'watch/resumed', client: target }),
   },
+  StaleKubeletRestart: {
+    description:
+      'An API server stops updating its cache. When the fault ends, a kubelet restarts and lists its Pods from that cache.',
+    targetType: 'node',
+    isOptIn: true,
+    inject: ({ target }) => [{ type: 'apiserver/stalled', node: target }],
+    recover: ({ target }) => ({ type: 'apiserver/listed', node: target }),
+  },
 } satisfies Readonly<Record<string, Definition>>
 
 export type FaultKind = keyof typeof DEFINITIONS
@@ -115,6 +125,8 @@ export type FaultKind = keyof typeof DEFINITIONS
 export const FAULT_KINDS = Object.keys(DEFINITIONS) as readonly FaultKind[]
 
 const definitionOf = (kind: FaultKind): Definition => DEFINITIONS[kind]
+
+export const DEFAULT_FAULT_KINDS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !definitionOf(kind).isOptIn)
 
 export const describeFault = (kind: FaultKind): string => definitionOf(kind).description
 

@@ -17,6 +17,7 @@ import {
   nameOf,
   pendingRollout,
   readinessOf,
+  runningPods,
   type Snapshot,
   visibleObjects,
   workloadsNamed,
@@ -169,6 +170,7 @@ const functionTable = (context: () => Context, probe: Library['probe'], readsSta
   'list(A).labelled(string): list(A)': (objects: readonly Value[], selector: string) =>
     withMatcher(selector, (matches) => objects.filter((value) => objectsIn(value).some(matches))),
   'objects(string): list(dyn)': (resource: string) => customObjects(context(), resource, readsStatus),
+  'runningPods(): list(dyn)': () => runningPods(context().snapshot.world).map(celValueOf),
   'rolledOut(): bool': () => isRolledOut(workloadsFor(context().snapshot.world, undefined)),
   'rolledOut(dyn): bool': (workload: Value) => isRolledOut(workloadsFor(context().snapshot.world, workload)),
   'answers(string): bool': (destination: string) => isAnswered(context(), destination, probe(destination)),

@@ -20,6 +20,8 @@ export interface Monitor {
   /** `converges`: the store revision that was last seen, and the object that changed last. */
   revision?: number
   changed?: KubeObject
+  /** `steady`: the first value, each value at which it changed direction, and the current value. */
+  turns?: readonly number[]
   unmodelled?: Problem
 }
 
@@ -86,8 +88,28 @@ function observeConvergence(monitor: Monitor, { world }: Snapshot): Problem | un
   return undefined
 }
 
+function withValue(turns: readonly number[], value: number): readonly number[] {
+  const [previous, last] = [turns.at(-2), turns.at(-1)]
+  if (value === last) return turns
+  const isSameDirection = previous !== undefined && last! > previous === value > last!
+  return [...(isSameDirection ? turns.slice(0, -1) : turns), value]
+}
+
+function observeSteadiness(monitor: Monitor, snapshot: Snapshot): Problem | undefined {
+  const { condition, maxReversals } = monitor.expectation as Of<'steady'>
+  const { count, error } = evaluate(monitor, condition, snapshot)
+  monitor.isReached = true
+  if (count === undefined) return { message: `${condition.text} cannot be evaluated: ${error}` }
+  monitor.turns = withValue(monitor.turns ?? [], count)
+  if (monitor.turns.length - 2 <= maxReversals) return undefined
+  return { message: `the value oscillates: ${monitor.turns.join(', ')}` }
+}
+
 /** Whether the state is one that the expectation wants. A condition that cannot be evaluated never is. */
-export function isGoodState(expectation: Exclude<Expectation, Of<'converges'>>, snapshot: Snapshot): boolean {
+export function isGoodState(
+  expectation: Exclude<Expectation, Of<'converges' | 'steady'>>,
+  snapshot: Snapshot,
+): boolean {
   const condition = expectation.is === 'when' ? expectation.consequence : expectation.condition
   const { mustHold, mayHold, error } = condition.evaluate(snapshot)
   return expectation.is === 'never' ? !mayHold && error === undefined : mustHold
@@ -109,6 +131,8 @@ export function observe(monitor: Monitor, snapshot: Snapshot, isSettled: boolean
     case 'sometimes':
       monitor.isReached ||= evaluate(monitor, expectation.condition, snapshot).mayHold
       return undefined
+    case 'steady':
+      return observeSteadiness(monitor, snapshot)
     case 'when':
       return observeResponse(monitor, snapshot, isSettled)
     case 'eventually':

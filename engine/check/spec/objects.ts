@@ -4,6 +4,8 @@ import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { DaemonSet, Deployment, StatefulSet } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
+import { recordsIn } from '../../node/kubelet/compact-pod.ts'
+import { hasSorted, sortedValues } from '../../std/sorted.ts'
 import { judge, type Verdict } from '../manifests/readiness.ts'
 
 export interface ObjectRef {
@@ -23,6 +25,15 @@ export interface Snapshot {
 /** Objects in kube-system belong to the cluster, not to the application. */
 export const visibleObjects = (world: World, resource: ResourceName): readonly KubeObject[] =>
   listObjects(world.server.store, resource).filter(({ metadata }) => metadata.namespace !== 'kube-system')
+
+/** The Pods that have a running container on a node that is up, whether or not the API server still has them. */
+export const runningPods = ({ machines, faults }: World): readonly KubeObject[] =>
+  sortedValues(machines)
+    .filter(({ name }) => !hasSorted(faults.down, name))
+    .flatMap(recordsIn)
+    .filter(({ runtime }) => runtime.containers.some(({ state }) => state === 'running'))
+    .map(({ pod }) => pod)
+    .filter(({ metadata }) => metadata.namespace !== 'kube-system')
 
 /** `Pod web-1`, or `Pod shop/web-1` outside the default namespace. */
 export const nameOf = ({ kind, metadata: { namespace = 'default', name } }: KubeObject): string =>

@@ -260,6 +260,29 @@ describe('conditions', () => {
     expect(crashing.text).toContain('Pod a is still changing')
   })
 
+  test('steady counts changes of direction, not changes', () => {
+    const scale = (replicas: number) => `{run: "kubectl scale deploy/web --replicas=${replicas}"}`
+    const steps = `steps: [${[4, 6, 5, 2, 3].map(scale).join(', ')}]`
+    const allowing = (count: number) =>
+      once(`${steps}, expect: [{steady: "deployments[0].spec.replicas", maxReversals: ${count}}]`)
+    expect(allowing(1).text).toContain('the value oscillates: 3, 6, 2, 3')
+    expect(allowing(2).verdicts).toEqual(['held'])
+  })
+
+  test('a node crashes only if its overload lasts, and boots again', () => {
+    const cluster = 'nodes: [{cpu: 3}], images: [{match: "nginx:*", startup: 1m, cpu: {startup: 3, idle: 10m}}]'
+    const steps = 'steps: [{run: "kubectl scale deploy/web --replicas=2"}], duration: 3m'
+    const surviving = (time: string) =>
+      once(
+        `${cluster}, ${steps}, overload: {cpuPercent: 90, for: ${time}}, expect: [{always: "runningPods().size() > 0"}]`,
+        deployment('web', 1, PROBED),
+      )
+    expect(surviving('70s').verdicts).toEqual(['held'])
+    const { timeline, outage } = surviving('50s').counterexample!
+    expect(timeline.at(-2)).toMatchObject({ actor: 'overload', message: 'node-1 crashes' })
+    expect(outage!.hasEnded).toBe(true)
+  })
+
   test('stable is broken by a condition that keeps becoming false', () => {
     const flapping = 'steps: [{run: "while sleep 30; do kubectl rollout restart deploy/web; done &"}]'
     expect(once(`${flapping}, expect: [{eventually: rolledOut()}]`).verdicts).toEqual(['held'])
@@ -281,6 +304,10 @@ describe('counterexamples', () => {
     ControllerCrash: [QUICK, IN_TIME],
     KubeletCrash: ['steps: []', 'expect: [{always: "nodes.all(n, ready(n))"}]'],
     WatchDelay: [QUICK, IN_TIME],
+    StaleKubeletRestart: [
+      'steps: [{run: "kubectl scale deploy/web --replicas=0"}]',
+      'expect: [{steady: runningPods().size()}]',
+    ],
   }
 
   test.each(FAULT_KINDS)('the printed steps of %s fail again, at the same time', (kind) => {

@@ -68,7 +68,7 @@ function unknownImages({ steps }: CheckFile, { config }: Environment, report: Re
   return steps.flatMap((step) => {
     if (!('image' in step) || matches.includes(step.image)) return []
     const message = `the Config has no image rule with \`match: ${step.image}\``
-    const fix = didYouMean(step.image, matches) ?? 'Add the rule to "images" in kubefold.yaml.'
+    const fix = didYouMean(step.image, matches) ?? 'Add the rule to "images" in the Check or in kubefold.yaml.'
     return [report('invalid-check', { message, fix, path: [...step.path!, 'image'] })]
   })
 }
@@ -187,13 +187,20 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
 
 const NOT_RUN = { runs: 0, assumptions: [], linted: [] } as const
 
-function runValidCheck(check: CheckFile, options: CheckOptions): Outcome {
+/** The Check's own nodes and image rules take precedence over those of the Config. */
+function environmentOf({ nodes, images = [] }: CheckFile, environment = DEFAULT_ENVIRONMENT): Environment {
+  const { config } = environment
+  return { ...environment, config: { ...config, ...(nodes && { nodes }), images: [...images, ...config.images] } }
+}
+
+function runValidCheck(check: CheckFile, given: CheckOptions): Outcome {
+  const options = { ...given, environment: environmentOf(check, given.environment) }
   const report = reporterFor(options.manifest)
   const inputs = options.inputsOf(check)
   const findings = [
     ...inputs.findings,
     ...emptyManifests(check, inputs, report),
-    ...unknownImages(check, options.environment ?? DEFAULT_ENVIRONMENT, report),
+    ...unknownImages(check, options.environment, report),
     ...sampleFiles(check, inputs, report),
   ]
   if (findings.some((finding) => isError(finding) || finding.isInconclusive))

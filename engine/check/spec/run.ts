@@ -30,6 +30,13 @@ import {
 import { type Fault, type FaultKind, injectionFacts, recoveryFacts, targetsOf } from './faults.ts'
 import { deadlineOf, type Monitor, newMonitor, observe } from './monitor.ts'
 import type { Snapshot } from './objects.ts'
+import {
+  nextOverloadTime,
+  type OverloadEvent,
+  type OverloadEvents,
+  takeOverloadEvent,
+  trackOverload,
+} from './overload.ts'
 import type { Problem } from './problem.ts'
 import { findTarget, missingTarget } from './targets.ts'
 
@@ -47,6 +54,7 @@ export interface RunObserver {
   readonly onFact?: (before: World, after: World, fact: Fact) => void
   readonly onStep?: (step: Step, now: Millis) => void
   readonly onRecovery?: (fault: Fault, now: Millis) => void
+  readonly onOverload?: (event: OverloadEvent) => void
 }
 
 export interface Violation {
@@ -83,6 +91,7 @@ export interface Run {
   readonly problems: StepProblem[]
   /** Commands run one after another. */
   readonly queue: Command[]
+  readonly overloads: OverloadEvents
   active: (Command & { readonly outputStart: number }) | undefined
   schedule: Scheduled[]
   world: World
@@ -120,6 +129,8 @@ function openGate(run: Run, gate: string | undefined): void {
 
 function moveTo(run: Run, world: World, fact: Fact): void {
   run.observer.onFact?.(run.world, world, fact)
+  if (run.check.overload && world.machines !== run.world.machines)
+    trackOverload(run.overloads, run.check.overload, world)
   run.world = world
   observeAll(run)
 }
@@ -164,16 +175,24 @@ function nextDeadline({ monitors, stopWhen }: Run): Millis {
   return earliest
 }
 
+function performOverloads(run: Run): void {
+  const event = run.isStopped ? undefined : takeOverloadEvent(run.overloads, run.world.now)
+  if (!event) return
+  run.observer.onOverload?.(event)
+  performAll(run, event.is === 'crash' ? injectionFacts(run.world, event.fault) : recoveryFacts(event.fault))
+}
+
 /** Simulates up to `until`, or until `isDone`. The clock also stops at each deadline of an expectation. */
 function advance(run: Run, until: Millis, isDone?: () => boolean): void {
   for (runCommands(run); !run.isStopped && !isDone?.(); runCommands(run)) {
-    const limit = Math.min(until, nextDeadline(run))
+    const limit = Math.min(until, nextDeadline(run), nextOverloadTime(run.overloads))
     if ((nextDue(run.world.agenda) ?? Number.POSITIVE_INFINITY) <= limit) {
       moveTo(run, ...stepWithFact(run.world)!)
       continue
     }
     run.world = { ...run.world, now: Math.max(run.world.now, limit) }
     observeAll(run, true)
+    performOverloads(run)
     if (limit === until) return
   }
 }
@@ -257,6 +276,7 @@ function newRun(check: CheckFile, initial: InitialState, added: readonly Searche
     injected: [],
     problems: [],
     queue: [],
+    overloads: new Map(),
     active: undefined,
     schedule: mergeSteps(check.steps, added).map((step) => ({ at: step.at, step })),
     world: initial.world,
@@ -274,6 +294,7 @@ export function runOnce(
   observer: RunObserver = {},
 ): Run {
   const run = newRun(check, initial, added, observer)
+  if (check.overload) trackOverload(run.overloads, check.overload, run.world)
   openGate(run, GATES.deployed)
   followSchedule(run)
   advance(run, initial.world.now + durationOf(check))

@@ -2,6 +2,8 @@
 import { z } from 'zod'
 import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
 import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/presets.ts'
+import { imageRule } from '../config/images-schema.ts'
+import { nodePools } from '../config/nodes-schema.ts'
 import { lintChoice } from '../config/schema.ts'
 import { duration as anyDuration } from '../schema/scalars.ts'
 import { FAULT_KINDS } from './faults.ts'
@@ -24,6 +26,9 @@ export const DEFAULTS = {
   stableFor: '2m',
   /** Longer than the longest crash back-off and the default scale-down window of an HPA. */
   convergesFor: '6m',
+  maxReversals: 0,
+  overloadFor: '30s',
+  downtime: '2m',
   /** The time after the last step. */
   afterSteps: '2m',
 } as const
@@ -51,15 +56,28 @@ const step = z.strictObject({
   fault: field(faultKind, 'A fault to inject.'),
   target: field(text, 'For `fault`: a node, two nodes, a controller, or a Pod by name or label selector.', 'node-1'),
   duration: defaulted(duration, 'For `fault`: the time until it is repaired.', DEFAULTS.faultDuration),
-  image: field(text, 'The `match` of an image rule in the Config, whose start-up time this step sets.'),
+  image: field(text, 'The `match` of an image rule, whose start-up time this step sets.'),
   startup: field(duration, 'For `image`: the start-up time of containers that start from now on.', '20s'),
 })
 
 const faults = z.strictObject({
-  kinds: field(z.array(faultKind), 'The kinds of fault. By default, all of them.', ['NodeCrash', 'PodDeletion']),
+  kinds: field(z.array(faultKind), 'The kinds of fault. By default, all but `StaleKubeletRestart`.', [
+    'NodeCrash',
+    'PodDeletion',
+  ]),
   max: defaulted(z.int().min(1).max(MAX_FAULTS), 'The maximum number of faults in one run.', DEFAULTS.maxFaults),
   minInterval: defaulted(duration, 'The minimum time from the end of one fault to the next.', DEFAULTS.minInterval),
   maxDuration: defaulted(duration, 'The maximum duration of a fault.', DEFAULTS.maxDuration),
+})
+
+const overload = z.strictObject({
+  cpuPercent: z
+    .number()
+    .positive()
+    .max(100)
+    .meta({ description: 'The share of the CPU of a node at which it is overloaded.', examples: [95] }),
+  for: defaulted(duration, 'How long a node survives the overload.', DEFAULTS.overloadFor),
+  downtime: defaulted(duration, 'The time until it boots again.', DEFAULTS.downtime),
 })
 
 const expectation = z.strictObject({
@@ -74,6 +92,12 @@ const expectation = z.strictObject({
   // biome-ignore lint/suspicious/noThenProperty: it is a field of the file format
   then: field(text, 'The condition that follows `when`.', 'ready'),
   converges: field(z.literal(true), 'Objects stop changing `within` a time and stay unchanged `for` a time.'),
+  steady: field(text, 'An integer expression whose value does not oscillate.', 'pods.size()'),
+  maxReversals: defaulted(
+    z.int().min(0),
+    'For `steady`: how often the value may change direction.',
+    DEFAULTS.maxReversals,
+  ),
   within: defaulted(duration, 'The deadline of `eventually`, `stable`, `when` and `converges`.', DEFAULTS.within),
   for: field(
     duration,
@@ -90,6 +114,13 @@ const spec = z.strictObject({
   ),
   cluster: defaulted(z.enum(Object.keys(PRESETS)), 'The cluster preset.', DEFAULT_PRESET),
   addOns: field(z.array(z.enum(ADD_ON_NAMES)), 'Add-ons that are installed before the manifests.'),
+  nodes: field(nodePools, 'The node pools. They replace those of the Config and of the preset.', [
+    { count: 3, cpu: 4 },
+  ]),
+  images: field(z.array(imageRule), 'How containers behave. These rules come before those of the Config.', [
+    { match: 'ghcr.io/acme/web:*', startup: '20s' },
+  ]),
+  overload: field(overload, 'Makes nodes crash when their containers use too much CPU.'),
   steps: field(z.array(step), 'What happens in every run. A step has one of `run`, `fault` and `image`.'),
   faults: field(faults, 'Faults whose kind, target, time and duration the search varies.'),
   expect: z

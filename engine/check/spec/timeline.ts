@@ -47,6 +47,8 @@ export const recorder = (entries: RecordedEntry[], start: Millis): RunObserver =
   onStep: (step, now) => entries.push({ at: now - start, ...stepEntry(step) }),
   onRecovery: ({ fault, target }, now) =>
     hasDuration(fault) && entries.push({ at: now - start, actor: 'fault', message: `${fault} on ${target} ends` }),
+  onOverload: ({ at, is, fault: { target } }) =>
+    entries.push({ at: at - start, actor: 'overload', message: `${target} ${is === 'crash' ? 'crashes' : 'boots'}` }),
   onFact: (before, after, fact) => {
     for (const change of objectChangesSince(after.server.store, before.server.store.revision) ?? []) {
       const message = describeChange(change.before, change.after)
