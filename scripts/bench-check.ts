@@ -19,7 +19,7 @@ function manifestFile(copies: number): string {
   return file
 }
 
-interface Command {
+export interface Command {
   readonly name: string
   readonly argv: readonly string[]
 }
@@ -43,7 +43,7 @@ function cpuSeconds({ name, argv }: Command): number {
 type OnProgress = (text: string) => void
 
 /** The best CPU time of two commands, which run in turn. */
-function compare(one: Command, other: Command, rounds: number, onProgress: OnProgress): Measured {
+export function compare(one: Command, other: Command, rounds: number, onProgress: OnProgress): Measured {
   const times = Array.from({ length: rounds }, (_item, round) =>
     [one, other].map((command) => {
       onProgress(`${command.name}, round ${round + 1} of ${rounds}`)

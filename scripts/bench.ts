@@ -13,6 +13,7 @@ import { buildSync } from 'esbuild'
 import { startProgress } from '../cli/progress.ts'
 import { LONG_RUNS } from '../tests/bench/long-run-workloads.ts'
 import { CHECK_GOALS } from './bench-check.ts'
+import { GALLERY_GOAL } from './bench-gallery.ts'
 import { build } from './build/main.ts'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
@@ -37,6 +38,7 @@ Benchmarks the engine and compares the results with its goals:
   check      kubefold check on the same objects against kube-score
   growth     kubefold check on 1,995 objects against 490
   scenarios  kubefold check --scenarios all against a plain check, on 35 objects
+  kivi       finding and shrinking a Kivi case against a plain check of its manifests, for the worst of the eight
 
   --only LIST   only these, separated by commas
   --json        one JSON object on standard output: {"G1": ratio, ...}
@@ -360,6 +362,7 @@ const GOALS: readonly Goal[] = [
     measure: (_sizes, onProgress) => measureFirstLoad(onProgress, ({ requests }) => requests!),
   },
   ...CHECK_GOALS,
+  GALLERY_GOAL,
 ]
 
 const meets = ({ better }: Goal, value: number, bound: number): boolean =>

@@ -10,7 +10,6 @@ const FOLDER = join(import.meta.dirname, 'checks')
 /** What the report of each defective example contains. */
 const BROKEN: Readonly<Record<string, RegExp>> = {
   'all-on-one-node': /ready\(\)\.size\(\) is 0\n.*fault: NodeCrash, target: node-1/s,
-  'bad-image-stays': /StatefulSet db is not ready: 2 of 3 replicas.*\n.*redis:nope/,
   'controller-sends-twice': /jobs\.size\(\) is 2\n.*fault: ContainerCrash, target: default\/postmaster/s,
   'drain-without-end': /it does not hold for Pod web-/,
   'jobs-pile-up': /\.size\(\) is 3/,

@@ -280,6 +280,16 @@ export function startOver(origin = stage?.origin): void {
   restart({ type: 'start', origin })
 }
 
+/** Replaces the session with a recorded one. */
+export function openRecording(text: string): void {
+  if (!stage) return
+  savedSession = undefined
+  slot?.save(undefined)
+  removeLinkFromUrl()
+  setState({ ...INITIAL_STATE, pane: state.pane })
+  restart({ type: 'open', text, origin: stage.origin })
+}
+
 /** After a crash, replays all actions except the last. */
 export function reopenWithoutLast(): void {
   const actions = savedSession?.deeds.slice(0, -1) ?? []

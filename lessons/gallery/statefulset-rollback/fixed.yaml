@@ -1,16 +1,14 @@
-# After reverting the image, the broken Pod must be deleted too.
+# After the image is reverted, the broken Pod is deleted too.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
-  name: bad-image-removed
+  name: statefulset-rollback-fixed
 spec:
   steps:
-  - after: 5s
-    run: kubectl set image statefulset/db db=redis:nope
+  - run: kubectl set image statefulset/db db=redis:nope
   - after: 1m
     run: kubectl set image statefulset/db db=redis:7
-  - after: 5s
-    run: kubectl delete pod db-2
+  - run: kubectl delete pod db-2
   expect:
   - eventually: ready
     because: the bad image was reverted

@@ -1,13 +1,11 @@
-# A StatefulSet is updated to an image that does not exist. Reverting does not help: the controller waits for the broken Pod.
-# https://github.com/kubernetes/kubernetes/issues/67250
+# kubernetes#67250. Reverting a bad image does not help, because the controller waits for the broken Pod.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
-  name: bad-image-stays
+  name: statefulset-rollback
 spec:
   steps:
-  - after: 5s
-    run: kubectl set image statefulset/db db=redis:nope
+  - run: kubectl set image statefulset/db db=redis:nope
   - after: 1m
     run: kubectl set image statefulset/db db=redis:7
   expect:

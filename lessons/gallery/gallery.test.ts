@@ -1,0 +1,49 @@
+/** Each failure of the gallery is found for its published cause, its recording replays it, and its fixed twin holds. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { openShared } from '../../engine/cluster/history.ts'
+import { presetWorld } from '../../engine/cluster/presets/presets.ts'
+import { isValidFact } from '../../engine/library/facts.ts'
+import { runGalleryCheck } from '../site/components/gallery/counterexample.ts'
+
+/** What the timeline of each counterexample contains. */
+const CAUSES: Readonly<Record<string, RegExp>> = {
+  'hpa-startup-burst': /horizontal-pod-autoscaler: Deployment web is scaled from 6.*oscillates: 1, 6, \d$/s,
+  'apply-resets-replicas': /kubectl: Deployment web is scaled from 3 to 1.*size\(\) is [12]$/s,
+  'conflicting-spread-constraints': /scaled from 5 to 6.*3 node\(s\) didn't match pod topology spread constraints/s,
+  'cascading-node-failure': /^fault: NodeCrash on node-\d for 5m\d+s.*overload: node-\d crashes.*size\(\) is 1$/s,
+  'maintenance-with-soft-spread':
+    /^fault: NodeDrain on node-\d for 1s.*NodeDrain on node-\d for 1s(\n.* is terminating){2}/s,
+  'node-name-and-taint': /(taint-eviction-controller: Pod \S+ is terminating.*){3}oscillates/s,
+  'statefulset-rollback': /ImagePullBackOff.*db=redis:7\n.*StatefulSet db is not ready: 2 of 3 replicas/s,
+  'budget-blocks-unhealthy-pods': /CrashLoopBackOff.*kubectl drain node-1.*size\(\) is 1$/s,
+  'stale-kubelet-read': /^fault: StaleKubeletRestart on node-\d for 2\ds.*Pod db-0 is deleted.*size\(\) is 2$/s,
+}
+
+const read = (name: string, file: string): string => readFileSync(join(import.meta.dirname, name, file), 'utf8')
+
+test('every folder is tested', () => {
+  const folders = readdirSync(import.meta.dirname).filter((name) => !name.includes('.'))
+  expect(folders.sort()).toEqual(Object.keys(CAUSES).sort())
+})
+
+describe.each(Object.entries(CAUSES))('%s', (name, cause) => {
+  test('is found, shrunk and replayed', () => {
+    const { expectations, counterexample, shared } = runGalleryCheck(read(name, 'check.yaml'))
+    expect(expectations.map(({ verdict }) => verdict)).toEqual(['broken'])
+    expect(counterexample!.timeline.map(({ actor, message }) => `${actor}: ${message}`).join('\n')).toMatch(cause)
+    const replayed = openShared(shared!, presetWorld(shared!.preset, shared!.seed)!, isValidFact)
+    expect(replayed).toMatchObject({ world: { now: shared!.until } })
+  })
+
+  test('has a fixed twin that holds', () => {
+    const { expectations, findings, assumptions } = runGalleryCheck(read(name, 'fixed.yaml'))
+    expect(expectations.map(({ verdict }) => verdict)).toEqual(['held'])
+    expect([...findings, ...assumptions]).toEqual([])
+  })
+
+  test.each(['en.mdx', 'zh-cn.mdx'])('%s shows both Checks and links to the source', (file) => {
+    expect(read(name, file)).toMatch(/<Counterexample \/>.*<FixedTwin \/>.*\]\(https:\/\/github\.com\//s)
+  })
+})

@@ -1,0 +1,13 @@
+/** Runs a Check of the gallery, so that its page shows what the current engine finds. */
+import { readManifests } from '../../../../engine/check/manifests/manifest.ts'
+import { withoutChecks } from '../../../../engine/check/spec/inputs.ts'
+import type { CheckResult } from '../../../../engine/check/spec/result.ts'
+import { runCheck } from '../../../../engine/check/spec/run-check.ts'
+import '../../../../engine/parts/index.ts'
+
+/** The Check is the first document, and the others are its manifests. */
+export function runGalleryCheck(text: string): CheckResult {
+  const { manifests } = readManifests(text, 'check.yaml')
+  const inputs = { manifests: withoutChecks(manifests), files: {}, findings: [] }
+  return runCheck({ manifest: manifests[0]!, inputsOf: () => inputs, seed: 1 })
+}
