@@ -3,7 +3,7 @@
  * their methods, so they combine with those of the user's copy. The published types refer to the user's copy.
  */
 import fc, { type Arbitrary } from 'fast-check'
-import { FAULT_KINDS, targetTypeOf } from '../../check/spec/faults.ts'
+import { DEFAULT_FAULT_KINDS, FAULT_KINDS, targetTypeOf } from '../../check/spec/faults.ts'
 import { DURATION, fail, integer, millisOf, requireKnown, requireOptions, STRINGS, type } from '../arguments.ts'
 import type { Fault, FaultKind, FaultOptions, PlanOptions, PlanStep } from './fault-types.ts'
 
@@ -22,7 +22,7 @@ function targets(kind: FaultKind, { nodes, controllers }: FaultOptions): Arbitra
 
 function faultArbitrary(call: string, options: FaultOptions): Arbitrary<Fault> {
   const duration = fc.nat(Math.floor(millisOf(call, options.maxDuration ?? '2m')))
-  const choices = (options.kinds ?? FAULT_KINDS).flatMap((fault): Arbitrary<Fault>[] => {
+  const choices = (options.kinds ?? DEFAULT_FAULT_KINDS).flatMap((fault): Arbitrary<Fault>[] => {
     requireKnown(call, 'fault', fault, FAULT_KINDS)
     const target = targets(fault, options)
     if (!target && options.kinds) fail(`${call}: ${fault} needs two nodes. Add one to the option "nodes".`)

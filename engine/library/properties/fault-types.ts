@@ -11,6 +11,7 @@ export type FaultKind =
   | 'ControllerCrash'
   | 'KubeletCrash'
   | 'WatchDelay'
+  | 'StaleKubeletRestart'
 
 export interface Fault {
   readonly fault: FaultKind
