@@ -97,7 +97,7 @@ function swarmOf(scene: Scene, { workloads = WORKLOADS, faults }: PresetOptions)
   }
 }
 
-/** Everything of a search but its seed and its number of runs. The preset must have a cluster. */
+/** Everything of a search but its seed and its number of runs. */
 export function presetTask(preset: string, options: PresetOptions = {}): Omit<SearchTask, 'runs' | 'seed'> {
   const { world } = initialHistory(preset, 0)
   const scene = sceneOf(world, [])

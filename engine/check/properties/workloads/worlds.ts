@@ -4,11 +4,13 @@
  */
 import type { Fact } from '../../../cluster/fact.ts'
 import { advanceHistory, applyAction, beginHistory, type History } from '../../../cluster/history.ts'
-import { presetWorld } from '../../../cluster/presets/presets.ts'
+import { PRESETS, presetWorld } from '../../../cluster/presets/presets.ts'
 import { HOME } from '../../../cluster/terminal/terminal.ts'
 import { boundedCache } from '../../../std/cache.ts'
-import { type Millis, seconds } from '../../../std/time.ts'
+import { sortedKeys } from '../../../std/sorted.ts'
+import { type Millis, minutes, seconds } from '../../../std/time.ts'
 import { WORKLOADS } from './catalog.ts'
+import { kubeadmInstall } from './kubeadm-install.ts'
 import type { Workload } from './workload.ts'
 
 export const CLUSTER_SEEDS = 2
@@ -42,6 +44,19 @@ function install(history: History, { name, manifest, addOns = [] }: Workload): H
   return advanceHistory(facts.reduce(applyAction, history), history.world.now + WARM_UP)
 }
 
+function withoutWorkloads(preset: string, seed: number): History {
+  const world = presetWorld(preset, seed)!
+  const lines = PRESETS[preset]!.bare ? kubeadmInstall(sortedKeys(world.machines)) : []
+  return lines.reduce(
+    (history, line) =>
+      advanceHistory(
+        applyAction(history, { type: 'line/entered', terminal: 'main', line }),
+        history.world.now + minutes(1),
+      ),
+    beginHistory(preset, seed, world),
+  )
+}
+
 const prepared = boundedCache<string, History>(600)
 
 /** Each world is built on the one without its last workload, so they share most of their time and memory. */
@@ -50,9 +65,7 @@ export function initialHistory(preset: string, seed: number): History {
   const found = prepared.get(key)
   if (found) return found
   const last = workloadsOf(seed).at(-1)
-  const history = last
-    ? install(initialHistory(preset, seed - bitOf(last)), last)
-    : beginHistory(preset, seed, presetWorld(preset, seed)!)
+  const history = last ? install(initialHistory(preset, seed - bitOf(last)), last) : withoutWorkloads(preset, seed)
   prepared.set(key, history)
   return history
 }
