@@ -29,6 +29,7 @@ Benchmarks the engine and compares the results with its goals:
   G5    400 Pods on 3 nodes: CPU of the peer @ngrok/webernetes against ours, both bundled, both started cold
   G7    heap for each running Pod of the large cluster, everything included
   G9    property runs a second: 3 nodes, 10 Pods, 200 facts, every invariant
+  explore  runs a CPU second of kubefold explore: 3 nodes, every workload and property, 1,000 runs
   long  CPU time of the last quarter of a simulated day or week against the second quarter, for the worst of six workloads
   long-heap  the heap at the end of those runs against the heap halfway
   size  what a lesson downloads in Chromium until the first kubectl command is answered: compressed bytes and requests
@@ -247,10 +248,10 @@ async function heap(sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
   return { value: bytes / 1024, details: `${bytes} bytes with ${pods} Pods` }
 }
 
-async function propertyRuns({ rounds }: Sizes, onProgress: OnProgress): Promise<Measured> {
+async function propertyRuns(script: string, { rounds }: Sizes, onProgress: OnProgress): Promise<Measured> {
   const candidate: Candidate = {
     name: 'property runs',
-    args: [bundled(bench('property-runs'))],
+    args: [bundled(bench(script))],
     cost: (metrics) => -metrics.runsPerSecond!,
   }
   const [best] = await runInterleaved([candidate], rounds, onProgress)
@@ -323,7 +324,16 @@ const GOALS: readonly Goal[] = [
     must: 1000,
     stretch: 3000,
     better: 'higher',
-    measure: propertyRuns,
+    measure: (sizes, onProgress) => propertyRuns('property-runs', sizes, onProgress),
+  },
+  {
+    name: 'explore',
+    title: 'whole-cluster runs a second',
+    unit: '',
+    must: 20,
+    stretch: 50,
+    better: 'higher',
+    measure: (sizes, onProgress) => propertyRuns('whole-cluster-runs', sizes, onProgress),
   },
   {
     name: 'long',
