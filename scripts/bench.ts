@@ -14,6 +14,7 @@ import { startProgress } from '../cli/progress.ts'
 import { LONG_RUNS } from '../tests/bench/long-run-workloads.ts'
 import { CHECK_GOALS } from './bench-check.ts'
 import { GALLERY_GOAL } from './bench-gallery.ts'
+import { JOBS_GOAL } from './bench-jobs.ts'
 import { build } from './build/main.ts'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
@@ -40,6 +41,7 @@ Benchmarks the engine and compares the results with its goals:
   growth     kubefold check on 1,995 objects against 490
   scenarios  kubefold check --scenarios all against a plain check, on 35 objects
   kivi       finding and shrinking a Kivi case against a plain check of its manifests, for the worst of the eight
+  jobs       runs of kubefold explore in the same real time, with two jobs against one
 
   --only LIST   only these, separated by commas
   --json        one JSON object on standard output: {"G1": ratio, ...}
@@ -373,6 +375,7 @@ const GOALS: readonly Goal[] = [
   },
   ...CHECK_GOALS,
   GALLERY_GOAL,
+  JOBS_GOAL,
 ]
 
 const meets = ({ better }: Goal, value: number, bound: number): boolean =>
