@@ -1,21 +1,21 @@
 /** The built-in properties, as `--only` selects them and `--list` prints them. */
-import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
+import { ALL_PROPERTIES } from '../../engine/check/properties/all.ts'
 import { descriptionOfProperty, type Property } from '../../engine/check/properties/property.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
 
 /** The properties that `--only` selects. The `sometimes` properties measure coverage, and are always included. */
 export function propertiesFor(args: ParsedArgs): readonly Property[] {
   const only = args.text('only')?.toLowerCase()
-  if (only === undefined) return PROPERTIES
-  const selected = PROPERTIES.filter(
+  if (only === undefined) return ALL_PROPERTIES
+  const selected = ALL_PROPERTIES.filter(
     (property) => !('sometimes' in property) && descriptionOfProperty(property).toLowerCase().includes(only),
   )
-  if (selected.length > 0) return [...selected, ...PROPERTIES.filter((property) => 'sometimes' in property)]
+  if (selected.length > 0) return [...selected, ...ALL_PROPERTIES.filter((property) => 'sometimes' in property)]
   throw new UsageError(`--only: no property contains "${only}". Use --list to see the properties`)
 }
 
 export function listProperties(args: ParsedArgs): number {
-  const rows = PROPERTIES.map((property) => ({
+  const rows = ALL_PROPERTIES.map((property) => ({
     kind: kindOf(property),
     sentence: descriptionOfProperty(property),
     because: property.because,
@@ -28,7 +28,7 @@ export function listProperties(args: ParsedArgs): number {
 const kindOf = (property: Property): string =>
   'always' in property
     ? 'always'
-    : 'eachStep' in property
+    : 'eachStep' in property || 'eachFact' in property
       ? 'each step'
       : 'eventually' in property
         ? 'eventually'
