@@ -15,13 +15,13 @@ export { check } from './library/check.ts'
 export type { CheckFiles, CheckInput, CheckOptions, CheckReport } from './library/check-types.ts'
 export { cluster, clusterFrom } from './library/cluster.ts'
 export type { ConfigInput, ImageOptions, NodePoolOptions } from './library/config-types.ts'
+export { isApiError } from './library/controller/api-error.ts'
+export { defineController } from './library/controller/define.ts'
 export {
   addFinalizer,
-  isApiError,
   removeFinalizer,
   setControllerReference,
-} from './library/controller/controllerutil.ts'
-export { defineController } from './library/controller/define.ts'
+} from './library/controller/metadata.ts'
 export type {
   ApiError,
   Client,

@@ -20,8 +20,8 @@ import { DELETE_OPTIONS, listPath } from '../objects.ts'
 import type { KubernetesObject } from '../resource-types.ts'
 import { collectionPath, objectPath, resolveResource, resolveTarget, type Target } from '../resources.ts'
 import type { ListOptions } from '../types.ts'
+import { isApiError } from './api-error.ts'
 import { withCachedObjects } from './cache.ts'
-import { isApiError } from './controllerutil.ts'
 import type {
   ApiError,
   Client,

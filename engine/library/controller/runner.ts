@@ -25,9 +25,9 @@ import { atOf, controllerStateOf, scheduleFact, storeOf, type World, withControl
 import { changesByListing, emptyStore, type LoggedChange, withoutHistory } from '../../etcd/store.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import { DURATION, either, fail, isRecord, millisOf, OBJECT, optional, requireFields, STRING } from '../arguments.ts'
+import { isApiError } from './api-error.ts'
 import { informerKey, keysFor, rewind, stalledAt } from './cache.ts'
 import { clientOf, newSession, readerOf, type Session } from './client.ts'
-import { isApiError } from './controllerutil.ts'
 import { SYNCHRONOUS } from './define.ts'
 import type { ControllerDefinition, ReconcileResult } from './types.ts'
 

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { always, eventually } from '../../check/properties/property.ts'
-import { type ControllerDefinition, defineController, type ExploreOptions, explore } from '../../index.ts'
+import {
+  always,
+  type ControllerDefinition,
+  defineController,
+  type ExploreOptions,
+  eventually,
+  explore,
+} from '../../index.ts'
 
 const source = (value: string) => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', labels: { value } } })
 const target = (data: object, name = 'a') => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data })
@@ -74,11 +80,13 @@ describe('explore', () => {
   })
 
   test('checks invariants after every write, and counts the runs that exercise them', () => {
-    const isBack = (object, world) =>
-      object.data?.value === '1' && world.now > 150_000 ? 'the value went back' : undefined
     const invariants = [
-      always('the value never goes back', { because: '', of: 'configmaps', broken: isBack }),
-      always('no Pod is harmed', { because: '', of: 'pods', broken: () => undefined }),
+      always('the value never goes back', {
+        of: 'configmaps',
+        holds: ({ data }, { now }) => data?.value !== '1' || now() < 150_000,
+        message: () => 'the value went back',
+      }),
+      always('no Job fails', { of: 'jobs', holds: () => true }),
     ]
     const steps = {
       one: ({ apply }) => apply(source('1')),
@@ -87,11 +95,11 @@ describe('explore', () => {
     const report = run(copy, { invariants, steps, faultTypes: ['restartOnOldCache'] })
     expect(report.failures).toMatchObject([{ kind: 'invariant', problems: [expect.stringContaining('went back')] }])
     expect(report.invariants.map(({ exercised }) => exercised)).toEqual([report.runs, 0])
-    expect(report.text).toContain('"no Pod is harmed" was never exercised')
+    expect(report.text).toContain('"no Job fails" was never exercised')
   })
 
   test('reports a liveness property or a reconcile that fails without any fault', () => {
-    const never = eventually('done', { because: '', within: 5000, broken: () => [{ object: 'a', says: 'not done' }] })
+    const never = eventually('done', { within: '5s', holds: () => false })
     expect(run(copy, { invariants: [never] }).failures).toMatchObject([{ kind: 'invariant', plan: { faults: [] } }])
     const { text } = run(() => ({ error: 'no luck' }))
     expect(text).toContain('without any fault:\n  controller "copier" cannot reconcile default/a: no luck')

@@ -1,5 +1,4 @@
 /** Validates the options of `explore`, and a plan to replay. */
-import { descriptionOfProperty } from '../../check/properties/property.ts'
 import {
   ARRAY,
   either,
@@ -18,6 +17,7 @@ import {
   type,
 } from '../arguments.ts'
 import { defineController, FUNCTION } from '../controller/define.ts'
+import { requireProperties } from '../properties/verify.ts'
 import { FAULT_TYPES } from './fault-points.ts'
 import type { ControllerFault, ExploreOptions, ExplorePlan } from './types.ts'
 
@@ -35,15 +35,11 @@ const OPTIONS: Readonly<Record<keyof ExploreOptions, Fields[string]>> = {
   replay: optional(either(OBJECT, STRING)),
 }
 
-const PROPERTY = type('a property, such as the result of always()', (value) =>
-  Boolean(isRecord(value) && descriptionOfProperty(value as never)),
-)
-
 export function requireExploreOptions(options: ExploreOptions): void {
   requireFields('explore', 'option', options, OPTIONS)
   for (const controller of options.controllers) defineController(controller)
   for (const [name, step] of Object.entries(options.steps)) requireType(`explore: the step "${name}"`, step, FUNCTION)
-  for (const one of options.invariants ?? []) requireType('explore: each invariant', one, PROPERTY)
+  requireProperties('explore', options.invariants ?? [])
   for (const name of options.faultTypes ?? []) requireKnown('explore', 'fault type', name, FAULT_TYPES)
   if (options.cluster && 'controllers' in options.cluster)
     fail('explore: set "controllers" among the options of explore, not in "cluster".')

@@ -1,7 +1,7 @@
 /** The public types of `explore`. */
 
-import type { Property } from '../../check/properties/property.ts'
 import type { ControllerDefinition } from '../controller/types.ts'
+import type { Property } from '../properties/types.ts'
 import type { KubernetesObject } from '../resource-types.ts'
 import type { Cluster, ClusterOptions } from '../types.ts'
 

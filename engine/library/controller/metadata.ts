@@ -1,23 +1,17 @@
 /**
- * Owner references, finalizers and API errors, for users' controllers.
+ * Owner references and finalizers, for users' controllers.
  *
  * Upstream: sigs.k8s.io/controller-runtime/pkg/controller/controllerutil
  */
 import { controllerReference, type KubeObject, type OwnerReference } from '../../api/object.ts'
 import { fail } from '../arguments.ts'
-import type { ApiError, WritableObject } from './types.ts'
+import type { WritableObject } from './types.ts'
 
 interface Metadata {
   namespace?: string | undefined
   ownerReferences?: OwnerReference[]
   finalizers?: string[]
 }
-
-/** Whether a client call threw this, and if reasons are given, for one of them: `isApiError(error, 'Conflict')`. */
-export const isApiError = (error: unknown, ...reasons: readonly string[]): error is ApiError =>
-  error instanceof Error &&
-  error.name === 'ApiError' &&
-  (reasons.length === 0 || reasons.includes((error as ApiError).reason))
 
 /** Makes `owner` the controller of `object`, for `owns` and garbage collection. Changes and returns `object`. */
 export function setControllerReference<T extends WritableObject>(owner: WritableObject, object: T): T {
