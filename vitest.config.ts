@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
@@ -10,6 +11,8 @@ class ExercisesFirst extends BaseSequencer {
 }
 
 export default defineConfig({
+  // The examples in docs/ import the package by its name.
+  resolve: { alias: [{ find: /^kubefold$/, replacement: fileURLToPath(new URL('engine/index.ts', import.meta.url)) }] },
   test: {
     include: [
       'engine/**/*.test.ts',

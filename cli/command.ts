@@ -21,6 +21,8 @@ export interface Flag {
 
 export interface ParsedArgs {
   readonly positionals: readonly string[]
+  /** The names of the flags on the command line. */
+  readonly given: readonly string[]
   /** The value of a flag, or its default, or undefined. */
   readonly text: (flag: string) => string | undefined
   /** All values of a repeatable flag. */
@@ -144,6 +146,7 @@ export function parseFlags(command: Syntax, argv: readonly string[]): ParsedArgs
     (own(values, flag) as string | undefined) ?? own(flags, flag)?.default
   return {
     positionals,
+    given: Object.keys(values),
     text,
     list: (flag) => (own(values, flag) as readonly string[] | undefined) ?? [],
     isSet: (flag) => own(values, flag) === true,

@@ -15,6 +15,9 @@ import { help, helperData } from './parallel/helper.ts'
 import { withPool } from './parallel/pool.ts'
 
 async function run(args: ParsedArgs): Promise<number> {
+  const [file] = args.positionals
+  if (file !== undefined) return (await import('./explore/module.ts')).exploreModule(file, args)
+  if (args.text('replay') !== undefined) throw new UsageError('--replay needs a FILE, the module that the plan is for')
   if (args.isSet('list')) return listProperties(args)
   if (args.isSet('emit-job')) {
     process.stdout.write(jobManifest(args))
@@ -36,10 +39,16 @@ async function run(args: ParsedArgs): Promise<number> {
 
 export const explore: Subcommand = {
   name: 'explore',
-  usage: '[flags]',
+  usage: '[FILE] [flags]',
+  maxPositionals: 1,
+  completion: 'file',
   summary:
     'Injects random faults into a simulated cluster, searches for a violated property, and shrinks the counterexample.',
-  details: `Examples:
+  details: `FILE is a JavaScript or TypeScript module that default-exports the options of the library's explore(). Its controllers
+are tested at each crash point, with stale caches and with missed events. --runs then adds runs with random faults.
+
+Examples:
+  kubefold explore operator.mjs                        test your own controller
   kubefold explore --time 10m                          search on all cores for ten minutes
   kubefold explore --runs 20000 --shard 1/4 > 1.json   do a quarter of the runs, for \`kubefold merge\`
   kubefold explore --runs 20000 --emit-job --shards 8  print a Kubernetes Job that runs the shards

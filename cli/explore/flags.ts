@@ -29,6 +29,7 @@ export const EXPLORE_FLAGS: Readonly<Record<string, Flag>> = {
   'require-coverage': {
     help: 'Fail if a property had nothing to judge in any run, or a type of fault never had an effect.',
   },
+  replay: { value: 'PLAN', completion: 'file', help: 'With FILE, run only this plan of a failure: JSON, or a file.' },
   list: { help: 'List the properties and exit.' },
   page: PAGE_FLAG,
   json: { help: 'Print the result as JSON.' },

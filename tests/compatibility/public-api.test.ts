@@ -20,6 +20,14 @@ describe('the library', () => {
     expect([hours(1), minutes(1), seconds(1)]).toEqual([3_600_000, 60_000, 1000])
   })
 
+  test('the exports for controllers, and the report of explore', () => {
+    expectFields(library, 'defineController explore isApiError setControllerReference addFinalizer removeFinalizer')
+    const controllers = [library.defineController({ name: 'mine', for: 'secrets', reconcile: () => ({ error: 'no' }) })]
+    const report = library.explore({ controllers, steps: { a: ({ run }) => run('kubectl create secret generic a') } })
+    expectFields(report, 'ok runs isExhaustive comparisons faults invariants failures text')
+    expectFields(report.failures[0]!, 'kind problems plan timeline')
+  })
+
   test('the methods of a cluster', () => {
     const { run, settle, get, list, fork, world } = cluster()
     expect(run('kubectl create deployment web --image=nginx --replicas=3')).toEqual({

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs'
+import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { get } from 'node:https'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
@@ -48,6 +48,33 @@ expectTypeOf(list('po')).toEqualTypeOf<ObjectOf<'Pod'>[]>()
 expectTypeOf(get<{ spec: 1 }>('pods', 'a')).toEqualTypeOf<{ spec: 1 } | undefined>()
 expectTypeOf(list('widgets')).toEqualTypeOf<KubernetesObject[]>()
 expectTypeOf(get<any>('pods', 'a')).toBeAny()
+`
+
+const OPERATOR_TEST = `import { explore } from 'kubefold'
+import { expect, test } from 'vitest'
+import buggy from './buggy.mjs'
+import fixed from './fixed.mjs'
+
+test('explore finds the three bugs', () => {
+  const found = explore(buggy).failures.map(({ plan, problems }) => plan.faults[0].type + ': ' + problems[0])
+  expect(found).toContain('crash: Service default/orders is missing, but exists in the fault-free run')
+  expect(found).toContain('staleCache: Job default/orders-init-* has 2 objects, but 1 in the fault-free run')
+  expect(found).toContain('downtime: ConfigMap backups/default.orders exists, but not in the fault-free run')
+})
+
+test('the fixed operator passes', () => {
+  const report = explore({ ...fixed, randomRuns: 20 })
+  expect(report.ok, report.text).toBe(true)
+  expect(report.faults.filter(({ fired }) => fired > 0)).toHaveLength(5)
+})
+`
+
+/** The command and the library are separate bundles, so the invariant and the controller come from the other one. */
+const OPERATOR_MODULE = `import { never } from 'kubefold'
+import buggy from './buggy.mjs'
+
+const invariants = [never('two Jobs exist', ({ list }) => list('jobs').length > 1)]
+export default { ...buggy, invariants, faultTypes: ['staleCache'] }
 `
 
 let filesAfterInstall: Map<string, number>
@@ -187,6 +214,23 @@ describe('the library', () => {
   test('works in a vitest test that compiles with --strict', () => {
     typeCheck(['library'], { skipLibCheck: true })
     expect(runTests('library').numPassedTests).toBe(2)
+  })
+
+  test('finds the bugs of the example operator, in a vitest test and with the command', () => {
+    const example = join(PROJECT, 'node_modules/kubefold/docs/examples/database-operator')
+    cpSync(example, join(PROJECT, 'operator'), { recursive: true })
+    write('operator/operator.test.js', OPERATOR_TEST)
+    write('operator/invariant.mjs', OPERATOR_MODULE)
+    expect(runTests('operator').numPassedTests).toBe(2)
+    expect(kubefold(['explore', 'operator/invariant.mjs'])).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('"two Jobs exist" is violated'),
+    })
+    write('operator/typed.ts', "import fixed from './fixed.mjs'\nexport default { ...fixed, maxRuns: 1 } as object\n")
+    const { status, stderr } = kubefold(['explore', 'operator/typed.ts'])
+    const runsTypeScript = succeed('node', ['-p', 'Boolean(process.features.typescript)']).trim() === 'true'
+    expect(status, stderr).toBe(runsTypeScript ? 0 : 2)
+    expect(stderr.includes('does not run TypeScript')).toBe(!runsTypeScript)
   })
 
   test('runs the examples of docs/library.md', () => {
