@@ -57,7 +57,7 @@ const PROPERTY = type(
 )
 
 /** Coverage is counted by description, so each must be unique. */
-function requireProperties(call: string, properties: readonly Property[]): void {
+export function requireProperties(call: string, properties: readonly Property[]): void {
   for (const [index, property] of properties.entries()) requireType(`${call}: invariants[${index}]`, property, PROPERTY)
   const repeated = properties.map(descriptionOfProperty).find((one, index, all) => all.indexOf(one) !== index)
   if (repeated) fail(`${call}: two properties have the description "${repeated}". Change one.`)
