@@ -171,9 +171,14 @@ function updateConditions(view: View, namespace: Namespace, failing: FailingCond
   return [updateStatus('namespaces', { ...namespace, status: { ...namespace.status, conditions } } as Namespace)]
 }
 
-/** Upstream requeues after half the estimate, or after the event delay if it updated the status. */
-const waitFor = (view: View, reported: readonly Command[], estimate: number): readonly Command[] =>
-  requeueAfter(view, reported.length > 0 ? DELAY : seconds(Math.floor(estimate / 2) + 1))
+/**
+ * Upstream requeues after half the estimate, or after the event delay if it updated the status. The requeue comes first,
+ * because a failed update ends the plan.
+ */
+const reportAndWait = (view: View, reported: readonly Command[], estimate: number): readonly Command[] => [
+  ...requeueAfter(view, reported.length > 0 ? DELAY : seconds(Math.floor(estimate / 2) + 1)),
+  ...reported,
+]
 
 /**
  * Removes the `kubernetes` finalizer. The update is unconditional, because the status update changed the
@@ -212,13 +217,13 @@ function deleteAllContent(view: View, namespace: Namespace): readonly Command[] 
   if (hasLive(view, 'pods', name)) return deleteCollections(['pods'], name)
   if (view.list('pods', name).length > 0) {
     const reported = updateConditions(view, namespace, undiscovered ?? {})
-    return [...reported, ...waitFor(view, reported, longestGrace(view, name))]
+    return reportAndWait(view, reported, longestGrace(view, name))
   }
   const live = contentOf(view).filter((resource) => hasLive(view, resource, name))
   if (live.length > 0) return deleteCollections(live, name)
   const remaining = countRemaining(view, name)
   const reported = updateConditions(view, namespace, { ...undiscovered, ...failingConditionsOf(remaining) })
-  if (remaining.resources.size > 0) return [...reported, ...waitFor(view, reported, FINALIZER_ESTIMATE_SECONDS)]
+  if (remaining.resources.size > 0) return reportAndWait(view, reported, FINALIZER_ESTIMATE_SECONDS)
   // Upstream retries with backoff. Here the next change of an APIService resumes the deletion.
   if (undiscovered) return reported
   return [remember(undefined), ...reported, finalize(namespace)]
