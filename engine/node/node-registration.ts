@@ -23,6 +23,7 @@ import { resumeProbeWorkers } from './kubelet/prober/worker.ts'
 import { withStoredReadiness } from './kubelet/reconcile-readiness.ts'
 import { withUpdatedPod } from './kubelet/resize.ts'
 import { readManifests, withStaticPods } from './kubelet/static-pods.ts'
+import { retryStatusUpdate } from './kubelet/status/status-manager.ts'
 import type { Kubelet } from './machine-state.ts'
 import { FLANNEL_CONDITION, flannelAnnotations, withFlannelStarted } from './network/cni/flannel.ts'
 import {
@@ -148,9 +149,16 @@ function withoutUnstarted(record: PodRecord): PodRecord {
   return isUnchanged ? record : { ...record, runtime: { ...record.runtime, containers } }
 }
 
+/** The request for its final status or its deletion may have been lost, or its deletion may have begun since. */
+function resumeFinishedPod(ctx: NodeContext, record: PodRecord, pod: Pod): void {
+  if (!record.telling && pod.metadata.deletionTimestamp === undefined) return
+  storeRecord(ctx, retryStatusUpdate(ctx, { ...withUpdatedPod(ctx, record, pod), told: pod.status ?? {} }))
+}
+
 function resumePod(ctx: NodeContext, record: PodRecord, pod: Pod | undefined): void {
   if (isFinished(record)) {
-    if (!pod) deleteRecord(ctx, record.pod.metadata.uid)
+    if (pod) resumeFinishedPod(ctx, record, pod)
+    else deleteRecord(ctx, record.pod.metadata.uid)
     return
   }
   const ending = !pod || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)
