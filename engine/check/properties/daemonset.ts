@@ -14,14 +14,15 @@ function findViolations(world: World, set: DaemonSet): readonly Violation[] {
   return listObjects(storeOf(world), 'nodes').flatMap((node) => {
     const { name } = node.metadata
     const count = active.filter((pod) => targetNodeName(pod) === name).length
-    const desired = nodeShouldRunDaemonPod(set, node).start ? 1 : count
+    const { start, shouldContinueRunning } = nodeShouldRunDaemonPod(set, node)
+    const desired = start ? 1 : shouldContinueRunning ? count : 0
     const object = `DaemonSet ${set.metadata.namespace}/${set.metadata.name}`
-    return count === desired ? [] : [{ object, says: `it has ${count} Pods on ${name}, instead of one` }]
+    return count === desired ? [] : [{ object, says: `it has ${count} Pods on ${name}, instead of ${desired}` }]
   })
 }
 
 export const daemonSetProperties: readonly Property[] = [
-  eventually('every DaemonSet has one Pod on each eligible node', {
+  eventually('every DaemonSet has one Pod on each eligible node, and none elsewhere', {
     because: 'every node needs its daemons, such as a log collector or a network plugin',
     within: minutes(8),
     of: 'pods',

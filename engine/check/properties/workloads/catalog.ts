@@ -78,13 +78,15 @@ const statefulSet = (name: string, policy: string, storageClass: string, addOn: 
     ],
   })
 
+const UNLESS_OFF = `, affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: agent, operator: NotIn, values: ["off"]}]}]}}}`
+
 const daemon = namespaced({
   name: 'daemon',
   controllers: ['daemon-set-controller'],
   objects: [
     object('apps/v1', 'DaemonSet', 'agent', [
       'selector: {matchLabels: {app: agent}}',
-      `template: ${template('agent')}`,
+      `template: ${template('agent', '', UNLESS_OFF)}`,
     ]),
   ],
   commands: [
@@ -96,7 +98,8 @@ const daemon = namespaced({
       }),
     ({ count }) =>
       patch('daemonset agent', { template: { spec: { nodeSelector: count < 4 ? { agent: 'on' } : null } } }),
-    ({ count, node }) => `label node ${node} --overwrite ${count < 4 ? 'agent=on' : 'agent-'}`,
+    ({ count, node }) =>
+      `label node ${node} --overwrite ${oneOf(['agent=off', 'agent=on', 'agent=off', 'agent-'], count)}`,
   ],
 })
 
