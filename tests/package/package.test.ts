@@ -51,9 +51,12 @@ expectTypeOf(get<any>('pods', 'a')).toBeAny()
 `
 
 const OPERATOR_TEST = `import { explore } from 'kubefold'
-import { expect, test } from 'vitest'
+import { afterEach, expect, test } from 'vitest'
 import buggy from './buggy.mjs'
 import fixed from './fixed.mjs'
+
+// vitest 3 gives up on a worker that does not yield for a minute, which both tests can take on a busy machine.
+afterEach(() => new Promise((resolve) => setTimeout(resolve, 100)))
 
 test('explore finds the three bugs', () => {
   const found = explore(buggy).failures.map(({ plan, problems }) => plan.faults[0].type + ': ' + problems[0])
@@ -63,7 +66,7 @@ test('explore finds the three bugs', () => {
 })
 
 test('the fixed operator passes', () => {
-  const report = explore({ ...fixed, randomRuns: 20 })
+  const report = explore(fixed)
   expect(report.ok, report.text).toBe(true)
   expect(report.faults.filter(({ fired }) => fired > 0)).toHaveLength(5)
 })
