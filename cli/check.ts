@@ -6,6 +6,7 @@ import type { FileTree } from '../engine/check/sources/file-tree.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
 import { loadConfig } from './check/config.ts'
+import { controllersOf, requireNoControllers } from './check/controllers.ts'
 import { diskFiles, manifestFiles, readStandardInput } from './check/files.ts'
 import { CHECK_FLAGS, nodeCountOf, runsOf, scenariosOf, stopAfterOf, timeoutOf } from './check/flags.ts'
 import { ABOUT, DETAILS } from './check/help.ts'
@@ -49,7 +50,12 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
     await loadConfig(args.positionals, args.text('config')),
     nodeCountOf(args),
   )
-  const options = { seed: seedOf(args), environment, ...(runs !== undefined && { runs }) }
+  const controllers = await controllersOf(args)
+  const options = {
+    seed: seedOf(args),
+    environment: { ...environment, controllers },
+    ...(runs !== undefined && { runs }),
+  }
   const rows = manifestFiles(paths).map(
     (other) =>
       [
@@ -86,7 +92,8 @@ async function optionsOf(args: ParsedArgs): Promise<RunOptions> {
   const config = await loadConfig(args.positionals, args.text('config'))
   if (args.positionals.length === 0 && config === DEFAULT_CONFIG)
     throw new UsageError('name the files or folders to check, for example: kubefold check .')
-  return { ...flags, config, stdin: helperData()?.stdin ?? readStandardInput(args.positionals) }
+  const controllers = await controllersOf(args)
+  return { ...flags, config, controllers, stdin: helperData()?.stdin ?? readStandardInput(args.positionals) }
 }
 
 function checkWithProgress(files: FileTree, options: RunOptions, poll?: () => void): Report {
@@ -129,6 +136,7 @@ const exitOptionsOf = (args: ParsedArgs): ExitOptions => ({
 const OUTPUT_FLAGS = ['json', 'report', 'verbose']
 
 async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
+  requireNoControllers(args)
   if (args.positionals.includes('-') || readsPipe(args))
     throw new UsageError('--shard cannot read standard input or a pipe, because `kubefold merge` reads the files again')
   if (args.list('report').length > 0)
@@ -168,6 +176,7 @@ export async function mergeCheck(shards: readonly FoundShard[], output: ParsedAr
   reportFilesOf(output)
   requireInputs(shards[0]!)
   const args = parseFlags(check, shards[0]!.arguments)
+  requireNoControllers(args)
   const options = await optionsOf(args)
   const executor = mergingExecutor(shards as readonly FoundShard<RecordedBatches>[], timeOf(args) !== undefined)
   const files = onlyInputs(withoutShardFiles(diskFiles), shards[0]!)

@@ -31,6 +31,7 @@ export type {
   ReconcileRequest,
   ReconcileResult,
 } from './library/controller/types.ts'
+export { descheduler } from './library/descheduler/descheduler.ts'
 export { explore } from './library/explore/explore.ts'
 export type {
   ControllerFault,

@@ -18,6 +18,11 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   },
   static: { help: 'Only decode, validate and lint. Nothing is simulated, and Checks are not run.' },
   config: { value: 'FILE', completion: 'file', help: 'The Config to use instead of the nearest kubefold.yaml.' },
+  controllers: {
+    value: 'FILE',
+    completion: 'file',
+    help: 'Run this JavaScript module, and let Checks name its controllers.',
+  },
   exclude: {
     value: 'PATTERN',
     completion: 'file',

@@ -20,6 +20,7 @@ import { runChecks } from './spec/run-checks.ts'
 
 export interface RunOptions extends SourceOptions {
   readonly config: Config
+  readonly controllers?: Environment['controllers']
   readonly seed: number
   readonly timeout: Millis
   readonly nodeCount: number | undefined
@@ -99,7 +100,8 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
     },
     options.executor,
   )
-  const checks = isStatic ? [] : runChecks(files, sources.checkFiles, { ...options, environment })
+  const flags = { ...options, environment: { ...environment, controllers: options.controllers } }
+  const checks = isStatic ? [] : runChecks(files, sources.checkFiles, flags)
   const assumptions = [...results, ...checks].flatMap((one) => ('assumptions' in one ? one.assumptions : []))
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
   return {

@@ -113,6 +113,8 @@ export interface Shared {
   readonly version: 2
   readonly preset: string
   readonly seed: number
+  /** The controllers of a Check. They start before the first action. */
+  readonly controllers?: readonly string[]
   readonly until: Millis
   readonly deeds: readonly UserAction[]
 }
@@ -121,6 +123,7 @@ export const sharedFrom = ({ preset, seed, world, deeds: actions }: History): Sh
   version: 2,
   preset,
   seed,
+  ...(world.userControllers && { controllers: world.userControllers.names }),
   until: world.now,
   deeds: actions,
 })
@@ -147,11 +150,12 @@ export function readShared(text: string): Shared | Unreadable {
     return 'cut'
   }
   if (![1, 2].includes(value.version as number)) return 'other-version'
-  const { preset, seed, until, deeds: actions } = value
+  const { preset, seed, controllers, until, deeds: actions } = value
   const isValid = typeof preset === 'string' && typeof seed === 'number' && Number.isFinite(seed) && isInstant(until)
   if (!isValid || !Array.isArray(actions) || !actions.every(isUserAction)) return 'edited'
   if (actions.some(({ at }, index) => at < (actions[index - 1]?.at ?? 0))) return 'edited'
-  return { version: 2, preset, seed, until, deeds: actions }
+  if (controllers !== undefined && !Array.isArray(controllers)) return 'edited'
+  return { version: 2, preset, seed, ...(controllers && { controllers }), until, deeds: actions }
 }
 
 type FactValidator = (world: World, fact: Fact) => boolean

@@ -1,6 +1,8 @@
 /** The public types of `check`. */
+
 import type { ReportJson } from '../check/results/json.ts'
 import type { ConfigInput, LintOptions, ScenarioOptions } from './config-types.ts'
+import type { ControllerDefinition } from './controller/types.ts'
 import type { Duration, Manifests } from './types.ts'
 
 /** Files to check, as `kubefold check` finds them: manifests, kustomizations, Helm charts, Checks and `kubefold.yaml`. */
@@ -17,6 +19,8 @@ export type CheckInput = CheckFiles | Manifests
 export interface CheckOptions {
   /** A Config as an object or as YAML text. By default, the `kubefold.yaml` nearest to `paths`. */
   readonly config?: ConfigInput | string | undefined
+  /** Results of `defineController`, which a Check may name in its field `controllers`. */
+  readonly controllers?: readonly ControllerDefinition[] | undefined
   /** By default, those of the Config. */
   readonly scenarios?: ScenarioOptions | undefined
   readonly lints?: LintOptions | undefined

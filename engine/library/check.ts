@@ -25,6 +25,7 @@ import {
   STRINGS,
   type,
 } from './arguments.ts'
+import { checkControllers } from './check-controllers.ts'
 import type { CheckFiles, CheckInput, CheckOptions, CheckReport } from './check-types.ts'
 import { configOf } from './config.ts'
 import { manifestText } from './manifests.ts'
@@ -43,6 +44,7 @@ interface Source extends Disk {
 
 const OPTIONS = {
   config: either(OBJECT, STRING),
+  controllers: ARRAY,
   scenarios: either(STRING, ARRAY),
   lints: OBJECT,
   nodes: integer(1, MAX_NODES),
@@ -129,6 +131,7 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     ...{ seed, runs, namespace, values, set, exclude, page, lints },
     paths: source.paths,
     stdin: source.stdin,
+    controllers: checkControllers(options.controllers),
     config: loadConfig(source, options.config),
     timeout: millisOf('check: the timeout', options.timeout ?? '15m'),
     nodeCount: options.nodes,

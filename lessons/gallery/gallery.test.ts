@@ -3,9 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { openShared } from '../../engine/cluster/history.ts'
-import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { isValidFact } from '../../engine/library/facts.ts'
 import { runGalleryCheck } from '../site/components/gallery/counterexample.ts'
+import { initialWorldFor } from '../site/worker/initial-world.ts'
+import '../site/worker/lazy/controllers.ts'
 
 /** What the timeline of each counterexample contains. */
 const CAUSES: Readonly<Record<string, RegExp>> = {
@@ -33,7 +34,7 @@ describe.each(Object.entries(CAUSES))('%s', (name, cause) => {
     const { expectations, counterexample, shared } = runGalleryCheck(read(name, 'check.yaml'))
     expect(expectations.map(({ verdict }) => verdict)).toEqual(['broken'])
     expect(counterexample!.timeline.map(({ actor, message }) => `${actor}: ${message}`).join('\n')).toMatch(cause)
-    const replayed = openShared(shared!, presetWorld(shared!.preset, shared!.seed)!, isValidFact)
+    const replayed = openShared(shared!, initialWorldFor(shared!)!, isValidFact)
     expect(replayed).toMatchObject({ world: { now: shared!.until } })
   })
 

@@ -33,6 +33,7 @@ export interface DeployOptions extends PlanOptions {
   /** A Check keeps its preset, unless the environment describes the nodes or its manifests cannot start there. */
   readonly preset?: string
   readonly addOns?: readonly string[]
+  readonly startControllers?: ((world: World) => World) | undefined
   /** Files for the home directory of the terminal, by relative path. */
   readonly files?: Readonly<Record<string, string>>
   /** Inferred nodes get enough spare capacity to lose one node or one zone. */
@@ -82,7 +83,7 @@ const POLICY_AGENT = 'kube-network-policies'
 function presetBase(preset: string, inventory: Inventory, options: DeployOptions): Base {
   const needsAgent = inventory.all('NetworkPolicy').length > 0 && !options.addOns?.includes(POLICY_AGENT)
   const addOns = [...(options.addOns ?? []), ...(needsAgent ? [POLICY_AGENT] : [])]
-  const started = prepared(startCluster(preset, options.seed), { ...options, addOns })
+  const started = prepared(startCluster(preset, options.seed, [], options.startControllers), { ...options, addOns })
   const history = claimsOf(inventory).length > 0 ? DEFAULT_STORAGE.reduce(runCommand, started) : started
   return { history, isPreset: true, hasInferredNodes: false, assumptions: [] }
 }
@@ -99,7 +100,10 @@ function ownBase(inventory: Inventory, options: DeployOptions): Base {
   const described = describedPools(environment)
   const pools = described ?? inferNodePools(inventory, { hasSpareCapacity: hasSpareCapacity || preset !== undefined })
   const addOns = [...(options.addOns ?? []), ...(needsMetrics(inventory, options) ? ['metrics-server'] : [])]
-  const history = prepared(startCluster(NO_NODES, seed, machinesOf(pools)), { ...options, addOns })
+  const history = prepared(startCluster(NO_NODES, seed, machinesOf(pools), options.startControllers), {
+    ...options,
+    addOns,
+  })
   const [first] = inventory.workloads
   const matters = hasSpareCapacity || preset !== undefined
   const assumptions = described || !first ? [] : nodeAssumptions(pools, first.manifest.place, matters)

@@ -1,6 +1,15 @@
 /** What the user has said about the cluster that manifests are meant for. */
+import type { World } from '../../cluster/world.ts'
 import type { Config } from '../config/config.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+
+/** The controllers that a Check may name. Their code comes from the caller. */
+export interface CheckControllers {
+  readonly names: readonly string[]
+  /** Those that come with kubefold. */
+  readonly bundled: readonly string[]
+  readonly start: (world: World, names: readonly string[]) => World
+}
 
 export interface Environment {
   readonly config: Config
@@ -8,4 +17,5 @@ export interface Environment {
   readonly existing: readonly Manifest[]
   /** `--nodes` */
   readonly nodeCount?: number
+  readonly controllers?: CheckControllers | undefined
 }

@@ -4,7 +4,7 @@ import { addOnLocation } from '../../cluster/presets/add-ons.ts'
 import { presetWorld } from '../../cluster/presets/presets.ts'
 import { settle } from '../../cluster/run.ts'
 import { HOME, isAtPrompt } from '../../cluster/terminal/terminal.ts'
-import { terminalOf } from '../../cluster/world.ts'
+import { terminalOf, type World } from '../../cluster/world.ts'
 import type { MachineSpecification } from '../../node/machine-state.ts'
 import { absolutePath } from '../../shell/command.ts'
 import { memoizeByString } from '../../std/cache.ts'
@@ -14,19 +14,32 @@ export const NO_NODES = 'no-nodes'
 
 type Shape = readonly [preset: string, seed: number, machines: readonly MachineSpecification[]]
 
+function withMachines(start: History, machines: readonly MachineSpecification[]): History {
+  if (machines.length === 0) return start
+  const added = machines.reduce(
+    (history, specification) => applyAction(history, { type: 'machine/added', specification }),
+    start,
+  )
+  return { ...added, world: settle(added.world, added.world.now + minutes(5)) }
+}
+
 /** Applications and Checks begin in the same few clusters again and again. */
 const clusterOf = memoizeByString((text): History => {
   const [preset, seed, machines] = JSON.parse(text) as Shape
   if (machines.length === 0) return beginHistory(preset, seed, presetWorld(preset, seed)!)
-  const added = machines.reduce(
-    (history, specification) => applyAction(history, { type: 'machine/added', specification }),
-    startCluster(preset, seed),
-  )
-  return { ...added, world: settle(added.world, added.world.now + minutes(5)) }
+  return withMachines(startCluster(preset, seed), machines)
 })
 
-export const startCluster = (preset: string, seed: number, machines: readonly MachineSpecification[] = []): History =>
-  clusterOf(JSON.stringify([preset, seed, machines] satisfies Shape))
+/** `startControllers` comes before all facts, as it does in a replay. */
+export const startCluster = (
+  preset: string,
+  seed: number,
+  machines: readonly MachineSpecification[] = [],
+  startControllers?: (world: World) => World,
+): History =>
+  startControllers
+    ? withMachines(beginHistory(preset, seed, startControllers(startCluster(preset, seed).world)), machines)
+    : clusterOf(JSON.stringify([preset, seed, machines] satisfies Shape))
 
 /** Runs a command line in the terminal and waits for it to end. */
 export function runCommand(history: History, line: string): History {

@@ -66,6 +66,7 @@ export interface CheckFile {
   readonly name: string
   readonly preset: string
   readonly addOns: readonly string[]
+  readonly controllers?: readonly string[]
   readonly nodes?: readonly NodePool[]
   readonly images?: readonly ImageRule[]
   readonly overload?: Overload
@@ -240,6 +241,7 @@ const readSpec = (reader: Reader, name: string, spec: SpecFields): CheckFile => 
   name,
   preset: spec.cluster ?? DEFAULT_PRESET,
   addOns: spec.addOns ?? [],
+  ...(spec.controllers?.length && { controllers: [...new Set(spec.controllers)] }),
   ...(spec.nodes && { nodes: spec.nodes }),
   ...(spec.images && { images: spec.images }),
   ...(spec.overload && { overload: readOverload(spec.overload) }),

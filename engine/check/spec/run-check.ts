@@ -3,6 +3,7 @@
 import { keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
 import { HOME_FILES } from '../../cluster/presets/presets.ts'
+import type { World } from '../../cluster/world.ts'
 import { memoize } from '../../std/cache.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Deployed, deploy, type Environment } from '../cluster/deploy.ts'
@@ -17,6 +18,7 @@ import type { Manifest } from '../manifests/manifest.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { problemFindings } from '../schema/problems.ts'
 import { type CheckFile, conditionsOf, readCheckFile } from './check-file.ts'
+import { controllerFailure, isReplayable, missingControllers } from './controllers.ts'
 import { type LoadedInputs, manifestsInSteps, pathsInSteps } from './inputs.ts'
 import { type ObjectRef, readinessAt } from './objects.ts'
 import type { CheckResult } from './result.ts'
@@ -136,11 +138,12 @@ function readinessAssumptions({ expect }: CheckFile, deployed: Deployed): readon
 /** Deploys once for each seed. */
 function deployer(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): (seed: number) => Deployed {
   const { environment = DEFAULT_ENVIRONMENT, manifest } = options
-  const { preset, addOns } = check
+  const { preset, addOns, controllers } = check
   const shared = {
     environment,
     preset,
     addOns,
+    startControllers: controllers && ((world: World) => environment.controllers!.start(world, controllers)),
     ...(options.timeout !== undefined && { timeout: options.timeout }),
     files: inputs.files,
     later: manifestsInSteps(check, inputs, manifest.place.file),
@@ -202,11 +205,17 @@ function runValidCheck(check: CheckFile, given: CheckOptions): Outcome {
     ...emptyManifests(check, inputs, report),
     ...unknownImages(check, options.environment, report),
     ...sampleFiles(check, inputs, report),
+    ...missingControllers(check, options.environment, report),
   ]
   if (findings.some((finding) => isError(finding) || finding.isInconclusive))
     return { ...NOT_RUN, ...undecided(check, 'its inputs could not be read', findings) }
-  const outcome = deployAndSearch(check, inputs, options)
-  return { ...outcome, findings: [...findings, ...outcome.findings] }
+  try {
+    const { shared, ...outcome } = deployAndSearch(check, inputs, options)
+    const replay = shared && isReplayable(check, options.environment) && { shared }
+    return { ...outcome, ...replay, findings: [...findings, ...outcome.findings] }
+  } catch (error) {
+    return { ...NOT_RUN, ...undecided(check, 'a controller failed', [...findings, controllerFailure(error, report)]) }
+  }
 }
 
 export function runCheck(options: CheckOptions): CheckResult {

@@ -114,6 +114,11 @@ const spec = z.strictObject({
   ),
   cluster: defaulted(z.enum(Object.keys(PRESETS)), 'The cluster preset.', DEFAULT_PRESET),
   addOns: field(z.array(z.enum(ADD_ON_NAMES)), 'Add-ons that are installed before the manifests.'),
+  controllers: field(
+    z.array(z.string()),
+    'Controllers to run: descheduler, or those of the module that --controllers names.',
+    ['descheduler'],
+  ),
   nodes: field(nodePools, 'The node pools. They replace those of the Config and of the preset.', [
     { count: 3, cpu: 4 },
   ]),

@@ -8,6 +8,7 @@ import { withoutChecks } from '../../../engine/check/spec/inputs.ts'
 import { summarizeCheck } from '../../../engine/check/spec/result.ts'
 import { runCheck } from '../../../engine/check/spec/run-check.ts'
 import type { Shared } from '../../../engine/cluster/history.ts'
+import { bundledEnvironment } from '../../../engine/library/check-controllers.ts'
 import '../../../engine/parts/index.ts'
 import type { FileProblem } from './problems.ts'
 
@@ -96,7 +97,7 @@ function runAll(text: string, onRun: (done: number, runs: number) => void): read
       files: {},
       findings: check.manifests.length > 0 ? [unreadableManifests(manifest)] : [],
     })
-    const result = runCheck({ manifest, inputsOf, seed: SEED, onRun })
+    const result = runCheck({ manifest, inputsOf, seed: SEED, environment: bundledEnvironment(), onRun })
     return toShownResult(summarizeCheck(result), result)
   })
 }

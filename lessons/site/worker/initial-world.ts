@@ -1,4 +1,5 @@
 /** Creates a stage's initial world, from a preset or from an exercise. */
+import type { Shared } from '../../../engine/cluster/history.ts'
 import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'
@@ -20,4 +21,15 @@ export function initialWorldOf(preset: string, seed: number, manifests?: StageOr
     ? worldOfExercise(preset.slice(EXERCISE_PREFIX.length), seed)
     : presetWorld(preset, seed)
   return world && manifests ? queries().withManifests(world, manifests) : world
+}
+
+const bundled = part<typeof import('../../../engine/library/check-controllers.ts')>('controllers')
+
+/** The world from which a record replays. Undefined if the page lacks its preset or one of its controllers. */
+export function initialWorldFor(shared: Shared, manifests?: StageOrigin['manifests']): World | undefined {
+  const world = initialWorldOf(shared.preset, shared.seed, manifests)
+  if (!world || !shared.controllers) return world
+  const { names, start } = bundled().checkControllers()
+  const wanted = [...new Set(shared.controllers)]
+  return wanted.every((name) => names.includes(name)) ? start(world, wanted) : undefined
 }

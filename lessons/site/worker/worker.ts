@@ -11,7 +11,7 @@ import { isValidFact } from '../../../engine/library/facts.ts'
 import { EXERCISE_PREFIX, fetchExercise, registerExercise } from './exercise-store.ts'
 import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
-import { initialWorldOf, queries } from './initial-world.ts'
+import { initialWorldFor, initialWorldOf, queries } from './initial-world.ts'
 import { answerFetchRequest, fetchIfAllowed, forgetDenials } from './internet.ts'
 import { fetchDescriptions } from './late-texts.ts'
 import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from './messages.ts'
@@ -89,7 +89,7 @@ function begin({ preset, seed, manifests }: StageOrigin): void {
 /** Opens a shared or saved session. If that fails, starts from the fallback and reports why. */
 function open(text: string, fallback: StageOrigin): void {
   const shared = readShared(text)
-  const world = typeof shared === 'string' ? undefined : initialWorldOf(shared.preset, shared.seed, fallback.manifests)
+  const world = typeof shared === 'string' ? undefined : initialWorldFor(shared, fallback.manifests)
   // The replay is offline: it gets only the responses that the record contains.
   const history = typeof shared === 'string' ? shared : world && openShared(shared, world, isValidFact)
   if (typeof history === 'object' && world) {

@@ -3,11 +3,12 @@ import { readManifests } from '../../../../engine/check/manifests/manifest.ts'
 import { withoutChecks } from '../../../../engine/check/spec/inputs.ts'
 import type { CheckResult } from '../../../../engine/check/spec/result.ts'
 import { runCheck } from '../../../../engine/check/spec/run-check.ts'
+import { bundledEnvironment } from '../../../../engine/library/check-controllers.ts'
 import '../../../../engine/parts/index.ts'
 
 /** The Check is the first document, and the others are its manifests. */
 export function runGalleryCheck(text: string): CheckResult {
   const { manifests } = readManifests(text, 'check.yaml')
   const inputs = { manifests: withoutChecks(manifests), files: {}, findings: [] }
-  return runCheck({ manifest: manifests[0]!, inputsOf: () => inputs, seed: 1 })
+  return runCheck({ manifest: manifests[0]!, inputsOf: () => inputs, seed: 1, environment: bundledEnvironment() })
 }
