@@ -2,6 +2,7 @@
  * `explore`: tests users' controllers. It runs a scenario without faults, then once for each point at which a fault can
  * occur, and shrinks the runs that end differently or violate an invariant.
  */
+import { type Executor, IN_ORDER } from '../../check/executor.ts'
 import { descriptionOfProperty, indexProperties } from '../../check/properties/property.ts'
 import { draw, pick } from '../../std/draw.ts'
 import { fail } from '../arguments.ts'
@@ -9,13 +10,13 @@ import { cluster } from '../cluster.ts'
 import { sourcesOf } from '../controller/define.ts'
 import { resolveResource } from '../resources.ts'
 import { FAULT_TYPES, faultPoints, sample } from './fault-points.ts'
+import { MAX_FAILURES, type RankedFailure, type SearchPart } from './merge.ts'
 import { requireExploreOptions, stepsOf, validPlan } from './options.ts'
 import { reportText, timelineOf } from './report.ts'
 import { callStep, type Run, runPlan, type Scenario, settled } from './run-plan.ts'
 import type { ControllerFault, ExploreFailure, ExploreOptions, ExplorePlan, ExploreReport } from './types.ts'
 
 const DEFAULT_MAX_RUNS = 2000
-const MAX_FAILURES = 10
 
 function scenarioOf(options: ExploreOptions): Scenario {
   const { controllers, setup = () => {}, invariants = [] } = options
@@ -75,24 +76,28 @@ const failureOf = ({ verdict, plan, recording }: Run, { start }: Scenario): Expl
   timeline: timelineOf(recording.lines, start.now),
 })
 
-/** What the report needs of a run. Its worlds can be released. */
+/** What the report needs of a run. It is plain data, so another thread can compute it. */
 interface Outcome {
   readonly fired: readonly ControllerFault[]
-  readonly seen: ReadonlySet<string>
+  readonly seen: readonly string[]
   readonly comparisons: number
   readonly hasFailed: boolean
+  readonly symptom: string | undefined
 }
 
 const outcomeOf = ({ plan, recording, checkpoints, verdict }: Run): Outcome => ({
   fired: [...recording.fired],
-  seen: recording.monitored.seen,
+  seen: [...recording.monitored.seen],
   comparisons: plan.faults.length > 0 ? checkpoints.size : 0,
   hasFailed: verdict !== undefined,
+  symptom: verdict?.problems[0]?.symptom,
 })
 
 interface Findings {
   readonly outcomes: readonly Outcome[]
-  readonly failures: readonly ExploreFailure[]
+  readonly failures: readonly RankedFailure[]
+  /** One more than the number of the last random run that was done. */
+  readonly randomRuns?: number
   readonly points: readonly ControllerFault[]
   readonly isExhaustive: boolean
 }
@@ -110,31 +115,58 @@ function randomFaults(harmless: readonly ControllerFault[], seed: number, index:
   return [...new Map(drawn.map((one) => [one.type === 'crash' ? `${one.controller} ${one.step}` : one, one])).values()]
 }
 
-function search(scenario: Scenario): Findings {
+export interface Sharing {
+  readonly executor: Executor
+  /** Every shard does the fault-free run, and only one counts it. */
+  readonly countsBaseline: boolean
+}
+
+function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Findings {
   const { options } = scenario
   const { faultTypes = FAULT_TYPES, maxRuns = DEFAULT_MAX_RUNS, randomRuns = 0, seed = 1 } = options
   const [steps, execute] = [Object.keys(options.steps), runnerOf(scenario)]
-  const [outcomes, failures] = [[] as Outcome[], new Map<string, ExploreFailure>()]
-  const attempt = (faults: readonly ControllerFault[]): Run => {
+  const [outcomes, failures] = [[] as Outcome[], [] as RankedFailure[]]
+  const attempt = (faults: readonly ControllerFault[]): Outcome => outcomeOf(execute({ steps, faults }))
+  const report = ({ symptom }: Outcome, rank: number, faults: readonly ControllerFault[]): void => {
+    if (symptom === undefined || failures.some((one) => one.symptom === symptom) || failures.length >= MAX_FAILURES)
+      return
     const run = execute({ steps, faults })
-    const symptom = symptomOf(run)
-    outcomes.push(outcomeOf(run))
-    if (symptom !== undefined && !failures.has(symptom) && failures.size < MAX_FAILURES)
-      failures.set(symptom, failureOf(faults.length > 0 ? shrink(run, execute) : run, scenario))
-    return run
+    failures.push({ rank, symptom, failure: failureOf(faults.length > 0 ? shrink(run, execute) : run, scenario) })
   }
-  const baseline = attempt([])
-  if (baseline.verdict) return { outcomes, failures: [...failures.values()], points: [], isExhaustive: true }
+  const baseline = execute({ steps, faults: [] })
+  if (countsBaseline) outcomes.push(outcomeOf(baseline))
+  report(outcomeOf(baseline), -1, [])
+  if (baseline.verdict) return { outcomes, failures, points: [], isExhaustive: true }
   requireActivity(baseline, options)
   const points = faultPoints(baseline, options.controllers).filter(({ type }) => faultTypes.includes(type))
-  const harmless = sample(points, maxRuns).filter((fault) => !attempt([fault]).verdict)
-  for (let index = 0; index < randomRuns && harmless.length > 0; index++) attempt(randomFaults(harmless, seed, index))
-  return { outcomes, failures: [...failures.values()], points, isExhaustive: points.length <= maxRuns }
+  const singles = sample(points, maxRuns)
+  const known: Outcome[] = []
+  const single = (index: number): Outcome => (known[index] ??= attempt([singles[index]!]))
+  for (const [index, outcome] of executor.results({ id: 0, count: singles.length, compute: single })) {
+    known[index] = outcome
+    outcomes.push(outcome)
+    report(outcome, index, [singles[index]!])
+  }
+  // A shard or a helper thread first does the runs with one fault that it has left to others.
+  const harmless = randomRuns > 0 ? singles.filter((_fault, index) => !single(index).hasFailed) : []
+  const compute = (index: number): Outcome => attempt(randomFaults(harmless, seed, index))
+  let done = 0
+  for (const [index, outcome] of executor.results({
+    id: 1,
+    count: harmless.length > 0 ? randomRuns : 0,
+    compute,
+    timeShares: 1,
+  })) {
+    done = index + 1
+    outcomes.push(outcome)
+    report(outcome, singles.length + index, randomFaults(harmless, seed, index))
+  }
+  return { outcomes, failures, points, isExhaustive: points.length <= maxRuns, randomRuns: done }
 }
 
 function replay(scenario: Scenario, plan: ExplorePlan): Findings {
   const run = runnerOf(scenario)(plan)
-  const failures = run.verdict ? [failureOf(run, scenario)] : []
+  const failures = run.verdict ? [{ rank: 0, symptom: symptomOf(run) ?? '', failure: failureOf(run, scenario) }] : []
   return { outcomes: [outcomeOf(run)], failures, points: plan.faults, isExhaustive: true }
 }
 
@@ -152,11 +184,25 @@ function reportOf({ outcomes, failures, points, isExhaustive }: Findings, option
     faults: faults.filter((count) => count.points > 0),
     invariants: (options.invariants ?? []).map(descriptionOfProperty).map((description) => ({
       description,
-      exercised: outcomes.filter(({ seen }) => seen.has(description)).length,
+      exercised: outcomes.filter(({ seen }) => seen.includes(description)).length,
     })),
-    failures,
+    failures: failures.map(({ failure }) => failure),
   }
   return { ...report, text: reportText(report) }
+}
+
+/** `explore` with the runs that an executor provides. */
+export function exploreWith(
+  options: ExploreOptions,
+  sharing: Sharing,
+): SearchPart & { readonly report: ExploreReport } {
+  requireExploreOptions(options)
+  const plan = options.replay === undefined ? undefined : validPlan(options.replay, options)
+  const scenario = scenarioOf(options)
+  const findings = plan ? replay(scenario, plan) : search(scenario, sharing)
+  const report = reportOf(findings, options)
+  const { text: _text, failures: _failures, ok: _ok, ...counts } = report
+  return { report, counts, failures: findings.failures, randomRuns: findings.randomRuns ?? 0 }
 }
 
 /**
@@ -171,8 +217,5 @@ function reportOf({ outcomes, failures, points, isExhaustive }: Findings, option
  * expect(report.ok, report.text).toBe(true)
  */
 export function explore(options: ExploreOptions): ExploreReport {
-  requireExploreOptions(options)
-  const plan = options.replay === undefined ? undefined : validPlan(options.replay, options)
-  const scenario = scenarioOf(options)
-  return reportOf(plan ? replay(scenario, plan) : search(scenario), options)
+  return exploreWith(options, { executor: IN_ORDER, countsBaseline: true }).report
 }
