@@ -22,21 +22,14 @@ import {
   sourceReader,
   writeReports,
 } from './check/report/index.ts'
-import {
-  mergingExecutor,
-  onlyInputs,
-  type RecordedBatches,
-  recordingInputs,
-  requireInputs,
-  shardExecutor,
-  withoutShardFiles,
-} from './check/shards.ts'
+import { mergingExecutor, onlyInputs, recordingInputs, requireInputs, withoutShardFiles } from './check/shards.ts'
 import { withTimeNotes } from './check/time-budget.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { type FoundShard, shardLine } from './merge/shard-file.ts'
 import { flagWords, jobsOf, ONE_JOB, type Shard, shardOf, timeOf } from './parallel/flags.ts'
 import { type HelperData, help, helperData } from './parallel/helper.ts'
 import { type PoolOptions, withPool } from './parallel/pool.ts'
+import { type RecordedBatches, shardExecutor } from './parallel/shard-executor.ts'
 import { startProgress } from './progress.ts'
 import { seedOf } from './world-flags.ts'
 

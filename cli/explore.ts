@@ -15,6 +15,8 @@ import { help, helperData } from './parallel/helper.ts'
 import { withPool } from './parallel/pool.ts'
 
 async function run(args: ParsedArgs): Promise<number> {
+  if (args.text('image') !== undefined && !args.isSet('emit-job'))
+    throw new UsageError('--image is only used with --emit-job')
   const [file] = args.positionals
   if (file !== undefined) return (await import('./explore/module.ts')).exploreModule(file, args)
   if (args.text('replay') !== undefined) throw new UsageError('--replay needs a FILE, the module that the plan is for')
@@ -23,7 +25,6 @@ async function run(args: ParsedArgs): Promise<number> {
     process.stdout.write(jobManifest(args))
     return EXIT.ok
   }
-  if (args.text('image') !== undefined) throw new UsageError('--image is only used with --emit-job')
   const shard = exploreShardOf(args)
   const range = shard ? rangeOfShard(rangeOf(args), shard) : rangeOf(args)
   const data = helperData()

@@ -96,6 +96,21 @@ describe('explore', () => {
   ])('%j is rejected', (argv, message) => expect(alone(explore, ...argv)).rejects.toThrow(message))
 })
 
+test('the shards of a module merge into its report', async () => {
+  const [example, path] = [
+    new URL('../docs/examples/database-operator/buggy.mjs', import.meta.url),
+    join(folder, 'module.mjs'),
+  ]
+  const firstStep = 'Object.fromEntries(Object.entries(options.steps).slice(0, 1))'
+  writeFileSync(
+    path,
+    `import options from '${example}'\nexport default { ...options, steps: ${firstStep}, maxRuns: 8 }`,
+  )
+  const argv = [path, '--json', '--runs=2']
+  const whole = await alone(explore, ...argv)
+  expect(await mergeTexts(textsOf(await shardsOf(explore, 2, ...argv)), '--json')).toEqual({ ...whole, code: 1 })
+})
+
 describe('wrong shards', () => {
   let [one, two] = ['', '']
   beforeAll(async () => {

@@ -8,40 +8,7 @@ import { decodeText } from '../../engine/check/sources/text.ts'
 import { UsageError } from '../command.ts'
 import { digestOf, fileDigest } from '../merge/inputs.ts'
 import { damaged, type FoundShard, SHARD_START } from '../merge/shard-file.ts'
-import type { Shard } from '../parallel/flags.ts'
-
-/** Most runs have the same result, so each distinct one is stored once. */
-interface RecordedBatch {
-  readonly values: unknown[]
-  /** For each item of the shard, in order, the position of its result in `values`. */
-  readonly items: number[]
-}
-
-/** By the id of the batch. */
-export type RecordedBatches = Record<number, RecordedBatch>
-
-/** The first item of a batch that belongs to a shard. It rotates, so that small batches do not all go to the first shard. */
-const firstItem = ({ index, count }: Shard, id: number): number => (index - 1 + id) % count
-
-export function shardExecutor(inner: Executor, shard: Shard, recorded: RecordedBatches = {}): Executor {
-  return {
-    ...inner,
-    *results(batch) {
-      const first = firstItem(shard, batch.id)
-      const indexOf = (item: number): number => first + item * shard.count
-      const count = Math.max(0, Math.ceil((batch.count - first) / shard.count))
-      const record: RecordedBatch = { values: [], items: [] }
-      const positions = new Map<string, number>()
-      recorded[batch.id] = record
-      for (const [item, result] of inner.results({ ...batch, count, compute: (at) => batch.compute(indexOf(at)) })) {
-        const key = JSON.stringify(result)
-        if (!positions.has(key)) positions.set(key, record.values.push(result) - 1)
-        record.items.push(positions.get(key)!)
-        yield [indexOf(item), result]
-      }
-    },
-  }
-}
+import { firstItem, type RecordedBatches } from '../parallel/shard-executor.ts'
 
 function recordedResults<Result>(shards: readonly FoundShard<RecordedBatches>[], id: number): Map<number, Result> {
   const entries = shards.flatMap(({ shard, result, source }) => {

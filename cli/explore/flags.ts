@@ -1,6 +1,6 @@
 /** The flags of `kubefold explore`, and how their values are read. */
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
-import { JOBS_FLAG, MAX_SHARDS, SHARD_FLAG, type Shard, shardOf } from '../parallel/flags.ts'
+import { flagWords, JOBS_FLAG, MAX_SHARDS, SHARD_FLAG, type Shard, shardOf } from '../parallel/flags.ts'
 import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
 const DEFAULT_RUNS = 300
@@ -49,6 +49,17 @@ export function rangeOf(args: ParsedArgs): RunRange {
     first: args.number('first-run', { min: 0, max: 100 * MAX_RUNS }),
     runs: args.text('runs') === undefined ? fallback : args.number('runs', { min: 1, max: MAX_RUNS }),
   }
+}
+
+/** The arguments that determine the search and its verdict, but not who does it. A module has a default seed of its own. */
+export function searchWords(args: ParsedArgs): readonly string[] {
+  const hasOwnSeed = args.positionals.length > 0 && args.given.includes('seed')
+  const omitted = ['jobs', 'shard', 'shards', 'emit-job', 'image', 'json', ...(hasOwnSeed ? ['seed'] : [])]
+  return [
+    ...args.positionals,
+    ...flagWords({ flags: EXPLORE_FLAGS }, args, omitted),
+    ...(hasOwnSeed ? [`--seed=${args.text('seed')}`] : []),
+  ]
 }
 
 export const shardCountOf = (args: ParsedArgs): number | undefined =>

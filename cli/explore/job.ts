@@ -4,9 +4,8 @@ import manifest from '../../package.json' with { type: 'json' }
 import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
 import { jobsOf, timeOf } from '../parallel/flags.ts'
 import { presetOf, seedOf } from '../world-flags.ts'
-import { rangeOf, shardCountOf } from './flags.ts'
+import { rangeOf, searchWords, shardCountOf } from './flags.ts'
 import { propertiesFor } from './properties.ts'
-import { searchWords } from './shards.ts'
 
 const NAME = 'kubefold-explore'
 const CONTAINER = 'explore'
@@ -79,7 +78,7 @@ export function jobManifest(args: ParsedArgs): string {
   if (args.text('shard') !== undefined)
     throw new UsageError('--emit-job runs every shard. Give their number with --shards N.')
   // A wrong flag fails here, and not in every Pod.
-  for (const read of [rangeOf, timeOf, presetOf, seedOf, propertiesFor]) read(args)
+  if (args.positionals.length === 0) for (const read of [rangeOf, timeOf, presetOf, seedOf, propertiesFor]) read(args)
   const image = args.text('image') ?? `registry.example.com/kubefold:${manifest.version}`
   if (!/^\S+$/.test(image))
     throw new UsageError(`--image must be an image such as registry.example.com/kubefold:1, not "${image}"`)

@@ -42,7 +42,7 @@ export function searchRange(target: Target, { first, runs }: RunRange, executor:
   for (const [index, result] of results) {
     totals = addTotals(totals, result.totals)
     if (result.hasFailed) failed = first + index
-    progress.update(() => `${totals.runs} runs…`)
+    progress.update(() => `run ${totals.runs}…`)
   }
   const onAttempt = (): void => progress.update(() => `shrinking run ${failed}…`)
   const found = failed === undefined ? undefined : target.shrink(failed, onAttempt)

@@ -5,8 +5,8 @@
 import type { Coverage, CoverageCount } from '../../engine/check/properties/coverage.ts'
 import { EXIT, type ParsedArgs, parseFlags } from '../command.ts'
 import { damaged, type FoundShard, shardLine } from '../merge/shard-file.ts'
-import { flagWords, type Shard } from '../parallel/flags.ts'
-import { EXPLORE_FLAGS, type RunRange } from './flags.ts'
+import type { Shard } from '../parallel/flags.ts'
+import { EXPLORE_FLAGS, type RunRange, searchWords } from './flags.ts'
 import { printExploration } from './report.ts'
 import type { Exploration } from './search.ts'
 
@@ -14,12 +14,6 @@ export function rangeOfShard({ first, runs }: RunRange, { index, count }: Shard)
   const [start, end] = [Math.ceil((runs * (index - 1)) / count), Math.ceil((runs * index) / count)]
   return { first: first + start, runs: end - start }
 }
-
-/** The arguments that determine the search and its verdict, but not who does it. */
-export const searchWords = (args: ParsedArgs): readonly string[] => [
-  ...flagWords({ flags: EXPLORE_FLAGS }, args, ['jobs', 'shard', 'shards', 'emit-job', 'image', 'json']),
-  ...args.positionals,
-]
 
 /** Returns the exit code. */
 export function printShard(result: Exploration, shard: Shard, args: ParsedArgs): number {
@@ -68,8 +62,9 @@ function resultOf({ result, source }: FoundShard): Exploration {
 }
 
 /** `kubefold merge` for shards of this command. It needs nothing but the shards. */
-export function mergeExplore(shards: readonly FoundShard[], output: ParsedArgs): Promise<number> {
+export async function mergeExplore(shards: readonly FoundShard[], output: ParsedArgs): Promise<number> {
   const args = parseFlags({ flags: EXPLORE_FLAGS, maxPositionals: 1 }, shards[0]!.arguments)
+  if (args.positionals.length > 0) return (await import('./module.ts')).mergeModule(shards, args, output.isSet('json'))
   const results = shards.map(resultOf)
   const failed = results.findIndex(({ found }) => found)
   const counted = failed < 0 || args.text('time') !== undefined ? results : results.slice(0, failed + 1)
