@@ -104,7 +104,7 @@ test('the shards of a module merge into its report', async () => {
   const firstStep = 'Object.fromEntries(Object.entries(options.steps).slice(0, 1))'
   writeFileSync(
     path,
-    `import options from '${example}'\nexport default { ...options, steps: ${firstStep}, maxRuns: 8 }`,
+    `import options from '${example}'\nexport default { ...options, steps: ${firstStep}, faultTypes: ['crash'] }`,
   )
   const argv = [path, '--json', '--runs=2']
   const whole = await alone(explore, ...argv)
