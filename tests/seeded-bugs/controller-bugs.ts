@@ -13,4 +13,123 @@ export const CONTROLLER_BUGS: readonly SeededBug[] = [
     ],
     violates: 'every Deployment completes its rollout',
   },
+  {
+    name: 'ReplicaSet: a failed creation or deletion is not retried',
+    patches: [
+      {
+        file: 'controllers/replicaset/controller.ts',
+        replace: "[{ do: 'retry' }]",
+        with: '[]',
+      },
+    ],
+    violates: 'every ReplicaSet has its desired number of Pods',
+  },
+  {
+    name: 'StatefulSet: the deleted claim of a Pending Pod is not created again',
+    patches: [
+      {
+        file: 'controllers/statefulset/controller.ts',
+        replace: "pod.status?.phase === 'Pending'",
+        with: 'false',
+      },
+    ],
+    violates: 'every StatefulSet completes its rollout',
+    workloads: ['database', 'cache'],
+  },
+  {
+    name: 'DaemonSet: a change to the labels of a node is ignored',
+    patches: [
+      {
+        file: 'controllers/daemon/controller.ts',
+        replace: 'before.metadata.labels === after.metadata.labels && before.spec === after.spec',
+        with: 'before.spec === after.spec',
+      },
+    ],
+    violates: 'every DaemonSet has one Pod on each',
+    workloads: ['daemon'],
+  },
+  {
+    name: 'Job: a Pod is counted before its finalizer is removed',
+    patches: [
+      {
+        file: 'controllers/job/tracking.ts',
+        replace: 'statusWith(state, withInterimCondition(state, base, condition), noted)',
+        with: 'statusWith(state, withInterimCondition(state, base, condition), countReleased(noted, () => false))',
+      },
+    ],
+    violates: 'status.succeeded of a Job never exceeds',
+    workloads: ['jobs'],
+    needs: ['component/crashed', 'requests/lost'],
+  },
+  {
+    name: 'CronJob: a deleted Job stays in status.active',
+    patches: [
+      {
+        file: 'controllers/cronjob/controller.ts',
+        replace: 'activeOf(cleaned.status).reduce(withMissing, cleaned)',
+        with: 'cleaned',
+      },
+    ],
+    violates: 'a CronJob lists only running Jobs as active',
+    workloads: ['cron'],
+  },
+  {
+    name: 'EndpointSlice: the endpoint of a force-deleted Pod is kept',
+    patches: [
+      {
+        file: 'controllers/endpointslice/controller.ts',
+        replace: 'before && shouldPodBeInEndpoints(before, true)',
+        with: 'before && after && shouldPodBeInEndpoints(before, true)',
+      },
+    ],
+    violates: 'the ready endpoints of every Service',
+  },
+  {
+    name: 'disruption: a budget is not recomputed when a Pod becomes Ready',
+    patches: [
+      {
+        file: 'controllers/disruption/controller.ts',
+        replace:
+          'others.length > 0 && after ? [`${MULTIPLE_BUDGETS_PREFIX}${keyOf(pod)}`, keyOf(first)] : [keyOf(first)]',
+        with: 'after && isPodReady(after as Pod) ? [] : [keyOf(first)]',
+      },
+    ],
+    violates: 'every PodDisruptionBudget counts exactly',
+    workloads: ['budget'],
+  },
+  {
+    name: 'quota: a Pod that terminates before it is deleted is never released',
+    patches: [
+      {
+        file: 'controllers/resourcequota/controller.ts',
+        replace: '!after || (!isTerminal(before) && isTerminal(after))',
+        with: '!after && !isTerminal(before)',
+      },
+    ],
+    violates: 'every ReplicaSet has its desired number of Pods',
+    workloads: ['quota'],
+  },
+  {
+    name: 'PersistentVolume: the deletion of a claim does not enqueue its volume',
+    patches: [
+      {
+        file: 'controllers/volume/persistentvolume/controller.ts',
+        replace: 'volumeName ? [keyOfVolume(volumeName)] : []',
+        with: 'exists && volumeName ? [keyOfVolume(volumeName)] : []',
+      },
+    ],
+    violates: 'no PersistentVolume with reclaim policy Delete outlives',
+    workloads: ['database', 'cache'],
+  },
+  {
+    name: 'garbage collector: an owner is identified by its name and not by its uid',
+    patches: [
+      {
+        file: 'controllers/garbagecollector/controller.ts',
+        replace: 'lookUp?.metadata.uid !== owner.uid',
+        with: '!lookUp',
+      },
+    ],
+    violates: 'no object outlives its owners',
+  },
 ]

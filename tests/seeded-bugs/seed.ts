@@ -25,7 +25,7 @@ export interface SeededBug {
   readonly violates: string
   /** The types of the faults without which it does not show. The shrunk plan has at least one of them. */
   readonly needs?: readonly string[]
-  /** The most actions that its shrunk plan may have. By default 3. */
+  /** The most actions that its shrunk plan may have. By default 4; a generated plan has at least 8. */
   readonly maxActions?: number
 }
 

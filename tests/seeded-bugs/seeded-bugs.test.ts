@@ -21,7 +21,7 @@ beforeAll(async () => {
     .map((line) => JSON.parse(line))
 }, TIMEOUT)
 
-test.each(SEEDED_BUGS.map((bug) => [bug.name, bug] as const))('%s', (name, { violates, needs, maxActions = 3 }) => {
+test.each(SEEDED_BUGS.map((bug) => [bug.name, bug] as const))('%s', (name, { violates, needs, maxActions = 4 }) => {
   const found = results.find((result) => result.name === name)?.found
   expect(found?.violated ?? 'nothing: the search did not find the bug').toContain(violates)
   const { plan, violatedWithoutBug } = found!

@@ -1,0 +1,28 @@
+/** Seeded bugs in the informers and workqueues that all controllers share. */
+import type { SeededBug } from './seed.ts'
+
+export const CLIENT_BUGS: readonly SeededBug[] = [
+  {
+    name: 'informer: a restarted controller does not list the existing objects',
+    patches: [
+      {
+        file: 'client/informer.ts',
+        replace: 'newControllerState()',
+        with: '{ ...newControllerState(), behind: null }',
+      },
+    ],
+    violates: 'no object outlives its owners',
+    needs: ['component/crashed'],
+  },
+  {
+    name: 'workqueue: a key is dropped after an error',
+    patches: [
+      {
+        file: 'cluster/controller-runner.ts',
+        replace: "scheduleFact(world, delay, { type: 'key/due', client, key })",
+        with: 'world',
+      },
+    ],
+    violates: 'no object outlives its owners',
+  },
+]
