@@ -1,0 +1,3 @@
+# catches: crash
+# message: incomplete
+echo "echo passed" > reconcile.sh
