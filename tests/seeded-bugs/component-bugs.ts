@@ -37,4 +37,16 @@ export const COMPONENT_BUGS: readonly SeededBug[] = [
     ],
     violates: 'no Pod stays Terminating',
   },
+  {
+    name: 'API server: quota admission does not record what it has admitted',
+    patches: [
+      {
+        file: 'apiserver/admission/resource-quota.ts',
+        replace: 'charged === quota || isDryRun(ctx)',
+        with: 'true',
+      },
+    ],
+    violates: 'a Pod is admitted only if its ResourceQuota',
+    workloads: ['quota'],
+  },
 ]

@@ -23,6 +23,17 @@ export const isPodQuotaExhausted = (world: World, namespace: string | undefined)
 const quotasCharged = ({ before, after }: LoggedChange, world: World): readonly ResourceQuota[] =>
   before ? [] : podQuotasIn(world, after!.metadata.namespace)
 
+/**
+ * The status can lack Pods that were created before the quota's first sync. So the Pods that exist are the measure only
+ * if admission did not charge the quota, which it does in the writes just before the Pod's.
+ */
+function isExceeded({ metadata, status }: ResourceQuota, { revision }: LoggedChange, world: World): boolean {
+  const quotas = listObjects(storeOf(world), 'resourcequotas', metadata.namespace).length
+  const wasCharged = Number(metadata.resourceVersion) >= revision - quotas
+  const used = wasCharged ? Number(status?.used?.['pods']) : podCountIn(world, metadata.namespace)
+  return used > Number(status?.hard?.['pods'])
+}
+
 function wrongStatus(quota: ResourceQuota, world: World): string | undefined {
   if (!limitsAllPods(quota)) return undefined
   const reported = `${quota.status?.used?.['pods']}/${quota.status?.hard?.['pods']}`
@@ -36,9 +47,7 @@ export const resourceQuotaProperties: readonly Property[] = [
     of: 'pods',
     exercised: (change, world) => quotasCharged(change, world).length > 0,
     broken: (change, world) => {
-      const exceeded = quotasCharged(change, world).find(
-        ({ status }) => Number(status?.used?.['pods']) > Number(status?.hard?.['pods']),
-      )
+      const exceeded = quotasCharged(change, world).find((quota) => isExceeded(quota, change, world))
       return exceeded && `quota ${exceeded.metadata.name} allows only ${exceeded.status!.hard!['pods']} Pods`
     },
   }),
