@@ -1,42 +1,38 @@
-/** A search that never lost a node has not searched: in thirty runs everything that is to be seen sometimes is seen, and nothing is broken. */
+/** No property passes vacuously: across the presets, each has something to judge and each type of fault has an effect. */
 import { expect, test } from 'vitest'
 import '../parts/index.ts'
-import { presetWorld } from '../cluster/presets/presets.ts'
-import { act, run } from '../cluster/run.ts'
-import { minutes } from '../std/time.ts'
-import { actionsFor, healAllFaults, sceneOf } from './properties/arbitraries.ts'
-import { PROPERTIES } from './properties/cluster.ts'
+import { ALL_PROPERTIES } from './properties/all.ts'
+import { coverageGaps, coverageOf } from './properties/coverage.ts'
+import { FAULT_TYPES } from './properties/fired-faults.ts'
 import { descriptionOfProperty } from './properties/property.ts'
-import { formatCounterexample, search } from './properties/search.ts'
+import { addTotals, formatCounterexample, searcherFor } from './properties/search.ts'
+import { WORKLOADS } from './properties/workloads/catalog.ts'
+import { presetTask } from './properties/workloads/preset-task.ts'
 
-const RUNS = 30
+const NAMES = [...ALL_PROPERTIES.map(descriptionOfProperty), ...FAULT_TYPES.map(({ name }) => name)]
 
-function beginning() {
-  const bare = presetWorld('three-nodes', 0)!
-  const applied = act(bare, { type: 'line/entered', terminal: 'main', line: 'kubectl apply -f web.yaml' })
-  return run(applied, applied.now + minutes(1))
-}
-
-test('there are at least twenty sentences, each with its reason', () => {
-  const sentences = PROPERTIES.filter((property) => !('sometimes' in property)).map(descriptionOfProperty)
-  expect(sentences.length).toBeGreaterThanOrEqual(20)
-  expect(new Set(sentences).size).toBe(sentences.length)
-  expect(PROPERTIES.filter(({ because }) => because.length < 10)).toEqual([])
+test('properties and faults have distinct names, and each property has its reason', () => {
+  expect(new Set(NAMES).size).toBe(NAMES.length)
+  expect(ALL_PROPERTIES.filter(({ because }) => because.length < 10)).toEqual([])
 })
 
-test(`every "sometimes" is seen in ${RUNS} runs`, () => {
-  const world = beginning()
-  const scene = sceneOf(world, ['web'])
-  const { found, seen, runs } = search({
-    begin: (seed) => ({ ...world, seed }),
-    properties: PROPERTIES,
-    actions: actionsFor(scene),
-    recovery: healAllFaults(scene),
-    runs: RUNS,
-    seed: 1,
-  })
-  expect(found && formatCounterexample(found)).toBeUndefined()
-  expect(runs).toBe(RUNS)
-  const never = PROPERTIES.filter((property) => 'sometimes' in property && !seen[property.sometimes])
-  expect(never.map(descriptionOfProperty)).toEqual([])
+/** A search stops as soon as it has covered its share, which usually takes a small part of this. */
+const MAX_RUNS = 600
+
+test('every property is exercised, every situation is reached and every type of fault fires', () => {
+  const web = { workloads: WORKLOADS.filter(({ name }) => name === 'web') }
+  const general = presetTask('three-nodes')
+  const shared = coverageGaps(coverageOf(ALL_PROPERTIES, {}, general.begin(0)))
+  let seen: Readonly<Record<string, number>> = {}
+  for (const task of [presetTask('three-control-planes', web), presetTask('cloud', web), general]) {
+    const searcher = searcherFor({ ...task, seed: 1 })
+    const isOwn = (name: string): boolean => task === general || !shared.includes(name)
+    const isDone = (): boolean => !coverageGaps(coverageOf(ALL_PROPERTIES, seen, task.begin(0))).some(isOwn)
+    for (let run = 0; run < MAX_RUNS && !isDone(); run++) {
+      const { totals, hasFailed } = searcher.run(run)
+      expect(hasFailed && formatCounterexample(searcher.shrink(run))).toBe(false)
+      seen = addTotals(seen, totals.seen)
+    }
+  }
+  expect(NAMES.filter((name) => !seen[name])).toEqual([])
 })
