@@ -170,6 +170,8 @@ function resumePod(ctx: NodeContext, record: PodRecord, pod: Pod | undefined): v
     worker: { ...IDLE_WORKER, phase: hasStopped ? 'terminated' : ending ? 'terminating' : 'syncing' },
     seen: record.runtime,
     relistAt: null,
+    // A status that was in flight may have been lost with the old kubelet.
+    told: record.telling && pod ? (pod.status ?? {}) : record.told,
     telling: false,
     removed: !pod,
     probes: resumeProbeWorkers(record.probes, ctx.at.now),
