@@ -1,4 +1,5 @@
 /** Cluster-wide invariants and liveness properties, and the list of all built-in properties. */
+
 import type { KubeObject } from '../../api/object.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
@@ -15,6 +16,7 @@ import { machineProperties } from './node.ts'
 import { persistentVolumeProperties } from './persistentvolume.ts'
 import { podProperties } from './pod.ts'
 import { podDisruptionBudgetProperties } from './poddisruptionbudget.ts'
+import { hasNodes } from './preconditions.ts'
 import { preemptionProperties } from './preemption.ts'
 import { eachStep, eventually, type Property, sometimes } from './property.ts'
 import { replicaSetProperties } from './replicaset.ts'
@@ -79,6 +81,7 @@ const clusterProperties: readonly Property[] = [
   }),
   eventually('every running node is Ready', {
     because: 'its kubelet renews its lease again, and the taints go',
+    appliesTo: hasNodes,
     within: minutes(8),
     of: 'nodes',
     exercised: ({ after }) => isNotReady(after),
@@ -102,6 +105,7 @@ const clusterProperties: readonly Property[] = [
   }),
   sometimes('a node was not ready', {
     because: 'the search must cover node failures',
+    appliesTo: hasNodes,
     of: 'nodes',
     seen: ({ after }) => isNotReady(after),
   }),

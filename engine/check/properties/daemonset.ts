@@ -5,7 +5,7 @@ import { nodeShouldRunDaemonPod, targetNodeName } from '../../controllers/daemon
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
-import { changesOwnedCount } from './preconditions.ts'
+import { changesOwnedCount, hasNodes } from './preconditions.ts'
 import { eventually, type Property, type Violation } from './property.ts'
 
 function findViolations(world: World, set: DaemonSet): readonly Violation[] {
@@ -24,6 +24,7 @@ function findViolations(world: World, set: DaemonSet): readonly Violation[] {
 export const daemonSetProperties: readonly Property[] = [
   eventually('every DaemonSet has one Pod on each eligible node, and none elsewhere', {
     because: 'every node needs its daemons, such as a log collector or a network plugin',
+    appliesTo: hasNodes,
     within: minutes(8),
     of: 'pods',
     exercised: (change) => changesOwnedCount('DaemonSet', change),

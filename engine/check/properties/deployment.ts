@@ -24,6 +24,7 @@ function incompleteRolloutReason({ metadata, spec, status }: Deployment): string
 export const deploymentProperties: readonly Property[] = [
   always('availableReplicas of a Deployment never exceeds replicas', {
     because: 'available Pods are a subset of all Pods',
+    appliesTo: hasNodes,
     of: 'deployments.apps',
     exercised: hasReplicas('available'),
     broken: exceedsReplicas('available'),
@@ -58,6 +59,7 @@ export const deploymentProperties: readonly Property[] = [
   }),
   sometimes('a Deployment had two templates running at once', {
     because: 'a rolling update is the hard part of a Deployment',
+    appliesTo: hasNodes,
     of: 'deployments.apps',
     seen: ({ after }) => {
       const { status } = (after ?? {}) as Partial<Deployment>

@@ -7,6 +7,7 @@ import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { own } from '../../std/own.ts'
 import { minutes } from '../../std/time.ts'
+import { hasNodes } from './preconditions.ts'
 import { always, eventually, type Property, type Violation } from './property.ts'
 
 const readyAddresses = (slices: readonly EndpointSlice[]): readonly string[] =>
@@ -40,6 +41,7 @@ function findViolations(world: World, service: Service): readonly Violation[] {
 export const endpointSliceProperties: readonly Property[] = [
   always('an EndpointSlice has at most 100 endpoints and no duplicates', {
     because: 'small slices keep updates cheap to distribute',
+    appliesTo: hasNodes,
     of: 'endpointslices.discovery.k8s.io',
     exercised: (object) => ((object as EndpointSlice).endpoints ?? []).length > 1,
     broken: (object) => {
@@ -55,6 +57,7 @@ export const endpointSliceProperties: readonly Property[] = [
   }),
   eventually('the ready endpoints of every Service with a selector are exactly its ready Pods', {
     because: 'traffic must reach ready Pods only',
+    appliesTo: hasNodes,
     within: minutes(8),
     of: 'endpointslices.discovery.k8s.io',
     exercised: ({ before, after }) => readyCount(before) !== readyCount(after),

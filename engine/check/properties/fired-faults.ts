@@ -9,7 +9,7 @@ import { NO_FAULTS, storeOf, type World } from '../../cluster/world.ts'
 import { withoutApiFaults } from '../../controllers/cloud/provider.ts'
 import { getSorted, hasSorted, sortedEntries, sortedKeys, sortedValues } from '../../std/sorted.ts'
 import { MEMBER_FAULT_TYPES } from './control-plane/fired-faults.ts'
-import { inCloud } from './preconditions.ts'
+import { hasNodes, inCloud } from './preconditions.ts'
 
 export interface FaultType {
   readonly name: string
@@ -109,13 +109,14 @@ export const FAULT_TYPES: readonly FaultType[] = [
     name: 'the scheduler crashed',
     fired: (before, after, { type }) => type === 'component/crashed' && wentDown(before, after, 'kube-scheduler'),
   },
-  { name: 'a kubelet crashed', fired: kubeletCrashed },
+  { name: 'a kubelet crashed', appliesTo: hasNodes, fired: kubeletCrashed },
   { name: 'a request was lost', fired: lost(false) },
   { name: 'a request took effect and its response was lost', fired: lost(true) },
   { name: 'a stalled watch held back an event', fired: eventHeldBack },
   { name: 'a dropped watch forced a relist', fired: relisted },
   {
     name: 'a machine lost power',
+    appliesTo: hasNodes,
     fired: (before, after, fact) => fact.type === 'machine/crashed' && wentDown(before, after, fact.machine),
   },
   {

@@ -20,6 +20,7 @@ const isUncounted = (pod: Pod): boolean => isTracked(pod) && isPodTerminal(pod)
 export const jobProperties: readonly Property[] = [
   always('status.succeeded of a Job never exceeds spec.completions', {
     because: 'each Pod is counted once, even if the controller crashes',
+    appliesTo: hasNodes,
     of: 'jobs.batch',
     exercised: (object) =>
       (object as Job).spec.completions !== undefined && ((object as Job).status?.succeeded ?? 0) > 0,
@@ -54,6 +55,7 @@ export const jobProperties: readonly Property[] = [
   }),
   eventually('no terminated Pod keeps the finalizer of its Job', {
     because: 'the Pod and its namespace could never be deleted',
+    appliesTo: hasNodes,
     within: minutes(8),
     of: 'pods',
     exercised: ({ after }) => after !== undefined && isUncounted(after as Pod),

@@ -11,7 +11,7 @@ import type { Machine } from '../../node/machine-state.ts'
 import { connect } from '../../node/network/trace.ts'
 import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
-import { isRunningPodDeleted } from './preconditions.ts'
+import { hasNodes, isRunningPodDeleted } from './preconditions.ts'
 import { always, eventually, type Property, sometimes, type Violation } from './property.ts'
 
 /** Reads compact Pod state without expanding it. */
@@ -82,6 +82,7 @@ function unreachableFromNodes(world: World, service: Service): readonly Violatio
 export const machineProperties: readonly Property[] = [
   always('a machine never runs two containers of one name for a Pod', {
     because: 'the second would find its port taken and its files in use',
+    appliesTo: hasNodes,
     of: 'pods',
     exercised: (object) =>
       ((object as Pod).status?.containerStatuses ?? []).some(
@@ -94,6 +95,7 @@ export const machineProperties: readonly Property[] = [
   }),
   eventually('no containers keep running for a deleted Pod', {
     because: 'orphaned containers would never be stopped',
+    appliesTo: hasNodes,
     within: minutes(8),
     of: 'pods',
     exercised: isRunningPodDeleted,
@@ -101,6 +103,7 @@ export const machineProperties: readonly Property[] = [
   }),
   eventually('a kubelet allocates resources only for its active Pods', {
     because: 'leaked allocations block later Pods',
+    appliesTo: hasNodes,
     within: minutes(8),
     of: 'pods',
     exercised: ({ before, after }) => !after && (before as Pod).spec.nodeName !== undefined,
@@ -108,6 +111,7 @@ export const machineProperties: readonly Property[] = [
   }),
   eventually('a Service with ready Pods is reachable from every node', {
     because: 'EndpointSlices, kube-proxy rules and routes must converge',
+    appliesTo: hasNodes,
     within: minutes(8),
     of: 'endpointslices.discovery.k8s.io',
     exercised: ({ after }, world) => {
@@ -119,6 +123,7 @@ export const machineProperties: readonly Property[] = [
   }),
   sometimes('a container was lost with its machine', {
     because: 'the search must cover power loss',
+    appliesTo: hasNodes,
     of: 'pods',
     seen: ({ after }) =>
       ((after as Pod | undefined)?.status?.containerStatuses ?? []).some(

@@ -28,6 +28,7 @@ function leaked({ spec }: PersistentVolume, world: World): string | undefined {
 export const persistentVolumeProperties: readonly Property[] = [
   always('no two PVCs are bound to the same PersistentVolume', {
     because: 'two uncoordinated writers corrupt a volume',
+    appliesTo: hasNodes,
     of: 'persistentvolumeclaims',
     exercised: (object) => (object as PersistentVolumeClaim).status?.phase === 'Bound',
     broken: (object, world) => {
@@ -42,6 +43,7 @@ export const persistentVolumeProperties: readonly Property[] = [
   }),
   always('a ReadWriteOnce volume is attached to at most one node', {
     because: 'mounting a file system on two nodes corrupts it',
+    appliesTo: hasNodes,
     of: ATTACHMENTS,
     exercised: (object, world) => isExclusiveAttachment(object as VolumeAttachment, world),
     broken: (object, world) => {

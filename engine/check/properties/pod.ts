@@ -9,6 +9,7 @@ import { cacheSlot, memoize } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
 import { milliValueOfQuantity, parseQuantity } from '../../std/quantity.ts'
 import { minutes } from '../../std/time.ts'
+import { hasNodes } from './preconditions.ts'
 import { always, eachStep, eventually, type Property, sometimes } from './property.ts'
 
 const asPod = (object: KubeObject | undefined): Pod | undefined => object as Pod | undefined
@@ -79,6 +80,7 @@ const PHASES = ['Pending', 'Running', 'Succeeded', 'Failed']
 export const podProperties: readonly Property[] = [
   always('CPU requests on a node never exceed its allocatable CPU', {
     because: 'requests are guaranteed, so the scheduler must not overcommit them',
+    appliesTo: hasNodes,
     of: 'pods',
     predicates: specOf,
     exercised: (pod) => isBound(pod) && requestedCpu((pod as Pod).spec) > 0,
@@ -86,6 +88,7 @@ export const podProperties: readonly Property[] = [
   }),
   always('no node runs more Pods than it allows', {
     because: 'each Pod needs an IP address and one of the maxPods slots of the kubelet',
+    appliesTo: hasNodes,
     of: 'pods',
     predicates: specOf,
     exercised: isBound,
@@ -93,6 +96,7 @@ export const podProperties: readonly Property[] = [
   }),
   eachStep('a Pod stays on the node it was bound to', {
     because: 'Pods are never moved, only replaced',
+    appliesTo: hasNodes,
     of: 'pods',
     exercised: ({ before, after }) => after !== undefined && isBound(before),
     broken: ({ before, after }) => {
@@ -102,6 +106,7 @@ export const podProperties: readonly Property[] = [
   }),
   eachStep('a Pod never leaves a terminal phase', {
     because: 'Succeeded and Failed are final; another run needs a new Pod',
+    appliesTo: hasNodes,
     of: 'pods',
     exercised: ({ before, after }) => before !== undefined && after !== undefined && isPodTerminal(before as Pod),
     broken: ({ before, after }) =>
@@ -111,6 +116,7 @@ export const podProperties: readonly Property[] = [
   }),
   eachStep('restartCount never decreases', {
     because: 'a lower count would hide a crash',
+    appliesTo: hasNodes,
     of: 'pods',
     exercised: ({ before, after }) =>
       after !== undefined && restartsOf(asPod(before)).some(({ restartCount }) => restartCount > 0),
@@ -125,6 +131,7 @@ export const podProperties: readonly Property[] = [
   }),
   always('a Pod with a running container has a node and an address', {
     because: 'a container runs somewhere, and other Pods must be able to reach it',
+    appliesTo: hasNodes,
     of: 'pods',
     exercised: (pod) => asPod(pod)?.status?.containerStatuses?.some(({ state }) => state?.running) ?? false,
     broken: (object) => {
@@ -136,6 +143,7 @@ export const podProperties: readonly Property[] = [
   }),
   always('a Pod is ready only while it runs', {
     because: 'Ready means that traffic may be sent to it now',
+    appliesTo: hasNodes,
     of: 'pods',
     exercised: (pod) => isPodReady(pod as Pod),
     broken: (object) => {
@@ -154,6 +162,7 @@ export const podProperties: readonly Property[] = [
   }),
   always('no two Pods on the Pod network have the same IP address', {
     because: 'IPAM releases an address before it reuses it',
+    appliesTo: hasNodes,
     of: 'pods',
     predicates: (pod) => asPod(pod)?.status?.podIP,
     exercised: (pod, world) =>
@@ -180,6 +189,7 @@ export const podProperties: readonly Property[] = [
   }),
   sometimes('a Pod was deleted while it ran', {
     because: 'the search must cover graceful termination',
+    appliesTo: hasNodes,
     of: 'pods',
     seen: ({ after }) => after?.metadata.deletionTimestamp !== undefined && asPod(after)?.status?.phase === 'Running',
   }),

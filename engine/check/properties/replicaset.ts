@@ -5,7 +5,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
-import { changesOwnedCount, hasObservedGeneration, hasReplicas } from './preconditions.ts'
+import { changesOwnedCount, hasNodes, hasObservedGeneration, hasReplicas } from './preconditions.ts'
 import { always, eachStep, eventually, type Property, sometimes, type Violation } from './property.ts'
 import { isPodQuotaExhausted } from './resourcequota.ts'
 import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
@@ -49,6 +49,7 @@ export const replicaSetProperties: readonly Property[] = [
   }),
   always('readyReplicas of a ReplicaSet never exceeds replicas', {
     because: 'a rolling update would scale down Pods that still serve traffic',
+    appliesTo: hasNodes,
     of: 'replicasets.apps',
     exercised: hasReplicas('ready'),
     broken: exceedsReplicas('ready'),

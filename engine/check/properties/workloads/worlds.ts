@@ -9,6 +9,7 @@ import { HOME } from '../../../cluster/terminal/terminal.ts'
 import { boundedCache } from '../../../std/cache.ts'
 import { sortedKeys } from '../../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../../std/time.ts'
+import { hasNodes } from '../preconditions.ts'
 import { WORKLOADS } from './catalog.ts'
 import { kubeadmInstall } from './kubeadm-install.ts'
 import type { Workload } from './workload.ts'
@@ -35,7 +36,9 @@ const installAddOn = (name: string): readonly string[] => [
 ]
 
 function install(history: History, { name, manifest, addOns = [] }: Workload): History {
-  const lines = [...addOns.flatMap(installAddOn), `kubectl apply -f ${name}.yaml`]
+  // Without nodes no add-on can run, and the unavailable metrics API would block the deletion of every namespace.
+  const installed = hasNodes(history.world) ? addOns : []
+  const lines = [...installed.flatMap(installAddOn), `kubectl apply -f ${name}.yaml`]
   const path = `${HOME}/${name}.yaml`
   const facts: readonly Fact[] = [
     ...(manifest ? [{ type: 'file/saved', terminal: 'main', path, text: manifest } as const] : []),
