@@ -36,7 +36,7 @@ export interface Command {
 export type PlanStep = (Fault | Command) & { readonly after?: Duration | undefined }
 
 export interface FaultOptions {
-  /** By default, all kinds. */
+  /** By default, all kinds but `StaleKubeletRestart`. */
   readonly kinds?: readonly FaultKind[] | undefined
   /** The targets of faults on nodes. By default, all nodes. */
   readonly nodes?: readonly string[] | undefined

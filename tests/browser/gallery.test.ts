@@ -1,0 +1,29 @@
+/** The gallery of known failures: its index leads to a page, which replays its counterexample. */
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { runCommand, SCREENSHOT_DIR, type Site, seriousViolations, startSite, terminalText } from './site.ts'
+
+let site: Site
+
+beforeAll(async () => {
+  site = await startSite()
+})
+
+afterAll(() => site.close())
+
+test('a gallery page replays its counterexample up to the violation', async () => {
+  const { page, complaints } = await site.open('/checks/', { theme: 'light' })
+  await page.locator('.top-links > a').getByText('Known failures').click()
+  await page.getByRole('link', { name: 'Two spread constraints leave a Pod Pending' }).click()
+  await page.locator('.counterexample .replay').click()
+  await page.locator('.counterexample .violation[aria-current="true"]').waitFor()
+  await page.locator('.map .unscheduled').waitFor()
+  await runCommand(page, 'kubectl get pods')
+  expect(await terminalText(page)).toContain('Pending')
+  await page.screenshot({ path: join(SCREENSHOT_DIR, 'gallery.png') })
+  expect(await seriousViolations(page)).toEqual([])
+  await page.locator('.counterexample li button').first().click()
+  await page.locator('.counterexample li:first-child [aria-current="true"]').waitFor()
+  await page.locator('.map .unscheduled').waitFor({ state: 'detached' })
+  expect(complaints).toEqual([])
+})
