@@ -16,6 +16,8 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'cascading-node-failure': /^fault: NodeCrash on node-\d for 5m\d+s.*overload: node-\d crashes.*size\(\) is 1$/s,
   'maintenance-with-soft-spread':
     /^fault: NodeDrain on node-\d for 1s.*NodeDrain on node-\d for 1s(\n.* is terminating){2}/s,
+  'descheduler-duplicates': /descheduler: .*scheduled to node-1.*descheduler: .*oscillates: 5, 4, 5, 4, 5, 4$/s,
+  'descheduler-and-node-affinity': /descheduler: .*scheduled to node-1.*descheduler: .*oscillates: 6, 5, 6, 5, 6, 5$/s,
   'node-name-and-taint': /(taint-eviction-controller: Pod \S+ is terminating.*){3}oscillates/s,
   'statefulset-rollback': /ImagePullBackOff.*db=redis:7\n.*StatefulSet db is not ready: 2 of 3 replicas/s,
   'budget-blocks-unhealthy-pods': /CrashLoopBackOff.*kubectl drain node-1.*size\(\) is 1$/s,
@@ -27,6 +29,11 @@ const read = (name: string, file: string): string => readFileSync(join(import.me
 test('every folder is tested', () => {
   const folders = readdirSync(import.meta.dirname).filter((name) => !name.includes('.'))
   expect(folders.sort()).toEqual(Object.keys(CAUSES).sort())
+})
+
+test('the descheduler and the scheduler agree without the node affinity', () => {
+  const text = read('descheduler-and-node-affinity', 'check.yaml').replace(/ {6}affinity:\n( {8}.*\n)+/, '')
+  expect(runGalleryCheck(text).expectations).toMatchObject([{ verdict: 'held' }])
 })
 
 describe.each(Object.entries(CAUSES))('%s', (name, cause) => {

@@ -33,16 +33,11 @@ spec:
             preference:
               matchExpressions:
               - {key: lifecycle, operator: In, values: [on-demand]}
-          - weight: 4
+          - weight: 1
             preference:
               matchExpressions:
               - {key: lifecycle, operator: In, values: [spot]}
       topologySpreadConstraints:
-      - topologyKey: kubernetes.io/hostname
-        maxSkew: 1
-        whenUnsatisfiable: ScheduleAnyway
-        labelSelector:
-          matchLabels: {app: web}
       - topologyKey: lifecycle
         maxSkew: 1
         whenUnsatisfiable: ScheduleAnyway
