@@ -31,7 +31,7 @@ const canShow = ({ workloads }: SeededBug, task: Task, run: number): boolean =>
   !workloads || workloadsOf(generate(task, run).seed).some(({ name }) => workloads.includes(name))
 
 /** Enough to remove the actions that do not matter. Further attempts mostly shorten delays. */
-const MAX_SHRINKS = 24
+const MAX_SHRINKS = 40
 
 /** Does these runs until one violates the property that the bug names. `onOther` receives other violations. */
 export function hunt(
