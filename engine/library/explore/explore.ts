@@ -9,12 +9,20 @@ import { fail } from '../arguments.ts'
 import { cluster } from '../cluster.ts'
 import { sourcesOf } from '../controller/define.ts'
 import { resolveResource } from '../resources.ts'
+import { randomClusterFaults } from './cluster-faults.ts'
 import { FAULT_TYPES, faultPoints, sample } from './fault-points.ts'
 import { MAX_FAILURES, type RankedFailure, type SearchPart } from './merge.ts'
 import { requireExploreOptions, stepsOf, validPlan } from './options.ts'
 import { reportText, timelineOf } from './report.ts'
 import { callStep, type Run, runPlan, type Scenario, settled } from './run-plan.ts'
-import type { ControllerFault, ExploreFailure, ExploreOptions, ExplorePlan, ExploreReport } from './types.ts'
+import type {
+  ClusterFault,
+  ControllerFault,
+  ExploreFailure,
+  ExploreOptions,
+  ExplorePlan,
+  ExploreReport,
+} from './types.ts'
 
 const DEFAULT_MAX_RUNS = 2000
 
@@ -38,6 +46,14 @@ function requireActivity({ world, recording }: Run, { controllers }: ExploreOpti
   }
 }
 
+const planOf = (
+  steps: readonly string[],
+  faults: readonly ControllerFault[],
+  clusterFaults: readonly ClusterFault[] = [],
+): ExplorePlan => ({ steps, faults, ...(clusterFaults.length > 0 && { clusterFaults }) })
+
+const faultCount = ({ faults, clusterFaults = [] }: ExplorePlan): number => faults.length + clusterFaults.length
+
 /** Fault-free runs are remembered by their steps. */
 function runnerOf(scenario: Scenario): (plan: ExplorePlan) => Run {
   const baselines = new Map<string, Run>()
@@ -45,25 +61,31 @@ function runnerOf(scenario: Scenario): (plan: ExplorePlan) => Run {
     const key = JSON.stringify(plan.steps)
     const baseline = baselines.get(key) ?? runPlan(scenario, { steps: plan.steps, faults: [] })
     baselines.set(key, baseline)
-    return baseline.verdict || plan.faults.length === 0 ? baseline : runPlan(scenario, plan, baseline)
+    return baseline.verdict || faultCount(plan) === 0 ? baseline : runPlan(scenario, plan, baseline)
   }
 }
 
 const symptomOf = ({ verdict }: Run): string | undefined => verdict?.problems[0]?.symptom
 
 /** The plans with one fault or one step less, later steps first. */
-function smallerPlans({ steps, faults }: ExplorePlan): readonly ExplorePlan[] {
-  const removable = steps.length > 1 ? steps.filter((step) => !faults.flatMap(stepsOf).includes(step)) : []
+function smallerPlans(plan: ExplorePlan): readonly ExplorePlan[] {
+  const { steps, faults, clusterFaults = [] } = plan
+  const needed = [...faults.flatMap(stepsOf), ...clusterFaults.map(({ step }) => step)]
+  const removable = steps.length > 1 ? steps.filter((step) => !needed.includes(step)) : []
+  const withFewerFaults = [
+    ...faults.map((_, index) => planOf(steps, faults.toSpliced(index, 1), clusterFaults)),
+    ...clusterFaults.map((_, index) => planOf(steps, faults, clusterFaults.toSpliced(index, 1))),
+  ]
   return [
-    ...(faults.length > 1 ? faults.map((_, index) => ({ steps, faults: faults.toSpliced(index, 1) })) : []),
-    ...removable.toReversed().map((step) => ({ steps: steps.filter((other) => other !== step), faults })),
+    ...(faultCount(plan) > 1 ? withFewerFaults : []),
+    ...removable.toReversed().map((step) => ({ ...plan, steps: steps.filter((other) => other !== step) })),
   ]
 }
 
 function shrink(failed: Run, execute: (plan: ExplorePlan) => Run): Run {
   for (const plan of smallerPlans(failed.plan)) {
     const smaller = execute(plan)
-    const isSame = symptomOf(smaller) === symptomOf(failed) && smaller.plan.faults.length === plan.faults.length
+    const isSame = symptomOf(smaller) === symptomOf(failed) && faultCount(smaller.plan) === faultCount(plan)
     if (isSame) return shrink(smaller, execute)
   }
   return failed
@@ -88,7 +110,7 @@ interface Outcome {
 const outcomeOf = ({ plan, recording, checkpoints, verdict }: Run): Outcome => ({
   fired: [...recording.fired],
   seen: [...recording.monitored.seen],
-  comparisons: plan.faults.length > 0 ? checkpoints.size : 0,
+  comparisons: faultCount(plan) > 0 ? checkpoints.size : 0,
   hasFailed: verdict !== undefined,
   symptom: verdict?.problems[0]?.symptom,
 })
@@ -127,15 +149,15 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
   const [steps, execute] = [Object.keys(options.steps), runnerOf(scenario)]
   const [outcomes, failures] = [[] as Outcome[], [] as RankedFailure[]]
   const attempt = (faults: readonly ControllerFault[]): Outcome => outcomeOf(execute({ steps, faults }))
-  const report = ({ symptom }: Outcome, rank: number, faults: readonly ControllerFault[]): void => {
+  const report = ({ symptom }: Outcome, rank: number, plan: ExplorePlan): void => {
     if (symptom === undefined || failures.some((one) => one.symptom === symptom) || failures.length >= MAX_FAILURES)
       return
-    const run = execute({ steps, faults })
-    failures.push({ rank, symptom, failure: failureOf(faults.length > 0 ? shrink(run, execute) : run, scenario) })
+    const run = execute(plan)
+    failures.push({ rank, symptom, failure: failureOf(faultCount(plan) > 0 ? shrink(run, execute) : run, scenario) })
   }
   const baseline = execute({ steps, faults: [] })
   if (countsBaseline) outcomes.push(outcomeOf(baseline))
-  report(outcomeOf(baseline), -1, [])
+  report(outcomeOf(baseline), -1, baseline.plan)
   if (baseline.verdict) return { outcomes, failures, points: [], isExhaustive: true }
   requireActivity(baseline, options)
   const points = faultPoints(baseline, options.controllers).filter(({ type }) => faultTypes.includes(type))
@@ -145,21 +167,23 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
   for (const [index, outcome] of executor.results({ id: 0, count: singles.length, compute: single })) {
     known[index] = outcome
     outcomes.push(outcome)
-    report(outcome, index, [singles[index]!])
+    report(outcome, index, planOf(steps, [singles[index]!]))
   }
   // A shard or a helper thread first does the runs with one fault that it has left to others.
   const harmless = randomRuns > 0 ? singles.filter((_fault, index) => !single(index).hasFailed) : []
-  const compute = (index: number): Outcome => attempt(randomFaults(harmless, seed, index))
+  const randomPlan = (index: number): ExplorePlan =>
+    planOf(steps, harmless.length > 0 ? randomFaults(harmless, seed, index) : [], randomClusterFaults(options, index))
+  const compute = (index: number): Outcome => outcomeOf(execute(randomPlan(index)))
   let done = 0
   for (const [index, outcome] of executor.results({
     id: 1,
-    count: harmless.length > 0 ? randomRuns : 0,
+    count: harmless.length > 0 || options.faults ? randomRuns : 0,
     compute,
     timeShares: 1,
   })) {
     done = index + 1
     outcomes.push(outcome)
-    report(outcome, singles.length + index, randomFaults(harmless, seed, index))
+    report(outcome, singles.length + index, randomPlan(index))
   }
   return { outcomes, failures, points, isExhaustive: points.length <= maxRuns, randomRuns: done }
 }

@@ -1,6 +1,7 @@
 /** Validates the options of `explore`, and a plan to replay. */
 import {
   ARRAY,
+  DURATION,
   either,
   type Fields,
   fail,
@@ -17,6 +18,7 @@ import {
   type,
 } from '../arguments.ts'
 import { defineController, FUNCTION } from '../controller/define.ts'
+import { FAULT_FIELDS as CLUSTER_FAULT_FIELDS } from '../properties/inject.ts'
 import { requireProperties } from '../properties/verify.ts'
 import { FAULT_TYPES } from './fault-points.ts'
 import type { ControllerFault, ExploreOptions, ExplorePlan } from './types.ts'
@@ -30,6 +32,7 @@ const OPTIONS: Readonly<Record<keyof ExploreOptions, Fields[string]>> = {
   mask: optional(FUNCTION),
   faultTypes: optional(STRINGS),
   randomRuns: optional(integer(0)),
+  faults: optional(type('a fast-check arbitrary, such as faults()', (value) => isRecord(value) && 'generate' in value)),
   seed: optional(type('an integer', Number.isInteger)),
   maxRuns: optional(integer(1)),
   replay: optional(either(OBJECT, STRING)),
@@ -41,6 +44,8 @@ export function requireExploreOptions(options: ExploreOptions): void {
   for (const [name, step] of Object.entries(options.steps)) requireType(`explore: the step "${name}"`, step, FUNCTION)
   requireProperties('explore', options.invariants ?? [])
   for (const name of options.faultTypes ?? []) requireKnown('explore', 'fault type', name, FAULT_TYPES)
+  if (options.faults && options.randomRuns === undefined && options.replay === undefined)
+    fail('explore: the option "faults" applies to random runs. Set "randomRuns".')
   if (options.cluster && 'controllers' in options.cluster)
     fail('explore: set "controllers" among the options of explore, not in "cluster".')
 }
@@ -70,7 +75,7 @@ function parsePlan(text: string): ExplorePlan {
 
 export function validPlan(replay: ExplorePlan | string, { steps, controllers }: ExploreOptions): ExplorePlan {
   const plan = typeof replay === 'string' ? parsePlan(replay) : replay
-  requireFields(CALL, 'field', plan, { steps: STRINGS, faults: ARRAY })
+  requireFields(CALL, 'field', plan, { steps: STRINGS, faults: ARRAY, clusterFaults: optional(ARRAY) })
   if (plan.steps.length === 0 || new Set(plan.steps).size < plan.steps.length)
     fail(`${CALL}: "steps" must name at least one step, and none twice.`)
   for (const step of plan.steps) requireKnown(CALL, 'step', step, Object.keys(steps))
@@ -81,6 +86,10 @@ export function validPlan(replay: ExplorePlan | string, { steps, controllers }: 
     requireFields(CALL, 'field', fault, { type: NAME, controller: NAME, step: NAME, ...FAULT_FIELDS[fault.type] })
     requireKnown(CALL, 'controller', fault.controller, names)
     for (const step of stepsOf(fault)) requireKnown(CALL, 'step', step, plan.steps)
+  }
+  for (const fault of plan.clusterFaults ?? []) {
+    requireFields(CALL, 'field', fault, { ...CLUSTER_FAULT_FIELDS, step: NAME, after: optional(DURATION) })
+    requireKnown(CALL, 'step', fault.step, plan.steps)
   }
   return plan
 }

@@ -44,7 +44,10 @@ const indented = (lines: readonly string[]): readonly string[] =>
   lines.flatMap((line) => line.split('\n')).map((line) => `  ${line}`)
 
 function failureText({ problems, plan, timeline }: ExploreFailure, index: number): string {
-  const faults = plan.faults.map(({ type }) => FAULT_NAMES[type]).join(' and ')
+  const faults = [
+    ...plan.faults.map(({ type }) => FAULT_NAMES[type]),
+    ...(plan.clusterFaults ?? []).map(({ fault }) => fault),
+  ].join(' and ')
   const more = problems.length > MAX_PROBLEMS ? [`and ${problems.length - MAX_PROBLEMS} more`] : []
   return [
     `Failure ${index + 1}, ${faults ? `with ${faults}` : 'without any fault'}:`,

@@ -12,6 +12,7 @@ import { clusterFrom } from '../cluster.ts'
 import { watchedResources } from '../controller/cache.ts'
 import { reconcileErrors, withControllers } from '../controller/install.ts'
 import { isControllerError, messageOf } from '../controller/runner.ts'
+import { runClusterFaults } from './cluster-faults.ts'
 import { type Comparison, type Deletion, extraDeletions, type Problem, stateDifferences } from './end-state.ts'
 import {
   CACHE_LAG,
@@ -160,6 +161,8 @@ function performStep(current: Run, name: string, step: Step): void {
 
 function runStep(current: Run, options: ExploreOptions, name: string): void {
   performStep(current, name, options.steps[name]!)
+  const clusterFaults = current.plan.clusterFaults?.filter(({ step }) => step === name) ?? []
+  current.world = runClusterFaults(current.world, current.recording, clusterFaults)
   current.world = options.controllers.reduce(
     (world, one) => cancelPendingCrash(world, one.name),
     settled(current.world),
@@ -221,7 +224,8 @@ function runSteps(current: Run, scenario: Scenario, baseline: Run | undefined): 
   for (const name of current.plan.steps) {
     runStep(current, scenario.options, name)
     if (recording.monitored.broken.length > 0) return violated(recording.monitored.broken)
-    if (outagesOf(current).length > 0 || (baseline && recording.fired.size === 0)) continue
+    if (outagesOf(current).length > 0 || (baseline && recording.fired.size === 0 && !current.plan.clusterFaults))
+      continue
     const verdict = baseline && compare(current, baseline, scenario.options, name)
     current.checkpoints.set(name, { world: current.world, deletions: [...recording.deletions] })
     // The runs agree so far, so only later deletions can make a difference.

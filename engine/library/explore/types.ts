@@ -1,9 +1,11 @@
 /** The public types of `explore`. */
 
+import type { Arbitrary } from 'fast-check'
 import type { ControllerDefinition } from '../controller/types.ts'
+import type { Fault } from '../properties/fault-types.ts'
 import type { Property } from '../properties/types.ts'
 import type { KubernetesObject } from '../resource-types.ts'
-import type { Cluster, ClusterOptions } from '../types.ts'
+import type { Cluster, ClusterOptions, Duration } from '../types.ts'
 
 /** A user action. It is called once in every run, and must do the same each time. */
 export type Step = (cluster: Cluster) => unknown
@@ -31,6 +33,8 @@ export interface ExploreOptions {
    * @defaultValue 0
    */
   readonly randomRuns?: number | undefined
+  /** A fast-check arbitrary such as `faults()`. Each random run also gets one or two of its faults. */
+  readonly faults?: Arbitrary<Fault> | undefined
   /**
    * The seed of the random runs.
    * @defaultValue 1
@@ -59,10 +63,14 @@ export type ControllerFault = { readonly controller: string; readonly step: stri
   | { readonly type: 'missedEvents'; readonly fromEvent: number; readonly untilStep: string }
 )
 
+/** A fault of a node, a Pod or a component. It follows `step`, or the previous fault of that step, by `after`. */
+export type ClusterFault = Fault & { readonly step: string; readonly after?: Duration | undefined }
+
 /** Everything that distinguishes one run. It is plain JSON. */
 export interface ExplorePlan {
   readonly steps: readonly string[]
   readonly faults: readonly ControllerFault[]
+  readonly clusterFaults?: readonly ClusterFault[]
 }
 
 export interface ExploreFailure {

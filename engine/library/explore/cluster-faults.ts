@@ -1,0 +1,41 @@
+/** Faults of nodes, Pods and built-in components in the random runs of `explore`. */
+import fc from 'fast-check'
+import { run } from '../../cluster/run.ts'
+import type { World } from '../../cluster/world.ts'
+import { draw, pick } from '../../std/draw.ts'
+import { millisOf } from '../arguments.ts'
+import { faultText, injectFault, resolveFault } from '../properties/inject.ts'
+import { note, type Recording } from './recorder.ts'
+import type { ClusterFault, ExploreOptions } from './types.ts'
+
+/** Most of the work that a step causes is done within a few seconds. */
+const MAX_DELAY = 3000
+
+/** One or two faults, which depend only on the seed and the number of the run. */
+export function randomClusterFaults(
+  { faults, steps, seed = 1 }: ExploreOptions,
+  index: number,
+): readonly ClusterFault[] {
+  if (!faults) return []
+  const drawn = (purpose: string, ordinal = 0): number => draw(seed, 'cluster fault', purpose, index, ordinal)
+  const sampling = { seed: Math.floor(drawn('seed') * 2 ** 31), numRuns: drawn('count') < 0.5 ? 1 : 2, unbiased: true }
+  return fc.sample(faults, sampling).map((fault, ordinal) => ({
+    step: pick(Object.keys(steps), drawn('step', ordinal)),
+    after: Math.floor(drawn('delay', ordinal) ** 2 * MAX_DELAY),
+    ...fault,
+  }))
+}
+
+/** Injects the faults in order, and returns the world in which the last of them has ended. */
+export function runClusterFaults(before: World, recording: Recording, faults: readonly ClusterFault[]): World {
+  let [world, end] = [before, before.now]
+  for (const { step: _step, after = 0, ...given } of faults) {
+    world = run(world, world.now + millisOf('"after"', after))
+    const fault = resolveFault('explore', world, given)
+    if (!fault) continue
+    note(recording, world.now, 'FAULT', faultText(fault))
+    end = Math.max(end, world.now + fault.duration)
+    world = injectFault(world, given)
+  }
+  return faults.length > 0 ? run(world, Math.max(end, world.now)) : world
+}
