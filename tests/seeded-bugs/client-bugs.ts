@@ -3,6 +3,22 @@ import type { SeededBug } from './seed.ts'
 
 export const CLIENT_BUGS: readonly SeededBug[] = [
   {
+    name: 'informer: without expectations, a ReplicaSet that is requeued after scaling does not see its new Pods',
+    patches: [
+      {
+        file: 'client/informer.ts',
+        replace: 'client.behind && applyOwnWrites(client.behind, rules)',
+        with: 'client.behind',
+      },
+      {
+        file: 'controllers/replicaset/controller.ts',
+        replace: '[...scaling, ...statusUpdate]',
+        with: "[...scaling, { do: 'lookAgain', after: 0 }]",
+      },
+    ],
+    violates: 'a ReplicaSet never has more Pods',
+  },
+  {
     name: 'informer: a restarted controller does not list the existing objects',
     patches: [
       {
