@@ -102,7 +102,10 @@ function machinesFor(change: LoggedChange, store: Store): readonly string[] {
   if (change.resource === 'nodes') return [change.key]
   if (change.resource === 'configmaps' || change.resource === 'secrets') return machinesUsing(change, store)
   if (change.resource !== 'pods' || !isRelevantToKubelets(change)) return NO_MACHINES
-  return [((change.after ?? change.before) as OnNode).spec!.nodeName!]
+  // After a relist, one change can replace a Pod with another of the same name, on another node or on none.
+  const from = (change.before as OnNode | undefined)?.spec?.nodeName
+  const to = (change.after as OnNode | undefined)?.spec?.nodeName
+  return from && to && from !== to ? [from, to] : [(to || from)!]
 }
 
 /** The machines with Pods that mount or read this ConfigMap or Secret. */

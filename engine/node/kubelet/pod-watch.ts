@@ -15,7 +15,7 @@ import { onMirrorChange } from './static-pods.ts'
 export function isRelevantToKubelets({ before, after }: Change): boolean {
   const old = before as Pod | undefined
   const pod = after as Pod | undefined
-  if (!(pod ?? old)?.spec.nodeName) return false
+  if (!pod?.spec.nodeName && !old?.spec.nodeName) return false
   return !old || old.metadata.uid !== pod?.metadata.uid || isRelevantUpdate(old, pod)
 }
 
