@@ -96,6 +96,24 @@ export const newControllerState = (cache = emptyStore()): ControllerState => ({
 export const watchEventsFor = (seen: Store, store: Store): readonly LoggedChange[] =>
   objectChangesSince(store, seen.revision) ?? changesByListing(seen, store)
 
+/**
+ * A relist shows a recreated object as one update with a new uid. Built-in controllers get a deletion and a creation
+ * instead. Upstream leaves this to each controller, so a real one that does not compare uids can miss the deletion.
+ */
+const controllerEventsFor = (seen: Store, store: Store): readonly LoggedChange[] =>
+  objectChangesSince(store, seen.revision) ?? changesByListing(seen, store).flatMap(splitRecreation)
+
+function splitRecreation(change: LoggedChange): readonly LoggedChange[] {
+  const { before, after, ...rest } = change
+  const isRecreated = before && after && before.metadata.uid !== after.metadata.uid
+  return isRecreated
+    ? [
+        { ...rest, before },
+        { ...rest, after },
+      ]
+    : [change]
+}
+
 /** Whether the event is for an own write that the controller ignores. */
 const isIgnored = ({ seen, own }: StaleCache, { ignoresOwnWrites }: Controller, change: LoggedChange): boolean =>
   ignoresOwnWrites?.includes(change.resource) === true &&
@@ -137,7 +155,7 @@ export function deliverWatchEvents(
   if (!stale) return { ...client, delivering: false }
   const view = viewOf(store, at)
   let { queue, gathering } = client
-  for (const change of watchEventsFor(stale.seen, store)) {
+  for (const change of controllerEventsFor(stale.seen, store)) {
     const resource = watches[change.resource] || !watches[CUSTOM] ? change.resource : watchKeyOf(change.resource)
     const keysOf = watches[resource]
     if (!keysOf || !matchesPredicate(controller, resource, changeMaskOf(change))) continue
