@@ -275,7 +275,11 @@ function volumesInUseOn(view: View, node: string): readonly string[] {
   const names = view.by<VolumeAttachment>(ATTACHMENTS, 'node', node).flatMap(({ spec }) => {
     const volume = view.get<PersistentVolume>(VOLUMES, spec.source.persistentVolumeName ?? '')
     const { claimRef, csi } = volume?.spec ?? {}
-    const users = view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyFor(claimRef?.namespace, claimRef?.name ?? '')}`)
+    const key = keyFor(claimRef?.namespace, claimRef?.name ?? '')
+    const claim = view.get<KubeObject>(CLAIMS, key)
+    // The Pods of a recreated claim use its new volume.
+    if (claim && claimRef?.uid && claim.metadata.uid !== claimRef.uid) return []
+    const users = view.by<Pod>('pods', 'uses', `${CLAIMS}/${key}`)
     return csi?.driver === NAME && users.some((pod) => pod.spec.nodeName === node && !isPodTerminal(pod))
       ? [uniqueVolumeName(csi)]
       : []
