@@ -176,9 +176,13 @@ export function faultsOfComponent(clients: readonly string[], watcher: string): 
 export const actionsFor = (scene: Scene): Actions =>
   fc.oneof({ weight: 6, arbitrary: userCommands(scene) }, { weight: 13, arbitrary: faultsFor(scene) })
 
-/** Starts the recovery phase: heals all faults, interrupts the terminal and uncordons the nodes. */
+/** It retries, because the API server may need time to come back. */
+const uncordonAll = (machines: readonly string[]): string =>
+  machines.length === 0 ? 'true' : `until kubectl uncordon ${machines.join(' ')}; do sleep 10; done`
+
+/** Starts the recovery phase: heals all faults, ends the terminal's jobs and uncordons the nodes. */
 export const healAllFaults = ({ machines, terminal }: Scene): readonly Fact[] => [
   { type: 'calm/restored' },
   { type: 'key/pressed', terminal, press: 'interrupt' },
-  { type: 'line/entered', terminal, line: `kubectl uncordon ${machines.join(' ')}` },
+  { type: 'line/entered', terminal, line: `kill $(jobs -p) 2>/dev/null; ${uncordonAll(machines)}` },
 ]
