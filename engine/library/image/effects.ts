@@ -1,5 +1,6 @@
 /** Validates what the handlers of a defined image return. */
 import { amountOf } from '../../api/quantity-units.ts'
+import { isImageError } from '../../std/image-error.ts'
 import {
   DURATION,
   either,
@@ -62,6 +63,7 @@ export function callHandler<Result>(place: string, fields: Fields, handler: () =
   try {
     result = handler() ?? {}
   } catch (cause) {
+    if (isImageError(cause)) throw cause
     throw new Error(`${place} threw: ${cause instanceof Error ? cause.message : String(cause)}`, { cause })
   }
   if (!isRecord(result)) fail(`${place} must return an object, but returned ${valueText(result)}.`)

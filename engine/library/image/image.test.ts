@@ -139,6 +139,14 @@ describe('mistakes', () => {
     }).toThrow(message)
   })
 
+  test('in a handler that a shell command reaches', () => {
+    const onRequest = () => JSON.parse('{')
+    const { run, settle } = cluster({ images: [defineImage({ match: '*/app', onStart, onRequest })] })
+    run('kubectl run app --image=acme/app')
+    settle()
+    expect(() => run('kubectl exec app -- curl localhost')).toThrow(/^image "\*\/app": onRequest threw/)
+  })
+
   test('in the option', () => {
     expect(() => cluster({ images: [counter, counter] })).toThrow(/defined twice/)
     expect(() => cluster({ images: [{ match: 'a', onStart } as never] })).toThrow(/Pass it to defineImage/)

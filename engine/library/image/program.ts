@@ -1,7 +1,8 @@
 /**
  * Runs a user's `ImageModel` as a program of the engine.
  *
- * Left out: protocols other than HTTP, stdin, and handlers that take time.
+ * Left out: protocols other than HTTP, stdin, and handlers that take time. If a handler's call leads back to its own Pod,
+ * the effects of the inner handler are lost.
  */
 import { amountOf, milliOf } from '../../api/quantity-units.ts'
 import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
@@ -10,6 +11,7 @@ import { isProbe } from '../../images/web-server.ts'
 import type { NodeHost, NodeProgram } from '../../node/programs/node-host.ts'
 import { processById } from '../../node/runtime/cri.ts'
 import { type HttpRequest, pathOf, queryOf } from '../../std/http.ts'
+import { IMAGE_ERROR } from '../../std/image-error.ts'
 import type { Millis } from '../../std/time.ts'
 import { fail, millisOf, requireFields } from '../arguments.ts'
 import { containerOf, headerMap } from './container.ts'
@@ -134,8 +136,12 @@ function runCommand(model: Model, host: NodeHost): ProgramOutput {
 }
 
 export const programOfModel = (model: Model): NodeProgram => ({
-  run: (state, input, host) =>
-    host.isFirst
-      ? runMain(model, state as State, input, host)
-      : [null, input.type === 'start' ? runCommand(model, host) : {}],
+  run(state, input, host) {
+    try {
+      if (host.isFirst) return runMain(model, state as State, input, host)
+      return [null, input.type === 'start' ? runCommand(model, host) : {}]
+    } catch (error) {
+      throw Object.assign(error as Error, { name: IMAGE_ERROR })
+    }
+  },
 })

@@ -19,6 +19,7 @@ import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/derive
 import { boundedWeakCache } from '../../std/cache.ts'
 import { hexId } from '../../std/hex-id.ts'
 import type { HttpRequest } from '../../std/http.ts'
+import { isImageError } from '../../std/image-error.ts'
 import { isMissingPart } from '../../std/part.ts'
 import type { Millis } from '../../std/time.ts'
 import { type NodeContext, record as recordEvent, scheduleAt } from '../node-context.ts'
@@ -277,7 +278,7 @@ function runProgram(
   try {
     return getProgram(program).run(state, input, host)
   } catch (fault) {
-    if (input.type !== 'http' || program === 'defined' || !(fault instanceof Error) || isMissingPart(fault)) throw fault
+    if (input.type !== 'http' || isImageError(fault) || !(fault instanceof Error) || isMissingPart(fault)) throw fault
     return [state, { response: { code: 500, headers: [], body: `kubefold: ${fault.message}\n` } }]
   }
 }

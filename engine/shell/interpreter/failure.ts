@@ -1,5 +1,6 @@
 /** Turns an exception from a command or an expansion into an error message and an exit code. */
 import { isLimitError, type Limit, limitMessage } from '../../std/budget.ts'
+import { isImageError } from '../../std/image-error.ts'
 import { isMissingPart } from '../../std/part.ts'
 import { SHELL_LEVELS, SHELL_PROCESSES, SHELL_STEPS } from '../limits.ts'
 import { type Frame, MAIN_TASK, type Task } from '../state.ts'
@@ -54,7 +55,7 @@ export function stopRunaway(work: Interpreter, limit: Limit): void {
  * A missing part or page is thrown on, because the caller loads it and repeats the fact.
  */
 export function failCommand(work: Interpreter, task: Task, frame: Frame, thrown: unknown): void {
-  if (isMissingPart(thrown)) throw thrown
+  if (isMissingPart(thrown) || isImageError(thrown)) throw thrown
   const limit = isLimitError(thrown) ? thrown.limit : undefined
   task.scope.unpaid = 0
   if (limit === SHELL_PROCESSES || limit === SHELL_LEVELS || limit === SHELL_STEPS) return stopRunaway(work, limit)
