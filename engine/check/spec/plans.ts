@@ -78,6 +78,13 @@ function eachTarget({ check, seeds: [seed], initialState }: SearchSpace, fault: 
   return targets.map((_name, target) => single(seed!, { delay, fault, target, duration }))
 }
 
+/** The first target and then each other one. What a fault leaves behind, such as Pods on one node, often shows only with the next. */
+function targetPairs({ check }: SearchSpace, [first, ...others]: readonly Plan[]): readonly Plan[] {
+  if (!first || check.faults!.max < 2) return []
+  const pairs = others.map(({ faults }) => ({ ...first, faults: [...first.faults, { ...faults[0]!, delay: 0 }] }))
+  return pairs.filter((plan) => stepsOf(check, plan).length === 2)
+}
+
 /** Takes one item from each list in turn. */
 function interleave<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
   const rounds = Math.max(0, ...lists.map(({ length }) => length))
@@ -89,7 +96,8 @@ function systematicPlans(space: SearchSpace, { kinds }: FaultBudget, count: numb
   const share = Math.max(1, Math.floor((count - (count >> 2)) / kinds.length))
   const plansOf = (kind: FaultKind) => {
     const points = interruptsWrites(kind) ? spread(crashPoints(space, kind), share) : []
-    return [...points, ...spread(eachTarget(space, kind), share - points.length)]
+    const singles = spread(eachTarget(space, kind), share - points.length)
+    return [...points, ...singles, ...targetPairs(space, singles)].slice(0, share)
   }
   return interleave(kinds.map(plansOf)).slice(0, count)
 }
