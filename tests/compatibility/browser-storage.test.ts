@@ -40,6 +40,6 @@ test('an exam of version 2', () => {
 
 test('a terminal session', () => {
   const text = restore(1).sessionStorage!['kubefold.session.pods/your-first-pod']!
-  expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({ ...JSON.parse(text), version: 2 })
+  expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({ ...JSON.parse(text), version: 3 })
   expect(sessionStorage.length).toBe(0)
 })

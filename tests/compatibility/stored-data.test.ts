@@ -53,6 +53,13 @@ test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', asy
   expect(printed.join('')).toMatch(/pod "shop-\S+" deleted/)
 })
 
+test('a session of version 2 replays', () => {
+  const shared = readShared(fixture('session-2.json').toString()) as Shared
+  const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History
+  const printed = sortedValues(terminalOf(world, 'main').printed).map(({ text }) => text)
+  expect(printed.join('')).toMatch(/^extra +Ready/m)
+})
+
 test('a link replays although this release counts more facts than the one that wrote it', async () => {
   const [, link] = entriesOf('share-links-1.json')[0]!
   const shared = readShared((await sessionInUrl(String(link)))!) as Shared
