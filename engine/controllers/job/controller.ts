@@ -7,7 +7,7 @@
  * deleted.
  */
 import { controllerOf, isDeleting, type Key, keyFor, nameOf, namespaceOf } from '../../api/object.ts'
-import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
+import type { Job, JobStatus, OwnerReference, Pod } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { claimObjects } from '../replicaset/controller-ref.ts'
@@ -41,12 +41,15 @@ interface Memory {
   readonly setbacks?: BackoffRecord
 }
 
-/** Removes the tracking finalizer from the Pods of a deleted or finished Job. */
-function releaseOrphanPods(view: View, key: Key): readonly Command[] {
-  const label = `${namespaceOf(key)}/batch.kubernetes.io/job-name=${nameOf(key)}`
+const JOB_NAME = 'batch.kubernetes.io/job-name'
+
+/** Removes the tracking finalizer from the Pods that carry a Job's name but do not belong to the Job `running`. */
+function releaseOrphanPods(view: View, key: Key, running?: Job): readonly Command[] {
+  const isOrphan = (owner: OwnerReference | undefined): boolean =>
+    !owner || (owner.kind === 'Job' && (!running || (owner.name === nameOf(key) && owner.uid !== running.metadata.uid)))
   return view
-    .by<Pod>('pods', 'label', label)
-    .filter((pod) => isTracked(pod) && controllerOf(pod)?.kind === 'Job')
+    .by<Pod>('pods', 'label', `${namespaceOf(key)}/${JOB_NAME}=${nameOf(key)}`)
+    .filter((pod) => isTracked(pod) && isOrphan(controllerOf(pod)))
     .map((pod) => removeTrackingFinalizer(pod, 0))
 }
 
@@ -144,13 +147,14 @@ function reconcile(view: View, key: Key, saved: unknown): readonly Command[] {
     ...(wait !== undefined && { wake: view.now + wait }),
   }
   const requeue: readonly Command[] = wait === undefined ? [] : [{ do: 'lookAgain', after: wait }]
-  return [remember(after), ...commands, ...requeue]
+  return [remember(after), ...commands, ...releaseOrphanPods(view, key, job), ...requeue]
 }
 
 function keysOfPod({ before, after }: Change): readonly Key[] {
   const pod = (after ?? before)!
   const owner = controllerOf(pod) ?? (before && controllerOf(before))
-  return owner?.kind === 'Job' ? [keyFor(pod.metadata.namespace, owner.name)] : []
+  const name = owner ? owner.kind === 'Job' && owner.name : isTracked(pod as Pod) && pod.metadata.labels?.[JOB_NAME]
+  return name ? [keyFor(pod.metadata.namespace, name)] : []
 }
 
 export const jobController: Controller = {
