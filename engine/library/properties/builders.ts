@@ -1,6 +1,6 @@
 /** Builds properties from a user's predicates over API objects. */
 import { keyOf } from '../../api/object.ts'
-import { PROPERTIES } from '../../check/properties/cluster.ts'
+import { ALL_PROPERTIES } from '../../check/properties/all.ts'
 import { descriptionOfProperty, nameOfObject, type Violation } from '../../check/properties/property.ts'
 import type { World } from '../../cluster/world.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
@@ -190,5 +190,5 @@ export const eachWrite: WritePropertyBuilder = (description: string, options: un
 
 /** The properties of Kubernetes itself, which `kubefold explore --list` prints. Filter them by `description`. */
 export const builtInProperties: readonly Property[] = Object.freeze(
-  PROPERTIES.map((property) => ({ ...property, description: descriptionOfProperty(property) })),
+  ALL_PROPERTIES.map((property) => ({ ...property, description: descriptionOfProperty(property) })),
 )
