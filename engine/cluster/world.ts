@@ -51,6 +51,8 @@ export interface Faults {
   readonly down: Sorted<true | 'for good'>
   readonly stalled: Sorted<true>
   readonly losing: Sorted<PendingLoss>
+  /** The clients that have lost the response to a request that took effect. */
+  readonly unanswered?: Sorted<true>
   readonly doomed: Sorted<PendingCrash>
   /** Partitioned links, by `linkName`. */
   readonly cut: Sorted<true>

@@ -8,6 +8,7 @@ import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { cacheSlot, memoize } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
 import { milliValueOfQuantity, parseQuantity } from '../../std/quantity.ts'
+import { hasSorted } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
 import { hasNodes } from './preconditions.ts'
 import { always, eachStep, eventually, type Property, sometimes } from './property.ts'
@@ -40,11 +41,21 @@ function allocatableOf({ spec }: Pod, world: World, resource: string): string | 
   return own((node as Node | undefined)?.status?.allocatable, resource)
 }
 
+/**
+ * A scheduler that loses the response to a Binding frees the Pod's resources until its watch shows the Pod, as upstream's
+ * does. It can then overcommit the node, and only the kubelet's admission enforces the limit.
+ */
+function committedPods(world: World, node: string): readonly Pod[] {
+  const { unanswered } = world.faults
+  const pods = podsOn(world, node)
+  return unanswered && hasSorted(unanswered, 'kube-scheduler') ? pods.filter(({ status }) => status?.startTime) : pods
+}
+
 function overcommitted(pod: Pod, world: World): string | undefined {
   const allocatable = allocatableOf(pod, world, 'cpu')
   if (allocatable === undefined) return undefined
   const name = pod.spec.nodeName!
-  const sum = podsOn(world, name).reduce((total, { spec }) => total + requestedCpu(spec), 0)
+  const sum = committedPods(world, name).reduce((total, { spec }) => total + requestedCpu(spec), 0)
   return sum > milli(allocatable)
     ? `node ${name} has ${sum}m of cpu requested and ${milli(allocatable)}m allocatable`
     : undefined
@@ -54,7 +65,7 @@ function exceedsMaxPods(pod: Pod, world: World): string | undefined {
   const maxPods = allocatableOf(pod, world, 'pods')
   if (maxPods === undefined) return undefined
   const name = pod.spec.nodeName!
-  const { length } = podsOn(world, name)
+  const { length } = committedPods(world, name)
   return length > Number(maxPods) ? `node ${name} has ${length} Pods and allows ${maxPods}` : undefined
 }
 

@@ -1,6 +1,6 @@
 /** Faults that act on a client's requests: losing them, and crashing the client after a number of writes. */
 import { schedule } from '../../std/agenda.ts'
-import { deleteSorted, getSorted, setSorted } from '../../std/sorted.ts'
+import { deleteSorted, emptySorted, getSorted, setSorted } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
 
 export interface LostRequest {
@@ -18,7 +18,10 @@ export function loseRequest(world: World, client: string): LostRequest | undefin
     remaining > 0
       ? setSorted(world.faults.losing, client, { ...lost, count: remaining })
       : deleteSorted(world.faults.losing, client)
-  return { world: { ...world, faults: { ...world.faults, losing } }, answer: lost.answer }
+  const unanswered = lost.answer && {
+    unanswered: setSorted(world.faults.unanswered ?? emptySorted<true>(), client, true),
+  }
+  return { world: { ...world, faults: { ...world.faults, losing, ...unanswered } }, answer: lost.answer }
 }
 
 /** Whether the client has made its last write before a pending crash. It then sends nothing more. */
