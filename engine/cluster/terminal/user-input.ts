@@ -3,11 +3,14 @@
  * block. kubectl's requests reach the API server synchronously, with the user's credentials.
  */
 
+import { isStatus } from '../../api/status.ts'
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
+import { authenticate } from '../../apiserver/http/authenticate.ts'
 import { JSON_FORMAT } from '../../apiserver/http/content-negotiation.ts'
 import type { HttpResponse as Served } from '../../apiserver/http/message.ts'
 import { serveHttp } from '../../apiserver/http/serve-http.ts'
 import { pollWatch } from '../../apiserver/http/transform-watch.ts'
+import { ANONYMOUS, type User } from '../../apiserver/request.ts'
 import type { KubeletRequest } from '../../apiserver/subresources/kubelet.ts'
 import type { FileTree } from '../../images/file-tree.ts'
 import { explanationSuffix, GO_DIAL_ERRORS, parseUrl } from '../../images/http-clients.ts'
@@ -32,7 +35,7 @@ import { part } from '../../std/part.ts'
 import type { ExternalCommand } from '../external-client.ts'
 import type { UserFact } from '../fact.ts'
 import { serverHooksOf } from '../heartbeats.ts'
-import { ADMINISTRATOR, TOKENS } from '../identities.ts'
+import { TOKENS } from '../identities.ts'
 import { withPage } from '../internet.ts'
 import { isLogAtEnd, kubeletDialError, logOptions, logText } from '../kubelet-logs.ts'
 import { LAZY_ROUTES, networkPart } from '../lazy-routes.ts'
@@ -132,16 +135,20 @@ function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
     },
     body: bodyText(request.body),
   }
+  const authentication = { tokens: TOKENS, ...(clientCertificate && { certificate: clientCertificate }) }
+  const sender = (): User => {
+    const user = authenticate(ctx.world.server, http, authentication, atOf(ctx.world))
+    return isStatus(user) ? ANONYMOUS : user
+  }
   const intercepted =
     ctx.world.controlPlane &&
     (controlPlane().interceptExpired(ctx.world, http.path, request.credentials) ??
-      controlPlane().interceptUserRequest(ctx, ADMINISTRATOR, http))
+      controlPlane().interceptUserRequest(ctx, sender(), http))
   if (intercepted) return intercepted
   const start = ctx.world
   const before = start.server
   const stream: Stream = { hasEnded: false }
   const at = { ...atOf(ctx.world), ...serverHooksOf(LAZY_ROUTES, ctx.world), call: kubeletCalls(ctx, request, stream) }
-  const authentication = { tokens: TOKENS, ...(clientCertificate && { certificate: clientCertificate }) }
   const [server, served] = serveHttp(before, http, authentication, at)
   if (served.after && !request.hasWaited && !request.isCached) {
     ctx.world = start
