@@ -4,30 +4,16 @@ import { join, resolve } from 'node:path'
 import { run as runUntil } from '../engine/cluster/run.ts'
 import type { World } from '../engine/cluster/world.ts'
 import { EPOCH, minutes } from '../engine/std/time.ts'
-import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { EXIT, type ParsedArgs, type Subcommand } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
-import { liveWorld } from './live-world.ts'
-import { generateCertificates } from './serve/certificates.ts'
-import { kubeconfigText, useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
-import { type Listener, listen } from './serve/listener.ts'
+import { useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
+import { type Server, startServer } from './serve/server.ts'
 import { readTokenFile } from './serve/token-file.ts'
 import { createWorld, presetOf, seedOf, WORLD_FLAGS } from './world-flags.ts'
 
 const MAX_SPEED = 1000
 const MIN_SPEED = 0.01
 const MAX_PORT = 65_535
-
-function listenError(error: NodeJS.ErrnoException, port: number): unknown {
-  if (error.code === 'EADDRINUSE')
-    return new UsageError(
-      `port ${port} is already in use. Choose another with --port, or use --port 0 for any free port`,
-    )
-  if (error.code === 'EACCES')
-    return new UsageError(
-      `permission denied for port ${port}: it is privileged or reserved. Choose another with --port`,
-    )
-  return error
-}
 
 /** Resolves at the first signal; a second one exits at once. Windows sends SIGBREAK for Ctrl-Break, and never SIGTERM. */
 const shutdownSignal = (): Promise<void> =>
@@ -39,7 +25,7 @@ const shutdownSignal = (): Promise<void> =>
       })
   })
 
-function printInstructions(args: ParsedArgs, { url }: Listener, kubeconfig: string, nodes: number): void {
+function printInstructions(args: ParsedArgs, { url }: Server, kubeconfig: string, nodes: number): void {
   const count = `${nodes} ${nodes === 1 ? 'node' : 'nodes'}`
   console.log(`Serving a simulated cluster with ${count} (preset ${presetOf(args)}, seed ${seedOf(args)}) at ${url}
 
@@ -62,20 +48,14 @@ async function run(args: ParsedArgs): Promise<number> {
   const tokenFile = args.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
   const world = worldAtCurrentTime(args)
-  const certificates = await generateCertificates()
-  const live = liveWorld(world, speed)
-  const listener = await listen({ live, tokens }, certificates, port).catch((error) => {
-    live.stop()
-    throw listenError(error, port)
-  })
-  const kubeconfig = resolve(args.text('write-kubeconfig') ?? join(tmpdir(), `kubefold-${listener.port}.kubeconfig`))
+  const server = await startServer(world, { port, speed, tokens })
+  const kubeconfig = resolve(args.text('write-kubeconfig') ?? join(tmpdir(), `kubefold-${server.port}.kubeconfig`))
   try {
-    writeKubeconfig(kubeconfig, kubeconfigText(listener.url, certificates))
-    printInstructions(args, listener, kubeconfig, world.machines.size)
+    writeKubeconfig(kubeconfig, server.kubeconfig)
+    printInstructions(args, server, kubeconfig, world.machines.size)
     await shutdownSignal()
   } finally {
-    live.stop()
-    await listener.close()
+    await server.close()
   }
   // Half-open client connections must not keep the process alive.
   return process.exit(EXIT.ok)

@@ -1,0 +1,54 @@
+/** Starts the HTTPS server of a world. The `serve` and `envtest` commands and the library's `listen` all use it. */
+import type { World } from '../../engine/cluster/world.ts'
+import { UsageError } from '../command.ts'
+import { type LiveWorld, liveWorld } from '../live-world.ts'
+import { type Certificates, generateCertificates } from './certificates.ts'
+import type { ServerContext } from './handler.ts'
+import { kubeconfigText } from './kubeconfig.ts'
+import { listen } from './listener.ts'
+
+/** Further options become part of the context of each request. */
+export interface ServerOptions extends Partial<Omit<ServerContext, 'live'>> {
+  /** Default: 0, which selects a free port. */
+  readonly port?: number
+  /** Simulated seconds per real second. Default: 1. */
+  readonly speed?: number
+  /** Default: new ones. */
+  readonly certificates?: Certificates
+}
+
+export interface Server {
+  readonly url: string
+  readonly port: number
+  /** The text of an administrator's kubeconfig. */
+  readonly kubeconfig: string
+  readonly live: LiveWorld
+  /** Stops the clock and closes every connection. */
+  readonly close: () => Promise<void>
+}
+
+function listenError(error: NodeJS.ErrnoException, port: number): unknown {
+  if (error.code === 'EADDRINUSE')
+    return new UsageError(
+      `port ${port} is already in use. Choose another with --port, or use --port 0 for any free port`,
+    )
+  if (error.code === 'EACCES')
+    return new UsageError(
+      `permission denied for port ${port}: it is privileged or reserved. Choose another with --port`,
+    )
+  return error
+}
+
+export async function startServer(world: World, options: ServerOptions = {}): Promise<Server> {
+  const { port = 0, speed = 1, certificates = await generateCertificates(), ...context } = options
+  const live = liveWorld(world, speed)
+  const listener = await listen({ tokens: new Map(), ...context, live }, certificates, port).catch((error) => {
+    live.stop()
+    throw listenError(error, port)
+  })
+  const close = (): Promise<void> => {
+    live.stop()
+    return listener.close()
+  }
+  return { url: listener.url, port: listener.port, kubeconfig: kubeconfigText(listener.url, certificates), live, close }
+}
