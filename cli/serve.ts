@@ -1,15 +1,12 @@
 /** `kubefold serve`: serves the API of a simulated cluster over HTTPS, in real time. It listens on loopback only. */
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { run as runUntil } from '../engine/cluster/run.ts'
-import type { World } from '../engine/cluster/world.ts'
-import { EPOCH, minutes } from '../engine/std/time.ts'
 import { EXIT, type ParsedArgs, type Subcommand } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
+import { CLUSTER_FLAGS, clusterText, initialWorld } from './serve/initial-world.ts'
 import { useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
 import { type Server, startServer } from './serve/server.ts'
 import { readTokenFile } from './serve/token-file.ts'
-import { createWorld, presetOf, seedOf, WORLD_FLAGS } from './world-flags.ts'
 
 const MAX_SPEED = 1000
 const MIN_SPEED = 0.01
@@ -25,20 +22,13 @@ const shutdownSignal = (): Promise<void> =>
       })
   })
 
-function printInstructions(args: ParsedArgs, { url }: Server, kubeconfig: string, nodes: number): void {
-  const count = `${nodes} ${nodes === 1 ? 'node' : 'nodes'}`
-  console.log(`Serving a simulated cluster with ${count} (preset ${presetOf(args)}, seed ${seedOf(args)}) at ${url}
+function printInstructions(cluster: string, { url }: Server, kubeconfig: string): void {
+  console.log(`Serving ${cluster} at ${url}
 
   ${useKubeconfigCommand(kubeconfig, process.platform)}
   kubectl get nodes
 
 Press Ctrl-C to stop. The cluster's state is not saved.`)
-}
-
-/** Starts the cluster a minute in the past, so that its nodes are Ready and its clock matches the client's. */
-function worldAtCurrentTime(args: ParsedArgs): World {
-  const now = Date.now() - EPOCH
-  return runUntil(createWorld(args, now - minutes(1)), now)
 }
 
 async function run(args: ParsedArgs): Promise<number> {
@@ -47,12 +37,12 @@ async function run(args: ParsedArgs): Promise<number> {
   const speed = args.number('speed', { min: MIN_SPEED, max: MAX_SPEED, isInteger: false })
   const tokenFile = args.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
-  const world = worldAtCurrentTime(args)
+  const world = await initialWorld(args)
   const server = await startServer(world, { port, speed, tokens })
   const kubeconfig = resolve(args.text('write-kubeconfig') ?? join(tmpdir(), `kubefold-${server.port}.kubeconfig`))
   try {
     writeKubeconfig(kubeconfig, server.kubeconfig)
-    printInstructions(args, server, kubeconfig, world.machines.size)
+    printInstructions(clusterText(args, world), server, kubeconfig)
     await shutdownSignal()
   } finally {
     await server.close()
@@ -81,7 +71,7 @@ With a --speed other than 1, the ages in \`kubectl describe\` are wrong, because
       help: 'A static token file with further users, one per line: token,user,uid,"group1,group2".',
     },
     speed: { value: 'X', default: '1', help: 'Simulated seconds per real second.' },
-    ...WORLD_FLAGS,
+    ...CLUSTER_FLAGS,
   },
   run,
 }

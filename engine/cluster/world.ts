@@ -47,7 +47,7 @@ export interface PendingCrash {
 }
 
 export interface Faults {
-  /** Powered-off machines and stopped components. `for good` marks a deleted cloud instance. */
+  /** Powered-off machines and stopped components. `for good` marks a deleted cloud instance or a disabled component. */
   readonly down: Sorted<true | 'for good'>
   readonly stalled: Sorted<true>
   readonly losing: Sorted<PendingLoss>

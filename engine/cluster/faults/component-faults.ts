@@ -32,6 +32,7 @@ const staleApiServer = part<typeof import('../control-plane/stale-api-server.ts'
 type Crash = Extract<FaultFact, { type: 'component/crashed' }>
 
 function crashComponent(world: World, { client, restartAfter, afterWrites }: Crash): World {
+  if (getSorted(world.faults.down, client) === 'for good') return world
   if (afterWrites !== undefined)
     return withFaults(world, {
       doomed: setSorted(world.faults.doomed, client, { writes: afterWrites - 1, restartAfter }),
@@ -49,7 +50,7 @@ const killKubelet = (world: World, name: string): World =>
 
 export function startComponent(world: World, client: string): World {
   if (hasSorted(world.machines, client)) return startKubelet(world, client)
-  if (!hasSorted(world.faults.down, client) || (world.controlPlane && !controlPlane().mayRun(world, client)))
+  if (getSorted(world.faults.down, client) !== true || (world.controlPlane && !controlPlane().mayRun(world, client)))
     return world
   const running = withFaults(world, { down: deleteSorted(world.faults.down, client) })
   if (getSorted(world.controllers, client))

@@ -19,7 +19,7 @@ import { type MachineSpecification, newMachine } from '../../node/machine-state.
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { emptyAgenda } from '../../std/agenda.ts'
 import { drawForSeed } from '../../std/draw.ts'
-import { inOneLeaf, sortedFrom, sortedKeys } from '../../std/sorted.ts'
+import { inOneLeaf, setSorted, sortedFrom, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { send } from '../send.ts'
 import { newTerminal } from '../terminal/terminal.ts'
@@ -38,6 +38,8 @@ export interface ClusterOptions {
   readonly now?: Millis
   /** The cloud provider. */
   readonly cloud?: Cloud
+  /** The controllers and other components that never start. */
+  readonly disabled?: readonly string[]
 }
 
 /** The host number of the first node IP. The API server has the one before it. */
@@ -65,6 +67,7 @@ export function emptyWorld({
   now = 0,
   controllerSettings = CONTROLLER_SETTINGS,
   cloud,
+  disabled = [],
 }: ClusterOptions): World {
   const draw = drawForSeed(seed)
   const server = firstServer(now)
@@ -85,7 +88,7 @@ export function emptyWorld({
     scheduler: newScheduler(),
     machines: sortedFrom(machines.map((machine) => [machine.name, newMachine(machine, draw)] as const)),
     terminals: sortedFrom([['main', newTerminal(files)] as const]),
-    faults: NO_FAULTS,
+    faults: { ...NO_FAULTS, down: disabled.reduce((down, name) => setSorted(down, name, 'for good'), NO_FAULTS.down) },
     ...(cloud && { cloud }),
   }
 }

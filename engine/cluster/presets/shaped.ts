@@ -1,0 +1,26 @@
+/** Builds a cluster from a description of its nodes and of the control plane components that run. */
+import type { MachineSpecification } from '../../node/machine-state.ts'
+import { type Millis, minutes } from '../../std/time.ts'
+import { settle } from '../run.ts'
+import type { World } from '../world.ts'
+import { newCluster, nodes } from './cluster.ts'
+import { type Components, disabledComponents } from './components.ts'
+
+export interface Shape extends Components {
+  readonly seed?: number
+  readonly now?: Millis
+  /** Defaults to three nodes, or to none with `apiOnly`. */
+  readonly machines?: readonly MachineSpecification[] | undefined
+  /** Files in the user's home directory. */
+  readonly files?: Readonly<Record<string, string>>
+}
+
+const COREDNS_NEEDS = ['kube-scheduler', 'deployment-controller', 'replicaset-controller']
+
+/** CoreDNS is installed only if its Pods can run. The clock ends a few seconds after `now`, when the nodes are Ready. */
+export function shapedWorld(shape: Shape): World {
+  const { seed = 1, now = 0, files = {}, machines = nodes(shape.apiOnly ? 0 : 3) } = shape
+  const disabled = disabledComponents(shape)
+  const addons = machines.length > 0 && !COREDNS_NEEDS.some((name) => disabled.includes(name))
+  return settle(newCluster({ seed, now, files, machines, disabled, addons }), now + minutes(5))
+}
