@@ -1,10 +1,10 @@
 /**
  * `npm run conformance`: runs the upstream Kubernetes conformance tests against `kubefold serve`. The e2e.test binary
  * is not included; set its path with --suite or the CONFORMANCE environment variable. Specs spend most of their time
- * waiting, so they are sharded across parallel processes.
+ * waiting, so they are sharded across parallel processes. Specs that need a cluster to themselves run on a second one.
  */
 import { execFileSync, spawn } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { createWriteStream, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -36,6 +36,7 @@ interface RunningServer {
 const isWritten = (path: string): boolean => existsSync(path) && readFileSync(path, 'utf8').endsWith('\n')
 
 async function startServer(folder: string, args: ParsedArgs): Promise<RunningServer> {
+  mkdirSync(folder, { recursive: true })
   const kubeconfig = join(folder, 'kubeconfig')
   const main = join(import.meta.dirname, '..', 'cli', 'main.ts')
   const cluster = ['--preset', args.text('preset')!, '--speed', args.text('speed')!]
@@ -117,10 +118,11 @@ function runSpecs({ suite, kubeconfig, folder, kubectl }: Run, titles: readonly 
   mkdirSync(folder, { recursive: true })
   const argv = [
     ...['--kubeconfig', kubeconfig, '--provider', 'skeleton', '--report-dir', folder, '--disable-log-dump'],
-    ...['--kubectl-path', kubectl, '-ginkgo.no-color', '-ginkgo.timeout', '8h'],
+    ...['--kubectl-path', kubectl, '-ginkgo.no-color', '-ginkgo.silence-skips', '-ginkgo.timeout', '8h'],
     ...['-ginkgo.focus', titles.map(escapeRegExp).join('|')],
   ]
   const child = spawn(suite, argv, { stdio: ['ignore', 'pipe', 'ignore'] })
+  child.stdout.pipe(createWriteStream(join(folder, 'output.log')))
   let output = ''
   child.stdout.on('data', (chunk: Buffer) => {
     output = (output + chunk.toString()).slice(-OUTPUT_TAIL_LENGTH)
@@ -141,24 +143,38 @@ const mergeResults = (results: readonly Result[]): Result => ({
   failures: results.flatMap(({ failures }) => failures).sort(),
 })
 
-async function runAll(run: Run, titles: readonly string[], parallel: number): Promise<Result> {
+type Options = Omit<Run, 'kubeconfig'>
+
+/** Starts a cluster and runs the shards on it at the same time. */
+async function runOnCluster(
+  options: Options,
+  shards: readonly (readonly string[])[],
+  args: ParsedArgs,
+  record: (result: Result) => void,
+): Promise<void> {
+  if (shards.length === 0) return
+  const { kubeconfig, stop } = await startServer(options.folder, args)
+  try {
+    const runOf = (index: number) => ({ ...options, kubeconfig, folder: join(options.folder, String(index)) })
+    await Promise.all(shards.map((titles, index) => runSpecs(runOf(index), titles).then(record)))
+  } finally {
+    stop()
+  }
+}
+
+async function runAll(options: Options, titles: readonly string[], args: ParsedArgs): Promise<Result> {
+  const parallel = args.number('parallel', { min: 1, max: MAX_PARALLEL })
+  process.stderr.write(`${titles.length} specs, up to ${parallel} in parallel; some take ten minutes\n`)
   const results: Result[] = []
-  const printProgress = () => {
+  const record = (result: Result) => {
+    results.push(result)
     const { passed, failed } = mergeResults(results)
     process.stderr.write(`${passed + failed} of ${titles.length} specs have ended, ${failed} of them failed\n`)
   }
-  const recordResult = (result: Result) => {
-    results.push(result)
-    printProgress()
-  }
-  const shards = shard(
-    titles.filter((title) => !isSerial(title)),
-    parallel,
-  )
-  const folderOf = (name: string | number) => ({ ...run, folder: join(run.folder, String(name)) })
-  await Promise.all(shards.map((part, index) => runSpecs(folderOf(index), part).then(recordResult)))
-  const serial = titles.filter(isSerial)
-  if (serial.length > 0) recordResult(await runSpecs(folderOf('alone'), serial))
+  const runIn = (name: string, part: readonly string[], count: number) =>
+    runOnCluster({ ...options, folder: join(options.folder, name) }, shard(part, count), args, record)
+  const shared = titles.filter((title) => !isSerial(title))
+  await Promise.all([runIn('parallel', shared, parallel), runIn('serial', titles.filter(isSerial), 1)])
   return mergeResults(results)
 }
 
@@ -176,19 +192,16 @@ async function run(args: ParsedArgs): Promise<number> {
     console.error(MISSING)
     return EXIT.usage
   }
-  const parallel = args.number('parallel', { min: 1, max: MAX_PARALLEL })
   const titles = selectSpecs(suite, args)
-  const folder = mkdtempSync(join(tmpdir(), 'kubefold-conformance-'))
-  const server = await startServer(folder, args)
-  process.stderr.write(`${titles.length} specs, up to ${parallel} in parallel; some take ten minutes\n`)
+  const scratch = mkdtempSync(join(tmpdir(), 'kubefold-conformance-'))
+  const logs = args.text('logs')
+  if (logs !== undefined && existsSync(logs)) throw new UsageError(`--logs: ${logs} exists; name a new directory`)
   try {
-    const { kubeconfig } = server
-    const result = await runAll({ suite, kubeconfig, folder, kubectl: args.text('kubectl')! }, titles, parallel)
+    const result = await runAll({ suite, folder: logs ?? scratch, kubectl: args.text('kubectl')! }, titles, args)
     report(result, args)
     return result.failed > 0 ? EXIT.failed : EXIT.ok
   } finally {
-    server.stop()
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(scratch, { recursive: true, force: true })
   }
 }
 
@@ -207,6 +220,7 @@ const conformance: Subcommand = {
     kubectl: { value: 'PATH', default: 'kubectl', help: 'The kubectl that some specs call.' },
     preset: { value: 'NAME', default: 'six-nodes', help: 'The cluster to serve.' },
     speed: { value: 'X', default: '3', help: 'Simulated seconds per wall-clock second.' },
+    logs: { value: 'DIR', help: 'Write the output of each test process to this new directory, and keep it.' },
     json: { help: 'Print {"passed": N, "failed": N, "failures": […]}.' },
   },
   run,
