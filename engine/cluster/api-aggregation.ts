@@ -2,7 +2,7 @@
  * The API aggregation layer: the API server proxies requests for an APIService to the Service that it names.
  *
  * Upstream: staging/src/k8s.io/kube-aggregator
- * Left out: custom extension API servers, beyond what a plain web server in a Pod can serve.
+ * Left out: watches and upgraded connections to extension API servers.
  */
 
 import type { KubeObject } from '../api/object.ts'

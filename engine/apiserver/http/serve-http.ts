@@ -333,11 +333,12 @@ function proxyToAggregatedApi(
   at: ServerContext,
 ) {
   const info = parseRequestInfo(url.path)
+  const attributes = info && authorizationAttributesOf(user, http.method, info)
+  if (attributes && !isAllowed(server.store, attributes)) return errorResponse(authorizationError(attributes))
   const denial = info ? undefined : authorizePath(server, user, http.method, url.path)
   if (denial) return errorResponse(denial)
   const { code, body } = at.behind?.({ api, user, http, ...(at.call && { call: at.call }) }) ?? UNAVAILABLE
-  const answer = plainResponse({ code, body, ...(typeof body === 'string' && { contentType: TEXT }) })
-  return info ? ifAuthorized(server, user, http.method, info, answer) : answer
+  return plainResponse({ code, body, ...(typeof body === 'string' && { contentType: TEXT }) })
 }
 
 function serveAs(server: ApiServer, http: HttpRequest, url: Url, user: User, at: ServerContext): Served {

@@ -219,6 +219,9 @@ const IMAGES: Readonly<Record<string, readonly ImageDefinition[]>> = {
   'registry.k8s.io/e2e-test-images/nautilus': [picture('nautilus', ['1.5', '1.7', '1.8'])],
   'registry.k8s.io/e2e-test-images/kitten': [picture('kitten', ['1.5', '1.7', '1.8'])],
   'registry.k8s.io/e2e-test-images/nonewprivs': [serverImage('nonewprivs', '/nnp', ['1.3', '1.4'], 5)],
+  'registry.k8s.io/e2e-test-images/sample-apiserver': [
+    serverImage('sample-apiserver', '/sample-apiserver', ['1.17.7', '1.29.2'], 30, ALPINE),
+  ],
   'registry.k8s.io/liveness': [{ ...agnhost(['latest', '0.1']), command: ['liveness'] }],
   'docker.io/polinux/stress': [serverImage('stress', '/usr/local/bin/stress', ['latest', '1.0.4'], 4)],
   'docker.io/vish/stress': [

@@ -51,6 +51,7 @@ import { definedImage } from './defined-image.ts'
 import { flanneld } from './flanneld.ts'
 import { metricsAdapter } from './metrics-adapter/server.ts'
 import type { NodeProgram } from './node-host.ts'
+import { sampleApiServer } from './sample-apiserver/server.ts'
 import { shell } from './shell.ts'
 import { standInHook, standInProbe } from './stand-in/exec.ts'
 import { standInServer } from './stand-in/server.ts'
@@ -111,6 +112,7 @@ export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   redis,
   'redis-cli': redisCli,
   'redis-follower': redisFollower,
+  'sample-apiserver': sampleApiServer,
   'serve-hostname': serveHostname,
   shell,
   'stand-in-hook': standInHook,
