@@ -7,11 +7,13 @@
 
 import type { ServerResponse } from 'node:http'
 import type { Draft } from '../../engine/api/object.ts'
+import { nextConvertedEvents } from '../../engine/apiserver/admission/policies/conversion-webhook.ts'
 import { PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
 import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { writeWatchFrame } from '../../engine/apiserver/http/protobuf.ts'
 import { type TransformedEvent, transformWatchEvents } from '../../engine/apiserver/http/transform-watch.ts'
-import { nextEvents, type Watch } from '../../engine/apiserver/watch.ts'
+import type { Watch } from '../../engine/apiserver/watch.ts'
+import { watchContextOf } from '../../engine/cluster/api-endpoint.ts'
 import { stringifyJson } from '../../engine/std/int64.ts'
 import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
@@ -43,7 +45,7 @@ export function streamWatch(response: ServerResponse, answer: HttpResponse, live
     const world = live.now()
     if (isWaiting || response.writableEnded || (!isDue && world.server.store.revision === revision)) return
     revision = world.server.store.revision
-    const [next, events] = nextEvents(watch, world.server.store, world.now)
+    const [next, events] = nextConvertedEvents(watch, world.server.store, watchContextOf(world))
     const represented = transformWatchEvents(events, watch, opened.form, world.now, opened.include, describeColumn)
     watch = next
     if (events.length > 0) {

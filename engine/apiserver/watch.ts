@@ -15,7 +15,16 @@ import { changesSince, compactedTo, getObject, type LoggedChange, listObjects, t
 import { type Millis, seconds } from '../std/time.ts'
 import { expandForClient } from './compact-form.ts'
 import type { Options, Request } from './request.ts'
-import { CRD_RESOURCE, definedResource, type Resource, resourceNamed, servedIn, storedName } from './resources.ts'
+import {
+  CRD_RESOURCE,
+  definedResource,
+  type Resource,
+  resourceNamed,
+  servedIn,
+  storedName,
+  type WebhookConversion,
+  withConversion,
+} from './resources.ts'
 import { isSelected, type Selection, selectionOf, selectorSyntaxError } from './selection.ts'
 import { gone, invalid, unknownError } from './status-errors.ts'
 import { withMetadata } from './with-metadata.ts'
@@ -128,8 +137,8 @@ interface WatchFilter {
 export const resourceOfWatch = ({ resource, definition, version }: Watch): Resource =>
   (definition ? definedResource(definition, version) : resourceNamed(resource))!
 
-function filterOf(watch: Watch): WatchFilter {
-  const resource = resourceOfWatch(watch)
+function filterOf(watch: Watch, conversion?: WebhookConversion): WatchFilter {
+  const resource = conversion ? withConversion(resourceOfWatch(watch), conversion) : resourceOfWatch(watch)
   const served = servedIn(resource, watch.version)!
   return {
     resource,
@@ -182,7 +191,7 @@ const tooOld = (watch: Watch, oldest: number): WatchEvent => ({
   object: gone(`too old resource version: ${watch.seen} (${oldest})`),
 })
 
-type WatchStep = readonly [Watch, readonly WatchEvent[]]
+export type WatchStep = readonly [Watch, readonly WatchEvent[]]
 
 function collectEvents(filter: WatchFilter, store: Store): WatchStep {
   const { watch } = filter
@@ -216,9 +225,9 @@ const isOutdated = ({ definition }: Watch, store: Store): boolean => {
 }
 
 /** Returns the updated watch and the events since the last call. */
-export function nextEvents(watch: Watch, store: Store, now: Millis): WatchStep {
+export function nextEvents(watch: Watch, store: Store, now: Millis, conversion?: WebhookConversion): WatchStep {
   if (watch.ended) return [watch, []]
-  const filter = filterOf(watch)
+  const filter = filterOf(watch, conversion)
   const [after, events] = addBookmarks(collectEvents(filter, store), filter, now)
   const isOver = (after.until !== undefined && now >= after.until) || isOutdated(watch, store)
   const next = events.length > 0 && !after.hasTold ? { ...after, hasTold: true as const } : after

@@ -77,6 +77,12 @@ export const readerFor =
       ? world.cloud && readCloud(world.cloud, path.slice(CLOUD_API.length))
       : serve(world, { request: { method: 'GET', path, headers: {}, body: '' }, user })[1]
 
+/** The context in which a watch calls conversion webhooks. Reading events leaves the called Pod as it was. */
+export const watchContextOf = (world: World): ServerContext => ({
+  ...atOf(world),
+  call: (service, query) => (isEgressCall(service) ? performEgressCall(ROUTES, { world }, service, query) : undefined),
+})
+
 /** Like `serve`, but the API server can also call webhooks and proxy to Pods, which can change their state. */
 function serveWithCallouts(world: World, incoming: IncomingRequest): Served {
   const ctx = { world }
@@ -110,7 +116,7 @@ export function serveProgramRequest(
       {
         code,
         headers: headerPairs(responseHeaders),
-        body: stringifyJson({ events: pollWatch(watch, after.server.store, after.now) }),
+        body: stringifyJson({ events: pollWatch(watch, after.server.store, watchContextOf(after)) }),
       },
     ]
   return [

@@ -11,8 +11,10 @@ import type { DescribeColumn, IncludeObject } from '../../api/table.ts'
 import { zeroValueOf } from '../../api/zero-value.ts'
 import type { Store } from '../../etcd/store.ts'
 import type { Millis } from '../../std/time.ts'
+import { nextConvertedEvents } from '../admission/policies/conversion-webhook.ts'
 import { apiVersionOf, servedIn } from '../resources.ts'
-import { nextEvents, resourceOfWatch, type Watch, type WatchEvent } from '../watch.ts'
+import type { ServerContext } from '../server.ts'
+import { resourceOfWatch, type Watch, type WatchEvent } from '../watch.ts'
 import type { ResponseFormat } from './content-negotiation.ts'
 import type { HttpResponse } from './message.ts'
 import { type TableContext, transformResponse } from './transform-response.ts'
@@ -69,10 +71,10 @@ function bookmarkTable(object: KubeObject, type: TypeName, format: ResponseForma
 export function pollWatch(
   { watch, form: format, include }: NonNullable<HttpResponse['watch']>,
   store: Store,
-  now: Millis,
+  at: ServerContext,
 ): readonly TransformedEvent[] {
-  const [, events] = nextEvents(watch, store, now)
-  return transformWatchEvents(events, watch, format, now, include)
+  const [, events] = nextConvertedEvents(watch, store, at)
+  return transformWatchEvents(events, watch, format, at.now, include)
 }
 
 function transformWatchEvent(

@@ -11,6 +11,7 @@ import type { HttpResponse as Served } from '../../apiserver/http/message.ts'
 import { serveHttp } from '../../apiserver/http/serve-http.ts'
 import { pollWatch } from '../../apiserver/http/transform-watch.ts'
 import { ANONYMOUS, type User } from '../../apiserver/request.ts'
+import type { ServerContext } from '../../apiserver/server.ts'
 import type { KubeletRequest } from '../../apiserver/subresources/kubelet.ts'
 import type { FileTree } from '../../images/file-tree.ts'
 import { explanationSuffix, GO_DIAL_ERRORS, parseUrl } from '../../images/http-clients.ts'
@@ -58,7 +59,7 @@ interface TerminalContext extends LastStart {
   world: World
 }
 
-function toClientResponse(ctx: TerminalContext, served: Served): HttpResponse {
+function toClientResponse(ctx: TerminalContext, served: Served, at: ServerContext): HttpResponse {
   const headers = Object.fromEntries(
     Object.entries(served.headers).map(([name, value]) => [
       name.toLowerCase(),
@@ -70,7 +71,7 @@ function toClientResponse(ctx: TerminalContext, served: Served): HttpResponse {
     .map((text) => /^299 - "(.*)"$/s.exec(text)?.[1]?.replaceAll('\\"', '"') ?? text)
   const head = { code: served.code, headers, ...(warnings.length > 0 && { warnings }) }
   if (!served.watch) return { ...head, body: served.body }
-  return { ...head, body: { events: pollWatch(served.watch, ctx.world.server.store, ctx.world.now) } }
+  return { ...head, body: { events: pollWatch(served.watch, ctx.world.server.store, at) } }
 }
 
 /** Whether a streaming response has ended. */
@@ -156,7 +157,7 @@ function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
   }
   if (served.after && served.after === parseDuration(request.query?.timeout ?? '0')) return CLIENT_TIMEOUT
   if (ctx.world.server === before) ctx.world = { ...ctx.world, server }
-  const response = toClientResponse(ctx, served)
+  const response = toClientResponse(ctx, served, at)
   return stream.hasEnded ? { ...response, headers: { ...response.headers, 'x-stream-ended': 'true' } } : response
 }
 

@@ -3,7 +3,7 @@
  * and must preserve the object's identity.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/conversion
- * Left out: conversion for watches and built-in controllers; v1beta1 ConversionReview.
+ * Left out: conversion for built-in controllers; v1beta1 ConversionReview.
  */
 
 import type { Convert } from '../../../api/custom/strategy.ts'
@@ -17,6 +17,7 @@ import { stringifyJson } from '../../../std/int64.ts'
 import type { Request, Response } from '../../request.ts'
 import { CRD_RESOURCE } from '../../resources.ts'
 import type { ApiServer, ServerContext } from '../../server.ts'
+import { nextEvents, type Watch, type WatchStep } from '../../watch.ts'
 import { messageForStatusCode, postToWebhook, tryParseJson } from './webhooks.ts'
 
 const TIMEOUT_SECONDS = 30
@@ -128,5 +129,22 @@ export function withConversionWebhook(
     const { notConverted: message } = thrown as Partial<ConversionError>
     if (message === undefined) throw thrown
     return [server, conversionFailure(request, message)]
+  }
+}
+
+const isConvertedByWebhook = ({ definition }: Watch): boolean =>
+  (definition as CustomResourceDefinition | undefined)?.spec.conversion?.strategy === 'Webhook'
+
+/** Like `nextEvents`, but objects pass through the conversion webhook before they are selected. A failure ends the watch. */
+export function nextConvertedEvents(watch: Watch, store: Store, at: ServerContext): WatchStep {
+  if (!isConvertedByWebhook(watch)) return nextEvents(watch, store, at.now)
+  const definition = watch.definition as CustomResourceDefinition
+  try {
+    const convert = cacheConversions(webhookConverter(definition, store, at))
+    return nextEvents(watch, store, at.now, { definition, convert })
+  } catch (thrown) {
+    const { notConverted: message } = thrown as Partial<ConversionError>
+    if (message === undefined) throw thrown
+    return [{ ...watch, ended: true }, [{ type: 'ERROR', object: failure(500, '', message) }]]
   }
 }
