@@ -25,6 +25,10 @@ const COMMANDS: CommandTable = {
     'Serve the API of a simulated cluster on localhost, for kubectl and other clients.',
     async () => (await import('./serve.ts')).serve,
   ],
+  envtest: [
+    "Print a folder for KUBEBUILDER_ASSETS, to run controller-runtime's envtest on kubefold.",
+    async () => (await import('./envtest/envtest.ts')).envtest,
+  ],
   shell: [
     'Open a shell with kubectl and helm on a simulated cluster, or run a script in it.',
     async () => (await import('./shell.ts')).shell,

@@ -5,9 +5,7 @@
  * Upstream: cmd/kubeadm/app/phases/certs
  */
 
-import type { PeerCertificate } from 'node:tls'
 import { generate } from 'selfsigned'
-import type { User } from '../../engine/apiserver/request.ts'
 
 export interface KeyPair {
   readonly cert: string
@@ -18,6 +16,8 @@ export interface Certificates {
   readonly authority: KeyPair
   readonly server: KeyPair
   readonly administrator: KeyPair
+  /** The CA bundle that verifies client certificates, in PEM. Default: `authority`. */
+  readonly clientAuthority?: string
 }
 
 const VALID_FOR_DAYS = 365
@@ -90,13 +90,4 @@ export async function generateCertificates(): Promise<Certificates> {
     authority,
   )
   return { authority, server, administrator }
-}
-
-/**
- * The user of a verified client certificate: the common name is the user name, and the organizations are the groups.
- */
-export function userOfCertificate({ subject }: PeerCertificate): User | undefined {
-  if (!subject?.CN) return undefined
-  const { CN, O: organizations = [] } = subject as { readonly CN: string | string[]; readonly O?: string | string[] }
-  return { name: [CN].flat()[0]!, groups: [...[organizations].flat(), 'system:authenticated'] }
 }

@@ -4,11 +4,11 @@
  */
 
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { TLSSocket } from 'node:tls'
 import { failure, isStatus, type Status } from '../../engine/api/status.ts'
 import { tooLarge } from '../../engine/apiserver/http/body.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
 import type { User } from '../../engine/apiserver/request.ts'
+import { unauthorized } from '../../engine/apiserver/status-errors.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { answerHttp, type HttpFact, ROUTES } from '../../engine/cluster/api-endpoint.ts'
 import { isEgressCall, performEgressCall } from '../../engine/cluster/apiserver-egress.ts'
@@ -16,7 +16,7 @@ import { kubeletDialError, logOptions, logText } from '../../engine/cluster/kube
 import type { World } from '../../engine/cluster/world.ts'
 import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
-import { userOfCertificate } from './certificates.ts'
+import { certifiedUser, hasOnlyRejectedCertificate } from './client-certificate.ts'
 import { sendLog } from './logs.ts'
 import { httpRequestFrom, readBytes, sendResponse, statusResponse } from './node-http.ts'
 import { streamWatch } from './watch.ts'
@@ -24,14 +24,14 @@ import { streamWatch } from './watch.ts'
 export interface ServerContext {
   readonly live: LiveWorld
   readonly tokens: ReadonlyMap<string, User>
+  /** ASCII texts for the first authenticated client, for a server whose own output is hidden. */
+  readonly unsentWarnings?: string[]
 }
 
 /** Authenticates by client certificate or static token. The API server handles the tokens that it issued itself. */
-export function authenticate({ socket, headers }: IncomingMessage, tokens: ServerContext['tokens']): User | undefined {
-  const tls = socket as TLSSocket
-  const certified = tls.authorized ? userOfCertificate(tls.getPeerCertificate()) : undefined
-  const token = /^bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1]
-  return certified ?? (token === undefined ? undefined : tokens.get(token))
+export function authenticate(incoming: IncomingMessage, tokens: ServerContext['tokens']): User | undefined {
+  const token = /^bearer +(\S+)$/i.exec(incoming.headers.authorization ?? '')?.[1]
+  return certifiedUser(incoming) ?? (token === undefined ? undefined : tokens.get(token))
 }
 
 /** The API server's response, and the request that it would proxy to a kubelet. */
@@ -105,7 +105,13 @@ export async function handleRequest(
   try {
     const body = await readBytes(incoming)
     if (!body) return rejectOversizedBody(incoming, outgoing)
+    if (hasOnlyRejectedCertificate(incoming)) return sendResponse(incoming, outgoing, statusResponse(unauthorized()))
     const user = authenticate(incoming, ctx.tokens)
+    if (user && ctx.unsentWarnings?.length)
+      outgoing.setHeader(
+        'Warning',
+        ctx.unsentWarnings.splice(0).map((text) => `299 - ${JSON.stringify(text)}`),
+      )
     respond(ctx, incoming, outgoing, dispatchRequest(ctx, httpRequestFrom(incoming, body), user))
   } catch (error) {
     if (outgoing.destroyed || outgoing.headersSent) return void outgoing.destroy()

@@ -18,11 +18,11 @@ const HANDSHAKE = 22
 
 const PLAIN_HTTP = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n'
 
-function secureServer(ctx: ServerContext, { authority, server }: Certificates) {
+function secureServer(ctx: ServerContext, { authority, server, clientAuthority }: Certificates) {
   const secure = createHttps({
     key: server.key,
     cert: server.cert,
-    ca: authority.cert,
+    ca: clientAuthority ?? authority.cert,
     requestCert: true,
     rejectUnauthorized: false,
     // A watch is one response that may last for hours.

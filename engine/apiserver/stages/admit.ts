@@ -87,7 +87,8 @@ function runPhase(phase: Phase, ctx: RequestContext, server: ApiServer, at: Serv
 
 /** Runs NodeRestriction for untrusted requests, then the built-in mutating plugins, then dynamic admission. */
 export const admit: Stage = (ctx, server, at) => {
-  const permitted = ctx.request.trusted ? ctx : restrictNode(ctx, server, at)
+  const permitted =
+    ctx.request.trusted || server.admissionPlugins?.NodeRestriction === false ? ctx : restrictNode(ctx, server, at)
   const admitted = isStatus(permitted) ? permitted : runPhase('mutate', permitted, server, at)
   if (!server.isGuarded || isStatus(admitted)) return admitted
   return runMutatingAdmission(admitted, (mutated) => runPhase('mutate', mutated, server, at), at)

@@ -1,0 +1,46 @@
+/**
+ * The stand-in for kube-apiserver: serves a simulated cluster with the port, certificates and settings of its flags.
+ *
+ * Left out: the ServiceAccount keys and issuer. Tokens work, but only this server can verify them.
+ */
+import type { World } from '../../engine/cluster/world.ts'
+import { parseFlags, UsageError } from '../command.ts'
+import { loadInstalledDescriptions } from '../descriptions.ts'
+import { CLUSTER_FLAGS, initialWorld } from '../serve/initial-world.ts'
+import { type Server, startServer } from '../serve/server.ts'
+import { readTokenFile } from '../serve/token-file.ts'
+import { certificatesFor } from './apiserver-certificates.ts'
+import { parseApiServerFlags } from './apiserver-flags.ts'
+import { withApiServerFlags } from './apiserver-settings.ts'
+
+const TOKEN_NOTE =
+  'kubefold signs ServiceAccount tokens with a simulated key, and ignores --service-account-issuer, ' +
+  '--service-account-key-file and --service-account-signing-key-file'
+
+async function worldOfEnvironment(): Promise<World> {
+  const argv = (process.env.KUBEFOLD_ENVTEST?.trim() || '--api-only').split(/\s+/)
+  try {
+    return await initialWorld(parseFlags({ flags: CLUSTER_FLAGS }, argv))
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    throw new UsageError(`KUBEFOLD_ENVTEST must hold flags such as "--nodes 3": ${error.message}`)
+  }
+}
+
+const ignoredWarning = (ignored: readonly string[]): string =>
+  `kubefold does not model these flags of kube-apiserver and ignores them: ${ignored.join(', ').replace(/[^ -~]/g, '?')}`
+
+export async function startApiServer(argv: readonly string[]): Promise<Server> {
+  loadInstalledDescriptions()
+  const flags = parseApiServerFlags(argv)
+  const tokenFile = flags.text('token-auth-file')
+  const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
+  const certificates = await certificatesFor(flags)
+  const world = withApiServerFlags(await worldOfEnvironment(), flags)
+  // envtest discards this output by default, but client-go logs a Warning header.
+  const unsentWarnings = flags.ignored.length > 0 ? [ignoredWarning(flags.ignored)] : []
+  for (const warning of [...unsentWarnings, TOKEN_NOTE]) console.error(warning)
+  const server = await startServer(world, { port: flags.port, certificates, tokens, unsentWarnings })
+  console.error(`kubefold is serving at ${server.url}`)
+  return server
+}

@@ -1,0 +1,77 @@
+/**
+ * The folder that KUBEBUILDER_ASSETS names. Its `etcd` and `kube-apiserver` are shell scripts that run this installation
+ * of kubefold, and its `kubectl` runs the one on the PATH.
+ *
+ * Upstream: sigs.k8s.io/controller-runtime/tools/setup-envtest
+ */
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { isAbsolute, join } from 'node:path'
+import { UsageError } from '../command.ts'
+import { shellWord } from '../shell-word.ts'
+import { API_SERVER_HELP, ETCD_HELP } from './help.ts'
+
+/** The words that start kubefold: the path of Node, then that of the entry point. */
+export type Launcher = readonly string[]
+
+function userCacheFolder(): string {
+  const { XDG_CACHE_HOME: configured = '' } = process.env
+  if (isAbsolute(configured)) return configured
+  return join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache')
+}
+
+/** Each installation has its own folder, so that projects with different versions do not overwrite each other's. */
+export function defaultAssetsFolder(launcher: Launcher): string {
+  const installation = createHash('sha256').update(launcher.join('\n')).digest('hex').slice(0, 12)
+  return join(userCacheFolder(), 'kubefold', 'envtest', installation)
+}
+
+/** envtest runs `--help` before each start, so the script answers that without starting Node. */
+const serverScript = (launcher: Launcher, program: string, help: string): string => `#!/bin/sh
+# Written by \`kubefold envtest\`.
+case "$1" in -h | --help) printf '%s\\n' ${shellWord(help)}; exit ;; esac
+exec ${launcher.map(shellWord).join(' ')} envtest ${program} -- "$@"
+`
+
+/** Marks a folder of ours. It may be on the PATH, where its kubectl must not find itself. */
+const MARKER = '.kubefold-envtest'
+
+const KUBECTL_SCRIPT = `#!/bin/sh
+# Written by \`kubefold envtest\`.
+set -f
+IFS=:
+for folder in $PATH; do
+  if [ -f "$folder/kubectl" ] && [ -x "$folder/kubectl" ] && [ ! -e "$folder/${MARKER}" ]; then
+    exec "$folder/kubectl" "$@"
+  fi
+done
+echo 'kubefold envtest: kubectl is not on the PATH. Install it, or set TEST_ASSET_KUBECTL to its path.' >&2
+exit 127
+`
+
+/** The tests of another package may be running the file, so it is replaced in one step. */
+function writeExecutable(path: string, text: string): void {
+  const temporary = `${path}.${process.pid}.tmp`
+  writeFileSync(temporary, text, { mode: 0o755 })
+  renameSync(temporary, path)
+}
+
+function checkOwnership(folder: string): void {
+  const foreign = ['etcd', 'kube-apiserver', 'kubectl'].find((name) => existsSync(join(folder, name)))
+  if (foreign && !existsSync(join(folder, MARKER)))
+    throw new Error(`it already contains ${foreign}, which kubefold did not write`)
+}
+
+export function writeAssets(folder: string, launcher: Launcher): void {
+  try {
+    checkOwnership(folder)
+    mkdirSync(folder, { recursive: true })
+    writeFileSync(join(folder, MARKER), '')
+    writeExecutable(join(folder, 'etcd'), serverScript(launcher, 'etcd', ETCD_HELP))
+    writeExecutable(join(folder, 'kube-apiserver'), serverScript(launcher, 'kube-apiserver', API_SERVER_HELP))
+    writeExecutable(join(folder, 'kubectl'), KUBECTL_SCRIPT)
+  } catch (error) {
+    throw new UsageError(`cannot write to "${folder}": ${(error as Error).message}. Choose another with --bin-dir`)
+  }
+}

@@ -1,0 +1,23 @@
+/** The `--help` of the two executables. envtest passes some flags only if a line of this text starts with them. */
+
+export const ETCD_HELP = `This is kubefold's stand-in for etcd. It answers health checks and stores nothing:
+kubefold's kube-apiserver keeps the cluster in memory.
+
+  --listen-client-urls URL   Where to answer /health.`
+
+export const API_SERVER_HELP = `This is kubefold's stand-in for kube-apiserver. These flags take effect:
+
+  --secure-port N
+  --bind-address 127.0.0.1
+  --cert-dir DIR
+  --tls-cert-file FILE
+  --tls-private-key-file FILE
+  --client-ca-file FILE
+  --token-auth-file FILE
+  --authorization-mode RBAC|Node,RBAC|AlwaysAllow
+  --enable-admission-plugins NAME,...
+  --disable-admission-plugins NAME,...
+  --service-cluster-ip-range CIDR
+
+Any other flag of kube-apiserver is named in a warning and ignored.
+To turn on controllers and nodes, see \`kubefold envtest --help\`.`
