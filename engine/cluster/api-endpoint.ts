@@ -23,7 +23,8 @@ import { networkOf } from './pod-connections.ts'
 import type { Routes } from './routes.ts'
 import { isGuarded, sendUnguarded } from './unguarded-request.ts'
 import { dispatchWatchEvents } from './watch-dispatch.ts'
-import { atOf, type World } from './world.ts'
+import { type Attempted, apiServerAtOf, attemptWith, type WebhookProgress, withoutHostCalls } from './host-webhooks.ts'
+import type { World } from './world.ts'
 
 export interface HttpFact {
   readonly type: 'http/arrived'
@@ -31,6 +32,8 @@ export interface HttpFact {
   /** The user that a static token on the connection identifies. */
   readonly user?: User
   readonly certificate?: string
+  /** The answers of the webhooks on the host that the request has waited for. */
+  readonly webhooks?: WebhookProgress
 }
 
 /** No static tokens. The API server still accepts the tokens that it issued. */
@@ -50,7 +53,7 @@ function serve(
   describeColumn?: DescribeColumn,
 ): Served {
   const at: ServerContext = {
-    ...atOf(world),
+    ...apiServerAtOf(world),
     ...serverHooksOf(ROUTES, world),
     ...(call && { call }),
     ...(describeColumn && { describeColumn }),
@@ -84,11 +87,16 @@ export const watchContextOf = (world: World): ServerContext => ({
 })
 
 /** Like `serve`, but the API server can also call webhooks and proxy to Pods, which can change their state. */
-function serveWithCallouts(world: World, incoming: IncomingRequest): Served {
+function serveWithCallouts(
+  world: World,
+  incoming: IncomingRequest,
+  callKubelet?: ServerContext['call'],
+  describeColumn?: DescribeColumn,
+): Served {
   const ctx = { world }
   const call: ServerContext['call'] = (service, query) =>
-    isEgressCall(service) ? performEgressCall(ROUTES, ctx, service, query) : undefined
-  const [after, response] = serve(world, incoming, call)
+    isEgressCall(service) ? performEgressCall(ROUTES, ctx, service, query) : callKubelet?.(service, query)
+  const [after, response] = serve(world, incoming, call, describeColumn)
   return [ctx.world.server === world.server ? withServer(ctx.world, after.server) : ctx.world, response]
 }
 
@@ -138,7 +146,14 @@ export const ROUTES: Routes = {
   networkOf,
 }
 
-export const onHttpFact = (world: World, fact: HttpFact): World => serve(world, fact)[0]
+export function onHttpFact(world: World, fact: HttpFact): World {
+  if (!fact.webhooks) return serve(world, fact)[0]
+  const attempted = attemptWith(world, fact.webhooks, (start) => serveWithCallouts(start, fact))
+  return 'world' in attempted ? attempted.world : world
+}
+
+const asFact = (world: World, [after, response]: Served): Served =>
+  after === world ? [world, response] : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
 
 /** Reduces the fact and also returns the response. The world is unchanged if nothing was written. */
 export function answerHttp(
@@ -147,16 +162,28 @@ export function answerHttp(
   call?: ServerContext['call'],
   describeColumn?: DescribeColumn,
 ): Served {
-  const [after, response] = serve(world, fact, call, describeColumn)
-  return after === world
-    ? [world, response]
-    : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
+  return asFact(world, serve(world, fact, call, describeColumn))
 }
 
 /** Like `answerHttp`, and the API server also calls the webhooks and aggregated APIs that run in the cluster. */
 export function answerHttpWithWebhooks(world: World, fact: HttpFact): Served {
-  const [after, response] = serveWithCallouts(world, fact)
-  return after === world
-    ? [world, response]
-    : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
+  const answer = (start: World): Served => asFact(start, serveWithCallouts(start, fact))
+  return world.hostWebhooks ? withoutHostCalls(world, answer) : answer(world)
+}
+
+/**
+ * Like `answerHttpWithWebhooks`, for a host application that calls webhooks itself. If the result lists calls, it
+ * repeats the fact with `webhooks`, and makes the calls that are listed then.
+ */
+export function attemptHttp(
+  world: World,
+  fact: HttpFact,
+  callKubelet: ServerContext['call'],
+  describeColumn?: DescribeColumn,
+): Attempted<HttpResponse> {
+  const answer = (start: World): Served => asFact(start, serveWithCallouts(start, fact, callKubelet, describeColumn))
+  if (fact.webhooks) return attemptWith(world, fact.webhooks, answer)
+  const [after, result] = answer(world)
+  const attempt = after.hostWebhooks?.attempt
+  return attempt ? { calls: attempt.missing } : { world: after, result }
 }

@@ -1,12 +1,16 @@
 /** Outbound requests from the API server: proxying to Pods, and calling webhooks. */
 
+import type { ResourceName } from '../api/object.ts'
 import { failure, type Status } from '../api/status.ts'
+import type { NodeStatus, PodStatus, Service, ServiceStatus } from '../api/types.generated.ts'
+import { listObjects } from '../etcd/store.ts'
 import type { WebhookCall, WebhookResult } from '../apiserver/admission/policies/webhooks.ts'
 import type { ProxiedRequest, ProxyCall, ProxyResponse } from '../apiserver/subresources/proxy.ts'
 import { GO_DIAL_ERRORS } from '../images/http-clients.ts'
 import { type FetchFailure, isFetchFailure } from '../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { type Dialled, dialAddress, dialPod, dialService } from './apiserver-dial.ts'
+import { callOnHost } from './host-webhooks.ts'
 import { arrivedAt, isAddress, type Reached } from './network.ts'
 import { callPodServer } from './pod-connections.ts'
 import type { Routes } from './routes.ts'
@@ -64,14 +68,30 @@ const webhookFailure = (problem: FetchFailure, port: number): WebhookResult => (
   after: problem.error === 'timeout' ? Number.POSITIVE_INFINITY : (problem.after ?? 0),
 })
 
-/** Calls a webhook through its Service or by IP address. Returns undefined for host names, which do not resolve. */
-function callWebhook(
-  routes: Routes,
-  world: World,
-  { url, body, service }: WebhookCall,
-): readonly [World, WebhookResult | undefined] {
+const ADDRESSED: readonly ResourceName[] = ['pods', 'services', 'nodes']
+
+type Addressed = Partial<Pick<Service, 'spec'>> & { readonly status?: PodStatus & NodeStatus & ServiceStatus }
+
+const addressesOf = ({ spec, status }: Addressed): readonly (string | undefined)[] => [
+  status?.podIP,
+  spec?.clusterIP,
+  ...(status?.addresses ?? []).map(({ address }) => address),
+  ...(status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip),
+]
+
+/** Whether a Pod, a Service or a Node of the simulation has this address. */
+const isInCluster = (world: World, host: string): boolean =>
+  isAddress(host) &&
+  !host.startsWith('127.') &&
+  ADDRESSED.some((resource) =>
+    listObjects(world.server.store, resource).some((object) => addressesOf(object as Addressed).includes(host)),
+  )
+
+/** Calls a webhook through its Service, by IP address or on the host. Returns undefined if it cannot be called. */
+function callWebhook(routes: Routes, world: World, call: WebhookCall): readonly [World, WebhookResult | undefined] {
+  const { url, body, service } = call
   const [, host = '', portText = '443', path = ''] = URL.exec(url) ?? []
-  if (!service && !isAddress(host)) return [world, undefined]
+  if (!service && !isInCluster(world, host)) return world.hostWebhooks ? callOnHost(world, call) : [world, undefined]
   const port = Number(portText)
   const to: Dialled = service ? dialService(world, service, port) : dialAddress(world, host, port)
   if ('error' in to) return [world, webhookFailure(to, port)]

@@ -14,6 +14,7 @@ import type { HttpFact } from './api-endpoint.ts'
 import type { ControlPlaneFact } from './control-plane/state.ts'
 import type { DnsFact } from './coredns-server.ts'
 import type { Page } from './internet.ts'
+import type { WebhookFact } from './waiting-work.ts'
 
 /** Faults in the cache of a controller that a user has defined. */
 export type InformerFact =
@@ -136,6 +137,7 @@ export type Fact =
   | ImagesFact
   | ControllerFact
   | HttpFact
+  | WebhookFact
   | DnsFact
   | ControlPlaneFact
   | RequestFact

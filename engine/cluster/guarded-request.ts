@@ -10,17 +10,43 @@ import { newRequestTimer, withDelay } from '../apiserver/request-timer.ts'
 import { part } from '../std/part.ts'
 import { isEgressCall, performEgressCall } from './apiserver-egress.ts'
 import type { Routes } from './routes.ts'
-import { atOf, type World } from './world.ts'
+import { apiServerAtOf, withAttempt } from './host-webhooks.ts'
+import { holdEvent, resumeWork, type WebhookFact } from './waiting-work.ts'
+import { dispatchWatchEvents } from './watch-dispatch.ts'
+import { isEventWriteRequest } from '../apiserver/subresources/compact-events.ts'
+import type { Fact } from './fact.ts'
+import type { World } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
 
-export function sendGuarded(routes: Routes, world: World, request: Request): readonly [World, Response] {
+function sendNow(routes: Routes, world: World, request: Request): readonly [World, Response] {
   const failure = world.controlPlane && controlPlane().unavailableResponse(world, request)
   if (failure) return [world, failure]
   const ctx = { world }
   const call = (service: string, query: unknown): unknown =>
     isEgressCall(service) ? performEgressCall(routes, ctx, service, query) : undefined
-  const at = { ...atOf(world), call, timer: newRequestTimer() }
+  const at = { ...apiServerAtOf(world), call, timer: newRequestTimer() }
   const [server, response] = applyAuditAndEncryption(world.server, handle(world.server, request, at), request, at)
-  return [server === ctx.world.server ? ctx.world : { ...ctx.world, server }, withDelay(response, at.timer)]
+  const after = server === ctx.world.server ? ctx.world : { ...ctx.world, server }
+  // The time that a webhook on the host takes has already passed.
+  return [after, after.hostWebhooks?.attempt ? response : withDelay(response, at.timer)]
 }
+
+export function sendGuarded(routes: Routes, world: World, request: Request): readonly [World, Response] {
+  if (!world.hostWebhooks || !isEventWriteRequest(request)) return sendNow(routes, world, request)
+  const start = withAttempt(world, undefined)
+  const [sent, response] = sendNow(routes, start, request)
+  const after = sent.hostWebhooks!.attempt ? holdEvent(start, request, (now) => sendNow(routes, now, request)[0]) : sent
+  return [withAttempt(after, world.hostWebhooks.attempt), response]
+}
+
+/** Attempts the work again that waited for these answers. */
+export const resumeAfterWebhooks = (
+  routes: Routes,
+  world: World,
+  fact: WebhookFact,
+  reduce: (world: World, fact: Fact) => World,
+): World =>
+  resumeWork(world, fact, (start, work) =>
+    'fact' in work ? reduce(start, work.fact) : dispatchWatchEvents(start, sendNow(routes, start, work.event)[0]),
+  )

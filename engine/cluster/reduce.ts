@@ -19,7 +19,7 @@ const network = part<typeof import('./traffic.ts')>('network')
 const controlPlane = part<typeof import('./control-plane/control-plane.ts')>('control-plane')
 const userInput = part<typeof import('./terminal/user-input.ts')>('terminal')
 
-function applyFact(world: World, fact: Fact): World {
+function applyFact(world: World, fact: Exclude<Fact, { type: 'webhook/answered' }>): World {
   switch (fact.type) {
     case 'changes/delivered':
       return hasSorted(world.cohorts, fact.client)
@@ -73,7 +73,9 @@ function applyFact(world: World, fact: Fact): World {
 
 export function reduce(before: World, fact: Fact): World {
   const world = withoutExpired(before)
+  if (fact.type === 'webhook/answered') return network().resumeAfterWebhooks(network().ROUTES, world, fact, reduce)
   const applied = applyFact(world, fact)
+  if (applied.hostWebhooks?.attempt && !world.hostWebhooks?.attempt) return network().holdFact(world, fact, reduce)
   const changed = changedNetworks(world, applied, fact)
   const happened = changed ? network().syncReachability(applied, changed) : applied
   const after = happened.controlPlane ? controlPlane().syncControlPlane(world, happened) : happened

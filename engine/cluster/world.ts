@@ -22,6 +22,7 @@ import { emptySorted, getNamed, getSorted, type Sorted, setSorted } from '../std
 import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/state.ts'
 import type { ControllerFact, Fact } from './fact.ts'
+import type { HostWebhooks } from './host-webhooks.ts'
 import type { Page } from './internet.ts'
 import type { Terminal } from './terminal/terminal.ts'
 
@@ -101,6 +102,8 @@ export interface World {
   readonly pages?: Readonly<Record<string, Page | readonly Page[]>>
   /** Set if the host application fetches URLs for the terminal. */
   readonly isOnline?: true
+  /** Set if the host application calls the webhooks that have a URL. */
+  readonly hostWebhooks?: HostWebhooks
 }
 
 export const NO_FAULTS: Faults = {

@@ -80,11 +80,12 @@ function webhookConverter({ spec }: CustomResourceDefinition, store: Store, at: 
     const request = { uid, desiredAPIVersion, objects: [object] }
     const review = { kind: 'ConversionReview', apiVersion: REVIEW, request }
     const webhook = { clientConfig, timeoutSeconds: TIMEOUT_SECONDS }
-    const result = postToWebhook(webhook, stringifyJson(review), store, at)
+    const key = `${desiredAPIVersion} ${stringifyJson({ ...before, metadata: { ...before.metadata, resourceVersion: '' } })}`
+    const result = postToWebhook(webhook, { phase: 'conversion', key, uid, body: stringifyJson(review) }, store, at)
     if ('problem' in result) throw notConverted(object, `failed: ${result.problem}`)
     if (result.code > 299) throw notConverted(object, `failed: ${messageForStatusCode(result.code)}`)
     const response = tryParseJson(result.body)?.response as ConversionResponse | undefined
-    const problem = validateResponse(response, uid)
+    const problem = validateResponse(response, result.uid ?? uid)
     if (problem) throw notConverted(object, problem)
     const after = response!.convertedObjects![0]!
     const invalid = validateConvertedObject(before, after, desiredAPIVersion)

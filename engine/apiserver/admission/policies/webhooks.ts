@@ -1,9 +1,9 @@
 /**
- * Validating and mutating admission webhooks. Calls are served by simulated Pods.
+ * Validating and mutating admission webhooks. Calls are served by simulated Pods, or by the host application.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/{generic,validating,mutating}
- * Left out: webhooks outside the cluster (calls fail with an explanation); certificate chain verification (any caBundle
- * is accepted); the latency of calls for requests from the scheduler and the kubelets.
+ * Left out, for webhooks in simulated Pods: certificate chain verification (any caBundle is accepted); the latency of
+ * calls for requests from the scheduler and the kubelets.
  */
 
 import { cel } from '../../../api/expressions/lazy.ts'
@@ -45,25 +45,44 @@ const conditionsFor = memoize(({ matchConditions }: Webhook): readonly Expressio
 
 type WebhookTarget = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>
 
-export interface WebhookCall {
+/** A serialized AdmissionReview or ConversionReview. */
+export interface Review {
+  readonly phase: 'mutating' | 'validating' | 'conversion'
+  /** Identifies the call within its request. It changes if an earlier answer is no longer valid. */
+  readonly key: string
+  readonly uid: string
+  readonly body: string
+}
+
+export interface WebhookCall extends Review {
   /** Absent for a webhook that is configured by URL. */
   readonly service?: Service
   readonly url: string
   readonly timeoutSeconds: number
-  readonly body: string
+  readonly caBundle?: string | undefined
 }
 
-export type WebhookResult = ProxyResponse | { readonly problem: string; readonly after?: Millis }
+interface WebhookFailure {
+  readonly problem: string
+  readonly after?: Millis
+  /** The cause is a limit of kubefold. A real API server might have reached the webhook. */
+  readonly isNotCalled?: true
+}
+
+/** `uid` is set if the host made the call, and is the one that it sent. */
+export type WebhookResult = (ProxyResponse | WebhookFailure) & { readonly uid?: string }
 
 const urlOf = ({ url, service }: WebhookClientConfig): string =>
   url ?? `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
+
+const ONLY_IN_CLUSTER = 'kubefold calls webhooks outside the cluster only for the clients of kubefold serve'
 
 /** The dial error for a URL that nothing in the simulation serves. */
 function dialErrorFor(url: string): string {
   const [, host = '', port = '443'] = /^https:\/\/(\[[^\]]*\]|[^:/]+)(?::(\d+))?/.exec(url) ?? []
   return /^[\d.]+$|^\[/.test(host)
     ? `dial tcp ${host}:${port}: connect: connection refused`
-    : `dial tcp: lookup ${host}: no such host (kubefold calls only in-cluster webhooks: use a Service or an IP address)`
+    : `dial tcp: lookup ${host}: no such host (${ONLY_IN_CLUSTER})`
 }
 
 const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed by unknown authority'
@@ -96,22 +115,23 @@ function checkTlsAndTimeout(
   result: WebhookResult,
   { clientConfig, timeoutSeconds = 10 }: WebhookTarget,
 ): WebhookResult {
+  if (result.uid !== undefined) return result
   if (!('problem' in result) && !clientConfig.caBundle) return { problem: UNTRUSTED }
   const timeout = seconds(timeoutSeconds)
   return (result.after ?? 0) > timeout ? { problem: 'context deadline exceeded', after: timeout } : result
 }
 
 /** Calls a webhook and adds the time that the call takes to the request's timer. */
-export function postToWebhook(webhook: WebhookTarget, body: string, store: Store, at: ServerContext): WebhookResult {
+export function postToWebhook(webhook: WebhookTarget, review: Review, store: Store, at: ServerContext): WebhookResult {
   const { clientConfig, timeoutSeconds = 10 } = webhook
   const url = `${urlOf(clientConfig)}?timeout=${timeoutSeconds}s`
-  const call: WebhookCall = { url, timeoutSeconds, body }
+  const call: WebhookCall = { ...review, url, timeoutSeconds, caBundle: clientConfig.caBundle }
   const raw = clientConfig.service
     ? callService(clientConfig, call, store, at)
-    : ((at.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(url) })
+    : ((at.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(url), isNotCalled: true })
   const result = checkTlsAndTimeout(raw, webhook)
   spendTime(at.timer, result.after ?? 0)
-  return 'problem' in result ? { problem: `Post "${url}": ${result.problem}` } : result
+  return 'problem' in result ? { ...result, problem: `Post "${url}": ${result.problem}` } : result
 }
 
 interface AdmissionResponse {
@@ -126,6 +146,7 @@ interface AdmissionResponse {
 /** A call error or invalid response, which is subject to failurePolicy. */
 interface CallError {
   readonly fault: string
+  readonly warning?: string
 }
 
 const fault = (text: string): CallError => ({ fault: text })
@@ -187,6 +208,11 @@ interface WebhookInvocation {
   readonly mayPatch: boolean
 }
 
+function skippedWarning({ name, clientConfig }: Webhook, { problem, uid }: WebhookFailure & WebhookResult): string {
+  const cause = uid === undefined ? `${clientConfig.url} is outside the cluster, and ${ONLY_IN_CLUSTER}` : problem
+  return `webhook "${name}" was not called, and its failurePolicy Ignore admits the request: ${cause}`
+}
+
 function sendReview(
   { webhook, attributes: attrs, version, mayPatch }: WebhookInvocation,
   at: ServerContext,
@@ -206,10 +232,17 @@ function sendReview(
     apiVersion: VERSION,
     request: { uid, ...buildAdmissionRequest(attrs, version) },
   }
-  const result = decodeReview(postToWebhook(webhook, stringifyJson(review), store, at))
+  const phase = mayPatch ? 'mutating' : 'validating'
+  // As upstream, a webhook is called again if the stored object has changed in the meantime.
+  const stored = attrs.exchange.old?.metadata.resourceVersion ?? ''
+  const callKey = [phase, webhook.name, resource.name, key, attrs.subresource, stored].join(' ')
+  const posted = postToWebhook(webhook, { phase, key: callKey, uid, body: stringifyJson(review) }, store, at)
+  if ('problem' in posted && posted.isNotCalled)
+    return { ...callFailed(posted.problem), warning: skippedWarning(webhook, posted) }
+  const result = decodeReview(posted)
   if ('fault' in result) return result
   const admissionResponse = result.response as AdmissionResponse | undefined
-  const invalid = verifyAdmissionResponse(admissionResponse, uid, mayPatch)
+  const invalid = verifyAdmissionResponse(admissionResponse, posted.uid ?? uid, mayPatch)
   return invalid === undefined ? admissionResponse! : fault(`received invalid webhook response: ${invalid}`)
 }
 
@@ -266,7 +299,7 @@ export function runWebhook(
   if (timedOut) return timedOut
   const after = isFault(admissionResponse) ? admissionResponse : applyResponse(ctx, webhook, attrs, admissionResponse)
   if (!isFault(after)) return after
-  if (webhook.failurePolicy === 'Ignore') return ctx
+  if (webhook.failurePolicy === 'Ignore') return after.warning ? withWarnings(ctx, [after.warning]) : ctx
   return internalError(`failed calling webhook "${webhook.name}": ${after.fault}`)
 }
 

@@ -1,0 +1,82 @@
+/** Makes the webhook calls that requests wait for, and returns the answers to the world as facts. */
+
+import { randomUUID } from 'node:crypto'
+import {
+  type HostCall,
+  type WebhookAnswers,
+  type WebhookProgress,
+  withHostWebhooks,
+} from '../../engine/cluster/host-webhooks.ts'
+import type { World } from '../../engine/cluster/world.ts'
+import { sortedEntries } from '../../engine/std/sorted.ts'
+import type { LiveWorld } from '../live-world.ts'
+import { newWebhookClient, type WebhookOptions } from './webhooks-client.ts'
+
+export interface Webhooks {
+  /** Makes the calls in parallel. */
+  readonly answer: (calls: readonly HostCall[]) => Promise<WebhookAnswers>
+  readonly stop: () => void
+}
+
+/** Calls the webhooks for the requests of simulated components, until it is stopped. */
+export function startWebhooks(live: LiveWorld, options: WebhookOptions): Webhooks {
+  const client = newWebhookClient(options)
+  const reported = new Set<string>()
+  const started = new WeakSet<object>()
+  let isStopped = false
+
+  async function answerOne(call: HostCall) {
+    const result = await client.call(call)
+    // A simulated controller shows no warnings, so the refusal is also printed.
+    if ('problem' in result && result.isNotCalled && !reported.has(call.url)) {
+      reported.add(call.url)
+      process.stderr.write(`kubefold: warning: did not call the webhook at ${call.url}: ${result.problem}.\n`)
+    }
+    return [call.key, result] as const
+  }
+
+  const answer: Webhooks['answer'] = async (calls) => Object.fromEntries(await Promise.all(calls.map(answerOne)))
+
+  function startCalls(): void {
+    const { hostWebhooks } = live.now()
+    // A world that was restored from a snapshot may come from a cluster without a host.
+    if (!hostWebhooks) return live.change((world) => [withHostWebhooks(world), undefined])
+    if (hostWebhooks.waiting.size === 0) return
+    for (const [id, held] of sortedEntries(hostWebhooks.waiting)) {
+      if (started.has(held)) continue
+      started.add(held)
+      void answer(held.calls).then((answers) => {
+        started.delete(held)
+        if (!isStopped) live.act({ type: 'webhook/answered', id, answers })
+      })
+    }
+  }
+
+  const unsubscribe = live.listen(startCalls)
+  startCalls()
+  const stop = (): void => {
+    isStopped = true
+    unsubscribe()
+    client.close()
+  }
+  return { answer, stop }
+}
+
+/** The outcome of an attempt that lacks answers. */
+export interface Unanswered {
+  readonly calls: readonly HostCall[]
+}
+
+/** Repeats `attempt` with more and more answers until it lacks none. */
+export async function withAnswers<Result extends object>(
+  webhooks: Webhooks,
+  { now }: World,
+  attempt: (progress: WebhookProgress) => Result | Unanswered,
+): Promise<Result> {
+  let progress: WebhookProgress = { id: randomUUID(), startedAt: now, answers: {} }
+  for (;;) {
+    const outcome = attempt(progress)
+    if (!('calls' in outcome)) return outcome
+    progress = { ...progress, answers: { ...progress.answers, ...(await webhooks.answer(outcome.calls)) } }
+  }
+}

@@ -1,0 +1,127 @@
+/**
+ * Webhooks that run on the host, outside the simulation. The reducer never calls them. It attempts the request, and if
+ * that needs an answer that it lacks, the attempt is discarded. The host application makes the calls, and the request is
+ * attempted again, on the world of that moment, with the answers in the fact. Other facts go on in between.
+ */
+
+import type { WebhookCall, WebhookResult } from '../apiserver/admission/policies/webhooks.ts'
+import type { Request } from '../apiserver/request.ts'
+import type { At } from '../std/at.ts'
+import { type Draw, randomUid } from '../std/draw.ts'
+import { own } from '../std/own.ts'
+import { emptySorted, type Sorted } from '../std/sorted.ts'
+import type { Millis } from '../std/time.ts'
+import type { Fact } from './fact.ts'
+import { atOf, type World } from './world.ts'
+
+/** A call that the host application is to make. */
+export type HostCall = Pick<WebhookCall, 'key' | 'phase' | 'url' | 'body' | 'timeoutSeconds' | 'caBundle'>
+
+/** The results of calls, by their keys. */
+export type WebhookAnswers = Readonly<Record<string, WebhookResult>>
+
+/** What all attempts of one request share. */
+export interface WebhookProgress {
+  /** Unique to the request. Generated names and UIDs are drawn from it, so that every attempt has the same. */
+  readonly id: string
+  /** The time in the request's timestamps. */
+  readonly startedAt: Millis
+  readonly answers: WebhookAnswers
+}
+
+interface Attempt {
+  /** Absent until the request is known to need a webhook. */
+  readonly progress?: WebhookProgress
+  readonly used: readonly string[]
+  readonly missing: readonly HostCall[]
+}
+
+/** A fact of a simulated component, or the write of an Event, that waits for the answers to `calls`. */
+export interface WaitingWork {
+  readonly work: { readonly fact: Fact } | { readonly event: Request }
+  readonly progress: WebhookProgress
+  readonly calls: readonly HostCall[]
+}
+
+export interface HostWebhooks {
+  readonly waiting: Sorted<WaitingWork>
+  /** Exists only while a fact is reduced. */
+  readonly attempt?: Attempt | undefined
+}
+
+/** Declares that the host application calls the webhooks that have a URL. */
+export const withHostWebhooks = (world: World): World =>
+  world.hostWebhooks ? world : { ...world, hostWebhooks: { waiting: emptySorted() } }
+
+export const withAttempt = (world: World, attempt: Attempt | undefined): World => ({
+  ...world,
+  hostWebhooks: { waiting: world.hostWebhooks?.waiting ?? emptySorted(), ...(attempt && { attempt }) },
+})
+
+/** Runs `apply` for a caller that cannot wait. Its requests are told that the webhooks were not called. */
+export function withoutHostCalls<Result>(
+  { hostWebhooks, ...world }: World,
+  apply: (world: World) => readonly [World, Result],
+): readonly [World, Result] {
+  const [after, result] = apply(world)
+  return [hostWebhooks ? { ...after, hostWebhooks } : after, result]
+}
+
+/** The calls that an attempt lacked, or its outcome if it lacked none. */
+export type Attempted<Result> =
+  | { readonly calls: readonly HostCall[] }
+  | { readonly world: World; readonly result: Result }
+
+export function attemptWith<Result>(
+  world: World,
+  progress: WebhookProgress,
+  apply: (world: World) => readonly [World, Result],
+): Attempted<Result> {
+  // Other requests advance the generateName counters between attempts.
+  const server = { ...world.server, named: emptySorted<number>() }
+  const [after, result] = apply(withAttempt({ ...world, server }, { progress, used: [], missing: [] }))
+  const calls = after.hostWebhooks?.attempt?.missing ?? []
+  if (calls.length > 0) return { calls }
+  const restored = { ...after, server: { ...after.server, named: world.server.named } }
+  return { world: withAttempt(restored, undefined), result }
+}
+
+/** The API server's clock and draws, which are the same in every attempt of a request. */
+export function apiServerAtOf(world: World): At {
+  const at = atOf(world)
+  const progress = world.hostWebhooks?.attempt?.progress
+  if (!progress) return at
+  const draw: Draw = (...purpose) =>
+    purpose[0] === 'uid' || (purpose[0] === 'suffix' && purpose[2] === 'name')
+      ? at.draw(progress.id, ...purpose)
+      : at.draw(...purpose)
+  return { now: progress.startedAt, draw }
+}
+
+/** An answer is outdated if the object changed while the webhook ran. A request gives up after this many. */
+const MAX_OUTDATED_ANSWERS = 100
+
+const WAITING: WebhookResult = { problem: 'the answer has not arrived yet' }
+
+/** Only validating webhooks run in parallel. Any other call depends on the answers before it. */
+const canJoin = (missing: readonly HostCall[], { phase }: HostCall): boolean =>
+  missing.length === 0 || (phase === 'validating' && missing[0]!.phase === 'validating')
+
+/** Returns the answer to a call, or notes that the attempt lacks it. */
+export function callOnHost(world: World, call: WebhookCall): readonly [World, WebhookResult] {
+  const attempt = world.hostWebhooks!.attempt ?? { used: [], missing: [] }
+  const { progress, missing } = attempt
+  const { phase, url, timeoutSeconds, caBundle } = call
+  // A reinvoked webhook gets a call of its own.
+  const key = `${attempt.used.filter((used) => used === call.key).length} ${call.key}`
+  const used = [...attempt.used, call.key]
+  const uid = randomUid(apiServerAtOf(world).draw, 'review', key)
+  const answers = progress?.answers ?? {}
+  const answer = own(answers, key)
+  if (answer) return [withAttempt(world, { ...attempt, used }), { ...answer, uid }]
+  if (Object.keys(answers).length - used.length > MAX_OUTDATED_ANSWERS)
+    return [world, { problem: 'context deadline exceeded' }]
+  const body = call.body.replace(call.uid, uid)
+  const next: HostCall = { key, phase, url, body, timeoutSeconds, ...(caBundle && { caBundle }) }
+  return [withAttempt(world, { ...attempt, used, missing: canJoin(missing, next) ? [...missing, next] : missing }), WAITING]
+}

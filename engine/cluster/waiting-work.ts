@@ -1,0 +1,60 @@
+/** Holds back the requests of simulated components until the webhooks on the host have answered. */
+
+import type { Request } from '../apiserver/request.ts'
+import { deleteSorted, getSorted, setSorted } from '../std/sorted.ts'
+import type { Fact } from './fact.ts'
+import {
+  attemptWith,
+  type WaitingWork,
+  type WebhookAnswers,
+  type WebhookProgress,
+  withoutHostCalls,
+} from './host-webhooks.ts'
+import type { World } from './world.ts'
+
+/** The host application has made the calls that the work with this id waits for. */
+export interface WebhookFact {
+  readonly type: 'webhook/answered'
+  readonly id: string
+  readonly answers: WebhookAnswers
+}
+
+type Work = WaitingWork['work']
+
+type Perform = (world: World, work: Work) => World
+
+function attemptWork(world: World, work: Work, progress: WebhookProgress, perform: Perform): World {
+  const attempted = attemptWith(world, progress, (start) => [perform(start, work), undefined])
+  if ('world' in attempted) return attempted.world
+  const waiting = setSorted(world.hostWebhooks!.waiting, progress.id, { work, progress, calls: attempted.calls })
+  return { ...world, hostWebhooks: { ...world.hostWebhooks, waiting } }
+}
+
+const newProgress = ({ happened, now, hostWebhooks }: World): WebhookProgress => ({
+  id: `${happened}.${hostWebhooks!.waiting.size}`,
+  startedAt: now,
+  answers: {},
+})
+
+/** Whoever types at a terminal or into a session expects the output in the world that the fact returns. */
+const canWait = (fact: Fact): boolean => !('terminal' in fact || 'session' in fact)
+
+/** Holds back a fact that needs an answer from the host. */
+export function holdFact(world: World, fact: Fact, reduce: (world: World, fact: Fact) => World): World {
+  if (!canWait(fact)) return withoutHostCalls(world, (start) => [reduce(start, fact), undefined])[0]
+  const counted = { ...world, happened: world.happened + 1 }
+  return attemptWork(counted, { fact }, newProgress(world), (start) => reduce(start, fact))
+}
+
+/** Holds back only the write of an Event, because its component does not wait for it. */
+export const holdEvent = (world: World, event: Request, send: (world: World) => World): World =>
+  attemptWork(world, { event }, newProgress(world), send)
+
+export function resumeWork(world: World, { id, answers }: WebhookFact, perform: Perform): World {
+  const counted = { ...world, happened: world.happened + 1 }
+  const held = world.hostWebhooks && getSorted(world.hostWebhooks.waiting, id)
+  if (!held) return counted
+  const resumed = { ...counted, hostWebhooks: { waiting: deleteSorted(world.hostWebhooks!.waiting, id) } }
+  const progress = { ...held.progress, answers: { ...held.progress.answers, ...answers } }
+  return attemptWork(resumed, held.work, progress, perform)
+}
