@@ -10,8 +10,8 @@ import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/mess
 import type { User } from '../../engine/apiserver/request.ts'
 import { unauthorized } from '../../engine/apiserver/status-errors.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
-import { answerHttp, type HttpFact, ROUTES } from '../../engine/cluster/api-endpoint.ts'
-import { isEgressCall, performEgressCall } from '../../engine/cluster/apiserver-egress.ts'
+import { attemptHttp, type HttpFact } from '../../engine/cluster/api-endpoint.ts'
+import type { Attempted } from '../../engine/cluster/host-webhooks.ts'
 import { kubeletDialError, logOptions, logText } from '../../engine/cluster/kubelet-logs.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { describeColumn } from '../column-descriptions.ts'
@@ -20,9 +20,12 @@ import { certifiedUser, hasOnlyRejectedCertificate } from './client-certificate.
 import { sendLog } from './logs.ts'
 import { httpRequestFrom, readBytes, sendResponse, statusResponse } from './node-http.ts'
 import { streamWatch } from './watch.ts'
+import { serveWithWebhooks, type Webhooks } from './webhooks.ts'
 
 export interface ServerContext {
   readonly live: LiveWorld
+  /** Calls the webhooks that have a URL. */
+  readonly webhooks?: Webhooks
   readonly tokens: ReadonlyMap<string, User>
   /** ASCII texts for the first authenticated client, for a server whose own output is hidden. */
   readonly unsentWarnings?: string[]
@@ -48,25 +51,27 @@ function callKubelet(world: World, question: KubeletRequest): string | Status {
   return kubeletDialError(world, question) ?? ''
 }
 
-export function dispatchRequest({ live }: ServerContext, request: HttpRequest, user: User | undefined): DispatchResult {
-  const fact: HttpFact = { type: 'http/arrived', request, ...(user && { user }) }
-  return live.change((world) => {
-    let proxied: { question: KubeletRequest; seen: World } | undefined
-    const callContext = { world }
-    const call = (service: string, question: unknown): unknown => {
-      if (isEgressCall(service)) return performEgressCall(ROUTES, callContext, service, question)
-      const answer = callKubelet(world, question as KubeletRequest)
-      if (isStatus(answer)) return answer
-      proxied = { question: question as KubeletRequest, seen: world }
-      return {}
-    }
-    const [after, response] = answerHttp(world, fact, call, describeColumn)
-    return [
-      callContext.world === world ? after : { ...callContext.world, server: after.server },
-      { response, ...proxied },
-    ]
-  })
+function attemptRequest(world: World, fact: HttpFact): Attempted<DispatchResult> {
+  let proxied: { question: KubeletRequest; seen: World } | undefined
+  const call = (_service: string, question: unknown): unknown => {
+    const answer = callKubelet(world, question as KubeletRequest)
+    if (isStatus(answer)) return answer
+    proxied = { question: question as KubeletRequest, seen: world }
+    return {}
+  }
+  const attempted = attemptHttp(world, fact, call, describeColumn)
+  return 'calls' in attempted
+    ? attempted
+    : { world: attempted.world, result: { response: attempted.result, ...proxied } }
 }
+
+/** The result is a promise if the request waits for a webhook on the host. */
+export const dispatchRequest = (
+  ctx: ServerContext,
+  request: HttpRequest,
+  user: User | undefined,
+): DispatchResult | Promise<DispatchResult> =>
+  serveWithWebhooks(ctx, { type: 'http/arrived', request, ...(user && { user }) }, attemptRequest)
 
 export const internalError = (error: unknown): Status =>
   failure(500, 'InternalError', `Internal error occurred: ${error instanceof Error ? error.message : String(error)}`)
@@ -112,7 +117,7 @@ export async function handleRequest(
         'Warning',
         ctx.unsentWarnings.splice(0).map((text) => `299 - ${JSON.stringify(text)}`),
       )
-    respond(ctx, incoming, outgoing, dispatchRequest(ctx, httpRequestFrom(incoming, body), user))
+    respond(ctx, incoming, outgoing, await dispatchRequest(ctx, httpRequestFrom(incoming, body), user))
   } catch (error) {
     if (outgoing.destroyed || outgoing.headersSent) return void outgoing.destroy()
     reportBug(incoming, error)

@@ -6,9 +6,11 @@ import { type Certificates, generateCertificates } from './certificates.ts'
 import type { ServerContext } from './handler.ts'
 import { kubeconfigText } from './kubeconfig.ts'
 import { listen } from './listener.ts'
+import { startWebhooks } from './webhooks.ts'
+import type { WebhookOptions } from './webhooks-client.ts'
 
 /** Further options become part of the context of each request. */
-export interface ServerOptions extends Partial<Omit<ServerContext, 'live'>> {
+export interface ServerOptions extends Partial<Omit<ServerContext, 'live' | 'webhooks'>>, WebhookOptions {
   /** Default: 0, which selects a free port. */
   readonly port?: number
   /** Simulated seconds per real second. Default: 1. */
@@ -42,11 +44,15 @@ function listenError(error: NodeJS.ErrnoException, port: number): unknown {
 export async function startServer(world: World, options: ServerOptions = {}): Promise<Server> {
   const { port = 0, speed = 1, certificates = await generateCertificates(), ...context } = options
   const live = liveWorld(world, speed)
-  const listener = await listen({ tokens: new Map(), ...context, live }, certificates, port).catch((error) => {
-    live.stop()
-    throw listenError(error, port)
-  })
+  const webhooks = startWebhooks(live, options)
+  const listener = await listen({ tokens: new Map(), ...context, live, webhooks }, certificates, port).catch(
+    (error) => {
+      live.stop()
+      throw listenError(error, port)
+    },
+  )
   const close = (): Promise<void> => {
+    webhooks.stop()
     live.stop()
     return listener.close()
   }

@@ -92,8 +92,8 @@ const STREAM_HANDLERS: Readonly<Record<string, StreamHandler>> = {
   portforward: runPortForward,
 }
 
-function upgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, head: Buffer): void {
-  const { response, question, seen } = dispatchRequest(
+async function upgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
+  const { response, question, seen } = await dispatchRequest(
     ctx,
     httpRequestFrom(incoming, Buffer.alloc(0)),
     authenticate(incoming, ctx.tokens),
@@ -109,10 +109,8 @@ function upgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, 
 
 export function handleUpgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, head: Buffer): void {
   socket.on('error', () => {})
-  try {
-    upgrade(ctx, incoming, socket, head)
-  } catch (error) {
+  upgrade(ctx, incoming, socket, head).catch((error) => {
     reportBug(incoming, error)
     writeResponse(socket, statusResponse(internalError(error)))
-  }
+  })
 }

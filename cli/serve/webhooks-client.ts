@@ -130,7 +130,10 @@ export function newWebhookClient(options: WebhookOptions): WebhookClient {
           signal.aborted ? TIMED_OUT : { problem: goErrorText(error) },
         ),
       ])
-      return { ...result, after: signal.aborted ? timeout : Math.min(timeout, Math.round(performance.now() - startedAt)) }
+      return {
+        ...result,
+        after: signal.aborted ? timeout : Math.min(timeout, Math.round(performance.now() - startedAt)),
+      }
     },
     close() {
       for (const agent of agents.values()) agent.destroy()

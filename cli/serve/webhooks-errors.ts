@@ -59,6 +59,7 @@ export function goErrorText(error: NetworkError): string {
   if (DIAL_ERRORS.has(code))
     return `dial tcp ${isIP(address) === 6 ? `[${address}]` : address}:${port}: connect: ${DIAL_ERRORS.get(code)}`
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return `dial tcp: lookup ${hostname}: no such host`
-  if (/wrong version number|packet length too long/.test(message)) return 'http: server gave HTTP response to HTTPS client'
+  if (/wrong version number|packet length too long/.test(message))
+    return 'http: server gave HTTP response to HTTPS client'
   return MESSAGES.get(code) ?? message
 }

@@ -1,7 +1,10 @@
 /** Makes the webhook calls that requests wait for, and returns the answers to the world as facts. */
 
 import { randomUUID } from 'node:crypto'
+import type { Watch, WatchStep } from '../../engine/apiserver/watch.ts'
+import { attemptWatch, type HttpFact } from '../../engine/cluster/api-endpoint.ts'
 import {
+  type Attempted,
   type HostCall,
   type WebhookAnswers,
   type WebhookProgress,
@@ -9,6 +12,7 @@ import {
 } from '../../engine/cluster/host-webhooks.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { sortedEntries } from '../../engine/std/sorted.ts'
+import type { Millis } from '../../engine/std/time.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { newWebhookClient, type WebhookOptions } from './webhooks-client.ts'
 
@@ -62,21 +66,41 @@ export function startWebhooks(live: LiveWorld, options: WebhookOptions): Webhook
   return { answer, stop }
 }
 
-/** The outcome of an attempt that lacks answers. */
-export interface Unanswered {
-  readonly calls: readonly HostCall[]
-}
-
 /** Repeats `attempt` with more and more answers until it lacks none. */
-export async function withAnswers<Result extends object>(
+async function withAnswers<Result>(
   webhooks: Webhooks,
-  { now }: World,
-  attempt: (progress: WebhookProgress) => Result | Unanswered,
+  startedAt: Millis,
+  attempt: (progress: WebhookProgress) => Attempted<Result>,
 ): Promise<Result> {
-  let progress: WebhookProgress = { id: randomUUID(), startedAt: now, answers: {} }
+  let progress: WebhookProgress = { id: randomUUID(), startedAt, answers: {} }
   for (;;) {
-    const outcome = attempt(progress)
-    if (!('calls' in outcome)) return outcome
-    progress = { ...progress, answers: { ...progress.answers, ...(await webhooks.answer(outcome.calls)) } }
+    const attempted = attempt(progress)
+    if ('result' in attempted) return attempted.result
+    progress = { ...progress, answers: { ...progress.answers, ...(await webhooks.answer(attempted.calls)) } }
   }
 }
+
+/** Serves a client's request. If it needs webhooks, other requests are served while it waits for them. */
+export function serveWithWebhooks<Result>(
+  { live, webhooks }: { readonly live: LiveWorld; readonly webhooks?: Webhooks },
+  fact: HttpFact,
+  attempt: (world: World, fact: HttpFact) => Attempted<Result>,
+): Result | Promise<Result> {
+  const attemptNow = (next: HttpFact): Attempted<Result> =>
+    live.change((world) => {
+      const attempted = attempt(world, next)
+      return ['world' in attempted ? attempted.world : world, attempted]
+    })
+  const first = attemptNow(fact)
+  if ('result' in first) return first.result
+  const world = live.now()
+  // A read stays with one revision, so that writes during the conversion cannot keep it from ending.
+  const isRead = fact.request.method === 'GET' && first.calls[0]!.phase === 'conversion'
+  return withAnswers(webhooks!, world.now, (progress) =>
+    isRead ? attempt(world, { ...fact, webhooks: progress }) : attemptNow({ ...fact, webhooks: progress }),
+  )
+}
+
+/** The next events of a watch, once its conversion webhook has answered. */
+export const convertedEvents = (webhooks: Webhooks, world: World, watch: Watch): Promise<WatchStep> =>
+  withAnswers(webhooks, world.now, (progress) => attemptWatch(world, watch, progress))

@@ -4,12 +4,14 @@
  */
 
 import type { DescribeColumn } from '../api/table.ts'
+import { nextConvertedEvents } from '../apiserver/admission/policies/conversion-webhook.ts'
 import { jsonText } from '../apiserver/http/json-text.ts'
 import { type HttpRequest, type HttpResponse, header } from '../apiserver/http/message.ts'
 import { serveHttp, type Tokens } from '../apiserver/http/serve-http.ts'
 import { pollWatch } from '../apiserver/http/transform-watch.ts'
 import type { User } from '../apiserver/request.ts'
 import type { ServerContext } from '../apiserver/server.ts'
+import type { Watch, WatchStep } from '../apiserver/watch.ts'
 import { readCloud } from '../controllers/cloud/provider.ts'
 import { CLOUD_API } from '../controllers/cloud/provider-client.ts'
 import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
@@ -19,12 +21,12 @@ import { NOT_SECURE } from './component-endpoints/handler.ts'
 import { serveEndpoint, serveForApiServer } from './component-endpoints/index.ts'
 import { sendGuarded } from './guarded-request.ts'
 import { serverHooksOf } from './heartbeats.ts'
+import { type Attempted, apiServerAtOf, attemptWith, type WebhookProgress, withoutHostCalls } from './host-webhooks.ts'
 import { networkOf } from './pod-connections.ts'
 import type { Routes } from './routes.ts'
 import { isGuarded, sendUnguarded } from './unguarded-request.ts'
 import { dispatchWatchEvents } from './watch-dispatch.ts'
-import { type Attempted, apiServerAtOf, attemptWith, type WebhookProgress, withoutHostCalls } from './host-webhooks.ts'
-import type { World } from './world.ts'
+import { atOf, type World } from './world.ts'
 
 export interface HttpFact {
   readonly type: 'http/arrived'
@@ -85,6 +87,15 @@ export const watchContextOf = (world: World): ServerContext => ({
   ...atOf(world),
   call: (service, query) => (isEgressCall(service) ? performEgressCall(ROUTES, { world }, service, query) : undefined),
 })
+
+/** The next events of a watch whose conversion webhook may be on the host. */
+export const attemptWatch = (world: World, watch: Watch, progress: WebhookProgress): Attempted<WatchStep> =>
+  attemptWith(world, progress, (start) => {
+    const ctx = { world: start }
+    const call: ServerContext['call'] = (_service, query) => performEgressCall(ROUTES, ctx, 'webhook', query)
+    const step = nextConvertedEvents(watch, start.server.store, { ...atOf(start), call })
+    return [ctx.world, step]
+  })
 
 /** Like `serve`, but the API server can also call webhooks and proxy to Pods, which can change their state. */
 function serveWithCallouts(
@@ -153,7 +164,9 @@ export function onHttpFact(world: World, fact: HttpFact): World {
 }
 
 const asFact = (world: World, [after, response]: Served): Served =>
-  after === world ? [world, response] : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
+  after === world
+    ? [world, response]
+    : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
 
 /** Reduces the fact and also returns the response. The world is unchanged if nothing was written. */
 export function answerHttp(

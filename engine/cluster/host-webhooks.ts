@@ -123,5 +123,8 @@ export function callOnHost(world: World, call: WebhookCall): readonly [World, We
     return [world, { problem: 'context deadline exceeded' }]
   const body = call.body.replace(call.uid, uid)
   const next: HostCall = { key, phase, url, body, timeoutSeconds, ...(caBundle && { caBundle }) }
-  return [withAttempt(world, { ...attempt, used, missing: canJoin(missing, next) ? [...missing, next] : missing }), WAITING]
+  return [
+    withAttempt(world, { ...attempt, used, missing: canJoin(missing, next) ? [...missing, next] : missing }),
+    WAITING,
+  ]
 }

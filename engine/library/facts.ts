@@ -55,7 +55,12 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'apiserver/resumed': { node: NAME, pods: STRINGS },
   'calm/restored': {},
   'images/configured': { settings: OBJECT },
-  'http/arrived': { request: OBJECT, user: optional(OBJECT), certificate: optional(STRING), webhooks: optional(OBJECT) },
+  'http/arrived': {
+    request: OBJECT,
+    user: optional(OBJECT),
+    certificate: optional(STRING),
+    webhooks: optional(OBJECT),
+  },
   'webhook/answered': { id: NAME, answers: OBJECT },
   'line/entered': { ...TERMINAL, line: STRING, inPause: FLAG },
   'key/pressed': { ...TERMINAL, press: oneOf('interrupt', 'endOfInput') },

@@ -3,7 +3,7 @@
  * and must preserve the object's identity.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/conversion
- * Left out: conversion for built-in controllers; v1beta1 ConversionReview.
+ * Left out: conversion for built-in controllers.
  */
 
 import type { Convert } from '../../../api/custom/strategy.ts'
@@ -17,12 +17,11 @@ import { stringifyJson } from '../../../std/int64.ts'
 import type { Request, Response } from '../../request.ts'
 import { CRD_RESOURCE } from '../../resources.ts'
 import type { ApiServer, ServerContext } from '../../server.ts'
+
 import { nextEvents, type Watch, type WatchStep } from '../../watch.ts'
-import { messageForStatusCode, postToWebhook, tryParseJson } from './webhooks.ts'
+import { messageForResponse, postToWebhook, reviewVersionOf, tryParseJson } from './webhooks.ts'
 
 const TIMEOUT_SECONDS = 30
-
-const REVIEW = 'apiextensions.k8s.io/v1'
 
 /** Thrown and caught within this file. It fails the request with this message. */
 interface ConversionError {
@@ -40,13 +39,13 @@ interface ConversionResponse {
   readonly result?: { readonly status?: string; readonly message?: string }
 }
 
-function validateResponse(response: ConversionResponse | undefined, uid: string): string | undefined {
+function validateResponse(response: ConversionResponse | undefined, uid: string, expected: number): string | undefined {
   if (!response) return 'failed: no response provided'
   if (response.uid !== uid) return `failed: expected response.uid="${uid}", got ${JSON.stringify(response.uid ?? '')}`
   const { status = '', message } = response.result ?? {}
   if (status !== 'Success') return `failed: ${message || `response.result.status was '${status}', not 'Success'`}`
   const count = response.convertedObjects?.length ?? 0
-  return count === 1 ? undefined : `returned ${count} objects, expected 1`
+  return count === expected ? undefined : `returned ${count} objects, expected ${expected}`
 }
 
 const IDENTITY = ['name', 'namespace', 'uid'] as const
@@ -54,8 +53,13 @@ const IDENTITY = ['name', 'namespace', 'uid'] as const
 const NAMES = { name: 'name', namespace: 'namespace', uid: 'UID' } as const
 
 /** Checks that the result has the requested version and the same identity. */
-function validateConvertedObject(before: KubeObject, after: KubeObject, desiredVersion: string): string | undefined {
-  const at = 'returned invalid object at index 0: invalid'
+function validateConvertedObject(
+  before: KubeObject,
+  after: KubeObject,
+  desiredVersion: string,
+  index: number,
+): string | undefined {
+  const at = `returned invalid object at index ${index}: invalid`
   if (after.apiVersion !== desiredVersion)
     return `${at} groupVersion (expected ${desiredVersion}, received ${after.apiVersion})`
   if (after.kind !== before.kind) return `${at} kind (expected ${before.kind}, received ${after.kind})`
@@ -72,36 +76,77 @@ function restoreMetadata(before: KubeObject, after: KubeObject): KubeObject {
   return { ...after, metadata: { ...metadata, ...(labels && { labels }), ...(annotations && { annotations }) } }
 }
 
-function webhookConverter({ spec }: CustomResourceDefinition, store: Store, at: ServerContext): Convert {
-  const { clientConfig = {} } = spec.conversion?.webhook ?? {}
-  return (object, desiredAPIVersion) => {
-    const before = object as KubeObject
-    const uid = randomUid(at.draw, 'conversion', before.metadata.uid ?? '', desiredAPIVersion, store.revision, at.now)
-    const request = { uid, desiredAPIVersion, objects: [object] }
-    const review = { kind: 'ConversionReview', apiVersion: REVIEW, request }
-    const webhook = { clientConfig, timeoutSeconds: TIMEOUT_SECONDS }
-    const key = `${desiredAPIVersion} ${stringifyJson({ ...before, metadata: { ...before.metadata, resourceVersion: '' } })}`
-    const result = postToWebhook(webhook, { phase: 'conversion', key, uid, body: stringifyJson(review) }, store, at)
-    if ('problem' in result) throw notConverted(object, `failed: ${result.problem}`)
-    if (result.code > 299) throw notConverted(object, `failed: ${messageForStatusCode(result.code)}`)
+/** Converts objects with one ConversionReview. */
+type ConvertAll = (objects: readonly KubeObject[], desiredAPIVersion: string) => readonly JsonMap[]
+
+/** The resourceVersion of a new object depends on unrelated writes, and the webhook cannot change it. */
+const contentOf = (object: KubeObject): string =>
+  stringifyJson({ ...object, metadata: { ...object.metadata, resourceVersion: '' } })
+
+function webhookConverter({ spec }: CustomResourceDefinition, store: Store, at: ServerContext): ConvertAll {
+  const { clientConfig = {}, conversionReviewVersions = [] } = spec.conversion?.webhook ?? {}
+  const webhook = { clientConfig, timeoutSeconds: TIMEOUT_SECONDS }
+  const apiVersion = `apiextensions.k8s.io/${reviewVersionOf(conversionReviewVersions)}`
+  return (objects, desiredAPIVersion) => {
+    const first = objects[0]!
+    const uid = randomUid(at.draw, 'conversion', first.metadata.uid ?? '', desiredAPIVersion, store.revision, at.now)
+    const body = stringifyJson({ kind: 'ConversionReview', apiVersion, request: { uid, desiredAPIVersion, objects } })
+    const key = `${desiredAPIVersion} ${objects.length} ${contentOf(first)}`
+    const result = postToWebhook(webhook, { phase: 'conversion', key, uid, body }, store, at)
+    if ('problem' in result) throw notConverted(first, `failed: ${result.problem}`)
+    if (result.code > 299) throw notConverted(first, `failed: ${messageForResponse(result)}`)
     const response = tryParseJson(result.body)?.response as ConversionResponse | undefined
-    const problem = validateResponse(response, result.uid ?? uid)
-    if (problem) throw notConverted(object, problem)
-    const after = response!.convertedObjects![0]!
-    const invalid = validateConvertedObject(before, after, desiredAPIVersion)
-    if (invalid) throw notConverted(object, invalid)
-    return restoreMetadata(before, after)
+    const problem = validateResponse(response, result.uid ?? uid, objects.length)
+    if (problem) throw notConverted(first, problem)
+    return objects.map((before, index) => {
+      const after = response!.convertedObjects![index]
+      const invalid = validateConvertedObject(before, after ?? ({} as KubeObject), desiredAPIVersion, index)
+      if (invalid) throw notConverted(before, invalid)
+      return restoreMetadata(before, after!)
+    })
   }
 }
 
-/** Caches conversions for the duration of one request. */
-function cacheConversions(convert: Convert): Convert {
+const cacheKeyOf = (object: JsonMap, apiVersion: string): string => `${apiVersion} ${JSON.stringify(object)}`
+
+/** Runs `read` without the webhook, and converts everything that it needs with one review for each version. */
+function prefetch(read: (convert: Convert) => unknown, convertAll: ConvertAll, cache: Map<string, JsonMap>): void {
+  const needed = new Map<string, Map<string, KubeObject>>()
+  read((object, apiVersion) => {
+    const objects = needed.get(apiVersion) ?? new Map<string, KubeObject>()
+    needed.set(apiVersion, objects.set(cacheKeyOf(object, apiVersion), object as KubeObject))
+    return { ...object, apiVersion }
+  })
+  for (const [apiVersion, objects] of needed) {
+    const converted = convertAll([...objects.values()], apiVersion)
+    for (const [index, key] of [...objects.keys()].entries()) cache.set(key, converted[index]!)
+  }
+}
+
+interface Conversion {
+  readonly definition: CustomResourceDefinition
+  readonly store: Store
+  /** The work only reads, and may convert many objects. */
+  readonly isBatch: boolean
+}
+
+/** Runs `work` with a converter that asks the webhook once for each object. */
+function withConverter<Result>(
+  { definition, store, isBatch }: Conversion,
+  at: ServerContext,
+  work: (convert: Convert) => Result,
+): Result | ConversionError {
   const cache = new Map<string, JsonMap>()
-  return (object, apiVersion) => {
-    const key = `${apiVersion} ${JSON.stringify(object)}`
-    const found = cache.get(key) ?? convert(object, apiVersion)
-    cache.set(key, found)
-    return found
+  const convertAll = webhookConverter(definition, store, at)
+  try {
+    if (isBatch) prefetch(work, convertAll, cache)
+    return work((object, apiVersion) => {
+      const key = cacheKeyOf(object, apiVersion)
+      return cache.get(key) ?? cache.set(key, convertAll([object as KubeObject], apiVersion)[0]!).get(key)!
+    })
+  } catch (thrown) {
+    if ((thrown as Partial<ConversionError>).notConverted === undefined) throw thrown
+    return thrown as ConversionError
   }
 }
 
@@ -123,29 +168,21 @@ export function withConversionWebhook(
 ): Handled {
   const definition = getObject(server.store, CRD_RESOURCE, request.resource) as CustomResourceDefinition | undefined
   if (!definition) return handle(at)
-  try {
-    const convert = cacheConversions(webhookConverter(definition, server.store, at))
-    return handle({ ...at, conversion: { definition, convert } })
-  } catch (thrown) {
-    const { notConverted: message } = thrown as Partial<ConversionError>
-    if (message === undefined) throw thrown
-    return [server, conversionFailure(request, message)]
-  }
+  const conversion = { definition, store: server.store, isBatch: request.verb === 'list' }
+  const handled = withConverter(conversion, at, (convert) => handle({ ...at, conversion: { definition, convert } }))
+  return 'notConverted' in handled ? [server, conversionFailure(request, handled.notConverted)] : handled
 }
 
-const isConvertedByWebhook = ({ definition }: Watch): boolean =>
+export const isConvertedByWebhook = ({ definition }: Watch): boolean =>
   (definition as CustomResourceDefinition | undefined)?.spec.conversion?.strategy === 'Webhook'
 
 /** Like `nextEvents`, but objects pass through the conversion webhook before they are selected. A failure ends the watch. */
 export function nextConvertedEvents(watch: Watch, store: Store, at: ServerContext): WatchStep {
   if (!isConvertedByWebhook(watch)) return nextEvents(watch, store, at.now)
   const definition = watch.definition as CustomResourceDefinition
-  try {
-    const convert = cacheConversions(webhookConverter(definition, store, at))
-    return nextEvents(watch, store, at.now, { definition, convert })
-  } catch (thrown) {
-    const { notConverted: message } = thrown as Partial<ConversionError>
-    if (message === undefined) throw thrown
-    return [{ ...watch, ended: true }, [{ type: 'ERROR', object: failure(500, '', message) }]]
-  }
+  const step = withConverter({ definition, store, isBatch: true }, at, (convert) =>
+    nextEvents(watch, store, at.now, { definition, convert }),
+  )
+  if (!('notConverted' in step)) return step
+  return [{ ...watch, ended: true }, [{ type: 'ERROR', object: failure(500, '', step.notConverted) }]]
 }

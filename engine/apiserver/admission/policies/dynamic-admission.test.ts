@@ -19,7 +19,9 @@ const HOOK = {
 test('a webhook outside the cluster fails with an explanation', () => {
   const { run } = cluster({ nodes: 1 })
   run(`echo '${JSON.stringify(HOOK)}' | kubectl apply -f -`)
-  expect(run('kubectl create configmap a').err).toContain('kubefold calls only in-cluster webhooks')
+  expect(run('kubectl create configmap a').err).toContain('only for the clients of kubefold serve')
+  run(`echo '${JSON.stringify(HOOK).replace('"rules"', '"failurePolicy":"Ignore","rules"')}' | kubectl apply -f -`)
+  expect(run('kubectl create configmap b').err).toContain('Warning: webhook "outside.example.com" was not called')
   run('kubectl delete validatingwebhookconfiguration outside')
   expect(run('kubectl create configmap a').out).toBe('configmap/a created\n')
 })

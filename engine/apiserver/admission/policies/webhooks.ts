@@ -158,7 +158,7 @@ const CODES: Readonly<Record<number, string>> = {
   404: 'the server could not find the requested resource',
 }
 
-export const messageForStatusCode = (code: number): string =>
+export const messageForResponse = ({ code }: ProxyResponse): string =>
   CODES[code] ??
   (code >= 500
     ? 'an error on the server ("unknown") has prevented the request from succeeding'
@@ -170,12 +170,16 @@ const NO_KIND =
 
 export const tryParseJson = (text: string): Draft | undefined => parsePlainJson(text) as Draft | undefined
 
+/** The first version of the webhook's list that the API server speaks. */
+export const reviewVersionOf = (versions: readonly string[]): string =>
+  versions.find((version) => version === 'v1' || version === 'v1beta1') ?? 'v1'
+
 const VERSION = 'admission.k8s.io/v1'
 
 function decodeReview(result: WebhookResult): Draft | CallError {
   if ('problem' in result) return callFailed(result.problem)
   const { code, body } = result
-  if (code < 200 || code > 299) return callFailed(messageForStatusCode(code))
+  if (code < 200 || code > 299) return callFailed(messageForResponse(result))
   if (body === '') return callFailed(`0-length response with status code: ${code} and content type: application/json`)
   const review = tryParseJson(body)
   if (typeof review !== 'object' || review === null) return callFailed(NO_KIND)
