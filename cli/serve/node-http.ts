@@ -5,9 +5,10 @@ import { gzipSync } from 'node:zlib'
 import type { Draft } from '../../engine/api/object.ts'
 import type { Status } from '../../engine/api/status.ts'
 import { MAX_BODY_BYTES, PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
-import { jsonText } from '../../engine/apiserver/http/json-text.ts'
+import { isPrettyPrint, jsonText } from '../../engine/apiserver/http/json-text.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { setOwn } from '../../engine/std/own.ts'
+import { listBytes } from './list-bytes.ts'
 
 /** Reads the body. Resolves to undefined if it exceeds the limit. */
 export function readBytes(request: IncomingMessage): Promise<Buffer | undefined> {
@@ -41,7 +42,9 @@ function bytesOf(request: IncomingMessage, response: HttpResponse): Buffer {
   if (response.body === undefined) return Buffer.alloc(0)
   if (isText(response))
     return Buffer.from(response.body, isProtobuf(response.headers['Content-Type']) ? 'latin1' : 'utf8')
-  return Buffer.from(jsonText(request.url ?? '/', request.headers['user-agent'], response.body as Draft))
+  const [path, userAgent = '', body] = [request.url ?? '/', request.headers['user-agent'], response.body as Draft]
+  const list = 'items' in body && !isPrettyPrint(path, userAgent) ? listBytes(body) : undefined
+  return list ?? Buffer.from(jsonText(path, userAgent, body))
 }
 
 /** As upstream, only larger responses are compressed. */

@@ -12,8 +12,9 @@ import { PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
 import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { writeWatchFrame } from '../../engine/apiserver/http/protobuf.ts'
 import { type TransformedEvent, transformWatchEvents } from '../../engine/apiserver/http/transform-watch.ts'
-import type { Watch } from '../../engine/apiserver/watch.ts'
+import type { Watch, WatchEvent } from '../../engine/apiserver/watch.ts'
 import { watchContextOf } from '../../engine/cluster/api-endpoint.ts'
+import { boundedWeakCache, type Cache } from '../../engine/std/cache.ts'
 import { stringifyJson } from '../../engine/std/int64.ts'
 import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
@@ -28,6 +29,42 @@ function encodeEvent(opened: OpenedWatch, { type, object }: TransformedEvent): s
   return writeWatchFrame(type, object as Draft) ?? ''
 }
 
+type Frames = Cache<object, { readonly type: string; readonly bytes: Buffer }>
+
+/** The encoded events of plain objects, which all watches share. */
+const FRAMES: Readonly<Record<'json' | 'protobuf', Frames>> = { json: boundedWeakCache(), protobuf: boundedWeakCache() }
+
+/** `event` is the API server's, and `represented` is its form in this watch. */
+function frameOf(opened: OpenedWatch, event: WatchEvent, represented: TransformedEvent): Buffer {
+  const frames = opened.form.transform ? undefined : FRAMES[isBinary(opened) ? 'protobuf' : 'json']
+  const cached = frames?.get(event.object)
+  if (cached?.type === event.type) return cached.bytes
+  const bytes = Buffer.from(encodeEvent(opened, represented), isBinary(opened) ? 'latin1' : 'utf8')
+  frames?.set(event.object, { type: event.type, bytes })
+  return bytes
+}
+
+/** During a burst of writes, a watch sends its events in batches this many milliseconds apart. */
+const BATCH_INTERVAL = 10
+
+/** Runs `flush` once the current response is sent, and at most once in an interval. */
+function batched(flush: () => void): () => void {
+  let isPending = false
+  let lastRun = Number.NEGATIVE_INFINITY
+  const run = (): void => {
+    isPending = false
+    lastRun = performance.now()
+    flush()
+  }
+  return () => {
+    if (isPending) return
+    isPending = true
+    const delay = lastRun + BATCH_INTERVAL - performance.now()
+    if (delay > 0) setTimeout(run, delay)
+    else setImmediate(run)
+  }
+}
+
 const contentType = (opened: OpenedWatch): string =>
   isBinary(opened) ? `${PROTOBUF_TYPE};stream=watch` : 'application/json'
 
@@ -36,23 +73,33 @@ const POLL_INTERVAL = 1000
 
 export function streamWatch(response: ServerResponse, answer: HttpResponse, live: LiveWorld): void {
   const opened = answer.watch!
-  const encoding = isBinary(opened) ? 'latin1' : 'utf8'
   let watch: Watch = opened.watch
   let revision = -1
   let isWaiting = false
 
   function flush(isDue = false): void {
+    if (isWaiting || response.writableEnded || response.destroyed) return
     const world = live.now()
-    if (isWaiting || response.writableEnded || (!isDue && world.server.store.revision === revision)) return
+    if (!isDue && world.server.store.revision === revision) return
     revision = world.server.store.revision
     const [next, events] = nextConvertedEvents(watch, world.server.store, watchContextOf(world))
     const represented = transformWatchEvents(events, watch, opened.form, world.now, opened.include, describeColumn)
     watch = next
     if (events.length > 0) {
-      const text = represented.map((event) => encodeEvent(opened, event)).join('')
-      isWaiting = !response.write(text, encoding)
+      const frames = events.map((event, index) => frameOf(opened, event, represented[index]!))
+      isWaiting = !response.write(Buffer.concat(frames))
     }
     if (watch.ended) response.end()
+  }
+
+  /** Outside a request, an error must end this watch and not the process. */
+  function flushOrClose(isDue = false): void {
+    try {
+      flush(isDue)
+    } catch (error) {
+      process.stderr.write(`kubefold serve: internal error in a watch: ${(error as Error).stack ?? String(error)}\n`)
+      response.destroy()
+    }
   }
 
   const { 'Content-Type': _type, ...headers } = answer.headers as Record<string, string | string[]>
@@ -60,10 +107,10 @@ export function streamWatch(response: ServerResponse, answer: HttpResponse, live
   response.flushHeaders()
   response.on('drain', () => {
     isWaiting = false
-    flush(true)
+    flushOrClose(true)
   })
-  const unsubscribe = live.listen(() => flush())
-  const timer = setInterval(() => flush(true), POLL_INTERVAL)
+  const unsubscribe = live.listen(batched(flushOrClose))
+  const timer = setInterval(() => flushOrClose(true), POLL_INTERVAL)
   response.on('close', () => {
     unsubscribe()
     clearInterval(timer)

@@ -9,6 +9,7 @@ import type { ServedKind } from '../api/schema.ts'
 import type { Pod } from '../api/types.generated.ts'
 import { getObject } from '../etcd/store.ts'
 import { compactDerivedNames, expandDerivedNames } from '../kinds/core/pod/derived-names.ts'
+import { boundedWeakCache, LIST_GENERATION } from '../std/cache.ts'
 import type { RequestContext } from './request-context.ts'
 import type { Resource } from './resources.ts'
 import { storedName } from './resources.ts'
@@ -17,9 +18,22 @@ import { asServed, inStoredForm, isPod, withExpandedManagedFields } from './vers
 export const expandStored = <T extends KubeObject>(object: T): T =>
   isPod(object) ? (expandDerivedNames(object as KubeObject as Pod) as KubeObject as T) : object
 
-/** A stored object as a client sees it. */
-export const expandForClient = <T extends KubeObject>(resource: Resource, served: ServedKind, object: T): T =>
-  withExpandedManagedFields(served, expandStored(asServed(resource, served, object)))
+interface Expanded {
+  readonly strategy: Resource['strategy']
+  readonly served: ServedKind
+  readonly object: KubeObject
+}
+
+const expansions = boundedWeakCache<KubeObject, Expanded>(LIST_GENERATION)
+
+/** A stored object as a client sees it. All readers get the same reference, so its encodings are cached too. */
+export function expandForClient<T extends KubeObject>(resource: Resource, served: ServedKind, stored: T): T {
+  const cached = expansions.get(stored)
+  if (cached?.served === served && cached.strategy === resource.strategy) return cached.object as T
+  const object = withExpandedManagedFields(served, expandStored(asServed(resource, served, stored)))
+  expansions.set(stored, { strategy: resource.strategy, served, object })
+  return object
+}
 
 /** Reuses unchanged top-level fields by reference, so that they are not treated as changes. */
 function shareUnchangedFields(before: KubeObject | undefined, object: KubeObject): KubeObject {

@@ -110,17 +110,19 @@ export function directMappedCache<Entry>(blank: () => Entry): (hash: number) => 
 
 const GENERATION_SIZE = 250
 
-/** A WeakMap with two generations. An entry is evicted if it is not read while a few hundred others are added. */
-export function boundedWeakCache<Key extends object, Value>(): Cache<Key, Value> {
+/** A WeakMap with two generations. An entry is evicted if it is not read while one or two generations of others are added. */
+export function boundedWeakCache<Key extends object, Value>(
+  generationSize: number = GENERATION_SIZE,
+): Cache<Key, Value> {
   let latest = new WeakMap<Key, Value>()
   let earlier = latest
-  let remaining = GENERATION_SIZE
+  let remaining = generationSize
   // Fast path for repeated lookups of one key.
   let lastKey: Key | undefined
   let lastValue: Value | undefined
   const set = (key: Key, value: Value) => {
     if (!isEnabled) return
-    if (remaining-- === 0) [earlier, latest, remaining] = [latest, new WeakMap(), GENERATION_SIZE]
+    if (remaining-- === 0) [earlier, latest, remaining] = [latest, new WeakMap(), generationSize]
     latest.set(key, value)
     lastKey = key
     lastValue = value
@@ -141,13 +143,17 @@ export function boundedWeakCache<Key extends object, Value>(): Cache<Key, Value>
   return { get, set }
 }
 
+/** The generation size for caches with an entry for each object that clients list. */
+export const LIST_GENERATION = 20_000
+
 /** Marks a cached `undefined`. */
 const NONE = Symbol('none')
 
 export function memoize<Argument extends object, Answer>(
   compute: (argument: Argument) => Answer,
+  generationSize?: number,
 ): (argument: Argument) => Answer {
-  const cache = boundedWeakCache<Argument, Answer | typeof NONE>()
+  const cache = boundedWeakCache<Argument, Answer | typeof NONE>(generationSize)
   return (argument) => {
     const cached = cache.get(argument)
     if (cached !== undefined) return cached === NONE ? (undefined as Answer) : (cached as Answer)
@@ -160,8 +166,9 @@ export function memoize<Argument extends object, Answer>(
 /** Like `memoize`, with a second argument that rarely changes. Caches only the result for its latest value. */
 export function memoizeWithDependency<Argument extends object, Basis, Answer>(
   compute: (argument: Argument, basis: Basis) => Answer,
+  generationSize?: number,
 ): (argument: Argument, basis: Basis) => Answer {
-  const cache = boundedWeakCache<Argument, { readonly basis: Basis; readonly result: Answer }>()
+  const cache = boundedWeakCache<Argument, { readonly basis: Basis; readonly result: Answer }>(generationSize)
   return (argument, basis) => {
     const cached = cache.get(argument)
     if (cached && cached.basis === basis) return cached.result

@@ -13,7 +13,7 @@ import { firstValue, parseUrl } from './url.ts'
 
 const PRETTY_USER_AGENTS = /^(curl|Wget|Mozilla\/5\.0)/
 
-function isPrettyPrint(path: string, userAgent: string): boolean {
+export function isPrettyPrint(path: string, userAgent: string): boolean {
   const url = parseUrl(path)
   if (url?.path === '/version') return true
   if (url?.path.startsWith('/openapi')) return false

@@ -8,6 +8,7 @@
 import type { Draft } from '../../api/object.ts'
 import type { TypeName } from '../../api/schema.ts'
 import { hasType, kindOfObject, splitGroupVersion } from '../../api/schema-table.ts'
+import { LIST_GENERATION, memoizeWithDependency } from '../../std/cache.ts'
 import { readTyped, writeTyped } from './protobuf-message.ts'
 import { byteList, bytesOfText, readMessage, textOfBytes, type WireMessage, writeField } from './protobuf-wire.ts'
 
@@ -58,12 +59,17 @@ export function summaryOfBytes(bytes: string): string {
 
 const LIST = /^(.+)List$/
 
+const writeItem = memoizeWithDependency(
+  (item: Draft, type: TypeName) => writeField({ number: 2, value: { bytes: writeTyped(type, item) } }),
+  LIST_GENERATION,
+)
+
 /** A list of a kind: its metadata, then each object. */
 function writeList(apiVersion: string, kind: string, { metadata, items }: Draft): string | undefined {
   const type = typeOfKind(apiVersion, LIST.exec(kind)?.[1] ?? '')
   if (!type || !Array.isArray(items)) return undefined
   const head = writeField({ number: 1, value: { bytes: writeTyped('meta.v1.ListMeta', metadata as Draft) } })
-  return head + items.map((item) => writeField({ number: 2, value: { bytes: writeTyped(type, item) } })).join('')
+  return head + items.map((item) => writeItem(item, type)).join('')
 }
 
 /** Returns undefined for Tables and custom resources, which have no protobuf encoding. */

@@ -8,6 +8,7 @@ import type { AnyStrategy } from '../../api/kind.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import { cellsOf, columnsOf, type DescribeColumn, type IncludeObject } from '../../api/table.ts'
+import { LIST_GENERATION, memoize } from '../../std/cache.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
 import type { ObjectList } from '../request.ts'
 import type { Resource } from '../resources.ts'
@@ -74,7 +75,10 @@ function asTable(
 const strategyOf = (resource: TableContext['resource'], [first]: readonly KubeObject[]): AnyStrategy =>
   first?.kind === 'Scale' ? SCALE : resource.strategy
 
-const withoutKind = ({ kind: _kind, apiVersion: _version, ...rest }: KubeObject): Draft => rest
+const withoutKind = memoize(
+  ({ kind: _kind, apiVersion: _version, ...rest }: KubeObject): Draft => rest,
+  LIST_GENERATION,
+)
 
 /** Lists of custom resources always include `continue`. */
 const untyped = (list: ObjectList): Draft => ({ ...list, metadata: { continue: '', ...list.metadata } })
@@ -84,7 +88,7 @@ const typed = ({ kind, apiVersion, ...rest }: Draft): Draft => ({ kind, apiVersi
 
 function asPlainObject(body: ResponseBody, { stored }: Resource): Draft {
   if (stored.custom) return isList(body) ? untyped(body) : (body as Draft)
-  return typed(isList(body) ? { ...body, items: body.items.map(withoutKind) } : (body as Draft))
+  return typed(isList(body) ? { ...body, items: body.items.map((item) => withoutKind(item)) } : (body as Draft))
 }
 
 /** The internal Go type, such as `*core.ConfigMapList`. */
