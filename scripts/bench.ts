@@ -15,6 +15,7 @@ import { LONG_RUNS } from '../tests/bench/long-run-workloads.ts'
 import { CHECK_GOALS } from './bench-check.ts'
 import { GALLERY_GOAL } from './bench-gallery.ts'
 import { JOBS_GOAL } from './bench-jobs.ts'
+import { SERVE_GOALS } from './bench-serve.ts'
 import { build } from './build/main.ts'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
@@ -43,6 +44,9 @@ Benchmarks the engine and compares the results with its goals:
   kivi       finding and shrinking a Kivi case against a plain check of its manifests, for the worst of the eight
   jobs       runs of kubefold explore in the same real time, with two jobs against one
 
+  creates, gets, list, watched-creates
+             requests a second of kubefold serve against a real control plane, with the same client
+
   --only LIST   only these, separated by commas
   --json        one JSON object on standard output: {"G1": ratio, ...}
   --nodes N     nodes of the large cluster; default 5000
@@ -50,7 +54,8 @@ Benchmarks the engine and compares the results with its goals:
   --rounds N    rounds per measurement; the best counts (default 3). A round on the large cluster takes minutes
 
 G1 needs floor.mjs and G5 needs peer-webernetes.mjs; they are looked for in the folder that the environment variable
-YARDSTICKS names, or in ../shared/bench.
+YARDSTICKS names, or in ../shared/bench. The real control plane needs up.sh and down.sh in the folder ORACLE
+(default ../shared/oracle), and the binary KUBE that they run.
 `
 
 type Metrics = Readonly<Record<string, number>>
@@ -376,6 +381,7 @@ const GOALS: readonly Goal[] = [
   ...CHECK_GOALS,
   GALLERY_GOAL,
   JOBS_GOAL,
+  ...SERVE_GOALS,
 ]
 
 const meets = ({ better }: Goal, value: number, bound: number): boolean =>
