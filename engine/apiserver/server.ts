@@ -22,6 +22,8 @@ export interface Bootstrap {
   readonly at: Millis
   /** Resources whose bootstrap objects exist. */
   readonly written: readonly ResourceName[]
+  /** The components that never start, and so send no startup requests. */
+  readonly disabled?: readonly string[]
 }
 
 export interface ApiServer {

@@ -23,6 +23,10 @@ const TRUSTED = { trusted: true } as const
 /** Trusted requests store compact Events, which cannot hold these. */
 const isEvent = ({ resource }: StartupRequest): boolean => resource === 'events'
 
+/** A startup request's user agent is the name of its component, with one exception. */
+const senderOf = ({ userAgent }: StartupRequest): string =>
+  userAgent === 'service-cidr-controller' ? 'service-cidrs-controller' : userAgent
+
 /** Handles a request at its reserved revision. */
 function replayRequest(server: ApiServer, startup: StartupRequest, revision: number, at: ServerContext): ApiServer {
   const before = { ...server, store: { ...server.store, revision: revision - 1 } }
@@ -47,7 +51,8 @@ export function withBootstrapObjects(
     bootstrap: { ...bootstrap!, written: [...bootstrap!.written, ...kinds].sort() },
   }
   for (const [index, startup] of startupRequests(at, serviceRange).entries())
-    if (kinds.includes(startup.resource)) next = replayRequest(next, startup, index + 1, at)
+    if (kinds.includes(startup.resource) && !bootstrap!.disabled?.includes(senderOf(startup)))
+      next = replayRequest(next, startup, index + 1, at)
   const { revision, history } = store
   return { ...next, ...(isGuarded && { isGuarded }), store: { ...next.store, revision, history } }
 }
