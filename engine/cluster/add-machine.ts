@@ -1,13 +1,14 @@
 /** Handles `machine/added`: a new machine boots, and its kubelet registers it as a Node. */
 import { type MachineSpecification, newMachine } from '../node/machine-state.ts'
-import { firstSorted, hasSorted } from '../std/sorted.ts'
+import { hasSorted } from '../std/sorted.ts'
+import { imageSettingsOf } from './configure-images.ts'
 import { atOf, scheduleFact, type World, withMachine } from './world.ts'
 
 /** Nothing happens if a machine of that name exists. */
 export function addMachine(world: World, specification: MachineSpecification): World {
   const { name } = specification
   if (hasSorted(world.machines, name)) return world
-  const imageSettings = firstSorted(world.machines)?.[1].imageSettings
+  const imageSettings = imageSettingsOf(world)
   const machine = { ...newMachine(specification, atOf(world).draw), ...(imageSettings && { imageSettings }) }
   return scheduleFact(withMachine(world, name, machine), 0, { type: 'kubelet/started', machine: name })
 }

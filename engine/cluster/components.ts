@@ -20,11 +20,13 @@ import type { RequestFact } from './fact.ts'
 import { countWriteTowardCrash, isCrashing, loseRequest } from './faults/lost-requests.ts'
 import { PROXY_MIN_SYNC_PERIOD } from './latency.ts'
 import { LAZY_ROUTES } from './lazy-routes.ts'
+import { asksForKubelet } from './node-annotation.ts'
 import { newClusterContext } from './routes.ts'
 import { sendAs } from './send.ts'
 import { atOf, machineOf, sharedInformerOf, storeOf, type World, withMachine, withSharedInformer } from './world.ts'
 
 const configured = part<typeof import('./control-plane/configured-scheduler.ts')>('control-plane')
+const adoption = part<typeof import('./adopted-nodes.ts')>('control-plane')
 
 /** Skips the lookup in the common case that nothing is down. */
 const isDown = ({ faults: { down } }: World, name: string): boolean => down.size > 0 && hasSorted(down, name)
@@ -143,6 +145,9 @@ export function onSharedInformerDelivery(world: World, name: string): World {
       ? onSchedulerFact(moved, { type: 'changes/delivered', changes: events })
       : moved
   let next = moved
+  for (const change of events)
+    if (change.resource === 'nodes' && (asksForKubelet(change.after) || asksForKubelet(change.before)))
+      next = adoption().onAnnotatedNodeChange(next, change)
   for (const [machineName, changes] of changesByMachine(events, world))
     next = onMachineFact(next, machineName, { type: 'changes/delivered', changes })
   return next

@@ -1,10 +1,14 @@
 /** Handles `images/configured`. Containers that are already running keep their behavior until they restart. */
 import type { ImageSettings } from '../images/registry/image-settings.ts'
-import { sortedValues } from '../std/sorted.ts'
+import { firstSorted, sortedValues } from '../std/sorted.ts'
 import { type World, withMachine } from './world.ts'
 
 export const configureImages = (world: World, imageSettings: ImageSettings): World =>
   sortedValues(world.machines).reduce(
     (next, machine) => withMachine(next, machine.name, { ...machine, imageSettings }),
-    world,
+    world.machines.size === 0 ? { ...world, imageSettings } : world,
   )
+
+/** The settings that a new machine gets. */
+export const imageSettingsOf = (world: World): ImageSettings | undefined =>
+  firstSorted(world.machines)?.[1].imageSettings ?? world.imageSettings

@@ -10,6 +10,7 @@ import type { Cloud } from '../controllers/cloud/provider.ts'
 import { expire } from '../etcd/expiry.ts'
 import type { LoggedChange, Store } from '../etcd/store.ts'
 import type { Files } from '../images/file-tree.ts'
+import type { ImageSettings } from '../images/registry/image-settings.ts'
 import type { Machine } from '../node/machine.ts'
 import type { PacketLog } from '../node/network/packet-log.ts'
 import type { LocalImage } from '../node/podman/local-image.ts'
@@ -81,6 +82,8 @@ export interface World {
   readonly controllers: Sorted<ControllerState>
   readonly userControllers?: UserControllers
   readonly definedImages?: DefinedImages
+  /** The image settings for machines that are added later. Set only if there was no machine to hold them. */
+  readonly imageSettings?: ImageSettings
   readonly controllerSettings: ControllerSettings
   /** The shared informers: `kube-scheduler`, `kubelets`, `kube-proxies` and `coredns`. */
   readonly cohorts: Sorted<SharedInformer>

@@ -101,7 +101,7 @@ export function kubeletStopped(ctx: NodeContext): void {
   updateKubelet(ctx, { running: false, stoppedAt: ctx.at.now })
 }
 
-const defaultLabels = (name: string): Readonly<Record<string, string>> => ({
+export const defaultLabels = (name: string): Readonly<Record<string, string>> => ({
   'beta.kubernetes.io/arch': 'amd64',
   'beta.kubernetes.io/os': 'linux',
   'kubernetes.io/arch': 'amd64',
@@ -201,8 +201,8 @@ export const leasePatch = (name: string, renewedAt: Millis | undefined): ApiRequ
   body: { spec: { renewTime: renewedAt === undefined ? null : microTimestamp(renewedAt) } },
 })
 
-function createLease(ctx: NodeContext, node: KubeObject): void {
-  const { name } = ctx.machine
+export function leaseCreation(node: KubeObject): ApiRequest {
+  const { name } = node.metadata
   const owner = { apiVersion: 'v1', kind: 'Node', name, uid: node.metadata.uid }
   const body = {
     apiVersion: 'coordination.k8s.io/v1',
@@ -210,10 +210,7 @@ function createLease(ctx: NodeContext, node: KubeObject): void {
     metadata: { name, namespace: LEASE_NAMESPACE, ownerReferences: [owner] },
     spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS },
   }
-  ctx.effects.push({
-    do: 'ask',
-    ask: { verb: 'create', resource: 'leases.coordination.k8s.io', namespace: LEASE_NAMESPACE, name, body },
-  })
+  return { verb: 'create', resource: 'leases.coordination.k8s.io', namespace: LEASE_NAMESPACE, name, body }
 }
 
 /** The tag of the request that creates the Node. */
@@ -228,7 +225,7 @@ export function onNodeCreateResponse(
     return
   }
   updateKubelet(ctx, { registered: true })
-  if (object) createLease(ctx, object)
+  if (object) ctx.effects.push({ do: 'ask', ask: leaseCreation(object) })
   else {
     ctx.effects.push({ do: 'ask', ask: leasePatch(ctx.machine.name, undefined) })
     recordReboot(ctx)

@@ -1,5 +1,6 @@
 /** A control plane hosted on the nodes of its cluster: etcd with Raft, several API servers and leader election. */
 
+import * as adoptedNodes from '../cluster/adopted-nodes.ts'
 import * as scheduler from '../cluster/control-plane/configured-scheduler.ts'
 import * as controlPlane from '../cluster/control-plane/control-plane.ts'
 import * as queries from '../cluster/control-plane/index.ts'
@@ -10,6 +11,7 @@ import { registerPart } from '../std/part.ts'
 import './network.ts'
 
 registerPart('control-plane', {
+  ...adoptedNodes,
   ...controlPlane,
   ...queries,
   ...scheduler,

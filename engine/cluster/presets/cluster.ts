@@ -19,6 +19,7 @@ import { type MachineSpecification, newMachine } from '../../node/machine-state.
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { emptyAgenda } from '../../std/agenda.ts'
 import { drawForSeed } from '../../std/draw.ts'
+import { parseIpv4 } from '../../std/ipv4.ts'
 import { inOneLeaf, setSorted, sortedFrom, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { send } from '../send.ts'
@@ -45,20 +46,30 @@ export interface ClusterOptions {
 /** The host number of the first node IP. The API server has the one before it. */
 const FIRST_ADDRESS = 3
 
+export const nodeAddress = (index: number): string =>
+  `172.18.${(index + FIRST_ADDRESS) >> 8}.${(index + FIRST_ADDRESS) & 255}`
+
+/** The inverse of `nodeAddress`. */
+export const nodeIndex = (address: string): number => (parseIpv4(address)! & 0xffff) - FIRST_ADDRESS
+
 /** `node-1`, `node-2`, …, with 2 CPUs and 4 GiB each by default. */
 export const nodes = (count: number, each: Partial<MachineSpecification> = {}): readonly MachineSpecification[] =>
-  Array.from({ length: count }, (_, index) => {
-    const host = index + FIRST_ADDRESS
-    const address = `172.18.${host >> 8}.${host & 255}`
-    return { memoryBytes: 4 * 1024 ** 3, ...each, name: `node-${index + 1}`, address }
-  })
+  Array.from({ length: count }, (_, index) => ({
+    memoryBytes: 4 * 1024 ** 3,
+    ...each,
+    name: `node-${index + 1}`,
+    address: nodeAddress(index),
+  }))
 
 /** Revisions reserved for bootstrap objects, which are created lazily. */
 const RESERVED_REVISIONS = 250
 
 /** A new API server with an empty store. */
-export const firstServer = (now: Millis): ApiServer =>
-  newApiServer({ ...emptyStore(), revision: RESERVED_REVISIONS }, { at: now, written: [] })
+export const firstServer = (now: Millis, disabled: readonly string[] = []): ApiServer =>
+  newApiServer(
+    { ...emptyStore(), revision: RESERVED_REVISIONS },
+    { at: now, written: [], ...(disabled.length > 0 && { disabled }) },
+  )
 
 export function emptyWorld({
   seed = 1,
@@ -70,7 +81,7 @@ export function emptyWorld({
   disabled = [],
 }: ClusterOptions): World {
   const draw = drawForSeed(seed)
-  const server = firstServer(now)
+  const server = firstServer(now, disabled)
   const { store } = server
   return {
     seed,

@@ -1,7 +1,10 @@
 /** Builds a cluster from a description of its nodes and of the control plane components that run. */
-import type { MachineSpecification } from '../../node/machine-state.ts'
+import type { Machine, MachineSpecification } from '../../node/machine-state.ts'
+import { sortedValues } from '../../std/sorted.ts'
 import { type Millis, minutes } from '../../std/time.ts'
+import { mergeIntoNode, withOwnPodCidr } from '../adopted-nodes.ts'
 import { settle } from '../run.ts'
+import { dispatchWatchEvents } from '../watch-dispatch.ts'
 import type { World } from '../world.ts'
 import { newCluster, nodes } from './cluster.ts'
 import { type Components, disabledComponents } from './components.ts'
@@ -17,10 +20,23 @@ export interface Shape extends Components {
 
 const COREDNS_NEEDS = ['kube-scheduler', 'deployment-controller', 'replicaset-controller']
 
+const withOwnTaints = (world: World, { name, taints }: Machine): World =>
+  mergeIntoNode(world, name, { spec: { taints } })
+
+/** What makes the initial nodes usable if the controller that would do it is disabled. */
+const NODE_SETUP: readonly (readonly [string, (world: World, machine: Machine) => World])[] = [
+  ['node-ipam-controller', withOwnPodCidr],
+  ['node-lifecycle-controller', withOwnTaints],
+]
+
 /** CoreDNS is installed only if its Pods can run. The clock ends a few seconds after `now`, when the nodes are Ready. */
 export function shapedWorld(shape: Shape): World {
   const { seed = 1, now = 0, files = {}, machines = nodes(shape.apiOnly ? 0 : 3) } = shape
   const disabled = disabledComponents(shape)
   const addons = machines.length > 0 && !COREDNS_NEEDS.some((name) => disabled.includes(name))
-  return settle(newCluster({ seed, now, files, machines, disabled, addons }), now + minutes(5))
+  const started = settle(newCluster({ seed, now, files, machines, disabled, addons }), now + minutes(5))
+  const steps = NODE_SETUP.flatMap(([controller, step]) => (disabled.includes(controller) ? step : []))
+  if (steps.length === 0 || machines.length === 0) return started
+  const done = steps.reduce((world, step) => sortedValues(world.machines).reduce(step, world), started)
+  return settle(dispatchWatchEvents(started, done), now + minutes(5))
 }

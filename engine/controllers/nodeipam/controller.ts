@@ -18,7 +18,7 @@ const [FIRST, LAST, BEHIND_SERVICES] = [244, 255, 112]
 /** 10.244.0.0 to 10.255.255.0, and 10.112.0.0 to 10.243.255.0. */
 const MAX_CIDRS = (LAST + 1 - BEHIND_SERVICES) * 256
 
-function cidrAt(number: number): string {
+export function cidrAt(number: number): string {
   const second = FIRST + (number >> 8)
   return `10.${second <= LAST ? second : second - LAST - 1 + BEHIND_SERVICES}.${number & 255}.0/24`
 }

@@ -28,6 +28,8 @@ export interface ImageRule {
 export interface ImageSettings {
   /** What happens to an image that kubefold has no model of and no rule matches. */
   readonly unknownImages: 'stand-in' | 'fail'
+  /** A bare name that is no Docker Official Image, such as `controller`, is a stand-in too, and not a misspelling. */
+  readonly allowsBareNames?: true
   /** The first rule that matches applies. */
   readonly rules: readonly ImageRule[]
 }

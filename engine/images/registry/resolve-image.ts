@@ -97,6 +97,8 @@ export function resolveImage(reference: ImageReference, settings: ImageSettings,
     if (image) return { is: 'modelled', image }
     return resolved.is === 'unavailable' ? resolved : { is: 'unavailable', cause: 'not-modelled' }
   }
-  const isLocal = resolved.is === 'unavailable' && use.imagePullPolicy === 'Never'
+  const isLocal =
+    resolved.is === 'unavailable' &&
+    (use.imagePullPolicy === 'Never' || (settings.allowsBareNames && resolved.cause === 'unknown-name'))
   return isLocal ? { is: 'stand-in', image: fallbackImage(reference) } : resolved
 }
