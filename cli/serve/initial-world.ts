@@ -3,17 +3,24 @@ import { nodes } from '../../engine/cluster/presets/cluster.ts'
 import { CONTROLLER_NAMES, controllerWarnings, unknownController } from '../../engine/cluster/presets/components.ts'
 import { HOME_FILES, PRESETS } from '../../engine/cluster/presets/presets.ts'
 import { shapedWorld } from '../../engine/cluster/presets/shaped.ts'
-import { run } from '../../engine/cluster/run.ts'
+import { act, run } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
+import type { ImageSettings } from '../../engine/images/registry/image-settings.ts'
 import { EPOCH, type Millis, minutes } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { unknownName } from '../suggest.ts'
 import { createWorld, presetOf, seedOf, WORLD_FLAGS } from '../world-flags.ts'
+import type { Described } from './config.ts'
 
 const MAX_NODES = 5000
 
 export const CLUSTER_FLAGS: Readonly<Record<string, Flag>> = {
   ...WORLD_FLAGS,
+  config: {
+    value: 'FILE',
+    completion: 'file',
+    help: 'A Config, as for `kubefold check`. Its nodes, images and existing objects apply.',
+  },
   nodes: { value: 'N', help: `The number of nodes, from 0 to ${MAX_NODES}. Each has 2 CPUs and 4 GiB.` },
   controllers: {
     value: 'LIST',
@@ -22,11 +29,18 @@ export const CLUSTER_FLAGS: Readonly<Record<string, Flag>> = {
     completion: CONTROLLER_NAMES,
     help: "The controllers to run, as for kube-controller-manager: '*' for the default ones, 'foo' to add one, '-foo' to remove one.",
   },
+  'unknown-images': {
+    value: 'MODE',
+    completion: ['stand-in', 'fail'],
+    help: 'What an image without a model does: run as a `stand-in`, the default with --config, or `fail` to pull.',
+  },
   'no-scheduler': { help: 'Do not run the scheduler. Pods stay Pending until a client binds them.' },
   'api-only': { help: 'Run only the API server, without controllers, scheduler or nodes.' },
 }
 
 const SHAPE_FLAGS = ['nodes', 'controllers', 'no-scheduler', 'api-only']
+
+const isShaped = (args: ParsedArgs): boolean => SHAPE_FLAGS.some((flag) => args.given.includes(flag))
 
 const CONFLICTS: readonly (readonly [flag: string, other: string, fix: string])[] = [
   ['api-only', 'controllers', 'To run only some controllers, use --controllers with --no-scheduler and --nodes 0'],
@@ -62,28 +76,47 @@ function nodeCountOf(args: ParsedArgs): number {
   return args.isSet('api-only') ? 0 : PRESETS[presetOf(args)]!.nodes
 }
 
-function startWorld(args: ParsedArgs, now: Millis): World {
-  if (!SHAPE_FLAGS.some((flag) => args.given.includes(flag))) return createWorld(args, now)
+function startWorld(args: ParsedArgs, now: Millis, described: Described | undefined): World {
+  if (!isShaped(args) && !described?.machines) return createWorld(args, now)
+  const hasOwnCount = args.given.includes('nodes') || args.isSet('api-only')
   return shapedWorld({
     seed: seedOf(args),
     now,
     files: HOME_FILES,
-    machines: nodes(nodeCountOf(args)),
+    machines: (hasOwnCount ? undefined : described?.machines) ?? nodes(nodeCountOf(args)),
     apiOnly: args.isSet('api-only'),
     controllers: controllersOf(args),
     scheduler: !args.isSet('no-scheduler'),
   })
 }
 
+/** As for `kubefold check`, a Config makes unknown images run as stand-ins. */
+function imageSettingsOf(args: ParsedArgs, described: Described | undefined): ImageSettings | undefined {
+  const mode = args.text('unknown-images') ?? (described && 'stand-in')
+  if (mode === undefined) return undefined
+  const rules = described?.rules ?? []
+  if (args.text('unknown-images') === 'stand-in') return { unknownImages: 'stand-in', allowsBareNames: true, rules }
+  if (mode === 'stand-in' || mode === 'fail') return { unknownImages: mode, rules }
+  throw new UsageError(`--unknown-images must be "stand-in" or "fail", not "${mode}"`)
+}
+
 /** Starts the cluster a minute in the past, so that its nodes are Ready and its clock matches the client's. */
 export async function initialWorld(args: ParsedArgs): Promise<World> {
   requireCompatible(args)
-  return run(startWorld(args, Date.now() - EPOCH - minutes(1)), Date.now() - EPOCH)
+  const file = args.text('config')
+  // The checker's loaders are slow to import, so only a run with a Config pays for them.
+  const described = file === undefined ? undefined : await (await import('./config.ts')).readDescription(file)
+  if (described?.machines && args.given.includes('preset'))
+    throw new UsageError(`--preset cannot be combined with the nodes of ${file}. Remove one`)
+  const settings = imageSettingsOf(args, described)
+  const started = startWorld(args, Date.now() - EPOCH - minutes(1), described)
+  const world = settings ? act(started, { type: 'images/configured', settings }) : started
+  return run(described?.createObjects(world) ?? world, Date.now() - EPOCH)
 }
 
 /** `a simulated cluster with 3 nodes (preset three-nodes, seed 1)` */
 export function clusterText(args: ParsedArgs, { machines: { size }, seed }: World): string {
   if (args.isSet('api-only')) return `a simulated API server without controllers or nodes (seed ${seed})`
-  const preset = SHAPE_FLAGS.some((flag) => args.given.includes(flag)) ? '' : `preset ${presetOf(args)}, `
+  const preset = isShaped(args) || args.given.includes('config') ? '' : `preset ${presetOf(args)}, `
   return `a simulated cluster with ${size} ${size === 1 ? 'node' : 'nodes'} (${preset}seed ${seed})`
 }

@@ -4,10 +4,12 @@ import type { NodePool } from '../check/config/config.ts'
 import { bareMachines } from '../cluster/presets/bare-machines.ts'
 import { bareCloudCluster } from '../cluster/presets/cloud.ts'
 import { newCluster, nodes as numberedMachines } from '../cluster/presets/cluster.ts'
+import { type Components, unknownController } from '../cluster/presets/components.ts'
 import { stackedCluster } from '../cluster/presets/kubeadm.ts'
+import { shapedWorld } from '../cluster/presets/shaped.ts'
 import { act, settle } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
-import type { ImageRule } from '../images/registry/image-settings.ts'
+import type { ImageRule, ImageSettings } from '../images/registry/image-settings.ts'
 import { ALL_SERIES, isSeries, LATEST, seriesOf } from '../images/registry/releases.ts'
 import { minutes } from '../std/time.ts'
 import { ARRAY, BOOLEAN, either, fail, integer, OBJECT, requireOptions, STRING, STRING_MAP, type } from './arguments.ts'
@@ -28,12 +30,21 @@ const OPTIONS = {
   seed: type('an integer', Number.isInteger),
   files: STRING_MAP,
   controllers: ARRAY,
+  builtInControllers: type(
+    'an array of names, such as ["*", "-deployment-controller"]',
+    (value) => Array.isArray(value) && value.every((item) => typeof item === 'string'),
+  ),
+  scheduler: BOOLEAN,
+  apiOnly: BOOLEAN,
+  unknownImages: type('"stand-in" or "fail"', (value) => value === 'stand-in' || value === 'fail'),
 }
 
 /** The options, with defaults and with the Config resolved. */
 interface Plan {
   readonly nodes: number | readonly NodePool[]
-  /** Undefined if unknown images fail to pull. */
+  readonly components: Components
+  readonly unknownImages: ImageSettings['unknownImages'] | undefined
+  /** Undefined if the user has described no images. */
   readonly images: readonly ImageRule[] | undefined
   readonly controlPlanes: number
   readonly version: string | undefined
@@ -57,6 +68,27 @@ function requireCompatible({ nodes, controlPlanes, version, bare, cloud }: Plan)
     fail(`cluster: the option "version" requires "controlPlanes". Add controlPlanes: 1, or remove it to get ${LATEST}.`)
 }
 
+/** Empty if every component runs. */
+function componentsOf(options: ClusterOptions): Components {
+  const { apiOnly, builtInControllers: controllers, scheduler } = options
+  const given = apiOnly ? 'apiOnly' : controllers ? 'builtInControllers' : scheduler === false ? 'scheduler' : undefined
+  if (!given) return {}
+  const others = [
+    'controlPlanes',
+    'bare',
+    'cloud',
+    ...(apiOnly ? (['nodes', 'builtInControllers', 'scheduler'] as const) : []),
+  ] as const
+  const other = others.find((name) => options[name])
+  if (other) fail(`cluster: the options "${given}" and "${other}" cannot be combined. Remove one.`)
+  const unknown = unknownController(controllers ?? [])
+  if (unknown !== undefined)
+    fail(
+      `cluster: the option "builtInControllers" names the unknown controller "${unknown}". Use the names of kube-controller-manager, such as "deployment-controller".`,
+    )
+  return { apiOnly, controllers, scheduler }
+}
+
 export function planOf(options: ClusterOptions): Plan {
   requireOptions('cluster', options, OPTIONS)
   const { nodes, images, controlPlanes = 0, version, bare = false, cloud = false, seed = 1, files = {} } = options
@@ -65,7 +97,11 @@ export function planOf(options: ClusterOptions): Plan {
     fail('cluster: "cluster.existing" of the Config applies only to check(). Remove it, and apply() those manifests.')
   const plan: Plan = {
     nodes:
-      typeof nodes === 'object' ? configOf('cluster', { cluster: { nodes } }).nodes! : (nodes ?? config?.nodes ?? 3),
+      typeof nodes === 'object'
+        ? configOf('cluster', { cluster: { nodes } }).nodes!
+        : (nodes ?? (options.apiOnly ? 0 : (config?.nodes ?? 3))),
+    components: componentsOf(options),
+    unknownImages: options.unknownImages,
     images: images ? [...rulesOfImages('cluster', images), ...(config?.images ?? [])] : config?.images,
     version: version?.replace(/^v?/, 'v'),
     ...{ controlPlanes, bare, cloud, seed, files },
@@ -74,15 +110,23 @@ export function planOf(options: ClusterOptions): Plan {
   return plan
 }
 
-function startNodes({ nodes, controlPlanes, version, bare, cloud, seed, files }: Plan): World {
+function startNodes({ nodes, components, controlPlanes, version, bare, cloud, seed, files }: Plan): World {
   const machines = typeof nodes === 'number' ? numberedMachines(nodes) : machinesOf(nodes)
   const workers = machines.length
+  if (Object.keys(components).length > 0) return shapedWorld({ seed, files, machines, ...components })
   if (bare) return bareMachines({ seed, files, workers, ...(controlPlanes && { controlPlanes }) })
   if (controlPlanes) return stackedCluster({ seed, files, controlPlanes, workers, ...(version && { version }) })
   return settle((cloud ? bareCloudCluster : newCluster)({ seed, files, machines }), minutes(5))
 }
 
 export function initialWorld(plan: Plan): World {
-  const [world, rules] = [startNodes(plan), plan.images]
-  return rules ? act(world, { type: 'images/configured', settings: { unknownImages: 'stand-in', rules } }) : world
+  const world = startNodes(plan)
+  if (!plan.images && !plan.unknownImages) return world
+  const { images: rules = [], unknownImages = 'stand-in' } = plan
+  const settings = {
+    unknownImages,
+    rules,
+    ...(plan.unknownImages === 'stand-in' && { allowsBareNames: true as const }),
+  }
+  return act(world, { type: 'images/configured', settings })
 }

@@ -41,6 +41,14 @@ export interface ClusterOptions {
   readonly files?: Readonly<Record<string, string>> | undefined
   /** Your own controllers, from `defineController`. */
   readonly controllers?: readonly ControllerDefinition[] | undefined
+  /** The built-in controllers to run, as in kube-controller-manager's `--controllers`: `['*', '-deployment-controller']`. */
+  readonly builtInControllers?: readonly string[] | undefined
+  /** With `false`, Pods stay Pending until a client binds them. */
+  readonly scheduler?: boolean | undefined
+  /** Runs only the API server, without built-in controllers, scheduler or nodes. */
+  readonly apiOnly?: boolean | undefined
+  /** Whether an image that kubefold has no model of runs as a stand-in or fails to pull. */
+  readonly unknownImages?: 'stand-in' | 'fail' | undefined
 }
 
 /** The result of a command line. */

@@ -1,0 +1,60 @@
+/** Reads the part of a Config that describes a cluster: its nodes, its images and its existing objects. */
+import { describedPools, machinesOf } from '../../engine/check/cluster/nodes.ts'
+import { applyManifests } from '../../engine/check/manifests/apply.ts'
+import type { Finding } from '../../engine/check/manifests/finding.ts'
+import { isBuiltIn, titleOf } from '../../engine/check/manifests/identity.ts'
+import type { Manifest } from '../../engine/check/manifests/manifest.ts'
+import { loadManifests } from '../../engine/check/sources/discover.ts'
+import { beginHistory } from '../../engine/cluster/history.ts'
+import type { World } from '../../engine/cluster/world.ts'
+import type { ImageRule } from '../../engine/images/registry/image-settings.ts'
+import type { MachineSpecification } from '../../engine/node/machine-state.ts'
+import { loadConfig } from '../check/config.ts'
+import { diskFiles } from '../check/files.ts'
+import { wantsColor } from '../check/report/style.ts'
+import { findingsText } from '../check/report/text.ts'
+import { UsageError } from '../command.ts'
+
+export interface Described {
+  /** Undefined if the Config describes no nodes. */
+  readonly machines: readonly MachineSpecification[] | undefined
+  readonly rules: readonly ImageRule[]
+  /** Creates the objects of `cluster.existing`. */
+  readonly createObjects: (world: World) => World
+}
+
+function report(findings: readonly Finding[]): void {
+  if (findings.length === 0) return
+  const text = findingsText(findings, { color: wantsColor(process.stderr) })
+  if (findings.some(({ severity }) => severity === 'error'))
+    throw new UsageError(`cannot create the objects of cluster.existing\n\n${text}\n`)
+  console.error(text)
+}
+
+const missingDefinition = (manifest: Manifest): Finding => ({
+  severity: 'error',
+  rule: 'unknown-kind',
+  place: manifest.place,
+  message: `${titleOf(manifest)} has no CustomResourceDefinition`,
+  fix: 'Add it to cluster.existing.',
+})
+
+function createObjects(world: World, manifests: readonly Manifest[]): World {
+  if (manifests.length === 0) return world
+  const { history, findings, unvalidated } = applyManifests(beginHistory('', world.seed, world), manifests)
+  report([...findings, ...unvalidated.map(missingDefinition)])
+  return history.world
+}
+
+export async function readDescription(file: string): Promise<Described> {
+  const config = await loadConfig([], file)
+  const { manifests: existing, findings } = loadManifests(diskFiles, config.existing ?? [], { config })
+  report(findings)
+  const pools = describedPools({ config, existing })
+  const objects = existing.filter((manifest) => !isBuiltIn(manifest, 'Node'))
+  return {
+    machines: pools && machinesOf(pools),
+    rules: config.images,
+    createObjects: (world) => createObjects(world, objects),
+  }
+}
