@@ -25,6 +25,10 @@ const COMMANDS: CommandTable = {
     'Serve the API of a simulated cluster on localhost, for kubectl and other clients.',
     async () => (await import('./serve.ts')).serve,
   ],
+  ctl: [
+    'Control a served cluster: advance or pause its clock, crash nodes, save and restore it.',
+    async () => (await import('./ctl.ts')).ctl,
+  ],
   envtest: [
     "Print a folder for KUBEBUILDER_ASSETS, to run controller-runtime's envtest on kubefold.",
     async () => (await import('./envtest/envtest.ts')).envtest,

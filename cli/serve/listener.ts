@@ -1,6 +1,8 @@
 /** The loopback listener. It serves TLS with the cluster's certificates, and answers plain HTTP with an error. */
 import { createServer as createHttps } from 'node:https'
 import { type AddressInfo, createServer as createPlain, type Socket } from 'node:net'
+import type { Writable } from 'node:stream'
+import { controlEndpoints, isControlRequest } from '../ctl/endpoints.ts'
 import type { Certificates } from './certificates.ts'
 import { handleRequest, type ServerContext } from './handler.ts'
 import { handleUpgrade } from './upgrade.ts'
@@ -18,6 +20,8 @@ const HANDSHAKE = 22
 
 const PLAIN_HTTP = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n'
 
+const FOLLOWS_LOG = /\/log\?(.*&)?follow=/
+
 function secureServer(ctx: ServerContext, { authority, server, clientAuthority }: Certificates) {
   const secure = createHttps({
     key: server.key,
@@ -30,8 +34,21 @@ function secureServer(ctx: ServerContext, { authority, server, clientAuthority }
     headersTimeout: 60_000,
     keepAliveTimeout: 120_000,
   })
-  secure.on('request', (incoming, outgoing) => void handleRequest(ctx, incoming, outgoing))
-  secure.on('upgrade', (incoming, socket, head) => handleUpgrade(ctx, incoming, socket as Socket, head))
+  // The streams to containers, which do not outlive a restore.
+  const streams = new Set<Writable>()
+  const track = (stream: Writable): void => void streams.add(stream.once('close', () => streams.delete(stream)))
+  const handleControl = controlEndpoints(ctx, () => {
+    for (const stream of streams) stream.destroy()
+  })
+  secure.on('request', (incoming, outgoing) => {
+    if (isControlRequest(incoming)) return void handleControl(incoming, outgoing)
+    if (FOLLOWS_LOG.test(incoming.url ?? '')) track(outgoing)
+    void handleRequest(ctx, incoming, outgoing)
+  })
+  secure.on('upgrade', (incoming, socket, head) => {
+    track(socket)
+    void handleUpgrade(ctx, incoming, socket as Socket, head)
+  })
   secure.on('clientError', (_error, socket) => {
     if (socket.writable) socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n')
   })

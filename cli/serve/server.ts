@@ -1,7 +1,7 @@
 /** Starts the HTTPS server of a world. The `serve` and `envtest` commands and the library's `listen` all use it. */
 import type { World } from '../../engine/cluster/world.ts'
 import { UsageError } from '../command.ts'
-import { type LiveWorld, liveWorld } from '../live-world.ts'
+import { type LiveWorld, liveWorld, type Persist } from '../live-world.ts'
 import { type Certificates, generateCertificates } from './certificates.ts'
 import type { ServerContext } from './handler.ts'
 import { kubeconfigText } from './kubeconfig.ts'
@@ -17,6 +17,8 @@ export interface ServerOptions extends Partial<Omit<ServerContext, 'live' | 'web
   readonly speed?: number
   /** Default: new ones. */
   readonly certificates?: Certificates
+  /** Default: the world is only in memory. */
+  readonly persist?: Persist
 }
 
 export interface Server {
@@ -33,6 +35,7 @@ function listenError(error: NodeJS.ErrnoException, port: number): unknown {
   if (error.code === 'EADDRINUSE')
     return new UsageError(
       `port ${port} is already in use. Choose another with --port, or use --port 0 for any free port`,
+      { cause: error },
     )
   if (error.code === 'EACCES')
     return new UsageError(
@@ -42,8 +45,8 @@ function listenError(error: NodeJS.ErrnoException, port: number): unknown {
 }
 
 export async function startServer(world: World, options: ServerOptions = {}): Promise<Server> {
-  const { port = 0, speed = 1, certificates = await generateCertificates(), ...context } = options
-  const live = liveWorld(world, speed)
+  const { port = 0, speed = 1, certificates = await generateCertificates(), persist, ...context } = options
+  const live = liveWorld(world, speed, undefined, persist)
   const webhooks = startWebhooks(live, options)
   const listener = await listen({ tokens: new Map(), ...context, live, webhooks }, certificates, port).catch(
     (error) => {
