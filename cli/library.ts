@@ -1,8 +1,14 @@
-/** The entry point of the built library. It adds a prebuilt default cluster, the disk, and the texts of `kubectl explain`. */
+/** The entry point of the built library. It adds a prebuilt default cluster, the disk, sockets, and the texts of `kubectl explain`. */
 
-import { type check as checkInMemory, loadWorld, type World } from '../engine/index.ts'
+import {
+  type check as checkInMemory,
+  type clusterFrom as clusterFromWorld,
+  loadWorld,
+  type World,
+} from '../engine/index.ts'
 import { checkOn } from '../engine/library/check.ts'
-import { clusterFactory } from '../engine/library/cluster.ts'
+import { clusterFactory, continueCluster } from '../engine/library/cluster.ts'
+import type { Listen } from '../engine/library/state.ts'
 import { diskFiles } from './check/files.ts'
 import { findConfig } from './check/find-config.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
@@ -10,10 +16,21 @@ import { loadInstalledDescriptions } from './descriptions.ts'
 /** The default cluster, saved by the build. Starting it would cost every test file a tenth of a second. */
 declare const USUAL_WORLD: string
 
-export const cluster = clusterFactory(() => loadWorld(USUAL_WORLD) as World)
-
 /** The bundle reaches Node's modules through `getBuiltinModule`, which browsers lack. */
 const hasDisk = typeof globalThis.process?.getBuiltinModule === 'function'
+
+/** Relative to the built library. It is computed, so that a bundler for browsers does not follow it. */
+const SERVER_MODULE = ['.', 'cli', 'cluster-server.js'].join('/')
+
+const listen: Listen = async (state, options) => {
+  if (!globalThis.process?.versions?.node) throw new Error('listen: serving a cluster needs Node.js.')
+  const server = await import(/* @vite-ignore */ /* webpackIgnore: true */ SERVER_MODULE)
+  return (server as typeof import('./serve/cluster-server.ts')).serveCluster(state, options)
+}
+
+export const cluster = clusterFactory(() => loadWorld(USUAL_WORLD) as World, listen)
+
+export const clusterFrom: typeof clusterFromWorld = (world, options) => continueCluster(listen, world, options)
 
 export const check: typeof checkInMemory = (input, options) =>
   checkOn(hasDisk ? { files: diskFiles, findConfig } : undefined, input, options)

@@ -12,7 +12,7 @@ import { withImages } from './image/define-image.ts'
 import { readLogs } from './logs.ts'
 import { deleteObject, getObject, listEvents, listObjects } from './objects.ts'
 import { initialWorld, planOf } from './start.ts'
-import type { State } from './state.ts'
+import { type Listen, newState } from './state.ts'
 import { runLine } from './terminal.ts'
 import type { Cluster, ClusterOptions, ListOptions, LogOptions } from './types.ts'
 import { waitFor } from './wait.ts'
@@ -23,9 +23,14 @@ function freezeDeeply(value: unknown, seen = new Set<unknown>()): void {
   for (const part of Object.values(Object.freeze(value))) freezeDeeply(part, seen)
 }
 
+const cannotListen: Listen = () =>
+  fail(
+    'listen: this cluster cannot be served. Use one from cluster() or clusterFrom() of the kubefold package, in Node.js.',
+  )
+
 /** `protect` is called before the state is handed out. */
-function bind(world: World, protect: () => void): Cluster {
-  const state: State = { world }
+function bind(world: World, protect: () => void, listen: Listen): Cluster {
+  const state = newState(world)
   const commit = <T>([next, result]: readonly [World, T?]): T => {
     state.world = next
     return result as T
@@ -52,7 +57,8 @@ function bind(world: World, protect: () => void): Cluster {
     advance: (duration) => commit([run(state.world, after('advance: the duration', duration))]),
     now: () => state.world.now,
     act: (fact) => commit([act(state.world, validFact(state.world, fact))]),
-    fork: () => bind(state.world, protect),
+    listen: (options = {}) => listen(state, options),
+    fork: () => bind(state.world, protect, listen),
     world: () => {
       protect()
       return state.world
@@ -61,12 +67,10 @@ function bind(world: World, protect: () => void): Cluster {
   return self
 }
 
-/**
- * Returns a cluster that continues from a state: one from `world()`, or from `loadWorld`. A loaded world needs its
- * `controllers` and defined `images` again, because code is not saved.
- * @example const copy = clusterFrom(original.world())
- */
-export function clusterFrom(world: World, options: Pick<ClusterOptions, 'controllers' | 'images'> = {}): Cluster {
+type UserCode = Pick<ClusterOptions, 'controllers' | 'images'>
+
+/** `clusterFrom`, for a host that can serve clusters. */
+export function continueCluster(listen: Listen, world: World, options: UserCode = {}): Cluster {
   if (typeof world === 'string')
     fail(`clusterFrom: expected a world, but got the text ${valueText(String(world).slice(0, 200))}.`)
   if (!isRecord(world) || !isRecord(world.server))
@@ -74,20 +78,33 @@ export function clusterFrom(world: World, options: Pick<ClusterOptions, 'control
   requireOptions('clusterFrom', options, { controllers: ARRAY, images: ARRAY })
   if (options.images || !world.definedImages) world = withImages('clusterFrom', world, options.images)
   const hasCode = options.controllers === undefined && world.userControllers?.run
-  return bind(hasCode ? world : withControllers('clusterFrom', world, options.controllers ?? []), () => {})
+  return bind(hasCode ? world : withControllers('clusterFrom', world, options.controllers ?? []), () => {}, listen)
 }
 
+/**
+ * Returns a cluster that continues from a state: one from `world()`, or from `loadWorld`. A loaded world needs its
+ * `controllers` and defined `images` again, because code is not saved.
+ * @example const copy = clusterFrom(original.world())
+ */
+export const clusterFrom = (world: World, options: UserCode = {}): Cluster =>
+  continueCluster(cannotListen, world, options)
+
 /** Makes clusters that share their initial state. It is frozen before any of them exposes it, so that none can change another. */
-function sharing(world: World): (options: ClusterOptions) => Cluster {
+function sharing(world: World, listen: Listen): (options: ClusterOptions) => Cluster {
   const frozen = new Set<unknown>()
   return ({ controllers = [], images }) =>
-    bind(withControllers('cluster', withImages('cluster', world, images), controllers), () =>
-      freezeDeeply(world, frozen),
+    bind(
+      withControllers('cluster', withImages('cluster', world, images), controllers),
+      () => freezeDeeply(world, frozen),
+      listen,
     )
 }
 
 /** Tests start the same cluster again and again, so the last initial state is kept. `defaultWorld` is a prebuilt one for no options. */
-export function clusterFactory(defaultWorld?: () => World): (options?: ClusterOptions) => Cluster {
+export function clusterFactory(
+  defaultWorld?: () => World,
+  listen: Listen = cannotListen,
+): (options?: ClusterOptions) => Cluster {
   const latest = cacheSlot<{ readonly key: string; readonly create: (options: ClusterOptions) => Cluster }>()
   return (options = {}) => {
     const plan = planOf(options)
@@ -96,7 +113,7 @@ export function clusterFactory(defaultWorld?: () => World): (options?: ClusterOp
     if (cached?.key === key) return cached.create(options)
     const isDefault = key === JSON.stringify(planOf({}))
     return latest
-      .set({ key, create: sharing(isDefault && defaultWorld ? defaultWorld() : initialWorld(plan)) })
+      .set({ key, create: sharing(isDefault && defaultWorld ? defaultWorld() : initialWorld(plan), listen) })
       .create(options)
   }
 }

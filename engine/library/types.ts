@@ -138,8 +138,31 @@ export interface Faults {
   readonly inject: (fault: Fault) => void
 }
 
+export interface ListenOptions {
+  /**
+   * The port on 127.0.0.1.
+   * @defaultValue a free port
+   */
+  readonly port?: number | undefined
+  /**
+   * Simulated seconds per real second. At 0, time passes only in calls such as `advance` and `waitFor`.
+   * @defaultValue 0
+   */
+  readonly speed?: number | undefined
+}
+
+/** The HTTPS server of a cluster. */
+export interface ClusterServer {
+  /** The text of a kubeconfig with an administrator's credentials. */
+  readonly kubeconfig: string
+  /** Such as `https://127.0.0.1:41235`. */
+  readonly url: string
+  /** Closes the server and its connections. The cluster stays usable. */
+  readonly close: () => Promise<void>
+}
+
 /**
- * A simulated cluster. Its methods are synchronous and may be destructured. A `key` is `namespace/name`, or a name
+ * A simulated cluster. Its methods, except `listen`, are synchronous and may be destructured. A `key` is `namespace/name`, or a name
  * alone for an object that is cluster-scoped or in the namespace `default`.
  */
 export interface Cluster extends Faults {
@@ -189,6 +212,12 @@ export interface Cluster extends Faults {
   readonly now: () => number
   /** Applies a low-level fact, such as a fault that has no method. Throws if it is malformed or its target is unknown. */
   readonly act: (fact: Fact) => void
+  /**
+   * Serves the cluster's API over HTTPS on 127.0.0.1, for real clients. They and the other methods act on the same
+   * cluster. It needs Node.js.
+   * @example const { kubeconfig, close } = await listen()
+   */
+  readonly listen: (options?: ListenOptions) => Promise<ClusterServer>
   /** Returns an independent cluster that starts from the current state. */
   readonly fork: () => Cluster
   /** Returns the current state, for `saveWorld`, `hashWorld` and `clusterFrom`. It is read-only, and its fields are internal. */

@@ -77,17 +77,21 @@ const embedDescriptions = {
   },
 }
 
+/** The command, and the server that the library loads for `listen`. They share their chunks. */
+const ENTRY_POINTS = { main: 'cli/main.ts', 'cluster-server': 'cli/serve/cluster-server.ts' }
+
 /**
- * Chunks are named by their content and written before the entry point, so the command can start during a rebuild.
+ * Chunks are named by their content and written before the entry points, so the command can start during a rebuild.
  * @param {string} folder
  * @param {readonly OutputFile[]} files
  */
 function replaceChunks(folder, files) {
   const contents = new Map(files.map((file) => [basename(file.path), file.contents]))
+  const entries = Object.keys(ENTRY_POINTS).map((name) => `${name}.js`)
   mkdirSync(folder, { recursive: true })
   for (const [name, content] of contents)
-    if (name !== 'main.js' && !existsSync(join(folder, name))) writeAtomically(join(folder, name), content)
-  writeAtomically(join(folder, 'main.js'), contents.get('main.js') ?? '')
+    if (!entries.includes(name) && !existsSync(join(folder, name))) writeAtomically(join(folder, name), content)
+  for (const name of entries) writeAtomically(join(folder, name), contents.get(name) ?? '')
   for (const name of readdirSync(folder)) if (!contents.has(name)) rmSync(join(folder, name), { force: true })
 }
 
@@ -99,7 +103,7 @@ export const command = {
   async build() {
     const { build } = await import('esbuild')
     const outdir = fromRoot('dist/cli')
-    const options = { entryPoints: ['cli/main.ts'], outdir, splitting: true, plugins: [embedDescriptions] }
+    const options = { entryPoints: ENTRY_POINTS, outdir, splitting: true, plugins: [embedDescriptions] }
     const { outputFiles = [] } = await build({ ...FOR_NODE, ...MINIFIED, ...options, write: false })
     replaceChunks(outdir, outputFiles)
   },
