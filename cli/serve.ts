@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { EXIT, type ParsedArgs, type Subcommand } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
+import { startStoredServer } from './serve/data.ts'
 import { CLUSTER_FLAGS, clusterText, initialWorld } from './serve/initial-world.ts'
 import { useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
-import { type Server, startServer } from './serve/server.ts'
+import { type Server, type ServerOptions, startServer } from './serve/server.ts'
 import { readTokenFile } from './serve/token-file.ts'
 
 const MAX_SPEED = 1000
@@ -22,13 +23,24 @@ const shutdownSignal = (): Promise<void> =>
       })
   })
 
-function printInstructions(cluster: string, { url }: Server, kubeconfig: string): void {
+function printInstructions(cluster: string, { url }: Server, kubeconfig: string, folder?: string): void {
   console.log(`Serving ${cluster} at ${url}
 
   ${useKubeconfigCommand(kubeconfig, process.platform)}
   kubectl get nodes
 
-Press Ctrl-C to stop. The cluster's state is not saved.`)
+Press Ctrl-C to stop. ${folder ? `Every write is saved in ${folder}.` : "The cluster's state is not saved; use --data DIR to keep it."}`)
+}
+
+/** The server, and a description of its cluster. */
+async function start(args: ParsedArgs, options: ServerOptions): Promise<readonly [Server, string]> {
+  const folder = args.text('data')
+  if (folder === undefined) {
+    const world = await initialWorld(args)
+    return [await startServer(world, options), clusterText(args, world)]
+  }
+  const server = await startStoredServer(folder, args, options)
+  return [server, server.isContinued ? `the stored cluster in ${folder}` : clusterText(args, server.live.now())]
 }
 
 async function run(args: ParsedArgs): Promise<number> {
@@ -37,12 +49,11 @@ async function run(args: ParsedArgs): Promise<number> {
   const speed = args.number('speed', { min: MIN_SPEED, max: MAX_SPEED, isInteger: false })
   const tokenFile = args.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
-  const world = await initialWorld(args)
-  const server = await startServer(world, { port, speed, tokens })
+  const [server, cluster] = await start(args, { port, speed, tokens })
   const kubeconfig = resolve(args.text('write-kubeconfig') ?? join(tmpdir(), `kubefold-${server.port}.kubeconfig`))
   try {
     writeKubeconfig(kubeconfig, server.kubeconfig)
-    printInstructions(clusterText(args, world), server, kubeconfig)
+    printInstructions(cluster, server, kubeconfig, args.text('data'))
     await shutdownSignal()
   } finally {
     await server.close()
@@ -69,6 +80,11 @@ With a --speed other than 1, the ages in \`kubectl describe\` are wrong, because
       value: 'FILE',
       completion: 'file',
       help: 'A static token file with further users, one per line: token,user,uid,"group1,group2".',
+    },
+    data: {
+      value: 'DIR',
+      completion: 'folder',
+      help: 'Keep the cluster, its CA, its tokens and its port in this folder, and continue from it at the next start.',
     },
     speed: { value: 'X', default: '1', help: 'Simulated seconds per real second.' },
     ...CLUSTER_FLAGS,

@@ -5,7 +5,7 @@
 import { memoize } from '../std/cache.ts'
 import type { World } from './world.ts'
 
-const FORMAT = 'kubefold world 4'
+export const FORMAT = 'kubefold world 4'
 
 /** For each format that can be loaded, the migration of its worlds to the current one. */
 const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
@@ -33,9 +33,17 @@ type Node = object
 
 const isNode = (value: unknown): value is Node => typeof value === 'object' && value !== null
 
-/** Lists each object once, in post-order. */
-function collect(root: Node): readonly unknown[] {
-  const numbers = new Map<Node, number>()
+/** The number of each object that has been listed. */
+export interface NodeNumbers {
+  get(node: Node): number | undefined
+  set(node: Node, number: number): unknown
+}
+
+/**
+ * Lists each object that has no number yet once, in post-order, and numbers them from `first`. With the numbers of earlier
+ * worlds, the result is only what has changed since.
+ */
+export function collect(root: Node, numbers: NodeNumbers = new Map(), first = 0): readonly unknown[] {
   const nodes: unknown[] = []
   const visit = (node: Node): number => {
     const cached = numbers.get(node)
@@ -44,7 +52,7 @@ function collect(root: Node): readonly unknown[] {
     const written = Array.isArray(node)
       ? node.map(part)
       : Object.fromEntries(Object.entries(node).map(([name, value]) => [name, part(value)]))
-    const number = nodes.push(written) - 1
+    const number = first + nodes.push(written) - 1
     numbers.set(node, number)
     return number
   }
@@ -130,15 +138,21 @@ function parseEnvelope(text: string): Partial<Saved> {
 }
 
 const NOT_A_WORLD = 'This is not a saved world, or it was cut short.'
+const CHANGED = 'This saved world was changed after it was saved. Export it again from where it came.'
 
 /** Returns the world, or an error message. */
 export function loadWorld(text: string): World | string {
   const { format, nodes, checksum } = parseEnvelope(text)
   if (typeof format !== 'string' || !Array.isArray(nodes)) return NOT_A_WORLD
+  if (MIGRATIONS.has(format) && checksumOf(JSON.stringify(nodes)) !== checksum) return CHANGED
+  return worldFromNodes(format, nodes)
+}
+
+/** Returns the world whose root is the last node, or an error message. */
+export function worldFromNodes(format: string, nodes: readonly unknown[]): World | string {
   const migrate = MIGRATIONS.get(format)
   if (!migrate) return `This world was saved as "${format}"; this version reads "${FORMAT}".`
-  if (!isWellFormed(nodes) || checksumOf(JSON.stringify(nodes)) !== checksum)
-    return 'This saved world was changed after it was saved. Export it again from where it came.'
+  if (!isWellFormed(nodes)) return CHANGED
   const world = restore(nodes) as Partial<World> | undefined
   return isWorld(world) ? migrate(world) : NOT_A_WORLD
 }

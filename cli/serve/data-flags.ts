@@ -1,0 +1,39 @@
+/** Compares the flags that describe a new cluster with those that a stored cluster was created with. */
+import { createHash } from 'node:crypto'
+import { own } from '../../engine/std/own.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
+import { readTextFile } from '../text-file.ts'
+import type { Settings } from './data-file.ts'
+import { CLUSTER_FLAGS } from './initial-world.ts'
+
+/** A file counts by its contents, and not by its path. */
+function flagValue(args: ParsedArgs, name: string, flag: Flag): string | undefined {
+  if (!args.given.includes(name)) return flag.default
+  if (!flag.value) return ''
+  if (flag.isRepeatable) return args.list(name).join(',')
+  const text = args.text(name)!
+  if (flag.completion !== 'file') return text
+  return createHash('sha256')
+    .update(readTextFile(text, `the file of --${name}`))
+    .digest('hex')
+}
+
+export function clusterFlagsOf(args: ParsedArgs): Settings['flags'] {
+  const values = Object.entries(CLUSTER_FLAGS).map(([name, flag]) => [name, flagValue(args, name, flag)])
+  return Object.fromEntries(values.filter(([, value]) => value !== undefined))
+}
+
+function origin(name: string, stored: string | undefined): string {
+  if (stored === undefined) return `without --${name}`
+  return CLUSTER_FLAGS[name]!.completion === 'file' ? `with other contents of --${name}` : `with --${name}=${stored}`
+}
+
+/** A flag that is omitted, or repeated with the same value, is no conflict. */
+export function requireSameFlags(args: ParsedArgs, stored: Settings['flags'], folder: string): void {
+  const current = clusterFlagsOf(args)
+  const name = args.given.find((each) => own(current, each) !== undefined && current[each] !== own(stored, each))
+  if (name === undefined) return
+  throw new UsageError(
+    `--${name} conflicts with the cluster in "${folder}", which was created ${origin(name, own(stored, name))}. Remove --${name} to continue that cluster, or choose another folder for --data`,
+  )
+}
