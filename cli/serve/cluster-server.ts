@@ -3,8 +3,11 @@
  * bundle, which the library loads on first use.
  */
 import '../../engine/parts/index.ts'
+import { act } from '../../engine/cluster/run.ts'
+import type { World } from '../../engine/cluster/world.ts'
 import { fail, integer, requireOptions, type } from '../../engine/library/arguments.ts'
 import type { Listen, State } from '../../engine/library/state.ts'
+import { firstSorted } from '../../engine/std/sorted.ts'
 import { loadInstalledDescriptions } from '../descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { startServer } from './server.ts'
@@ -31,6 +34,17 @@ const cellOf = (live: LiveWorld): State => ({
   },
 })
 
+const CLOSED = { problem: 'the server of this cluster was closed' }
+
+/** Without a server, no webhook on the host is called, so the requests that wait for one get an error. */
+function withoutHost({ hostWebhooks, ...world }: World): World {
+  const waiting = hostWebhooks && firstSorted(hostWebhooks.waiting)
+  if (!waiting) return world
+  const [id, { calls }] = waiting
+  const answers = Object.fromEntries(calls.map(({ key }) => [key, CLOSED]))
+  return withoutHost(act({ ...world, hostWebhooks }, { type: 'webhook/answered', id, answers }))
+}
+
 export const serveCluster: Listen = async (state, options) => {
   requireOptions('listen', options, OPTIONS)
   const { port = 0, speed = 0 } = options
@@ -48,7 +62,7 @@ export const serveCluster: Listen = async (state, options) => {
   state.cell = cell
   let closed: Promise<void> | undefined
   async function close(): Promise<void> {
-    state.cell = { world: cell.world }
+    state.cell = { world: withoutHost(cell.world) }
     served.delete(state)
     await server.close()
   }
