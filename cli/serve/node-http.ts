@@ -9,6 +9,7 @@ import { isPrettyPrint, jsonText } from '../../engine/apiserver/http/json-text.t
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { setOwn } from '../../engine/std/own.ts'
 import { listBytes } from './list-bytes.ts'
+import { OPENAPI_PROTOBUF_TYPE, openapiProtobuf } from './openapi-protobuf.ts'
 
 /** Reads the body. Resolves to undefined if it exceeds the limit. */
 export function readBytes(request: IncomingMessage): Promise<Buffer | undefined> {
@@ -51,11 +52,13 @@ function bytesOf(request: IncomingMessage, response: HttpResponse): Buffer {
 const GZIP_THRESHOLD = 128 * 1024
 
 export function sendResponse(request: IncomingMessage, response: ServerResponse, result: HttpResponse): void {
-  const bytes = bytesOf(request, result)
+  const protobuf = openapiProtobuf(request, result)
+  const bytes = protobuf ?? bytesOf(request, result)
   const compressed = bytes.length > GZIP_THRESHOLD && /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''))
   const sent = compressed ? gzipSync(bytes, { level: 1 }) : bytes
   response.writeHead(result.code, {
     ...(result.headers as Record<string, string | string[]>),
+    ...(protobuf && { 'Content-Type': OPENAPI_PROTOBUF_TYPE }),
     ...(compressed && { 'Content-Encoding': 'gzip', Vary: 'Accept-Encoding' }),
     ...(result.code !== 204 && { 'Content-Length': sent.length }),
   })

@@ -2,7 +2,7 @@
  * The `/openapi/v2` (Swagger 2.0) document, converted from the v3 documents.
  *
  * Upstream: k8s.io/kube-openapi/pkg/schemaconv, pkg/handler
- * Left out: request and response bodies, parameter descriptions, removal of most v3-only constructs from CRD schemas.
+ * Left out: request and response bodies, parameter descriptions.
  */
 import { type OpenApiDocument, openapiDocument } from './openapi.ts'
 import type { ServedKind } from './schema.ts'
@@ -11,26 +11,36 @@ import { allServed } from './schema-table.ts'
 type Json = Readonly<Record<string, unknown>>
 
 /** Keywords that are dropped in v2. */
-const V3_ONLY_KEYWORDS: ReadonlySet<string> = new Set(['default', 'nullable'])
+const V3_ONLY_KEYWORDS: ReadonlySet<string> = new Set(['default', 'nullable', 'allOf', 'anyOf', 'oneOf', 'not'])
 
 /** Property names are not keywords, so a property named `default` is kept. */
 const convertProperties = (fields: Json): Json =>
   Object.fromEntries(Object.entries(fields).map(([name, schema]) => [name, convertSchema(schema)]))
 
 function convertKeyword([name, value]: readonly [string, unknown]): readonly (readonly [string, unknown])[] {
-  if (V3_ONLY_KEYWORDS.has(name)) return []
   if (name === '$ref') return [[name, String(value).replace('#/components/schemas/', '#/definitions/')]]
   if (name === 'properties') return [[name, convertProperties(value as Json)]]
   // v3 wraps a $ref that has siblings in allOf.
-  if (name === 'allOf' && (value as readonly Json[]).length === 1)
+  if (name === 'allOf' && (value as readonly Json[]).length === 1 && '$ref' in (value as Json[])[0]!)
     return Object.entries(convertSchema((value as Json[])[0]!))
-  return [[name, convertSchema(value)]]
+  if (V3_ONLY_KEYWORDS.has(name)) return []
+  return [[name, name === 'items' || name === 'additionalProperties' ? convertSchema(value) : value]]
+}
+
+/** Loosens what v2 cannot express, so that client-side validation accepts every valid object. */
+function loosen(schema: Json): Json {
+  const { type, items, properties, required, ...rest } = schema
+  if (schema.nullable) return rest
+  if (schema['x-kubernetes-preserve-unknown-fields'] || (type === 'array' && !items))
+    return type === 'array' || type === 'object' ? rest : { ...rest, ...(type !== undefined && { type }) }
+  if (!Array.isArray(required)) return schema
+  const isNullable = (name: string) => ((properties as Json | undefined)?.[name] as Json | undefined)?.nullable
+  return { ...schema, required: required.filter((name) => !isNullable(name)) }
 }
 
 function convertSchema<T>(value: T): T {
-  if (Array.isArray(value)) return value.map(convertSchema) as T
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).flatMap(convertKeyword)) as T
+  return Object.fromEntries(Object.entries(loosen(value as Json)).flatMap(convertKeyword)) as T
 }
 
 const KIND = 'x-kubernetes-group-version-kind'
@@ -39,11 +49,14 @@ const KIND = 'x-kubernetes-group-version-kind'
  * A custom resource that preserves unknown fields is published as a plain object, so that clients do not reject those
  * fields.
  */
-const definitionOf = (schema: Json): Json =>
-  KIND in schema && schema['x-kubernetes-preserve-unknown-fields'] ? { type: 'object', [KIND]: schema[KIND] } : schema
+function definitionOf(schema: Json): Json {
+  if (KIND in schema && schema['x-kubernetes-preserve-unknown-fields']) return { type: 'object', [KIND]: schema[KIND] }
+  // Quantity and IntOrString are strings in v2.
+  return convertSchema(schema.oneOf && !schema.type ? { ...schema, type: 'string' } : schema)
+}
 
 const definitions = (schemas: Json): Json =>
-  Object.fromEntries(Object.entries(convertProperties(schemas)).map(([name, one]) => [name, definitionOf(one as Json)]))
+  Object.fromEntries(Object.entries(schemas).map(([name, one]) => [name, definitionOf(one as Json)]))
 
 /** In v2, a parameter's type is inline. */
 const plainParameter = ({ schema, ...parameter }: Json): Json => ({ ...parameter, ...(schema as Json) })
