@@ -18,7 +18,7 @@ import { type Millis, timestamp } from '../../std/time.ts'
 import { runPipeline, UPDATE_STAGES } from '../pipelines.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import { shapeOf } from '../resources.ts'
-import { apply } from '../stages/apply.ts'
+import { apply, formatGvk } from '../stages/apply.ts'
 import { authorize } from '../stages/authorize.ts'
 import { managerOfWrite } from '../stages/field-manager.ts'
 import { find } from '../stages/find.ts'
@@ -107,12 +107,23 @@ const update: Stage = (ctx, server, at) => runPipeline(UPDATE_STAGES, ctx, serve
 /** Applies to the parent object, so ownership uses the parent's paths. */
 const applyScale: Stage = (ctx, server, at) => {
   const config = (ctx.request.body ?? {}) as Scale & Draft
-  const { apiVersion, kind } = ctx.old!
-  const bare = { apiVersion, kind, metadata: config.metadata } as KubeObject
-  const body = withPath(bare, pathsOf(ctx.served).specReplicasPath, config.spec?.replicas ?? 0)
-  const applied = apply({ ...ctx, request: { ...ctx.request, body: body } }, server, at)
+  if (config.apiVersion !== 'autoscaling/v1' || config.kind !== 'Scale')
+    return badRequest(`invalid object type: ${formatGvk(String(config.apiVersion ?? ''), String(config.kind ?? ''))}`)
+  const { apiVersion, kind, metadata: live } = ctx.old!
+  const { name = live.name, uid, resourceVersion } = config.metadata ?? {}
+  if (name !== live.name) return checkScale({ ...ctx, body: config }, server, at)
+  const metadata = { name, ...(uid && { uid }), ...(resourceVersion && { resourceVersion }) }
+  const bare = { apiVersion, kind, metadata } as KubeObject
+  const path = pathsOf(ctx.served).specReplicasPath
+  const replicas = config.spec?.replicas
+  const body = replicas === undefined ? bare : withPath(bare, path, replicas)
+  const applied = apply({ ...ctx, request: { ...ctx.request, body } }, server, at)
   if (isStatus(applied)) return inScaleTerms(applied, apiVersion)
-  return { ...applied, object: applied.body as KubeObject, request: ctx.request }
+  // If the last manager of the field gives it up, the Scale has zero replicas.
+  const merged = applied.body as KubeObject
+  const object = atPath(merged, path) === undefined ? withPath(merged, path, 0) : merged
+  const invalidScale = checkScale({ ...ctx, body: scaleOf(object, ctx.served) }, server, at)
+  return isStatus(invalidScale) ? invalidScale : { ...applied, object, request: ctx.request }
 }
 
 const inScaleTerms = (status: Status, apiVersion: string): Status =>
