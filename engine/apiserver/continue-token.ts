@@ -7,18 +7,21 @@ import { base64OfText, decodeBase64 } from '../std/base64.ts'
 import { utf8TextOf } from '../std/bytes.ts'
 import { goQuote } from '../std/go-text.ts'
 import { parseJson, withPlainNumbers } from '../std/json.ts'
+import type { Millis } from '../std/time.ts'
 
 export interface ContinueToken {
   /** -1 continues at the latest revision. */
   readonly version: number
   /** The next key: `sandbox/b\0` across namespaces, `b\0` within one. */
   readonly start: string
+  /** When the first page was read. Upstream has no such field: etcd knows the age of a revision. */
+  readonly since?: Millis | undefined
 }
 
 const TOKEN_VERSION = 'meta.k8s.io/v1'
 
-export const continueToken = ({ version, start }: ContinueToken): string =>
-  base64OfText(JSON.stringify({ v: TOKEN_VERSION, rv: version, start: `/${start}` }))
+export const continueToken = ({ version, start, since }: ContinueToken): string =>
+  base64OfText(JSON.stringify({ v: TOKEN_VERSION, rv: version, start: `/${start}`, since }))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replace(/=+$/, '')
@@ -29,7 +32,7 @@ export interface TokenError {
 
 const invalidToken = (text: string): TokenError => ({ error: `continue key is not valid: ${text}` })
 
-type Json = { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown }
+type Json = { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown; readonly since?: unknown }
 
 /** Invalid UTF-8 is reported by its first byte, as in Go. */
 function parseToken(bytes: readonly number[]): Json | TokenError {
@@ -72,5 +75,6 @@ export function readContinueToken(token: string): ContinueToken | TokenError {
   const start = String(json.start ?? '')
   if (start === '') return invalidToken(`encoded start key empty (version ${TOKEN_VERSION})`)
   const key = withoutRoot(start)
-  return isClean(key) ? { version: Number(json.rv), start: key } : invalidToken(start)
+  const since = typeof json.since === 'number' ? json.since : undefined
+  return isClean(key) ? { version: Number(json.rv), start: key, since } : invalidToken(start)
 }

@@ -1,6 +1,6 @@
 /**
  * The list verb, with pagination and resourceVersion semantics. An older revision is rebuilt from the change log; a
- * compacted one gives 410 Gone.
+ * compacted one gives 410 Gone, and so does a continue token after five minutes.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/{etcd3/store.go,cacher}, apis/meta/internalversion/validation
  */
@@ -10,6 +10,7 @@ import { type KubeObject, keyFor } from '../../api/object.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import { forbidden, notSupported } from '../../api/validate/field-errors.ts'
 import { pageOfObjects, type Store, storeAt } from '../../etcd/store.ts'
+import { type Millis, minutes } from '../../std/time.ts'
 import { expandForClient } from '../compact-form.ts'
 import { continueToken, readContinueToken } from '../continue-token.ts'
 import type { ObjectList, Options } from '../request.ts'
@@ -68,16 +69,18 @@ interface ListStart {
   readonly store: Store
   readonly from?: string
   readonly limit?: number
+  /** When the first page was read, if this is a later one. */
+  readonly since?: Millis | undefined
 }
 
 const isExact = ({ resourceVersion, resourceVersionMatch }: Options, limit: number): boolean =>
   resourceVersionMatch === 'Exact' || (!resourceVersionMatch && limit > 0 && resourceVersion !== undefined)
 
-function startOf(ctx: RequestContext, options: Options): ListStart | Status {
+function startOf(ctx: RequestContext, options: Options, now: Millis): ListStart | Status {
   const limit = Math.max(options.limit ?? 0, 0)
   const paged = limit > 0 ? { limit } : {}
   const version = options.resourceVersion ?? ''
-  if (options.continue) return resumeFromToken(ctx, options, options.continue, paged)
+  if (options.continue) return resumeFromToken(ctx, options, options.continue, paged, now)
   if (version === '') return { store: ctx.store, ...paged }
   if (!VERSION.test(version)) return badRequest(`invalid resource version: ${invalidVersionMessage(version)}`)
   if (version === '0') return { store: ctx.store }
@@ -93,11 +96,15 @@ const INCONSISTENT =
   'Continuing with the provided token results in an inconsistent list - objects that were created, modified, or ' +
   'deleted between the time the first chunk was returned and now may show up in the list.'
 
+/** kube-apiserver's --etcd-compaction-interval, which is the least time that a revision is kept. */
+const COMPACTION_INTERVAL = minutes(5)
+
 function resumeFromToken(
   ctx: RequestContext,
   options: Options,
   text: string,
   paged: { readonly limit?: number },
+  now: Millis,
 ): ListStart | Status {
   const version = options.resourceVersion ?? ''
   if (version !== '' && version !== '0')
@@ -107,8 +114,9 @@ function resumeFromToken(
   const from = ctx.request.namespace ? `${ctx.request.namespace}/${token.start}` : token.start
   if (token.version < 0) return { store: ctx.store, from, ...paged }
   if (token.version > ctx.store.revision) return tooLargeResourceVersion(String(token.version), ctx.store.revision)
-  const store = storeAt(ctx.store, storedName(ctx.resource.name), token.version)
-  if (store) return { store, from, ...paged }
+  const { since = now } = token
+  const store = now - since < COMPACTION_INTERVAL && storeAt(ctx.store, storedName(ctx.resource.name), token.version)
+  if (store) return { store, from, since, ...paged }
   return { ...gone(INCONSISTENT), metadata: { continue: continueToken({ version: -1, start: token.start }) } }
 }
 
@@ -125,7 +133,7 @@ function countFrom(ctx: RequestContext, store: Store, from: string): number {
   return page.objects.length
 }
 
-function readPage(ctx: RequestContext, { store, from, limit }: ListStart, selection: Selection): ListPage {
+function readPage(ctx: RequestContext, { store, from, limit, since }: ListStart, selection: Selection): ListPage {
   const { resource, request, served } = ctx
   const keep = (object: KubeObject) =>
     isNamed(ctx, object) && isSelected(selection, resource, asServed(resource, served, object))
@@ -136,7 +144,7 @@ function readPage(ctx: RequestContext, { store, from, limit }: ListStart, select
     return { objects: page.objects, metadata: { resourceVersion } }
   const last = page.objects.at(-1)!
   const start = `${keyFor(request.namespace ? undefined : last.metadata.namespace, last.metadata.name)}\u0000`
-  const token = continueToken({ version: store.revision, start })
+  const token = continueToken({ version: store.revision, start, since })
   const remaining = selectsAll(selection) ? { remainingItemCount: countFrom(ctx, store, page.next) } : {}
   return { objects: page.objects, metadata: { resourceVersion, continue: token, ...remaining } }
 }
@@ -149,13 +157,13 @@ const matchesSingle = ({ request, resource }: RequestContext, { fields }: Select
 const isNamed = ({ request }: RequestContext, { metadata }: KubeObject): boolean =>
   request.name === undefined || metadata.name === request.name
 
-export const list: Stage = (ctx) => {
+export const list: Stage = (ctx, _server, at) => {
   const options = ctx.request.options ?? {}
   const selection = selectionOf(options, ctx.resource)
   if (isStatus(selection)) return selection
-  const start = startOf(ctx, options)
+  const start = startOf(ctx, options, at.now)
   if (isStatus(start)) return start
-  const { objects, metadata } = readPage(ctx, start, selection)
+  const { objects, metadata } = readPage(ctx, { since: at.now, ...start }, selection)
   const { kind } = ctx.resource
   const { resource, served } = ctx
   const items = objects.map((object) => expandForClient(resource, served, object))
