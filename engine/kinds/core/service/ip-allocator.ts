@@ -3,7 +3,6 @@
  * few lookups and no list.
  *
  * Upstream: pkg/registry/core/service/ipallocator
- * Left out: ServiceCIDRs that are being deleted, and more than one CIDR per family.
  */
 import ipaddr from 'ipaddr.js'
 import type { FieldError } from '../../../api/field-error.ts'
@@ -28,8 +27,19 @@ const rangesOf = (context: KindContext): readonly string[] =>
 export const clusterFamilies = (context: KindContext): ClusterFamilies =>
   rangesOf(context).map((range) => familyOfCidr(range) as IPFamily)
 
-const rangeOf = (context: KindContext, family: IPFamily): string =>
-  rangesOf(context).find((range) => familyOfCidr(range) === family)!
+/** A ServiceCIDR without a Ready condition counts as ready. */
+const isReady = ({ metadata, status }: ServiceCIDR): boolean =>
+  !metadata.deletionTimestamp && !status?.conditions?.some(({ type, status }) => type === 'Ready' && status !== 'True')
+
+/** The CIDRs of a family that addresses can be allocated from, starting with the default one. */
+function readyRanges(context: KindContext, family: IPFamily): readonly string[] {
+  const primary = context.get<ServiceCIDR>(SERVICE_CIDRS, 'kubernetes')
+  const others = context.list<ServiceCIDR>(SERVICE_CIDRS).filter(({ metadata }) => metadata.name !== 'kubernetes')
+  return [
+    ...(!primary || isReady(primary) ? rangesOf(context) : []),
+    ...others.filter(isReady).flatMap(({ spec }) => spec?.cidrs ?? []),
+  ].filter((range) => familyOfCidr(range) === family)
+}
 
 export type Allocated<T> = { readonly value: T } | { readonly problems: readonly FieldError[] }
 
@@ -80,18 +90,23 @@ function notIn(address: string, range: string): boolean {
 const isNetworkOrBroadcast = (address: string, range: string): boolean =>
   address === addressAt(range, 0) || (!isIPv6Range(range) && address === addressAt(range, sizeOf(range) - 1))
 
-function checkRequestedIp(
-  address: string,
-  range: string,
-  context: KindContext,
-  owned: readonly string[],
-): string | undefined {
-  if (context.dryRun && notIn(address, range))
-    return `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${range}`
-  if (!context.dryRun && (notIn(address, range) || isNetworkOrBroadcast(address, range)))
+function checkRequestedIp(address: string, ranges: readonly string[], context: KindContext): string | undefined {
+  const containing = ranges.filter((range) => !notIn(address, range))
+  if (context.dryRun)
+    return containing.length > 0
+      ? undefined
+      : `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${ranges[0]}`
+  if (containing.every((range) => isNetworkOrBroadcast(address, range)))
     return 'the provided network does not match the current range'
-  const isFree = context.dryRun || owned.includes(address) || !context.get(ADDRESSES, address)
-  return isFree ? undefined : 'provided IP is already allocated'
+  return context.get(ADDRESSES, address) ? 'provided IP is already allocated' : undefined
+}
+
+function nextAddress(ranges: readonly string[], context: KindContext, owner: string): string | undefined {
+  for (const range of ranges) {
+    const address = context.dryRun ? addressAt(range, 0) : freeAddress(range, context, owner)
+    if (address) return address
+  }
+  return undefined
 }
 
 export const ownerOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`
@@ -110,12 +125,11 @@ export function allocateClusterIps(
   const addresses: string[] = []
   for (const [index, family] of ipFamilies.entries()) {
     const requested = clusterIPs[index]
-    const range = rangeOf(context, family)
-    const error = requested && checkRequestedIp(requested, range, context, owned)
+    const ranges = readyRanges(context, family)
+    const error = requested && !owned.includes(requested) && checkRequestedIp(requested, ranges, context)
     if (error)
       return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate IP ${requested}: ${error}`)] }
-    const address =
-      requested || (context.dryRun ? addressAt(range, 0) : freeAddress(range, context, `${owner} ${family}`))
+    const address = requested || nextAddress(ranges, context, `${owner} ${family}`)
     if (!address)
       return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate a serviceIP: range is full`)] }
     addresses.push(address)
