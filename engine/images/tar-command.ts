@@ -1,6 +1,5 @@
 /**
- * The `tar` command, which `kubectl cp` uses to copy files into and out of a container. Archives are binary strings
- * with one character per byte.
+ * The `tar` command, which `kubectl cp` uses to copy files into and out of a container.
  *
  * Upstream: busybox 1.36, GNU tar 1.34, POSIX ustar
  * Left out: compression other than gzip, member owners and timestamps, device files.
@@ -178,7 +177,7 @@ const formatListing = (members: readonly Member[]): string => joinLines(members.
 
 function pack(files: FileTree, tarOptions: TarOptions, directory: string): CommandResult {
   const { out: archive = '', err = '', ...ended } = create(files, tarOptions)
-  const out = tarOptions.isZipped ? binaryStringOf(gzip(bytesIn(archive))) : archive
+  const out = textOfUtf8(tarOptions.isZipped ? gzip(bytesIn(archive)) : bytesIn(archive))
   const listed = tarOptions.isVerbose ? formatListing(membersOf(archive)) : ''
   if (tarOptions.file === '-') return { ...ended, out, err: err + listed }
   const writeError = files.write(absolutePath(directory, tarOptions.file), out)

@@ -5,7 +5,7 @@
  * Upstream: POSIX ustar
  * Left out: owners and modification times.
  */
-import { utf8Bytes } from './base64.ts'
+import { textOfUtf8, utf8Bytes } from './base64.ts'
 
 const BLOCK = 512
 
@@ -27,6 +27,8 @@ const blocksFor = (size: number): number => Math.ceil(size / BLOCK) * BLOCK
 export const DIRECTORY = '5'
 const FILE = '0'
 const LONG_NAME = 'L'
+/** PAX records for the next member, which Go writes for long and non-ASCII names. */
+const EXTENDED_HEADER = 'x'
 
 export function membersOf(archive: string): readonly Member[] {
   const members: Member[] = []
@@ -38,9 +40,10 @@ export function membersOf(archive: string): readonly Member[] {
     const bytes = archive.slice(at + BLOCK, at + BLOCK + size)
     const kind = archive[at + 156]!
     if (kind === LONG_NAME) longName = bytes.replace(/\0+$/, '')
+    else if (kind === EXTENDED_HEADER) longName = /^\d+ path=([^\n]*)/m.exec(bytes)?.[1]
     else {
       members.push({
-        name: longName ?? (prefix ? `${prefix}/${name}` : name),
+        name: textOfUtf8(bytesIn(longName ?? (prefix ? `${prefix}/${name}` : name))),
         mode: octalAt(archive, at + 100, 8),
         kind,
         bytes,
@@ -62,11 +65,19 @@ const octal = (value: number, width: number): string => `${value.toString(8).pad
 
 const padded = (text: string, width: number): string => text.slice(0, width).padEnd(width, '\0')
 
-function headerOf(name: string, mode: number, size: number, kind: string): string {
+function headerBlock(name: string, mode: number, size: number, kind: string): string {
   const front = padded(name, 100) + octal(mode, 8) + octal(0, 8) + octal(0, 8) + octal(size, 12) + octal(0, 12)
   const back = `${kind}${'\0'.repeat(100)}ustar\0${'00'}${'\0'.repeat(247)}`
   const sum = bytesIn(front + ' '.repeat(8) + back).reduce((total, byte) => total + byte, 0)
   return `${front}${octal(sum, 7)} ${back}`
+}
+
+/** A long name precedes its header as a member of its own, as in GNU tar. */
+function headerOf(text: string, mode: number, size: number, kind: string): string {
+  const name = binaryStringOf(utf8Bytes(text))
+  const header = headerBlock(name, mode, size, kind)
+  if (name.length <= 100) return header
+  return headerBlock('././@LongLink', 0, name.length + 1, LONG_NAME) + padded(name, blocksFor(name.length + 1)) + header
 }
 
 /** Encodes a text file as an archive member. */

@@ -6,10 +6,19 @@
  */
 
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { textOfUtf8 } from '../../std/base64.ts'
+import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import type { JsonObject } from '../../std/json-value.ts'
-import { ARCHIVE_END, bytesIn, DIRECTORY, fileMember, folderMember, type Member, membersOf } from '../../std/ustar.ts'
+import {
+  ARCHIVE_END,
+  binaryStringOf,
+  bytesIn,
+  DIRECTORY,
+  fileMember,
+  folderMember,
+  type Member,
+  membersOf,
+} from '../../std/ustar.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { objectNames } from '../complete-values.ts'
 import { type Completion, NO_SPACE } from '../completion.ts'
@@ -83,7 +92,12 @@ function upload(invocation: Invocation, source: FileSpec, target: FileSpec): Com
   const isFolder = !isKubectlError(folder) && folder.code === 0
   const path = isFolder ? joinPath(clean, baseName(source.path)) : clean
   const archive = makeTar(session, source.path, baseName(path)) + ARCHIVE_END
-  const result = execInContainer(invocation, target, ['tar', '-xmf', '-', '-C', parentOf(path)], archive)
+  const result = execInContainer(
+    invocation,
+    target,
+    ['tar', '-xmf', '-', '-C', parentOf(path)],
+    textOfUtf8(bytesIn(archive)),
+  )
   if (isKubectlError(result)) return result
   writeStderr(session, result.err)
   return result.code ? kubectlError(`command terminated with exit code ${result.code}`) : undefined
@@ -109,7 +123,8 @@ function download(invocation: Invocation, source: FileSpec, target: FileSpec): C
   writeStdout(session, result.err)
   const isFolder = listFiles(session.client, target.path) !== undefined
   const destination = isFolder ? joinPath(target.path, baseName(path)) : target.path
-  for (const member of membersOf(result.out)) unpack(session, member, path.replace(/^\/+/, ''), destination)
+  for (const member of membersOf(binaryStringOf(utf8Bytes(result.out))))
+    unpack(session, member, path.replace(/^\/+/, ''), destination)
   return undefined
 }
 

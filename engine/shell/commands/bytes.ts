@@ -6,8 +6,13 @@ import { bytesIn } from '../../std/ustar.ts'
 
 export const BINARY_SIZE: Limit = { what: 'bytes to encode, compress, archive or checksum', max: 12_000_000 }
 
-/** Archives are binary strings with one character per byte; other text is UTF-8. */
-const isArchive = (text: string): boolean => text.includes('\0') && !/[^\0-\xff]/.test(text)
+/**
+ * Some archives, such as those of Helm and podman, are binary strings with one character per byte. They are told from
+ * UTF-8 by gzip's magic number, or by tar's block size.
+ */
+const isArchive = (text: string): boolean =>
+  text.startsWith('\x1f\x8b') ||
+  (text.startsWith('ustar', 257) && text.length % 512 === 0 && byteLength(text) % 512 !== 0)
 
 export function bytesOf(text: string): readonly number[] {
   enforce(BINARY_SIZE, text.length)
