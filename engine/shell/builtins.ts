@@ -15,7 +15,7 @@ import { umask } from './builtins/umask.ts'
 import { absolutePath, type FileFailure, isFileFailure, statFailure } from './command.ts'
 import { testArguments } from './conditionals.ts'
 import { decodeEscapes, singleQuoted, sprintf } from './format.ts'
-import type { Interpreter } from './interpreter/context.ts'
+import type { Interpreter, ShellHost } from './interpreter/context.ts'
 import { endTask } from './interpreter/exit.ts'
 import { isTerminal, printError, write } from './interpreter/pipes.ts'
 import { leaveFrame, startShell } from './interpreter/tasks.ts'
@@ -233,8 +233,12 @@ const printf: Builtin = withOptions('printf', 'v:', (work, task, [format, ...arg
   return code
 })
 
+const isMissingShell = (host: ShellHost, name: string): boolean =>
+  own(BUILTINS, name) === childShell && host.hasShell?.(name) === false
+
 /** Finds a program in the first PATH directory that has it. */
 function programPath({ host }: Interpreter, { scope }: Task, name: string): string | undefined {
+  if (isMissingShell(host, name)) return undefined
   if (!host.command(name) && own(BUILTINS, name) !== childShell) return undefined
   const candidates = (scope.variables.PATH?.value ?? '').split(':').map((at) => `${at}/${name}`)
   return candidates.find((path) => host.files.stat(path)?.kind === 'file') ?? `/usr/bin/${name}`
@@ -245,6 +249,7 @@ function kindOf(work: Interpreter, { scope }: Task, name: string): string | unde
   if (own(scope.aliases, name) !== undefined) return 'alias'
   if (/^(if|then|else|elif|fi|case|esac|for|while|until|do|done|in|function|[{}!]|\[\[)$/.test(name)) return 'keyword'
   if (own(scope.functions, name)) return 'function'
+  if (own(BUILTINS, name) === childShell) return isMissingShell(work.host, name) ? undefined : 'file'
   return own(BUILTINS, name) ? 'builtin' : work.host.command(name) && 'file'
 }
 

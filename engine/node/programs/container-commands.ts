@@ -92,6 +92,7 @@ function nslookupOf(host: NodeHost) {
 
 const CONTAINER_COMMANDS: Readonly<Record<string, CommandFactory>> = {
   ls: (host) => simpleCommand((command) => listFiles(host, command)),
+  clear: () => simpleCommand(() => ({ out: '\x1b[H\x1b[J' })),
   env: envCommand('env'),
   printenv: envCommand('printenv'),
   hostname: identityCommand(hostname),

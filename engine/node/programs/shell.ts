@@ -16,7 +16,12 @@ import {
 } from '../../images/program.ts'
 import { BUSYBOX_PATH } from '../../images/registry/image-files.ts'
 import { ERRNO_MESSAGES } from '../../images/shell-files-adapter.ts'
-import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
+import {
+  INTERACTIVE_SHELL,
+  type ShellHost,
+  type ShellInput,
+  type ShellOutput,
+} from '../../shell/interpreter/context.ts'
 import { parseInvocation } from '../../shell/invocation.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
@@ -31,11 +36,12 @@ import {
   withSyntaxError,
 } from '../../shell/state.ts'
 import type { Script } from '../../shell/syntax.ts'
-import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
+import { END_OF_INPUT, INTERRUPT, unescapeControlKeys } from '../../std/control-keys.ts'
 import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { PATH } from '../kubelet/executable.ts'
 import { commandNames, containerCommand } from './container-commands.ts'
+import { nestedShell } from './nested-shell.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 import { withProcessRoots } from './process-roots.ts'
 import { shellFiles } from './shell-files.ts'
@@ -175,7 +181,9 @@ const createShellHost = (host: NodeHost): ShellHost => ({
   files: shellFiles(host),
   now: host.now,
   draw: host.draw,
-  command: (name) => containerCommand(name, host),
+  command: (name) =>
+    name === INTERACTIVE_SHELL && host.isAtTerminal ? nestedShell(shell, host) : containerCommand(name, host),
+  hasShell: (name) => PATH.some((directory) => host.files().lstat(`${directory}/${name}`)),
   commandNames,
   kill: (pid, signal) => signalProcess(host, pid, signal as SignalName),
   interactive: false,
@@ -290,8 +298,8 @@ function onSignal(state: ShellState, signal: SignalName, host: NodeHost): readon
 
 /** Passes input to the foreground command. Ctrl-D signals EOF. */
 function onProgramInput(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
-  if (!text.endsWith(END_OF_INPUT)) return resumeShell(state, { type: 'typed', text }, host)
-  const rest = text.slice(0, -1)
+  if (!text.endsWith(END_OF_INPUT)) return resumeShell(state, { type: 'typed', text: unescapeControlKeys(text) }, host)
+  const rest = unescapeControlKeys(text.slice(0, -1))
   const [read, produced] = rest === '' ? [state, {}] : resumeShell(state, { type: 'typed', text: rest }, host)
   const [ended, output] = resumeShell(read, { type: 'endOfInput' }, host)
   return [ended, { ...output, printed: [...(produced.printed ?? []), ...(output.printed ?? [])] }]
@@ -351,10 +359,18 @@ const hostOfServer = (host: NodeHost, { argv, environment }: ProgramFrame): Node
   environment: Object.entries(environment),
 })
 
+const taskOnPort = ({ ports = {} }: ShellState, port: number): number =>
+  Number(Object.keys(ports).find((task) => ports[Number(task)]!.includes(port)) ?? MAIN_TASK)
+
 /** Routes an input to the task that listens on its port, or to the main task. */
-function taskFor({ ports = {} }: ShellState, input: ProgramInput): number {
-  if (input.type !== 'http' && input.type !== 'line') return MAIN_TASK
-  return Number(Object.keys(ports).find((task) => ports[Number(task)]!.includes(input.port)) ?? MAIN_TASK)
+const taskFor = (state: ShellState, input: ProgramInput): number =>
+  input.type === 'http' || input.type === 'line' ? taskOnPort(state, input.port) : MAIN_TASK
+
+/** The command that listens on a port, given the state of a shell process. */
+export function serverNameOn(processState: unknown, port: number): string | undefined {
+  const state = processState as ShellState
+  const frame = state.shell.tasks[taskOnPort(state, port)]?.frames.at(-1)
+  return frame?.is === 'program' ? frame.name : undefined
 }
 
 function serve(state: ShellState, id: number, server: ProgramFrame, input: ProgramInput, host: NodeHost): StepResult {

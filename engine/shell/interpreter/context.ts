@@ -9,12 +9,17 @@ import type { Script } from '../syntax.ts'
 /** The steps of one time slice. */
 export const STEP_BUDGET = 20_000
 
+/** The name under which a host provides the command for a nested interactive shell. */
+export const INTERACTIVE_SHELL = 'interactive shell'
+
 export interface ShellHost {
   readonly files: ShellFiles
   readonly now: () => Millis
   readonly draw: Draw
   readonly command: (name: string) => Command | undefined
   readonly commandNames: () => readonly string[]
+  /** Whether `bash` or `ash` is installed. If absent, both are. */
+  readonly hasShell?: (name: string) => boolean
   /** Returns a hint to print when a command is not found. */
   readonly hintFor?: (name: string) => string | undefined
   /** The "command not found" message of a shell other than bash. */

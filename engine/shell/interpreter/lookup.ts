@@ -4,11 +4,12 @@ import { putVariable, variableOf } from '../arrays.ts'
 import { BUILTINS } from '../builtins.ts'
 import { absolutePath, statFailure } from '../command.ts'
 import { isDevice } from '../devices.ts'
+import { parseInvocation } from '../invocation.ts'
 import { nested } from '../limits.ts'
 import type { Task } from '../state.ts'
 import type { Node } from '../syntax.ts'
-import type { Interpreter } from './context.ts'
-import { printError, write } from './pipes.ts'
+import { INTERACTIVE_SHELL, type Interpreter } from './context.ts'
+import { isTerminal, printError, write } from './pipes.ts'
 import { nodeFrame } from './tasks.ts'
 import { exportedVariables } from './variables.ts'
 
@@ -22,6 +23,7 @@ export function startCommand(
   const [name = '', ...rest] = argv
   const body = ignoresFunctions || isExpandingAlias(task, name) ? undefined : own(task.scope.functions, name)
   const builtin = own(BUILTINS, BUILTINS_WITH_BINARIES.has(commandName(name)) ? commandName(name) : name)
+  if (!body && isInteractiveShell(work, task, argv)) return startInteractiveShell(work, task, argv, assignments)
   if (body || builtin) assignTemporarily(task, assignments)
   if (body) return callFunction(task, name, body, rest)
   if (builtin) {
@@ -33,10 +35,28 @@ export function startCommand(
     const script = findScript(work, task, name)
     return script ? startCommand(work, task, ['sh', script, ...rest], assignments, true) : notFound(work, task, name)
   }
+  startProgram(task, commandName(name), withDeviceAsInput(task, argv), assignments)
+}
+
+type Assignments = Readonly<Record<string, string>>
+
+function startProgram(task: Task, name: string, argv: readonly string[], assignments: Assignments): void {
   const environment = { ...exportedVariables(task.scope), PWD: task.scope.directory, ...assignments }
-  const idle = { state: undefined, waits: 'start', wakeAt: 0, child: null, capture: null } as const
-  const args = withDeviceAsInput(task, argv)
-  task.frames.push({ is: 'program', name: commandName(name), argv: args, environment, ...idle, state: null })
+  const idle = { state: null, waits: 'start', wakeAt: 0, child: null, capture: null } as const
+  task.frames.push({ is: 'program', name, argv, environment, ...idle })
+}
+
+/** Whether the command is a shell that reads its commands from a TTY, on a host that can run one. */
+const isInteractiveShell = ({ host }: Interpreter, { channels }: Task, argv: readonly string[]): boolean =>
+  /(^|\/)(ba|a)?sh$/.test(argv[0] ?? '') &&
+  Object.hasOwn(BUILTINS, commandName(argv[0]!)) &&
+  isTerminal(channels[0]) &&
+  parseInvocation(argv.slice(1)).from === 'input' &&
+  host.command(INTERACTIVE_SHELL) !== undefined
+
+function startInteractiveShell(work: Interpreter, task: Task, argv: readonly string[], assignments: Assignments): void {
+  if (work.host.hasShell?.(commandName(argv[0]!))) startProgram(task, INTERACTIVE_SHELL, argv, assignments)
+  else notFound(work, task, argv[0]!)
 }
 
 const FILTERS = /^(awk|base64|cat|cut|fold|grep|head|hexdump|od|sed|strings|xxd)$/
