@@ -4,7 +4,6 @@
  *
  * Upstream: pkg/kubelet/server, staging/src/k8s.io/kubelet/pkg/cri/streaming
  */
-import type { WebSocket } from 'ws'
 import { isStatus } from '../../engine/api/status.ts'
 import type { Pod } from '../../engine/api/types.generated.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
@@ -13,7 +12,7 @@ import { act } from '../../engine/cluster/run.ts'
 import { getObject } from '../../engine/etcd/store.ts'
 import { typeIntoContainer } from '../../engine/node/session.ts'
 import type { LiveWorld } from '../live-world.ts'
-import { CHANNEL, endStream, sendOn, translateNewlines } from './channels.ts'
+import { CHANNEL, type Channels, endStream, isOn, sendOn, translateNewlines } from './channels.ts'
 import { isRunning } from './logs.ts'
 import { forwardStdin } from './stdin.ts'
 
@@ -27,7 +26,7 @@ function currentLog(live: LiveWorld, request: KubeletRequest): string {
   return isStatus(text) ? '' : text
 }
 
-export function runAttach(connection: WebSocket, request: KubeletRequest, live: LiveWorld): void {
+export function runAttach(connection: Channels, request: KubeletRequest, live: LiveWorld): void {
   const { node: machine, container: name } = request
   const container = containerIn(live, request)
   const isTerminal = container?.tty === true
@@ -42,7 +41,7 @@ export function runAttach(connection: WebSocket, request: KubeletRequest, live: 
     unsubscribe()
     endStream(connection, 0)
   }
-  if (container?.stdin && request.parameters.stdin === 'true')
+  if (container?.stdin && isOn(request.parameters.stdin))
     forwardStdin(connection, {
       isTerminal,
       endsInput: container.stdinOnce === true,
@@ -54,7 +53,6 @@ export function runAttach(connection: WebSocket, request: KubeletRequest, live: 
       echo: print,
     })
   const unsubscribe = live.listen(flush)
-  connection.on('error', () => {})
-  connection.on('close', unsubscribe)
+  connection.onClose(unsubscribe)
   flush()
 }

@@ -2,17 +2,60 @@
  * The channel protocol that multiplexes streams over one WebSocket. The first byte of each message is the channel
  * number.
  *
- * Upstream: apimachinery/pkg/util/remotecommand
+ * Upstream: apimachinery/pkg/util/remotecommand, apiserver/pkg/util/wsstream
  */
 import type { WebSocket } from 'ws'
+import { encodeText } from './bytes.ts'
 
 export const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4, close: 255 } as const
 
-export type Encoding = 'utf8' | 'latin1'
-
-export function sendOn(connection: WebSocket, channel: number, text: string, encoding: Encoding = 'utf8'): void {
-  if (text) connection.send(Buffer.concat([Buffer.from([channel]), Buffer.from(text, encoding)]))
+/** The numbered streams of one connection, over WebSocket or SPDY. */
+export interface Channels {
+  readonly protocol: string
+  readonly send: (channel: number, bytes: Buffer) => void
+  /** The data of the channel `close` is the number of a channel that the client has closed. */
+  readonly onData: (listener: (channel: number, bytes: Buffer) => void) => void
+  readonly onClose: (listener: () => void) => void
+  readonly close: () => void
 }
+
+const CLOSE_NORMAL = 1000
+
+/** The base64 subprotocols send text messages that start with the channel as a digit. */
+export function webSocketChannels(socket: WebSocket): Channels {
+  const isBase64 = socket.protocol.includes('base64')
+  socket.on('error', () => {})
+  return {
+    protocol: socket.protocol,
+    send: (channel, bytes) =>
+      socket.send(
+        isBase64
+          ? String.fromCharCode(48 + channel) + bytes.toString('base64')
+          : Buffer.concat([Buffer.from([channel]), bytes]),
+      ),
+    onData: (listener) =>
+      socket.on('message', (data: Buffer) => {
+        if (data.length === 0) return
+        if (isBase64) listener(data[0]! - 48, Buffer.from(data.subarray(1).toString(), 'base64'))
+        else listener(data[0]!, data.subarray(1))
+      }),
+    onClose: (listener) => socket.on('close', listener),
+    close: () => socket.close(CLOSE_NORMAL),
+  }
+}
+
+/** Clients limit the size of a message. */
+const CHUNK_SIZE = 32 * 1024
+
+export function sendBytes(channels: Channels, channel: number, bytes: Buffer): void {
+  for (let at = 0; at < bytes.length; at += CHUNK_SIZE) channels.send(channel, bytes.subarray(at, at + CHUNK_SIZE))
+}
+
+export const sendOn = (channels: Channels, channel: number, text: string): void =>
+  sendBytes(channels, channel, encodeText(text))
+
+/** Reads a boolean query parameter. Clients send `true`, `True` or `1`. */
+export const isOn = (value: unknown): boolean => value !== undefined && !/^(0|false)$/i.test(String(value))
 
 /** Converts line feeds to CRLF for a TTY. */
 export const translateNewlines = (text: string, isTerminal: boolean): string =>
@@ -30,17 +73,11 @@ function exitStatus(code: number) {
   }
 }
 
-const CLOSE_NORMAL = 1000
-
-/** The original protocol, which reports only failures, as plain text. */
-export const OLDEST_PROTOCOL = 'channel.k8s.io'
-
-function exitMessage({ protocol }: WebSocket, code: number): string {
-  const status = exitStatus(code)
-  return protocol === OLDEST_PROTOCOL ? (status.message ?? '') : JSON.stringify(status)
+/** Protocols before v4 report only failures, as plain text. */
+export function endWithStatus(channels: Channels, status: { readonly message?: string | undefined }): void {
+  const text = /^v[45]\./.test(channels.protocol) ? JSON.stringify(status) : (status.message ?? '')
+  sendOn(channels, CHANNEL.error, text)
+  channels.close()
 }
 
-export function endStream(connection: WebSocket, code: number): void {
-  sendOn(connection, CHANNEL.error, exitMessage(connection, code))
-  connection.close(CLOSE_NORMAL)
-}
+export const endStream = (channels: Channels, code: number): void => endWithStatus(channels, exitStatus(code))

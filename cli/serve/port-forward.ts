@@ -1,81 +1,51 @@
 /**
- * `kubectl port-forward`. Each forwarded connection has a data stream and an error stream; the data goes to the HTTP
- * server on that port in the Pod.
+ * The two port-forward protocols. Over SPDY, the client opens a data stream and an error stream for each connection.
+ * Over WebSocket channels, each port in the request has one connection, with a data channel and an error channel.
  *
- * Upstream: staging/src/k8s.io/apimachinery/pkg/util/portforward, pkg/kubelet/portforward
- * Left out: non-HTTP servers, which accept connections but send nothing.
+ * Upstream: staging/src/k8s.io/cri-streaming/pkg/streaming/portforward
  */
-
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
-import type { Duplex } from 'node:stream'
-import type { WebSocket } from 'ws'
+import { Duplex } from 'node:stream'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
-import { ROUTES } from '../../engine/cluster/api-endpoint.ts'
-import { uidOf } from '../../engine/cluster/kubelet-logs.ts'
-import { callPodServer } from '../../engine/cluster/pod-connections.ts'
-import { machineOf } from '../../engine/cluster/world.ts'
-import { isFetchFailure } from '../../engine/images/program.ts'
-import { isServing } from '../../engine/node/served-request.ts'
-import type { HttpRequest } from '../../engine/std/http.ts'
 import type { LiveWorld } from '../live-world.ts'
-import { readBytes } from './node-http.ts'
-import { createSpdySession } from './spdy.ts'
+import { type Channels, sendBytes, sendOn } from './channels.ts'
+import { connectToPod } from './pod-port.ts'
+import { serveSpdy } from './spdy.ts'
 
-interface Target {
-  readonly machine: string
-  readonly pod: string
-  readonly port: number
-}
-
-/** Pairs up raw headers, preserving their case. */
-const pairsOf = (rawHeaders: readonly string[]): HttpRequest['headers'] =>
-  rawHeaders.flatMap((name, at) => (at % 2 === 0 ? [[name, rawHeaders[at + 1]!] as const] : []))
-
-async function forwardRequest(
-  live: LiveWorld,
-  to: Target,
-  incoming: IncomingMessage,
-  outgoing: ServerResponse,
-): Promise<void> {
-  const body = await readBytes(incoming).catch(() => undefined)
-  if (!body) return void outgoing.destroy()
-  const { method = 'GET', url: path = '/', rawHeaders } = incoming
-  const [remote, local] = ['127.0.0.1:50000', `127.0.0.1:${to.port}`]
-  const request: HttpRequest = { method, path, headers: pairsOf(rawHeaders), body: body.toString(), remote, local }
-  const response = live.change((world) => callPodServer(ROUTES, world, to, request))
-  if (isFetchFailure(response)) return void outgoing.destroy()
-  const text = Buffer.from(response.body)
-  outgoing.writeHead(response.code, [...(response.headers ?? []), ['Content-Length', String(text.length)]].flat())
-  outgoing.end(text)
-}
-
-const connectionRefusedMessage = (port: number, { pod }: KubeletRequest): string =>
-  `error forwarding port ${port} to pod ${pod}, uid : failed to execute portforward in network namespace: failed to connect to localhost:${port} inside namespace, IPv4: dial tcp4 127.0.0.1:${port}: connect: connection refused IPv6 dial tcp6: address localhost: no suitable address found `
-
-export function runPortForward(connection: WebSocket, kubeletRequest: KubeletRequest, live: LiveWorld): void {
-  const [machine, pod] = [kubeletRequest.node, uidOf(live.now(), kubeletRequest)]
-  /** The error streams, by request ID. */
+export function forwardOverSpdy(socket: Duplex, request: KubeletRequest, live: LiveWorld): void {
+  /** The error streams that wait for their data stream, by request ID. */
   const errorStreams = new Map<string, Duplex>()
+  serveSpdy(socket, ({ headers, duplex: stream }) => {
+    const id = headers.get('requestid') ?? ''
+    if (headers.get('streamtype') === 'error') return void errorStreams.set(id, stream.resume())
+    const errors = errorStreams.get(id)
+    errorStreams.delete(id)
+    for (const event of ['finish', 'close']) stream.on(event, () => errors?.end())
+    const reportError = (message: string) => errors?.write(message)
+    connectToPod(live, request, { port: Number(headers.get('port')), stream, reportError })
+  })
+}
 
-  function connect(bytes: Duplex, port: number, errorStream: Duplex | undefined): void {
-    bytes.on('close', () => errorStream?.end())
-    if (isServing(machineOf(live.now(), machine), pod, port)) {
-      const to: Target = { machine, pod, port }
-      createServer((incoming, outgoing) => void forwardRequest(live, to, incoming, outgoing)).emit('connection', bytes)
-      return
-    }
-    errorStream?.end(connectionRefusedMessage(port, kubeletRequest))
-    bytes.end()
-  }
+/** The `ports` parameters, each of which may be a comma-separated list. */
+export const requestedPorts = ({ parameters }: KubeletRequest): readonly string[] =>
+  ((parameters.ports ?? []) as readonly string[]).flatMap((list) => list.split(','))
 
-  const feed = createSpdySession(
-    (bytes) => connection.send(bytes),
-    ({ headers, duplex }) => {
-      const id = headers.get('requestid') ?? ''
-      if (headers.get('streamtype') === 'error') errorStreams.set(id, duplex)
-      else connect(duplex, Number(headers.get('port')), errorStreams.get(id))
-    },
-  )
-  connection.on('message', (data: Buffer) => feed(data))
-  connection.on('error', () => {})
+export function forwardOverChannels(channels: Channels, request: KubeletRequest, live: LiveWorld): void {
+  const ports = requestedPorts(request).map(Number)
+  // Each channel starts with its port number.
+  for (const [index, port] of ports.entries())
+    for (const channel of [2 * index, 2 * index + 1]) channels.send(channel, Buffer.from([port & 255, port >> 8]))
+  const streams = ports.map((port, index) => {
+    const stream = new Duplex({
+      read: () => {},
+      write: (bytes: Buffer, _encoding, done) => done(void sendBytes(channels, 2 * index, bytes)),
+    })
+    stream.on('error', () => {}).on('finish', () => stream.destroy())
+    stream.on('close', () => streams.every(({ destroyed }) => destroyed) && channels.close())
+    connectToPod(live, request, { port, stream, reportError: (message) => sendOn(channels, 2 * index + 1, message) })
+    return stream
+  })
+  channels.onData((channel, bytes) => streams[channel / 2]?.push(bytes))
+  channels.onClose(() => {
+    for (const stream of streams) stream.destroy()
+  })
 }

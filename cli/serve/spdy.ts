@@ -127,3 +127,27 @@ export function createSpdySession(
     }
   }
 }
+
+/** Runs a session on a connection. A malformed frame closes the connection. */
+export function serveSpdy(socket: Duplex, onStream: (stream: SpdyStream) => void): void {
+  const open = new Set<Duplex>()
+  const feed = createSpdySession(
+    (bytes) => socket.writable && socket.write(bytes),
+    (stream) => {
+      open.add(stream.duplex.on('close', () => open.delete(stream.duplex)))
+      onStream(stream)
+    },
+  )
+  socket.on('data', (bytes: Buffer) => {
+    try {
+      feed(bytes)
+    } catch {
+      socket.destroy()
+    }
+  })
+  socket.on('error', () => {})
+  socket.on('end', () => socket.end())
+  socket.on('close', () => {
+    for (const stream of open) stream.destroy()
+  })
+}

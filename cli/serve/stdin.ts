@@ -1,30 +1,30 @@
-/** Forwards a client's stdin to a container: line by line with a TTY, and unbuffered otherwise. */
-import { StringDecoder } from 'node:string_decoder'
-import type { WebSocket } from 'ws'
-import { END_OF_INPUT } from '../../engine/std/control-keys.ts'
-import { CHANNEL, type Encoding } from './channels.ts'
+/** Forwards a client's stdin to a container: line by line with a TTY, and byte for byte otherwise. */
+import { END_OF_INPUT, escapeControlKeys } from '../../engine/std/control-keys.ts'
+import { createStreamDecoder } from './bytes.ts'
+import { CHANNEL, type Channels } from './channels.ts'
 import { createLineDiscipline, type TerminalCallbacks } from './line-discipline.ts'
 
 export interface StdinOptions extends TerminalCallbacks {
   readonly isTerminal: boolean
   /** Whether closing the client's stdin closes the program's. */
   readonly endsInput: boolean
-  readonly encoding?: Encoding
 }
 
-export function forwardStdin(connection: WebSocket, options: StdinOptions): void {
-  const line = createLineDiscipline(options)
-  // A multibyte character may span two messages.
-  const decoder = new StringDecoder(options.encoding ?? 'utf8')
+export function forwardStdin(channels: Channels, options: StdinOptions): void {
+  const forward = options.isTerminal
+    ? createLineDiscipline(options)
+    : (text: string) => text && options.type(escapeControlKeys(text))
+  const decoder = createStreamDecoder()
   let hasEnded = false
   const end = () => {
-    if (options.endsInput && !hasEnded) options.type(END_OF_INPUT)
+    if (hasEnded) return
     hasEnded = true
+    forward(decoder.end())
+    if (options.endsInput) options.type(END_OF_INPUT)
   }
-  connection.on('message', (data: Buffer) => {
-    const [channel, rest] = [data[0], data.subarray(1)]
-    if (channel === CHANNEL.stdin) (options.isTerminal ? line : options.type)(decoder.write(rest))
-    if (channel === CHANNEL.close && rest[0] === CHANNEL.stdin) end()
+  channels.onData((channel, bytes) => {
+    if (channel === CHANNEL.stdin) forward(decoder.write(bytes))
+    if (channel === CHANNEL.close && bytes[0] === CHANNEL.stdin) end()
   })
-  connection.on('close', end)
+  channels.onClose(end)
 }

@@ -2,7 +2,8 @@
  * Redis commands, each a pure function from the server state to a new state and a reply.
  *
  * Upstream: src/commands of redis 7.4, src/t_list.c
- * Left out: hashes, sets, streams, transactions, scripts, the conditions of EXPIRE. Blocking commands return immediately.
+ * Left out: hashes, sets, streams, transactions, scripts, the conditions of EXPIRE, most of INFO.
+ * Blocking commands return immediately.
  */
 
 import { matchesPattern } from '../../shell/pattern.ts'
@@ -164,6 +165,20 @@ const blockingPopCommand = (at: 0 | -1): Command => ({
   },
 })
 
+const incrementByCommand = (sign: bigint): Command => ({
+  minArguments: 2,
+  maxArguments: 2,
+  run: (state, [key = '', by = '']) =>
+    /^-?\d{1,19}$/.test(by)
+      ? increment(state, key, sign * BigInt(by))
+      : [state, error('ERR value is not an integer or out of range')],
+})
+
+export const REDIS_VERSION = '7.4.5'
+
+/** The fields that client libraries check when they connect. */
+const INFO = `# Server\r\nredis_version:${REDIS_VERSION}\r\nredis_mode:standalone\r\n\r\n# Persistence\r\nloading:0\r\n`
+
 const COMMANDS: Readonly<Record<string, Command>> = {
   APPEND: {
     minArguments: 2,
@@ -179,7 +194,9 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   CONFIG: { minArguments: 1, run: configure },
   DBSIZE: { minArguments: 0, maxArguments: 0, run: (state) => [state, number(Object.keys(state.values).length)] },
   DECR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, -1n) },
+  DECRBY: incrementByCommand(-1n),
   DEL: { minArguments: 1, run: deleteKeys },
+  ECHO: { minArguments: 1, maxArguments: 1, run: (state, [message = '']) => [state, text(message)] },
   EXISTS: {
     minArguments: 1,
     run: (state, keys) => [state, number(keys.filter((key) => hasOwn(state.values, key)).length)],
@@ -192,6 +209,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     run: stringCommand((state, key, value) => [state, hasOwn(state.values, key) ? text(value) : NIL]),
   },
   INCR: { minArguments: 1, maxArguments: 1, run: (state, [key = '']) => increment(state, key, 1n) },
+  INCRBY: incrementByCommand(1n),
+  INFO: { minArguments: 0, run: (state) => [state, text(INFO)] },
   KEYS: {
     minArguments: 1,
     maxArguments: 1,
@@ -226,9 +245,14 @@ const WORDS = /"([^"]*)"|'([^']*)'|(\S+)/g
 
 const quoted = (args: readonly string[]): string => args.map((word) => `'${word}' `).join('')
 
+export const splitWords = (line: string): readonly string[] =>
+  [...line.matchAll(WORDS)].map(([, double, single, plain]) => double ?? single ?? plain!)
+
 /** Parses and executes one command line. */
-export function executeCommand(state: RedisState, line: string, now: Millis = 0): CommandResult {
-  const [name = '', ...args] = [...line.matchAll(WORDS)].map(([, double, single, plain]) => double ?? single ?? plain!)
+export const executeCommand = (state: RedisState, line: string, now: Millis = 0): CommandResult =>
+  executeWords(state, splitWords(line), now)
+
+export function executeWords(state: RedisState, [name = '', ...args]: readonly string[], now: Millis): CommandResult {
   const command = own(COMMANDS, name.toUpperCase())
   if (!command) return [state, error(`ERR unknown command '${name}', with args beginning with: ${quoted(args)}`)]
   const { minArguments, maxArguments = Number.POSITIVE_INFINITY, run } = command

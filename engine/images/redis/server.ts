@@ -1,17 +1,18 @@
 /**
  * A Redis server with string and list keys, and followers that proxy to the leader. Clients use a simplified protocol
- * on top of HTTP.
+ * on top of HTTP; `kubefold serve` translates the Redis protocol to it.
  *
- * Left out: the content of dump and append-only files, periodic saves, the RESP protocol, authentication.
+ * Left out: the content of dump and append-only files, periodic saves, authentication.
  */
 
 import { absolutePath } from '../../shell/command.ts'
-import { queryOf } from '../../std/http.ts'
+import { base64OfText, textOfBase64 } from '../../std/base64.ts'
+import { type HttpRequest, type HttpResponse, queryOf } from '../../std/http.ts'
 import { reasonOf, serverFiles, switchUser } from '../entrypoint.ts'
 import { WRITE } from '../file-permissions.ts'
 import type { Program, ProgramHost, ProgramInput, ProgramOutput } from '../program.ts'
 import { httpServer, textResponse } from '../web-server.ts'
-import { executeCommand, formatRawReply, formatTtyReply, type RedisState, type Reply } from './commands.ts'
+import { executeWords, formatRawReply, formatTtyReply, type RedisState, type Reply, splitWords } from './commands.ts'
 import { DEFAULT_SETTINGS, parseSettings, type Settings } from './settings.ts'
 
 type Step = readonly [RedisState, ProgramOutput]
@@ -88,21 +89,43 @@ function start(host: ProgramHost): Step {
   ]
 }
 
-/** Commands arrive as `/?c=SET%20key%20value`. The parameter `t` requests the TTY format. */
+const encodeReply = (reply: Reply): string =>
+  JSON.stringify(reply.is === 'number' ? { ...reply, number: String(reply.number) } : reply)
+
+/** The body of `POST /command`. */
+export const encodeCommand = (words: readonly string[]): string => words.map(base64OfText).join(' ')
+
+/** Reads the response to `POST /command`. */
+export function decodeReply({ code, body }: HttpResponse): Reply {
+  if (code !== 200) return { is: 'error', text: body.trim() }
+  const reply = JSON.parse(body) as Reply
+  return reply.is === 'number' ? { ...reply, number: BigInt(reply.number) } : reply
+}
+
+/**
+ * Commands arrive as `/?c=SET%20key%20value`, where the parameter `t` requests the TTY format, or in the body of
+ * `POST /command`, which can hold any bytes.
+ */
+function commandOf(request: HttpRequest): readonly [readonly string[], (reply: Reply) => string] {
+  if (request.path === '/command') return [request.body.split(' ').map(textOfBase64), encodeReply]
+  const query = queryOf(request)
+  const format = query.has('t') ? formatTtyReply : formatRawReply
+  return [splitWords(query.get('c') ?? 'PING'), (reply) => `${format(reply)}\n`]
+}
+
 function step(state: RedisState | undefined, input: ProgramInput, host: ProgramHost): Step {
   if (!state) return start(host)
   if (input.type === 'signal')
     return [state, { stdout: '1:signal-handler Received SIGTERM scheduling shutdown...\n', exit: 0 }]
   if (input.type !== 'http') return [state, {}]
-  const query = queryOf(input.request)
-  const line = query.get('c') ?? 'PING'
-  const respond = (reply: Reply) => textResponse(`${(query.has('t') ? formatTtyReply : formatRawReply)(reply)}\n`)
-  const saving = /^"?(bg)?save"?$/i.exec(line.trim())
+  const [words, format] = commandOf(input.request)
+  const respond = (reply: Reply) => textResponse(format(reply))
+  const saving = /^(bg)?save$/i.exec(words.join(' '))
   if (saving) {
     const [reply, output] = save(state, host, saving[1] !== undefined)
     return [state, { ...output, response: respond(reply) }]
   }
-  const [next, reply] = executeCommand(state, line, host.now())
+  const [next, reply] = executeWords(state, words, host.now())
   return [next, { response: respond(reply) }]
 }
 

@@ -1,0 +1,109 @@
+/**
+ * Connects a forwarded TCP connection to the server on a port of a Pod. Modelled programs speak HTTP or the Redis
+ * protocol.
+ *
+ * Left out: TLS, and the wire protocols of other databases and brokers. The client gets an error that says so.
+ */
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import type { Duplex } from 'node:stream'
+import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
+import { ROUTES } from '../../engine/cluster/api-endpoint.ts'
+import { uidOf } from '../../engine/cluster/kubelet-logs.ts'
+import { callPodServer } from '../../engine/cluster/pod-connections.ts'
+import { machineOf } from '../../engine/cluster/world.ts'
+import { isFetchFailure } from '../../engine/images/program.ts'
+import { decodeReply, encodeCommand } from '../../engine/images/redis/server.ts'
+import { recordIn } from '../../engine/node/kubelet/compact-pod.ts'
+import { listenerOn } from '../../engine/node/kubelet/local-request.ts'
+import { serverNameOn } from '../../engine/node/programs/shell.ts'
+import type { HttpRequest, HttpResponse } from '../../engine/std/http.ts'
+import type { LiveWorld } from '../live-world.ts'
+import { decodeText, encodeText } from './bytes.ts'
+import { readBytes } from './node-http.ts'
+import { serveRedis } from './redis-protocol.ts'
+
+/** Returns undefined if the server is gone. */
+type Call = (request: Omit<HttpRequest, 'remote' | 'local'>) => HttpResponse | undefined
+
+/** Pairs up raw headers, preserving their case. */
+const pairsOf = (rawHeaders: readonly string[]): HttpRequest['headers'] =>
+  rawHeaders.flatMap((name, at) => (at % 2 === 0 ? [[name, rawHeaders[at + 1]!] as const] : []))
+
+async function forwardRequest(call: Call, incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
+  const body = await readBytes(incoming)
+  const { method = 'GET', url: path = '/', rawHeaders } = incoming
+  const response = body && call({ method, path, headers: pairsOf(rawHeaders), body: decodeText(body) })
+  if (!response) return void outgoing.destroy()
+  const bytes = encodeText(response.body)
+  outgoing.writeHead(response.code, [...(response.headers ?? []), ['Content-Length', String(bytes.length)]].flat())
+  outgoing.end(bytes)
+}
+
+function serveHttp(stream: Duplex, call: Call): void {
+  const server = createServer((incoming, outgoing) =>
+    forwardRequest(call, incoming, outgoing).catch(() => outgoing.destroy()),
+  )
+  // Clients such as nc close their half of the connection before they read the response.
+  Object.assign(server, { httpAllowHalfOpen: true }).emit('connection', stream)
+}
+
+/** The name of the program that listens on the port. */
+function programOn(live: LiveWorld, { node }: KubeletRequest, pod: string, port: number): string | undefined {
+  const record = recordIn(machineOf(live.now(), node), pod)
+  const listener = record && listenerOn(record, port)
+  return listener?.program === 'shell' ? (serverNameOn(listener.state, port) ?? 'sh') : listener?.program
+}
+
+const REDIS = /^(redis|valkey)/
+const OTHER_PROTOCOLS = /^(postgres|mysql|mariadb|mongo|memcached|rabbitmq|zookeeper)/
+/** Their clients send nothing before the server's greeting. */
+const GREETS_FIRST = /^(mysql|mariadb)/
+/** A port check disconnects within this time, and gets no error. */
+const GREETING_WAIT_MS = 1000
+const TLS_HANDSHAKE = 0x16
+
+const connectionRefused = (port: number): string =>
+  `failed to execute portforward in network namespace: failed to connect to localhost:${port} inside namespace, IPv4: dial tcp4 127.0.0.1:${port}: connect: connection refused IPv6 dial tcp6: address localhost: no suitable address found `
+
+const notModelled = (protocol: string): string =>
+  `kubefold does not model ${protocol}. A forwarded port carries plain HTTP and the Redis protocol; run other clients in the Pod with kubectl exec`
+
+export interface ForwardedConnection {
+  readonly port: number
+  readonly stream: Duplex
+  /** Writes to the connection's error stream. */
+  readonly reportError: (message: string) => void
+}
+
+export function connectToPod(live: LiveWorld, request: KubeletRequest, connection: ForwardedConnection): void {
+  const { port, stream } = connection
+  const pod = uidOf(live.now(), request)
+  const fail = (reason: string): void => {
+    if (!stream.writable) return
+    connection.reportError(`error forwarding port ${port} to pod ${request.pod}, uid : ${reason}`)
+    stream.resume().end()
+  }
+  const call: Call = (message) => {
+    const addressed = { ...message, remote: '127.0.0.1:50000', local: `127.0.0.1:${port}` }
+    const to = { machine: request.node, pod, port }
+    const response = live.change((world) => callPodServer(ROUTES, world, to, addressed))
+    return isFetchFailure(response) ? undefined : response
+  }
+  const program = programOn(live, request, pod, port)
+  if (program === undefined) return fail(connectionRefused(port))
+  if (REDIS.test(program))
+    return serveRedis(stream, (words) => {
+      const response = call({ method: 'POST', path: '/command', headers: [], body: encodeCommand(words) })
+      return response && decodeReply(response)
+    })
+  const failProtocol = () => fail(notModelled(`the wire protocol of ${program}`))
+  if (GREETS_FIRST.test(program)) setTimeout(failProtocol, GREETING_WAIT_MS).unref()
+  const endUnused = () => stream.end()
+  stream.once('end', endUnused).once('data', (first: Buffer) => {
+    if (OTHER_PROTOCOLS.test(program)) return failProtocol()
+    if (first[0] === TLS_HANDSHAKE) return fail(notModelled('TLS in Pods'))
+    stream.off('end', endUnused).pause().unshift(first)
+    serveHttp(stream, call)
+    stream.resume()
+  })
+}
