@@ -1,4 +1,4 @@
-/** Applies the flags of kube-apiserver to a new cluster: admission plugins, the Service CIDR and AlwaysAllow. */
+/** Applies the flags of kube-apiserver to a cluster: admission plugins, the Service CIDR and AlwaysAllow. */
 import type { Draft } from '../../engine/api/object.ts'
 import { isFailure } from '../../engine/api/status.ts'
 import type { Service } from '../../engine/api/types.generated.ts'
@@ -38,27 +38,36 @@ function moveKubernetesService(world: World, clusterIP: string): World {
 }
 
 /** Other Services that exist already, such as kube-dns, keep their addresses. */
-function withServiceCidr(world: World, cidr: string): World {
+export function withServiceCidr(world: World, cidr: string): World {
+  if (world.controlPlane || !getObject(storeOf(world), 'services', 'default/kubernetes'))
+    throw new UsageError('KUBEFOLD_ENVTEST: this preset has its own kube-apiserver. Use --nodes instead of --preset')
   const withRange = withBootstrapObjects(world.server, SERVICE_CIDRS, atOf(world), cidr)
   return moveKubernetesService({ ...world, server: withRange }, nth(parseCidr(cidr), 1))
 }
 
 const RBAC = 'rbac.authorization.k8s.io'
+const BINDING = 'kubefold:always-allow'
 
 /** Upstream turns off anonymous requests in this mode, so only authenticated users are bound. */
 const ALWAYS_ALLOW: Draft = {
   apiVersion: `${RBAC}/v1`,
   kind: 'ClusterRoleBinding',
-  metadata: { name: 'kubefold:always-allow' },
+  metadata: { name: BINDING },
   roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: 'cluster-admin' },
   subjects: [{ apiGroup: RBAC, kind: 'Group', name: 'system:authenticated' }],
 }
 
-export function withApiServerFlags(initial: World, flags: ApiServerFlags): World {
-  if (initial.controlPlane || !getObject(storeOf(initial), 'services', 'default/kubernetes'))
-    throw new UsageError('KUBEFOLD_ENVTEST: this preset has its own kube-apiserver. Use --nodes instead of --preset')
-  let world = withServiceCidr(initial, flags.serviceCidr)
-  if (flags.isAlwaysAllow)
-    world = write(world, { verb: 'create', resource: `clusterrolebindings.${RBAC}`, body: ALWAYS_ALLOW })
-  return { ...world, server: { ...world.server, isGuarded: true, admissionPlugins: flags.admissionPlugins } }
+function withAlwaysAllow(world: World, isOn: boolean): World {
+  const resource = `clusterrolebindings.${RBAC}`
+  if (isOn === (getObject(storeOf(world), resource, BINDING) !== undefined)) return world
+  return write(
+    world,
+    isOn ? { verb: 'create', resource, body: ALWAYS_ALLOW } : { verb: 'delete', resource, name: BINDING },
+  )
+}
+
+/** Applies the authorization mode and the admission plugins. */
+export function withAccessFlags(initial: World, { isAlwaysAllow, admissionPlugins }: ApiServerFlags): World {
+  const world = withAlwaysAllow(initial, isAlwaysAllow)
+  return { ...world, server: { ...world.server, isGuarded: true, admissionPlugins } }
 }

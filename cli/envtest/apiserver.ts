@@ -7,15 +7,20 @@ import type { World } from '../../engine/cluster/world.ts'
 import { parseFlags, UsageError } from '../command.ts'
 import { loadInstalledDescriptions } from '../descriptions.ts'
 import { CLUSTER_FLAGS, initialWorld } from '../serve/initial-world.ts'
-import { type Server, startServer } from '../serve/server.ts'
+import { startServer } from '../serve/server.ts'
 import { readTokenFile } from '../serve/token-file.ts'
 import { certificatesFor } from './apiserver-certificates.ts'
 import { parseApiServerFlags } from './apiserver-flags.ts'
-import { withApiServerFlags } from './apiserver-settings.ts'
+import { withAccessFlags, withServiceCidr } from './apiserver-settings.ts'
+import type { Stop } from './etcd.ts'
+import { openStorage } from './storage.ts'
 
 const TOKEN_NOTE =
   'kubefold signs ServiceAccount tokens with a simulated key, and ignores --service-account-issuer, ' +
   '--service-account-key-file and --service-account-signing-key-file'
+
+const RESUME_NOTE =
+  'kubefold resumes the cluster in etcd, which keeps its nodes, its controllers and its --service-cluster-ip-range'
 
 async function worldOfEnvironment(): Promise<World> {
   const argv = (process.env.KUBEFOLD_ENVTEST?.trim() || '--api-only').split(/\s+/)
@@ -30,17 +35,24 @@ async function worldOfEnvironment(): Promise<World> {
 const ignoredWarning = (ignored: readonly string[]): string =>
   `kubefold does not model these flags of kube-apiserver and ignores them: ${ignored.join(', ').replace(/[^ -~]/g, '?')}`
 
-export async function startApiServer(argv: readonly string[]): Promise<Server> {
+export async function startApiServer(argv: readonly string[]): Promise<Stop> {
   loadInstalledDescriptions()
   const flags = parseApiServerFlags(argv)
   const tokenFile = flags.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
   const certificates = await certificatesFor(flags)
-  const world = withApiServerFlags(await worldOfEnvironment(), flags)
+  const etcd = flags.text('etcd-servers')
+  const storage = etcd ? await openStorage(etcd) : undefined
+  if (storage?.world) console.error(RESUME_NOTE)
+  const world = withAccessFlags(storage?.world ?? withServiceCidr(await worldOfEnvironment(), flags.serviceCidr), flags)
+  const ignored = etcd && !storage ? [...flags.ignored, `--etcd-servers=${etcd}`] : flags.ignored
   // envtest discards this output by default, but client-go logs a Warning header.
-  const unsentWarnings = flags.ignored.length > 0 ? [ignoredWarning(flags.ignored)] : []
+  const unsentWarnings = ignored.length > 0 ? [ignoredWarning(ignored)] : []
   for (const warning of [...unsentWarnings, TOKEN_NOTE]) console.error(warning)
   const server = await startServer(world, { port: flags.port, certificates, tokens, unsentWarnings })
   console.error(`kubefold is serving at ${server.url}`)
-  return server
+  return async () => {
+    await server.close()
+    await storage?.save(server.live.now())
+  }
 }

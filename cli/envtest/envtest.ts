@@ -1,10 +1,12 @@
 /** `kubefold envtest`: writes the folder for KUBEBUILDER_ASSETS, and runs the programs that its executables stand for. */
+import { once } from 'node:events'
 import { realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from '../command.ts'
 import { defaultAssetsFolder, writeAssets } from './assets.ts'
+import type { Stop } from './etcd.ts'
 
-type Start = (argv: readonly string[]) => Promise<unknown>
+type Start = (argv: readonly string[]) => Promise<Stop>
 
 /** Loaded on demand, because etcd does not need the engine. */
 const PROGRAMS: ReadonlyMap<string, () => Promise<Start>> = new Map([
@@ -12,13 +14,15 @@ const PROGRAMS: ReadonlyMap<string, () => Promise<Start>> = new Map([
   ['kube-apiserver', async () => (await import('./apiserver.ts')).startApiServer],
 ])
 
-/** The program runs until a signal arrives. It has nothing to save, so it exits at once. */
+/** Runs a program until a signal arrives. */
 async function runProgram(name: string, argv: readonly string[]): Promise<number> {
   const load = PROGRAMS.get(name)
   if (!load) throw new UsageError(`unexpected argument "${name}". kubefold simulates one version of Kubernetes`)
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(EXIT.ok))
-  await (await load())(argv)
-  return EXIT.ok
+  const signalled = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
+  const stop = await (await load())(argv)
+  await signalled
+  await stop()
+  return process.exit(EXIT.ok)
 }
 
 function run(args: ParsedArgs): Promise<number> | number {

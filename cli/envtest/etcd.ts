@@ -1,12 +1,19 @@
 /**
- * The stand-in for etcd, which only answers envtest's health check.
+ * The stand-in for etcd. It answers envtest's health check, and keeps the cluster in its data directory while the API
+ * server is stopped.
  *
- * Left out: the etcd API and the data directory. The API server keeps the cluster in memory.
+ * Left out: the etcd API.
  */
 import { once } from 'node:events'
-import { createServer } from 'node:http'
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { createServer, type IncomingMessage } from 'node:http'
+import { dirname, resolve } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { commandFlags } from '../../engine/std/command-flags.ts'
 import { UsageError } from '../command.ts'
+
+/** Stops a program that has started. */
+export type Stop = () => Promise<void>
 
 /** What envtest passes by default. The others are named in a warning. */
 const EXPECTED_FLAGS = ['listen-client-urls', 'advertise-client-urls', 'listen-peer-urls', 'data-dir']
@@ -17,28 +24,46 @@ const HEALTH: ReadonlyMap<string, string> = new Map([
   ['/readyz', 'ok\n'],
 ])
 
+/** PUT stores a saved world, and GET returns it. */
+export const WORLD_PATH = '/kubefold/world'
+
 const NO_API = "kubefold's stand-in for etcd has no etcd API. Read and write objects through the API server.\n"
 
-function clientPort(urls: string): number {
+/** The port of the first URL in a list, if that is plain HTTP on this machine. */
+export function localPortOf(urls: string): number | undefined {
   const port = /^http:\/\/(?:127\.0\.0\.1|localhost|0\.0\.0\.0):(\d+)\/?(?:,|$)/.exec(urls)?.[1]
-  if (port === undefined) throw new UsageError(`--listen-client-urls must be http://127.0.0.1:PORT, not "${urls}"`)
-  return Number(port)
+  return port === undefined ? undefined : Number(port)
 }
 
-export async function startEtcd(argv: readonly string[]): Promise<void> {
+async function answer(request: IncomingMessage, file: string): Promise<readonly [code: number, body: string]> {
+  const path = request.url!.replace(/\?.*/s, '')
+  if (path !== WORLD_PATH) return HEALTH.has(path) ? [200, HEALTH.get(path)!] : [501, NO_API]
+  if (request.method !== 'PUT') return existsSync(file) ? [200, readFileSync(file, 'utf8')] : [204, '']
+  const saved = await text(request)
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(`${file}.tmp`, saved, { mode: 0o600 })
+  renameSync(`${file}.tmp`, file)
+  return [204, '']
+}
+
+export async function startEtcd(argv: readonly string[]): Promise<Stop> {
   const flags = commandFlags(argv)
-  const urls = flags.findLast(({ name }) => name === 'listen-client-urls')?.value ?? 'http://localhost:2379'
-  const port = clientPort(urls)
+  const flag = (wanted: string): string | undefined => flags.findLast(({ name }) => name === wanted)?.value
+  const urls = flag('listen-client-urls') ?? 'http://localhost:2379'
+  const port = localPortOf(urls)
+  if (port === undefined) throw new UsageError(`--listen-client-urls must be http://127.0.0.1:PORT, not "${urls}"`)
+  const file = resolve(flag('data-dir') ?? 'default.etcd', 'kubefold-world.json')
   const ignored = flags.filter(({ name }) => !EXPECTED_FLAGS.includes(name)).map(({ name }) => `--${name}`)
   if (ignored.length > 0)
     console.error(`kubefold does not model these flags of etcd and ignores them: ${ignored.join(', ')}`)
-  const server = createServer(({ url = '' }, response) => {
-    const health = HEALTH.get(url.replace(/\?.*/s, ''))
-    response.writeHead(health ? 200 : 501).end(health ?? NO_API)
+  const server = createServer(async (request, response) => {
+    const [code, body] = await answer(request, file).catch((error: Error) => [500, error.message] as const)
+    response.writeHead(code).end(body)
   })
   try {
     await once(server.listen(port, '127.0.0.1'), 'listening')
   } catch (error) {
     throw new UsageError(`cannot listen on --listen-client-urls ${urls}: ${(error as Error).message}`)
   }
+  return async () => void server.close()
 }

@@ -1,12 +1,13 @@
 /** The `--help` of the two executables. envtest passes some flags only if a line of this text starts with them. */
 
-export const ETCD_HELP = `This is kubefold's stand-in for etcd. It answers health checks and stores nothing:
-kubefold's kube-apiserver keeps the cluster in memory.
+export const ETCD_HELP = `This is kubefold's stand-in for etcd. It has no etcd API. These flags take effect:
 
-  --listen-client-urls URL   Where to answer /health.`
+  --listen-client-urls URL   Where to answer /health.
+  --data-dir DIR             Where to keep the cluster while kube-apiserver is stopped.`
 
 export const API_SERVER_HELP = `This is kubefold's stand-in for kube-apiserver. These flags take effect:
 
+  --etcd-servers URL
   --secure-port N
   --bind-address 127.0.0.1
   --cert-dir DIR
