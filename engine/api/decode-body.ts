@@ -212,15 +212,29 @@ function parse(body: Body, expected: ExpectedKind): Parsed | { readonly problem:
 }
 
 /** The error for a patch that changes the kind. */
-export function kindChange(value: unknown, expected: ExpectedKind): string | undefined {
+export function kindChange(value: unknown, expected: ExpectedKind, text: () => string): string | undefined {
   const typeMeta = typeMetaOf(value, expected)
   if ('problem' in typeMeta) return typeMeta.problem
+  if (expected.custom) return (value as Partial<TypeMeta>).kind ? undefined : missingTypeMetaError({}, expected, text())
   const { apiVersion, kind } = typeMeta
+  if (kind === expected.kind && apiVersion === joinGroupVersion(expected.group, expected.version)) return undefined
   if (kind === expected.kind && splitGroupVersion(apiVersion)[1] === expected.group && kindOfObject(apiVersion, kind))
     return undefined
   const known = kindOfObject(apiVersion, kind) || isRegistered(typeMeta)
   if (!known) return notRegistered(typeMeta)
   return `converting (${own(COMMON_KINDS, kind) ?? goNameOf(typeMeta)}) to (${internalName(expected)}): unknown conversion`
+}
+
+/** The error for the body of a DELETE request that is not DeleteOptions. Any API version is accepted. */
+export function deleteOptionsTypeError(value: unknown): string | undefined {
+  const typeMeta = typeMetaOf(value, {
+    group: 'meta.k8s.io',
+    version: 'v1',
+    kind: 'DeleteOptions',
+    type: 'meta.v1.DeleteOptions',
+  })
+  if ('problem' in typeMeta) return typeMeta.problem
+  return typeMeta.kind === 'DeleteOptions' ? undefined : notRegistered(typeMeta)
 }
 
 type Metadata = { readonly managedFields?: unknown } | null

@@ -99,7 +99,7 @@ const addValue =
     addTo(container, key, value)
 
 function applyReplace(document: Json, { path, value = null }: Operation): PatchResult {
-  if (path === '') return value
+  if (path === '') return isMap(value) || Array.isArray(value) ? value : undefined
   return changed(document, path, (container, key) => replaceIn(container, key, value))
 }
 

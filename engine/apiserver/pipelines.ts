@@ -11,6 +11,7 @@ import type { ApiServer, ServerContext } from './server.ts'
 import { admit, admitValidating } from './stages/admit.ts'
 import { apply } from './stages/apply.ts'
 import { authorize } from './stages/authorize.ts'
+import { checkSize as checkStoredSize } from './stages/check-size.ts'
 import { checkUid, checkVersion } from './stages/check-version.ts'
 import { cachePerBody } from './stages/create-cache.ts'
 import { decode as decodeStrictly } from './stages/decode.ts'
@@ -44,6 +45,7 @@ const unlessTrusted =
     (ctx.request.trusted ? otherwise : stage)(ctx, server, at)
 
 const checkOptions = unlessTrusted(checkAllOptions)
+const checkSize = unlessTrusted(checkStoredSize)
 const decode = unlessTrusted(decodeStrictly, decodeTrusted)
 const dropDisabled = unlessTrusted(dropDisabledFields)
 const warnOnJobOrphans = unlessTrusted(addOrphanWarning)
@@ -51,7 +53,7 @@ const validateCreate = unlessTrusted(validateNew)
 const validateUpdate = unlessTrusted(validateChanged)
 
 /** Assigns the name and uid, validates and stores. */
-const CREATE_STAGES: Pipeline = [assignIdentity, validateCreate, admitValidating, insert, respondCreated]
+const CREATE_STAGES: Pipeline = [assignIdentity, validateCreate, admitValidating, checkSize, insert, respondCreated]
 
 /** Decodes, defaults and mutates the request body. */
 const PREPARE_STAGES: Pipeline = [
@@ -77,6 +79,7 @@ export const UPDATE_STAGES: Pipeline = [
   prepareUpdate,
   validateUpdate,
   admitValidating,
+  checkSize,
   replace,
   respondWithObject,
 ]

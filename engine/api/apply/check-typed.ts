@@ -90,8 +90,9 @@ function itemName(shape: KeyedShape | SetShape, item: Json): string | undefined 
 function itemKeyError({ keys, defaults }: KeyedShape, item: Json): string | undefined {
   if (item === null) return 'may not have a null element'
   if (!isMap(item)) return 'may not have non-map elements'
-  const missing = keys.find((key) => own(item, key) === undefined && own(defaults, key) === undefined)
-  return missing && `has an element that omits key field "${missing}" (and doesn't have default value)`
+  if (keys.some((key) => own(item, key) !== undefined || own(defaults, key) !== undefined)) return undefined
+  const names = keys.map((key) => `"${key}"`).join(' ')
+  return `has an element that omits all key fields [${names}] (and doesn't have default values for any key fields)`
 }
 
 function validateList(list: readonly Json[], shape: KeyedShape | SetShape, path: string): readonly string[] {

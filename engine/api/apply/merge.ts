@@ -7,7 +7,16 @@
 import { own, setOwn } from '../../std/own.ts'
 import { configuredSet } from './compare.ts'
 import { difference, type FieldSet, intersection, isMember, LEAF, setFrom, union } from './field-set.ts'
-import { fieldOf, isAtomic, itemElement, type Json, type JsonMap, type Shape, valueElement } from './shape.ts'
+import {
+  fieldOf,
+  isAtomic,
+  isEmptyMap,
+  itemElement,
+  type Json,
+  type JsonMap,
+  type Shape,
+  valueElement,
+} from './shape.ts'
 
 type List = readonly Json[]
 
@@ -59,9 +68,11 @@ function mergeLists(live: List, config: List, shape: Shape): List {
 const mergedItem = (live: Json, config: Json, shape: Shape): Json =>
   shape.is === 'keyed' ? mergeConfiguration(live, config, shape.item) : config
 
+/** A null does not clear a map or list whose items are merged one by one. */
 export function mergeConfiguration(live: Json, config: Json, shape: Shape): Json {
-  if (isAtomic(config, shape) || config === null || live === undefined || live === null || isAtomic(live, shape))
-    return config
+  if (live === undefined || live === null || isAtomic(live, shape)) return config
+  if (config === null) return isEmptyMap(live as object) ? null : live
+  if (isAtomic(config, shape)) return config
   if (Array.isArray(live)) return mergeLists(live, config as List, shape)
   return mergeMaps(live as JsonMap, config as JsonMap, shape)
 }

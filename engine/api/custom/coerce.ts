@@ -5,14 +5,17 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go
  * (unstructuredSchemaCoercer)
  */
+
 import { type Duplicates, withPlainNumbers } from '../../std/json.ts'
 import { type Decoded, decode, type FieldValidation } from '../decode.ts'
 import type { Draft } from '../object.ts'
 import type { CustomKind } from '../schema.ts'
+import { invalid } from '../validate/field-errors.ts'
 import { withSchemaDefaults } from './defaulting.ts'
 import { pruneUnknownFields } from './prune.ts'
 import {
   fieldSchema,
+  forEachChild,
   isJsonMap,
   isResource,
   itemSchema,
@@ -68,6 +71,21 @@ function withInnerMetadata(value: unknown, schema: Schema, { place: path, onErro
   return metadata === undefined ? inside : { ...inside, metadata }
 }
 
+/** The first embedded resource whose apiVersion, kind or metadata cannot be decoded. */
+function embeddedTypeError(value: unknown, schema: Schema, path: string): string | undefined {
+  if (path !== '' && isResource(schema) && isJsonMap(value)) {
+    const name = ['apiVersion', 'kind'].find((key) => value[key] !== undefined && typeof value[key] !== 'string')
+    const detail = name ? 'must be a string' : readMetadata(value, '').error
+    const field = name ?? 'metadata'
+    if (detail) return `${path}.${field}: ${invalid(field, value[field], detail).message}`
+  }
+  let found: string | undefined
+  forEachChild(value, schema, path, (inner, childSchema, childPath) => {
+    found ??= embeddedTypeError(inner, childSchema, childPath)
+  })
+  return found
+}
+
 /** Prunes and defaults an object, and reports each pruned field. */
 export function coerceToSchema(object: JsonMap, schema: Schema, report: (text: string) => void = () => {}): JsonMap {
   const prunedObject = pruneUnknownFields(object, schema, (path) => report(unknownField(path)))
@@ -78,7 +96,7 @@ export function coerceToSchema(object: JsonMap, schema: Schema, report: (text: s
 export function readCustom(value: unknown, kind: CustomKind, mode: FieldValidation, duplicates?: Duplicates): Decoded {
   const duplicateErrors = duplicates ? duplicatesIn(value, duplicates, '') : []
   const draft = withPlainNumbers(value) as Draft
-  const { metadata = {}, unknown, error } = readMetadata(draft, '')
+  const { metadata = {}, unknown, error = embeddedTypeError(draft, schemaOf(kind), '') } = readMetadata(draft, '')
   if (error !== undefined) return { object: draft, strictErrors: [], error }
   const unknownErrors: string[] = []
   const object = coerceToSchema({ ...draft, metadata }, schemaOf(kind), (text) => unknownErrors.push(text))

@@ -21,6 +21,10 @@ function nameOf(item: unknown, schema: Schema): unknown {
 
 /** Only the second occurrence is reported. */
 function findDuplicates(list: readonly unknown[], schema: Schema, path: string): readonly FieldError[] {
+  const scalar =
+    schema['x-kubernetes-list-type'] === 'map' ? list.findIndex((item) => item !== null && !isJsonMap(item)) : -1
+  if (scalar >= 0)
+    return [invalid(`${path}[${scalar}]`, list[scalar], 'must be an object for an array of list-type map')]
   const counts = new Map<string, number>()
   return list.flatMap((item, index) => {
     const name = nameOf(item, schema)
@@ -56,6 +60,8 @@ function validateKind(kind: unknown, field: string): readonly FieldError[] {
 
 function validateApiVersion(apiVersion: unknown, field: string): readonly FieldError[] {
   if (apiVersion === undefined) return [required(field)]
+  if (String(apiVersion).split('/').length > 2)
+    return [invalid(field, apiVersion, `unexpected GroupVersion string: ${apiVersion}`)]
   return apiVersion === '' ? [invalid(field, apiVersion, 'must not be empty')] : []
 }
 

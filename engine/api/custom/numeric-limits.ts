@@ -13,10 +13,16 @@ import type { Schema } from './structural.ts'
 type JsonNumber = number | LargeInteger
 
 function isOfFormat(value: JsonNumber, { type, format }: Schema): boolean {
-  if (type !== 'integer' || (format !== 'int32' && format !== 'int64')) return true
+  if (type !== 'integer') return format !== 'float' || Number.isFinite(Math.fround(Number(value)))
   const integer = exactInteger(value)
-  return integer !== undefined && (format === 'int64' ? isInt64(integer) : BigInt.asIntN(32, integer) === integer)
+  return integer !== undefined && (format === 'int32' ? BigInt.asIntN(32, integer) === integer : isInt64(integer))
 }
+
+/** An integer is compared with the integer part of a limit. */
+const limitFor = (value: JsonNumber, limit: number | undefined, schema: Schema): number | undefined =>
+  limit !== undefined && isGoInteger(value) && isOfFormat(limit, schema) ? Math.trunc(limit) : limit
+
+const RELATIVE_TOLERANCE = 1e-9
 
 /** Comparing a bigint with a number is exact. */
 const exact = (value: JsonNumber): number | bigint => (typeof value === 'number' ? value : BigInt(value))
@@ -24,7 +30,9 @@ const exact = (value: JsonNumber): number | bigint => (typeof value === 'number'
 function isMultiple(value: JsonNumber, factor: number): boolean {
   const [dividend, divisor] = [exactInteger(value), exactInteger(factor)]
   if (isGoInteger(value) && dividend !== undefined && divisor !== undefined) return dividend % divisor === 0n
-  return Number.isSafeInteger(Number(value) / factor)
+  const quotient = factor < 1 ? (1 / factor) * Number(value) : Number(value) / factor
+  const whole = Math.trunc(quotient)
+  return Number.isSafeInteger(whole) && Math.abs(quotient - whole) <= RELATIVE_TOLERANCE * (quotient + Math.abs(whole))
 }
 
 /** The exponent from which Go prints floats in scientific notation. */
@@ -45,7 +53,8 @@ function checkMultipleOf(value: JsonNumber, factor: number, schema: Schema, path
 }
 
 function checkBounds(value: JsonNumber, schema: Schema): string | undefined {
-  const { maximum, minimum, exclusiveMaximum, exclusiveMinimum } = schema
+  const { exclusiveMaximum, exclusiveMinimum } = schema
+  const [maximum, minimum] = [limitFor(value, schema.maximum, schema), limitFor(value, schema.minimum, schema)]
   if (maximum !== undefined && (exclusiveMaximum ? exact(value) >= maximum : exact(value) > maximum))
     return `should be less than ${exclusiveMaximum ? '' : 'or equal to '}${textOf(maximum, value, schema)}`
   if (minimum !== undefined && (exclusiveMinimum ? exact(value) <= minimum : exact(value) < minimum))
@@ -55,11 +64,14 @@ function checkBounds(value: JsonNumber, schema: Schema): string | undefined {
 
 export function validateNumber(value: JsonNumber, schema: Schema, path: string): readonly FieldError[] {
   const { multipleOf, minimum, maximum, type, format } = schema
+  const formatText =
+    format === 'int32' || format === 'int64' || format === 'float' ? `with format ${format}` : '(default format)'
   const checkFormat = (label: string, number: JsonNumber | undefined): readonly FieldError[] =>
     number === undefined || isOfFormat(number, schema)
       ? []
-      : [invalid('<nil>', '', `${label} value must be of type ${type} with format ${format} in ${path}`)]
-  const multiple = multipleOf === undefined ? undefined : checkMultipleOf(value, multipleOf, schema, path)
+      : [invalid('<nil>', '', `${label} value must be of type ${type} ${formatText} in ${path}`)]
+  const multiple =
+    multipleOf === undefined ? undefined : checkMultipleOf(value, limitFor(value, multipleOf, schema)!, schema, path)
   const bound = checkBounds(value, schema)
   return [
     ...checkFormat('Checked', value),

@@ -25,6 +25,7 @@ const MAX_REPLICAS = 2 ** 31 - 1
 
 const goType = (value: unknown): string => {
   if (Array.isArray(value)) return '[]interface {}'
+  if (exactInteger(value) !== undefined) return 'int64'
   const is = typeof value
   return { boolean: 'bool', number: 'float64', object: 'map[string]interface {}' }[is as string] ?? is
 }
@@ -41,7 +42,22 @@ function validateReplicas(object: KubeObject, path: string): readonly FieldError
   return integer > MAX_REPLICAS ? [invalid(path, count, `should be less than or equal to ${MAX_REPLICAS}`)] : []
 }
 
-export const validateScalePaths = (object: KubeObject & Draft, paths: ScalePaths | undefined): readonly FieldError[] =>
+function validateSelector(object: KubeObject, path: string | undefined): readonly FieldError[] {
+  const selector = path ? atPath(object, path) : undefined
+  if (!path || selector === undefined || selector === null || typeof selector === 'string') return []
+  return [
+    invalid(
+      path,
+      '',
+      `${path} accessor error: ${goValue(selector)} is of the type ${goType(selector)}, expected string`,
+    ),
+  ]
+}
+
+export const validateScaleStatus = (object: KubeObject, paths: ScalePaths | undefined): readonly FieldError[] =>
   paths
-    ? [...validateReplicas(object, paths.specReplicasPath), ...validateReplicas(object, paths.statusReplicasPath)]
+    ? [...validateReplicas(object, paths.statusReplicasPath), ...validateSelector(object, paths.labelSelectorPath)]
     : []
+
+export const validateScalePaths = (object: KubeObject & Draft, paths: ScalePaths | undefined): readonly FieldError[] =>
+  paths ? [...validateReplicas(object, paths.specReplicasPath), ...validateScaleStatus(object, paths)] : []

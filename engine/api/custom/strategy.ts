@@ -20,7 +20,7 @@ import { hasCondition } from './conditions.ts'
 import type { OldValue } from './correlate.ts'
 import { validateEmbeddedResources, validateListSetsAndMaps } from './invariants.ts'
 import { pruneUnknownFields } from './prune.ts'
-import { validateScalePaths } from './scale.ts'
+import { validateScalePaths, validateScaleStatus } from './scale.ts'
 import { isJsonMap, type JsonMap, type Schema } from './structural.ts'
 import { validateAgainstSchema } from './validate-schema.ts'
 
@@ -153,7 +153,7 @@ function validationHooks({ custom }: ServedKind): Partial<AnyStrategy> {
     validateUpdate: (object, old, subresource) => {
       const own =
         subresource === 'status'
-          ? validateStatus(object, old, schema)
+          ? [...validateStatus(object, old, schema), ...validateScaleStatus(object, scale)]
           : [...validateAgainstSchema(object, schema, { value: old }), ...validateInvariants(object)]
       const lists = validateListSetsAndMaps(old, schema).length > 0 ? [] : validateListSetsAndMaps(object, schema)
       return withRules([...own, ...lists], schema, object, { value: old })

@@ -12,7 +12,15 @@ import { fieldOf, validateAgainstSchema } from './validate-schema.ts'
 
 const ROOT_FIELD = fieldOf('')
 
-function validateOwnDefault(schema: Schema, path: string, isRoot: boolean): readonly FieldError[] {
+/** Evaluates a schema's CEL rules against a value. */
+type CheckRules = (value: unknown, schema: Schema) => readonly FieldError[]
+
+function validateOwnDefault(
+  schema: Schema,
+  path: string,
+  isRoot: boolean,
+  checkRules: CheckRules,
+): readonly FieldError[] {
   const value = schema.default
   if (value === undefined || value === null) return []
   const at = `${path}.default`
@@ -22,7 +30,8 @@ function validateOwnDefault(schema: Schema, path: string, isRoot: boolean): read
   if (isJsonMap(value) && !equalJson(pruneUnknownFields(value, schema), value))
     return [invalid(at, value, 'must not have unknown fields'), ...missingErrors]
   if (missingErrors.length > 0) return missingErrors
-  return validateAgainstSchema(value, schema).map((error) => ({
+  const errors = validateAgainstSchema(value, schema)
+  return (errors.length > 0 ? errors : checkRules(value, schema)).map((error) => ({
     ...error,
     field: ['', ROOT_FIELD].includes(error.field) ? at : `${at}.${error.field}`,
   }))
@@ -30,12 +39,21 @@ function validateOwnDefault(schema: Schema, path: string, isRoot: boolean): read
 
 const isSchema = (value: unknown): value is Schema => typeof value === 'object' && value !== null
 
-export function validateDefaults(schema: Schema, path: string, isRoot = false): readonly FieldError[] {
+export function validateDefaults(
+  schema: Schema,
+  path: string,
+  isRoot = false,
+  checkRules: CheckRules = () => [],
+): readonly FieldError[] {
   const { properties = {}, additionalProperties, items } = schema
   return [
-    ...validateOwnDefault(schema, path, isRoot),
-    ...(isSchema(items) ? validateDefaults(items, `${path}.items`) : []),
-    ...Object.entries(properties ?? {}).flatMap(([name, one]) => validateDefaults(one, `${path}.properties[${name}]`)),
-    ...(isSchema(additionalProperties) ? validateDefaults(additionalProperties, `${path}.additionalProperties`) : []),
+    ...validateOwnDefault(schema, path, isRoot, checkRules),
+    ...(isSchema(items) ? validateDefaults(items, `${path}.items`, false, checkRules) : []),
+    ...Object.entries(properties ?? {}).flatMap(([name, one]) =>
+      validateDefaults(one, `${path}.properties[${name}]`, false, checkRules),
+    ),
+    ...(isSchema(additionalProperties)
+      ? validateDefaults(additionalProperties, `${path}.additionalProperties`, false, checkRules)
+      : []),
   ]
 }

@@ -33,7 +33,7 @@ export type ReadBody =
   | { readonly value: unknown; readonly mistakes: readonly string[] }
   | { readonly refused: Status }
 
-const MEDIA_TYPE = /^\s*([\w!#$&^.+-]+\/[\w!#$&^.+-]+)\s*(?:;.*)?$/
+const MEDIA_TYPE = /^\s*([\w!#$&^.+-]+\/[\w!#$&^.+-]+)\s*(?:;\s*[^\s;=]+\s*=\s*(?:"[^"]*"|[^\s;"]+)\s*)*;?\s*$/
 
 /** The media type without its parameters, in lower case; undefined if it is none. */
 export const mediaType = (header: string): string | undefined => MEDIA_TYPE.exec(header)?.[1]?.toLowerCase()
@@ -78,10 +78,16 @@ function protobufBody(bytes: string, kind: string): ReadBody {
   return { refused: badRequest(message) }
 }
 
-/** A body in which an object of `kind` is expected. */
+/** A missing Content-Type means JSON. */
+export const validateBodyType = (header: string): Status | undefined =>
+  header === '' || BODY_TYPES.includes(mediaType(header) ?? '') ? undefined : unsupportedMediaType(BODY_TYPES)
+
+export const validateBodySize = (body: string): Status | undefined =>
+  body.length > MAX_BODY_BYTES ? tooLarge() : undefined
+
+/** A body of a supported media type in which an object of `kind` is expected. */
 export function readBody(header: string, body: string, kind: string): ReadBody {
-  const type = header === '' ? JSON_TYPE : mediaType(header)
-  if (type === undefined || !BODY_TYPES.includes(type)) return { refused: unsupportedMediaType(BODY_TYPES) }
+  const type = mediaType(header)
   if (type === PROTOBUF_TYPE) return protobufBody(body, kind)
   return type === YAML_TYPE ? yamlBody(body, kind) : { text: body }
 }

@@ -9,27 +9,16 @@ import type { Draft } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { isExactNumber } from '../../std/exact-number.ts'
-import { exactInteger } from '../../std/int64.ts'
 import { parseJson, withPlainNumbers } from '../../std/json.ts'
 import { own } from '../../std/own.ts'
 import { duplicateKeyErrors } from '../../std/yaml.ts'
 import type { Options, PatchType, Request, User, Verb } from '../request.ts'
 import { badRequest, unsupportedMediaType } from '../status-errors.ts'
-import {
-  JSON_TYPE,
-  MAX_BODY_BYTES,
-  mediaType,
-  PROTOBUF_TYPE,
-  type ReadBody,
-  readBody,
-  readYaml,
-  tooLarge,
-  YAML_TYPE,
-} from './body.ts'
+import { type ReadBody, readBody, readYaml, validateBodySize, validateBodyType } from './body.ts'
+import { readDeleteBody } from './delete-body.ts'
 import { duplicateFieldPaths } from './duplicate-fields.ts'
 import { type HttpRequest, header } from './message.ts'
 import { deleteOptions, isTrue, type ReadOptions, readOptions, writeOptions } from './options.ts'
-import { readProtobuf } from './protobuf.ts'
 import { parseProxyRequest } from './proxy-request.ts'
 import type { Route } from './route.ts'
 import { firstValue, type Query, type Url } from './url.ts'
@@ -48,10 +37,15 @@ const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
 /** Custom resources do not support strategic merge patch. */
 const CUSTOM_RESOURCE_PATCH_TYPES = Object.keys(PATCH_TYPES).filter((type) => PATCH_TYPES[type] !== 'strategic')
 
-const unsupportedPatch = ({ custom }: ServedKind): Status =>
-  custom
-    ? unsupportedMediaType(CUSTOM_RESOURCE_PATCH_TYPES)
+const withoutParameters = (header: string): string => header.split(';', 1)[0]!.trim()
+
+/** For built-in resources, the router rejects the request first unless one of the listed types is supported. */
+function unsupportedPatch({ custom }: ServedKind, header: string): Status {
+  if (custom) return unsupportedMediaType(CUSTOM_RESOURCE_PATCH_TYPES)
+  return header.split(',').some((type) => own(PATCH_TYPES, withoutParameters(type)))
+    ? unsupportedMediaType(Object.keys(PATCH_TYPES))
     : failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {})
+}
 
 const jsonTypeName = (value: unknown): string =>
   Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : isExactNumber(value) ? 'number' : typeof value
@@ -67,6 +61,22 @@ const PATCH_ERROR_FORMATS: Readonly<Record<'json' | 'merge' | 'strategic', (prob
   strategic: (problem) => problem,
 }
 
+const STRING_MEMBERS = ['op', 'path', 'from']
+
+function operationTypeError(operation: unknown): string | undefined {
+  if (operation === null) return undefined
+  if (!isObject(operation)) return `${jsonTypeName(operation)} into Go value of type handlers.jsonPatchOp`
+  const name = Object.keys(operation).find(
+    (key) => STRING_MEMBERS.includes(key) && typeof (operation[key] ?? '') !== 'string',
+  )
+  return name && `${jsonTypeName(operation[name])} into Go struct field jsonPatchOp.${name} of type string`
+}
+
+const unknownMembers = (operation: Draft | null, index: number): readonly string[] =>
+  Object.keys(operation ?? {})
+    .filter((name) => name !== 'value' && !STRING_MEMBERS.includes(name))
+    .map((name) => `json patch unknown field "[${index}].${name}"`)
+
 function jsonPatchBody(value: unknown): RequestFields {
   if (value === null) return { body: [] }
   if (!Array.isArray(value))
@@ -75,7 +85,9 @@ function jsonPatchBody(value: unknown): RequestFields {
         `error decoding patch: json: cannot unmarshal ${jsonTypeName(value)} into Go value of type []handlers.jsonPatchOp`,
       ),
     }
-  return { body: value }
+  const typeError = value.map(operationTypeError).find(Boolean)
+  if (typeError) return { unreadable: badRequest(`error decoding patch: json: cannot unmarshal ${typeError}`) }
+  return { body: value, mistakes: value.flatMap(unknownMembers) }
 }
 
 function mapPatchBody(value: unknown, type: 'merge' | 'strategic'): RequestFields {
@@ -96,7 +108,10 @@ function patchBody(text: string, type: 'json' | 'merge' | 'strategic'): RequestF
   const heading = type === 'json' ? 'json patch duplicate field' : 'duplicate field'
   return {
     ...part,
-    mistakes: duplicateFieldPaths(parsed.value, parsed.duplicates).map((path) => `${heading} "${path}"`),
+    mistakes: [
+      ...duplicateFieldPaths(parsed.value, parsed.duplicates).map((path) => `${heading} "${path}"`),
+      ...(part.mistakes ?? []),
+    ],
   }
 }
 
@@ -119,8 +134,11 @@ const optionFields = (read: ReadOptions): { readonly options: Options } | { read
   'refused' in read ? { unreadable: read.refused } : read
 
 function patchPart(http: HttpRequest, query: Query, { served }: Route): RequestFields {
-  const patchType = own(PATCH_TYPES, mediaType(header(http, 'content-type') ?? '') ?? '')
-  if (!patchType || (patchType === 'strategic' && served.custom)) return { unreadable: unsupportedPatch(served) }
+  const type = header(http, 'content-type') ?? ''
+  const patchType = own(PATCH_TYPES, withoutParameters(type))
+  if (!patchType || (patchType === 'strategic' && served.custom)) return { unreadable: unsupportedPatch(served, type) }
+  const unreadable = validateBodySize(http.body)
+  if (unreadable) return { unreadable }
   const options = optionFields(writeOptions(query, 'patch', patchType))
   if ('unreadable' in options) return { ...options, patchType }
   return { patchType, ...options, ...(patchType === 'apply' ? applyBody(http.body) : patchBody(http.body, patchType)) }
@@ -132,48 +150,23 @@ const bodyFields = (read: ReadBody): RequestFields => {
 }
 
 function writePart(http: HttpRequest, query: Query, verb: Verb, route: Route): RequestFields {
+  const type = header(http, 'content-type') ?? ''
+  const unreadable = validateBodyType(type) ?? validateBodySize(http.body)
+  if (unreadable) return { unreadable }
   const options = optionFields(writeOptions(query, verb, undefined))
   if ('unreadable' in options) return options
   const kind = route.subresourceKind?.kind ?? route.served.kind
-  return { ...options, ...bodyFields(readBody(header(http, 'content-type') ?? '', http.body, kind)) }
+  return { ...options, ...bodyFields(readBody(type, http.body, kind)) }
 }
 
-const INTEGERS: readonly string[] = ['gracePeriodSeconds']
-
-function parsedDeleteBody(type: string | undefined, body: string): ReturnType<typeof readYaml> {
-  if (type === PROTOBUF_TYPE) return readProtobuf(body)
-  return type === YAML_TYPE ? readYaml(body) : parseJson(body)
-}
-
-function deleteBody(http: HttpRequest): { readonly value?: Draft } | { readonly unreadable: Status } {
-  if (http.body === '') return {}
-  const parsed = parsedDeleteBody(mediaType(header(http, 'content-type') ?? JSON_TYPE), http.body)
-  if ('problem' in parsed)
-    return { unreadable: badRequest(`couldn't get version/kind; json parse error: ${parsed.problem}`) }
-  const value = (withPlainNumbers(parsed.value) ?? {}) as Draft
-  return validateDeleteBody(value) ?? { value }
-}
-
-function validateDeleteBody(value: Draft): { readonly unreadable: Status } | undefined {
-  const { kind, apiVersion } = value
-  if (kind !== undefined && kind !== 'DeleteOptions')
-    return {
-      unreadable: badRequest(
-        `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:111"`,
-      ),
-    }
-  const invalidField = INTEGERS.find(
-    (name) => own(value, name) !== undefined && exactInteger(value[name]) === undefined,
-  )
-  if (!invalidField) return undefined
-  const message = `json: cannot unmarshal ${jsonTypeName(own(value, invalidField))} into Go struct field DeleteOptions.${invalidField} of type int64`
-  return { unreadable: badRequest(message) }
-}
-
-function deletePart(http: HttpRequest, query: Query): RequestFields {
-  const body = deleteBody(http)
-  if ('unreadable' in body) return body
-  return optionFields(deleteOptions(query, body.value))
+function deletePart(http: HttpRequest, query: Query, verb: Verb): RequestFields {
+  const unreadable = validateBodySize(http.body)
+  if (unreadable) return { unreadable }
+  const selection = verb === 'deletecollection' ? readOptions(query) : { options: {} }
+  if ('refused' in selection) return optionFields(selection)
+  const body = readDeleteBody(header(http, 'content-type') ?? '', http.body)
+  const read = 'refused' in body ? body : deleteOptions(query, body.value)
+  return 'refused' in read ? optionFields(read) : { options: { ...selection.options, ...read.options } }
 }
 
 /** Subresources that are proxied to the kubelet take their options from the query. */
@@ -194,13 +187,15 @@ function readPart(query: Query, verb: Verb): RequestFields {
 }
 
 function partFor(http: HttpRequest, url: Url, verb: Verb, route: Route): RequestFields {
-  if (http.body.length > MAX_BODY_BYTES) return { unreadable: tooLarge() }
-  if (route.subresource === 'proxy') return parseProxyRequest(http, route)
+  if (route.subresource === 'proxy') {
+    const unreadable = validateBodySize(http.body)
+    return unreadable ? { unreadable } : parseProxyRequest(http, route)
+  }
   if (KUBELET_SUBRESOURCES.includes(route.subresource ?? ''))
     return { body: parametersOf(url.query), ...(!header(http, 'upgrade') && { withoutUpgrade: true }) }
   if (verb === 'patch') return patchPart(http, url.query, route)
   if (verb === 'create' || verb === 'update') return writePart(http, url.query, verb, route)
-  if (verb === 'delete' || verb === 'deletecollection') return deletePart(http, url.query)
+  if (verb === 'delete' || verb === 'deletecollection') return deletePart(http, url.query, verb)
   return readPart(url.query, verb)
 }
 
@@ -219,7 +214,7 @@ export function requestFrom(
     version: route.served.version,
     ...(route.subresource !== undefined && { subresource: route.subresource }),
     ...(namespace !== undefined && { namespace }),
-    ...(route.name !== undefined && { name: route.name }),
+    ...(route.name !== undefined && (verb !== 'create' || route.subresource !== undefined) && { name: route.name }),
     user,
     ...(userAgent !== undefined && { userAgent }),
     ...partFor(http, url, verb, route),

@@ -20,7 +20,7 @@ const INTEGER = /^[+-]?\d+$/
 
 const notANumber = (value: string): Status => badRequest(`strconv.ParseInt: parsing "${value}": invalid syntax`)
 
-const INTEGER_OPTIONS = ['limit', 'timeoutSeconds', 'gracePeriodSeconds'] as const
+const INTEGER_OPTIONS = ['limit', 'timeoutSeconds'] as const
 
 const STRING_OPTIONS = [
   'labelSelector',
@@ -31,17 +31,23 @@ const STRING_OPTIONS = [
 ] as const
 
 /** As in Go, a boolean parameter is true unless it is absent, `false` or `0`. */
-export const isTrue = (value: string | undefined): boolean => value !== undefined && value !== 'false' && value !== '0'
+export const isTrue = (value: string | undefined): boolean =>
+  value !== undefined && value.toLowerCase() !== 'false' && value !== '0'
 
 type Mutable = { -readonly [K in keyof Options]: Options[K] }
+
+function validateInteger(value: string): Status | undefined {
+  if (!INTEGER.test(value)) return notANumber(value)
+  return isInt64(BigInt(value)) ? undefined : badRequest(`strconv.ParseInt: parsing "${value}": value out of range`)
+}
 
 function readNumbers(query: Query, into: Mutable): Status | undefined {
   for (const name of INTEGER_OPTIONS) {
     const value = firstValue(query, name)
     if (value === undefined) continue
-    if (!INTEGER.test(value)) return notANumber(value)
-    if (!isInt64(BigInt(value))) return badRequest(`strconv.ParseInt: parsing "${value}": value out of range`)
-    into[name] = name === 'gracePeriodSeconds' ? (storedInteger(BigInt(value)) as number) : Number(value)
+    const refused = validateInteger(value)
+    if (refused) return refused
+    into[name] = Number(value)
   }
   return undefined
 }
@@ -137,9 +143,12 @@ function fromQuery(query: Query): DeleteOptions {
   const grace = firstValue(query, 'gracePeriodSeconds')
   const orphan = firstValue(query, 'orphanDependents')
   const dryRun = query.get('dryRun')
+  const [uid, resourceVersion] = [firstValue(query, 'uid'), firstValue(query, 'resourceVersion')]
+  const preconditions = { ...(uid && { uid }), ...(resourceVersion && { resourceVersion }) }
   return {
+    ...((uid || resourceVersion) && { preconditions }),
     ...(policy !== undefined && { propagationPolicy: policy }),
-    ...(grace && { gracePeriodSeconds: INTEGER.test(grace) ? storedInteger(BigInt(grace)) : Number(grace) }),
+    ...(grace && { gracePeriodSeconds: storedInteger(BigInt(grace)) }),
     ...(orphan !== undefined && { orphanDependents: isTrue(orphan) }),
     ...(dryRun && { dryRun }),
   }
@@ -156,17 +165,15 @@ const policyOf = ({ propagationPolicy, orphanDependents }: DeleteOptions): Optio
 
 /** Options of delete: those of the body, or if there is none those of the query. */
 export function deleteOptions(query: Query, body: Draft | undefined): ReadOptions {
-  const read = readOptions(query)
-  if ('refused' in read) return read
+  const refused = body ? undefined : validateInteger(firstValue(query, 'gracePeriodSeconds') ?? '0')
+  if (refused) return { refused }
   const requested: DeleteOptions = body ?? fromQuery(query)
   const errors = validateDeleteOptions(requested)
   if (errors.length > 0) return { refused: invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors) }
   const propagationPolicy = policyOf(requested)
   const { gracePeriodSeconds, preconditions, dryRun } = requested
-  const { gracePeriodSeconds: _, ...others } = read.options
   return {
     options: {
-      ...others,
       ...(propagationPolicy && { propagationPolicy }),
       ...(gracePeriodSeconds !== undefined &&
         gracePeriodSeconds !== null && {

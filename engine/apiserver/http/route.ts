@@ -109,7 +109,8 @@ export function routeOf(info: RequestInfo, store: Store): Route | undefined {
   if (resource.namespaced && info.namespace === undefined && info.name !== undefined) return undefined
   if (info.subresource === undefined) return { ...info, resource, served }
   const subresourceKind = served.subresources?.find(({ name }) => name === info.subresource)
-  if (!subresourceKind || (info.rest.length > 0 && !OPEN_ENDED.includes(info.subresource))) return undefined
+  if (!subresourceKind || (info.rest.length > 0 && !served.custom && !OPEN_ENDED.includes(info.subresource)))
+    return undefined
   return { ...info, resource, served, subresourceKind }
 }
 
@@ -125,9 +126,12 @@ const SUBRESOURCE_VERBS: Readonly<Record<string, Verb>> = { ...ITEM_VERBS, POST:
 export function verbOf(method: string, route: Route, watch: boolean): Verb | undefined {
   // The proxy subresource also forwards HEAD and OPTIONS.
   if (route.subresource === 'proxy' && ['HEAD', 'OPTIONS'].includes(method)) return 'get'
-  const verbs =
-    route.subresource !== undefined ? SUBRESOURCE_VERBS : route.name === undefined ? COLLECTION_VERBS : ITEM_VERBS
-  const verb = own(verbs, method)
+  if (route.watches && method !== 'GET') return undefined
+  // The handler of custom resources treats HEAD as GET, and ignores the name in a POST.
+  const { custom } = route.served
+  const isItem = route.name !== undefined && !(custom && method === 'POST')
+  const verbs = route.subresource !== undefined ? SUBRESOURCE_VERBS : isItem ? ITEM_VERBS : COLLECTION_VERBS
+  const verb = own(verbs, custom && method === 'HEAD' ? 'GET' : method)
   if (!verb) return undefined
   const isAllNamespaces = route.resource.namespaced && route.namespace === undefined
   if (isAllNamespaces && verb !== 'list') return undefined

@@ -35,6 +35,7 @@ import { type PlainResponse, pageNotFound, serveNonResource } from './endpoints.
 import { requestFrom } from './http-request.ts'
 import { applyImpersonation } from './impersonate.ts'
 import { type HttpRequest, type HttpResponse, header } from './message.ts'
+import { isTrue } from './options.ts'
 import { writeProtobuf } from './protobuf.ts'
 import {
   isBuiltInGroup,
@@ -212,6 +213,17 @@ function unknownPathResponse({ store }: ApiServer, { subresource, ...info }: Req
   return route ? errorResponse(notFound(route.resource, info.name ?? '')) : plainResponse(pageNotFound())
 }
 
+/** Custom resources have their own handler, with different errors. */
+function unsupportedMethod(method: string, route: Route): HttpResponse {
+  const { served, resource, namespace, name, subresource } = route
+  const hasItems = isStored(route) || name === undefined || subresource !== undefined
+  if (!served.custom) return errorResponse(hasItems ? methodNotAllowed() : noSuchResource())
+  if (resource.namespaced && namespace === undefined) return plainResponse(pageNotFound())
+  if (name === undefined && ['PUT', 'PATCH'].includes(method)) return errorResponse(badRequest('name must be provided'))
+  const message = `${own(VERBS, method) ?? ''} is not supported on resources of kind "${resource.name}"`
+  return errorResponse(failure(405, 'MethodNotAllowed', message, { group: served.group, kind: served.plural }))
+}
+
 function serveResource(
   server: ApiServer,
   http: HttpRequest,
@@ -225,25 +237,14 @@ function serveResource(
     const answer = isBuiltInGroup(info.group) ? errorResponse(noSuchResource()) : unknownPathResponse(server, info)
     return [server, ifAuthorized(server, user, http.method, info, answer)]
   }
-  const verb = verbOf(http.method, route, watches(url.query))
-  if (!verb) {
-    const hasItems = isStored(route) || info.name === undefined || info.subresource !== undefined
-    return [
-      server,
-      ifAuthorized(server, user, http.method, info, errorResponse(hasItems ? methodNotAllowed() : noSuchResource())),
-    ]
-  }
+  const verb = verbOf(http.method, route, isTrue(firstValue(url.query, 'watch')))
+  if (!verb) return [server, ifAuthorized(server, user, http.method, info, unsupportedMethod(http.method, route))]
   const format = negotiate(header(http, 'accept'), verb, isStored(route))
   if (isStatus(format)) return [server, errorResponse(format)]
   if (verb === 'watch' && format.mediaType === YAML_TYPE)
     return [server, errorResponse(notAcceptable(WATCH_MEDIA_TYPES), format)]
   const request = requestFrom(http, url, route, verb, user, namespaceOfRoute(route))
   return serveRoute(server, request, route, url, format, at)
-}
-
-const watches = (query: Query): boolean => {
-  const value = firstValue(query, 'watch')
-  return value !== undefined && value !== 'false' && value !== '0'
 }
 
 const truncated = (path: string): HttpResponse => ({
@@ -272,13 +273,10 @@ const withHeaders = ([server, response]: Served, headers: Readonly<Record<string
   { ...response, headers: { ...response.headers, ...headers } },
 ]
 
-const DURATION = /^([+-]?(\d+(\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h))+$|^0$/
-
 function validateTimeout(url: Url): HttpResponse | undefined {
-  const timeout = firstValue(url.query, 'timeout')
-  if (timeout === undefined || timeout === '' || DURATION.test(timeout)) return undefined
-  const problem = `invalid timeout specified in the request URL - time: invalid duration ${JSON.stringify(timeout)}`
-  return errorResponse(badRequest(problem))
+  const timeout = parseDuration(firstValue(url.query, 'timeout') || '0')
+  if (typeof timeout === 'number') return undefined
+  return errorResponse(badRequest(`invalid timeout specified in the request URL - ${timeout}`))
 }
 
 /** Within a built-in group, a 404 is a Status instead of plain text. */
@@ -296,6 +294,12 @@ function authorizePath(server: ApiServer, user: User, method: string, path: stri
   return failure(403, 'Forbidden', `forbidden: User "${user.name}" cannot ${verb} path "${path}"`, {})
 }
 
+/** These paths accept only GET. The aggregator and the other handlers ignore the method. */
+function isGetOnly(path: string): boolean {
+  const [, root, group = '', version] = path.split('/')
+  return root === 'api' || root === 'version' || (root === 'apis' && Boolean(version) && isBuiltInGroup(group))
+}
+
 function serveNonResourcePath(
   server: ApiServer,
   http: HttpRequest,
@@ -307,6 +311,7 @@ function serveNonResourcePath(
   if (denial) return errorResponse(denial)
   const accept = header(http, 'accept')
   const answer = serveNonResource(server.store, url.path, url.query, accept, at)
+  if (answer && http.method !== 'GET' && isGetOnly(url.path)) return errorResponse(methodNotAllowed())
   return answer ? encodeDiscovery(answer, accept, url.path) : notFoundResponse(url.path)
 }
 

@@ -19,7 +19,7 @@ import { timestamp } from '../../std/time.ts'
 import { dropUnservedVersions, updateOtherVersionManagers } from '../managed-fields-versions.ts'
 import { type RequestContext, type Stage, withWarnings } from '../request-context.ts'
 import { apiVersionOf, shapeOf, wholeShapeOf } from '../resources.ts'
-import { badRequest, conflict, unknownError } from '../status-errors.ts'
+import { badRequest, conflict, notFound, unknownError } from '../status-errors.ts'
 import { withMetadata } from '../with-metadata.ts'
 import { ignoredFields } from './field-manager.ts'
 
@@ -139,6 +139,7 @@ function checkDuplicateKeys({ request }: RequestContext): Status | readonly stri
 
 /** Leaves the merged object in `body` for decoding, and the managedFields in `owners`. */
 export const apply: Stage = (ctx, _server, at) => {
+  if (!ctx.old && ctx.request.subresource) return notFound(ctx.resource, ctx.request.name ?? '')
   const config = (ctx.request.body ?? {}) as Draft
   const strictErrors = checkKind(ctx, config) ?? checkDuplicateKeys(ctx)
   if (isStatus(strictErrors)) return strictErrors

@@ -4,15 +4,18 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch}.go, pkg/runtime/serializer
  */
+
 import type { FieldValidation } from '../../api/decode.ts'
-import { decodeAs, decodeBody, kindChange } from '../../api/decode-body.ts'
+import { decodeAs, decodeBody, type ExpectedKind, kindChange } from '../../api/decode-body.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import { patchedText } from '../../api/patched-text.ts'
+import { joinGroupVersion, splitGroupVersion } from '../../api/schema-table.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { invalid as invalidField } from '../../api/validate/field-errors.ts'
 import { syncPodIps } from '../../kinds/core/pod/pod-ips.ts'
 import { goValue } from '../../std/go-value.ts'
+import { parsePlainJson } from '../../std/json.ts'
 import { type RequestContext, type Stage, withWarnings } from '../request-context.ts'
 import { apiVersionOf } from '../resources.ts'
 import { badRequest, invalid, unknownError } from '../status-errors.ts'
@@ -75,55 +78,77 @@ function applyConversionError({ metadata }: KubeObject, kind: string, error: str
   )
 }
 
-function patchError({ request, served }: RequestContext, body: Draft, error: string): Status {
+const textOf = ({ request }: RequestContext, { custom, type }: ExpectedKind, body: Draft): string =>
+  patchedText(body, custom ? undefined : type, request.body ?? {})
+
+function patchError(ctx: RequestContext, expected: ExpectedKind, body: Draft, error: string): Status {
+  const { request, served } = ctx
   if (request.patchType === 'apply' && !error.startsWith('strict'))
     return applyConversionError(body as KubeObject, formatGvk(apiVersionOf(served), served.kind), conversionText(error))
   const [value, text] =
     request.patchType === 'strategic'
       ? [goValue(request.body), conversionText(error)]
-      : [patchedText(body, served.custom ? undefined : served.type, request.body ?? {}), error]
+      : [textOf(ctx, expected, body), error]
   return invalid({ group: '', kind: '' }, '', [invalidField('patch', value, text)])
 }
 
-/** A patch cannot change the kind. A strategic patch ignores the attempt. */
-const changeOfKind = ({ request, served }: RequestContext, body: Draft): string | undefined =>
-  request.patchType === 'strategic' || served.custom ? undefined : kindChange(body, served)
-
-function ofOwnKind(body: Draft, served: RequestContext['served']): Draft {
-  const apiVersion = apiVersionOf(served)
-  const { kind } = served
-  return (body.kind === kind && body.apiVersion === apiVersion) || served.custom ? body : { ...body, apiVersion, kind }
+function ofOwnKind(body: Draft, { group, version, kind, custom }: ExpectedKind): Draft {
+  const apiVersion = joinGroupVersion(group, version)
+  return (body.kind === kind && body.apiVersion === apiVersion) || custom ? body : { ...body, apiVersion, kind }
 }
 
-/** Errors are attributed to the patch and show the whole patched object. */
-function decodePatchResult(ctx: RequestContext, draft: Draft): RequestContext | Status {
-  const change = changeOfKind(ctx, draft)
-  if (change !== undefined) return patchError(ctx, draft, change)
-  const body = ofOwnKind(draft, ctx.served)
-  const validation = validationOf(ctx)
-  const { object, strictErrors, error } = decodeAs(ctx.served, body, validation === 'Ignore' ? 'Ignore' : 'Warn')
-  if (error !== undefined) return patchError(ctx, body, error)
+/** Unknown fields are reported in the order of the patched text. */
+function inTextOrder(
+  ctx: RequestContext,
+  expected: ExpectedKind,
+  body: Draft,
+  errors: readonly string[],
+): readonly string[] {
+  if (errors.length < 2 || ctx.request.patchType === 'apply') return errors
+  if (ctx.request.patchType === 'strategic') return errors.toSorted()
+  return decodeAs(expected, parsePlainJson(textOf(ctx, expected, body)), 'Warn').strictErrors
+}
+
+/**
+ * Errors are attributed to the patch and show the whole patched object. A patch cannot change the kind, and a strategic
+ * patch ignores the attempt.
+ */
+export function decodePatchResult(ctx: RequestContext, expected: ExpectedKind, draft: Draft): RequestContext | Status {
   const { patchType, mistakes: errors = [] } = ctx.request
-  const unknown = patchType === 'strategic' ? strictErrors.toSorted() : strictErrors
+  const change = patchType === 'strategic' ? undefined : kindChange(draft, expected, () => textOf(ctx, expected, draft))
+  if (change !== undefined) return patchError(ctx, expected, draft, change)
+  const body = ofOwnKind(draft, expected)
+  const validation = validationOf(ctx)
+  const { object, strictErrors, error } = decodeAs(expected, body, validation === 'Ignore' ? 'Ignore' : 'Warn')
+  if (error !== undefined) return patchError(ctx, expected, body, error)
+  const unknown = inTextOrder(ctx, expected, body, strictErrors)
   const warnings = validation === 'Ignore' ? [] : [...(patchType === 'apply' ? [] : errors), ...unknown]
   if (validation === 'Strict' && warnings.length > 0)
-    return patchError(ctx, body, `strict decoding error: ${warnings.join(', ')}`)
+    return patchError(ctx, expected, body, `strict decoding error: ${warnings.join(', ')}`)
   return withWarnings({ ...ctx, object: object as KubeObject }, warnings)
 }
 
-/** Only custom resources get this far with the wrong kind. */
+/** Only custom resources get this far with the wrong kind or API version. */
 function checkKind(ctx: RequestContext): RequestContext | Status {
-  const { kind, metadata } = ctx.object!
-  const { group, kind: expected } = ctx.served
-  if (kind === expected) return ctx
-  return invalid({ group, kind }, metadata.name ?? '', [invalidField('kind', kind, `must be ${expected}`)])
+  const { served } = ctx
+  if (!served.custom) return ctx
+  const { kind, apiVersion = '', metadata } = ctx.object!
+  const errors = [
+    ...(kind === served.kind ? [] : [invalidField('kind', kind, `must be ${served.kind}`)]),
+    ...(apiVersion === apiVersionOf(served)
+      ? []
+      : [invalidField('apiVersion', apiVersion, `must be ${apiVersionOf(served)}`)]),
+  ]
+  return errors.length === 0
+    ? ctx
+    : invalid({ group: splitGroupVersion(apiVersion)[1], kind }, metadata.name ?? '', errors)
 }
 
 const syncPodAddresses = (ctx: RequestContext): RequestContext =>
   isPod(ctx.object!) ? { ...ctx, object: syncPodIps(ctx.object as Pod) } : ctx
 
 export const decode: Stage = (ctx) => {
-  const decoded = ctx.body ? decodePatchResult(ctx, ctx.body) : decodeRequestBody(ctx)
+  const decoded = ctx.body ? decodePatchResult(ctx, ctx.served, ctx.body) : decodeRequestBody(ctx)
   const checked = isStatus(decoded) ? decoded : checkKind(decoded)
   return isStatus(checked) ? checked : dedupOwnerReferences(syncPodAddresses(checked))
 }

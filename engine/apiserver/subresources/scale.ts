@@ -3,25 +3,29 @@
  *
  * Upstream: pkg/registry/apps/{deployment,replicaset,statefulset}/storage/storage.go (ScaleREST)
  */
+
 import { expandManagedFields } from '../../api/apply/compact-managed-fields.ts'
 import { atPath, withPath } from '../../api/custom/scale.ts'
-import { decode } from '../../api/decode.ts'
 import { jsonPatch, type Operation } from '../../api/json-patch.ts'
 import { mergePatch } from '../../api/merge-patch.ts'
+import { validateObjectMeta } from '../../api/meta-validation.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
-import { patchedText } from '../../api/patched-text.ts'
 import { countAt, pathsOf, type Scale, scaleOf } from '../../api/scale.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import { isPatchError, strategicMerge } from '../../api/strategic-merge.ts'
 import { invalid as invalidField } from '../../api/validate/field-errors.ts'
+import { dnsSubdomain } from '../../api/validate/formats.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { runPipeline, UPDATE_STAGES } from '../pipelines.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import { shapeOf } from '../resources.ts'
 import { apply, formatGvk } from '../stages/apply.ts'
 import { authorize } from '../stages/authorize.ts'
+import { checkUid } from '../stages/check-version.ts'
+import { decodePatchResult } from '../stages/decode.ts'
 import { managerOfWrite } from '../stages/field-manager.ts'
 import { find } from '../stages/find.ts'
+import { checkName } from '../stages/object-name.ts'
 import { checkOptions } from '../stages/options.ts'
 import { rejectMalformed } from '../stages/reject-malformed.ts'
 import { badRequest, internalError, invalid, rejected } from '../status-errors.ts'
@@ -46,8 +50,12 @@ const hasReplicas: Stage = (ctx) => {
 
 type Patched = { readonly draft: unknown } | Status
 
+/** Stands for the missing replicas of a custom resource while a patch is applied. */
+const UNSET = -(2 ** 31)
+
 function patchedScale({ request, old, served }: RequestContext): Patched {
-  const scale = scaleOf(old!, served)
+  const isUnset = served.custom && atPath(old!, pathsOf(served).specReplicasPath) === undefined
+  const scale = { ...scaleOf(old!, served), ...(isUnset && { spec: { replicas: UNSET } }) }
   if (request.patchType === 'merge') return { draft: mergePatch(scale, request.body) }
   if (request.patchType === 'json') {
     const draft = jsonPatch(scale, request.body as readonly Operation[])
@@ -60,21 +68,34 @@ function patchedScale({ request, old, served }: RequestContext): Patched {
 const patchScale: Stage = (ctx) => {
   const patched = patchedScale(ctx)
   if (isStatus(patched)) return patched
-  const { object, error } = decode(patched.draft, AS_SCALE.type, 'Warn')
-  if (error === undefined) return { ...ctx, body: object }
-  const text = patchedText(patched.draft as Draft, AS_SCALE.type, ctx.request.body ?? {})
-  return invalid({ group: '', kind: '' }, '', [invalidField('patch', text, error)])
+  const decoded = decodePatchResult(ctx, AS_SCALE, patched.draft as Draft)
+  if (isStatus(decoded)) return decoded
+  if ((decoded.object as Scale).spec?.replicas !== UNSET) return { ...decoded, body: decoded.object }
+  return badRequest(`the spec replicas field "${pathsOf(ctx.served).specReplicasPath}" cannot be empty`)
 }
 
+const checkScaleName: Stage = (ctx, server, at) => {
+  const checked = checkName({ ...ctx, object: { metadata: {}, ...ctx.body } as KubeObject }, server, at)
+  return isStatus(checked) ? checked : ctx
+}
+
+/** The uid in a PUT is a precondition. */
+const checkScaleUid: Stage = (ctx, server, at) => checkUid({ ...ctx, object: bodyOf<KubeObject>(ctx) }, server, at)
+
+/** The replicas of a custom resource are validated with the whole object instead. */
 const checkScale: Stage = (ctx) => {
+  if (ctx.served.custom) return ctx
   const { metadata, spec } = bodyOf<Scale>(ctx)
-  const name = ctx.request.name ?? ''
-  if (metadata?.name !== name)
-    return badRequest(`the name of the object (${metadata?.name}) does not match the name on the URL (${name})`)
   const replicas = spec?.replicas ?? 0
-  if (replicas >= 0) return ctx
-  const error = invalidField('spec.replicas', replicas, 'must be greater than or equal to 0')
-  return invalid({ group: 'autoscaling', kind: 'Scale' }, name, [error])
+  const errors = [
+    ...validateObjectMeta(metadata, {
+      namespaced: Boolean(metadata.namespace),
+      name: dnsSubdomain,
+      plainFinalizers: false,
+    }),
+    ...(replicas < 0 ? [invalidField('spec.replicas', replicas, 'must be greater than or equal to 0')] : []),
+  ]
+  return errors.length === 0 ? ctx : invalid({ group: 'autoscaling', kind: 'Scale' }, metadata.name, errors)
 }
 
 /** Copies the Scale's replicas into the object's spec. */
@@ -132,7 +153,7 @@ const inScaleTerms = (status: Status, apiVersion: string): Status =>
 const patchOrApply: Stage = (ctx, server, at) =>
   ctx.request.patchType === 'apply'
     ? runPipeline([applyScale, update, respondWithScale], ctx, server, at)
-    : runPipeline([patchScale, checkScale, copyReplicas, update, respondWithScale], ctx, server, at)
+    : runPipeline([patchScale, checkScaleName, checkScale, copyReplicas, update, respondWithScale], ctx, server, at)
 
 export const scale: SubresourceHandler = {
   subresource: 'scale',
@@ -143,8 +164,10 @@ export const scale: SubresourceHandler = {
       rejectMalformed,
       checkOptions,
       decodeBodyAs(AS_SCALE),
-      checkScale,
+      checkScaleName,
       find,
+      checkScaleUid,
+      checkScale,
       copyReplicas,
       update,
       respondWithScale,

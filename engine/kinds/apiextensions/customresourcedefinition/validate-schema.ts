@@ -277,5 +277,8 @@ export const validateSchema: Check<JSONSchemaProps> = (schema, path) => {
   ]
   if (errors.length > 0) return errors
   if (unsupported !== undefined) return [invalid(path, '', unsupported)]
-  return hasRules(schema) ? cel().validateCelRules(schema, path) : []
+  if (!hasRules(schema)) return []
+  const ruleErrors = cel().validateCelRules(schema, path)
+  if (ruleErrors.length > 0) return ruleErrors
+  return validateDefaults(schema, path, true, (value, node) => cel().evaluateCelRules(value, node, undefined))
 }

@@ -93,7 +93,13 @@ const under = (part: string): Check<string> =>
 const scale = all<CustomResourceSubresourceScale>(
   requiredField('specReplicasPath', under('spec')),
   requiredField('statusReplicasPath', under('status')),
-  ifNotEmpty('labelSelectorPath', simplePath),
+  ifNotEmpty(
+    'labelSelectorPath',
+    first(
+      simplePath,
+      must((path) => /^\.(spec|status)\./.test(path), 'should be a json path under either .spec or .status'),
+    ),
+  ),
 )
 
 type Version = CustomResourceDefinitionVersion
