@@ -76,6 +76,8 @@ export interface Request {
   readonly mistakes?: readonly string[]
   /** An error from parsing the options or body. It is reported after authorization. */
   readonly unreadable?: Status
+  /** Why the patch cannot be decoded. It is reported only if the object exists. */
+  readonly patchError?: Status
   readonly user: User
   readonly userAgent?: string
   /** An HTTP request to a streaming subresource without an Upgrade header. */

@@ -161,10 +161,25 @@ function validationHooks({ custom }: ServedKind): Partial<AnyStrategy> {
   }
 }
 
+const STANDARD_FINALIZERS = ['orphan', 'foregroundDeletion', 'kubernetes']
+
+/** Warns about new finalizers that have no domain prefix. */
+const finalizerWarnings = ({ metadata }: KubeObject, old?: KubeObject): readonly string[] =>
+  [...new Set(metadata.finalizers)]
+    .filter(
+      (name) => !name.includes('/') && !STANDARD_FINALIZERS.includes(name) && !old?.metadata.finalizers?.includes(name),
+    )
+    .sort()
+    .map((name) => {
+      const path = name.includes('.') ? ' including a path (/)' : ''
+      return `metadata.finalizers: "${name}": prefer a domain-qualified finalizer name${path} to avoid accidental conflicts with other finalizer writers`
+    })
+
 export const customStrategy = (definition: CustomResourceDefinition, served: ServedKind): AnyStrategy => ({
   resource: definition.metadata.name,
   needsResourceVersion: true,
   plainFinalizers: true,
+  warnings: finalizerWarnings,
   fields: selectableFields(served.custom!.selectableFields),
   ...customColumns(served.custom!.additionalPrinterColumns),
   ...conversionHooks(definition, served),

@@ -69,7 +69,7 @@ export const notFound = (field: string, value: unknown, detail = ''): FieldError
 export const tooLong = (field: string, max: number): FieldError => ({
   type: 'FieldValueTooLong',
   field,
-  message: `Too long: may not be more than ${max} bytes`,
+  message: `Too long: may not be more than ${max} ${max === 1 ? 'byte' : 'bytes'}`,
 })
 
 /** The TooLong error for a list. */

@@ -5,7 +5,7 @@
  */
 import { failure, type Status } from '../../api/status.ts'
 import type { Verb } from '../request.ts'
-import { BODY_TYPES, JSON_TYPE, PROTOBUF_TYPE } from './body.ts'
+import { BODY_TYPES, JSON_TYPE, PROTOBUF_TYPE, YAML_TYPE } from './body.ts'
 
 export type Transform = 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList'
 
@@ -38,17 +38,18 @@ const clausesOf = (header: string): readonly Clause[] =>
 const isRouted = (header: string): boolean =>
   header.split(',').some((part) => {
     const type = part.split(';', 1)[0]!.trim()
-    return type === '' || type === '*/*' || BODY_TYPES.includes(type)
+    return type === '*/*' || BODY_TYPES.includes(type)
   })
 
 const TRANSFORMS: readonly string[] = ['Table', 'PartialObjectMetadata', 'PartialObjectMetadataList']
 
 function formatOfClause({ type, parameters }: Clause): ResponseFormat | undefined {
-  const mediaType = type === '*/*' ? JSON_TYPE : type
+  const mediaType = type === '*/*' || type === 'application/*' ? JSON_TYPE : type
   if (!BODY_TYPES.includes(mediaType)) return undefined
-  const { as, g, v } = parameters
-  if (as === undefined) return { mediaType }
-  if (!TRANSFORMS.includes(as) || g !== 'meta.k8s.io' || (v !== 'v1' && v !== 'v1beta1')) return undefined
+  const { as, g, v, stream, sv } = parameters
+  if (sv || (stream && (stream !== 'watch' || mediaType === YAML_TYPE))) return undefined
+  if ((as ?? g ?? v) === undefined) return { mediaType }
+  if (!TRANSFORMS.includes(as ?? '') || g !== 'meta.k8s.io' || (v !== 'v1' && v !== 'v1beta1')) return undefined
   return { mediaType, transform: as as Transform, version: v }
 }
 
@@ -65,10 +66,15 @@ export const notAcceptable = (types: readonly string[] = BODY_TYPES): Status =>
 
 export const JSON_FORMAT: ResponseFormat = { mediaType: JSON_TYPE }
 
-/** Virtual resources support no transforms. */
-export function negotiate(header: string | undefined, verb: Verb, isStored: boolean): ResponseFormat | Status {
+/** Virtual resources support no transforms. Custom resources and the aggregator do not use the router. */
+export function negotiate(
+  header: string | undefined,
+  verb: Verb,
+  isStored: boolean,
+  hasRouter = true,
+): ResponseFormat | Status {
   if (!header) return JSON_FORMAT
-  if (!isRouted(header)) return notRouted(verb)
+  if (hasRouter && !isRouted(header)) return notRouted(verb)
   for (const clause of clausesOf(header)) {
     const format = formatOfClause(clause)
     if (format && (isStored || !format.transform)) return format

@@ -24,7 +24,7 @@ import type { Route } from './route.ts'
 import { firstValue, type Query, type Url } from './url.ts'
 
 type RequestFields = Partial<
-  Pick<Request, 'name' | 'body' | 'text' | 'mistakes' | 'options' | 'patchType' | 'unreadable'>
+  Pick<Request, 'name' | 'body' | 'text' | 'mistakes' | 'options' | 'patchType' | 'unreadable' | 'patchError'>
 >
 
 const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
@@ -115,6 +115,15 @@ function patchBody(text: string, type: 'json' | 'merge' | 'strategic'): RequestF
   }
 }
 
+/** With fieldValidation=Ignore, the patch library is the first to read the patch. */
+function libraryError(status: Status, type: PatchType): Status {
+  if (type === 'merge') return badRequest('Invalid JSON Patch')
+  const message = (status.message ?? '').replace('error decoding patch: ', '')
+  return badRequest(
+    message.replace('[]handlers.jsonPatchOp', 'jsonpatch.Patch').replace('handlers.jsonPatchOp', 'jsonpatch.Operation'),
+  )
+}
+
 /** An apply body is YAML, which includes JSON. */
 function applyBody(text: string): RequestFields {
   const read = readYaml(text)
@@ -141,7 +150,11 @@ function patchPart(http: HttpRequest, query: Query, { served }: Route): RequestF
   if (unreadable) return { unreadable }
   const options = optionFields(writeOptions(query, 'patch', patchType))
   if ('unreadable' in options) return { ...options, patchType }
-  return { patchType, ...options, ...(patchType === 'apply' ? applyBody(http.body) : patchBody(http.body, patchType)) }
+  if (patchType === 'apply') return { patchType, ...options, ...applyBody(http.body) }
+  const { unreadable: patchError, ...patch } = patchBody(http.body, patchType)
+  if (!patchError) return { patchType, ...options, ...patch }
+  const isLenient = options.options.fieldValidation === 'Ignore'
+  return { patchType, ...options, patchError: isLenient ? libraryError(patchError, patchType) : patchError }
 }
 
 const bodyFields = (read: ReadBody): RequestFields => {

@@ -30,7 +30,14 @@ import { badRequest, methodNotAllowed, noSuchResource, notFound } from '../statu
 import { remoteApiServiceFor } from './aggregator.ts'
 import { authenticate } from './authenticate.ts'
 import { JSON_TYPE, PROTOBUF_TYPE, YAML_TYPE } from './body.ts'
-import { JSON_FORMAT, negotiate, notAcceptable, type ResponseFormat, WATCH_MEDIA_TYPES } from './content-negotiation.ts'
+import {
+  JSON_FORMAT,
+  negotiate,
+  notAcceptable,
+  type ResponseFormat,
+  WATCH_MEDIA_TYPES,
+  wantsAggregated,
+} from './content-negotiation.ts'
 import { type PlainResponse, pageNotFound, serveNonResource } from './endpoints.ts'
 import { requestFrom } from './http-request.ts'
 import { applyImpersonation } from './impersonate.ts'
@@ -179,12 +186,19 @@ const VERBS: Readonly<Record<string, string>> = {
   DELETE: 'delete',
 }
 
+/** The verb of a request, even if it is not served. */
+function requestVerbOf({ method, path }: HttpRequest, { name, watches }: RequestInfo): string {
+  const verb = watches ? 'watch' : (own(VERBS, method) ?? '')
+  if (name !== undefined) return verb
+  if (verb === 'get') return isTrue(firstValue(parseUrl(path)!.query, 'watch')) ? 'watch' : 'list'
+  return verb === 'delete' ? 'deletecollection' : verb
+}
+
 /** The authorization attributes of a request. */
-function authorizationAttributesOf(user: User, method: string, info: RequestInfo): Attributes {
-  const isListRequest = method === 'GET' && info.name === undefined
+function authorizationAttributesOf(user: User, http: HttpRequest, info: RequestInfo): Attributes {
   return {
     user,
-    verb: isListRequest ? 'list' : (own(VERBS, method) ?? ''),
+    verb: requestVerbOf(http, info),
     group: info.group,
     resource: info.plural,
     subresource: info.subresource ?? '',
@@ -197,11 +211,11 @@ function authorizationAttributesOf(user: User, method: string, info: RequestInfo
 function ifAuthorized(
   server: ApiServer,
   user: User,
-  method: string,
+  http: HttpRequest,
   info: RequestInfo,
   answer: HttpResponse,
 ): HttpResponse {
-  const attributes = authorizationAttributesOf(user, method, info)
+  const attributes = authorizationAttributesOf(user, http, info)
   return isAllowed(server.store, attributes) ? answer : errorResponse(authorizationError(attributes))
 }
 
@@ -235,12 +249,12 @@ function serveResource(
   const route = routeOf(info, server.store)
   if (!route) {
     const answer = isBuiltInGroup(info.group) ? errorResponse(noSuchResource()) : unknownPathResponse(server, info)
-    return [server, ifAuthorized(server, user, http.method, info, answer)]
+    return [server, ifAuthorized(server, user, http, info, answer)]
   }
   const verb = verbOf(http.method, route, isTrue(firstValue(url.query, 'watch')))
-  if (!verb) return [server, ifAuthorized(server, user, http.method, info, unsupportedMethod(http.method, route))]
-  const format = negotiate(header(http, 'accept'), verb, isStored(route))
-  if (isStatus(format)) return [server, errorResponse(format)]
+  if (!verb) return [server, ifAuthorized(server, user, http, info, unsupportedMethod(http.method, route))]
+  const format = negotiate(header(http, 'accept'), verb, isStored(route), !route.served.custom)
+  if (isStatus(format)) return [server, ifAuthorized(server, user, http, info, errorResponse(format))]
   if (verb === 'watch' && format.mediaType === YAML_TYPE)
     return [server, errorResponse(notAcceptable(WATCH_MEDIA_TYPES), format)]
   const request = requestFrom(http, url, route, verb, user, namespaceOfRoute(route))
@@ -318,8 +332,10 @@ function serveNonResourcePath(
 /** Discovery documents can be served as YAML. */
 function encodeDiscovery(answer: PlainResponse, accept: string | undefined, path: string): HttpResponse {
   const { code, body } = answer
-  const format = negotiate(accept, 'get', false)
-  return /^\/apis?(\/|$)/.test(path) && typeof body === 'object' && !isStatus(format) && format.mediaType === YAML_TYPE
+  const format = negotiate(accept, 'get', false, isGetOnly(path))
+  const isDiscovery = /^\/apis?(\/|$)/.test(path) && typeof body === 'object'
+  if (isDiscovery && isStatus(format) && !wantsAggregated(accept)) return errorResponse(format)
+  return isDiscovery && !isStatus(format) && format.mediaType === YAML_TYPE
     ? encodeResponse(code, body, format)
     : plainResponse(answer)
 }
@@ -338,7 +354,7 @@ function proxyToAggregatedApi(
   at: ServerContext,
 ) {
   const info = parseRequestInfo(url.path)
-  const attributes = info && authorizationAttributesOf(user, http.method, info)
+  const attributes = info && authorizationAttributesOf(user, http, info)
   if (attributes && !isAllowed(server.store, attributes)) return errorResponse(authorizationError(attributes))
   const denial = info ? undefined : authorizePath(server, user, http.method, url.path)
   if (denial) return errorResponse(denial)
@@ -374,7 +390,7 @@ export function serveHttp(
     withRbac,
     http,
     authenticated,
-    (requester) => info && authorizationAttributesOf(requester, http.method, info),
+    (requester) => info && authorizationAttributesOf(requester, http, info),
   )
   const found = isTruncated(url.path)
     ? truncated(url.path)

@@ -71,8 +71,8 @@ function conversionText(error: string): string {
 }
 
 /** The error for an applied object that was merged but cannot be converted to its type. */
-function applyConversionError({ metadata }: KubeObject, kind: string, error: string): Status {
-  const where = `${metadata.namespace ?? ''}/${metadata.name}; ${kind}`
+function applyConversionError({ metadata }: Partial<KubeObject>, kind: string, error: string): Status {
+  const where = `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}; ${kind}`
   return unknownError(
     `failed to convert new object (${where}) to proper version: unable to convert unstructured object to ${kind}: ${error}`,
   )
@@ -84,7 +84,11 @@ const textOf = ({ request }: RequestContext, { custom, type }: ExpectedKind, bod
 function patchError(ctx: RequestContext, expected: ExpectedKind, body: Draft, error: string): Status {
   const { request, served } = ctx
   if (request.patchType === 'apply' && !error.startsWith('strict'))
-    return applyConversionError(body as KubeObject, formatGvk(apiVersionOf(served), served.kind), conversionText(error))
+    return applyConversionError(
+      request.body as KubeObject,
+      formatGvk(apiVersionOf(served), served.kind),
+      conversionText(error),
+    )
   const [value, text] =
     request.patchType === 'strategic'
       ? [goValue(request.body), conversionText(error)]

@@ -9,9 +9,9 @@ import type { ObjectList } from '../request.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
 import { admit } from './admit.ts'
-import { deleteObject } from './delete.ts'
+import { checkPreconditions, deleteObject } from './delete.ts'
 
-const DELETE_STAGES: readonly Stage[] = [admit, deleteObject]
+const DELETE_STAGES: readonly Stage[] = [checkPreconditions, admit, deleteObject]
 
 function deleteItem(ctx: RequestContext, object: KubeObject, server: ApiServer, at: ServerContext): ReturnType<Stage> {
   let itemCtx: RequestContext = { ...ctx, key: keyOf(object), old: object, object: undefined }

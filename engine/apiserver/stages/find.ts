@@ -35,4 +35,6 @@ export const find: Stage = (ctx, server, at) => {
 
 /** Only some kinds allow a PUT to create the object (AllowCreateOnUpdate). */
 export const checkCreateOnUpdate: Stage = (ctx) =>
-  ctx.old || ctx.resource.strategy.createsOnUpdate ? ctx : notFound(ctx.resource, ctx.request.name ?? '')
+  ctx.old || (ctx.resource.strategy.createsOnUpdate && !ctx.request.subresource)
+    ? ctx
+    : notFound(ctx.resource, ctx.request.name ?? '')

@@ -53,6 +53,7 @@ function changedUidError({ resource, old }: RequestContext, { metadata }: Draft)
 export const patch: Stage = (ctx) => {
   const { request, resource, old } = ctx
   if (!old) return notFound(resource, request.name ?? '')
+  if (request.patchError) return request.patchError
   if (request.foreseen) return conflict(resource, request.name!, MODIFIED)
   const patchType = request.patchType as Exclude<PatchType, 'apply'>
   const patched = PATCHES[patchType](old, ctx)

@@ -54,6 +54,7 @@ type Patched = { readonly draft: unknown } | Status
 const UNSET = -(2 ** 31)
 
 function patchedScale({ request, old, served }: RequestContext): Patched {
+  if (request.patchError) return request.patchError
   const isUnset = served.custom && atPath(old!, pathsOf(served).specReplicasPath) === undefined
   const scale = { ...scaleOf(old!, served), ...(isUnset && { spec: { replicas: UNSET } }) }
   if (request.patchType === 'merge') return { draft: mergePatch(scale, request.body) }

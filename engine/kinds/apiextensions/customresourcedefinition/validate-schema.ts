@@ -280,5 +280,5 @@ export const validateSchema: Check<JSONSchemaProps> = (schema, path) => {
   if (!hasRules(schema)) return []
   const ruleErrors = cel().validateCelRules(schema, path)
   if (ruleErrors.length > 0) return ruleErrors
-  return validateDefaults(schema, path, true, (value, node) => cel().evaluateCelRules(value, node, undefined))
+  return validateDefaults(schema, path, true, cel().evaluateCelRules)
 }
