@@ -97,6 +97,8 @@ async function exchange(
   { allowRemoteWebhooks, resolveWebhookHost = resolveWithSystem }: WebhookOptions,
   connection: Omit<Connection, 'lookup'>,
 ): Promise<WebhookResult> {
+  if (call.caBundle && !Buffer.from(call.caBundle, 'base64').includes('-----BEGIN CERTIFICATE-----'))
+    return { problem: 'unable to load root certificates: unable to parse bytes as PEM block', isMisconfigured: true }
   const host = hostOf(call.url)
   const addresses = isIP(host) ? [host] : await resolveWebhookHost(host)
   const allowed = allowRemoteWebhooks ? addresses : addresses.filter(isLoopback)
@@ -122,7 +124,7 @@ export function newWebhookClient(options: WebhookOptions): WebhookClient {
     agents.get(caBundle) ?? agents.set(caBundle, newAgent(caBundle)).get(caBundle)!
   return {
     async call(call) {
-      const [startedAt, timeout] = [performance.now(), call.timeoutSeconds * 1000]
+      const [startedAt, timeout] = [performance.now(), Math.round(call.timeoutSeconds * 1000)]
       const signal = AbortSignal.timeout(timeout)
       const result = await Promise.race([
         new Promise<WebhookResult>((resolve) => signal.addEventListener('abort', () => resolve(TIMED_OUT))),

@@ -60,6 +60,6 @@ export function goErrorText(error: NetworkError): string {
     return `dial tcp ${isIP(address) === 6 ? `[${address}]` : address}:${port}: connect: ${DIAL_ERRORS.get(code)}`
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return `dial tcp: lookup ${hostname}: no such host`
   if (/wrong version number|packet length too long/.test(message))
-    return 'http: server gave HTTP response to HTTPS client'
+    return 'tls: first record does not look like a TLS handshake'
   return MESSAGES.get(code) ?? message
 }

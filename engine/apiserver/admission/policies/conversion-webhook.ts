@@ -19,7 +19,8 @@ import { CRD_RESOURCE } from '../../resources.ts'
 import type { ApiServer, ServerContext } from '../../server.ts'
 
 import { nextEvents, type Watch, type WatchStep } from '../../watch.ts'
-import { messageForResponse, postToWebhook, reviewVersionOf, tryParseJson } from './webhooks.ts'
+import { messageForResponse, reviewVersionOf, tryParseJson } from './webhook-response.ts'
+import { postToWebhook } from './webhooks.ts'
 
 const TIMEOUT_SECONDS = 30
 

@@ -24,16 +24,18 @@ interface Mutator {
   readonly change: (ctx: RequestContext) => RequestContext | Status
 }
 
+const mutatingWebhooksFor = (ctx: RequestContext, at: ServerContext): readonly Mutator[] =>
+  webhooksIn(ctx.store, 'mutating').map((webhook) => ({
+    reinvocation: webhook.reinvocationPolicy === 'IfNeeded' ? 'behind' : undefined,
+    change: (input) => runWebhook(input, webhook, true, at),
+  }))
+
 function mutatorsFor(ctx: RequestContext, at: ServerContext): readonly Mutator[] {
   const policies = boundPolicies(admissionAttributesOf(ctx), 'mutating').map((bound) => ({
     reinvocation: bound.policy.spec.reinvocationPolicy === 'IfNeeded' ? ('always' as const) : undefined,
     change: (input: RequestContext) => runMutatingPolicy(input, bound),
   }))
-  const webhooks = webhooksIn(ctx.store, 'mutating').map((webhook) => ({
-    reinvocation: webhook.reinvocationPolicy === 'IfNeeded' ? ('behind' as const) : undefined,
-    change: (input: RequestContext) => runWebhook(input, webhook, true, at),
-  }))
-  return [...policies, ...webhooks]
+  return [...policies, ...mutatingWebhooksFor(ctx, at)]
 }
 
 interface PassResult {
@@ -55,14 +57,21 @@ function runPass(initial: RequestContext, mutators: readonly Mutator[]): PassRes
   return { exchange: ctx, left }
 }
 
-/** The mutating phase; Scale objects are not mutated. `fillIn` reinvokes the built-in mutating plugins. */
+/** Mutating webhooks can still deny a request that has no object to change. */
+function admitUnchanged(ctx: RequestContext, at: ServerContext): RequestContext | Status {
+  const pass = runPass(ctx, mutatingWebhooksFor(ctx, at))
+  if (isStatus(pass)) return pass
+  return pass.exchange.refused ? pass.exchange : runValidatingAdmission(pass.exchange, at)
+}
+
+/** The mutating phase; policies do not mutate Scale objects. `fillIn` reinvokes the built-in mutating plugins. */
 export function runMutatingAdmission(
   ctx: RequestContext,
   fillIn: (ctx: RequestContext) => RequestContext | Status,
   at: ServerContext,
 ) {
-  if (skipsMutation(ctx)) return runValidatingAdmission(ctx, at)
-  const mutators = ctx.request.subresource === 'scale' ? [] : mutatorsFor(ctx, at)
+  if (skipsMutation(ctx)) return admitUnchanged(ctx, at)
+  const mutators = ctx.request.subresource === 'scale' ? mutatingWebhooksFor(ctx, at) : mutatorsFor(ctx, at)
   const first = runPass(ctx, mutators)
   if (isStatus(first) || first.exchange.refused) return isStatus(first) ? first : first.exchange
   if (first.exchange.object === ctx.object) return first.exchange
@@ -102,7 +111,7 @@ function runValidatingWebhooks(ctx: RequestContext, at: ServerContext): RequestC
   return refused ? { ...current, refused } : current
 }
 
-/** Requests without an object to store (deletes, connects, reviews, bindings) are only validated. */
+/** Requests without an object to store (deletes, connects, reviews, bindings) are not changed. */
 function skipsMutation(ctx: RequestContext): boolean {
   const operation = operationOf(ctx)
   return operation === 'DELETE' || operation === 'CONNECT' || !ctx.object

@@ -19,13 +19,13 @@ export type MatchCriteria = Pick<MatchResources, 'matchPolicy' | 'namespaceSelec
 const includesOrWildcard = (list: readonly string[] | undefined, value: string): boolean =>
   list?.includes('*') === true || list?.includes(value) === true
 
-/** `pods` does not match `pods/status`. Either side of the slash may be a wildcard. */
+/** `pods` does not match `pods/status`, but `pods/*` matches both. Either side of the slash may be a wildcard. */
 function matchesResource(patterns: readonly string[] | undefined, resource: string, subresource: string): boolean {
   return (patterns ?? []).some((pattern) => {
     const [patternResource, patternSubresource = ''] = pattern.split('/')
     return (
       (patternResource === '*' || patternResource === resource) &&
-      (patternSubresource === subresource || (patternSubresource === '*' && subresource !== ''))
+      (patternSubresource === subresource || patternSubresource === '*')
     )
   })
 }

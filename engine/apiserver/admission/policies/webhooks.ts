@@ -8,17 +8,14 @@
 
 import { cel } from '../../../api/expressions/lazy.ts'
 import type { Expression } from '../../../api/expressions/policy.ts'
-import type { Operation } from '../../../api/json-patch.ts'
-import type { Draft, KubeObject, ResourceName } from '../../../api/object.ts'
+import type { KubeObject, ResourceName } from '../../../api/object.ts'
 import type { ServedKind } from '../../../api/schema.ts'
-import { failure, isStatus, type Status } from '../../../api/status.ts'
+import { isStatus, type Status } from '../../../api/status.ts'
 import type { MutatingWebhook, Service, ValidatingWebhook, WebhookClientConfig } from '../../../api/types.generated.ts'
 import { getObject, listObjects, type Store } from '../../../etcd/store.ts'
-import { textOfBase64 } from '../../../std/base64.ts'
 import { memoize } from '../../../std/cache.ts'
 import { randomUid } from '../../../std/draw.ts'
 import { stringifyJson } from '../../../std/int64.ts'
-import { parsePlainJson } from '../../../std/json.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { type RequestContext, withWarnings } from '../../request-context.ts'
 import { deadlineError, spendTime } from '../../request-timer.ts'
@@ -29,6 +26,7 @@ import { applyAdmissionPatch, withMutatedObject } from './apply-mutation.ts'
 import { type AdmissionAttributes, admissionAttributesOf, buildAdmissionRequest, displayNameOf } from './attributes.ts'
 import { activationFor, evaluateMatchConditions } from './cel-activation.ts'
 import { matchedVersion } from './match.ts'
+import { type AdmissionResponse, type CallError, callFailed, decodePatch, decodeResponse, deniedStatus, reviewVersionOf } from './webhook-response.ts'
 
 export type Webhook = ValidatingWebhook & Partial<MutatingWebhook>
 
@@ -67,13 +65,15 @@ interface WebhookFailure {
   readonly after?: Millis
   /** The cause is a limit of kubefold. A real API server might have reached the webhook. */
   readonly isNotCalled?: true
+  /** The clientConfig is unusable, so no request was made. */
+  readonly isMisconfigured?: true
 }
 
 /** `uid` is set if the host made the call, and is the one that it sent. */
 export type WebhookResult = (ProxyResponse | WebhookFailure) & { readonly uid?: string }
 
 const urlOf = ({ url, service }: WebhookClientConfig): string =>
-  url ?? `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
+  url?.replace(/^https:\/\/[^/]*$/, '$&/') ?? `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
 
 const ONLY_IN_CLUSTER = 'kubefold calls webhooks outside the cluster only for the clients of kubefold serve'
 
@@ -125,84 +125,14 @@ function checkTlsAndTimeout(
 export function postToWebhook(webhook: WebhookTarget, review: Review, store: Store, at: ServerContext): WebhookResult {
   const { clientConfig, timeoutSeconds = 10 } = webhook
   const url = `${urlOf(clientConfig)}?timeout=${timeoutSeconds}s`
-  const call: WebhookCall = { ...review, url, timeoutSeconds, caBundle: clientConfig.caBundle }
+  const remaining = at.timer ? (at.timer.deadline - at.timer.elapsed) / seconds(1) : timeoutSeconds
+  const call: WebhookCall = { ...review, url, timeoutSeconds: Math.min(timeoutSeconds, remaining), caBundle: clientConfig.caBundle }
   const raw = clientConfig.service
     ? callService(clientConfig, call, store, at)
     : ((at.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(url), isNotCalled: true })
   const result = checkTlsAndTimeout(raw, webhook)
   spendTime(at.timer, result.after ?? 0)
-  return 'problem' in result ? { ...result, problem: `Post "${url}": ${result.problem}` } : result
-}
-
-interface AdmissionResponse {
-  readonly uid?: string
-  readonly allowed?: boolean
-  readonly status?: Partial<Status>
-  readonly warnings?: readonly string[]
-  readonly patch?: string
-  readonly patchType?: string
-}
-
-/** A call error or invalid response, which is subject to failurePolicy. */
-interface CallError {
-  readonly fault: string
-  readonly warning?: string
-}
-
-const fault = (text: string): CallError => ({ fault: text })
-const callFailed = (text: string): CallError => fault(`failed to call webhook: ${text}`)
-
-const CODES: Readonly<Record<number, string>> = {
-  400: 'the server rejected our request for an unknown reason',
-  401: 'the server has asked for the client to provide credentials',
-  404: 'the server could not find the requested resource',
-}
-
-export const messageForResponse = ({ code }: ProxyResponse): string =>
-  CODES[code] ??
-  (code >= 500
-    ? 'an error on the server ("unknown") has prevented the request from succeeding'
-    : `the server responded with the status code ${code} but did not return more information`)
-
-const NO_KIND =
-  `couldn't get version/kind; json parse error: json: cannot unmarshal string into Go value of type ` +
-  'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
-
-export const tryParseJson = (text: string): Draft | undefined => parsePlainJson(text) as Draft | undefined
-
-/** The first version of the webhook's list that the API server speaks. */
-export const reviewVersionOf = (versions: readonly string[]): string =>
-  versions.find((version) => version === 'v1' || version === 'v1beta1') ?? 'v1'
-
-const VERSION = 'admission.k8s.io/v1'
-
-function decodeReview(result: WebhookResult): Draft | CallError {
-  if ('problem' in result) return callFailed(result.problem)
-  const { code, body } = result
-  if (code < 200 || code > 299) return callFailed(messageForResponse(result))
-  if (body === '') return callFailed(`0-length response with status code: ${code} and content type: application/json`)
-  const review = tryParseJson(body)
-  if (typeof review !== 'object' || review === null) return callFailed(NO_KIND)
-  if (review.apiVersion === VERSION) return review
-  const version = String(review.apiVersion ?? '').split('/')[1] ?? ''
-  return callFailed(`converting (${version}.AdmissionReview) to (v1.AdmissionReview): unknown conversion`)
-}
-
-function verifyAdmissionResponse(
-  admissionResponse: AdmissionResponse | undefined,
-  uid: string,
-  mayPatch: boolean,
-): string | undefined {
-  if (!admissionResponse) return 'webhook response was absent'
-  if (admissionResponse.uid !== uid)
-    return `expected response.uid="${uid}", got ${JSON.stringify(admissionResponse.uid ?? '')}`
-  if (!mayPatch && admissionResponse.patch) return 'validating webhook may not return response.patch'
-  if (!mayPatch && admissionResponse.patchType) return 'validating webhook may not return response.patchType'
-  if (admissionResponse.patch && !admissionResponse.patchType)
-    return 'webhook returned response.patch but not response.patchType'
-  if (admissionResponse.patchType && !admissionResponse.patch)
-    return 'webhook returned response.patchType but not response.patch'
-  return undefined
+  return 'problem' in result && !result.isMisconfigured ? { ...result, problem: `Post "${url}": ${result.problem}` } : result
 }
 
 interface WebhookInvocation {
@@ -233,7 +163,7 @@ function sendReview(
   )
   const review = {
     kind: 'AdmissionReview',
-    apiVersion: VERSION,
+    apiVersion: `admission.k8s.io/${reviewVersionOf(webhook.admissionReviewVersions)}`,
     request: { uid, ...buildAdmissionRequest(attrs, version) },
   }
   const phase = mayPatch ? 'mutating' : 'validating'
@@ -241,23 +171,9 @@ function sendReview(
   const stored = attrs.exchange.old?.metadata.resourceVersion ?? ''
   const callKey = [phase, webhook.name, resource.name, key, attrs.subresource, stored].join(' ')
   const posted = postToWebhook(webhook, { phase, key: callKey, uid, body: stringifyJson(review) }, store, at)
-  if ('problem' in posted && posted.isNotCalled)
-    return { ...callFailed(posted.problem), warning: skippedWarning(webhook, posted) }
-  const result = decodeReview(posted)
-  if ('fault' in result) return result
-  const admissionResponse = result.response as AdmissionResponse | undefined
-  const invalid = verifyAdmissionResponse(admissionResponse, posted.uid ?? uid, mayPatch)
-  return invalid === undefined ? admissionResponse! : fault(`received invalid webhook response: ${invalid}`)
-}
-
-/** A denial uses the webhook's message and status code, if it provides them. */
-function deniedStatus({ name }: Webhook, { status = {} }: AdmissionResponse): Status {
-  const { message, reason, code } = status
-  const explanation = message || reason
-  const how = explanation ? `denied the request: ${explanation}` : 'denied the request without explanation'
-  return {
-    ...failure(code && code >= 400 ? code : 400, reason && message ? reason : '', `admission webhook "${name}" ${how}`),
-  }
+  if (!('problem' in posted)) return decodeResponse(posted, { apiVersion: review.apiVersion, uid: posted.uid ?? uid, mayPatch })
+  if (posted.isMisconfigured) return { fault: `could not get REST client: ${posted.problem}` }
+  return { ...callFailed(posted.problem), ...(posted.isNotCalled && { warning: skippedWarning(webhook, posted) }) }
 }
 
 /** The matched version, undefined if the webhook does not match, or an error from its match conditions. */
@@ -274,15 +190,18 @@ function versionFor(webhook: Webhook, attrs: AdmissionAttributes): ServedKind | 
 
 function applyResponsePatch(
   attrs: AdmissionAttributes,
+  { name }: Webhook,
   { patch = '' }: AdmissionResponse,
 ): RequestContext | Status | CallError {
-  const operations = tryParseJson(textOfBase64(patch)) as readonly Operation[] | undefined
-  const begins = textOfBase64(patch).replace(/^\{/, '')[0]
-  if (!operations)
-    return fault(
-      `received undecodable patch in webhook response: invalid character '${begins}' looking for beginning of object key string`,
-    )
-  const object = applyAdmissionPatch(attrs.object!, operations)
+  const operations = decodePatch(patch)
+  if ('fault' in operations) return operations
+  const { exchange, subresource } = attrs
+  if (operations.length === 0) return exchange
+  if (!attrs.object)
+    return internalError(`admission webhook "${name}" attempted to modify the object, which is not supported for this operation`)
+  if (!exchange.object || subresource === 'scale')
+    return withWarnings(exchange, [`the patch of webhook "${name}" was not applied: kubefold does not model changes to a ${attrs.object.kind}`])
+  const object = applyAdmissionPatch(attrs.object, operations)
   return typeof object === 'string' ? internalError(object) : withMutatedObject(attrs, object, 'Ignore')
 }
 
@@ -314,6 +233,6 @@ function applyResponse(
   admissionResponse: AdmissionResponse,
 ): RequestContext | Status | CallError {
   const after = withWarnings(ctx, admissionResponse.warnings ?? [])
-  if (!admissionResponse.allowed) return { ...after, refused: deniedStatus(webhook, admissionResponse) }
-  return admissionResponse.patch ? applyResponsePatch({ ...attrs, exchange: after }, admissionResponse) : after
+  if (!admissionResponse.allowed) return { ...after, refused: deniedStatus(webhook.name, admissionResponse) }
+  return admissionResponse.patch ? applyResponsePatch({ ...attrs, exchange: after }, webhook, admissionResponse) : after
 }
