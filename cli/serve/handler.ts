@@ -83,7 +83,7 @@ function respond(
   result: DispatchResult,
 ): void {
   const { response, question, seen } = result
-  if (response.watch) streamWatch(outgoing, response, ctx.live)
+  if (response.watch) streamWatch(outgoing, response, ctx.live, ctx.webhooks)
   else if (response.code === 200 && question?.subresource === 'log') sendLog(outgoing, question, seen!, ctx.live)
   else if (response.code === 200 && question) sendResponse(incoming, outgoing, statusResponse(notUpgraded()))
   else sendResponse(incoming, outgoing, response)

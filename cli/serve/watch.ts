@@ -7,17 +7,21 @@
 
 import type { ServerResponse } from 'node:http'
 import type { Draft } from '../../engine/api/object.ts'
-import { nextConvertedEvents } from '../../engine/apiserver/admission/policies/conversion-webhook.ts'
+import {
+  isConvertedByWebhook,
+  nextConvertedEvents,
+} from '../../engine/apiserver/admission/policies/conversion-webhook.ts'
 import { PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
 import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { writeWatchFrame } from '../../engine/apiserver/http/protobuf.ts'
 import { type TransformedEvent, transformWatchEvents } from '../../engine/apiserver/http/transform-watch.ts'
-import type { Watch, WatchEvent } from '../../engine/apiserver/watch.ts'
+import type { Watch, WatchEvent, WatchStep } from '../../engine/apiserver/watch.ts'
 import { watchContextOf } from '../../engine/cluster/api-endpoint.ts'
 import { boundedWeakCache, type Cache } from '../../engine/std/cache.ts'
 import { stringifyJson } from '../../engine/std/int64.ts'
 import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
+import { convertedEvents, type Webhooks } from './webhooks.ts'
 
 type OpenedWatch = NonNullable<HttpResponse['watch']>
 
@@ -42,6 +46,17 @@ function frameOf(opened: OpenedWatch, event: WatchEvent, represented: Transforme
   const bytes = Buffer.from(encodeEvent(opened, represented), isBinary(opened) ? 'latin1' : 'utf8')
   frames?.set(event.object, { type: event.type, bytes })
   return bytes
+}
+
+function framesOf(opened: OpenedWatch, watch: Watch, events: readonly WatchEvent[], now: number): Buffer {
+  const represented = transformWatchEvents(events, watch, opened.form, now, opened.include, describeColumn)
+  return Buffer.concat(events.map((event, index) => frameOf(opened, event, represented[index]!)))
+}
+
+/** Outside a request, an error must end the watch and not the process. */
+function closeAfterBug(response: ServerResponse, error: unknown): void {
+  process.stderr.write(`kubefold serve: internal error in a watch: ${(error as Error).stack ?? String(error)}\n`)
+  response.destroy()
 }
 
 /** During a burst of writes, a watch sends its events in batches this many milliseconds apart. */
@@ -71,7 +86,12 @@ const contentType = (opened: OpenedWatch): string =>
 /** The polling interval that drives bookmarks and timeouts while nothing is written. */
 const POLL_INTERVAL = 1000
 
-export function streamWatch(response: ServerResponse, answer: HttpResponse, live: LiveWorld): void {
+export function streamWatch(
+  response: ServerResponse,
+  answer: HttpResponse,
+  live: LiveWorld,
+  webhooks?: Webhooks,
+): void {
   const opened = answer.watch!
   let watch: Watch = opened.watch
   let revision = -1
@@ -82,23 +102,28 @@ export function streamWatch(response: ServerResponse, answer: HttpResponse, live
     const world = live.now()
     if (!isDue && world.server.store.revision === revision) return
     revision = world.server.store.revision
-    const [next, events] = nextConvertedEvents(watch, world.server.store, watchContextOf(world))
-    const represented = transformWatchEvents(events, watch, opened.form, world.now, opened.include, describeColumn)
+    if (!webhooks || !isConvertedByWebhook(watch))
+      return send(nextConvertedEvents(watch, world.server.store, watchContextOf(world)), world.now)
+    isWaiting = true
+    convertedEvents(webhooks, world, watch)
+      .then((step) => send(step, world.now))
+      .then(() => flush())
+      .catch(closeAfter)
+  }
+
+  function send([next, events]: WatchStep, now: number): void {
+    isWaiting = events.length > 0 && !response.write(framesOf(opened, watch, events, now))
     watch = next
-    if (events.length > 0) {
-      const frames = events.map((event, index) => frameOf(opened, event, represented[index]!))
-      isWaiting = !response.write(Buffer.concat(frames))
-    }
     if (watch.ended) response.end()
   }
 
-  /** Outside a request, an error must end this watch and not the process. */
+  const closeAfter = (error: unknown): void => closeAfterBug(response, error)
+
   function flushOrClose(isDue = false): void {
     try {
       flush(isDue)
     } catch (error) {
-      process.stderr.write(`kubefold serve: internal error in a watch: ${(error as Error).stack ?? String(error)}\n`)
-      response.destroy()
+      closeAfter(error)
     }
   }
 

@@ -1,4 +1,6 @@
 /** Tests webhooks on the host: a real HTTPS server on loopback answers the calls of a served cluster. */
+import { once } from 'node:events'
+import type { IncomingMessage } from 'node:http'
 import { createServer, type Server as HttpsServer, request } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
@@ -52,7 +54,7 @@ afterAll(async () => {
 })
 
 const open = (method: string, path: string, body?: object) =>
-  new Promise<import('node:http').IncomingMessage>((resolve, reject) => {
+  new Promise<IncomingMessage>((resolve, reject) => {
     const headers = { 'Content-Type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' }
     const options = { method, headers, ca: certificates.authority.cert, ...certificates.administrator }
     request(cluster.url + path, options, resolve)
@@ -146,8 +148,45 @@ test("a ReplicaSet's Pods and the Events about them pass through webhooks", asyn
   expect(await listed('pods?labelSelector=injected')).toHaveLength(3)
   expect(paths().filter((path) => path === 'inject')).toHaveLength(3)
   expect(await listed('events?fieldSelector=reason=SuccessfulCreate')).toHaveLength(3)
-  expect(paths()).toContain('event')
+  expect(received.filter(({ object }) => 'reason' in object && object.reason === 'SuccessfulCreate')).toHaveLength(3)
 }, 30_000)
+
+test('gets, lists and watches are converted, and a list with one review', async () => {
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const versions = ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema }))
+  const webhook = { clientConfig: clientConfig('convert'), conversionReviewVersions: ['v1'] }
+  const names = { plural: 'toys', kind: 'Toy' }
+  const spec = { group: 'a.io', scope: 'Cluster', names, versions, conversion: { strategy: 'Webhook', webhook } }
+  answers.convert = ({ objects, desiredAPIVersion: apiVersion }) => ({
+    result: { status: 'Success' },
+    convertedObjects: objects.map((object) => ({ ...object, apiVersion, spec: { in: apiVersion } })),
+  })
+  await send('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+    metadata: { name: 'toys.a.io' },
+    spec,
+  })
+  await vi.waitFor(async () => expect((await send('GET', '/apis/a.io/v1/toys')).code).toBe(200), 5000)
+  const create = (name: string) =>
+    send('POST', '/apis/a.io/v2/toys', { apiVersion: 'a.io/v2', kind: 'Toy', metadata: { name } })
+  await Promise.all([create('a'), create('b')])
+  expect((await send('GET', '/apis/a.io/v1/toys/a')).body.spec).toEqual({ in: 'a.io/v1' })
+  received = []
+  const { items, metadata } = (await send('GET', '/apis/a.io/v2/toys')).body
+  expect(items.map((item: Item) => item.spec.in)).toEqual(['a.io/v2', 'a.io/v2'])
+  expect(received.map(({ objects }) => objects.length)).toEqual([2])
+  const watch = await open('GET', `/apis/a.io/v2/toys?watch=1&resourceVersion=${metadata.resourceVersion}`)
+  const [[event]] = await Promise.all([once(watch, 'data'), create('c')])
+  watch.destroy()
+  expect(JSON.parse(event)).toMatchObject({ type: 'ADDED', object: { spec: { in: 'a.io/v2' } } })
+})
+
+test('a mutating webhook for */* can deny a delete, with details', async () => {
+  const path = `${MAPS}/${(await createMap()).body.metadata.name}`
+  await register('Mutating', '*/*', { keep: {} })
+  const status = { code: 422, reason: 'Invalid', details: { causes: [{ field: 'data' }] } }
+  answers = { keep: ({ operation }) => ({ allowed: operation !== 'DELETE', status }) }
+  expect((await send('DELETE', path)).body).toMatchObject(status)
+})
 
 test.each([
   ['slow', () => ({ timeoutSeconds: 1 }), 'slow?timeout=1s": context deadline exceeded'],

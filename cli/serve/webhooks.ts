@@ -9,6 +9,7 @@ import {
   type WebhookAnswers,
   type WebhookProgress,
   withHostWebhooks,
+  withoutHostWebhooks,
 } from '../../engine/cluster/host-webhooks.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { sortedEntries } from '../../engine/std/sorted.ts'
@@ -62,6 +63,7 @@ export function startWebhooks(live: LiveWorld, options: WebhookOptions): Webhook
     isStopped = true
     unsubscribe()
     client.close()
+    live.change((world) => [withoutHostWebhooks(world), undefined])
   }
   return { answer, stop }
 }

@@ -9,10 +9,10 @@ import type { Request } from '../apiserver/request.ts'
 import type { At } from '../std/at.ts'
 import { type Draw, randomUid } from '../std/draw.ts'
 import { own } from '../std/own.ts'
-import { emptySorted, type Sorted } from '../std/sorted.ts'
+import { emptySorted, type Sorted, sortedEntries } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { Fact } from './fact.ts'
-import { atOf, type World } from './world.ts'
+import { atOf, scheduleFact, type World } from './world.ts'
 
 /** A call that the host application is to make. */
 export type HostCall = Pick<WebhookCall, 'key' | 'phase' | 'url' | 'body' | 'timeoutSeconds' | 'caBundle'>
@@ -52,6 +52,16 @@ export interface HostWebhooks {
 /** Declares that the host application calls the webhooks that have a URL. */
 export const withHostWebhooks = (world: World): World =>
   world.hostWebhooks ? world : { ...world, hostWebhooks: { waiting: emptySorted() } }
+
+/** For a world that is no longer served. Held facts are due again, and held Events are dropped. */
+export function withoutHostWebhooks(served: World): World {
+  const { hostWebhooks, ...world } = served
+  if (!hostWebhooks) return served
+  return sortedEntries(hostWebhooks.waiting).reduce(
+    (next: World, [, { work }]) => ('fact' in work ? scheduleFact(next, 0, work.fact) : next),
+    world,
+  )
+}
 
 export const withAttempt = (world: World, attempt: Attempt | undefined): World => ({
   ...world,

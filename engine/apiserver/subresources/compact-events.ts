@@ -6,7 +6,7 @@
  */
 
 import type { KubeObject } from '../../api/object.ts'
-import type { Status } from '../../api/status.ts'
+import { isStatus, type Status } from '../../api/status.ts'
 import { EVENTS } from '../../etcd/event-store.ts'
 import { expandEvent, involvedObjectOf } from '../../etcd/event-store-reader.ts'
 import { collectionOf, type Store, storeEvent } from '../../etcd/store.ts'
@@ -29,11 +29,13 @@ const bodyOf = ({ body }: Request): CompactEventBody => body as CompactEventBody
 
 const hasQuotas = (store: Store): boolean => collectionOf(store, 'resourcequotas').objects.size > 0
 
-/** Only quota admission needs the full Event. */
-const chargeEventQuota: Stage = (ctx, server, at) => {
-  if (!hasQuotas(ctx.store)) return ctx
+/** Only quotas and dynamic admission need the full Event. Changes to it are not stored. */
+const admitEvent: Stage = (ctx, server, at) => {
+  if (!server.isGuarded && !hasQuotas(ctx.store)) return admit(ctx, server, at)
   const { brief, about } = bodyOf(ctx.request)
-  return admitValidating({ ...ctx, object: expandEvent(brief, involvedObjectOf(about)) }, server, at)
+  const expanded = { ...ctx, object: expandEvent(brief, involvedObjectOf(about)) }
+  const admitted = admit(expanded, server, at)
+  return isStatus(admitted) || admitted.refused ? admitted : admitValidating(admitted, server, at)
 }
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
@@ -56,7 +58,7 @@ export function recordEvent(server: ApiServer, request: Request): readonly [ApiS
 export const compactEventHandler: SubresourceHandler = {
   resources: ['events'],
   isOwn: true,
-  plans: { create: [authorize, admit, chargeEventQuota, persistEvent], patch: [authorize, persistEvent] },
+  plans: { create: [authorize, admitEvent, persistEvent], patch: [authorize, persistEvent] },
 }
 
 /** Whether the request writes an Event, as opposed to reading or deleting one. */

@@ -26,7 +26,15 @@ import { applyAdmissionPatch, withMutatedObject } from './apply-mutation.ts'
 import { type AdmissionAttributes, admissionAttributesOf, buildAdmissionRequest, displayNameOf } from './attributes.ts'
 import { activationFor, evaluateMatchConditions } from './cel-activation.ts'
 import { matchedVersion } from './match.ts'
-import { type AdmissionResponse, type CallError, callFailed, decodePatch, decodeResponse, deniedStatus, reviewVersionOf } from './webhook-response.ts'
+import {
+  type AdmissionResponse,
+  type CallError,
+  callFailed,
+  decodePatch,
+  decodeResponse,
+  deniedStatus,
+  reviewVersionOf,
+} from './webhook-response.ts'
 
 export type Webhook = ValidatingWebhook & Partial<MutatingWebhook>
 
@@ -73,7 +81,8 @@ interface WebhookFailure {
 export type WebhookResult = (ProxyResponse | WebhookFailure) & { readonly uid?: string }
 
 const urlOf = ({ url, service }: WebhookClientConfig): string =>
-  url?.replace(/^https:\/\/[^/]*$/, '$&/') ?? `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
+  url?.replace(/^https:\/\/[^/]*$/, '$&/') ??
+  `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
 
 const ONLY_IN_CLUSTER = 'kubefold calls webhooks outside the cluster only for the clients of kubefold serve'
 
@@ -126,13 +135,20 @@ export function postToWebhook(webhook: WebhookTarget, review: Review, store: Sto
   const { clientConfig, timeoutSeconds = 10 } = webhook
   const url = `${urlOf(clientConfig)}?timeout=${timeoutSeconds}s`
   const remaining = at.timer ? (at.timer.deadline - at.timer.elapsed) / seconds(1) : timeoutSeconds
-  const call: WebhookCall = { ...review, url, timeoutSeconds: Math.min(timeoutSeconds, remaining), caBundle: clientConfig.caBundle }
+  const call: WebhookCall = {
+    ...review,
+    url,
+    timeoutSeconds: Math.min(timeoutSeconds, remaining),
+    caBundle: clientConfig.caBundle,
+  }
   const raw = clientConfig.service
     ? callService(clientConfig, call, store, at)
     : ((at.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(url), isNotCalled: true })
   const result = checkTlsAndTimeout(raw, webhook)
   spendTime(at.timer, result.after ?? 0)
-  return 'problem' in result && !result.isMisconfigured ? { ...result, problem: `Post "${url}": ${result.problem}` } : result
+  return 'problem' in result && !result.isMisconfigured
+    ? { ...result, problem: `Post "${url}": ${result.problem}` }
+    : result
 }
 
 interface WebhookInvocation {
@@ -171,7 +187,8 @@ function sendReview(
   const stored = attrs.exchange.old?.metadata.resourceVersion ?? ''
   const callKey = [phase, webhook.name, resource.name, key, attrs.subresource, stored].join(' ')
   const posted = postToWebhook(webhook, { phase, key: callKey, uid, body: stringifyJson(review) }, store, at)
-  if (!('problem' in posted)) return decodeResponse(posted, { apiVersion: review.apiVersion, uid: posted.uid ?? uid, mayPatch })
+  if (!('problem' in posted))
+    return decodeResponse(posted, { apiVersion: review.apiVersion, uid: posted.uid ?? uid, mayPatch })
   if (posted.isMisconfigured) return { fault: `could not get REST client: ${posted.problem}` }
   return { ...callFailed(posted.problem), ...(posted.isNotCalled && { warning: skippedWarning(webhook, posted) }) }
 }
@@ -198,9 +215,13 @@ function applyResponsePatch(
   const { exchange, subresource } = attrs
   if (operations.length === 0) return exchange
   if (!attrs.object)
-    return internalError(`admission webhook "${name}" attempted to modify the object, which is not supported for this operation`)
+    return internalError(
+      `admission webhook "${name}" attempted to modify the object, which is not supported for this operation`,
+    )
   if (!exchange.object || subresource === 'scale')
-    return withWarnings(exchange, [`the patch of webhook "${name}" was not applied: kubefold does not model changes to a ${attrs.object.kind}`])
+    return withWarnings(exchange, [
+      `the patch of webhook "${name}" was not applied: kubefold does not model changes to a ${attrs.object.kind}`,
+    ])
   const object = applyAdmissionPatch(attrs.object, operations)
   return typeof object === 'string' ? internalError(object) : withMutatedObject(attrs, object, 'Ignore')
 }
