@@ -71,7 +71,7 @@ function routeConnection(socket: Socket, secure: ReturnType<typeof secureServer>
 export function listen(ctx: ServerContext, certificates: Certificates, port: number): Promise<Listener> {
   const secure = secureServer(ctx, certificates)
   const sockets = new Set<Socket>()
-  const front = createPlain((socket) => {
+  const front = createPlain({ noDelay: true }, (socket) => {
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket))
     routeConnection(socket, secure)

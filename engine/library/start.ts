@@ -4,7 +4,7 @@ import type { NodePool } from '../check/config/config.ts'
 import { bareMachines } from '../cluster/presets/bare-machines.ts'
 import { bareCloudCluster } from '../cluster/presets/cloud.ts'
 import { newCluster, nodes as numberedMachines } from '../cluster/presets/cluster.ts'
-import { type Components, unknownController } from '../cluster/presets/components.ts'
+import { type Components, controllerWarnings, unknownController } from '../cluster/presets/components.ts'
 import { stackedCluster } from '../cluster/presets/kubeadm.ts'
 import { shapedWorld } from '../cluster/presets/shaped.ts'
 import { act, settle } from '../cluster/run.ts'
@@ -86,6 +86,8 @@ function componentsOf(options: ClusterOptions): Components {
     fail(
       `cluster: the option "builtInControllers" names the unknown controller "${unknown}". Use the names of kube-controller-manager, such as "deployment-controller".`,
     )
+  const [problem] = controllerWarnings(controllers ?? [])
+  if (problem) fail(`cluster: the option "builtInControllers" cannot take effect: ${problem}. Change the list.`)
   return { apiOnly, controllers, scheduler }
 }
 
