@@ -193,6 +193,23 @@ function runTests(folder: string): { readonly numPassedTests: number } {
 
 const REPORT = ['--reporter=default', '--reporter=json', '--outputFile=report.json']
 
+/** The server is in the command's bundle, and the controller in the library's. */
+const LIBRARY_LISTEN = `
+import { request } from 'node:https'
+import { cluster, defineController } from 'kubefold'
+
+const reconcile = ({ name }) => void (name === 'shop' && console.log('reconciled'))
+const { listen, advance } = cluster({ controllers: [defineController({ name: 'mine', for: 'secrets', reconcile })] })
+const { kubeconfig, url, close } = await listen()
+const [ca, cert, key] = [...kubeconfig.matchAll(/-data: (.*)/g)].map(([, data]) => Buffer.from(data, 'base64'))
+const options = { ca, cert, key, method: 'POST', headers: { 'Content-Type': 'application/json' } }
+await new Promise((resolve) =>
+  request(url + '/api/v1/namespaces/default/secrets', options, resolve).end('{"metadata":{"name":"shop"}}'),
+)
+advance('1s')
+await close()
+`
+
 describe('the library', () => {
   beforeAll(() => {
     succeed('npm', ['install', '--no-audit', '--no-fund', '--save-dev', ...TEST_TOOLS])
@@ -234,6 +251,11 @@ describe('the library', () => {
     const runsTypeScript = succeed('node', ['-p', 'Boolean(process.features.typescript)']).trim() === 'true'
     expect(status, stderr).toBe(runsTypeScript ? 0 : 2)
     expect(stderr.includes('does not run TypeScript')).toBe(!runsTypeScript)
+  })
+
+  test('serves a cluster, with its controllers, to a client in the same process', () => {
+    write('listen.mjs', LIBRARY_LISTEN)
+    expect(succeed('node', ['listen.mjs']).trim()).toBe('reconciled')
   })
 
   test('runs the examples of docs/library.md', () => {
