@@ -6,9 +6,13 @@ import { readTextFile } from '../text-file.ts'
 import type { Settings } from './data-file.ts'
 import { CLUSTER_FLAGS } from './initial-world.ts'
 
+/** With one of these, the default preset does not describe the cluster. */
+const REPLACE_PRESET = ['nodes', 'api-only', 'config']
+
 /** A file counts by its contents, and not by its path. */
 function flagValue(args: ParsedArgs, name: string, flag: Flag): string | undefined {
-  if (!args.given.includes(name)) return flag.default
+  if (!args.given.includes(name))
+    return name === 'preset' && REPLACE_PRESET.some((other) => args.given.includes(other)) ? undefined : flag.default
   if (!flag.value) return ''
   if (flag.isRepeatable) return args.list(name).join(',')
   const text = args.text(name)!

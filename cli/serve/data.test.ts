@@ -97,6 +97,7 @@ test('a folder keeps its credentials, and refuses a second server and other flag
   const before = readFileSync(join(root, 'folder/cluster.data'))
   await expect(start('folder', '--nodes=2')).rejects.toThrow('was created with --nodes=1')
   await expect(start('folder', '--api-only')).rejects.toThrow('was created without --api-only')
+  await expect(start('folder', '--preset=three-nodes')).rejects.toThrow('was created without --preset')
   await expect(start('folder/cluster.data')).rejects.toThrow('is a file')
   expect(readFileSync(join(root, 'folder/cluster.data')).equals(before)).toBe(true)
 })
