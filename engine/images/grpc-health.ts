@@ -20,6 +20,14 @@ export const healthCheckResponse = (health: ServingStatus = 'SERVING'): HttpResp
   body: health,
 })
 
+export const UNKNOWN_SERVICE = 'unknown service'
+
+/** Answers for a server that registered one service. The request's body is the name of the service to check. */
+export const healthOfService = (request: HttpRequest, service: string, health: ServingStatus): HttpResponse =>
+  request.body === service
+    ? healthCheckResponse(health)
+    : { code: 200, headers: [[STATUS_HEADER, '5']], body: UNKNOWN_SERVICE }
+
 /** Returns undefined if the response is not a gRPC response. */
 export const servingStatusOf = ({ headers = [], body }: HttpResponse): string | undefined =>
   headers.some(([name]) => name === STATUS_HEADER) ? body : undefined

@@ -2,7 +2,8 @@
  * A configurable test server. It reports its identity, and can be made unhealthy, slow to start, slow to respond or
  * told to exit. Its modes:
  *
- * - `web`: serves HTTP on PORT (80); reads START_DELAY, READY_DELAY, TERM=exit|ignore|drain:<seconds> and VERSION
+ * - `web`: serves HTTP on PORT (80) and gRPC health checks on GRPC_PORT; reads
+ *   START_DELAY, READY_DELAY, TERM=exit|ignore|drain:<seconds> and VERSION
  * - `hog MB`: allocates memory in steps of 8 MB
  * - `signals`: prints each signal and keeps running
  * - `crash SECONDS N`: exits with code N
@@ -11,6 +12,7 @@
 import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../std/http.ts'
 import { own } from '../std/own.ts'
 import { seconds } from '../std/time.ts'
+import { healthOfService, isHealthCheck } from './grpc-health.ts'
 import {
   getEnv,
   type Program,
@@ -162,7 +164,11 @@ const HANDLERS: Readonly<Record<string, (state: State, request: HttpRequest, hos
   },
 }
 
-function serve(state: State, request: HttpRequest, host: ProgramHost): Step {
+function serve(state: State, port: number, request: HttpRequest, host: ProgramHost): Step {
+  if (isHealthCheck(request)) {
+    const health = healthOfService(request, '', state.sick ? 'NOT_SERVING' : 'SERVING')
+    return [state, port === envNumber(host, 'GRPC_PORT') ? { response: health } : {}]
+  }
   const handler = own(HANDLERS, pathOf(request))
   if (handler) return handler(state, request, host)
   const stdout = `${request.method} ${pathOf(request)} from ${request.remote}\n`
@@ -172,7 +178,7 @@ function serve(state: State, request: HttpRequest, host: ProgramHost): Step {
 function step(state: State | undefined, input: ProgramInput, host: ProgramHost): Step {
   if (!state) return start(host)
   if (input.type === 'signal') return onSignal(state, input.signal, host)
-  if (input.type === 'http') return serve(state, input.request, host)
+  if (input.type === 'http') return serve(state, input.port, input.request, host)
   return input.type === 'woke' ? wake(state, host) : [state, {}]
 }
 

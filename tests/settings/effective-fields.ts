@@ -99,13 +99,13 @@ export const EFFECTIVE_FIELDS: Readonly<Record<string, Readonly<Record<string, s
   HTTPGetAction: { [`${KUBELET}/prober/prober`]: 'path port httpHeaders' },
   HTTPHeader: { [`${KUBELET}/prober/prober`]: 'name value' },
   TCPSocketAction: { [SOCKET_PROBES]: 'port' },
-  GRPCAction: { [SOCKET_PROBES]: 'port' },
+  GRPCAction: { [SOCKET_PROBES]: 'port service' },
   Lifecycle: {
     [`${KUBELET}/start-containers`]: 'postStart',
     [`${KUBELET}/stop-container`]: 'preStop',
     [DISABLED]: 'stopSignal',
   },
-  LifecycleHandler: { [`${KUBELET}/lifecycle-hooks`]: 'exec httpGet sleep' },
+  LifecycleHandler: { [`${KUBELET}/lifecycle-hooks`]: 'exec httpGet sleep tcpSocket' },
   SleepAction: { [`${KUBELET}/lifecycle-hooks`]: 'seconds' },
   SecurityContext: {
     [CAPABILITIES]: 'capabilities privileged allowPrivilegeEscalation',

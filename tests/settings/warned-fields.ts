@@ -116,10 +116,6 @@ export const WARNED_FIELDS: Readonly<Record<string, Example>> = {
     inProbe(`httpGet.${field}`, { httpGet: { port: 80, ...set } }),
   ),
   'TCPSocketAction.host': inProbe('tcpSocket.host', { tcpSocket: { port: 80, host: 'db' } }),
-  'GRPCAction.service': inProbe('grpc.service', { grpc: { port: 80, service: 'live' } }),
-  'LifecycleHandler.tcpSocket': inContainer('lifecycle.preStop.tcpSocket', {
-    lifecycle: { preStop: { tcpSocket: { port: 80 } } },
-  }),
   ...each('Volume', { ...DRIVERS, gitRepo: { repository: 'r' }, csi: { driver: 'example.com' } }, (field, source) =>
     inPod(`volumes[0].${field}`, { volumes: [{ name: 'v', ...source }] }),
   ),

@@ -47,6 +47,9 @@ export function fieldPathOf(pod: Pod, name: string): string {
   return kind === 'regular' ? regularPath(name) : `spec.${PATHS[kind]}{${name}}`
 }
 
+/** `p_default(uid)` */
+export const formatPod = ({ metadata }: Pod): string => `${metadata.name}_${metadata.namespace}(${metadata.uid})`
+
 const hasRules = ({ restartPolicyRules }: Container): boolean => restartPolicyRules !== undefined
 
 export const hasRestartRules = (pod: Pod): boolean =>

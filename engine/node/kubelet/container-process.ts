@@ -41,6 +41,7 @@ import { hasSubPaths } from './container-files.ts'
 import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
 import { userOf } from './container-user.ts'
 import { MEBIBYTE, noteProgramStart, noteUsage } from './eviction/state.ts'
+import { failRunningHooks } from './hook-outcome.ts'
 import { fetchFromPod, listenerOn, type PodResponse } from './local-request.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
 import { scheduleRelist } from './pod-worker.ts'
@@ -404,14 +405,17 @@ export function containerExited(
 ): PodRecord {
   const message = terminationMessage(ctx, record, container, exitCode)
   const ended: ContainerRecord = { ...container, state: 'exited', finishedAt: ctx.at.now, exitCode, reason, message }
+  failRunningHooks(ctx, record, container)
+  // The kubelet waits for a preStop hook even if its container has exited.
+  const isStopped = record.stopping[container.id] !== undefined && record.stopping[container.id]!.stage !== 'hook'
   const exited: PodRecord = {
     ...record,
     runtime: withContainer(record.runtime, ended),
     processes: logsOnly(record.processes, container.id),
-    stopping: withEntry(record.stopping, container.id, undefined),
+    stopping: isStopped ? withEntry(record.stopping, container.id, undefined) : record.stopping,
   }
-  const noticed = scheduleRelist(ctx, exited)
-  return record.stopping[container.id] ? ctx.podWorker.continueAfterStop(ctx, noticed) : noticed
+  const noticed = scheduleRelist(ctx, record.worker.step?.is === 'ending' ? resumeProbes(ctx, exited) : exited)
+  return isStopped ? ctx.podWorker.continueAfterStop(ctx, noticed) : noticed
 }
 
 /** Runs an additional process in a container: an exec probe, a lifecycle hook or a session. */

@@ -14,8 +14,7 @@ export function onHookFinished(
   problem: string | undefined,
 ): PodRecord {
   if (hook === 'preStop') {
-    if (problem !== undefined && record.stopping[container.id]?.stage === 'hook')
-      recordPreStopFailure(ctx, record, container)
+    if (problem !== undefined) recordPreStopFailure(ctx, record, container)
     return onPreStopFinished(ctx, record, container)
   }
   const { step } = record.worker

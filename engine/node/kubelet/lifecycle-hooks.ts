@@ -2,34 +2,23 @@
  * The postStart and preStop lifecycle hooks, with exec, httpGet and sleep handlers.
  *
  * Upstream: pkg/kubelet/lifecycle/handlers.go
- * Left out: HTTP headers other than those in the spec.
+ * Left out: TLS, redirects and the `host` field of httpGet handlers.
  */
 import type { LifecycleHandler } from '../../api/types.generated.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { seconds } from '../../std/time.ts'
 import type { HookName } from '../fact.ts'
-import { type NodeContext, scheduleAfter } from '../node-context.ts'
-import { type ContainerRecord, readySandbox, withoutProcess } from '../runtime/cri.ts'
+import type { NodeContext } from '../node-context.ts'
+import { type ContainerRecord, readySandbox } from '../runtime/cri.ts'
 import { containerNamed } from './container-kind.ts'
 import { portNumber } from './container-ports.ts'
 import { askPod, execute } from './container-process.ts'
-
-import type { PodRecord } from './pod-record.ts'
+import { type FinishHook, hookFinisher } from './hook-outcome.ts'
+import { listenerOn } from './local-request.ts'
+import { type PodRecord, withEntry } from './pod-record.ts'
+import { EXEC_IN_EXITED, execStartError, requestHeaders, sourceAddressOf } from './probe-answer.ts'
 
 const hookProcess = (container: ContainerRecord, hook: HookName): string => `${container.id} ${hook}`
-
-type Finish = (delay: number, problem?: string) => void
-
-const hookCompleter =
-  (ctx: NodeContext, record: PodRecord, container: ContainerRecord, hook: HookName): Finish =>
-  (delay, problem) =>
-    scheduleAfter(ctx, delay, {
-      type: 'hook/finished',
-      pod: record.pod.metadata.uid,
-      container: container.id,
-      hook,
-      ...(problem !== undefined && { problem }),
-    })
 
 export function runHook(
   ctx: NodeContext,
@@ -38,11 +27,23 @@ export function runHook(
   hook: HookName,
   handler: LifecycleHandler,
 ): PodRecord {
-  const finish = hookCompleter(ctx, record, container, hook)
+  const finish = hookFinisher(ctx, record, container, hook)
   if (handler.exec) return runExecHandler(ctx, record, container, hook, handler.exec.command ?? [], finish)
   if (handler.httpGet) return runHttpHandler(ctx, record, container, handler.httpGet, finish)
-  finish(seconds(Number(handler.sleep?.seconds ?? 0)))
+  // The API accepts tcpSocket, but the kubelet cannot run it.
+  if (handler.sleep) finish(seconds(Number(handler.sleep.seconds)))
+  else
+    finish(
+      0,
+      `invalid handler: &LifecycleHandler{Exec:nil,HTTPGet:nil,TCPSocket:${formatTcpSocket(handler)},Sleep:nil,}`,
+    )
   return record
+}
+
+/** The action as Go prints it. */
+function formatTcpSocket({ tcpSocket }: LifecycleHandler): string {
+  const { port = 0, host = '' } = tcpSocket ?? {}
+  return `&TCPSocketAction{Port:{${typeof port === 'number' ? `0 ${port} ` : `1 0 ${port}`}},Host:${host},}`
 }
 
 function runExecHandler(
@@ -51,11 +52,15 @@ function runExecHandler(
   container: ContainerRecord,
   hook: HookName,
   command: readonly string[],
-  finish: Finish,
+  finish: FinishHook,
 ): PodRecord {
+  if (container.state === 'exited') {
+    finish(0, EXEC_IN_EXITED)
+    return record
+  }
   const result = execute(ctx, record, container, hookProcess(container, hook), { is: 'hook', hook }, command)
   if (!('problem' in result)) return result
-  finish(50, result.problem)
+  finish(50, execStartError(ctx, container.id, result.problem))
   return record
 }
 
@@ -66,29 +71,30 @@ function runHttpHandler(
   record: PodRecord,
   container: ContainerRecord,
   { host, port, path, scheme, httpHeaders }: HttpGet,
-  finish: Finish,
+  finish: FinishHook,
 ): PodRecord {
   const spec = containerNamed(record.pod, container.name)
-  const number = (spec && portNumber(spec, port)) ?? 0
+  const number = spec && portNumber(spec, port)
+  if (number === undefined) {
+    finish(0, `strconv.Atoi: parsing "${port}": invalid syntax`)
+    return record
+  }
   const ip = readySandbox(record.runtime)?.ip || ctx.machine.identity.address
-  const headers = (httpHeaders ?? []).map(({ name, value }) => [name, value] as const)
   const request = {
     method: 'GET',
     path: path ?? '/',
-    headers,
+    headers: requestHeaders(httpHeaders, 'kube-lifecycle/1.36', ['Accept-Encoding', 'gzip']),
     body: '',
-    remote: `${ctx.machine.identity.address}:40000`,
+    remote: `${sourceAddressOf(ctx, record)}:40000`,
     local: `${ip}:${number}`,
   }
   const { record: updated, response } = askPod(ctx, record, number, request)
   const url = `${(scheme ?? 'HTTP').toLowerCase()}://${host || ip}:${number}${path ?? '/'}`
   if (isFetchFailure(response)) finish(5, `Get "${url}": dial tcp ${ip}:${number}: connect: connection refused`)
   else finish(response.after ?? 5)
-  return updated
+  const stopping = updated.stopping[container.id]
+  if (!stopping || isFetchFailure(response) || !response.after) return updated
+  if (listenerOn(record, number)?.container !== container.id) return updated
+  const respondsAt = ctx.at.now + response.after
+  return { ...updated, stopping: withEntry(updated.stopping, container.id, { ...stopping, respondsAt }) }
 }
-
-/** Kills the process of a preStop hook that timed out. */
-export const abandonHook = (record: PodRecord, container: ContainerRecord): PodRecord => ({
-  ...record,
-  processes: withoutProcess(record.processes, hookProcess(container, 'preStop')),
-})

@@ -59,52 +59,69 @@ function newSandboxActions(record: PodRecord): PodActions {
   return { ...NO_ACTIONS, sandbox: 'create', start }
 }
 
-type InitProgress = 'done' | 'wait' | 'start' | 'failed'
-
-function sidecarProgress(record: PodRecord, container: Container, latest: ContainerRecord | undefined): InitProgress {
-  if (latest?.state !== 'running') return 'start'
-  return isStarted(record.probes, container, statusContainerId(latest)) ? 'done' : 'wait'
-}
-
-function initProgress(record: PodRecord, container: Container): InitProgress {
-  const latest = latestContainer(record.seen, container.name)
-  if (isSidecar(container)) return sidecarProgress(record, container, latest)
-  if (succeeded(latest)) return 'done'
-  if (latest?.state === 'running') return 'wait'
-  return shouldRestart(record.pod, container, record.seen) ? 'start' : 'failed'
-}
-
-/** Walks the init containers in order, up to the first incomplete one. */
-function initActions(record: PodRecord): {
+interface InitActions {
   readonly start: string[]
-  readonly done: boolean
-  readonly failed: boolean
-} {
-  const start: string[] = []
-  const isInitialized = hasRegular(record)
-  for (const container of initContainersOf(record.pod)) {
-    if (isInitialized && !isSidecar(container)) continue
-    const progress = initProgress(record, container)
-    if (progress === 'done' || (isInitialized && progress === 'wait')) continue
-    if (progress === 'failed') return { start: [], done: false, failed: true }
-    if (progress === 'start') start.push(container.name)
-    if (!isInitialized) return { start, done: false, failed: false }
+  readonly kill: ContainerToKill[]
+  /** `done` means that the regular containers may start. */
+  progress: 'pending' | 'done' | 'failed'
+}
+
+/** Adds the actions for a sidecar, and returns whether it has started. */
+function checkSidecar(record: PodRecord, container: Container, actions: InitActions): boolean {
+  const latest = latestContainer(record.seen, container.name)
+  const isRunning = latest?.state === 'running'
+  const toKill = isRunning ? killOf(record, container, latest) : undefined
+  if (toKill) actions.kill.push(toKill)
+  if (toKill || !isRunning) actions.start.push(container.name)
+  return isRunning && isStarted(record.probes, container, statusContainerId(latest))
+}
+
+/** Adds the actions for an init container, and returns whether it has completed. */
+function checkInit(record: PodRecord, container: Container, actions: InitActions): boolean {
+  const latest = latestContainer(record.seen, container.name)
+  if (succeeded(latest)) return true
+  if (latest?.state === 'running') return false
+  if (shouldRestart(record.pod, container, record.seen)) actions.start.push(container.name)
+  else actions.progress = 'failed'
+  return false
+}
+
+/**
+ * Only the last init container that was created decides whether the next one starts. Earlier sidecars are kept running
+ * without holding it back.
+ */
+function initActions(record: PodRecord): InitActions {
+  const { pod, seen } = record
+  const inits = initContainersOf(pod)
+  const actions: InitActions = { start: [], kill: [], progress: 'pending' }
+  const wasInitialized = hasRegular(record)
+  const current = wasInitialized ? inits.length - 1 : inits.findLastIndex(({ name }) => latestContainer(seen, name))
+  let isPassed = true
+  for (const [i, container] of inits.slice(0, current + 1).entries()) {
+    if (isSidecar(container)) isPassed = checkSidecar(record, container, actions)
+    else isPassed = i < current || wasInitialized || checkInit(record, container, actions)
   }
-  return { start, done: true, failed: false }
+  const next = inits[current + 1]
+  if (isPassed && next) actions.start.push(next.name)
+  else if (isPassed || seen.containers.some(({ kind, state }) => kind === 'regular' && state === 'running'))
+    actions.progress = 'done'
+  return actions
 }
 
 const changedImage = (container: Container, latest: ContainerRecord): boolean => latest.image !== container.image
 
 /** Returns the reason to kill a running container, if there is one. */
 function killOf(record: PodRecord, container: Container, latest: ContainerRecord): ContainerToKill | undefined {
+  const isInit = latest.kind === 'init'
+  const subject = `${isInit ? 'Init container' : 'Container'} ${container.name}`
   if (changedImage(container, latest))
-    return { container: latest, message: `Container ${container.name} definition changed, will be restarted` }
+    return { container: latest, message: `${subject} definition changed${isInit ? '' : ', will be restarted'}` }
   if (needsRestart(record, container))
     return { container: latest, message: `Container ${container.name} resize requires restart` }
   const probe = failedProbeOf(record.probes, container, statusContainerId(latest))
   if (!probe) return undefined
-  const restart = restartsAfter(record.pod, container, 1) ? ', will be restarted' : ''
-  return { container: latest, message: `Container ${container.name} failed ${probe} probe${restart}`, probe }
+  const restart = !isInit && restartsAfter(record.pod, container, 1) ? ', will be restarted' : ''
+  return { container: latest, message: `${subject} failed ${probe} probe${restart}`, probe }
 }
 
 const isRestarted = (record: PodRecord, container: Container, kill: ContainerToKill): boolean =>
@@ -153,12 +170,9 @@ function containerActions(record: PodRecord): PodActions {
   const sandbox = readySandbox(seen) ? 'none' : 'create'
   if (isNew(record)) return { ...NO_ACTIONS, sandbox, start: namesOf(containersOf(pod)) }
   if (sandbox === 'create') return newSandboxActions(record)
-  const inits = initActions(record)
-  if (inits.failed) return { ...NO_ACTIONS, killPod: true }
-  const kill: ContainerToKill[] = sidecarKills(record)
-  const restarted = kill.map(({ container }) => container.name)
-  if (!inits.done) return { ...NO_ACTIONS, kill, start: [...inits.start, ...restarted] }
-  const start: string[] = [...inits.start, ...restarted]
+  const { start, kill, progress } = initActions(record)
+  if (progress === 'failed') return { ...NO_ACTIONS, killPod: true }
+  if (progress === 'pending') return { ...NO_ACTIONS, kill, start }
   let keepCount = 0
   for (const container of containersOf(pod)) {
     const latest = latestContainer(seen, container.name)
@@ -176,14 +190,4 @@ function containerActions(record: PodRecord): PodActions {
   const regular = start.some((name) => !initContainersOf(pod).some((init) => init.name === name))
   if (keepCount === 0 && !regular) return { ...NO_ACTIONS, kill, killPod: true }
   return { ...NO_ACTIONS, kill, start }
-}
-
-function sidecarKills(record: PodRecord): ContainerToKill[] {
-  const kills: ContainerToKill[] = []
-  for (const container of initContainersOf(record.pod)) {
-    const latest = isSidecar(container) ? latestContainer(record.seen, container.name) : undefined
-    const toKill = latest?.state === 'running' ? killOf(record, container, latest) : undefined
-    if (toKill) kills.push(toKill)
-  }
-  return kills
 }

@@ -19,6 +19,7 @@ import { accountRequests, admissionFailure } from './admission.ts'
 import { warnUnmodelledFields } from './not-modelled.ts'
 import { isFinished, newRecord, type PodRecord, withWorker } from './pod-record.ts'
 import { requestSync } from './pod-worker.ts'
+import { resumeProbes } from './probe-schedule.ts'
 import { withStoredReadiness } from './reconcile-readiness.ts'
 import { withUpdatedPod } from './resize.ts'
 import { deleteIfTerminated, setPodStatus } from './status/status-manager.ts'
@@ -53,6 +54,7 @@ export function handlePodUpdate(ctx: NodeContext, current: PodRecord, pod: Pod):
   if (isFinished(record)) return deleteIfTerminated(ctx, record)
   if (current.mounted && hasDownwardApiVolume(pod) && metadataChanged(current.pod, pod))
     later(ctx, REMOUNT_DELAY, refreshFact(pod))
+  if (wasDeleting) return withGracePeriod(record, pod.metadata.deletionGracePeriodSeconds)
   return record.worker.phase === 'syncing' ? requestSync(ctx, record) : record
 }
 
@@ -70,17 +72,22 @@ const hasDownwardApiVolume = ({ spec }: Pod): boolean =>
     ({ downwardAPI, projected }) => downwardAPI || projected?.sources?.some((source) => source.downwardAPI),
   )
 
+/**
+ * The grace period can only get shorter, and is at least a second, so a preStop hook starts even after a forced
+ * deletion. Containers that are already stopping keep theirs.
+ */
+const withGracePeriod = (record: PodRecord, requested: number | undefined): PodRecord =>
+  requested === undefined
+    ? record
+    : withWorker(record, { graceSeconds: Math.min(record.worker.graceSeconds ?? Infinity, Math.max(1, requested)) })
+
 function beginDeletion(ctx: NodeContext, record: PodRecord): PodRecord {
   if (isFinished(record)) return deleteIfTerminated(ctx, record)
   const { phase } = record.worker
   if (phase === 'terminated') return record
-  const graceSeconds = record.pod.metadata.deletionGracePeriodSeconds
   const step = record.worker.step?.is === 'mounting' ? null : record.worker.step
-  const ending = withWorker(record, {
-    step,
-    phase: 'terminating',
-    ...(record.worker.graceSeconds === null && graceSeconds !== undefined && { graceSeconds }),
-  })
+  const limited = withGracePeriod(record, record.pod.metadata.deletionGracePeriodSeconds)
+  const ending = withWorker(resumeProbes(ctx, limited), { step, phase: 'terminating' })
   return phase === 'terminating' ? ending : requestSync(ctx, ending)
 }
 
@@ -96,9 +103,6 @@ function withoutObject(ctx: NodeContext, record: PodRecord, metadata: Pod['metad
   const { phase } = record.worker
   if (phase === 'terminated') return { ...record, removed: true }
   const graceSeconds = metadata.deletionGracePeriodSeconds ?? record.pod.spec.terminationGracePeriodSeconds ?? 30
-  const gone = withWorker(
-    { ...record, removed: true },
-    { phase: 'terminating', graceSeconds: record.worker.graceSeconds ?? graceSeconds },
-  )
+  const gone = withWorker(withGracePeriod({ ...record, removed: true }, graceSeconds), { phase: 'terminating' })
   return phase === 'terminating' ? gone : requestSync(ctx, gone)
 }

@@ -73,8 +73,10 @@ export interface Stopping {
   readonly graceSeconds: number
   /** Running its preStop hook, waiting for its turn as a sidecar, or sent the stop signal. */
   readonly stage: 'hook' | 'waiting' | 'signalled'
-  /** When the hook is abandoned or SIGKILL is sent. */
+  /** When the kubelet stops waiting, or sends SIGKILL. */
   readonly deadline: Millis
+  /** When the container will answer the request of its httpGet preStop hook. */
+  readonly respondsAt?: Millis
 }
 
 export interface PodRecord {

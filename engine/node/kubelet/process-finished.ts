@@ -6,7 +6,7 @@ import { containerById, processById, withoutProcess } from '../runtime/cri.ts'
 import { outputText } from '../runtime/output.ts'
 import type { Process } from '../runtime/process.ts'
 import { containerExited, deliverInput } from './container-process.ts'
-import { onHookFinished } from './hook-result.ts'
+import { finishExecHook } from './hook-outcome.ts'
 import type { PodRecord } from './pod-record.ts'
 import { requestSync } from './pod-worker.ts'
 import { onProbeProcessEnded } from './prober/prober.ts'
@@ -20,9 +20,8 @@ export function onExecFinished(ctx: NodeContext, record: PodRecord, instance: Pr
   if (!container) return reaped
   const output = outputText(instance.output)
   if (purpose.is === 'probe') return onProbeProcessEnded(ctx, reaped, container, instance, code, output)
-  if (purpose.is === 'main') return reaped
-  const problem = code === 0 ? undefined : `command '${instance.argv.join(' ')}' exited with ${code}: ${output}`
-  return onHookFinished(ctx, reaped, container, purpose.hook, problem)
+  finishExecHook(ctx, reaped, container, instance)
+  return reaped
 }
 
 /** The Pod's status is computed again when a stand-in gains or loses a dependency. */

@@ -14,7 +14,7 @@ import { type ContainerRecord, withContainer } from '../runtime/cri.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
 import { nextBackOff, timeLeft } from './back-off.ts'
 import { validateContainerConfig } from './container-configuration.ts'
-import { containerNamed, fieldPathOf } from './container-kind.ts'
+import { containerNamed, fieldPathOf, formatPod } from './container-kind.ts'
 import { containerStartError, newContainer, startFromCache, startProcess } from './container-process.ts'
 import { ensureImage } from './image-manager.ts'
 import { runHook } from './lifecycle-hooks.ts'
@@ -70,10 +70,6 @@ function completeCurrentStart(ctx: NodeContext, record: PodRecord): PodRecord {
   return startNext(ctx, record, step.queue.slice(1), [...step.results, { container: step.queue[0]! }])
 }
 
-/** `p_default(uid)` */
-const formatPod = ({ pod: { metadata } }: PodRecord): string =>
-  `${metadata.name}_${metadata.namespace}(${metadata.uid})`
-
 /** The latest exited instance as of the last relist. A container that a probe just killed does not count yet. */
 const lastExited = ({ seen }: PodRecord, name: string): ContainerRecord | undefined =>
   seen.containers.find((container) => container.name === name && container.state === 'exited')
@@ -88,10 +84,10 @@ function doBackOff(
   if (!latest) return { record }
   const entry = own(record.backOff, name)
   if (timeLeft(entry, latest.finishedAt, ctx.at.now) > 0) {
-    const message = `Back-off restarting failed container ${name} in pod ${formatPod(record)}`
+    const message = `Back-off restarting failed container ${name} in pod ${formatPod(record.pod)}`
     recordEvent(ctx, record.pod, 'Warning', 'BackOff', message, fieldPathOf(record.pod, name))
     const wait = formatDuration(entry!.delay)
-    const text = `back-off ${wait} restarting failed container=${name} pod=${formatPod(record)}`
+    const text = `back-off ${wait} restarting failed container=${name} pod=${formatPod(record.pod)}`
     return { failure: { reason: 'CrashLoopBackOff', message: text } }
   }
   const next = nextBackOff(entry, latest.finishedAt, ctx.at.now)
@@ -186,6 +182,8 @@ function startFailed(
   return reportStartFailure(ctx, recorded, container, { reason: 'RunContainerError', message }, message)
 }
 
+const HOOK_ERROR = 'PostStartHookError'
+
 export const onPostStartFinished = completeCurrentStart
 
 /** Kills a container whose postStart hook failed. */
@@ -199,7 +197,7 @@ export function postStartFailed(
   if (step?.is !== 'starting') return record
   const path = fieldPathOf(record.pod, container.name)
   recordEvent(ctx, record.pod, 'Warning', 'FailedPostStartHook', 'PostStartHook failed', path)
-  const failing = { reason: 'PostStartHookError', message }
+  const failing = { reason: HOOK_ERROR, message }
   const ending = withWorker(record, { step: { ...step, failing } })
   return stopContainers(ctx, ending, [{ container, message: 'FailedPostStartHook' }])
 }
@@ -214,6 +212,9 @@ function finishStarts(ctx: NodeContext, record: PodRecord, results: readonly Sta
   const updated = failures === record.failures ? record : { ...record, failures }
   if (results.some((result) => result.failure && !isBackOff(result)))
     return scheduleRelist(ctx, completeWork(ctx, updated, errorDelay(ctx, updated)))
+  // A container that its postStart hook failed produces two PLEG events, started and died, so one more sync follows.
+  if (results.some((result) => isBackOff(result) && own(record.failures, result.container)?.reason === HOOK_ERROR))
+    return scheduleRelist(ctx, completeWork(ctx, withWorker(updated, { again: true })))
   if (results.some(isBackOff))
     return scheduleRelist(ctx, completeWork(ctx, updated, backOffDelay(ctx, updated, results)))
   return completeAndRelist(ctx, updated)

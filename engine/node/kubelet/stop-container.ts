@@ -8,10 +8,10 @@
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type Millis, seconds, wrappedSeconds } from '../../std/time.ts'
 import { type NodeContext, record as recordEvent, scheduleAt } from '../node-context.ts'
-import type { ContainerRecord } from '../runtime/cri.ts'
+import { type ContainerRecord, containerById } from '../runtime/cri.ts'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar } from './container-kind.ts'
 import { containerExited, signalContainer } from './container-process.ts'
-import { abandonHook, runHook } from './lifecycle-hooks.ts'
+import { runHook } from './lifecycle-hooks.ts'
 import type { ContainerToKill } from './pod-actions.ts'
 import { type PodRecord, type Stopping, withEntry } from './pod-record.ts'
 
@@ -48,29 +48,34 @@ function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKil
   const hook = graceSeconds > 0 ? container?.lifecycle?.preStop : undefined
   const stopping: Stopping = { since: ctx.at.now, graceSeconds, stage: hook ? 'hook' : 'waiting', deadline }
   const updated = withStopping(record, id, stopping)
-  if (!hook) return signalInOrder(ctx, updated, kill.container)
-  scheduleStageDeadline(ctx, updated, id, deadline)
-  return runHook(ctx, updated, kill.container, 'preStop', hook)
+  // The container may have exited since the last relist.
+  const current = containerById(record.runtime, id) ?? kill.container
+  if (hook || !mayStop(updated, current)) scheduleStageDeadline(ctx, updated, id, deadline)
+  return hook ? runHook(ctx, updated, current, 'preStop', hook) : signalInOrder(ctx, updated, current)
 }
 
 const scheduleStageDeadline = (ctx: NodeContext, record: PodRecord, container: string, when: Millis): void =>
   scheduleAt(ctx, when, { type: 'grace/ended', pod: record.pod.metadata.uid, container })
 
-/** A sidecar may stop once the regular containers and all later sidecars have exited. */
+/** A sidecar may stop once the regular containers and all later sidecars have stopped, and their hooks have ended. */
 function mayStop(record: PodRecord, { name, kind }: ContainerRecord): boolean {
   if (kind === 'regular' || record.worker.step?.is !== 'ending') return true
-  const inits = initContainersOf(record.pod)
-  const index = inits.findIndex((init) => init.name === name)
-  if (index < 0 || !isSidecar(inits[index]!)) return true
-  const later = new Set(inits.slice(index + 1).map((init) => init.name))
+  const sidecars = initContainersOf(record.pod).filter(isSidecar)
+  const index = sidecars.findIndex((sidecar) => sidecar.name === name)
+  if (index < 0) return true
+  const later = new Set(sidecars.slice(index + 1).map((sidecar) => sidecar.name))
   return !record.runtime.containers.some(
-    (other) => other.state === 'running' && (other.kind === 'regular' || later.has(other.name)),
+    (other) =>
+      (other.state === 'running' || record.stopping[other.id]) && (other.kind === 'regular' || later.has(other.name)),
   )
 }
 
+/** Sends the stop signal. A sidecar first waits for its turn, at most until the grace period ends. */
 function signalInOrder(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
+  if (container.state !== 'running') return withStopping(record, container.id, undefined)
   const stopping = record.stopping[container.id]!
-  if (!mayStop(record, container)) return withStopping(record, container.id, { ...stopping, stage: 'waiting' })
+  if (ctx.at.now < stopping.deadline && !mayStop(record, container))
+    return withStopping(record, container.id, { ...stopping, stage: 'waiting' })
   const spent = Math.floor((ctx.at.now - stopping.since) / 1000)
   const remaining = Math.max(MIN_GRACE_SECONDS, Math.trunc(wrappedSeconds(stopping.graceSeconds) / 1000) - spent)
   const deadline = ctx.at.now + seconds(remaining)
@@ -93,15 +98,12 @@ export function onPreStopFinished(ctx: NodeContext, record: PodRecord, container
   return ctx.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
 }
 
-/** Abandons the preStop hook, or sends SIGKILL. */
+/** Stops waiting for a preStop hook, which keeps running, or for a sidecar's turn. After the stop signal, sends SIGKILL. */
 export function onGraceEnded(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
   const stopping = record.stopping[container.id]
-  if (!stopping || stopping.deadline > ctx.at.now || container.state !== 'running') return record
-  if (stopping.stage === 'hook') {
-    recordPreStopFailure(ctx, record, container)
-    return onPreStopFinished(ctx, abandonHook(record, container), container)
-  }
-  return containerExited(ctx, record, container, 137, 'Error')
+  if (!stopping || stopping.deadline > ctx.at.now) return record
+  if (stopping.stage !== 'signalled') return ctx.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
+  return container.state === 'running' ? containerExited(ctx, record, container, 137, 'Error') : record
 }
 
 export const recordPreStopFailure = (ctx: NodeContext, record: PodRecord, { name }: ContainerRecord): void =>

@@ -14,7 +14,7 @@ import { readySandbox } from '../runtime/cri.ts'
 import { enforceActiveDeadline } from './active-deadline.ts'
 import { accountRequests } from './admission.ts'
 import { retryDeferredResizes } from './allocation.ts'
-import { initContainersOf } from './container-kind.ts'
+import { initContainersOf, isSidecar } from './container-kind.ts'
 import { NONE, type PodRecord, withWorker } from './pod-record.ts'
 import { completeWork, relistNow } from './pod-worker.ts'
 import { killedState } from './status/killed-state.ts'
@@ -80,14 +80,21 @@ const scheduleForget = (ctx: NodeContext, record: PodRecord): PodRecord => {
   return record
 }
 
-/** A Pod that is terminated before reaching a terminal phase is Failed. */
+/** A Pod that is terminated before reaching a terminal phase is Failed. Containers that were due to run are terminated. */
 function withFinalPhase(record: PodRecord, status: PodStatus): PodStatus {
-  if (isTerminalPhase(status.phase)) return status
-  const containerStatuses = wasInitialized(record)
-    ? status.containerStatuses?.map(markStatusUnknown)
-    : status.containerStatuses
-  return { ...status, phase: 'Failed', ...(containerStatuses && { containerStatuses }) }
+  const { containerStatuses: regular, initContainerStatuses: inits } = status
+  if (isTerminalPhase(status.phase) && !inits && regular?.every(({ state }) => state?.terminated)) return status
+  const reached = Math.max(0, inits?.findLastIndex(hasRun) ?? 0)
+  return {
+    ...status,
+    phase: isTerminalPhase(status.phase) ? status.phase! : 'Failed',
+    ...(regular && wasInitialized(record) && { containerStatuses: regular.map(markStatusUnknown) }),
+    ...(inits && { initContainerStatuses: inits.map((init, i) => (i <= reached ? markStatusUnknown(init) : init)) }),
+  }
 }
+
+const hasRun = ({ state, lastState }: ContainerStatuses[number]): boolean =>
+  !state?.waiting || lastState?.terminated !== undefined
 
 type ContainerStatuses = NonNullable<PodStatus['containerStatuses']>
 
@@ -106,9 +113,8 @@ const markStatusUnknown = (status: ContainerStatuses[number]): ContainerStatuses
 function wasInitialized({ pod }: PodRecord): boolean {
   const inits = initContainersOf(pod)
   if (inits.length === 0) return true
-  const hasStarted = (pod.status?.containerStatuses ?? []).some(
-    (status) => status.state?.running || status.state?.terminated,
-  )
-  const last = pod.status?.initContainerStatuses?.find(({ name }) => name === inits.at(-1)!.name)
-  return hasStarted || last?.state?.terminated?.exitCode === 0
+  if (pod.status?.containerStatuses?.some(hasRun)) return true
+  const last = pod.status?.initContainerStatuses?.at(-1)
+  if (isSidecar(inits.at(-1)!)) return last?.started === true
+  return last?.state?.terminated?.exitCode === 0 || last?.lastState?.terminated?.exitCode === 0
 }

@@ -32,7 +32,7 @@ export function normalizeFields(fields: Fields): Fields {
   for (const [path, value] of Object.entries(fields)) {
     if (readFromCgroup && path.startsWith('status.resources')) continue
     if (path.startsWith('spec.') || path === 'metadata.uid' || path === RESIZE_PROBE_TIME) continue
-    result[path] = typeof value === 'string' ? normalizeText(value) : value
+    result[path.replace(SYMBOL, '<$1>')] = typeof value === 'string' ? normalizeText(value) : value
   }
   return { ...result, ...(readFromCgroup && { [CGROUP]: true }) }
 }
@@ -307,7 +307,7 @@ export const normalizeOutput = (text: string): string =>
     .replace(/\.\.\d{4}(_\d\d){5}\.\d+/g, '..<stamp>')
     .replace(/^(d[rwxsStT-]{9}) +\d+ (\S+ +\S+) +\d+ <date>/gm, '$1 <links> $2 <size> <date>')
     .replace(/ (tmpfs|ext4)$/gm, ' <file system>')
-    .replace(/(\d+\.\d+\.\d+\.\d+):[3-6]\d{4}\b/g, '$1:<port>')
+    .replace(/(\d+\.\d+\.\d+\.\d+|<podIP-\d+>):[3-6]\d{4}\b/g, '$1:<port>')
     .replace(/\b10\.96\.(?!0\.)\d+\.\d+\b/g, numbered('clusterIP'))
     .replace(/(<podIP-\d+>|\bIP) +(?=node-|NODE )/g, '$1   ')
     .replace(/ \d\d (<date> \.\.data -> \.\.<stamp>)/g, ' <size> $1')

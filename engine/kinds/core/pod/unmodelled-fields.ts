@@ -39,15 +39,13 @@ const SERVES_TLS = /\/(?:kube-(?:apiserver|controller-manager|scheduler)|metrics
 function checkHandler(
   report: Report,
   name: string,
-  { httpGet, tcpSocket, grpc }: Probe & LifecycleHandler,
+  { httpGet, tcpSocket }: Probe & LifecycleHandler,
   { image = '' }: Container,
   { hostNetwork }: PodSpec,
 ): void {
   if (httpGet?.host && !hostNetwork) report(`${name}.httpGet.host`)
   if (httpGet?.scheme === 'HTTPS' && !SERVES_TLS.test(image)) report(`${name}.httpGet.scheme`)
-  if (grpc?.service) report(`${name}.grpc.service`)
-  if (tcpSocket && name.startsWith('lifecycle')) report(`${name}.tcpSocket`)
-  else if (tcpSocket?.host && !hostNetwork) report(`${name}.tcpSocket.host`)
+  if (tcpSocket?.host && !hostNetwork) report(`${name}.tcpSocket.host`)
 }
 
 function checkContainer(report: Report, container: Container, spec: PodSpec): void {

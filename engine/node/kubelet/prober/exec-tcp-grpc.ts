@@ -2,13 +2,12 @@
  * Exec, TCP and gRPC probes, and probe results that arrive asynchronously.
  *
  * Upstream: pkg/probe/{exec,tcp}, pkg/kubelet/prober/prober.go
- * Left out: the `service` field of gRPC probes.
+ * Left out: the `host` field of TCP probes.
  */
 import type { Container, Probe } from '../../../api/types.generated.ts'
-import { HEALTH_CHECK, servingStatusOf } from '../../../images/grpc-health.ts'
+import { HEALTH_CHECK, servingStatusOf, UNKNOWN_SERVICE } from '../../../images/grpc-health.ts'
 import { isFetchFailure } from '../../../images/program.ts'
 import { formatDuration } from '../../../std/duration.ts'
-import { hexId } from '../../../std/hex-id.ts'
 import type { NodeContext } from '../../node-context.ts'
 import type { ContainerRecord } from '../../runtime/cri.ts'
 import { portNumber } from '../container-ports.ts'
@@ -17,11 +16,14 @@ import { listenerOn } from '../local-request.ts'
 import type { PodRecord } from '../pod-record.ts'
 import {
   addressOf,
+  EXEC_IN_EXITED,
+  execStartError,
   failureResult,
   invalidPortResult,
   type ProbeAttempt,
   SUCCESS,
   scheduleProbeResult,
+  sourceAddressOf,
   timeoutOf,
   USER_AGENT,
   unknownResult,
@@ -30,6 +32,8 @@ import type { ProbeKind } from './worker.ts'
 
 export const probeProcess = (container: string, kind: ProbeKind): string => `${container} ${kind} probe`
 
+const CANCELED = unknownResult('rpc error: code = Canceled desc = context canceled')
+
 export function runExecProbe(
   ctx: NodeContext,
   record: PodRecord,
@@ -37,16 +41,16 @@ export function runExecProbe(
   kind: ProbeKind,
   probe: Probe,
 ): ProbeAttempt {
+  // Deletion cancels the context with which the probe workers call the runtime.
+  if (record.pod.metadata.deletionTimestamp !== undefined) return { record, result: CANCELED, steady: false }
+  if (running.state === 'exited') return { record, result: unknownResult(EXEC_IN_EXITED), steady: false }
   const command = probe.exec?.command ?? []
   const { now } = ctx.at
   const deadline = now + timeoutOf(probe)
   const purpose = { is: 'probe', probe: kind, deadline } as const
   const execution = execute(ctx, record, running, probeProcess(running.id, kind), purpose, command)
-  if ('problem' in execution) {
-    const id = hexId(ctx.at.draw, 'exec', running.id, now)
-    const output = `rpc error: code = Unknown desc = failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${execution.problem}`
-    return { record, result: unknownResult(output), steady: false }
-  }
+  if ('problem' in execution)
+    return { record, result: unknownResult(execStartError(ctx, running.id, execution.problem)), steady: false }
   const timeoutMessage = `command timed out: "${command.join(' ')}" timed out after ${formatDuration(timeoutOf(probe))}`
   scheduleProbeResult(ctx, record, running.name, kind, deadline, failureResult(timeoutMessage))
   return { record: execution, result: undefined, steady: false }
@@ -68,9 +72,11 @@ export function runSocketProbe(
   return { record, result: failureResult(`dial tcp ${ip}:${port}: connect: connection refused`), steady: true }
 }
 
+const NOT_FOUND = 'error: health rpc probe failed: rpc error: code = NotFound desc = unknown service'
+
 /** A server that does not speak gRPC fails the probe by timing out. */
 function runGrpcProbe(ctx: NodeContext, record: PodRecord, name: string, kind: ProbeKind, probe: Probe): ProbeAttempt {
-  const { port } = probe.grpc!
+  const { port, service } = probe.grpc!
   const address = `${addressOf(ctx, record)}:${port}`
   const {
     record: updated,
@@ -80,12 +86,13 @@ function runGrpcProbe(ctx: NodeContext, record: PodRecord, name: string, kind: P
     method: 'POST',
     path: HEALTH_CHECK,
     headers: [USER_AGENT, ['Content-Type', 'application/grpc']],
-    body: '',
-    remote: `${ctx.machine.identity.address}:40000`,
+    body: service ?? '',
+    remote: `${sourceAddressOf(ctx, record)}:40000`,
     local: address,
   })
   const health = isFetchFailure(response) ? undefined : servingStatusOf(response)
   if (health === 'SERVING') return { record: updated, result: SUCCESS, steady }
+  if (health === UNKNOWN_SERVICE) return { record: updated, result: failureResult(NOT_FOUND), steady }
   if (health)
     return { record: updated, result: failureResult(`service unhealthy (responded with "${health}")`), steady }
   const timeout = timeoutOf(probe)

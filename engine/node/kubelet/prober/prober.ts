@@ -11,9 +11,9 @@ import { isFetchFailure } from '../../../images/program.ts'
 import { containerIdIn, statusOfContainer } from '../../../kinds/core/pod/derived-names.ts'
 import { instantOf, type Millis, timestamp } from '../../../std/time.ts'
 import { type NodeContext, record as recordEvent } from '../../node-context.ts'
-import { type ContainerRecord, containerById, withoutProcess } from '../../runtime/cri.ts'
+import { type ContainerRecord, containerById, latestContainer, withoutProcess } from '../../runtime/cri.ts'
 import type { Process } from '../../runtime/process.ts'
-import { containerNamed, fieldPathOf } from '../container-kind.ts'
+import { containerNamed, fieldPathOf, kindOf } from '../container-kind.ts'
 import { portNumber } from '../container-ports.ts'
 import { askPod } from '../container-process.ts'
 import type { PodRecord } from '../pod-record.ts'
@@ -23,8 +23,10 @@ import {
   failureResult,
   invalidPortResult,
   type ProbeAttempt,
+  requestHeaders,
   SUCCESS,
   scheduleProbeResult,
+  sourceAddressOf,
   timeoutOf,
   USER_AGENT,
 } from '../probe-answer.ts'
@@ -67,12 +69,10 @@ function shouldProbe(
   const startedAt = status?.state?.running?.startedAt
   if (!status || startedAt === undefined || startedAt === null || record.removed) return 'stop'
   const { phase } = record.worker
-  if (
-    phase === 'terminated' ||
-    phase === 'ended' ||
-    (kind !== 'readiness' && (phase === 'terminating' || isDeleting(record)))
-  )
-    return 'stop'
+  if (phase === 'terminated' || phase === 'ended') return 'stop'
+  // Termination stops the liveness and startup probes of regular containers, but not those of sidecars.
+  const isTerminating = phase === 'terminating' || isDeleting(record)
+  if (kind !== 'readiness' && isTerminating && kindOf(record.pod, name) === 'regular') return 'stop'
   const age = Math.floor((ctx.at.now - (instantOf(startedAt as string) ?? 0)) / 1000)
   if (age < (probe.initialDelaySeconds ?? 0)) return 'later'
   return (kind === 'startup') === (status.started ?? false) ? 'stop' : 'ask'
@@ -81,8 +81,9 @@ function shouldProbe(
 const isDeleting = ({ pod }: PodRecord): boolean => pod.metadata.deletionTimestamp !== undefined
 
 function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): PodRecord {
-  const running = runningContainer(record, container.name)
-  if (!running) return record
+  const running = latestContainer(record.runtime, container.name)
+  // The status is not updated while the Pod's containers stop, so those that have exited are still probed.
+  if (!running || (running.state !== 'running' && record.worker.step?.is !== 'ending')) return record
   const unmetNeed = kind === 'readiness' && unmetNeedOf(record, container.name)
   if (unmetNeed) return handleProbeResult(ctx, record, container, kind, failureResult(unmetNeed), false)
   const attempt = probe.exec
@@ -94,23 +95,9 @@ function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kin
   return handleProbeResult(ctx, attempt.record, container, kind, attempt.result, attempt.steady)
 }
 
-const runningContainer = (record: PodRecord, name: string): ContainerRecord | undefined =>
-  record.runtime.containers.find((container) => container.name === name && container.state === 'running')
-
 function markInFlight(ctx: NodeContext, record: PodRecord, name: string, kind: ProbeKind): PodRecord {
   const key = probeKey(kind, name)
   return withWorker(record, key, { ...record.probes[key]!, askedAt: ctx.at.now })
-}
-
-function headersOf(probe: Probe): readonly (readonly [string, string])[] {
-  const own = (probe.httpGet?.httpHeaders ?? []).map(({ name, value }) => [name, value] as const)
-  const has = (header: string) => own.some(([name]) => name.toLowerCase() === header)
-  return [
-    ...own,
-    ...(has('user-agent') ? [] : [USER_AGENT]),
-    ...(has('accept') ? [] : [['Accept', '*/*'] as const]),
-    ['Connection', 'close'],
-  ]
 }
 
 function runHttpProbe(
@@ -120,16 +107,16 @@ function runHttpProbe(
   kind: ProbeKind,
   probe: Probe,
 ): ProbeAttempt {
-  const { path = '/', port: portRef, scheme = 'HTTP', host } = probe.httpGet!
+  const { path = '/', port: portRef, scheme = 'HTTP', host, httpHeaders } = probe.httpGet!
   const port = portNumber(container, portRef)
   if (port === undefined) return { record, result: invalidPortResult(portRef), steady: false }
   const ip = host || addressOf(ctx, record)
   const request = {
     method: 'GET',
     path,
-    headers: headersOf(probe),
+    headers: requestHeaders(httpHeaders, USER_AGENT[1], ['Connection', 'close']),
     body: '',
-    remote: `${ctx.machine.identity.address}:${40_000 + (ctx.at.now % 20_000)}`,
+    remote: `${sourceAddressOf(ctx, record)}:${40_000 + (ctx.at.now % 20_000)}`,
     local: `${ip}:${port}`,
   }
   const { record: attempt, response, steady } = askPod(ctx, record, port, request)

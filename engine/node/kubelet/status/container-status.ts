@@ -118,6 +118,12 @@ function defaultStatus(
   return status
 }
 
+/** The state of the previous container, which has been garbage-collected. */
+function lastStateAfter(old: ContainerStatus | undefined, latest: ContainerRecord): ContainerState {
+  const wasReplaced = old?.state?.terminated?.containerID !== undefined && old.restartCount < latest.attempt
+  return (wasReplaced ? old.state : old?.lastState) ?? NO_STATE
+}
+
 function observedStatus(
   container: Container,
   latest: ContainerRecord,
@@ -130,7 +136,7 @@ function observedStatus(
   const status: StatusDraft = {
     name: container.name,
     state: stateOf(latest, waiting),
-    lastState: previous ? stateOf(previous, NO_STATE) : (old?.lastState ?? NO_STATE),
+    lastState: previous ? stateOf(previous, NO_STATE) : lastStateAfter(old, latest),
     ready: false,
     restartCount: latest.attempt,
     image: isDocker ? shortName(latest.imageName) : latest.imageName,
@@ -168,7 +174,8 @@ function statusOf(
     ? observedStatus(container, latest, previous, old, waiting, had)
     : defaultStatus(container, old, waiting, isInit)
   const failure = own(record.failures, container.name)
-  const isDone = isInit && !isSidecar(container) && succeeded(latest)
+  // This includes a sidecar that exited with 0: it stays Completed during its backoff.
+  const isDone = isInit && succeeded(latest)
   if (failure && !isDone && shouldRestart(pod, container, seen)) setWaiting(status, failure)
   applyProbeResults(status, record, container, isInit)
   return status

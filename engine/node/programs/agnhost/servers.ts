@@ -3,11 +3,11 @@
  *
  * Upstream:
  * test/images/agnhost/{serve-hostname,test-webserver,liveness,porter,fakegitserver,guestbook,nettest,grpc-health-checking}
- * Left out: UDP, SCTP, TLS; nettest's requests to its peers; named services in gRPC health checks.
+ * Left out: UDP, SCTP, TLS; nettest's requests to its peers.
  */
 
 import { isFileError } from '../../../images/file-tree.ts'
-import { healthCheckResponse, isHealthCheck, type ServingStatus } from '../../../images/grpc-health.ts'
+import { healthOfService, isHealthCheck, type ServingStatus } from '../../../images/grpc-health.ts'
 import { getEnv, isFetchFailure, type Program, type ProgramHost, type ProgramOutput } from '../../../images/program.ts'
 import { htmlResponse, httpServer, sniffedResponse, textResponse } from '../../../images/web-server.ts'
 import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../../../std/http.ts'
@@ -88,7 +88,8 @@ export const grpcHealthChecking: Program<HealthServerState> = {
     if (input.type === 'signal') return [state, { exit: GO_EXITS.SIGTERM }]
     if (input.type !== 'http') return [state, {}]
     const { request } = input
-    if (isHealthCheck(request)) return [state, { response: healthCheckResponse(healthOf(state, host)) }]
+    if (isHealthCheck(request))
+      return [state, { response: healthOfService(request, flagText(host, 'service') ?? '', healthOf(state, host)) }]
     const forced = own(STATUS_BY_PATH, pathOf(request))
     if (!forced) return [state, { response: textResponse('404 page not found\n', 404) }]
     return [{ ...state, made: forced }, { response: textResponse(`${(host.now() - state.startedAt) / 1000}s`) }]
