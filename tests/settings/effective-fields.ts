@@ -97,7 +97,7 @@ export const EFFECTIVE_FIELDS: Readonly<Record<string, Readonly<Record<string, s
   },
   ExecAction: { [SOCKET_PROBES]: 'command' },
   HTTPGetAction: { [`${KUBELET}/prober/prober`]: 'path port httpHeaders' },
-  HTTPHeader: { [`${KUBELET}/prober/prober`]: 'name value' },
+  HTTPHeader: { [`${KUBELET}/probe-answer`]: 'name value' },
   TCPSocketAction: { [SOCKET_PROBES]: 'port' },
   GRPCAction: { [SOCKET_PROBES]: 'port service' },
   Lifecycle: {
