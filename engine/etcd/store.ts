@@ -364,7 +364,15 @@ const expandEventChange = memoize(({ revision, about, before, after: now }: Comp
   return changeOf(revision, EVENTS, keyOf(event), before && expandEvent(before, subject), event)
 })
 
-const isObjectChange = (change: Change): change is LoggedChange => 'resource' in change && change.resource !== EVENTS
+/** The key that kube-apiserver's compactor writes. It is no API object. */
+const COMPACTION_KEY = 'compact_rev_key'
+
+/** Takes a revision without changing any object, as a compaction does. */
+export const recordCompaction = (store: Store): Store =>
+  after(store, { revision: store.revision + 1, resource: COMPACTION_KEY, key: '' }, store.collections, store.diary)
+
+const isObjectChange = (change: Change): change is LoggedChange =>
+  'resource' in change && change.resource !== EVENTS && change.resource !== COMPACTION_KEY
 
 /** Changes after `revision`, oldest first, optionally for one resource. Undefined if the log has been compacted. */
 export function changesSince(
@@ -373,7 +381,9 @@ export function changesSince(
   onlyResource?: ResourceName,
 ): readonly LoggedChange[] | undefined {
   const matches = (change: Change): change is Change =>
-    onlyResource === undefined || onlyResource === ('about' in change ? EVENTS : change.resource)
+    onlyResource === undefined
+      ? 'about' in change || change.resource !== COMPACTION_KEY
+      : onlyResource === ('about' in change ? EVENTS : change.resource)
   const changes = latestChanges(store.history, store.revision - revision, matches)
   return changes?.map((change) => ('about' in change ? expandEventChange(change) : change))
 }

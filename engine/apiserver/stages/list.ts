@@ -9,7 +9,7 @@ import type { FieldError } from '../../api/field-error.ts'
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import { forbidden, notSupported } from '../../api/validate/field-errors.ts'
-import { pageOfObjects, type Store, storeAt } from '../../etcd/store.ts'
+import { pageOfObjects, recordCompaction, type Store, storeAt } from '../../etcd/store.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import { expandForClient } from '../compact-form.ts'
 import { continueToken, readContinueToken } from '../continue-token.ts'
@@ -112,7 +112,8 @@ function resumeFromToken(
   const token = readContinueToken(text)
   if ('error' in token) return badRequest(`invalid continue token: ${token.error}`)
   const from = ctx.request.namespace ? `${ctx.request.namespace}/${token.start}` : token.start
-  if (token.version < 0) return { store: ctx.store, from, ...paged }
+  // The rest of the list has a newer resourceVersion, even in an idle cluster.
+  if (token.version < 0) return { store: recordCompaction(ctx.store), from, ...paged }
   if (token.version > ctx.store.revision) return tooLargeResourceVersion(String(token.version), ctx.store.revision)
   const { since = now } = token
   const store = now - since < COMPACTION_INTERVAL && storeAt(ctx.store, storedName(ctx.resource.name), token.version)
@@ -173,5 +174,6 @@ export const list: Stage = (ctx, _server, at) => {
     metadata,
     items,
   }
-  return { ...ctx, response: { code: 200, body } }
+  const store = start.store.revision > ctx.store.revision ? start.store : ctx.store
+  return { ...ctx, store, response: { code: 200, body } }
 }
