@@ -27,6 +27,13 @@ function convertKeyword([name, value]: readonly [string, unknown]): readonly (re
   return [[name, name === 'items' || name === 'additionalProperties' ? convertSchema(value) : value]]
 }
 
+const EMBEDDED_FIELDS = { apiVersion: { type: 'string' }, kind: { type: 'string' }, metadata: { type: 'object' } }
+
+const withEmbeddedFields = (schema: Json): Json =>
+  schema['x-kubernetes-embedded-resource']
+    ? { ...schema, properties: { ...(schema.properties as Json | undefined), ...EMBEDDED_FIELDS } }
+    : schema
+
 /** Loosens what v2 cannot express, so that client-side validation accepts every valid object. */
 function loosen(schema: Json): Json {
   const { type, items, properties, required, ...rest } = schema
@@ -40,7 +47,7 @@ function loosen(schema: Json): Json {
 
 function convertSchema<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(loosen(value as Json)).flatMap(convertKeyword)) as T
+  return Object.fromEntries(Object.entries(loosen(withEmbeddedFields(value as Json))).flatMap(convertKeyword)) as T
 }
 
 const KIND = 'x-kubernetes-group-version-kind'

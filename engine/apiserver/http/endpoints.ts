@@ -184,14 +184,17 @@ const found = (body: Draft | undefined): PlainResponse | undefined => body && { 
 const openapiDocuments = boundedCache<string, { readonly kinds: Kinds; readonly document: Draft | undefined }>(100)
 
 /** Cached, because kubectl reads a document to validate every manifest that it applies. */
-function cachedOpenapiDocument(group: string, version: string, kinds: Kinds): Draft | undefined {
-  const cached = openapiDocuments.get(`${group}/${version}`)
+function cachedDocument(key: string, kinds: Kinds, build: () => Draft | undefined): Draft | undefined {
+  const cached = openapiDocuments.get(key)
   if (cached?.kinds.length === kinds.length && cached.kinds.every((kind, i) => kind === kinds[i]))
     return cached.document
-  const document = openapiDocument(group, version, kinds)
-  openapiDocuments.set(`${group}/${version}`, { kinds, document })
+  const document = build()
+  openapiDocuments.set(key, { kinds, document })
   return document
 }
+
+const cachedOpenapiDocument = (group: string, version: string, kinds: Kinds): Draft | undefined =>
+  cachedDocument(`${group}/${version}`, kinds, () => openapiDocument(group, version, kinds))
 
 function openapi([, , ...rest]: readonly string[], kinds: Kinds): PlainResponse | undefined {
   const [root, first = '', second = ''] = rest
@@ -230,7 +233,8 @@ export function serveNonResource(
   if (trimmed === '/version') return found(serverVersion())
   if (trimmed === '/.well-known/openid-configuration') return openIdConfiguration()
   if (trimmed === '/openid/v1/jwks') return publicKeys(at)
-  if (trimmed === '/openapi/v2') return { ...textResponse(200, ''), body: openapiV2Document(kinds) }
+  if (trimmed === '/openapi/v2')
+    return { ...textResponse(200, ''), body: cachedDocument('v2', kinds, () => openapiV2Document(kinds))! }
   if (trimmed === '/openapi/v3' || trimmed.startsWith('/openapi/v3/')) return openapi([root, ...rest], kinds)
   if ((trimmed === '/api' || trimmed === '/apis') && wantsAggregated(accept))
     return aggregated(trimmed, listed, store, at)
