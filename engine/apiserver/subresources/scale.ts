@@ -133,7 +133,7 @@ const applyScale: Stage = (ctx, server, at) => {
     return badRequest(`invalid object type: ${formatGvk(String(config.apiVersion ?? ''), String(config.kind ?? ''))}`)
   const { apiVersion, kind, metadata: live } = ctx.old!
   const { name = live.name, uid, resourceVersion } = config.metadata ?? {}
-  if (name !== live.name) return checkScale({ ...ctx, body: config }, server, at)
+  if (name !== live.name) return checkScaleName({ ...ctx, body: config }, server, at)
   const metadata = { name, ...(uid && { uid }), ...(resourceVersion && { resourceVersion }) }
   const bare = { apiVersion, kind, metadata } as KubeObject
   const path = pathsOf(ctx.served).specReplicasPath
