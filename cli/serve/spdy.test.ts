@@ -1,6 +1,9 @@
-import { constants, deflateSync } from 'node:zlib'
+import { duplexPair } from 'node:stream'
+import { constants, deflateRawSync, deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { CHANNEL, endStream } from './channels.ts'
 import { createSpdySession, dictionary } from './spdy.ts'
+import { acceptSpdyChannels } from './spdy-channels.ts'
 
 const number = (value: number): Buffer => {
   const bytes = Buffer.alloc(4)
@@ -11,10 +14,13 @@ const number = (value: number): Buffer => {
 const lengthPrefixed = (...texts: readonly string[]): Buffer =>
   Buffer.concat(texts.flatMap((text) => [number(text.length), Buffer.from(text)]))
 
-/** Builds the client's first SYN_STREAM frame. */
+/** Builds a SYN_STREAM frame. Only that of stream 1 starts the zlib stream. */
 function synStream(id: number, headers: Readonly<Record<string, string>>): Buffer {
   const block = Buffer.concat([number(Object.keys(headers).length), lengthPrefixed(...Object.entries(headers).flat())])
-  const packed = deflateSync(block, { dictionary, finishFlush: constants.Z_SYNC_FLUSH })
+  const packed =
+    id === 1
+      ? deflateSync(block, { dictionary, finishFlush: constants.Z_SYNC_FLUSH })
+      : deflateRawSync(block, { finishFlush: constants.Z_SYNC_FLUSH })
   const body = Buffer.concat([number(id), number(0), Buffer.from([0, 0]), packed])
   return Buffer.concat([Buffer.from([0x80, 3, 0, 1]), number(body.length), body])
 }
@@ -44,4 +50,19 @@ test('a stream is opened, bytes go both ways, and each side ends its half', asyn
   await expect.poll(() => Buffer.concat(sent).toString('latin1')).toContain('data 80: hello')
   expect(sent[0]!.subarray(0, 4)).toEqual(Buffer.from([0x80, 3, 0, 2]))
   await expect.poll(() => sent.at(-1)).toEqual(Buffer.concat([number(1), number(0x01000000)]))
+})
+
+test('exec starts when its streams are open, and reports its exit code before the connection ends', async () => {
+  const [client, server] = duplexPair()
+  acceptSpdyChannels(server, 'v4.channel.k8s.io', { stdin: 'true', stdout: 'true' }, (channels) =>
+    channels.onData((channel, bytes) =>
+      channel === CHANNEL.stdin ? channels.send(CHANNEL.stdout, bytes) : endStream(channels, 3),
+    ),
+  )
+  for (const [at, streamType] of ['error', 'stdin', 'stdout'].entries())
+    client.write(synStream(2 * at + 1, { streamType }))
+  client.write(Buffer.concat([number(3), number(0x01000002), Buffer.from('hi')]))
+  const received = Buffer.concat(await client.toArray())
+  expect(received.includes(Buffer.concat([number(5), number(2), Buffer.from('hi')]))).toBe(true)
+  expect(received.toString()).toContain('{"reason":"ExitCode","message":"3"}')
 })
