@@ -21,6 +21,7 @@ import { boundedWeakCache, type Cache } from '../../engine/std/cache.ts'
 import { stringifyJson } from '../../engine/std/int64.ts'
 import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
+import { batched } from './watch-batches.ts'
 import { convertedEvents, type Webhooks } from './webhooks.ts'
 
 type OpenedWatch = NonNullable<HttpResponse['watch']>
@@ -59,27 +60,6 @@ function closeAfterBug(response: ServerResponse, error: unknown): void {
   response.destroy()
 }
 
-/** During a burst of writes, a watch sends its events in batches this many milliseconds apart. */
-const BATCH_INTERVAL = 10
-
-/** Runs `flush` once the current response is sent, and at most once in an interval. */
-function batched(flush: () => void): () => void {
-  let isPending = false
-  let lastRun = Number.NEGATIVE_INFINITY
-  const run = (): void => {
-    isPending = false
-    lastRun = performance.now()
-    flush()
-  }
-  return () => {
-    if (isPending) return
-    isPending = true
-    const delay = lastRun + BATCH_INTERVAL - performance.now()
-    if (delay > 0) setTimeout(run, delay)
-    else setImmediate(run)
-  }
-}
-
 const contentType = (opened: OpenedWatch): string =>
   isBinary(opened) ? `${PROTOBUF_TYPE};stream=watch` : 'application/json'
 
@@ -96,6 +76,7 @@ export function streamWatch(
   let watch: Watch = opened.watch
   let revision = -1
   let isWaiting = false
+  let sent = 0
 
   function flush(isDue = false): void {
     if (isWaiting || response.writableEnded || response.destroyed) return
@@ -114,6 +95,7 @@ export function streamWatch(
   function send([next, events]: WatchStep, now: number): void {
     isWaiting = events.length > 0 && !response.write(framesOf(opened, watch, events, now))
     watch = next
+    sent += events.length
     if (watch.ended) response.end()
   }
 
@@ -134,7 +116,7 @@ export function streamWatch(
     isWaiting = false
     flushOrClose(true)
   })
-  const unsubscribe = live.listen(batched(flushOrClose))
+  const unsubscribe = live.listen(batched(flushOrClose, () => sent))
   const timer = setInterval(() => flushOrClose(true), POLL_INTERVAL)
   response.on('close', () => {
     unsubscribe()
