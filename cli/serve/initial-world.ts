@@ -76,14 +76,18 @@ function nodeCountOf(args: ParsedArgs): number {
   return args.isSet('api-only') ? 0 : PRESETS[presetOf(args)]!.nodes
 }
 
-function startWorld(args: ParsedArgs, now: Millis, described: Described | undefined): World {
-  if (!isShaped(args) && !described?.machines) return createWorld(args, now)
+/** How long ago the cluster starts. The controllers' rate limits make thousands of nodes take minutes to become Ready. */
+const startOf = (nodeCount: number): Millis => Date.now() - EPOCH - minutes(nodeCount > 200 ? 6 : 1)
+
+function startWorld(args: ParsedArgs, described: Described | undefined): World {
+  if (!isShaped(args) && !described?.machines) return createWorld(args, startOf(0))
   const hasOwnCount = args.given.includes('nodes') || args.isSet('api-only')
+  const machines = (hasOwnCount ? undefined : described?.machines) ?? nodes(nodeCountOf(args))
   return shapedWorld({
     seed: seedOf(args),
-    now,
+    now: startOf(machines.length),
     files: HOME_FILES,
-    machines: (hasOwnCount ? undefined : described?.machines) ?? nodes(nodeCountOf(args)),
+    machines,
     apiOnly: args.isSet('api-only'),
     controllers: controllersOf(args),
     scheduler: !args.isSet('no-scheduler'),
@@ -100,7 +104,7 @@ function imageSettingsOf(args: ParsedArgs, described: Described | undefined): Im
   throw new UsageError(`--unknown-images must be "stand-in" or "fail", not "${mode}"`)
 }
 
-/** Starts the cluster a minute in the past, so that its nodes are Ready and its clock matches the client's. */
+/** Starts the cluster in the past, so that its nodes are Ready and its clock matches the client's. */
 export async function initialWorld(args: ParsedArgs): Promise<World> {
   requireCompatible(args)
   const file = args.text('config')
@@ -109,7 +113,7 @@ export async function initialWorld(args: ParsedArgs): Promise<World> {
   if (described?.machines && args.given.includes('preset'))
     throw new UsageError(`--preset cannot be combined with the nodes of ${file}. Remove one`)
   const settings = imageSettingsOf(args, described)
-  const started = startWorld(args, Date.now() - EPOCH - minutes(1), described)
+  const started = startWorld(args, described)
   const world = settings ? act(started, { type: 'images/configured', settings }) : started
   return run(described?.createObjects(world) ?? world, Date.now() - EPOCH)
 }
