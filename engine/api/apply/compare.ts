@@ -71,13 +71,33 @@ function cacheComparison(old: Json | undefined, now: object, shape: Shape, set: 
   return set
 }
 
+const NO_ELEMENTS: readonly string[] = []
+
+/** Items that share a key, such as two environment variables of one name, are owned together as one leaf. */
+function repeatedElements(list: readonly Json[], shape: KeyedShape | SetShape): readonly string[] {
+  if (list.length < 2 || shape.is !== 'keyed') return NO_ELEMENTS
+  const seen = new Set<string>()
+  let repeated = NO_ELEMENTS
+  for (const item of list) {
+    const element = itemElement(shape, item)
+    if (element === undefined) continue
+    if (seen.has(element) && !repeated.includes(element)) repeated = [...repeated, element]
+    seen.add(element)
+  }
+  return repeated
+}
+
 /** The set of a newly added value and all its descendants. */
 function wholeSet(value: Json, shape: Shape): FieldsV1 {
   if (isAtomic(value, shape) || isEmpty(value)) return LEAF
   const before = cachedComparison(undefined, value as object, shape)
   if (before !== 'unknown') return before!
   let step: Step = emptyStep()
-  visitChildren(value, shape, (element, part, below) => void (step = withEntry(step, element, wholeSet(part, below))))
+  const repeated = shape.is === 'keyed' ? repeatedElements(value as readonly Json[], shape) : NO_ELEMENTS
+  visitChildren(value, shape, (element, part, below) => {
+    if (!repeated.includes(element)) step = withEntry(step, element, wholeSet(part, below))
+  })
+  for (const element of repeated) step = withEntry(step, element, LEAF)
   return cacheComparison(undefined, value as object, shape, setOf(withSelf(step)))!
 }
 
@@ -132,12 +152,16 @@ function changedItems(
 ): FieldSet {
   const part = shape.is === 'keyed' ? shape.item : SCALAR
   let step: Step = emptyStep()
+  let repeated: readonly [old: readonly string[], now: readonly string[]] | undefined
   for (let i = 0; i < now.length; i++) {
     const item = now[i]
     if (item === old[i]) continue
     const changed = compare(counterpart(old, i, item, shape), item, part)
     const element = changed && nameOf(item, shape)
-    if (element) step = withEntry(step, element, changed)
+    if (!element) continue
+    repeated ??= [repeatedElements(old, shape), repeatedElements(now, shape)]
+    const whole = repeated[1].includes(element) ? LEAF : repeated[0].includes(element) && wholeSet(item, part)
+    step = withEntry(step, element, whole || changed)
   }
   return setOf(step)
 }

@@ -201,8 +201,8 @@ const childPathOf = (path: string, name: string, schema: Schema): string =>
 
 function validateObject(map: JsonMap, schema: Schema, path: string, before: OldValue): readonly ValidationResult[] {
   const { minProperties, maxProperties, required: needed = [] } = schema
-  const count = Object.keys(map).length
-  const names = Object.keys(map).sort()
+  const names = Object.keys(map).filter((name) => map[name] !== undefined).sort()
+  const count = names.length
   const inside = names.flatMap((name) => {
     const childSchema = fieldSchema(schema, name)
     if (!childSchema || (childSchema === additionalPropertiesSchema(schema) && schema.additionalProperties === true))
@@ -217,7 +217,7 @@ function validateObject(map: JsonMap, schema: Schema, path: string, before: OldV
       ? [failed(tooMany(fieldOf(path), count, maxProperties))]
       : []),
     ...inside,
-    ...needed.filter((name) => !Object.hasOwn(map, name)).map((name) => failed(required(fieldOf(`${path}.${name}`)))),
+    ...needed.filter((name) => !names.includes(name)).map((name) => failed(required(fieldOf(`${path}.${name}`)))),
   ]
 }
 
