@@ -5,6 +5,7 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go, endpoints/handlers/watch.go
  */
+
 import { equalJson } from '../api/equal.ts'
 import type { FieldError } from '../api/field-error.ts'
 import type { KubeObject, ObjectMeta, ResourceName } from '../api/object.ts'
@@ -26,7 +27,7 @@ import {
   withConversion,
 } from './resources.ts'
 import { isSelected, type Selection, selectionOf, selectorSyntaxError } from './selection.ts'
-import { gone, invalid, unknownError } from './status-errors.ts'
+import { badRequest, gone, invalid, unknownError } from './status-errors.ts'
 import { withMetadata } from './with-metadata.ts'
 
 export interface Watch {
@@ -88,6 +89,13 @@ export function openWatch(request: Request, resource: Resource, store: Store, no
     return selectorSyntaxError(options) ?? invalid({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', errors)
   const selection = selectionOf(options, resource)
   if (isStatus(selection)) return selection
+  const selectsName =
+    selection.fields.length === 0 ||
+    [`=${request.name}`, `==${request.name}`].some((term) =>
+      options.fieldSelector!.split(',').includes(`metadata.name${term}`),
+    )
+  if (request.name !== undefined && !selectsName)
+    return badRequest("fieldSelector metadata.name doesn't match requested name")
   const { resourceVersion = '', sendInitialEvents } = options
   const definition = resource.stored.custom && getObject(store, CRD_RESOURCE, resource.name)
   if (resourceVersion !== '' && !VERSION.test(resourceVersion)) return malformed(resourceVersion)

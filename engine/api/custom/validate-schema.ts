@@ -201,7 +201,9 @@ const childPathOf = (path: string, name: string, schema: Schema): string =>
 
 function validateObject(map: JsonMap, schema: Schema, path: string, before: OldValue): readonly ValidationResult[] {
   const { minProperties, maxProperties, required: needed = [] } = schema
-  const names = Object.keys(map).filter((name) => map[name] !== undefined).sort()
+  const names = Object.keys(map)
+    .filter((name) => map[name] !== undefined)
+    .sort()
   const count = names.length
   const inside = names.flatMap((name) => {
     const childSchema = fieldSchema(schema, name)

@@ -18,7 +18,7 @@ import { type ReadBody, readBody, readYaml, validateBodySize, validateBodyType }
 import { readDeleteBody } from './delete-body.ts'
 import { duplicateFieldPaths } from './duplicate-fields.ts'
 import { type HttpRequest, header } from './message.ts'
-import { deleteOptions, isTrue, type ReadOptions, readOptions, writeOptions } from './options.ts'
+import { deleteOptions, isTrue, type ReadOptions, readOptions, validateLogQuery, writeOptions } from './options.ts'
 import { parseProxyRequest } from './proxy-request.ts'
 import type { Route } from './route.ts'
 import { firstValue, type Query, type Url } from './url.ts'
@@ -204,6 +204,8 @@ function partFor(http: HttpRequest, url: Url, verb: Verb, route: Route): Request
     const unreadable = validateBodySize(http.body)
     return unreadable ? { unreadable } : parseProxyRequest(http, route)
   }
+  const logError = route.subresource === 'log' && validateLogQuery(url.query)
+  if (logError) return { unreadable: logError }
   if (KUBELET_SUBRESOURCES.includes(route.subresource ?? ''))
     return { body: parametersOf(url.query), ...(!header(http, 'upgrade') && { withoutUpgrade: true }) }
   if (verb === 'patch') return patchPart(http, url.query, route)

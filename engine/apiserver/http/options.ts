@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/{v1/conversion.go,v1/validation}
  */
 
+import { readTime } from '../../api/decode-time.ts'
 import type { FieldError } from '../../api/field-error.ts'
 import { validateFieldManager } from '../../api/meta-validation.ts'
 import type { Draft } from '../../api/object.ts'
@@ -111,6 +112,16 @@ export function readOptions(query: Query): ReadOptions {
   if (query.has('allowWatchBookmarks')) options.allowWatchBookmarks = isTrue(firstValue(query, 'allowWatchBookmarks'))
   if (query.has('sendInitialEvents')) options.sendInitialEvents = isTrue(firstValue(query, 'sendInitialEvents'))
   return { options }
+}
+
+/** Checks that the numbers and the time in PodLogOptions can be parsed. */
+export function validateLogQuery(query: Query): Status | undefined {
+  const sinceTime = firstValue(query, 'sinceTime')
+  const time = sinceTime ? readTime(sinceTime, 'time') : undefined
+  if (time && 'problem' in time) return badRequest(time.problem)
+  return ['sinceSeconds', 'tailLines', 'limitBytes']
+    .map((name) => validateInteger(firstValue(query, name) || '0'))
+    .find(Boolean)
 }
 
 const POLICIES = ['Foreground', 'Background', 'Orphan']

@@ -7,6 +7,7 @@
 
 import type { FieldValidation } from '../../api/decode.ts'
 import { decodeAs, decodeBody, type ExpectedKind, kindChange } from '../../api/decode-body.ts'
+import { isMap } from '../../api/merge-patch.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import { patchedText } from '../../api/patched-text.ts'
 import { joinGroupVersion, splitGroupVersion } from '../../api/schema-table.ts'
@@ -16,6 +17,7 @@ import { invalid as invalidField } from '../../api/validate/field-errors.ts'
 import { syncPodIps } from '../../kinds/core/pod/pod-ips.ts'
 import { goValue } from '../../std/go-value.ts'
 import { parsePlainJson } from '../../std/json.ts'
+import { own } from '../../std/own.ts'
 import { type RequestContext, type Stage, withWarnings } from '../request-context.ts'
 import { apiVersionOf } from '../resources.ts'
 import { badRequest, invalid, unknownError } from '../status-errors.ts'
@@ -101,6 +103,18 @@ function ofOwnKind(body: Draft, { group, version, kind, custom }: ExpectedKind):
   return (body.kind === kind && body.apiVersion === apiVersion) || custom ? body : { ...body, apiVersion, kind }
 }
 
+/** Puts back the nulls that decoding pruned. */
+function withNulls(decoded: unknown, applied: unknown): unknown {
+  if (Array.isArray(decoded) && Array.isArray(applied)) return decoded.map((item, i) => withNulls(item, applied[i]))
+  if (!isMap(decoded) || !isMap(applied)) return decoded
+  const nulls = Object.entries(applied).filter(([, value]) => value === null)
+  const fields = Object.entries(decoded).map(([name, value]) => [
+    name,
+    name === 'metadata' ? value : withNulls(value, own(applied, name)),
+  ])
+  return Object.fromEntries([...nulls, ...fields])
+}
+
 /** Unknown fields are reported in the order of the patched text. */
 function inTextOrder(
   ctx: RequestContext,
@@ -129,7 +143,9 @@ export function decodePatchResult(ctx: RequestContext, expected: ExpectedKind, d
   const warnings = validation === 'Ignore' ? [] : [...(patchType === 'apply' ? [] : errors), ...unknown]
   if (validation === 'Strict' && warnings.length > 0)
     return patchError(ctx, expected, body, `strict decoding error: ${warnings.join(', ')}`)
-  return withWarnings({ ...ctx, object: object as KubeObject }, warnings)
+  // Upstream does not prune the nulls of an applied custom resource, so validation rejects them.
+  const result = expected.custom && patchType === 'apply' ? withNulls(object, body) : object
+  return withWarnings({ ...ctx, object: result as KubeObject }, warnings)
 }
 
 /** Only custom resources get this far with the wrong kind or API version. */
