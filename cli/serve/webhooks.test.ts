@@ -108,6 +108,12 @@ test('patches, reinvokes, warns and validates, with one call each', async () => 
   expect((await send('GET', `${MAPS}/${body.metadata.name}`)).code).toBe(404)
 })
 
+test('empty segments are removed from the path of a URL', async () => {
+  await register('Validating', 'configmaps', { check: { clientConfig: clientConfig('/check/') } })
+  expect((await createMap()).code).toBe(201)
+  expect(paths()).toEqual(['check'])
+})
+
 test('a denial holds under failurePolicy Ignore', async () => {
   await register('Validating', 'configmaps', { deny: { failurePolicy: 'Ignore' } })
   answers = { deny: () => ({ allowed: false, status: { code: 403, message: 'no' } }) }

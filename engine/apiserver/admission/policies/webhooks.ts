@@ -80,9 +80,12 @@ interface WebhookFailure {
 /** `uid` is set if the host made the call, and is the one that it sent. */
 export type WebhookResult = (ProxyResponse | WebhookFailure) & { readonly uid?: string }
 
+/** As client-go does, removes empty segments. envtest's URLs have a path such as `//validate`. */
+const cleanPath = (path: string): string => `/${path.split('/').filter(Boolean).join('/')}`
+
 const urlOf = ({ url, service }: WebhookClientConfig): string =>
-  url?.replace(/^https:\/\/[^/]*$/, '$&/') ??
-  `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
+  url?.replace(/^(https:\/\/[^/]*)(.*)/, (_, origin, path) => origin + cleanPath(path)) ??
+  `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ? cleanPath(service!.path) : ''}`
 
 const ONLY_IN_CLUSTER = 'kubefold calls webhooks outside the cluster only for the clients of kubefold serve'
 
