@@ -41,8 +41,12 @@ export function completeAndRelist(ctx: NodeContext, record: PodRecord): PodRecor
   return ctx.podWorker.run(ctx, { ...record, worker: idle, seen: runtime })
 }
 
-export const onSyncDue = (ctx: NodeContext, record: PodRecord, when: Millis): PodRecord =>
-  record.worker.dueAt === when && !record.worker.step ? ctx.podWorker.run(ctx, record) : record
+export function onSyncDue(ctx: NodeContext, record: PodRecord, when: Millis): PodRecord {
+  if (record.worker.dueAt !== when || record.worker.step) return record
+  // A container that was last seen before it started would be started twice. The pending relist syncs instead.
+  if (record.relistAt !== null && record.seen.containers.some(({ state }) => state === 'created')) return record
+  return ctx.podWorker.run(ctx, record)
+}
 
 /** Schedules the PLEG relist that will detect a runtime change. */
 export function scheduleRelist(ctx: NodeContext, record: PodRecord): PodRecord {
