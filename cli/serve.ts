@@ -8,6 +8,7 @@ import { CLUSTER_FLAGS, clusterText, initialWorld } from './serve/initial-world.
 import { useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
 import { type Server, type ServerOptions, startServer } from './serve/server.ts'
 import { readTokenFile } from './serve/token-file.ts'
+import { WEBHOOK_FLAGS, webhookOptionsOf } from './serve/webhooks-flags.ts'
 
 const MAX_SPEED = 1000
 const MIN_SPEED = 0.01
@@ -49,7 +50,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const speed = args.number('speed', { min: MIN_SPEED, max: MAX_SPEED, isInteger: false })
   const tokenFile = args.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
-  const [server, cluster] = await start(args, { port, speed, tokens })
+  const [server, cluster] = await start(args, { port, speed, tokens, ...webhookOptionsOf(args) })
   const kubeconfig = resolve(args.text('write-kubeconfig') ?? join(tmpdir(), `kubefold-${server.port}.kubeconfig`))
   try {
     writeKubeconfig(kubeconfig, server.kubeconfig)
@@ -87,6 +88,7 @@ With a --speed other than 1, the ages in \`kubectl describe\` are wrong, because
       help: 'Keep the cluster, its CA, its tokens and its port in this folder, and continue from it at the next start.',
     },
     speed: { value: 'X', default: '1', help: 'Simulated seconds per real second.' },
+    ...WEBHOOK_FLAGS,
     ...CLUSTER_FLAGS,
   },
   run,

@@ -3,12 +3,14 @@
  *
  * Left out: the ServiceAccount keys and issuer. Tokens work, but only this server can verify them.
  */
-import type { World } from '../../engine/cluster/world.ts'
+
+import type { ParsedArgs } from '../command.ts'
 import { parseFlags, UsageError } from '../command.ts'
 import { loadInstalledDescriptions } from '../descriptions.ts'
 import { CLUSTER_FLAGS, initialWorld } from '../serve/initial-world.ts'
 import { startServer } from '../serve/server.ts'
 import { readTokenFile } from '../serve/token-file.ts'
+import { WEBHOOK_FLAGS, webhookOptionsOf } from '../serve/webhooks-flags.ts'
 import { certificatesFor } from './apiserver-certificates.ts'
 import { parseApiServerFlags } from './apiserver-flags.ts'
 import { withAccessFlags, withServiceCidr } from './apiserver-settings.ts'
@@ -22,10 +24,11 @@ const TOKEN_NOTE =
 const RESUME_NOTE =
   'kubefold resumes the cluster in etcd, which keeps its nodes, its controllers and its --service-cluster-ip-range'
 
-async function worldOfEnvironment(): Promise<World> {
+/** Passes the flags in KUBEFOLD_ENVTEST to `use`. */
+async function fromEnvironment<Result>(use: (args: ParsedArgs) => Result): Promise<Awaited<Result>> {
   const argv = (process.env.KUBEFOLD_ENVTEST?.trim() || '--api-only').split(/\s+/)
   try {
-    return await initialWorld(parseFlags({ flags: CLUSTER_FLAGS }, argv))
+    return await use(parseFlags({ flags: { ...CLUSTER_FLAGS, ...WEBHOOK_FLAGS } }, argv))
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     throw new UsageError(`KUBEFOLD_ENVTEST must hold flags such as "--nodes 3": ${error.message}`)
@@ -44,12 +47,16 @@ export async function startApiServer(argv: readonly string[]): Promise<Stop> {
   const etcd = flags.text('etcd-servers')
   const storage = etcd ? await openStorage(etcd) : undefined
   if (storage?.world) console.error(RESUME_NOTE)
-  const world = withAccessFlags(storage?.world ?? withServiceCidr(await worldOfEnvironment(), flags.serviceCidr), flags)
+  const world = withAccessFlags(
+    storage?.world ?? withServiceCidr(await fromEnvironment(initialWorld), flags.serviceCidr),
+    flags,
+  )
   const ignored = etcd && !storage ? [...flags.ignored, `--etcd-servers=${etcd}`] : flags.ignored
   // envtest discards this output by default, but client-go logs a Warning header.
   const unsentWarnings = ignored.length > 0 ? [ignoredWarning(ignored)] : []
   for (const warning of [...unsentWarnings, TOKEN_NOTE]) console.error(warning)
-  const server = await startServer(world, { port: flags.port, certificates, tokens, unsentWarnings })
+  const webhooks = await fromEnvironment(webhookOptionsOf)
+  const server = await startServer(world, { port: flags.port, certificates, tokens, unsentWarnings, ...webhooks })
   console.error(`kubefold is serving at ${server.url}`)
   return async () => {
     await server.close()

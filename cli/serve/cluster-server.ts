@@ -3,11 +3,9 @@
  * bundle, which the library loads on first use.
  */
 import '../../engine/parts/index.ts'
-import { act } from '../../engine/cluster/run.ts'
-import type { World } from '../../engine/cluster/world.ts'
-import { fail, integer, requireOptions, type } from '../../engine/library/arguments.ts'
+import { withoutHostWebhooks } from '../../engine/cluster/host-webhooks.ts'
+import { BOOLEAN, fail, integer, requireOptions, type } from '../../engine/library/arguments.ts'
 import type { Listen, State } from '../../engine/library/state.ts'
-import { firstSorted } from '../../engine/std/sorted.ts'
 import { loadInstalledDescriptions } from '../descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { startServer } from './server.ts'
@@ -17,6 +15,7 @@ const MAX_SPEED = 1000
 
 const OPTIONS = {
   port: integer(0, MAX_PORT),
+  allowRemoteWebhooks: BOOLEAN,
   speed: type(
     `a number from 0 to ${MAX_SPEED}`,
     (value) => typeof value === 'number' && value >= 0 && value <= MAX_SPEED,
@@ -34,24 +33,13 @@ const cellOf = (live: LiveWorld): State => ({
   },
 })
 
-const CLOSED = { problem: 'the server of this cluster was closed' }
-
-/** Without a server, no webhook on the host is called, so the requests that wait for one get an error. */
-function withoutHost({ hostWebhooks, ...world }: World): World {
-  const waiting = hostWebhooks && firstSorted(hostWebhooks.waiting)
-  if (!waiting) return world
-  const [id, { calls }] = waiting
-  const answers = Object.fromEntries(calls.map(({ key }) => [key, CLOSED]))
-  return withoutHost(act({ ...world, hostWebhooks }, { type: 'webhook/answered', id, answers }))
-}
-
 export const serveCluster: Listen = async (state, options) => {
   requireOptions('listen', options, OPTIONS)
-  const { port = 0, speed = 0 } = options
+  const { port = 0, speed = 0, allowRemoteWebhooks = false } = options
   if (served.has(state)) fail('listen: this cluster is already being served. Call close() first, or serve a fork().')
   served.add(state)
   loadInstalledDescriptions()
-  const server = await startServer(state.world, { port, speed }).catch((error: Error) => {
+  const server = await startServer(state.world, { port, speed, allowRemoteWebhooks }).catch((error: Error) => {
     served.delete(state)
     const isInUse = (error.cause as NodeJS.ErrnoException | undefined)?.code === 'EADDRINUSE'
     throw isInUse ? new Error(`listen: port ${port} is already in use. Omit "port" to get a free one.`) : error
@@ -62,7 +50,7 @@ export const serveCluster: Listen = async (state, options) => {
   state.cell = cell
   let closed: Promise<void> | undefined
   async function close(): Promise<void> {
-    state.cell = { world: withoutHost(cell.world) }
+    state.cell = { world: withoutHostWebhooks(cell.world) }
     served.delete(state)
     await server.close()
   }

@@ -40,7 +40,7 @@ const resolveWithSystem = async (host: string): Promise<readonly string[]> =>
 function notLoopback(host: string, addresses: readonly string[]): WebhookResult {
   const what = isIP(host) ? `${host} is` : `${host} resolves to ${addresses.join(', ')}, which is`
   return {
-    problem: `${what} not a loopback address. Start kubefold serve with --allow-remote-webhooks to call it`,
+    problem: `${what} not a loopback address. To call it, pass --allow-remote-webhooks to kubefold serve or in KUBEFOLD_ENVTEST, or allowRemoteWebhooks to listen()`,
     isNotCalled: true,
   }
 }

@@ -21,7 +21,14 @@ import { NOT_SECURE } from './component-endpoints/handler.ts'
 import { serveEndpoint, serveForApiServer } from './component-endpoints/index.ts'
 import { sendGuarded } from './guarded-request.ts'
 import { serverHooksOf } from './heartbeats.ts'
-import { type Attempted, apiServerAtOf, attemptWith, type WebhookProgress, withoutHostCalls } from './host-webhooks.ts'
+import {
+  type Attempted,
+  apiServerAtOf,
+  attemptWith,
+  type WebhookProgress,
+  withoutHostCalls,
+  withoutHostWebhooks,
+} from './host-webhooks.ts'
 import { networkOf } from './pod-connections.ts'
 import type { Routes } from './routes.ts'
 import { isGuarded, sendUnguarded } from './unguarded-request.ts'
@@ -85,7 +92,10 @@ export const readerFor =
 /** The context in which a watch calls conversion webhooks. Reading events leaves the called Pod as it was. */
 export const watchContextOf = (world: World): ServerContext => ({
   ...atOf(world),
-  call: (service, query) => (isEgressCall(service) ? performEgressCall(ROUTES, { world }, service, query) : undefined),
+  call: (service, query) =>
+    isEgressCall(service)
+      ? performEgressCall(ROUTES, { world: withoutHostWebhooks(world) }, service, query)
+      : undefined,
 })
 
 /** The next events of a watch whose conversion webhook may be on the host. */

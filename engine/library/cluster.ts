@@ -1,5 +1,6 @@
 /** Creates clusters: binds the methods to one mutable state. */
 
+import { withoutHostWebhooks } from '../cluster/host-webhooks.ts'
 import { act, run, settle } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
 import { cacheSlot } from '../std/cache.ts'
@@ -30,7 +31,7 @@ const cannotListen: Listen = () =>
 
 /** `protect` is called before the state is handed out. */
 function bind(world: World, protect: () => void, listen: Listen): Cluster {
-  const state = newState(world)
+  const state = newState(withoutHostWebhooks(world))
   const commit = <T>([next, result]: readonly [World, T?]): T => {
     state.world = next
     return result as T

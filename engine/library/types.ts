@@ -149,6 +149,11 @@ export interface ListenOptions {
    * @defaultValue 0
    */
   readonly speed?: number | undefined
+  /**
+   * Also calls webhooks whose URL is not on a loopback address.
+   * @defaultValue false
+   */
+  readonly allowRemoteWebhooks?: boolean | undefined
 }
 
 /** The HTTPS server of a cluster. */

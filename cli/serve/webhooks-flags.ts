@@ -1,0 +1,11 @@
+/** The webhook flags of `serve`, which `envtest` also reads from its environment variable. */
+import type { Flag, ParsedArgs } from '../command.ts'
+import type { WebhookOptions } from './webhooks-client.ts'
+
+export const WEBHOOK_FLAGS: Readonly<Record<string, Flag>> = {
+  'allow-remote-webhooks': { help: 'Also call webhooks whose URL is not on a loopback address.' },
+}
+
+export const webhookOptionsOf = (args: ParsedArgs): WebhookOptions => ({
+  allowRemoteWebhooks: args.isSet('allow-remote-webhooks'),
+})
