@@ -79,11 +79,12 @@ export function readMessage(bytes: string): WireMessage {
   return { fields }
 }
 
-export const bytesOfText = (text: string): string => String.fromCharCode(...utf8Bytes(text))
+const ASCII = /^[\0-\x7f]*$/
+
+export const bytesOfText = (text: string): string =>
+  ASCII.test(text) ? text : Array.from(utf8Bytes(text), (byte) => String.fromCharCode(byte)).join('')
 
 export const byteList = (bytes: string): readonly number[] => Array.from(bytes, (char) => char.charCodeAt(0))
-
-const ASCII = /^[\0-\x7f]*$/
 
 /** Undefined for invalid UTF-8. */
 export const textOfBytes = (bytes: string): string | undefined =>
