@@ -1,7 +1,8 @@
 /**
  * `npm run conformance`: runs the upstream Kubernetes conformance tests against `kubefold serve`. The e2e.test binary
  * is not included; set its path with --suite or the CONFORMANCE environment variable. Specs spend most of their time
- * waiting, so they are sharded across parallel processes. Specs that need a cluster to themselves run on a second one.
+ * waiting, so they are sharded across parallel processes. Specs that need a cluster to themselves run on further
+ * clusters, one spec at a time on each.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import { createWriteStream, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
@@ -162,6 +163,9 @@ async function runOnCluster(
   }
 }
 
+/** Chosen so that the serial specs end at about the same time as the others. */
+const PROCESSES_PER_SERIAL_CLUSTER = 8
+
 async function runAll(options: Options, titles: readonly string[], args: ParsedArgs): Promise<Result> {
   const parallel = args.number('parallel', { min: 1, max: MAX_PARALLEL })
   process.stderr.write(`${titles.length} specs, up to ${parallel} in parallel; some take ten minutes\n`)
@@ -174,7 +178,11 @@ async function runAll(options: Options, titles: readonly string[], args: ParsedA
   const runIn = (name: string, part: readonly string[], count: number) =>
     runOnCluster({ ...options, folder: join(options.folder, name) }, shard(part, count), args, record)
   const shared = titles.filter((title) => !isSerial(title))
-  await Promise.all([runIn('parallel', shared, parallel), runIn('serial', titles.filter(isSerial), 1)])
+  const serial = shard(titles.filter(isSerial), Math.ceil(parallel / PROCESSES_PER_SERIAL_CLUSTER))
+  await Promise.all([
+    runIn('parallel', shared, parallel),
+    ...serial.map((part, index) => runIn(`serial-${index}`, part, 1)),
+  ])
   return mergeResults(results)
 }
 
