@@ -44,8 +44,10 @@ async function startServer(folder: string, args: ParsedArgs): Promise<RunningSer
   const argv = ['serve', '--port', '0', '--write-kubeconfig', kubeconfig, ...cluster]
   const server = spawn(process.execPath, [main, ...argv], { stdio: ['ignore', 'ignore', 'inherit'] })
   for (let waited = 0; !isWritten(kubeconfig); waited++) {
-    if (server.exitCode !== null || waited > STARTUP_TIMEOUT_SECONDS * 10)
+    if (server.exitCode !== null || waited > STARTUP_TIMEOUT_SECONDS * 10) {
+      server.kill()
       throw new Error('kubefold serve did not start')
+    }
     await sleep(100)
   }
   return { kubeconfig, stop: () => void server.kill() }
