@@ -16,10 +16,11 @@ function deadline({ pod, status }: PodRecord): number | undefined {
   return started === undefined ? undefined : started + limit * 1000
 }
 
-/** Schedules the deadline. Called once per Pod. */
+/** Schedules the deadline. Called at the first sync, and when an update changes the deadline. */
 export function scheduleActiveDeadline(ctx: NodeContext, record: PodRecord): void {
   const when = deadline(record)
-  if (when !== undefined) scheduleAt(ctx, when, { type: 'deadline/passed', pod: record.pod.metadata.uid })
+  if (when !== undefined)
+    scheduleAt(ctx, Math.max(when, ctx.at.now), { type: 'deadline/passed', pod: record.pod.metadata.uid })
 }
 
 /** Marks the Pod as failed if its deadline has passed. As upstream, this records an Event on every sync. */

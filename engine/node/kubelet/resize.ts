@@ -13,6 +13,7 @@ import { equalJson } from '../../api/equal.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { own } from '../../std/own.ts'
 import { type NodeContext, record as recordEvent } from '../node-context.ts'
+import { scheduleActiveDeadline } from './active-deadline.ts'
 import { accountRequests, resourceFitFailure } from './admission.ts'
 import { isResizing, resourcesOf } from './allocation.ts'
 import { containersOf, initContainersOf } from './container-kind.ts'
@@ -135,8 +136,11 @@ const hasSameResources = (containerSummary: Pod, other: Pod): boolean =>
   sameResources(initContainersOf(containerSummary), initContainersOf(other))
 
 /** Stores an updated Pod in the record, starting a resize if its resources changed. */
-export const withUpdatedPod = (ctx: NodeContext, record: PodRecord, pod: Pod): PodRecord =>
-  hasSameResources(record.pod, pod) ? { ...record, pod, wanted: null } : handleResize(ctx, record, pod)
+export function withUpdatedPod(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecord {
+  const updated = hasSameResources(record.pod, pod) ? { ...record, pod, wanted: null } : handleResize(ctx, record, pod)
+  if (pod.spec.activeDeadlineSeconds !== record.pod.spec.activeDeadlineSeconds) scheduleActiveDeadline(ctx, updated)
+  return updated
+}
 
 export const onResizeRetried = (ctx: NodeContext, record: PodRecord): PodRecord =>
   record.wanted ? withUpdatedPod(ctx, { ...record, wanted: null }, record.wanted.pod) : record
