@@ -86,5 +86,8 @@ export function callWebhook({ url, timeoutSeconds, body }: WebhookCall, received
     : { uid: review.request.uid, allowed: true, ...RESPONSES[name]?.(argument) }
   const apiVersion = name === 'old-version' ? 'admission.k8s.io/v1beta1' : review.apiVersion
   const httpResponse = { code: 200, body: JSON.stringify({ kind: review.kind, apiVersion, response }) }
-  return { headers: {}, ...(malformedResponse(name, argument, review) ?? httpResponse) }
+  return {
+    headers: { 'Content-Type': 'application/json' },
+    ...(malformedResponse(name, argument, review) ?? httpResponse),
+  }
 }
