@@ -42,7 +42,7 @@ function parseToken(bytes: readonly number[]): Json | TokenError {
     const char = goQuote(String.fromCharCode(first)).slice(1, -1)
     return invalidToken(`invalid character '${char}' looking for beginning of value`)
   }
-  const read = parseJson(text ?? String.fromCharCode(...bytes))
+  const read = parseJson(text ?? Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
   if ('problem' in read) return invalidToken(read.problem)
   const value = withPlainNumbers(read.value) ?? {}
   const kind = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
