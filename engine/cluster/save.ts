@@ -144,7 +144,7 @@ const CHANGED = 'This saved world was changed after it was saved. Export it agai
 export function loadWorld(text: string): World | string {
   const { format, nodes, checksum } = parseEnvelope(text)
   if (typeof format !== 'string' || !Array.isArray(nodes)) return NOT_A_WORLD
-  if (MIGRATIONS.has(format) && checksumOf(JSON.stringify(nodes)) !== checksum) return CHANGED
+  if (MIGRATIONS.has(format) && (!isWellFormed(nodes) || checksumOf(JSON.stringify(nodes)) !== checksum)) return CHANGED
   return worldFromNodes(format, nodes)
 }
 
