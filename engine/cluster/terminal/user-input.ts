@@ -138,7 +138,7 @@ function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
   }
   const authentication = { tokens: TOKENS, ...(clientCertificate && { certificate: clientCertificate }) }
   const sender = (): User => {
-    const user = authenticate(ctx.world.server, http, authentication, atOf(ctx.world))
+    const user = authenticate(ctx.world.server, http, authentication, { ...atOf(ctx.world), tokens: TOKENS })
     return isStatus(user) ? ANONYMOUS : user
   }
   const intercepted =
