@@ -52,5 +52,5 @@ for (const name of names)
     const cloud = name.startsWith('cloud-')
     const options = { nodes: 3, files: ADD_ONS, ...(cloud && { cloud }), ...CLUSTERS[name] }
     const actual = replayTranscript(cluster(options), readFileSync(path, 'utf8'))
-    await expect(actual).toMatchFileSnapshot(path)
+    await expect(actual.toWellFormed()).toMatchFileSnapshot(path)
   })

@@ -14,6 +14,7 @@ import { withTextFile } from '../../images/file-tree.ts'
 import { fileOn } from '../../node/host/files.ts'
 import { withOutput } from '../../node/log.ts'
 import type { Machine } from '../../node/machine-state.ts'
+import { textOfUtf8 } from '../../std/base64.ts'
 import { commandFlags } from '../../std/command-flags.ts'
 import { getSorted, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
@@ -127,9 +128,7 @@ const matchesResource = (resource: string, patterns: readonly string[]): boolean
 
 /** A deterministic stand-in for ciphertext. This is not real encryption. */
 const scramble = (text: string): string =>
-  Array.from(text, (char, at) => String.fromCharCode(((char.charCodeAt(0) * 31 + at * 17) % CHAR_RANGE) + 0x80)).join(
-    '',
-  )
+  textOfUtf8(Array.from(text, (char, at) => ((char.charCodeAt(0) * 31 + at * 17) % CHAR_RANGE) + 0x80))
 
 /** The stored value, under the encryption configuration in effect when it was written. */
 export function encryptForStorage(world: World, resource: string, version: number, text: string): string {

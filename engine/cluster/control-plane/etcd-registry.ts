@@ -10,9 +10,9 @@ import type { KubeObject } from '../../api/object.ts'
 import { kindOfObject } from '../../api/schema-table.ts'
 import { BOOTSTRAP_RESOURCES, ensureBootstrapped } from '../../apiserver/bootstrap/on-demand.ts'
 import { writeProtobuf } from '../../apiserver/http/protobuf.ts'
-import { bytesOfText, textOfBytes } from '../../apiserver/http/protobuf-wire.ts'
 import { EVENTS } from '../../etcd/event-store.ts'
 import { listObjects, storeAt } from '../../etcd/store.ts'
+import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { atOf, storeOf, type World } from '../world.ts'
@@ -68,7 +68,9 @@ export function encodeForStorage({ metadata, ...object }: KubeObject): string {
   const { resourceVersion: _, ...storedMetadata } = metadata
   const stored = { ...object, metadata: storedMetadata }
   const bytes = writeProtobuf(stored)
-  return bytes === undefined ? `${stringifyJson(stored)}\n` : (textOfBytes(bytes) ?? bytes)
+  return bytes === undefined
+    ? `${stringifyJson(stored)}\n`
+    : textOfUtf8(Array.from(bytes, (char) => char.charCodeAt(0)))
 }
 
-export const bytesIn = (text: string): number => bytesOfText(text).length
+export const bytesIn = (text: string): number => utf8Bytes(text).length
