@@ -5,8 +5,7 @@ import { listObjects } from '../../etcd/store.ts'
 import { cluster } from '../../index.ts'
 import { persistentVolumeProperties } from './persistentvolume.ts'
 
-/** The single-attachment property. */
-const oneWriter = persistentVolumeProperties.at(-1) as {
+const oneWriter = persistentVolumeProperties.find((one) => 'always' in one && one.always.includes('ReadWriteOnce')) as {
   readonly broken: (object: KubeObject, world: World) => string | undefined
 }
 
