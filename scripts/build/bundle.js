@@ -138,6 +138,8 @@ export const library = {
       ...COMMON,
       entryPoints: ['cli/library.ts'],
       outfile: 'dist/kubefold.js',
+      // Identifiers are kept, so that stack traces name their functions.
+      ...{ minifyWhitespace: true, minifySyntax: true, lineLimit: 200 },
       platform: 'neutral',
       mainFields: ['module', 'main'],
       define: { USUAL_WORLD: JSON.stringify(saveWorld(cluster().world())) },
