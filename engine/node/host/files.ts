@@ -105,11 +105,9 @@ export const kubeletSettings = (runtimeEndpoint: string): Readonly<Record<string
   '/var/lib/kubelet/kubeadm-flags.env': 'KUBELET_KUBEADM_ARGS=""\n',
 })
 
-export const KUBELET_SETTINGS: Readonly<Record<string, string>> = kubeletSettings(RUNTIME_ENDPOINT)
-
 /** The files present after `kubeadm join`. */
 const JOINED_FILES: Readonly<Record<string, string>> = {
-  ...KUBELET_SETTINGS,
+  ...kubeletSettings(RUNTIME_ENDPOINT),
   '/var/lib/kubelet/pki/kubelet.crt': certificate('the kubelet, for those who ask it'),
   [CA_CERT_PATH]: certificate('the cluster'),
   [KUBECONFIG]: kubeconfigOf('https://172.18.0.2:6443', base64OfText(certificate('the cluster'))),

@@ -94,8 +94,7 @@ function runtimeEndpoint(machine: Machine, config: JsonObject): string {
 
 /** The running runtime that the kubelet's settings point to. */
 export function configuredRuntime(machine: Machine): RuntimeName | undefined {
-  const parsed = parseYaml(textOf(machine, KUBELET_CONFIG) ?? '')
-  return runtimeAt(machine, runtimeEndpoint(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {}))
+  return runtimeAt(machine, runtimeEndpoint(machine, kubeletConfigOn(machine)))
 }
 
 export const runtimeConnectionError = (endpoint: string): string =>
