@@ -36,7 +36,7 @@ const newProgress = ({ happened, now, hostWebhooks }: World): WebhookProgress =>
   answers: {},
 })
 
-/** Whoever types at a terminal or into a session expects the output in the world that the fact returns. */
+/** For terminal and session input, the caller expects the output in the returned world. */
 const canWait = (fact: Fact): boolean => !('terminal' in fact || 'session' in fact)
 
 /** Holds back a fact that needs an answer from the host. */

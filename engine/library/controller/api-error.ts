@@ -1,4 +1,4 @@
-/** Recognises the errors of a controller's client. It goes by their name, because they may come from another bundle. */
+/** Recognises the errors of a controller's client. It matches them by name, because they may come from another bundle. */
 import type { ApiError } from './types.ts'
 
 /** Whether a client call threw this, and if reasons are given, for one of them: `isApiError(error, 'Conflict')`. */

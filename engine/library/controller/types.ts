@@ -61,7 +61,7 @@ export interface StatusWriter {
 }
 
 export interface ClientDeleteOptions extends DeleteOptions {
-  /** The deletion fails with `Conflict` unless the stored object matches. Otherwise, it goes by the name alone. */
+  /** The deletion fails with `Conflict` unless the stored object matches. If omitted, only the name must match. */
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string } | undefined
 }
 

@@ -4,7 +4,7 @@
  * drops it silently.
  *
  * Upstream: the kernel's ip_forward, ip_fragment and is_skb_forwardable
- * Left out: the fragments after the first; the route cache, so the path MTU is discovered anew for each exchange; routes
+ * Left out: the fragments after the first; the route cache, so the path MTU is discovered again for each exchange; routes
  * that disappear with their interface.
  */
 
