@@ -25,6 +25,8 @@ export default defineConfig({
     testTimeout: 180_000,
     hookTimeout: 180_000,
     maxWorkers: 2,
+    // Transforming the engine takes longer than most test files do.
+    fsModuleCache: true,
     sequence: { sequencer: ExercisesFirst },
   },
 })
