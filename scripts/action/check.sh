@@ -45,6 +45,8 @@ command+=("--report=$reports/report.sarif,$reports/report.md,$reports/report.jso
 [[ -z $INPUT_CONFIG ]] || command+=("--config=$INPUT_CONFIG")
 split_input args "$INPUT_ARGS"
 while IFS= read -r -d '' word; do command+=("$word"); done <"$reports/words"
+# A pattern may match a file whose name looks like a flag.
+command+=(--)
 shopt -s globstar 2>/dev/null || true
 split_input paths "${INPUT_PATHS:-.}"
 while IFS= read -r -d '' word; do add_path "$word"; done <"$reports/words"
@@ -65,6 +67,8 @@ if [[ -f $reports/report.json ]]; then
   # GitHub drops a summary of more than 1 MiB.
   head -c 1000000 "$reports/report.md" >>"$GITHUB_STEP_SUMMARY"
   if [[ -n $INPUT_SARIF_FILE ]]; then
+    # A pull request may have committed a symbolic link under this name. It is replaced, not followed.
+    [[ ! -L $INPUT_SARIF_FILE ]] || rm -- "$INPUT_SARIF_FILE"
     { mkdir -p -- "$(dirname -- "$INPUT_SARIF_FILE")" && cat "$reports/report.sarif" >"$INPUT_SARIF_FILE"; } ||
       finish_with_error 2 'Cannot write the file that the input "sarif-file" names.'
     # Node resolves the path, because other actions cannot use the /c/… form of Git Bash on Windows.
