@@ -5,9 +5,10 @@ import { checkSources, loadEnvironment, type RunOptions } from '../engine/check/
 import type { FileTree } from '../engine/check/sources/file-tree.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
-import { loadConfig } from './check/config.ts'
+import { type Input, openInput, valuesOf } from './check/access.ts'
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
-import { diskFiles, manifestFiles, readStandardInput } from './check/files.ts'
+import { manifestFiles } from './check/each-files.ts'
+import { diskFiles, readStandardInput } from './check/files.ts'
 import { CHECK_FLAGS, nodeCountOf, runsOf, scenariosOf, stopAfterOf, timeoutOf } from './check/flags.ts'
 import { ABOUT, DETAILS } from './check/help.ts'
 import { choiceOf, listOfLints } from './check/lints.ts'
@@ -37,23 +38,20 @@ import { seedOf } from './world-flags.ts'
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
   const unsupported = ['jobs', 'time', 'shard', 'stop-after'].find((flag) => args.text(flag) !== undefined)
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
-  const [runs, checks] = [runsOf(args), manifestFiles(args.positionals)]
-  const { environment } = loadEnvironment(
-    diskFiles,
-    await loadConfig(args.positionals, args.text('config')),
-    nodeCountOf(args),
-  )
+  const { files, config } = await openInput(args, paths)
+  const [runs, checks] = [runsOf(args), manifestFiles(files, args.positionals)]
+  const { environment } = loadEnvironment(files, config, nodeCountOf(args))
   const controllers = await controllersOf(args)
   const options = {
     seed: seedOf(args),
     environment: { ...environment, controllers },
     ...(runs !== undefined && { runs }),
   }
-  const rows = manifestFiles(paths).map(
+  const rows = manifestFiles(files, paths).map(
     (other) =>
       [
         other.path,
-        checks.flatMap((file) => runChecksWith(file, other, { ...options, find: stepFiles(diskFiles, file.path) })),
+        checks.flatMap((file) => runChecksWith(file, other, { ...options, find: stepFiles(files, file.path) })),
       ] as const,
   )
   process.stdout.write(tableText(rows))
@@ -63,11 +61,14 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
   return verdicts.every((verdict) => verdict === 'held') ? EXIT.ok : EXIT.inconclusive
 }
 
-async function optionsOf(args: ParsedArgs): Promise<RunOptions> {
+/** The options of a run, and the files that it may read. */
+type Options = RunOptions & Input
+
+async function optionsOf(args: ParsedArgs): Promise<Options> {
   const flags = {
     paths: args.positionals,
     exclude: args.list('exclude'),
-    values: args.list('values').flatMap((files) => files.split(',')),
+    values: valuesOf(args),
     set: args.list('set'),
     namespace: args.text('namespace'),
     seed: seedOf(args),
@@ -82,11 +83,11 @@ async function optionsOf(args: ParsedArgs): Promise<RunOptions> {
     allowsEmpty: args.isSet('allow-empty'),
     page: args.text('page')!,
   }
-  const config = await loadConfig(args.positionals, args.text('config'))
+  const { files, config } = await openInput(args)
   if (args.positionals.length === 0 && config === DEFAULT_CONFIG)
     throw new UsageError('name the files or folders to check, for example: kubefold check .')
   const controllers = await controllersOf(args)
-  return { ...flags, config, controllers, stdin: helperData()?.stdin ?? readStandardInput(args.positionals) }
+  return { ...flags, files, config, controllers, stdin: helperData()?.stdin ?? readStandardInput(args.positionals) }
 }
 
 function checkWithProgress(files: FileTree, options: RunOptions, poll?: () => void): Report {
@@ -110,7 +111,7 @@ const wordsOf = (args: ParsedArgs, omitted?: readonly string[]): readonly string
 
 /** A pipe, such as `<(helm template .)`, can be read only once, so other threads and machines cannot read it. */
 const readsPipe = (args: ParsedArgs): boolean =>
-  [...args.positionals, ...args.list('values').flatMap((files) => files.split(',')), args.text('config')].some(
+  [...args.positionals, ...valuesOf(args), args.text('config')].some(
     (path) => path !== undefined && diskFiles.stat(path)?.isSpecial,
   )
 
@@ -136,7 +137,7 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
     throw new UsageError('a shard writes no reports. Give --report to `kubefold merge`')
   const options = await optionsOf(args)
   const inputs = new Map<string, string>()
-  const files = recordingInputs(withoutShardFiles(diskFiles), inputs)
+  const files = recordingInputs(withoutShardFiles(options.files), inputs)
   if (options.config.file) files.read(options.config.file)
   const result: RecordedBatches = {}
   const report = withPool(poolOptions(args, options), (pool) =>
@@ -149,12 +150,12 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
 }
 
 /** `output` has the output flags, and `args` all others. */
-function print(checked: Report, options: RunOptions, args: ParsedArgs, output: ParsedArgs): number {
+function print(checked: Report, options: Options, args: ParsedArgs, output: ParsedArgs): number {
   const time = args.text('time')
   const report = time === undefined ? checked : withTimeNotes(checked, time, options.runs!)
   const exit = exitCodeOf(report, exitOptionsOf(args))
   const isJson = output.isSet('json')
-  const style = { exit, verbose: output.isSet('verbose'), readSource: sourceReader(options.stdin) }
+  const style = { exit, verbose: output.isSet('verbose'), readSource: sourceReader(options.stdin, options.files) }
   console.log(isJson ? reportJsonText(report, exit) : reportText(report, style))
   if (process.env.GITHUB_ACTIONS === 'true' && !isJson) console.log(annotations(report).join('\n'))
   writeReports(reportFilesOf(output), report, exit)
@@ -172,19 +173,20 @@ export async function mergeCheck(shards: readonly FoundShard[], output: ParsedAr
   requireNoControllers(args)
   const options = await optionsOf(args)
   const executor = mergingExecutor(shards as readonly FoundShard<RecordedBatches>[], timeOf(args) !== undefined)
-  const files = onlyInputs(withoutShardFiles(diskFiles), shards[0]!)
+  const files = onlyInputs(withoutShardFiles(options.files), shards[0]!)
   if (options.config.file) files.read(options.config.file)
   return print(checkWithProgress(files, { ...options, executor }), options, args, output)
 }
 
 async function runAsHelper(args: ParsedArgs, data: HelperData): Promise<number> {
   const shard = shardOf(args)
-  await help(data, async (executor) =>
-    checkSources(shard ? withoutShardFiles(diskFiles) : diskFiles, {
-      ...(await optionsOf(args)),
+  await help(data, async (executor) => {
+    const options = await optionsOf(args)
+    return checkSources(shard ? withoutShardFiles(options.files) : options.files, {
+      ...options,
       executor: shard ? shardExecutor(executor, shard) : executor,
-    }),
-  )
+    })
+  })
   return EXIT.ok
 }
 
@@ -201,7 +203,7 @@ async function run(args: ParsedArgs): Promise<number> {
   reportFilesOf(args)
   const options = await optionsOf(args)
   const report = withPool(poolOptions(args, options), (pool) =>
-    checkWithProgress(diskFiles, { ...options, executor: pool }, pool.poll),
+    checkWithProgress(options.files, { ...options, executor: pool }, pool.poll),
   )
   return print(report, options, args, args)
 }

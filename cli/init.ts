@@ -1,17 +1,20 @@
 /** `kubefold init`: writes a `kubefold.yaml` from what it finds in a repository. */
 import '../engine/parts/index.ts'
-import { writeFileSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { type Survey, surveyApplications } from '../engine/check/config/survey.ts'
 import { configTemplate } from '../engine/check/config/template.ts'
 import { loadSources } from '../engine/check/sources/discover.ts'
+import { gatedFiles } from '../engine/check/sources/read-gate.ts'
 import { diskFiles } from './check/files.ts'
 import { CONFIG_FILES, findConfig } from './check/find-config.ts'
 import { counted } from './check/report/wording.ts'
+import { writeOutput } from './check/write-output.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 
 function surveyFolder(folder: string): Survey {
-  const survey = surveyApplications(loadSources(diskFiles, { paths: [folder] }).applications)
+  const survey = surveyApplications(
+    loadSources(gatedFiles(diskFiles, { paths: [folder] }), { paths: [folder] }).applications,
+  )
   const fromFolder = (path: string): string => relative(folder, path).split(sep).join('/') || '.'
   return { ...survey, applications: survey.applications.map(({ type, path }) => ({ type, path: fromFolder(path) })) }
 }
@@ -27,14 +30,6 @@ function targetIn(folder: string, isForced: boolean): string {
   throw new UsageError(`${existing} ${cause}, or --stdout to print the new one.`)
 }
 
-function write(file: string, text: string): void {
-  try {
-    writeFileSync(file, text)
-  } catch (error) {
-    throw new UsageError(`cannot write "${file}": ${(error as Error).message}`)
-  }
-}
-
 function run(args: ParsedArgs): number {
   const [folder = '.'] = args.positionals
   if (!diskFiles.stat(folder)?.isFolder) throw new UsageError(`"${folder}" is not a folder`)
@@ -44,7 +39,7 @@ function run(args: ParsedArgs): number {
   }
   const file = targetIn(folder, args.isSet('force'))
   const survey = surveyFolder(folder)
-  write(file, configTemplate(survey))
+  writeOutput(file, configTemplate(survey))
   const found = [
     counted(survey.applications.length, 'application'),
     counted(survey.images.length, 'stand-in image'),

@@ -3,7 +3,8 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { manifestFiles } from './check/files.ts'
+import { manifestFiles } from './check/each-files.ts'
+import { diskFiles } from './check/files.ts'
 import { useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
 import { readTokenFile } from './serve/token-file.ts'
 import { readScript } from './shell/script.ts'
@@ -29,7 +30,7 @@ describe.each(['utf8', 'utf16le'] as const)('%s with a byte order mark and CRLF'
   })
 
   test('a manifest for --each', () => {
-    expect(manifestFiles([fileWith('kind: Pod\n')])).toMatchObject([{ text: 'kind: Pod\r\n' }])
+    expect(manifestFiles(diskFiles, [fileWith('kind: Pod\n')])).toMatchObject([{ text: 'kind: Pod\r\n' }])
   })
 })
 

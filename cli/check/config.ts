@@ -1,33 +1,37 @@
 /** Loads `kubefold.yaml`. */
-import { existsSync, readFileSync } from 'node:fs'
-import { sep } from 'node:path'
 import { type Config, DEFAULT_CONFIG } from '../../engine/check/config/config.ts'
+import { type FileTree, requireAllowed } from '../../engine/check/sources/file-tree.ts'
 import { decodeText } from '../../engine/check/sources/text.ts'
 import { UsageError } from '../command.ts'
+import { diskFiles } from './files.ts'
 import { findConfig } from './find-config.ts'
+import { sourceReader } from './report/source-lines.ts'
 import { wantsColor } from './report/style.ts'
 import { findingsText } from './report/text.ts'
 
-function readBytes(file: string): Uint8Array {
-  try {
-    return readFileSync(file)
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException
-    const cause = code === 'ENOENT' ? 'it does not exist' : code === 'EISDIR' ? 'it is a folder' : message
-    throw new UsageError(`cannot read the Config "${file}": ${cause}`)
+function configText(files: FileTree, file: string): string {
+  requireAllowed(files, file, 'the Config ')
+  const info = files.stat(file)
+  const text = info && !info.isFolder ? decodeText(files.read(file)) : undefined
+  if (text !== undefined) return text
+  const cause = !info ? 'it does not exist' : info.isFolder ? 'it is a folder' : 'it is not a text file'
+  throw new UsageError(`cannot read the Config "${file}": ${cause}`)
+}
+
+/** Returns a function that reads the Config from a file tree. Without a file, that returns `DEFAULT_CONFIG`. */
+export async function configLoader(file: string | undefined): Promise<(files: FileTree) => Config> {
+  if (file === undefined) return () => DEFAULT_CONFIG
+  // zod is slow to load, so only runs that have a Config pay for it.
+  const { readConfig } = await import('../../engine/check/config/read.ts')
+  return (files) => {
+    const exists = (path: string): boolean => files.stat(path) !== undefined
+    const result = readConfig(configText(files, file), files.normalize(file), { exists, refusal: files.refusal })
+    if ('config' in result) return { ...result.config, file }
+    const style = { color: wantsColor(process.stderr), readSource: sourceReader(undefined, files) }
+    throw new UsageError(`${file} is not a valid Config\n\n${findingsText(result.findings, style)}\n`)
   }
 }
 
-/** Loads `explicitFile` (`--config`), or else the Config of the paths. Without either, returns `DEFAULT_CONFIG`. */
-export async function loadConfig(paths: readonly string[], explicitFile?: string): Promise<Config> {
-  const file = explicitFile ?? findConfig(paths)
-  if (file === undefined) return DEFAULT_CONFIG
-  const text = decodeText(readBytes(file))
-  if (text === undefined) throw new UsageError(`cannot read the Config "${file}": it is not a text file`)
-  // zod is slow to load, so only runs that have a Config pay for it.
-  const { readConfig } = await import('../../engine/check/config/read.ts')
-  const result = readConfig(text, file.split(sep).join('/'), { exists: existsSync })
-  if ('config' in result) return { ...result.config, file }
-  const problems = findingsText(result.findings, { color: wantsColor(process.stderr) })
-  throw new UsageError(`${file} is not a valid Config\n\n${problems}\n`)
-}
+/** Loads `explicitFile` (`--config`), or else the Config of the paths. The Config is trusted: it may name any path. */
+export const loadConfig = async (paths: readonly string[], explicitFile?: string): Promise<Config> =>
+  (await configLoader(explicitFile ?? findConfig(paths)))(diskFiles)

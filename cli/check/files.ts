@@ -1,20 +1,8 @@
 /** The disk and standard input, as `kubefold check` reads them. A path that cannot be read is a usage error. */
-import { readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs'
-import { join, resolve, sep } from 'node:path'
+import { readdirSync, readFileSync, readlinkSync, readSync, realpathSync, statSync } from 'node:fs'
+import { basename, dirname, join, resolve, sep } from 'node:path'
 import type { FileInfo, FileTree } from '../../engine/check/sources/file-tree.ts'
-import { decodeText } from '../../engine/check/sources/text.ts'
-import { YAML_LIMIT } from '../../engine/std/yaml.ts'
 import { UsageError } from '../command.ts'
-
-const ENDINGS = ['.yaml', '.yml', '.json']
-
-/** Not manifests, though they end like some. */
-const PASSED_OVER = ['node_modules', 'kustomization.yaml', 'kustomization.yml', 'package.json', 'package-lock.json']
-
-export interface ManifestFile {
-  readonly path: string
-  readonly text: string
-}
 
 const MEBIBYTE = 1024 * 1024
 
@@ -26,36 +14,6 @@ function explained<T>(path: string, read: () => T): T {
     if (code === 'ENOENT') throw new UsageError(`there is no file or folder "${path}"`)
     throw new UsageError(`"${path}" cannot be read: ${message}`)
   }
-}
-
-function filesIn(folder: string): readonly string[] {
-  const entries = explained(folder, () => readdirSync(folder, { withFileTypes: true }))
-  return entries
-    .filter(({ name }) => !name.startsWith('.') && !PASSED_OVER.includes(name))
-    .sort((one, other) => (one.name < other.name ? -1 : 1))
-    .flatMap((entry) => {
-      const path = join(folder, entry.name)
-      if (entry.isDirectory()) return filesIn(path)
-      return ENDINGS.some((ending) => entry.name.endsWith(ending)) ? [path] : []
-    })
-}
-
-function readFile(path: string): ManifestFile {
-  const { size } = explained(path, () => statSync(path))
-  if (size > YAML_LIMIT)
-    throw new UsageError(
-      `"${path}" has ${Math.ceil(size / MEBIBYTE)} MiB; more than ${YAML_LIMIT / MEBIBYTE} MiB is not read. Split it, or leave it out`,
-    )
-  const text = decodeText(explained(path, () => readFileSync(path)))
-  if (text === undefined) throw new UsageError(`"${path}" is not a text file`)
-  return { path: withForwardSlashes(path), text }
-}
-
-export function manifestFiles(names: readonly string[]): readonly ManifestFile[] {
-  const paths = names.flatMap((name) => (explained(name, () => statSync(name)).isDirectory() ? filesIn(name) : [name]))
-  if (paths.length === 0)
-    throw new UsageError(`there are no manifests in ${names.join(', ')}: no file ends with ${ENDINGS.join(', ')}`)
-  return [...new Set(paths)].map(readFile)
 }
 
 const withForwardSlashes = (path: string): string => path.split(sep).join('/')
@@ -76,13 +34,30 @@ function stat(path: string): FileInfo | undefined {
   }
 }
 
-function realPath(path: string): string {
+/** As many as Linux follows in one path. */
+const MAX_LINKS = 40
+
+/** Undefined if the call fails. */
+function attempt(call: () => string): string | undefined {
   try {
-    return withForwardSlashes(realpathSync.native(path)).replace(/^\/*/, '/')
+    return call()
   } catch {
-    return withForwardSlashes(resolve(path)).replace(/^\/*/, '/')
+    return undefined
   }
 }
+
+/** Where a path leads, even if nothing is there: the links in the part that exists are followed, including a dangling one. */
+function resolveLinks(path: string, links = 0): string {
+  const absolute = resolve(path)
+  const existing = attempt(() => realpathSync.native(path))
+  if (existing !== undefined || dirname(absolute) === absolute) return existing ?? absolute
+  const folder = resolveLinks(dirname(absolute), links)
+  const entry = join(folder, basename(absolute))
+  const target = links < MAX_LINKS ? attempt(() => readlinkSync(entry)) : undefined
+  return target === undefined ? entry : resolveLinks(resolve(folder, target), links + 1)
+}
+
+const realPath = (path: string): string => withForwardSlashes(resolveLinks(path)).replace(/^\/*/, '/')
 
 export const diskFiles: FileTree = {
   stat,

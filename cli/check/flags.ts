@@ -29,6 +29,12 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     isRepeatable: true,
     help: 'Skip files and folders, in .gitignore syntax.',
   },
+  'allow-path': {
+    value: 'PATH',
+    completion: 'file',
+    isRepeatable: true,
+    help: 'Also let the sources read this file or folder. By default, they can read only their git work tree.',
+  },
   values: { value: 'FILE', completion: 'file', isRepeatable: true, help: 'A values file for Helm charts.' },
   set: { value: 'KEY=VALUE', isRepeatable: true, help: 'A value for Helm charts, as for helm --set.' },
   namespace: { value: 'NAME', help: 'The namespace of Helm releases and of objects that specify none.' },

@@ -51,6 +51,8 @@ export interface CheckOptions {
   readonly set?: readonly string[] | undefined
   /** Files and folders to skip, in .gitignore syntax. */
   readonly exclude?: readonly string[] | undefined
+  /** Further files and folders that the sources may read. By default, they can read only their git work tree. */
+  readonly allowPaths?: readonly string[] | undefined
   /** The playground page that links to counterexamples open. */
   readonly page?: string | undefined
 }

@@ -4,7 +4,8 @@ import { type Config, DEFAULT_CONFIG } from '../check/config/config.ts'
 import { exitCodeOf } from '../check/results/exit-code.ts'
 import { reportJson } from '../check/results/json.ts'
 import { checkSources } from '../check/run.ts'
-import { type FileTree, isFile, memoryFiles } from '../check/sources/file-tree.ts'
+import { type FileTree, isFile, memoryFiles, requireAllowed } from '../check/sources/file-tree.ts'
+import { openGate } from '../check/sources/read-gate.ts'
 import { textOf } from '../check/sources/text.ts'
 import { MAX_RUNS } from '../check/spec/check-file.ts'
 import { DEFAULT_PAGE } from '../check/spec/link.ts'
@@ -40,6 +41,8 @@ export interface Disk {
 interface Source extends Disk {
   readonly paths: readonly string[]
   readonly stdin?: string
+  /** Files in memory need no read gate: the caller supplied all of them. */
+  readonly isInMemory?: boolean
 }
 
 const OPTIONS = {
@@ -59,6 +62,7 @@ const OPTIONS = {
   values: STRINGS,
   set: STRINGS,
   exclude: STRINGS,
+  allowPaths: STRINGS,
   page: NAME,
 }
 
@@ -98,16 +102,36 @@ function sourceOf(input: CheckInput, disk: Disk | undefined): Source {
   requireOptions('check', input, { files: CONTENTS, paths: STRINGS })
   const tree = input.files ? inMemory(input.files) : disk
   if (!tree) fail('check: reading "paths" from the disk requires Node 20.16 or later. Pass the contents as "files".')
-  return { ...tree, paths: input.paths ?? [] }
+  return { ...tree, paths: input.paths ?? [], isInMemory: input.files !== undefined }
 }
 
-function loadConfig({ files, findConfig, paths }: Source, given: CheckOptions['config']): Config {
-  const exists = (path: string): boolean => files.stat(path) !== undefined
-  if (given !== undefined) return configOf('check', given, 'config', { exists })
-  const file = findConfig(paths)
-  return file === undefined
-    ? DEFAULT_CONFIG
-    : { ...configOf('check', textOf(files, file), files.normalize(file), { exists }), file }
+function loadConfig(files: FileTree, given: CheckOptions['config'], file: string | undefined): Config {
+  const checks = { exists: (path: string): boolean => files.stat(path) !== undefined, refusal: files.refusal }
+  if (given !== undefined) return configOf('check', given, 'config', checks)
+  if (file === undefined) return DEFAULT_CONFIG
+  requireAllowed(files, file, 'the Config ')
+  return { ...configOf('check', textOf(files, file), files.normalize(file), checks), file }
+}
+
+function openSource(
+  { files, findConfig, paths, isInMemory }: Source,
+  options: CheckOptions,
+): ReturnType<typeof openGate> {
+  const configFile = options.config === undefined ? findConfig(paths) : undefined
+  const load = (tree: FileTree): Config => loadConfig(tree, options.config, configFile)
+  if (isInMemory) return { files, config: load(files) }
+  // The caller wrote a Config that is given as an option, so the paths in it count as named.
+  const given = options.config === undefined ? undefined : load(files)
+  const named = [
+    ...(options.values ?? []),
+    ...(given?.sources ?? []).flatMap((one) => ('chart' in one ? one.values : [])),
+  ]
+  const listed = [
+    ...(given?.sources ?? []).map((one) => ('chart' in one ? one.chart : one.path)),
+    ...(given?.existing ?? []),
+  ]
+  const checked = paths.length === 0 && given && !given.sources ? ['.'] : paths
+  return openGate(files, { paths: [...checked, ...listed], named, configFile, allowed: options.allowPaths }, load)
 }
 
 export function checkOn(disk: Disk | undefined, input: CheckInput, options: CheckOptions = {}): CheckReport {
@@ -127,12 +151,13 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
   } = options
   if (options.static && scenarios.length > 0)
     fail('check: the option "scenarios" needs the simulation, which "static" turns off. Remove one of the two.')
-  const report = checkSources(source.files, {
+  const { files, config } = openSource(source, options)
+  const report = checkSources(files, {
     ...{ seed, runs, namespace, values, set, exclude, page, lints },
     paths: source.paths,
     stdin: source.stdin,
     controllers: checkControllers(options.controllers),
-    config: loadConfig(source, options.config),
+    config,
     timeout: millisOf('check: the timeout', options.timeout ?? '15m'),
     nodeCount: options.nodes,
     scenarios: options.scenarios === undefined ? undefined : scenarios,

@@ -1,9 +1,8 @@
 /** The files of `--report`. The extension of each selects its format. */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
 import type { Report } from '../../../engine/check/report.ts'
 import { reportJson } from '../../../engine/check/results/json.ts'
 import { UsageError } from '../../command.ts'
+import { writeOutput } from '../write-output.ts'
 import { junit } from './junit.ts'
 import { markdown } from './markdown.ts'
 import { jsonText } from './printable.ts'
@@ -36,13 +35,5 @@ export const reportFiles = (paths: string | undefined): readonly ReportFile[] =>
   (paths?.split(',') ?? []).map(reportFile)
 
 export function writeReports(files: readonly ReportFile[], report: Report, exit: number): void {
-  for (const { path, format } of files) {
-    const text = format(report, exit)
-    try {
-      mkdirSync(dirname(path), { recursive: true })
-      writeFileSync(path, text)
-    } catch (error) {
-      throw new UsageError(`--report: cannot write "${path}": ${(error as Error).message}`)
-    }
-  }
+  for (const { path, format } of files) writeOutput(path, format(report, exit), '--report: ')
 }

@@ -32,6 +32,7 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'missing-object': 'A manifest refers to an object that is not in the input.',
   'no-endpoints': 'A Service has no endpoints.',
   'not-an-object': 'A document is not a Kubernetes object.',
+  'path-not-allowed': 'A source refers to a file outside the repository, which is not read.',
   'too-large': 'An application has too many Pods to simulate.',
   'not-ready': 'An object does not become ready.',
 }

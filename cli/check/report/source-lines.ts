@@ -1,23 +1,24 @@
 /** The source text that code frames show. */
-import { readFileSync, statSync } from 'node:fs'
 import { STDIN_NAME } from '../../../engine/check/sources/discover.ts'
+import { type FileTree, isFile } from '../../../engine/check/sources/file-tree.ts'
 import { decodeText } from '../../../engine/check/sources/text.ts'
+import { diskFiles } from '../files.ts'
 
 export type ReadSource = (file: string) => string | undefined
 
 /** Only regular files are read: opening a named pipe a second time would block. */
-function readFromDisk(file: string): string | undefined {
+function readText(files: FileTree, file: string): string | undefined {
   try {
-    return statSync(file).isFile() ? decodeText(readFileSync(file)) : undefined
+    return isFile(files, file) ? decodeText(files.read(file)) : undefined
   } catch {
     return undefined
   }
 }
 
 export const sourceReader =
-  (stdin: string | Uint8Array = ''): ReadSource =>
+  (stdin: string | Uint8Array = '', files: FileTree = diskFiles): ReadSource =>
   (file) => {
-    if (file !== STDIN_NAME) return readFromDisk(file)
+    if (file !== STDIN_NAME) return readText(files, file)
     return typeof stdin === 'string' ? stdin : decodeText(stdin)
   }
 

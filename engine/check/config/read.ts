@@ -15,6 +15,8 @@ export type ReadConfig = { readonly config: Config } | { readonly findings: read
 export interface ReadConfigOptions {
   /** If given, a path in the Config that does not exist is an error. */
   readonly exists?: (path: string) => boolean
+  /** Why a path that seems not to exist may not be read. */
+  readonly refusal?: ((path: string) => string | undefined) | undefined
 }
 
 type Fields = z.output<typeof configSchema>
@@ -66,9 +68,9 @@ const referencesOf = ({ sources = [], existing = [] }: Config): readonly Referen
   ...existing.map((path, index): Reference => [path, `cluster.existing[${index}]`]),
 ]
 
-const missingPath = ([path, field]: Reference): FieldProblem => ({
+const missingPath = ([path, field]: Reference, refusal: string | undefined): FieldProblem => ({
   path: field.match(/\w+/g)!,
-  message: `${field}: "${path}" does not exist`,
+  message: `${field}: "${path}" ${refusal ?? 'does not exist'}`,
   fix: 'Correct the path. It is relative to the folder of this file.',
 })
 
@@ -76,14 +78,15 @@ function readValue(
   value: unknown,
   file: string,
   placeOf: (path: readonly string[]) => Place,
-  { exists = () => true }: ReadConfigOptions,
+  { exists = () => true, refusal }: ReadConfigOptions,
 ): ReadConfig {
   const result = validate(configSchema, value)
   if ('problems' in result) return { findings: problemFindings(result.problems, placeOf, { rule: RULE }) }
   const config = toConfig(result.value, resolvePath('.', file.replace(/[^/]*$/, '')))
   const missing = referencesOf(config).filter(([path]) => !exists(path))
   if (missing.length === 0) return { config }
-  return { findings: problemFindings(missing.map(missingPath), placeOf, { rule: RULE }) }
+  const problems = missing.map((reference) => missingPath(reference, refusal?.(reference[0])))
+  return { findings: problemFindings(problems, placeOf, { rule: RULE }) }
 }
 
 function syntaxFix(text: string): string {

@@ -63,9 +63,9 @@ export function readChart(files: FileTree, folder: string, parents: readonly str
     for (const name of sortedNames(files, join(folder, inner))) {
       const path = join(inner, name)
       const source = join(folder, path)
+      if (name === '.git' || name === 'node_modules' || (files.refusal?.(source) && isIgnored(path, true))) continue
       const info = files.stat(source)
-      if (!info || info.isSpecial || name === '.git' || name === 'node_modules' || isIgnored(path, info.isFolder))
-        continue
+      if (!info || info.isSpecial || isIgnored(path, info.isFolder)) continue
       if (info.isFolder && chain.includes(files.realPath(source))) continue
       if (inner === 'charts' && isChart(files, source)) addSubchart(chart, path, readChart(files, source, chain))
       else if (info.isFolder) visit(path, chain)

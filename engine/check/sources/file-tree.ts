@@ -17,6 +17,8 @@ export interface FileTree {
   readonly read: (path: string) => Uint8Array
   /** The absolute path with symbolic links resolved. It starts with a slash on every platform: `/C:/work`. */
   readonly realPath: (path: string) => string
+  /** Why a path may not be read, as the rest of a sentence about it. `stat` treats such a path as missing. */
+  readonly refusal?: (path: string) => string | undefined
   /** Converts a path as the user typed it to forward slashes. */
   readonly normalize: (path: string) => string
   /** Throws the caller's usage error, for a path that the user named and that cannot be used. */
@@ -28,6 +30,12 @@ export const isFolder = (files: FileTree, path: string): boolean => files.stat(p
 export function isFile(files: FileTree, path: string): boolean {
   const info = files.stat(path)
   return info !== undefined && !info.isFolder && !info.isSpecial
+}
+
+/** Rejects a path that the user named if it may not be read. */
+export function requireAllowed(files: FileTree, path: string, context = ''): void {
+  const refusal = files.refusal?.(path)
+  if (refusal) files.reject(`${context}"${path}" ${refusal}`)
 }
 
 export const sortedNames = (files: FileTree, folder: string): readonly string[] => files.list(folder).toSorted()

@@ -2,12 +2,12 @@
 import { DEFAULT_CONFIG } from '../config/config.ts'
 import { type Context, STDIN_NAME } from './context.ts'
 import { matches, type Rules, rulesOf } from './exclusions.ts'
-import { type FileTree, isFolder } from './file-tree.ts'
+import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
 import { join, nameOf, parentOf } from './paths.ts'
 import { type Inventory, isChart, KUSTOMIZATION_FILES, kustomizationFile, walkFolder } from './walk.ts'
 
 /** The chart that a template, a values file or a Chart.yaml belongs to. */
-function owningChart(files: FileTree, path: string): string | undefined {
+export function owningChart(files: FileTree, path: string): string | undefined {
   if (/^(Chart|values.*)\.yaml$/.test(nameOf(path)) && isChart(files, parentOf(path))) return parentOf(path)
   const depth = files.realPath(path).split('/').reverse().indexOf('templates')
   const folder = join(path, '../'.repeat(depth + 1))
@@ -50,6 +50,7 @@ function addFolder(context: Context, found: Found, path: string): void {
 
 function addPath(context: Context, found: Found, path: string): void {
   const { files } = context
+  requireAllowed(files, path)
   const { isFolder } = files.stat(path) ?? files.reject(`there is no file or folder "${path}"`)
   const realPath = files.realPath(path)
   // A shell expands `*.yaml` before kubefold sees it, so --exclude also applies to named files.

@@ -12,11 +12,12 @@ import { drawForSeed } from '../../std/draw.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { readArchive, readChart } from './chart-files.ts'
-import { type FileTree, isFolder } from './file-tree.ts'
+import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
 import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source } from './helm-findings.ts'
 import { RENDER_TIME } from './offline-client.ts'
 import { join } from './paths.ts'
-import { lazyManifest, placeInText, stepsOf } from './positions.ts'
+import { lazyManifest, placeInText, startOf, stepsOf } from './positions.ts'
+import { unlessRefused } from './refused-paths.ts'
 import { decodeText } from './text.ts'
 
 export interface Release {
@@ -30,6 +31,7 @@ export interface Release {
 
 function readGivenValues(files: FileTree, { values, set }: Release): ValueMap {
   const read = (path: string): ValueMap => {
+    requireAllowed(files, path, 'the values file ')
     if (files.stat(path)?.isFolder !== false) files.reject(`there is no values file "${path}"`)
     return readValues(decodeText(files.read(path)) ?? '', `failed to parse ${path}`)
   }
@@ -116,9 +118,18 @@ function render(source: Source, chart: Chart, values: ValueMap, { name, namespac
   }
 }
 
+type LoadedChart = Loaded & { readonly fileCount: number }
+
 /** Loads a chart from a folder or a .tgz archive. */
-export function loadChart(files: FileTree, path: string, release: Release): Loaded & { readonly fileCount: number } {
+export function loadChart(files: FileTree, path: string, release: Release): LoadedChart {
   const head = isFolder(files, path) ? join(path, 'Chart.yaml') : path
+  return {
+    fileCount: 1,
+    ...unlessRefused(files, startOf(head), (watched) => readAndRender(watched, path, head, release)),
+  }
+}
+
+function readAndRender(files: FileTree, path: string, head: string, release: Release): LoadedChart {
   const hasValues = release.values.length + release.set.length > 0
   let source: Source = { path, files: new Map(), head }
   let chart: Chart | undefined

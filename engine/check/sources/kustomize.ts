@@ -14,6 +14,7 @@ import { locatedResources } from './kustomize-positions.ts'
 import type { Reference } from './kustomize-references.ts'
 import { type OfflineClient, offlineClient } from './offline-client.ts'
 import { placeOfTexts, startOf } from './positions.ts'
+import { refusedPath, unlessRefused } from './refused-paths.ts'
 import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
@@ -28,6 +29,8 @@ const pipeFix = (folder: string, flags = ''): string =>
 function referenceFinding(files: FileTree, root: string, reference: Reference): Finding {
   const { folder, field, entry, path, state } = reference
   const place = placeOfReference(files, reference)
+  const refusal = state === 'missing' && files.refusal?.(path)
+  if (refusal) return refusedPath(place, entry, refusal)
   if (state === 'remote') {
     const message = `${field}: "${entry}" is remote and kubefold does not use the network, so ${root} was not checked`
     return notChecked(RULE, place, message, pipeFix(root, field === 'helmCharts' ? '--enable-helm ' : ''))
@@ -101,7 +104,10 @@ const CHARTS = { command: 'helm', apiVersions: [], kubeVersion: '', isDebugged: 
 export function loadKustomization(files: FileTree, root: string, references: readonly Reference[]): Loaded {
   const absent = references.filter(({ state }) => state !== 'present')
   if (absent.length > 0) return failed(absent.map((one) => referenceFinding(files, root, one)))
-  return containingCrashes(kustomizationFile(files, root) ?? root, () => build(files, root, references))
+  const file = kustomizationFile(files, root) ?? root
+  return containingCrashes(file, () =>
+    unlessRefused(files, startOf(file), (watched) => build(watched, root, references)),
+  )
 }
 
 function build(files: FileTree, root: string, references: readonly Reference[]): Loaded {

@@ -14,6 +14,10 @@ export const nameOf = (path: string): string => path.slice(path.lastIndexOf('/')
 export const segmentsOf = (path: string): readonly string[] =>
   path.split('/').filter((segment) => segment !== '' && segment !== '.')
 
+/** Whether an absolute path is this folder or lies below it. */
+export const isWithin = (folder: string, path: string): boolean =>
+  path === folder || path.startsWith(folder === '/' ? '/' : `${folder}/`)
+
 /** The number of leading segments that two paths share. */
 export function sharedDepth(one: readonly string[], other: readonly string[]): number {
   const index = one.findIndex((segment, at) => segment !== other[at])

@@ -6,11 +6,23 @@ import { isFolder } from './file-tree.ts'
 import type { Found } from './find.ts'
 import { RESOURCE_FIELDS, type Reference } from './kustomize-references.ts'
 import { nameOf, parentOf } from './paths.ts'
+import { startOf } from './positions.ts'
+import { refusedPath } from './refused-paths.ts'
 import { decodeText } from './text.ts'
+import { MANIFEST_NAME } from './walk.ts'
 
 const MEBIBYTE = 1024 * 1024
 
+/** A symbolic link that may not be followed. It leaves the result open only if its name is that of a manifest. */
+function refusedLink(path: string, refusal: string): SourceFile {
+  const skipped = skippedFile(path, `a symbolic link that ${refusal}`)
+  if (!MANIFEST_NAME.test(path)) return skipped
+  return { ...skipped, skipped: [], findings: [refusedPath(startOf(path), path, refusal)] }
+}
+
 export function readFile({ files, options, source }: Context, path: string, isNamed: boolean): SourceFile {
+  const refusal = path === STDIN_NAME ? undefined : files.refusal?.(path)
+  if (refusal) return refusedLink(path, refusal)
   const unusable = (reason: string): SourceFile =>
     isNamed
       ? files.reject(`"${path}" is ${reason}. Leave it out, or name a smaller text file`)

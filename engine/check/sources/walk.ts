@@ -20,7 +20,7 @@ export interface Inventory {
   readonly visited: Set<string>
 }
 
-const MANIFEST_NAME = /\.(ya?ml|json)$/i
+export const MANIFEST_NAME = /\.(ya?ml|json)$/i
 const CHART_CONTENT = /^(templates|charts|crds|(Chart|requirements|values)\.yaml|values\.schema\.json)$/
 const DEPLOYMENT_FOLDER = /^\.(k8s|kubernetes|kubefold|deploy(ments?)?|helm|charts?|kustomize|manifests|gitops|infra)$/
 const NPM_CONTENT: readonly string[] = ['node_modules', 'package.json', 'package-lock.json']
@@ -57,11 +57,14 @@ function visitFolder(walk: Walk, folder: string, inherited: readonly Rules[], ou
   const chart = isChart(files, folder) ? folder : outerChart
   if (chart === folder && !isExcluded('Chart.yaml', false)) inventory.charts.push(folder)
   const names = sortedNames(files, folder).filter((name) => !isHidden(name))
-  if (chart !== folder && names.some((name) => KUSTOMIZATION_FILES.includes(name) && !isExcluded(name, false)))
-    inventory.kustomizations.push(folder)
+  const isKustomization = (name: string): boolean =>
+    KUSTOMIZATION_FILES.includes(name) && !isExcluded(name, false) && isFile(files, join(folder, name))
+  if (chart !== folder && names.some(isKustomization)) inventory.kustomizations.push(folder)
   for (const name of names) {
-    if (KUSTOMIZATION_FILES.includes(name) || (chart === folder && CHART_CONTENT.test(name))) continue
+    if (chart === folder && CHART_CONTENT.test(name)) continue
     const path = join(folder, name)
+    if (files.refusal?.(path) && !isExcluded(name, false) && !isExcluded(name, true)) inventory.files.push({ path })
+    if (KUSTOMIZATION_FILES.includes(name)) continue
     const info = files.stat(path)
     if (!info || info.isSpecial || !(info.isFolder || MANIFEST_NAME.test(name))) continue
     if (isExcluded(name, info.isFolder) || isGoVendorFolder(files, path)) continue

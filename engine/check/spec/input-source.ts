@@ -1,7 +1,7 @@
 /** Loads the inputs of a Check from a file tree: the disk, or the home directory of a simulated terminal. */
 import type { Manifest } from '../manifests/manifest.ts'
 import { loadManifests, type SourceOptions } from '../sources/discover.ts'
-import { type FileTree, sortedNames } from '../sources/file-tree.ts'
+import { type FileTree, requireAllowed, sortedNames } from '../sources/file-tree.ts'
 import { join, parentOf } from '../sources/paths.ts'
 import { prepare } from '../sources/prepare.ts'
 import { decodeText } from '../sources/text.ts'
@@ -42,6 +42,7 @@ export function inputSource(
     const resolved = join(parentOf(checkPath), path)
     const { file, line } = check.placeOf(['spec', 'manifests', String(index)])
     const fix = 'The path is relative to the folder of the Check'
+    requireAllowed(files, resolved, `${file}:${line}: spec.manifests[${index}]: `)
     if (files.stat(resolved)) return resolved
     return files.reject(`${file}:${line}: spec.manifests[${index}]: there is no file or folder "${resolved}". ${fix}`)
   }

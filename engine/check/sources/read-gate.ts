@@ -1,0 +1,127 @@
+/** The gate through which the checker reads the disk. A checked repository is untrusted, so it cannot name a file outside itself. */
+import type { Config } from '../config/config.ts'
+import { type FileTree, isFile, isFolder } from './file-tree.ts'
+import { owningChart } from './find.ts'
+import { clean, isWithin, join, parentOf, segmentsOf } from './paths.ts'
+import { textOf } from './text.ts'
+import { isChart, kustomizationFile } from './walk.ts'
+
+/** What the user chose. Nothing here may come from the contents of a checked file. */
+export interface Access {
+  /** The files and folders to check. Each opens its git work tree. */
+  readonly paths: readonly string[]
+  /** Other files that the user named, such as values files. */
+  readonly named?: readonly string[] | undefined
+  readonly configFile?: string | undefined
+  /** `--allow-path` */
+  readonly allowed?: readonly string[] | undefined
+}
+
+/** A real path and the folders above it, nearest first. */
+const ancestorsOf = (realPath: string): readonly string[] =>
+  segmentsOf(realPath)
+    .map((_, depth, names) => `/${names.slice(0, names.length - depth).join('/')}`)
+    .concat('/')
+
+/** Real paths start with a slash on every platform, but Windows opens `/C:/work` as `C:/work`. */
+const openable = (realPath: string): string => realPath.replace(/^\/(?=[A-Za-z]:)/, '')
+
+export const workTreeOf = (files: FileTree, realPath: string): string | undefined =>
+  ancestorsOf(realPath).find((folder) => files.stat(join(openable(folder), '.git')))
+
+/** True if the path passes through a symbolic link that leads out of a work tree. A pull request may have added that link. */
+export function leavesWorkTree(files: FileTree, path: string): boolean {
+  const names = clean(files.normalize(path)).split('/')
+  return names.some((name, depth) => {
+    if (name === '' || name === '..' || /^[A-Za-z]:$/.test(name)) return false
+    const folder = depth === 0 ? '.' : `${names.slice(0, depth).join('/')}/`
+    const tree = workTreeOf(files, files.realPath(folder))
+    return tree !== undefined && !isWithin(tree, files.realPath(join(folder, name)))
+  })
+}
+
+/** The folder with git's own data, which need not be called `.git`: that name may be a link or a file that points to it. */
+function gitFolderOf(files: FileTree, tree: string): string {
+  const entry = join(openable(tree), '.git')
+  const target = /^gitdir: (.+?)\r?$/m.exec(textOf(files, entry))?.[1]
+  return files.realPath(target === undefined ? entry : join(openable(tree), files.normalize(target)))
+}
+
+/** Without a work tree, a named file opens its folder: a Check names the manifests beside it. */
+function foldersOpenedBy(files: FileTree, path: string): readonly string[] {
+  if (!isFile(files, path)) return isFolder(files, path) ? [files.realPath(path)] : []
+  return [files.realPath(owningChart(files, path) ?? parentOf(path))]
+}
+
+function withCachedRealPaths(files: FileTree): FileTree {
+  const known = new Map<string, string>()
+  const realPath = (path: string): string => known.get(path) ?? known.set(path, files.realPath(path)).get(path)!
+  return { ...files, realPath }
+}
+
+export const isInGitFolder = (path: string): boolean => /(^|\/)\.git(\/|$)/i.test(path)
+
+function refusalFinder(files: FileTree, access: Access): (path: string) => string | undefined {
+  const usable = (paths: readonly string[]): readonly string[] =>
+    paths.filter((path) => path !== '-' && !leavesWorkTree(files, path)).map((path) => clean(files.normalize(path)))
+  const paths = usable(access.paths).filter((path) => files.stat(path))
+  const configFiles = usable(access.configFile === undefined ? [] : [access.configFile])
+  const treeOf = (path: string): string | undefined => workTreeOf(files, files.realPath(path))
+  const trees = [...new Set(paths.flatMap((path) => treeOf(path) ?? []))]
+  const loose = paths.filter((path) => treeOf(path) === undefined)
+  const roots = [
+    ...new Set([
+      ...trees,
+      ...(loose.length > 0 ? [...loose, ...configFiles] : []).flatMap((path) => foldersOpenedBy(files, path)),
+      ...(access.allowed ?? []).map((path) => files.realPath(files.normalize(path))),
+    ]),
+  ]
+  const named = new Set([...usable(access.paths), ...usable(access.named ?? []), ...configFiles].map(files.realPath))
+  const gitFolders = trees.map((tree) => gitFolderOf(files, tree))
+  // An overlay's `../base` and a chart's `file://../common` are outside the path that the user named.
+  const isInLocalPackage = (realPath: string): boolean =>
+    loose.some((path) => isWithin(files.realPath('.'), files.realPath(path))) &&
+    ancestorsOf(realPath)
+      .filter((folder) => isWithin(files.realPath('.'), folder))
+      .some((folder) => isChart(files, openable(folder)) || kustomizationFile(files, openable(folder)))
+  return (path) => {
+    const realPath = files.realPath(path)
+    if (isInGitFolder(realPath) || gitFolders.some((folder) => isWithin(folder, realPath)))
+      return "is in git's own folder, which may hold credentials and is never read"
+    if (named.has(realPath) || roots.some((root) => isWithin(root, realPath)) || isInLocalPackage(realPath))
+      return undefined
+    const boundary = loose.length > 0 ? 'the paths given' : 'the git work tree'
+    return `leads outside ${boundary}, so it is not read unless you allow it with --allow-path`
+  }
+}
+
+/** Returns the files that `access` allows. All others appear not to exist, and `refusal` says why. */
+export function gatedFiles(disk: FileTree, access: Access): FileTree {
+  const files = withCachedRealPaths(disk)
+  const refusal = refusalFinder(files, access)
+  const allowed = (path: string): string => (refusal(path) ? files.reject(`"${path}" ${refusal(path)}`) : path)
+  // Discovery looks for the entry `.git` to find the root of a repository.
+  const isMarker = (path: string): boolean => /(^|\/)\.git$/.test(path) && !refusal(parentOf(path))
+  return {
+    ...files,
+    refusal,
+    stat: (path) => (refusal(path) && !isMarker(path) ? undefined : files.stat(path)),
+    list: (path) => files.list(allowed(path)),
+    read: (path) => files.read(allowed(path)),
+  }
+}
+
+/** Reads the Config through the gate, and returns it with the gate for the run. */
+export function openGate(
+  disk: FileTree,
+  access: Access,
+  loadConfig: (files: FileTree) => Config,
+): { readonly files: FileTree; readonly config: Config } {
+  const { paths, configFile } = access
+  // Without paths, the Config's sources are checked, or else the working directory.
+  const implied = paths.length === 0 && configFile !== undefined ? [parentOf(disk.normalize(configFile))] : paths
+  const files = gatedFiles(disk, { ...access, paths: implied })
+  const config = loadConfig(files)
+  const checksHere = paths.length === 0 && !config.sources
+  return { config, files: checksHere ? gatedFiles(disk, { ...access, paths: [...implied, '.'] }) : files }
+}

@@ -1,0 +1,25 @@
+/** Reports the paths that a source names and that the read gate refuses. */
+import type { Finding, Place } from '../manifests/finding.ts'
+import { failed, type Loaded, notChecked } from './application.ts'
+import type { FileTree } from './file-tree.ts'
+
+export const refusedPath = (place: Place, path: string, refusal: string): Finding =>
+  notChecked(
+    'path-not-allowed',
+    place,
+    `not checked: "${path}" ${refusal}`,
+    'Move the file into the repository, or remove the reference to it.',
+  )
+
+/** Loads a source. If it asked for a refused path, its result would be wrong, so the refusals are reported instead. */
+export function unlessRefused(files: FileTree, place: Place, load: (files: FileTree) => Loaded): Loaded {
+  const refusals = new Map<string, string>()
+  const stat: FileTree['stat'] = (path) => {
+    const refusal = files.refusal?.(path)
+    if (!refusal) return files.stat(path)
+    if (![...refusals.keys()].some((known) => path.startsWith(`${known}/`))) refusals.set(path, refusal)
+    return undefined
+  }
+  const loaded = load({ ...files, stat })
+  return refusals.size === 0 ? loaded : failed([...refusals].map(([path, why]) => refusedPath(place, path, why)))
+}
