@@ -9,8 +9,7 @@ import { matchesSelector } from '../../api/selector.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { listObjects, put } from '../../etcd/store.ts'
-import { isPodReady, isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { withDisruptionAllowedCondition } from '../../kinds/policy/poddisruptionbudget/condition.ts'
+import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { asSeenByRequester, asStored } from '../compact-form.ts'
 import { deleteOptions } from '../http/options.ts'
@@ -26,6 +25,7 @@ import { rejectMalformed } from '../stages/reject-malformed.ts'
 import { badRequest } from '../status-errors.ts'
 import { withExpandedManagedFields } from '../versions.ts'
 import { checkNamespaceActive } from './check-namespace.ts'
+import { budgetRefusal, decrementBudget, isFreeToEvict } from './eviction-budget.ts'
 import type { SubresourceHandler } from './handler.ts'
 import { bodyOf, decodeBodyAs, expectedKind } from './read-body.ts'
 
@@ -45,51 +45,8 @@ const budgetsFor = ({ store, request }: RequestContext, pod: Pod): readonly PodD
     matchesSelector(spec.selector, pod.metadata.labels),
   )
 
-const budgetViolation = (cause: string): Status =>
-  failure(429, 'TooManyRequests', "Cannot evict pod as it would violate the pod's disruption budget.", {
-    causes: [{ reason: 'DisruptionBudget', message: cause }],
-  })
-
-const describeBudget = ({ metadata, status }: PodDisruptionBudget): string =>
-  `The disruption budget ${metadata.name} needs ${status?.desiredHealthy ?? 0} healthy pods and has ${status?.currentHealthy ?? 0} currently`
-
-const budgetStillProcessing = ({ metadata }: PodDisruptionBudget): Status =>
-  failure(429, 'TooManyRequests', "Cannot evict pod as it would violate the pod's disruption budget.", {
-    causes: [
-      {
-        reason: 'DisruptionBudget',
-        message: `The disruption budget ${metadata.name} is still being processed by the server.`,
-      },
-    ],
-    retryAfterSeconds: 10,
-  })
-
-function checkBudget(budget: PodDisruptionBudget, pod: Pod): Status | undefined {
-  const { status, spec, metadata } = budget
-  if (!isPodReady(pod) && spec.unhealthyPodEvictionPolicy === 'AlwaysAllow') return undefined
-  if ((status?.observedGeneration ?? 0) < (metadata.generation ?? 0)) return budgetStillProcessing(budget)
-  if (
-    !isPodReady(pod) &&
-    (status?.currentHealthy ?? 0) >= (status?.desiredHealthy ?? 0) &&
-    (status?.desiredHealthy ?? 0) > 0
-  )
-    return undefined
-  return (status?.disruptionsAllowed ?? 0) > 0 ? undefined : budgetViolation(describeBudget(budget))
-}
-
-/** Decrements disruptionsAllowed and records the Pod in disruptedPods until the controller recalculates. */
-function decrementBudget(budget: PodDisruptionBudget, pod: Pod, now: Millis): PodDisruptionBudget {
-  const { status } = budget
-  const disruptedPods = { ...status?.disruptedPods, [pod.metadata.name]: timestamp(now) }
-  const left = { ...status, disruptionsAllowed: (status?.disruptionsAllowed ?? 0) - 1, disruptedPods }
-  return { ...budget, status: withDisruptionAllowedCondition(budget, left, now) }
-}
-
-const consumesBudget = (budget: PodDisruptionBudget, pod: Pod): boolean =>
-  isPodReady(pod) || budget.spec.unhealthyPodEvictionPolicy !== 'AlwaysAllow'
-
 function chargeBudget(ctx: RequestContext, budget: PodDisruptionBudget, pod: Pod, now: Millis): RequestContext {
-  if (isDryRun(ctx) || !consumesBudget(budget, pod)) return ctx
+  if (isDryRun(ctx)) return ctx
   const key = `${budget.metadata.namespace}/${budget.metadata.name}`
   const served = resourceNamed(BUDGETS)!.stored
   const [store] = put(
@@ -108,8 +65,8 @@ const checkBudgets: Stage = (ctx, _server, at) => {
   const budgets = budgetsFor(ctx, pod)
   if (budgets.length > 1) return multipleBudgetsError()
   const [budget] = budgets
-  if (!budget) return ctx
-  return checkBudget(budget, pod) ?? chargeBudget(ctx, budget, pod, at.now)
+  if (!budget || isFreeToEvict(budget, pod)) return ctx
+  return budgetRefusal(budget) ?? chargeBudget(ctx, budget, pod, at.now)
 }
 
 const multipleBudgetsError = (): Status =>
@@ -123,23 +80,25 @@ const checkName: Stage = (ctx) => {
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
 
+const EVICTED = 'EvictionByEvictionAPI'
+
 /** Adds the DisruptionTarget condition before the Pod is deleted. */
 function addDisruptionCondition(ctx: RequestContext, now: Millis): RequestContext {
   const pod = ctx.old as Pod
-  if (isDryRun(ctx) || pod.metadata.deletionTimestamp !== undefined) return ctx
+  if (isDryRun(ctx)) return ctx
+  const old = pod.status?.conditions ?? []
+  const before = old.find(({ type }) => type === 'DisruptionTarget')
+  if (before?.status === 'True' && before.reason === EVICTED) return ctx
   const condition = {
     type: 'DisruptionTarget',
     status: 'True',
     lastProbeTime: null,
-    lastTransitionTime: timestamp(now),
-    reason: 'EvictionByEvictionAPI',
+    lastTransitionTime: (before?.status === 'True' && before.lastTransitionTime) || timestamp(now),
+    reason: EVICTED,
     message: 'Eviction API: evicting',
   }
-  const others = pod.status?.conditions?.filter(({ type }) => type !== condition.type) ?? []
-  const updated = {
-    ...withExpandedManagedFields(ctx.served, pod),
-    status: { ...pod.status, conditions: [...others, condition] },
-  }
+  const conditions = before ? old.map((other) => (other === before ? condition : other)) : [...old, condition]
+  const updated = { ...withExpandedManagedFields(ctx.served, pod), status: { ...pod.status, conditions } }
   const [store, written] = put(ctx.store, indexRules, 'pods', ctx.key!, asStored(ctx, updated))
   return { ...ctx, store, old: asSeenByRequester(ctx, written) }
 }
