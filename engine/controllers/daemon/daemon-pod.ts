@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/controller/daemon/util/daemonset_util.go
  */
+
 import { controllerReference } from '../../api/object.ts'
 import type {
   Affinity,
@@ -18,6 +19,7 @@ import { matchesRequiredNodeAffinity } from '../../scheduler/node-selector.ts'
 import type { Taint } from '../../scheduler/objects.ts'
 import { hasUntolerated } from '../../scheduler/tolerations.ts'
 import { memoize } from '../../std/cache.ts'
+import { inheritedMetadata } from '../pod-template.ts'
 import { HASH_LABEL } from './history.ts'
 
 const GENERATION_LABEL = 'pod-template-generation'
@@ -74,12 +76,11 @@ export function daemonPod(set: DaemonSet, hash: string, node: string): Record<st
     [HASH_LABEL]: hash,
   }
   const spec = template.spec!
-  const { name: _templates, ...unnamed } = template.metadata ?? {}
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...unnamed,
+      ...inheritedMetadata(template),
       generateName: `${set.metadata.name}-`,
       namespace: set.metadata.namespace,
       labels,

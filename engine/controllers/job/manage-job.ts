@@ -3,12 +3,14 @@
  *
  * Upstream: pkg/controller/job/job_controller.go (manageJob)
  */
+
 import { controllerReference } from '../../api/object.ts'
 import type { Container, Job, Pod, PodTemplateSpec } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
 import { allIndexes, freeIndexes, INDEX, withIndexes } from '../../kinds/batch/job/indexes.ts'
 import type { Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
+import { inheritedMetadata } from '../pod-template.ts'
 import { getPodsToDelete } from '../replicaset/scale-down.ts'
 import { create, eventNote, patch, remove, slowStartBatch } from '../requests.ts'
 import { podFinishedTime, remainingBackoff } from './backoff.ts'
@@ -127,8 +129,8 @@ function indexedTemplate({ metadata, spec }: PodTemplateSpec, job: Job, index: n
 
 function buildPod({ job, kept }: JobSyncState, index: number | undefined): Record<string, unknown> {
   const { template, backoffLimitPerIndex } = job.spec
-  const { metadata, spec } = index === undefined ? template : indexedTemplate(template, job, index)
-  const { name: _templates, ...unnamed } = metadata ?? {}
+  const podTemplate = index === undefined ? template : indexedTemplate(template, job, index)
+  const { metadata, spec } = podTemplate
   const notes =
     index !== undefined && backoffLimitPerIndex !== undefined
       ? { annotations: { ...metadata?.annotations, ...indexFailureAnnotations(job, kept.get(index)) } }
@@ -137,7 +139,7 @@ function buildPod({ job, kept }: JobSyncState, index: number | undefined): Recor
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...unnamed,
+      ...inheritedMetadata(podTemplate),
       ...notes,
       generateName: index === undefined ? `${job.metadata.name}-` : `${job.metadata.name}-${index}-`,
       namespace: job.metadata.namespace,

@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/controller/replicaset/replica_set.go
  */
+
 import {
   controllerOf,
   controllerReference,
@@ -17,6 +18,7 @@ import { matchesSelector } from '../../api/selector.ts'
 import { DELETION, EXISTENCE, LABELS, OWNERS, PHASE, READINESS } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodActive, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { inheritedMetadata } from '../pod-template.ts'
 import { create, eventNote, remove, updateStatus } from '../requests.ts'
 import { claimObjects, isAppsKind, ownedBy, selectingOwners } from './controller-ref.ts'
 import { affectsReplicaCounts, hasOrphans, type ReplicaCounts, replicaCountsOf } from './pod-counts.ts'
@@ -31,16 +33,13 @@ const BURST_REPLICAS = 500
 
 /** Builds a Pod from the template. The API server generates its name. */
 function podFromTemplate({ metadata, spec, ...rest }: ReplicaSet): Record<string, unknown> {
-  const { labels, annotations, finalizers } = spec.template.metadata ?? {}
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
       generateName: `${metadata.name}-`,
       namespace: metadata.namespace,
-      ...(labels && { labels }),
-      ...(annotations && { annotations }),
-      ...(finalizers && { finalizers }),
+      ...inheritedMetadata(spec.template),
       ownerReferences: [controllerReference({ ...rest, metadata })],
     },
     spec: spec.template.spec,

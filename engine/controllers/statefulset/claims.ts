@@ -7,7 +7,7 @@
 import { controllerReference, type KubeObject, keyFor, type OwnerReference } from '../../api/object.ts'
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { create, eventNote, update } from '../requests.ts'
+import { create, eventNote, record, update } from '../requests.ts'
 import { isOrdinalInRange, ordinalOf } from './identity.ts'
 
 const CLAIMS = 'persistentvolumeclaims'
@@ -26,16 +26,20 @@ export function volumesFor(set: StatefulSet, pod: string): readonly object[] {
   return [...claimed, ...others]
 }
 
+/** Unlike a Pod, a claim also keeps the owner references of its template. */
 function buildClaim(set: StatefulSet, template: PersistentVolumeClaim, pod: string): Record<string, unknown> {
-  const { labels, annotations } = template.metadata
+  const { generateName, labels, annotations, ownerReferences, finalizers } = template.metadata
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     metadata: {
       name: claimNameFor(template, pod),
+      ...(generateName && { generateName }),
       namespace: set.metadata.namespace,
       labels: { ...labels, ...set.spec.selector.matchLabels },
       ...(annotations && { annotations }),
+      ...(ownerReferences && { ownerReferences }),
+      ...(finalizers && { finalizers }),
     },
     spec: template.spec,
   }
@@ -69,9 +73,16 @@ function desiredOwner(set: StatefulSet, pod: Pod): KubeObject | undefined {
 const isSetOrPodRef = (set: StatefulSet, { kind, name, uid }: OwnerReference, pod: Pod): boolean =>
   uid === set.metadata.uid || uid === pod.metadata.uid || (kind === 'Pod' && name === pod.metadata.name)
 
+/** Whether another object controls the claim, so that a retention policy that deletes claims does not apply to it. */
+function hasOtherController(set: StatefulSet, pod: Pod, { metadata }: PersistentVolumeClaim): boolean {
+  const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
+  if (whenDeleted !== 'Delete' && whenScaled !== 'Delete') return false
+  return (metadata.ownerReferences ?? []).some((one) => one.controller && !isSetOrPodRef(set, one, pod))
+}
+
 function withOwner(set: StatefulSet, pod: Pod, claim: PersistentVolumeClaim): PersistentVolumeClaim {
   const { ownerReferences: old = [], ...metadata } = claim.metadata
-  const owner = desiredOwner(set, pod)
+  const owner = hasOtherController(set, pod, claim) ? undefined : desiredOwner(set, pod)
   if (owner ? old.some(({ uid }) => uid === owner.metadata.uid) : !old.some((one) => isSetOrPodRef(set, one, pod)))
     return claim
   const others = old.filter((one) => !isSetOrPodRef(set, one, pod))
@@ -90,5 +101,16 @@ export function updateClaimOwners(view: View, set: StatefulSet, pod: Pod): reado
     const action = `Update Pod ${pod.metadata.name} in StatefulSet ${name} failed error`
     const cause = `could not update claim ${claim.metadata.name} for delete policy ownerRefs: %s`
     return [update(CLAIMS, owned, { onRefusal: eventNote(set, 'Warning', 'FailedUpdate', `${action}: ${cause}`) })]
+  })
+}
+
+/** Warns about the claims of a new Pod that another object controls. */
+export function warnOfOtherControllers(view: View, set: StatefulSet, pod: Pod): readonly Command[] {
+  return templatesOf(set).flatMap((template) => {
+    const name = claimNameFor(template, pod.metadata.name)
+    const claim = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(set.metadata.namespace, name))
+    if (!claim || !hasOtherController(set, pod, claim)) return []
+    const message = `PersistentVolumeClaim ${name} has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim`
+    return [record(set, 'Warning', 'ConflictingController', message)]
   })
 }

@@ -12,7 +12,7 @@ import type { Change, Command, Controller, View } from '../../client/controller.
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { claimObjects, selectingOwners } from '../replicaset/controller-ref.ts'
 import { create, eventNote, remove, slowStartBatch, update } from '../requests.ts'
-import { createMissingClaims, updateClaimOwners } from './claims.ts'
+import { createMissingClaims, updateClaimOwners, warnOfOtherControllers } from './claims.ts'
 import { isOrdinalInRange, ordinalOf, podName, startOrdinal } from './identity.ts'
 import { newStatefulSetPod, withIdentityLabels } from './pod.ts'
 import { getStatefulSetRevisions, historyOf, revisionOf, templateIn, truncateHistory } from './revisions.ts'
@@ -185,7 +185,8 @@ function setClaimOwners(view: View, set: StatefulSet, rest: readonly Command[]):
   const ownerUpdates = pods
     .flatMap((pod) => updateClaimOwners(view, set, pod))
     .map((command): Command => (command.do === 'ask' ? { ...command, otherwise } : command))
-  return [{ do: 'remember', value: undefined }, ...ownerUpdates, ...rest, REQUEUE_NOW]
+  const warnings = pods.filter((pod) => !pod.status?.startTime).flatMap((pod) => warnOfOtherControllers(view, set, pod))
+  return [{ do: 'remember', value: undefined }, ...warnings, ...ownerUpdates, ...rest, REQUEUE_NOW]
 }
 
 /** The status reflects the state at the start of the sync. */

@@ -3,8 +3,10 @@
  *
  * Upstream: pkg/controller/statefulset/stateful_set_utils.go (newStatefulSetPod)
  */
+
 import { controllerReference } from '../../api/object.ts'
 import type { Pod, PodTemplateSpec, StatefulSet } from '../../api/types.generated.ts'
+import { inheritedMetadata } from '../pod-template.ts'
 import { volumesFor } from './claims.ts'
 import { podName } from './identity.ts'
 import { REVISION_LABEL } from './revisions.ts'
@@ -35,7 +37,7 @@ export function newStatefulSetPod(
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...template.metadata,
+      ...inheritedMetadata(template),
       name,
       generateName: `${set.metadata.name}-`,
       namespace: set.metadata.namespace,
