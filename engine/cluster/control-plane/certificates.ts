@@ -19,6 +19,7 @@ import { EPOCH, type Millis } from '../../std/time.ts'
 import { machineOf, type World, withMachine } from '../world.ts'
 import { podOf, readFlagFile } from './apiserver-options.ts'
 import { controlPlaneOf, endpointMachineOf, instanceIdOf, withControlPlane } from './connectivity.ts'
+import { leaseDialError } from './kubeconfig-server.ts'
 import type { Component, ElectedComponent } from './state.ts'
 
 /** The expiry of the certificate that a component's flag names. */
@@ -67,15 +68,21 @@ export function loadedExpiry(world: World, machine: string, component: ElectedCo
 export const canAuthenticate = (world: World, machine: string, component: ElectedComponent): boolean =>
   world.now <= loadedExpiry(world, machine, component)
 
-/** Reads a component's kubeconfig in `asOf`, and logs its failure to get the Lease if the certificate has expired. */
+/**
+ * Reads a component's kubeconfig in `asOf`, and logs its failure to get the Lease if the server's address is wrong or
+ * the certificate has expired.
+ */
 export function loadCredentials(world: World, name: string, component: ElectedComponent, asOf = world): World {
   const [machine, files] = [machineOf(world, name), machineOf(asOf, name)]
-  const expiry = kubeconfigExpiry(files, readFlagFile(files, 'kubeconfig', component))
+  const kubeconfig = readFlagFile(files, 'kubeconfig', component) ?? ''
+  const dialError = leaseDialError(world, parseConnection(kubeconfig, () => '').server, component)
+  // Credentials that reach no server count as just expired.
+  const expiry = dialError ? world.now - 1 : kubeconfigExpiry(files, kubeconfig)
   const { credentials = emptySorted<Millis>() } = controlPlaneOf(world)
   const loaded = withControlPlane(world, { credentials: setSorted(credentials, keyOf(name, component), expiry) })
   const pod = podOf(machine, component)
   if (!pod || world.now <= expiry) return loaded
-  const message = `"Error retrieving lease lock" err="Unauthorized" lock="kube-system/${component}"`
+  const message = `"Error retrieving lease lock" err=${JSON.stringify(dialError ?? 'Unauthorized')} lock="kube-system/${component}"`
   const line = klogLine('E', EPOCH + world.now, 'leaderelection.go:461', message)
   return withMachine(loaded, name, withOutput(machine, pod.metadata.uid, component, line, world.now))
 }

@@ -9,17 +9,16 @@
 
 import { validateConfigFile } from '../../images/apiserver-config.ts'
 import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
-import { isFetchFailure } from '../../images/program.ts'
 import { parseSchedulerConfig } from '../../images/scheduler-config.ts'
 import { httpServer, isProbe, textResponse } from '../../images/web-server.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
-import { klogLine } from '../../std/klog.ts'
-import { EPOCH, type Millis, microTimestamp, seconds } from '../../std/time.ts'
+import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
 import { commandFailed, flagOf, health } from './component-process.ts'
+import { etcdConnectionErrors } from './etcd-connection.ts'
 import { kubeProxy } from './kube-proxy.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
-/** Flags that name files, in the order in which they are read, each with its error prefix. */
+/** Flags that name files, in the order in which they are read, each with its error prefix. `{flag}` is a flag's value. */
 type FileFlags = readonly (readonly [flag: string, says: string])[]
 
 const API_SERVER: FileFlags = [
@@ -36,12 +35,19 @@ const API_SERVER: FileFlags = [
 
 const DELEGATED = 'failed to get delegated authentication kubeconfig: '
 
+const SIGNER =
+  'failed to start kubernetes.io/kubelet-serving certificate controller: error reading CA cert file "{cluster-signing-cert-file}": open'
+
 const CONTROLLER_MANAGER: FileFlags = [
   ['kubeconfig', 'stat'],
   ['authentication-kubeconfig', `${DELEGATED}${DELEGATED}stat`],
   ['client-ca-file', 'unable to load client CA provider: open'],
   ['requestheader-client-ca-file', 'unable to create request header authentication config: open'],
   ['authorization-kubeconfig', 'failed to get delegated authorization kubeconfig: stat'],
+  ['service-account-private-key-file', 'error reading key for service account token controller: open'],
+  ['root-ca-file', 'error parsing root-ca-file at {root-ca-file}: open'],
+  ['cluster-signing-cert-file', SIGNER],
+  ['cluster-signing-key-file', SIGNER],
 ]
 
 const SCHEDULER: FileFlags = [
@@ -67,7 +73,8 @@ interface MissingFile {
 function findMissingFile(fileFlags: FileFlags, host: NodeHost): MissingFile | undefined {
   for (const [flag, log] of fileFlags) {
     const path = flagOf(host, flag)
-    if (path !== undefined && typeof host.files().read(path) !== 'string') return { message: log, path }
+    if (!path || typeof host.files().read(path) === 'string') continue
+    return { message: log.replace(/\{(.*)\}/, (_, name: string) => flagOf(host, name) ?? ''), path }
   }
   return undefined
 }
@@ -118,20 +125,13 @@ const ETCD_RETRY_INTERVAL: Millis = seconds(1)
 
 const CONNECTING = 'connecting since '
 
-/** Connects to the first address in `--etcd-servers`. Undefined on success; otherwise the lines to log, if any. */
-function etcdConnectionError(host: NodeHost): string | undefined {
-  const [, address = '', port = ''] = /^https?:\/\/([^:]+):(\d+)/.exec(flagOf(host, 'etcd-servers') ?? '') ?? []
-  const certificate = host.files().read(flagOf(host, 'etcd-certfile') ?? '')
-  const request = { method: 'GET', path: '/health', headers: [], body: '', remote: '', local: `${address}:${port}` }
-  const response = host.fetch(address, Number(port), {
-    ...request,
-    ...(typeof certificate === 'string' && { certificate }),
-  })
-  if (isFetchFailure(response)) return ''
-  if (response.code !== 0 || !response.body.includes('expired')) return undefined
-  const target = `{Addr: "${request.local}", ServerName: "${request.local}", }`
-  const message = `[core] grpc: addrConn.createTransport failed to connect to ${target}. Err: connection error: desc = "${response.body}"`
-  return klogLine('W', EPOCH + host.now(), 'logging.go:55', message)
+const AUTHORIZATION_MODES = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node']
+
+function checkApiServerOptions(host: NodeHost): string | undefined {
+  if (!flagOf(host, 'etcd-servers')) return commandFailed(host, '--etcd-servers must be specified')
+  const modes = flagOf(host, 'authorization-mode')?.split(',')
+  const unknown = modes?.find((mode) => !AUTHORIZATION_MODES.includes(mode))
+  return unknown ? commandFailed(host, `authorization-mode "${unknown}" is not a valid mode`) : undefined
 }
 
 /** Flags that name configuration files which are validated at startup. */
@@ -160,7 +160,7 @@ function checkSchedulerConfig(host: NodeHost): string | undefined {
 const server = componentProgram(
   [6443],
   forwardTo('kube-apiserver'),
-  (host) => checkFiles(API_SERVER)(host) ?? checkConfigFiles(host),
+  (host) => checkApiServerOptions(host) ?? checkFiles(API_SERVER)(host) ?? checkConfigFiles(host),
 )
 
 /** kube-apiserver does not listen until it has connected to etcd. */
@@ -170,7 +170,7 @@ const apiServer: NodeProgram<string> = {
     const isConnecting = state?.startsWith(CONNECTING) ?? false
     if (input.type !== 'start' && !(isConnecting && input.type === 'woke')) return server.run(state, input, host)
     const started = server.run(undefined, { type: 'start' }, host)
-    const logged = started[1].exit === undefined ? etcdConnectionError(host) : undefined
+    const logged = started[1].exit === undefined ? etcdConnectionErrors(host) : undefined
     if (logged === undefined) return started
     const since = isConnecting ? Number(state!.slice(CONNECTING.length)) : host.now()
     if (host.now() - since < ETCD_CONNECT_TIMEOUT)
