@@ -11,13 +11,13 @@ import type { PrecomputedStatus } from '../apiserver/request.ts'
 import type { ClientFact } from '../client/component.ts'
 import type { ApiRequest, Change } from '../client/controller.ts'
 import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
-import { visitSorted } from '../std/sorted.ts'
+import { sortedKeys, visitSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
 import { LEASE_SECONDS, leaseRenewTime } from './heartbeat.ts'
 import { host } from './host-part.ts'
 import { syncExtendedResources } from './kubelet/extended-resources.ts'
 import { handlePodAddition } from './kubelet/pod-handlers.ts'
-import { IDLE_WORKER, isFinished, NONE, type PodRecord } from './kubelet/pod-record.ts'
+import { IDLE_WORKER, isEmpty, isFinished, NONE, type PodRecord } from './kubelet/pod-record.ts'
 import { requestSync } from './kubelet/pod-worker.ts'
 import { resumeProbeWorkers } from './kubelet/prober/worker.ts'
 import { withStoredReadiness } from './kubelet/reconcile-readiness.ts'
@@ -77,7 +77,17 @@ export function kubeletStarted(ctx: NodeContext): void {
     recordNodeEvent(ctx, reason, `Node ${ctx.machine.name} status is now: ${reason}`)
   recordNodeEvent(ctx, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
   register(ctx)
+  forgetBackOffs(ctx)
   resumePods(ctx)
+}
+
+/** The kubelet keeps its back-offs in memory, so a new one retries every container and pull at once. */
+function forgetBackOffs(ctx: NodeContext): void {
+  for (const uid of sortedKeys(ctx.machine.pods)) {
+    const record = recordOf(ctx, uid)!
+    if (!isEmpty(record.backOff) || !isEmpty(record.pullBackOff))
+      storeRecord(ctx, { ...record, backOff: NONE, pullBackOff: NONE })
+  }
 }
 
 export function kubeletReconnected(ctx: NodeContext): void {

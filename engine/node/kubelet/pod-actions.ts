@@ -8,7 +8,7 @@
 import type { Container } from '../../api/types.generated.ts'
 import { memoize, optimizationsEnabled } from '../../std/cache.ts'
 import type { ContainerRecord } from '../runtime/cri.ts'
-import { latestContainer, readySandbox, statusContainerId } from '../runtime/cri.ts'
+import { inCurrentSandbox, latestContainer, readySandbox, statusContainerId } from '../runtime/cri.ts'
 import {
   containersOf,
   ephemeralContainersOf,
@@ -55,7 +55,7 @@ function newSandboxActions(record: PodRecord): PodActions {
   const regular = containersOf(pod).filter((container) => restartable(container, record))
   if (regular.length === 0) return NO_ACTIONS
   const inits = initContainersOf(pod)
-  const start = inits.length > 0 && !hasRegular(record) ? [inits[0]!.name] : regular.map(({ name }) => name)
+  const start = inits.length > 0 ? [inits[0]!.name] : regular.map(({ name }) => name)
   return { ...NO_ACTIONS, sandbox: 'create', start }
 }
 
@@ -88,9 +88,10 @@ function checkInit(record: PodRecord, container: Container, actions: InitActions
 
 /**
  * Only the last init container that was created decides whether the next one starts. Earlier sidecars are kept running
- * without holding it back.
+ * without holding it back. A new sandbox is initialized from the start.
  */
-function initActions(record: PodRecord): InitActions {
+function initActions(whole: PodRecord): InitActions {
+  const record = { ...whole, seen: inCurrentSandbox(whole.seen) }
   const { pod, seen } = record
   const inits = initContainersOf(pod)
   const actions: InitActions = { start: [], kill: [], progress: 'pending' }

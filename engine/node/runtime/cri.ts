@@ -99,6 +99,14 @@ export const latestContainer = (runtime: PodRuntime, name: string): ContainerRec
 export const readySandbox = (runtime: PodRuntime): Sandbox | undefined =>
   runtime.sandboxes.find((sandbox) => sandbox.ready)
 
+/** The runtime state without the containers of earlier sandboxes. */
+export function inCurrentSandbox(runtime: PodRuntime): PodRuntime {
+  const { sandboxes, containers } = runtime
+  const [current] = sandboxes
+  if (!current || current.attempt === 0) return runtime
+  return { sandboxes, containers: containers.filter(({ createdAt }) => createdAt >= current.createdAt) }
+}
+
 export const withContainer = (runtime: PodRuntime, container: ContainerRecord): PodRuntime => {
   const { sandboxes, containers } = runtime
   const index = containers.findIndex(({ id }) => id === container.id)

@@ -17,6 +17,8 @@ export const hasSubPath = ({ subPath, subPathExpr }: Omit<VolumeMount, 'name'>):
 /** The key of a container's snapshot of a volume. Volume names cannot contain spaces. */
 export const snapshotKey = (volume: string, containerId: string): string => `${volume} ${containerId}`
 
+export const isSnapshotKey = (key: string): boolean => key.includes(' ')
+
 /** Snapshots the volumes that are about to be refreshed, for running containers that mount them by subPath. */
 export function subPathSnapshots({ pod, runtime, volumes }: PodRecord, refreshed: ReadonlySet<string>): Volumes {
   const snapshots: Record<string, Files> = {}

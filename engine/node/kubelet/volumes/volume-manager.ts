@@ -8,6 +8,7 @@
 
 import type { Pod, Volume } from '../../../api/types.generated.ts'
 import { ancestors, directory, type Files, link, noFiles, parentOf, textFile } from '../../../images/file-tree.ts'
+import { own } from '../../../std/own.ts'
 import { setSorted } from '../../../std/sorted.ts'
 import { timestamp } from '../../../std/time.ts'
 import type { NodeContext } from '../../node-context.ts'
@@ -17,6 +18,7 @@ import type { PodRecord } from '../pod-record.ts'
 import { resolveVolume, unmodelledSourceOf } from '../volume-source.ts'
 import { applyFsGroup, READ_ONLY, READ_WRITE, withGroup } from './fs-group.ts'
 import { checkHostPathType, makeHostPath } from './host-path.ts'
+import { isSnapshotKey } from './sub-path-snapshots.ts'
 import { type Content, contentOf, fieldContextFor } from './volume-content.ts'
 
 export interface MountFailure {
@@ -103,7 +105,14 @@ const EMPTY_TMPFS: Files = setSorted(noFiles, '', directory(0o1777))
 const emptyDirectory = ({ spec }: Pod, volume: Volume): Files =>
   withGroup(inMemory(volume) ? EMPTY_TMPFS : EMPTY_DIRECTORY, spec.securityContext?.fsGroup, READ_WRITE)
 
-/** Sets up the Pod's volumes. The ServiceAccount token volume is generated on demand instead. */
+/** The volumes as a reboot leaves them: nothing is mounted, and what was in memory is lost. */
+export function unmountVolumes(record: PodRecord): PodRecord {
+  const lost = new Set(record.pod.spec.volumes?.filter(inMemory).map(({ name }) => name))
+  const kept = Object.entries(record.volumes).filter(([key]) => !lost.has(key) && !isSnapshotKey(key))
+  return { ...record, volumes: Object.fromEntries(kept), mounted: false }
+}
+
+/** Sets up the Pod's volumes, and keeps the files of an existing emptyDir. The token volume is generated on demand. */
 export function mountVolumes(ctx: NodeContext, record: PodRecord): PodRecord {
   const volumes: Record<string, Files> = {}
   let hasVolumes = false
@@ -114,7 +123,7 @@ export function mountVolumes(ctx: NodeContext, record: PodRecord): PodRecord {
     if (volume.hostPath) makeHostPath(ctx, volume.hostPath)
     if (volume.hostPath) applyFsGroup(ctx, record.pod, named, volume.hostPath.path)
     if (volume.emptyDir) {
-      volumes[volume.name] = emptyDirectory(record.pod, volume)
+      volumes[volume.name] = own(record.volumes, volume.name) ?? emptyDirectory(record.pod, volume)
       hasVolumes = true
     }
     if (isRendered(volume) && !isServiceAccountVolume(volume)) {
