@@ -1,8 +1,8 @@
 /** Runs a script in the terminal of a world as fast as possible, and prints the transcript. */
 
-import { promptOf, waitsForLine } from '../../engine/cluster/terminal/terminal.ts'
+import { hasReached, nextStop } from '../../engine/cluster/terminal/next-stop.ts'
+import { isReadyForLine, promptOf } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
-import { nextDue } from '../../engine/std/agenda.ts'
 import { hours, type Millis } from '../../engine/std/time.ts'
 import { type Guard, newGuard } from '../guard.ts'
 import { startProgress } from '../progress.ts'
@@ -41,24 +41,23 @@ export function playScript(
   const show = () => {
     for (const { text } of reader.take(world)) print(text)
   }
-  /** Advances the simulation to `until`, or until `isOver` returns true. */
-  const pass = (until: Millis, isOver: () => boolean) => {
-    while (!isOver() && (nextDue(world.agenda) ?? Number.POSITIVE_INFINITY) <= until) {
-      world = guard.run(world, until, isOver === NEVER ? BATCH_SIZE : 1)
-      show()
-      progress.update(() => `${Math.round(world.now / 1000)} s simulated…`)
-    }
-    if (!isOver()) world = guard.run(world, until)
+  const advance = (until: Millis, maxFacts: number) => {
+    world = guard.run(world, until, maxFacts)
     show()
+    progress.update(() => `${Math.round(world.now / 1000)} s simulated…`)
   }
+  const pass = (until: Millis) => {
+    while (!hasReached(world, until)) advance(until, BATCH_SIZE)
+  }
+  const isReady = () => isReadyForLine(terminalOf(world, TERMINAL), world.now)
 
   const type = (line: string, isWaitedFor: boolean) => {
     printStep(`${askedIn(world) ?? (isContinued(world) ? '> ' : '$ ')}${line}`)
     world = guard.act(world, { type: 'line/entered', terminal: TERMINAL, line })
     show()
     if (!isWaitedFor || isPending(world) || isQuiet(world)) return
-    const isReady = () => isQuiet(world) || waitsForLine(terminalOf(world, TERMINAL), world.now)
-    pass(world.now + COMMAND_TIMEOUT, isReady)
+    const deadline = world.now + COMMAND_TIMEOUT
+    while (!isReady() && !hasReached(world, deadline)) advance(nextStop(world, TERMINAL, deadline), 1)
     if (isReady()) return
     process.stderr.write(
       `kubefold shell: \`${line}\` was interrupted after one simulated hour. Add a line with ^C where it should stop\n`,
@@ -72,12 +71,10 @@ export function playScript(
       continue
     }
     printStep(step.text)
-    if (step.do === 'wait') pass(world.now + step.time, NEVER)
+    if (step.do === 'wait') pass(world.now + step.time)
     if (step.do === 'press') world = guard.act(world, { type: 'key/pressed', terminal: TERMINAL, press: step.press })
     show()
   }
   progress.end()
   return { world, code: lastCode(world) }
 }
-
-const NEVER = (): boolean => false

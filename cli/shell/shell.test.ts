@@ -75,3 +75,16 @@ test('a line that is typed while a program runs is run when that has ended', () 
   const said = printedReader(begin).take(run(typed, typed.now + 3000))
   expect(said.map(({ text }) => text)).toEqual(['one\n', 'two\n'])
 })
+
+test.each([
+  ['reads', 'kubectl get ns\nkubectl get ns\nkubectl get ns\nkubectl get ns', '09:15'],
+  ['a sleep', 'sleep 60', '09:16'],
+  ['a program that waits for input', 'cat\nhello\nagain\n^D', '09:16'],
+])('in an idle cluster, the clock stops after %s', (_name, commands, time) => {
+  expect(transcriptOf(`+15m\n${commands}\ndate +%H:%M\n`).out).toMatch(new RegExp(`\n${time}\n$`))
+})
+
+test('the next line waits for a silent remote command', () => {
+  const { out } = transcriptOf("ssh node-1 'sleep 40; echo late'\necho next\n")
+  expect(out).toContain('late\n$ echo next\nnext\n')
+})

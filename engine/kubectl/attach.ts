@@ -100,7 +100,7 @@ function follow(session: Session, stage: AttachState): CommandResult {
   if (jsonAtPath(state, 'running') || terminated) return attach(session, stage)
   if (session.client.now > attachment.until)
     return deletePodIfRequested(session, attachment) ?? kubectlError('timed out waiting for the condition')
-  return { progress: stage, lookAgainAfter: 100, ...(attachment.stdin && { readsInput: true }) }
+  return { progress: stage, lookAgainAfter: 100, ...(attachment.stdin && { readsInput: true, isWorking: true }) }
 }
 
 /** Fetches the container's log. */

@@ -23,6 +23,8 @@ export interface Continuation {
    * Ctrl-C.
    */
   readonly readsInput?: boolean | 'keys'
+  /** With `readsInput`: the input is only forwarded, to a process that is not waiting for it. */
+  readonly isWorking?: boolean
 }
 
 export type CommandResult = undefined | KubectlError | Continuation

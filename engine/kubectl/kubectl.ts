@@ -80,7 +80,7 @@ function outcomeOf(session: Session, result: CommandResult, argv: readonly strin
     }
   }
   if (isContinuation(result)) {
-    const { progress, lookAgainAfter, runs, readsInput } = result
+    const { progress, lookAgainAfter, runs, readsInput, isWorking } = result
     return {
       out,
       err,
@@ -90,6 +90,7 @@ function outcomeOf(session: Session, result: CommandResult, argv: readonly strin
         lookAgainAfter,
         ...(runs && { runs }),
         ...(readsInput && { readsInput }),
+        ...(isWorking && { isWorking }),
         ...(warned.length > 0 && { warned }),
       },
     }

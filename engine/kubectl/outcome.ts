@@ -15,6 +15,8 @@ export interface RunningCommand {
   readonly becomes?: true
   /** The command reads terminal input. With `keys` it also receives Ctrl-C. */
   readonly readsInput?: boolean | 'keys'
+  /** With `readsInput`: the input is only forwarded, to a process that is not waiting for it. */
+  readonly isWorking?: boolean
   /** The server warnings already printed, for deduplication. */
   readonly warned?: readonly string[]
 }

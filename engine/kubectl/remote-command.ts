@@ -16,6 +16,8 @@ interface StreamResponse {
   readonly code?: number
   /** The stream ID for later requests. */
   readonly stream?: string
+  /** The process will go on without input. */
+  readonly isWorking?: boolean
 }
 
 export interface StreamConnection {
@@ -24,6 +26,8 @@ export interface StreamConnection {
   readonly stream?: string
   /** The message printed when the session ends. */
   readonly farewell?: string
+  /** The process will go on without input. */
+  readonly isWorking?: boolean
 }
 
 /** The output of one poll, with the exit code or the connection to continue on. */
@@ -69,12 +73,13 @@ export function pollStream(session: Session, connection: StreamConnection, typed
     stderr = '',
     code,
     stream,
+    isWorking = false,
   } = (typeof response.body === 'object' ? response.body : {}) as StreamResponse
   return {
     out: stdout,
     err: stderr,
     ...(code !== undefined && { code }),
-    connection: { ...connection, ...(stream && { stream }) },
+    connection: { ...connection, ...(stream && { stream }), isWorking },
   }
 }
 
@@ -106,6 +111,7 @@ export const stayConnected = (progress: unknown, connection: StreamConnection): 
   progress: progress as Progress,
   lookAgainAfter: 100,
   readsInput: connection.query.stdin === 'true' && (connection.query.tty === 'true' ? 'keys' : true),
+  ...(connection.isWorking && { isWorking: true }),
 })
 
 interface StreamState {

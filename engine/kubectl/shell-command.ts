@@ -119,7 +119,7 @@ function toShellOutput(
   const wakeAt = host.now() + Math.max(outcome.running.lookAgainAfter, 1)
   return [
     { ...state, input: '', isOver },
-    { ...output, ...(reads && { reads }), wakeAt },
+    { ...output, ...(reads && { reads, isWorking: outcome.running.isWorking }), wakeAt },
   ]
 }
 

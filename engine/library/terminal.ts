@@ -1,6 +1,7 @@
 /** Runs command lines: those of the caller, and the kubectl commands behind `logs` and `drain`. */
-import { act, runUntil } from '../cluster/run.ts'
-import { isAtPrompt, newTerminal, waitsForLine } from '../cluster/terminal/terminal.ts'
+import { act, run } from '../cluster/run.ts'
+import { hasReached, nextStop } from '../cluster/terminal/next-stop.ts'
+import { isAtPrompt, isReadyForLine, newTerminal } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../cluster/world.ts'
 import { hasSorted, lastKey, sortedEntries } from '../std/sorted.ts'
 import { hours, type Millis } from '../std/time.ts'
@@ -21,15 +22,23 @@ export function runLine(
   terminal = MAIN,
   limit: Millis = hours(1),
 ): readonly [World, Answer] {
-  const hasEnded = (world: World): boolean => isAtPrompt(terminalOf(world, terminal), world.now)
-  const isIdle = (world: World): boolean => hasEnded(world) || waitsForLine(terminalOf(world, terminal), world.now)
-  const after = runUntil(act(before, { type: 'line/entered', terminal, line }), isIdle, before.now + limit)
-  const { printed, shell } = terminalOf(after, terminal)
-  const pieces = sortedEntries(printed, (lastKey(terminalOf(before, terminal).printed) ?? 0) + 1)
-  const textOf = (stream: string): string =>
-    pieces.map(([, piece]) => (piece.stream === stream ? piece.text : '')).join('')
-  const code = hasEnded(after) ? shell.tasks[0]!.scope.lastCode : STILL_RUNNING
-  return [after, { out: textOf('stdout'), err: textOf('stderr'), code }]
+  const deadline = before.now + limit
+  const output = { stdout: '', stderr: '', typed: '' }
+  let lastRead = lastKey(terminalOf(before, terminal).printed) ?? 0
+  // The output is read after every fact, because the terminal's scrollback is limited.
+  const read = (world: World): World => {
+    for (const [number, { stream, text }] of sortedEntries(terminalOf(world, terminal).printed, lastRead + 1)) {
+      output[stream] += text
+      lastRead = number
+    }
+    return world
+  }
+  let world = read(act(before, { type: 'line/entered', terminal, line }))
+  while (!isReadyForLine(terminalOf(world, terminal), world.now) && !hasReached(world, deadline))
+    world = read(run(world, nextStop(world, terminal, deadline), 1))
+  const last = terminalOf(world, terminal)
+  const code = isAtPrompt(last, world.now) ? last.shell.tasks[0]!.scope.lastCode : STILL_RUNNING
+  return [world, { out: output.stdout, err: output.stderr, code }]
 }
 
 /** With kubeadm, the credentials are in the caller's kubeconfig. Otherwise a new terminal has the administrator's. */

@@ -4,6 +4,7 @@
  *
  * Left out: terminal resizing.
  */
+import { isIdle, readsInput, type Shell } from '../shell/state.ts'
 import type { MachineFact } from './fact.ts'
 import { recordIn } from './kubelet/compact-pod.ts'
 import { containerNamed } from './kubelet/container-kind.ts'
@@ -11,6 +12,7 @@ import { deliverInput, execute } from './kubelet/container-process.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import type { Machine } from './machine-state.ts'
 import type { NodeContext } from './node-context.ts'
+import { getProgram } from './programs/program-registry.ts'
 import { containerById, NO_PROCESSES, processById, withoutProcess, withProcess } from './runtime/cri.ts'
 import { outputText } from './runtime/output.ts'
 import type { Process } from './runtime/process.ts'
@@ -52,6 +54,15 @@ export interface SessionState {
   readonly stderr: string
   /** Undefined while it runs. */
   readonly code: number | undefined
+  /** The process will go on without input. */
+  readonly isWorking?: boolean
+}
+
+function isWorking({ program, state, wakeAt }: Process): boolean {
+  if (wakeAt === undefined) return false
+  if (program !== 'shell' || !state) return !getProgram(program).reads
+  const { shell } = state as { readonly shell: Shell }
+  return !isIdle(shell) && !readsInput(shell)
 }
 
 const processId = (session: string): string => `session ${session}`
@@ -67,7 +78,8 @@ export function sessionState(machine: Machine, pod: string, session: string): Se
   const instance = processById(recordIn(machine, pod)?.processes ?? NO_PROCESSES, processId(session))
   if (!instance) return { stdout: '', stderr: '', code: 137 }
   const { purpose, exiting } = instance
-  return { ...streamsOf(instance, purpose.is === 'session' && purpose.terminal === true), code: exiting }
+  const streams = streamsOf(instance, purpose.is === 'session' && purpose.terminal === true)
+  return { ...streams, code: exiting, ...(isWorking(instance) && { isWorking: true }) }
 }
 
 /** The running container of that name, by id. */
@@ -85,6 +97,7 @@ export function containerState(machine: Machine, pod: string, id: string): Sessi
   return {
     ...streamsOf(instance, containerNamed(record.pod, container.name)?.tty === true),
     code: container.state === 'exited' ? container.exitCode : undefined,
+    ...(isWorking(instance) && { isWorking: true }),
   }
 }
 

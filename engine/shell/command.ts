@@ -87,6 +87,8 @@ export interface CommandOutput {
   readonly exit?: number
   /** Blocks until stdin has data. */
   readonly reads?: boolean
+  /** With `reads`: the command only forwards stdin, to a process that is not waiting for it. */
+  readonly isWorking?: boolean | undefined
   /** Sleeps until this time. */
   readonly wakeAt?: Millis
   /**

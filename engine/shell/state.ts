@@ -147,6 +147,8 @@ export type Frame =
       capture: number | null
       /** The amount of input that the program has taken since its last output. */
       held?: number
+      /** The program accepts input but can go on without it, like ssh while the remote command runs. */
+      isWorking?: true
     }
 
 export interface Task {
@@ -230,11 +232,15 @@ export const directoryOf = (shell: Shell): string => shell.tasks[MAIN_TASK]!.sco
 
 export const isIdle = (shell: Shell): boolean => shell.tasks[MAIN_TASK]!.frames.length === 0
 
-/** Whether the foreground command is waiting for input. */
-export function readsInput(shell: Shell): boolean {
-  const top = shell.tasks[MAIN_TASK]!.frames.at(-1)
-  return top?.is === 'read' || (top?.is === 'program' && top.waits === 'input')
+function isBlockedOnTerminal({ frames, channels, code }: Task): boolean {
+  const top = frames.at(-1)
+  if (code !== null || !top) return false
+  if (top.is === 'read') return channels[top.descriptor ?? 0]?.to === 'terminal'
+  return top.is === 'program' && top.waits === 'input' && !top.isWorking && channels[0]?.to === 'terminal'
 }
+
+/** Whether a command, which may be part of a pipeline or a substitution, waits for input from the terminal. */
+export const readsInput = (shell: Shell): boolean => Object.values(shell.tasks).some(isBlockedOnTerminal)
 
 /** Takes the next line of type-ahead input from an idle shell. */
 export function takeTypeAhead(shell: Shell): { readonly line: string; readonly rest: Shell } | undefined {

@@ -32,6 +32,8 @@ export interface Streamed {
   readonly stderr?: string
   readonly code?: number
   readonly stream?: string
+  /** The process will go on without input. */
+  readonly isWorking?: boolean
 }
 
 interface Stream {
@@ -55,10 +57,10 @@ type StreamResult = readonly [World, Streamed | Status]
 type Dispatch = (world: World, fact: MachineFact) => World
 
 /** Builds the response from the output since the stream's offsets. */
-function readNewOutput(stream: Stream, { stdout, stderr, code }: SessionState): Streamed {
+function readNewOutput(stream: Stream, { stdout, stderr, code, isWorking }: SessionState): Streamed {
   const output = { stdout: unreadText(stdout, stream.stdout), stderr: unreadText(stderr, stream.stderr) }
   return code === undefined
-    ? { ...output, stream: `${stream.session} ${stdout.length} ${stderr.length}` }
+    ? { ...output, stream: `${stream.session} ${stdout.length} ${stderr.length}`, ...(isWorking && { isWorking }) }
     : { ...output, code }
 }
 

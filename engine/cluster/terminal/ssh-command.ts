@@ -116,10 +116,10 @@ function poll(ctx: CommandContext, state: Connected, host: CommandHost): StepRes
   const found = machineOf(ctx.world, machine)
   if (hasSorted(ctx.world.faults.down, machine) || found.identity.bootId !== state.bootId)
     return [null, { stderr: `Connection to ${name} closed by remote host.\n`, exit: SSH_ERROR_EXIT }]
-  const { stdout, stderr, code } = sessionState(found, HOST, session)
+  const { stdout, stderr, code, isWorking } = sessionState(found, HOST, session)
   const output = { stdout: copySuffix(stdout, told.stdout), stderr: copySuffix(stderr, told.stderr) }
   const next = { ...state, told: { stdout: stdout.length, stderr: stderr.length } }
-  if (code === undefined) return [next, { ...output, reads: !isOver, wakeAt: host.now() + POLL_INTERVAL }]
+  if (code === undefined) return [next, { ...output, reads: !isOver, isWorking, wakeAt: host.now() + POLL_INTERVAL }]
   ctx.world = onMachineFact(ctx.world, machine, { type: 'session/closed', pod: HOST, session })
   const closed = terminal ? `Connection to ${name} closed.\n` : ''
   return [null, { ...output, stderr: output.stderr + closed, exit: code }]

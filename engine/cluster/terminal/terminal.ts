@@ -121,11 +121,21 @@ export function foregroundPrompt({ shell, printed }: Terminal): string | undefin
 
 const IDLE_INPUT_TIMEOUT: Millis = 30_000
 
+const silenceEnd = ({ printed }: Terminal): Millis =>
+  (printed.size === 0 ? 0 : getSorted(printed, lastKey(printed)!)!.at) + IDLE_INPUT_TIMEOUT
+
 /** Whether a running program waits for input: it shows a prompt, or it reads stdin and has been silent for a while. */
-export function waitsForLine(terminal: Terminal, now: Millis): boolean {
-  if (foregroundPrompt(terminal) !== undefined) return true
-  const last = terminal.printed.size === 0 ? undefined : getSorted(terminal.printed, lastKey(terminal.printed)!)
-  return readsInput(terminal.shell) && now - (last?.at ?? 0) >= IDLE_INPUT_TIMEOUT
+export const waitsForLine = (terminal: Terminal, now: Millis): boolean =>
+  foregroundPrompt(terminal) !== undefined || (now >= silenceEnd(terminal) && readsInput(terminal.shell))
+
+/** Whether the next line can be entered: the command has ended or waits for input. */
+export const isReadyForLine = (terminal: Terminal, now: Millis): boolean =>
+  isAtPrompt(terminal, now) || waitsForLine(terminal, now)
+
+/** When `isReadyForLine` becomes true if no fact intervenes. A caller that waits for it must stop the clock there. */
+export function readyForLineAt(terminal: Terminal): Millis {
+  if (isIdle(terminal.shell)) return terminal.lastStart ?? 0
+  return readsInput(terminal.shell) ? silenceEnd(terminal) : Number.POSITIVE_INFINITY
 }
 
 /** Matches a transcript line that was typed at such a prompt. */

@@ -18,6 +18,6 @@ export const nestedShell = <State>(shell: NodeProgram<State>, host: NodeHost): C
     const { printed = [], stdout = '', stderr = '', exit, wakeAt } = output
     const text = printed.map((chunk) => chunk.text).join('') + stdout + stderr
     if (exit !== undefined) return [next, { stdout: text, exit }]
-    return [next, { stdout: text, reads: true, ...(wakeAt !== undefined && { wakeAt }) }]
+    return [next, { stdout: text, reads: true, ...(wakeAt !== undefined && { wakeAt, isWorking: true }) }]
   },
 })

@@ -86,6 +86,8 @@ export const advanceProgram: Advance<'program'> = (work, task, frame) => {
 
 function waitFor(work: Interpreter, task: Task, frame: ProgramFrame, output: ReturnType<Command['run']>[1]): void {
   frame.wakeAt = output.wakeAt ?? 0
+  if (output.isWorking) frame.isWorking = true
+  else if (frame.isWorking) delete frame.isWorking
   if (output.runs) return runChild(work, task, frame, output.runs)
   if (output.reads) frame.waits = 'input'
   else if (output.wakeAt !== undefined) frame.waits = 'time'

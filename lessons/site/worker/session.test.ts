@@ -3,6 +3,7 @@ import { openShared, sharedFrom } from '../../../engine/cluster/history.ts'
 import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import { getObject } from '../../../engine/etcd/store.ts'
+import { sortedKeys } from '../../../engine/std/sorted.ts'
 import { complete } from './complete.ts'
 import { frameOf, initialSentState } from './frames.ts'
 import { problemsOf } from './problems.ts'
@@ -58,6 +59,13 @@ describe('a session', () => {
     expect(hashOf(play(7))).toBe(hashOf(once))
     expect(hashOf(play(1000))).toBe(hashOf(once))
     expect(hashWorld(openShared(sharedFrom(once.history), INITIAL_WORLD).world)).toBe(hashOf(once))
+  })
+
+  it('holds pasted lines until a remote command has ended', () => {
+    const [node] = sortedKeys(INITIAL_WORLD.machines)
+    const pasted = enter(begin(), [`ssh ${node} sleep 2`, 'kubectl create configmap next'])
+    const { world } = advance(pasted, INITIAL_WORLD.now + 3000, never).history
+    expect(getObject(world.server.store, 'configmaps', 'default/next')).toBeDefined()
   })
 
   it('records a fetched URL with its command, shares it in links, and undoes both together', () => {

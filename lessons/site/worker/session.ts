@@ -12,8 +12,9 @@ import {
   worldAt,
 } from '../../../engine/cluster/history.ts'
 import { nextFact } from '../../../engine/cluster/run.ts'
+import { foregroundPrompt } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
-import { isIdle, type Shell } from '../../../engine/shell/state.ts'
+import { isIdle, readsInput } from '../../../engine/shell/state.ts'
 import { nextDue } from '../../../engine/std/agenda.ts'
 import { type Millis, seconds } from '../../../engine/std/time.ts'
 import { formatFact } from './fact-text.ts'
@@ -69,15 +70,9 @@ const withHistory = (session: Session, history: History): Session => ({
 const IDLE_PERIOD: Millis = seconds(10)
 const MAX_IDLE_WAIT: Millis = seconds(3600)
 
-const wantsInput = (shell: Shell): boolean =>
-  Object.values(shell.tasks).some((task) => {
-    const top = task.frames.at(-1)
-    return task.code === null && (top?.is === 'read' || (top?.is === 'program' && top.waits === 'input'))
-  })
-
 function acceptsInput({ world }: History): boolean {
-  const { shell } = terminalOf(world, TERMINAL)
-  return isIdle(shell) || wantsInput(shell)
+  const terminal = terminalOf(world, TERMINAL)
+  return isIdle(terminal.shell) || readsInput(terminal.shell) || foregroundPrompt(terminal) !== undefined
 }
 
 const lineEnteredFact = ({ speed }: Session, line: string): Fact => ({
