@@ -99,6 +99,12 @@ describe('the installed package', () => {
     expect(packages).toBeLessThanOrEqual(25)
   })
 
+  test('contains no recordings and no test data', () => {
+    expect([...filesAfterInstall.keys()].filter((path) => /\.zip\.br$|testdata|known-differences/.test(path))).toEqual(
+      [],
+    )
+  })
+
   test.each(['config', 'check'])('exports schemas/%s.json', (name) => {
     const path = succeed('node', ['-p', `require.resolve('kubefold/schemas/${name}.json')`]).trim()
     expect(path).toBe(join(PROJECT, `node_modules/kubefold/schemas/${name}.json`))

@@ -37,3 +37,12 @@ export function helpDifference(expected: string, actual: string): string | undef
   if (a.usage !== b.usage) return `usage ${JSON.stringify(b.usage)} instead of ${JSON.stringify(a.usage)}`
   return setDifference(a.commands, b.commands) ?? setDifference(a.flags, b.flags)
 }
+
+/** Reduces a help text to the parts that are compared. */
+export function withoutHelpProse(text: string): string {
+  const { usage, commands, flags } = parseHelp(text)
+  const indented = (lines: readonly string[], width: number) => lines.map((line) => ' '.repeat(width) + line)
+  return ['Commands:', ...indented(commands, 2), 'Options:', ...indented(flags, 4), 'Usage:', `  ${usage}`, ''].join(
+    '\n',
+  )
+}
