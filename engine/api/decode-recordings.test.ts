@@ -1,16 +1,12 @@
-/** Compares decoding and discovery with recordings of a real API server, if they are available. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+/** Compares decoding and discovery with recordings of a real API server. */
 import { expect, test } from 'vitest'
+import { readRecordings } from '../../tests/replay/archive.ts'
 import { parseJson } from '../std/json.ts'
 import { decodeBody } from './decode-body.ts'
 import { aggregatedDiscovery, apiResourceList } from './discovery.ts'
 import type { ServedKind } from './schema.ts'
 import { allServed, splitGroupVersion } from './schema-table.ts'
 import '../parts/index.ts'
-
-const directory = process.env.RECORDINGS ?? join(import.meta.dirname, '../../../shared/recordings')
-const recorded = test.skipIf(!existsSync(directory))
 
 interface Item {
   readonly id: string
@@ -28,9 +24,8 @@ function parsed(text: string): unknown {
 }
 
 const items = (): readonly Item[] =>
-  readdirSync(join(directory, 'objects'))
-    .filter((file) => file.startsWith('defaults'))
-    .flatMap((file) => readFileSync(join(directory, 'objects', file), 'utf8').split('\n'))
+  [...readRecordings('objects', /^defaults/).values()]
+    .flatMap((text) => text.split('\n'))
     .filter((line) => line !== '')
     .map((line) => parsed(line) as Item)
 
@@ -42,7 +37,7 @@ function kindAt(path: string): ServedKind {
   return allServed().find((kind) => kind.group === group && kind.version === version && kind.plural === plural)!
 }
 
-recorded('stored objects decode cleanly, and undecodable ones fail with the same message', () => {
+test('stored objects decode cleanly, and undecodable ones fail with the same message', () => {
   let stored = 0
   let refused = 0
   for (const { id, path, request, status, stored: object, body } of items()) {
@@ -65,16 +60,15 @@ interface Step {
   readonly response: { readonly body: unknown }
 }
 
-const firstStepOf = (file: string): Step =>
-  JSON.parse(readFileSync(join(directory, 'api/discovery', file), 'utf8')).steps[0] as Step
-
-recorded('discovery is what a real server answers', () => {
-  const lists = readdirSync(join(directory, 'api/discovery')).filter((file) => /^apis?_.*v\d\.json$/.test(file))
+test('discovery is what a real server answers', () => {
+  const files = readRecordings('api', /^discovery\//)
+  const firstStepOf = (file: string): Step => JSON.parse(files.get(file)!).steps[0] as Step
+  const lists = [...files.keys()].filter((file) => /\/apis?_.*v\d\.json$/.test(file))
   expect(lists.length).toBeGreaterThan(3)
   for (const file of lists) {
     const { request, response } = firstStepOf(file)
     const [version, group] = splitGroupVersion(request.path.replace(/^\/apis?\//, ''))
     expect(apiResourceList(group, version), file).toEqual(response.body)
   }
-  expect(aggregatedDiscovery('/api')).toEqual(firstStepOf('aggregated_api.json').response.body)
+  expect(aggregatedDiscovery('/api')).toEqual(firstStepOf('discovery/aggregated_api.json').response.body)
 })

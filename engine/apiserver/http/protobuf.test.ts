@@ -1,7 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { readRecordings } from '../../../tests/replay/archive.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { parsePlainJson } from '../../std/json.ts'
 import { newApiServer } from '../server.ts'
@@ -10,16 +9,14 @@ import { writeField } from './protobuf-wire.ts'
 import { serveHttp } from './serve-http.ts'
 import '../../parts/index.ts'
 
-const ROOT = join(import.meta.dirname, '..', '..', '..')
-const SAMPLES = join(process.env.RECORDINGS ?? join(ROOT, '..', 'shared', 'recordings'), 'protobuf', 'samples.jsonl')
-
 interface Sample {
   readonly object: Record<string, unknown>
   readonly protobuf: string
 }
 
 const samples = (): readonly Sample[] =>
-  readFileSync(SAMPLES, 'utf8')
+  readRecordings('protobuf', /^samples/)
+    .get('samples.jsonl')!
     .trim()
     .split('\n')
     .map((line) => parsePlainJson(line) as Sample)
@@ -34,17 +31,14 @@ const CONFIG_MAP = {
   data: { hello: 'wörld', nothing: '' },
 }
 
-test.skipIf(!existsSync(SAMPLES))(
-  'recordings of a real cluster: every object reads as its JSON, and is read again as it was written',
-  () => {
-    const all = samples()
-    expect(all.length).toBeGreaterThan(100)
-    for (const { object, protobuf } of all) {
-      expect(readProtobuf(bytesOf(protobuf))).toEqual({ value: object })
-      expect(readProtobuf(writeProtobuf(object)!)).toEqual({ value: object })
-    }
-  },
-)
+test('recordings of a real cluster: every object reads as its JSON, and is read again as it was written', () => {
+  const all = samples()
+  expect(all.length).toBeGreaterThan(100)
+  for (const { object, protobuf } of all) {
+    expect(readProtobuf(bytesOf(protobuf))).toEqual({ value: object })
+    expect(readProtobuf(writeProtobuf(object)!)).toEqual({ value: object })
+  }
+})
 
 test('an object survives a round trip', () => {
   expect(readProtobuf(writeProtobuf(CONFIG_MAP)!)).toEqual({ value: CONFIG_MAP })
