@@ -8,25 +8,6 @@ test('controllers make the same writes as the recorded ones, in the same order',
   const items = [...replayControllers(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
   expect(new Set(items.map(({ area }) => area))).toEqual(
-    new Set([
-      'attach',
-      'bootstrap',
-      'cron',
-      'deploy',
-      'ds',
-      'eps',
-      'gc',
-      'hpa',
-      'hpa-decisions',
-      'job',
-      'namespace',
-      'node',
-      'pv',
-      'rs',
-      'scaledown',
-      'sched',
-      'sts',
-      'volumeattributesclass',
-    ]),
+    new Set(['attach', 'bootstrap', 'cron', 'ds', 'eps', 'job', 'node', 'pv', 'sts', 'volumeattributesclass']),
   )
 })

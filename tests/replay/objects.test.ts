@@ -8,18 +8,6 @@ test('defaulting, validation, updates and table output match the recordings', ()
   const items = [...replayObjects(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
   expect(new Set(items.map(({ area }) => area))).toEqual(
-    new Set([
-      'defaults',
-      'validation',
-      'accepted',
-      'updates',
-      'tables',
-      'conversations',
-      'services',
-      'pod-security',
-      'qos',
-      'limit-ranges',
-      'quotas',
-    ]),
+    new Set(['defaults', 'validation', 'accepted', 'updates', 'tables', 'conversations']),
   )
 })

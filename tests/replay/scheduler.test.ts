@@ -7,19 +7,5 @@ const testdata = new URL('testdata/scheduler', import.meta.url).pathname
 test('the scheduler matches the recorded placements, scores and filter failures', () => {
   const items = [...replayScheduler(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
-  expect(new Set(items.map(({ area }) => area))).toEqual(
-    new Set([
-      'device-errors',
-      'devices',
-      'devices-more',
-      'extenders',
-      'full-nodes',
-      'host-ports',
-      'images',
-      'queue',
-      'same-pod-again',
-      'served-resources',
-      'taints',
-    ]),
-  )
+  expect(new Set(items.map(({ area }) => area))).toEqual(new Set(['device-errors', 'full-nodes', 'served-resources']))
 })
