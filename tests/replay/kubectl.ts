@@ -7,8 +7,8 @@ import { replayOffline } from './kubectl/offline.ts'
 import { replaySessions } from './kubectl/sessions.ts'
 import type { Replay, ReplayedItem } from './replay.ts'
 
-export const replayKubectl: Replay = function* (directory): Generator<ReplayedItem> {
+export const replayKubectl: Replay = function* (directory, isWanted = () => true): Generator<ReplayedItem> {
   loadInstalledDescriptions()
   yield* replayOffline(directory)
-  yield* replaySessions(directory)
+  if (isWanted('sessions')) yield* replaySessions(directory)
 }

@@ -1,107 +1,106 @@
-/**
- * `npm run replay -- DIR… [--json] [--only PART] [--failures N]`: replays recordings of a real cluster and reports how
- * many match. DIR is a recordings directory, or the subdirectory of one part.
- */
-import { existsSync } from 'node:fs'
-import { basename, join, resolve } from 'node:path'
+/** `npm run replay`: replays recordings of a real cluster and reports how many items agree. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import '../../engine/parts/index.ts'
-import type { Replay, ReplayedItem } from './replay.ts'
+import { extractArchives } from './archive.ts'
+import { FIDELITY_PAGE, shareOf, withCounts } from './fidelity-table.ts'
+import { departuresFrom, readKnownDifferences, updatedList, writeKnownDifferences } from './known-differences.ts'
+import { isSelected, jobsIn, PARTS, type Result } from './parts.ts'
+import { runJobs } from './pool.ts'
 
-/** Imported on demand, because each replayer is large and most runs need only one. */
-const PARTS: Readonly<Record<string, () => Promise<Replay>>> = {
-  api: async () => (await import('./api.ts')).replayApi,
-  objects: async () => (await import('./objects.ts')).replayObjects,
-  scheduler: async () => (await import('./scheduler.ts')).replayScheduler,
-  controllers: async () => (await import('./controllers.ts')).replayControllers,
-  kubectl: async () => (await import('./kubectl.ts')).replayKubectl,
-  node: async () => (await import('./node.ts')).replayNode,
-  network: async () => (await import('./network.ts')).replayNetwork,
-}
-
-const USAGE = `Usage: npm run replay -- DIR… [options]
+const USAGE = `Usage: npm run replay -- [DIR…] [options]
 
 Replays recordings of a real cluster and prints how many items agree, by part and area.
+
+Without DIR, it replays the recordings of the repository. It exits with 1 unless the differences are exactly those in
+tests/replay/known-differences.yaml and the counts are those in docs/fidelity.md.
 DIR is a folder that holds ${Object.keys(PARTS).join(', ')} or some of them, or is one of them.
 
   --only PART[/AREA]  replay only this part, or this area of it (repeatable)
   --failures N        print the first N differences of each area
   --json              print one JSON object {"part area": {"agree": n, "total": n}, …}
+  --update            rewrite the known differences and the counts; a new entry then needs a reason
   --help              this text`
 
-interface AreaResult {
-  agree: number
-  total: number
-  readonly differences: string[]
-}
-
-/** The parts found in a directory, each with its path. */
-function partsIn(directory: string): [string, string][] {
-  const path = resolve(directory)
-  if (basename(path) in PARTS) return [[basename(path), path]]
-  return Object.keys(PARTS)
-    .map((part): [string, string] => [part, join(path, part)])
-    .filter(([, folder]) => existsSync(folder))
-}
-
-function recordItem(results: Map<string, AreaResult>, part: string, item: ReplayedItem): void {
-  const name = `${part} ${item.area}`
-  const result = results.get(name) ?? { agree: 0, total: 0, differences: [] }
-  results.set(name, result)
-  result.total++
-  if (item.agrees) result.agree++
-  else result.differences.push(`${item.id}: ${item.difference ?? 'differs'}`)
-}
-
-const isSelected = (only: readonly string[], part: string, area?: string): boolean =>
-  only.length === 0 ||
-  only.some((name) => name === part || (area ? name === `${part}/${area}` : name.startsWith(`${part}/`)))
-
-async function replayAll(directories: readonly string[], only: readonly string[]): Promise<Map<string, AreaResult>> {
-  const results = new Map<string, AreaResult>()
-  for (const [part, folder] of directories.flatMap(partsIn)) {
-    if (!isSelected(only, part)) continue
-    process.stderr.write(`replaying ${part}…\n`)
-    const replay = await PARTS[part]!()
-    const isAreaSelected = (area: string) => isSelected(only, part, area)
-    for (const item of replay(folder, isAreaSelected)) if (isAreaSelected(item.area)) recordItem(results, part, item)
-  }
-  return results
-}
-
-function report(results: Map<string, AreaResult>, failures: number): void {
-  for (const [name, { agree, total, differences }] of results) {
-    console.log(`${name} ${agree}/${total}`)
-    for (const difference of differences.slice(0, failures)) console.log(`    ${difference}`)
-  }
-}
-
-const { values, positionals } = parseArgs({
+const { values, positionals: directories } = parseArgs({
   allowPositionals: true,
   options: {
     only: { type: 'string', multiple: true, default: [] },
     failures: { type: 'string', default: '0' },
     json: { type: 'boolean', default: false },
+    update: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   },
 })
+const { only } = values
 
-if (values.help || positionals.length === 0) {
-  console.log(USAGE)
-  process.exit(values.help ? 0 : 2)
+async function replayPacked(): Promise<readonly Result[]> {
+  const directory = mkdtempSync(join(tmpdir(), 'kubefold-recordings-'))
+  try {
+    const parts = Object.keys(PARTS).filter((part) => isSelected(only, part))
+    extractArchives(parts, directory)
+    return await runJobs(jobsIn(directory, only))
+  } finally {
+    rmSync(directory, { recursive: true })
+  }
 }
-const results = await replayAll(positionals, values.only)
-const agree = [...results.values()].reduce((sum, result) => sum + result.agree, 0)
-const total = [...results.values()].reduce((sum, result) => sum + result.total, 0)
-if (values.json)
-  console.log(
-    JSON.stringify(
-      Object.fromEntries([...results].map(([name, result]) => [name, { agree: result.agree, total: result.total }])),
-    ),
-  )
-else {
-  report(results, Number(values.failures))
-  if (total === 0) console.error('Nothing was replayed: no recognized recordings were found in these folders.')
-  console.log(`${agree} passed, ${total - agree} failed`)
+
+const agreeing = (results: readonly Result[]): number => results.filter(({ agrees }) => agrees).length
+
+function report(results: readonly Result[]): void {
+  const areas = [...Map.groupBy(results, ({ part, area }) => `${part} ${area}`)]
+  if (values.json) {
+    const counts = areas.map(([name, items]) => [name, { agree: agreeing(items), total: items.length }])
+    return console.log(JSON.stringify(Object.fromEntries(counts)))
+  }
+  for (const [name, items] of areas) {
+    console.log(`${name} ${agreeing(items)}/${items.length}`)
+    for (const { id, difference } of items.filter(({ agrees }) => !agrees).slice(0, Number(values.failures)))
+      console.log(`    ${id}: ${difference ?? 'differs'}`)
+  }
+  if (directories.length > 0)
+    return console.log(`${agreeing(results)} passed, ${results.length - agreeing(results)} failed`)
+  console.log()
+  for (const [part, items] of Map.groupBy(results, ({ part }) => part))
+    console.log(`${PARTS[part]!.title}: ${shareOf(items)} agree`)
 }
-process.exit(total === 0 ? 2 : 0)
+
+/** Compares the results with the list and the table, after rewriting both for `--update`. Returns the exit code. */
+function verify(results: readonly Result[]): number {
+  const wholeParts = Object.keys(PARTS).filter((part) => only.length === 0 || only.includes(part))
+  const page = readFileSync(FIDELITY_PAGE, 'utf8')
+  const counted = withCounts(page, wholeParts, results)
+  const departures = () => departuresFrom(readKnownDifferences(), results, only)
+  if (values.update) {
+    for (const change of departures()) console.error(change)
+    writeKnownDifferences(updatedList(readKnownDifferences(), results, only))
+    writeFileSync(FIDELITY_PAGE, counted)
+    const unexplained = departures().length
+    if (unexplained > 0) console.error(`\nAdd ${unexplained} missing reason(s) to tests/replay/known-differences.yaml.`)
+    return unexplained > 0 ? 1 : 0
+  }
+  const problems = [...departures(), ...(counted === page ? [] : ['The counts in docs/fidelity.md are out of date.'])]
+  if (problems.length === 0) return 0
+  console.error(`\n${problems.join('\n')}\n\nFix each regression. To accept the rest, run: npm run replay -- --update`)
+  return 1
+}
+
+async function main(): Promise<number> {
+  if (values.help) {
+    console.log(USAGE)
+    return 0
+  }
+  const isPacked = directories.length === 0
+  if (values.update && !isPacked) {
+    console.error('--update applies to the recordings of the repository. Leave out DIR.')
+    return 2
+  }
+  const results = await (isPacked ? replayPacked() : runJobs(directories.flatMap((path) => jobsIn(path, only))))
+  report(results)
+  if (results.length > 0) return isPacked ? verify(results) : 0
+  console.error('Nothing was replayed: no recordings were found. Check DIR and --only.')
+  return 2
+}
+
+process.exitCode = await main()

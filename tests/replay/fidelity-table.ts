@@ -1,0 +1,18 @@
+/** Keeps the counts in the table of docs/fidelity.md equal to those of a replay. */
+import { join } from 'node:path'
+import { PARTS, type Result } from './parts.ts'
+
+export const FIDELITY_PAGE = join(import.meta.dirname, '../../docs/fidelity.md')
+
+export const shareOf = (results: readonly Result[]): string =>
+  `${results.filter(({ agrees }) => agrees).length.toLocaleString('en')} of ${results.length.toLocaleString('en')}`
+
+/** Returns the page with the counts of the given parts, which must have been replayed whole. */
+export function withCounts(page: string, parts: readonly string[], results: readonly Result[]): string {
+  return parts.reduce((text, part) => {
+    const { title } = PARTS[part]!
+    const count = new RegExp(`(?<=^\\| ${title} \\| )[\\d,]+ of [\\d,]+`, 'm')
+    if (!count.test(text)) throw new Error(`docs/fidelity.md has no row "${title}"`)
+    return text.replace(count, shareOf(results.filter((result) => result.part === part)))
+  }, page)
+}
