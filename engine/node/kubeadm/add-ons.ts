@@ -2,6 +2,7 @@
  * The objects of kubeadm's addon phase: CoreDNS and kube-proxy.
  *
  * Upstream: cmd/kubeadm/app/phases/addons
+ * Left out: migrating an edited Corefile to a new version of CoreDNS.
  */
 import type { Draft } from '../../api/object.ts'
 import { type JsonObject, withJsonAtPath } from '../../std/json-value.ts'
@@ -67,7 +68,7 @@ const ANTI_AFFINITY: Draft = {
 }
 
 /** The CoreDNS Deployment of preconfigured clusters, plus health ports, a readiness probe and pod anti-affinity. */
-function corednsDeployment(options: ClusterOptions): Draft {
+function corednsDeployment(options: ClusterOptions, replicas: number | undefined): Draft {
   const { spec, ...others } = deployment as { readonly spec: { readonly template: { readonly spec: Draft } } & Draft }
   const { ports, livenessProbe } = container as { readonly ports: readonly Draft[]; readonly livenessProbe: Draft }
   const corednsContainer = {
@@ -79,7 +80,10 @@ function corednsDeployment(options: ClusterOptions): Draft {
   }
   const { template } = spec
   const pod = { ...template.spec, affinity: ANTI_AFFINITY, containers: [corednsContainer] }
-  return { ...others, spec: { ...spec, template: { ...template, spec: pod } } }
+  return {
+    ...others,
+    spec: { ...spec, ...(replicas !== undefined && { replicas }), template: { ...template, spec: pod } },
+  }
 }
 
 /** Sets the cluster's domain in the Corefile, and its DNS address in the Service. */
@@ -94,15 +98,17 @@ function withClusterSettings(draft: Draft, options: ClusterOptions): Draft {
   return Corefile ? { ...draft, data: { Corefile } } : draft
 }
 
-export const coredns = (options: ClusterOptions): readonly ObjectToApply[] => [
+/** An existing Corefile is kept, because it may have been edited. `replicas` is that of an existing Deployment. */
+export const coredns = (options: ClusterOptions, replicas?: number): readonly ObjectToApply[] => [
   ...SUPPORTING_OBJECTS.map((object) => ({
     object: withClusterSettings(object, options),
     resource: RESOURCES[String(object.kind)]!,
     namespace: SYSTEM,
+    isRetained: object.kind === 'ConfigMap',
   })),
   COREDNS_ROLE,
   roleBinding('ClusterRoleBinding', 'system:coredns', 'system:coredns', [serviceAccountSubject('coredns')]),
-  { object: corednsDeployment(options), resource: 'deployments', namespace: SYSTEM },
+  { object: corednsDeployment(options, replicas), resource: 'deployments', namespace: SYSTEM },
 ]
 
 const kubeconfigOf = (server: string): string => {

@@ -107,6 +107,8 @@ export interface ObjectToApply {
   readonly object: Draft
   readonly resource: string
   readonly namespace?: string
+  /** An existing object is kept instead of replaced. */
+  readonly isRetained?: boolean
 }
 
 function pathOf({ object, resource, namespace }: ObjectToApply): string {
@@ -121,7 +123,10 @@ export function applyObjects(ctx: KubeadmContext, objects: readonly ObjectToAppl
     const path = pathOf(item)
     const created = callAsAdmin(ctx, ['POST', path, item.object])
     const { name } = item.object.metadata as { readonly name: string }
-    const response = created.code === 409 ? callAsAdmin(ctx, ['PUT', `${path}/${name}`, item.object]) : created
+    // The API server allocates a Service's cluster IP before it looks at the name, so a duplicate is Invalid.
+    const exists = created.code === 409 || (created.code === 422 && item.object.kind === 'Service')
+    if (exists && item.isRetained) continue
+    const response = exists ? callAsAdmin(ctx, ['PUT', `${path}/${name}`, item.object]) : created
     if (response.code === 0 || response.code >= 400) return response.message
   }
   return undefined

@@ -153,6 +153,12 @@ function withoutIpv6(cluster: JsonObject): readonly [cluster: JsonObject, warnin
   return [next, warnings]
 }
 
+/** A skipped addon is recorded as disabled, so that an upgrade does not install it. */
+const withSkippedAddOns = (cluster: JsonObject, node: JsonObject): JsonObject =>
+  Object.entries({ dns: 'addon/coredns', proxy: 'addon/kube-proxy' })
+    .filter(([, phase]) => listAt(node, 'skipPhases').some((name) => name === 'addon' || name === phase))
+    .reduce((next, [section]) => withJsonAtPath(next, [section, 'disabled'], true) as JsonObject, cluster)
+
 /** The flags that stand for the fields of the file. */
 const flagsFrom = (node: JsonObject, fields: FieldsByFlag): JsonObject =>
   Object.fromEntries(
@@ -184,7 +190,7 @@ export const loadInitConfiguration =
     const node = withFlags(own.InitConfiguration ?? {}, NODE_FIELDS.InitConfiguration, ctx.flags)
     const [cluster, ipv6] = withoutIpv6(withFlags(own.ClusterConfiguration ?? {}, CLUSTER_FIELDS, ctx.flags))
     const version = resolveVersion(stringAt(cluster, 'kubernetesVersion'), kubeadmVersionOf(ctx))
-    const options = { ...clusterOptionsFrom(cluster), version }
+    const options = { ...clusterOptionsFrom(withSkippedAddOns(cluster, node)), version }
     const fails =
       versionError(version, kubeadmVersionOf(ctx)) ?? joinErrors(clusterErrors(options)) ?? unsupportedError(node)
     if (fails) return { err: formatWarnings(ctx, warnings), fails }

@@ -13,7 +13,7 @@ import { prePullSteps } from '../pull.ts'
 import { applyStep, type KubeadmContext, kubeadmVersionOf, printStep, type Step } from '../workflow.ts'
 import { healthCheckSteps } from './health.ts'
 import { enforceVersionPolicies } from './policy.ts'
-import { configureKubelet, reportKubeletConfig, upgradeAddOns } from './post-upgrade.ts'
+import { ADD_ON_STEPS, configureKubelet, reportKubeletConfig } from './post-upgrade.ts'
 import { STATIC_POD_UPGRADE_STEPS } from './static-pods.ts'
 import { kubeletsOf, serverVersionOf } from './versions.ts'
 
@@ -91,7 +91,7 @@ export const APPLY_STEPS: readonly Step[] = [
     '[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules',
     ...RBAC_MESSAGES,
   ),
-  upgradeAddOns,
+  ...ADD_ON_STEPS,
   announceSuccess,
 ]
 
@@ -123,5 +123,5 @@ export const NODE_STEPS: readonly Step[] = [
   ...onControlPlane([kubeconfigs], '[upgrade/kubeconfig] Skipping phase.'),
   configureKubelet,
   reportKubeletConfig,
-  upgradeAddOns,
+  ...ADD_ON_STEPS,
 ]

@@ -11,16 +11,17 @@ import { clusterOptionsOf, configMapText, isControlPlane } from '../configuratio
 import { criEndpointOf } from '../cri-socket.ts'
 import { API_SERVER_URL } from '../init-options.ts'
 import {
-  applyObjects,
+  applyStep,
   type KubeadmContext,
   machineName,
+  type ObjectToApply,
   type Step,
   type StepResult,
   textAt,
   writeFiles,
 } from '../workflow.ts'
 import { tempDirectory } from './static-pods.ts'
-import { KUBE_SYSTEM_PATH, versionsOf } from './versions.ts'
+import { deployedCoredns, KUBE_SYSTEM_PATH, versionsOf } from './versions.ts'
 
 export const configureKubelet: Step = (ctx) => {
   const directory = tempDirectory(ctx, 'kubeadm-kubelet-config')
@@ -44,31 +45,32 @@ export const reportKubeletConfig: Step = ({ notes }) => ({
   ].join('\n'),
 })
 
-const ADD_ONS = ['coredns', 'kube-proxy'] as const
-
-/** Addons are upgraded only after all control plane nodes are. */
-export const upgradeAddOns: Step = (ctx): StepResult => {
-  if (!isControlPlane(ctx))
-    return {
-      out: ADD_ONS.map((name) => `[upgrade/addon] Skipping the addon/${name} phase. Not a control plane node.\n`).join(
-        '',
-      ),
-    }
+/** The control plane nodes whose API server has another version than this node's. */
+function nodesNotUpgraded(ctx: KubeadmContext): readonly string[] {
   const servers = versionsOf(ctx, 'kube-apiserver')
   const own = servers.find(({ node }) => node === machineName(ctx))?.version
-  const others = servers.filter(({ version }) => version !== own).map(({ node }) => node)
-  const skipped = `[upgrade/addon] Skipping upgrade of addons because control plane instances [${others.join(' ')}] have not been upgraded\n`
-  return others.length > 0 ? { out: ADD_ONS.map(() => skipped).join('') } : replaceAddOns(ctx)
+  return servers.filter(({ version }) => version !== own).map(({ node }) => node)
 }
 
-function replaceAddOns(ctx: KubeadmContext): StepResult {
-  const options = clusterOptionsOf(ctx)
-  const proxySettings = configMapText(ctx, `${KUBE_SYSTEM_PATH}/configmaps/kube-proxy`, 'config.conf')
-  const problem = applyObjects(ctx, [
-    ...(valueAt(options.fields, 'dns.disabled') ? [] : coredns(options)),
-    ...(valueAt(options.fields, 'proxy.disabled') ? [] : kubeProxy(options, API_SERVER_URL, proxySettings)),
-  ])
-  return problem
-    ? { fails: `error execution phase addon/coredns: ${problem}` }
-    : { out: '[addons] Applied essential addon: CoreDNS\n[addons] Applied essential addon: kube-proxy\n' }
-}
+/** An addon is upgraded only after all control plane nodes are. `section` is its field of the ClusterConfiguration. */
+const upgradeAddOn =
+  (title: string, section: string, objects: (ctx: KubeadmContext) => readonly ObjectToApply[]): Step =>
+  (ctx) => {
+    const phase = `addon/${title.toLowerCase()}`
+    const skip = (reason: string): StepResult => ({ out: `[upgrade/addon] Skipping ${reason}\n` })
+    if (!isControlPlane(ctx)) return skip(`the ${phase} phase. Not a control plane node.`)
+    if (valueAt(clusterOptionsOf(ctx).fields, `${section}.disabled`))
+      return skip(`the ${phase} phase. The addon is disabled.`)
+    const others = nodesNotUpgraded(ctx)
+    if (others.length > 0)
+      return skip(`upgrade of addons because control plane instances [${others.join(' ')}] have not been upgraded`)
+    return applyStep(phase, objects, `[addons] Applied essential addon: ${title}`)(ctx)
+  }
+
+export const ADD_ON_STEPS: readonly Step[] = [
+  upgradeAddOn('CoreDNS', 'dns', (ctx) => coredns(clusterOptionsOf(ctx), deployedCoredns(ctx)?.replicas)),
+  upgradeAddOn('kube-proxy', 'proxy', (ctx) => {
+    const settings = configMapText(ctx, `${KUBE_SYSTEM_PATH}/configmaps/kube-proxy`, 'config.conf')
+    return kubeProxy(clusterOptionsOf(ctx), API_SERVER_URL, settings)
+  }),
+]

@@ -32,10 +32,13 @@ export const kubeletsOf = (ctx: KubeadmContext): readonly ComponentVersion[] =>
     .map(({ metadata, status }) => ({ node: metadata.name, version: status?.nodeInfo?.kubeletVersion ?? '' }))
     .sort(byVersion)
 
-export function corednsVersion(ctx: KubeadmContext): string {
+export function deployedCoredns(ctx: KubeadmContext): Deployment['spec'] | undefined {
   const { body } = callAsAdmin(ctx, ['GET', '/apis/apps/v1/namespaces/kube-system/deployments/coredns'])
-  return tagOf((body as Partial<Deployment>).spec?.template.spec?.containers[0]?.image)
+  return (body as Partial<Deployment>).spec
 }
+
+export const corednsVersion = (ctx: KubeadmContext): string =>
+  tagOf(deployedCoredns(ctx)?.template.spec?.containers[0]?.image)
 
 export const serverVersionOf = (ctx: KubeadmContext): string =>
   String((callAsAdmin(ctx, ['GET', '/version']).body as Draft).gitVersion ?? '')
