@@ -20,6 +20,7 @@ import { BOOTSTRAP_GROUP } from './objects.ts'
 import { RESET_STEPS } from './reset.ts'
 import { requireAdminKubeconfig, TOKEN_STEPS } from './tokens.ts'
 import { APPLY_STEPS, NODE_STEPS } from './upgrade/apply.ts'
+import { DIFF_STEPS } from './upgrade/diff.ts'
 import { PLAN_STEPS } from './upgrade/plan.ts'
 import { uploadCertsStep, validateCertificateKey } from './upload-certs.ts'
 import { errorText, kubeadmVersionOf, type Step, workflow } from './workflow.ts'
@@ -167,6 +168,13 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   'config validate': { flags: CONFIG_FLAG, steps: CONFIG_STEPS.validate },
   reset: { flags: { ...CRI_SOCKET_FLAG, force: { ...boolFlag('Do not ask.'), short: 'f' } }, steps: RESET_STEPS },
   'upgrade plan': { flags: { ...PREFLIGHT_FLAGS, ...unmodelled(UNMODELLED_UPGRADE_FLAGS) }, steps: PLAN_STEPS },
+  'upgrade diff': {
+    flags: {
+      ...unmodelled('config kubeconfig'),
+      'context-lines': { kind: 'int32', short: 'c', default: '3', help: 'Lines of context around each change.' },
+    },
+    steps: DIFF_STEPS,
+  },
   'upgrade apply': {
     flags: {
       ...PREFLIGHT_FLAGS,

@@ -35,7 +35,7 @@ const CERTIFICATES: Readonly<Record<string, readonly string[]>> = {
 
 const PREFIX = '[upgrade/staticpods]'
 
-const pathOf = (component: string): string => `/etc/kubernetes/manifests/${component}.yaml`
+export const manifestPathOf = (component: string): string => `/etc/kubernetes/manifests/${component}.yaml`
 
 const backupOf = ({ notes }: KubeadmContext, component: string): string => `${notes.backup}/${component}.yaml`
 
@@ -45,10 +45,11 @@ const timestampSuffix = (ctx: KubeadmContext): string => timestamp(ctx.now).slic
 export const tempDirectory = (ctx: KubeadmContext, name: string): string =>
   `/etc/kubernetes/tmp/${name}-${timestampSuffix(ctx)}`
 
-const newManifests = (ctx: KubeadmContext): WorkflowData => manifestsFor(localNodeOf(ctx), [], clusterOptionsOf(ctx))
+export const newManifests = (ctx: KubeadmContext): WorkflowData =>
+  manifestsFor(localNodeOf(ctx), [], clusterOptionsOf(ctx))
 
 const hasChanged = (ctx: KubeadmContext, component: string): boolean =>
-  newManifests(ctx)[pathOf(component)] !== textAt(ctx, pathOf(component))
+  newManifests(ctx)[manifestPathOf(component)] !== textAt(ctx, manifestPathOf(component))
 
 const begin: Step = (ctx) => {
   const number = Math.floor(ctx.host.draw('manifests', ctx.now) * 4_000_000_000)
@@ -68,7 +69,7 @@ const replace =
   (component: string): Step =>
   (ctx): StepResult => {
     const preparing = `${PREFIX} Preparing for "${component}" upgrade\n`
-    const [path, backup] = [pathOf(component), backupOf(ctx, component)]
+    const [path, backup] = [manifestPathOf(component), backupOf(ctx, component)]
     // Upgrading the API server renews its etcd client certificate, so etcd is restarted too.
     const isTouched = hasChanged(ctx, component) || (component === 'etcd' && hasChanged(ctx, 'kube-apiserver'))
     if (!isTouched) {
@@ -94,7 +95,7 @@ const RESTART_TIMEOUT = minutes(5)
 function rollBack(ctx: KubeadmContext, component: string): StepResult {
   for (const replaced of (ctx.notes.replaced ?? '').split(' '))
     if (replaced !== 'etcd' || component === 'etcd')
-      writeFiles(ctx, { [pathOf(replaced)]: textAt(ctx, backupOf(ctx, replaced)) ?? '' })
+      writeFiles(ctx, { [manifestPathOf(replaced)]: textAt(ctx, backupOf(ctx, replaced)) ?? '' })
   const cause = `static Pod hash for component ${component} on Node ${machineName(ctx)} did not change after 5m0s: context deadline exceeded`
   return {
     fails: `error execution phase control-plane: couldn't complete the static pod upgrade: couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${cause}`,
