@@ -35,7 +35,7 @@ function pack(source: Location, isRecursive: boolean): string {
 }
 
 function unpack(target: Location): string {
-  const copy = `find $t -mindepth 1 -maxdepth 1 | while read -r f; do cp -r "$f" ${quote(target.path)} 2>&1 | sed 's/^cp/scp/' | grep . >&2 && exit 1; true; done`
+  const copy = `find $t -mindepth 1 -maxdepth 1 | while read -r f; do e=$(cp -r "$f" ${quote(target.path)} 2>&1) || { echo "$e" | sed 's/^cp/scp/' >&2; exit 1; }; done`
   return runAt(target, `t=$(mktemp -d); tar -C $t -xf - 2>/dev/null; ${copy}; code=$?; rm -r $t; exit $code`)
 }
 
