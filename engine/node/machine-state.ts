@@ -9,6 +9,7 @@ import type { Pod } from '../api/types.generated.ts'
 import { type Files, noFiles, withTextFile } from '../images/file-tree.ts'
 import type { RegistryImage } from '../images/registry/image-content.ts'
 import type { ImageSettings } from '../images/registry/image-settings.ts'
+import type { FailedCommands } from '../shell/failed-commands.ts'
 import type { Draw } from '../std/draw.ts'
 import { emptySorted, type Sorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
@@ -82,6 +83,8 @@ export interface Machine {
   readonly files: Files
   /** Login sessions on the host, modeled as a privileged pseudo Pod. */
   readonly host?: PodRecord
+  /** The failures in its login and exec sessions. Present only while a test checks exit codes. */
+  readonly failedCommands?: FailedCommands
   /** The systemd state. Absent until a service or host configuration is changed. */
   readonly services?: Services
   /** The machine started without a cluster: the kubelet is installed but not configured. */

@@ -3,6 +3,7 @@
  * command (`get -w`, `logs -f`, `sleep`) is part of the world.
  */
 import { directory, type Files, type FileTree, fileTree, textFile, withTextFile } from '../../images/file-tree.ts'
+import type { FailedCommands } from '../../shell/failed-commands.ts'
 import { directoryOf, isIdle, newShell, readsInput, type Shell } from '../../shell/state.ts'
 import { emptySorted, getSorted, lastKey, type Sorted, setSorted, sortedEntries } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
@@ -26,6 +27,8 @@ export interface Terminal {
   readonly lastStart?: Millis | undefined
   /** The last line was entered while the clock was paused. */
   readonly inPause?: true | undefined
+  /** Present only while a test checks exit codes. */
+  readonly failedCommands?: FailedCommands
   readonly columns: number
   readonly rows: number
 }

@@ -27,6 +27,7 @@ import { EDITORS } from '../../shell/commands/editors.ts'
 import { COMMANDS } from '../../shell/commands/index.ts'
 import { lazyCommand } from '../../shell/commands/lazy-tools.ts'
 import { readDevice } from '../../shell/devices.ts'
+import { type FailedCommand, withFailure } from '../../shell/failed-commands.ts'
 import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
@@ -206,9 +207,12 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
 function resumeShell(world: World, name: string, terminal: Terminal, input: ShellInput): World {
   const ctx: TerminalContext = { world, lastStart: terminal.lastStart }
   const { tree, taken } = borrowFiles(terminal, () => ctx.world.now)
-  const [shell, output] = resume(terminal.shell, input, hostFor(ctx, terminal, tree))
+  const failures: FailedCommand[] = []
+  const onFailure = terminal.failedCommands && ((failure: FailedCommand): void => void failures.push(failure))
+  const [shell, output] = resume(terminal.shell, input, { ...hostFor(ctx, terminal, tree), onFailure })
+  const log = terminal.failedCommands && { failedCommands: failures.reduce(withFailure, terminal.failedCommands) }
   const printed = output.printed.map((text): PrintedText => ({ at: world.now, ...text }))
-  const next = withPrinted({ ...terminal, shell, files: taken(), lastStart: ctx.lastStart }, printed)
+  const next = withPrinted({ ...terminal, ...log, shell, files: taken(), lastStart: ctx.lastStart }, printed)
   return runTypeAhead(wakeLater(ctx.world, name, next, output), name)
 }
 

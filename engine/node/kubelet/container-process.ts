@@ -16,6 +16,7 @@ import { type ProgramInput, type ProgramOutput, SIGNAL_NUMBERS, type SignalName 
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { isControlCommand } from '../../images/web-server.ts'
 import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
+import { withFailure } from '../../shell/failed-commands.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
 import { hexId } from '../../std/hex-id.ts'
 import type { HttpRequest } from '../../std/http.ts'
@@ -210,6 +211,12 @@ export const deliverInput = (ctx: NodeContext, record: PodRecord, id: string, in
 
 const EMPTY_OUTPUT: ProgramOutput = {}
 
+const failureLogger = (ctx: NodeContext): NodeHost['onFailure'] =>
+  ctx.machine.failedCommands &&
+  ((failure) => {
+    ctx.machine = { ...ctx.machine, failedCommands: withFailure(ctx.machine.failedCommands!, failure) }
+  })
+
 export function deliverWithOutput(
   ctx: NodeContext,
   record: PodRecord,
@@ -260,6 +267,7 @@ export function deliverWithOutput(
     nodeView: () => ctx.at.view,
     watchedView: () => ctx.at.outside!().view(),
     kernel: () => ({ ctx, pod: current, container, running }),
+    onFailure: instance.purpose.is === 'session' ? failureLogger(ctx) : undefined,
   }
   const [state, output] = runProgram(instance, input, host)
   let next = persistChanges(

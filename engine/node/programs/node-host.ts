@@ -2,6 +2,7 @@
 
 import type { Container } from '../../api/types.generated.ts'
 import type { Program, ProgramHost } from '../../images/program.ts'
+import type { FailedCommand } from '../../shell/failed-commands.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import type { NodeContext } from '../node-context.ts'
 import type { ContainerRecord } from '../runtime/cri.ts'
@@ -18,6 +19,8 @@ export interface NodeHost extends ProgramHost {
   /** Looks up a program of the image by path or name. */
   readonly executable: (path: string) => NodeProgram | undefined
   readonly kernel: () => Kernel
+  /** Set for a session on a machine that logs failed commands. */
+  readonly onFailure?: ((failure: FailedCommand) => void) | undefined
 }
 
 /** A program that may use a `NodeHost`. Every `Program` is one. */

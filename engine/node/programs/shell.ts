@@ -186,6 +186,8 @@ const createShellHost = (host: NodeHost): ShellHost => ({
   hasShell: (name) => PATH.some((directory) => host.files().lstat(`${directory}/${name}`)),
   commandNames,
   kill: (pid, signal) => signalProcess(host, pid, signal as SignalName),
+  // The exit code of a command that was started directly goes to the client, which may only be probing.
+  onFailure: SHELLS.has(baseName(host.argv[0] ?? '')) ? host.onFailure : undefined,
   interactive: false,
   columns: 80,
   rows: 24,

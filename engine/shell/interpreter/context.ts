@@ -2,6 +2,7 @@
 import type { Draw } from '../../std/draw.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Command, ShellFiles } from '../command.ts'
+import type { FailedCommand } from '../failed-commands.ts'
 import type { Stack } from '../limits.ts'
 import type { Task } from '../state.ts'
 import type { Script } from '../syntax.ts'
@@ -32,6 +33,8 @@ export interface ShellHost {
   readonly notOpened?: (path: string, failure: string, mode: 'read' | 'write') => string | undefined
   /** Signals a process that this shell did not start. Returns false if the PID does not exist. */
   readonly kill?: (pid: number, signal: string) => boolean
+  /** Is called for each command that fails outside a condition. */
+  readonly onFailure?: ((failure: FailedCommand) => void) | undefined
   /** Whether the shell is attached to a user's terminal. */
   readonly interactive: boolean
   readonly columns: number

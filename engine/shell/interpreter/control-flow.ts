@@ -3,6 +3,7 @@ import { type Channel, type Frame, MAIN_TASK, type Task } from '../state.ts'
 import type { Interpreter } from './context.ts'
 import { failFast } from './exit.ts'
 import { write } from './pipes.ts'
+import { reportFailures } from './report-failures.ts'
 import { type Advance, isRunning, jobsOf, leaveFrame, nodeFrame, popWith, reap, scriptFrame, spawn } from './tasks.ts'
 import { setVariable } from './variables.ts'
 
@@ -60,6 +61,8 @@ export const advancePipeline: Advance<'pipeline'> = (work, task, frame) => {
   else if (!isCompound) task.scope.pipeStatus = [task.scope.lastCode]
   if (negated) task.scope.lastCode = task.scope.lastCode === 0 ? 1 : 0
   task.frames.pop()
+  if (negated) reportFailures(work, task, frame.pipeline, [task.scope.lastCode])
+  else if (!isCompound) reportFailures(work, task, frame.pipeline, task.scope.pipeStatus!)
   if (task.scope.lastCode !== 0 && !negated && !isCompound) return failFast(work, task)
   return true
 }

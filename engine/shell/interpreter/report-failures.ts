@@ -1,0 +1,34 @@
+/** Tells the host which commands of a pipeline failed, unless the script itself tests their exit code. */
+import type { Frame, Task } from '../state.ts'
+import type { Node, Pipeline } from '../syntax.ts'
+import type { Interpreter } from './context.ts'
+import { groupOf } from './tasks.ts'
+
+/** The exit code of a writer whose reader has all that it needs, as in `yes | head`. */
+const SIGPIPE = 141
+
+const testsExitCode = (frame: Frame): boolean =>
+  frame.is === 'if' || frame.is === 'while' ? frame.condition : frame.is === 'pipeline' && frame.pipeline.negated
+
+/** Whether the task, or one that waits for it, is in the condition of `if`, `while` or `until`, or after `!`. */
+const isTested = (work: Interpreter, { id }: Task): boolean =>
+  [...work.tasks.values()].some((task) => task.frames.some(testsExitCode) && groupOf(work, task.id).includes(id))
+
+function isComparison(node: Node): boolean {
+  if (node.is !== 'simple') return node.is === 'test' || node.is === 'arithmetic'
+  const [name] = node.words[0] ?? []
+  return name?.is === 'text' && (name.text === '[' || name.text === 'test')
+}
+
+/** Call it after the pipeline's frame is popped. `codes` has an entry for each stage, or one for a negated pipeline. */
+export function reportFailures(work: Interpreter, task: Task, { commands }: Pipeline, codes: readonly number[]): void {
+  const { onFailure } = work.host
+  if (!onFailure || codes.every((code) => code === 0) || isTested(work, task)) return
+  const list = task.frames.findLast((frame) => frame.is === 'script')
+  const item = list?.script[list.item]
+  const isFollowed = list !== undefined && list.pipeline < (item?.pipelines.length ?? 0)
+  if (isFollowed && commands.every(isComparison)) return
+  for (const [at, code] of codes.entries())
+    if (code !== 0 && (code !== SIGPIPE || at === codes.length - 1))
+      onFailure({ text: item?.text ?? '', code, ...(codes.length > 1 && { stage: at + 1 }) })
+}
