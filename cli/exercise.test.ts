@@ -37,6 +37,16 @@ test('a new exercise passes its tests, also with Windows line endings', () => {
   expect(prove()).toEqual({ code: 0, out: expect.stringContaining('6 of 6 tests passed') })
 })
 
+test('a failing command is a warning, and fails the test with --strict unless it is marked', () => {
+  const problem = 'solution.sh: kubectl get pod db | cat: stage 1 of it exits with 1.'
+  edit('solution.sh', 'kubectl scale', 'kubectl get pod db | cat\nkubectl scale')
+  expect(prove()).toEqual({ code: 0, out: expect.stringContaining(`warning: ${problem}`) })
+  const proveStrictly = () => run('test', folder, '--seeds', '1', '--strict')
+  expect(proveStrictly()).toEqual({ code: 1, out: expect.stringContaining(problem) })
+  edit('solution.sh', '| cat', '| cat  # exit 1')
+  expect(proveStrictly().code).toBe(0)
+})
+
 test('a wrong command line is rejected, and nothing is overwritten', () => {
   expect(() => run('new', folder)).toThrow('is not empty')
   expect(() => run('new', join(folder, 'solution.sh'))).toThrow('cannot write to')

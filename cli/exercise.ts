@@ -20,9 +20,11 @@ function test(path: string, args: ParsedArgs): number {
   const proofs = [...standaloneProofsOf(folder), ...proofsOf(folder, seeds)]
   let failures = 0
   for (const { title, run } of proofs) {
-    const problems = run()
+    const { problems: errors, exitProblems = [] } = run()
+    const [problems, warnings] = args.isSet('strict') ? [[...errors, ...exitProblems], []] : [errors, exitProblems]
     console.log(`${problems.length === 0 ? 'PASS' : 'FAIL'}  ${title}`)
     for (const problem of problems) console.log(problem.replace(/^/gm, '      '))
+    for (const warning of warnings) console.log(`      warning: ${warning}`)
     if (problems.length > 0) failures++
   }
   console.log(`\n${folder.exercise.id}: ${proofs.length - failures} of ${counted(proofs.length, 'test')} passed.`)
@@ -50,10 +52,14 @@ export const exercise: Subcommand = {
   details: `  new DIR   Writes a working example to DIR, which must be empty or not exist yet.
   test DIR  Proves that no task is met at the start, that solution.sh and each script in alternatives/ meet every task,
             and that each script in mistakes/ gets the feedback that it names.
+            Warns about each command of a solution that fails without a comment such as "# exit 1".
 
 Exit codes: 0 all tests passed, 1 a test failed, 2 the command line or a file is invalid.
 The format is described in docs/teaching.md.`,
-  flags: { seeds: { value: 'N', default: '5', help: 'Test the solution with this many seeds.' } },
+  flags: {
+    seeds: { value: 'N', default: '5', help: 'Test the solution with this many seeds.' },
+    strict: { help: 'Fail instead of warning if an exit code differs from the "# exit" comment.' },
+  },
   maxPositionals: 2,
   actions: [...ACTIONS.keys()],
   completion: 'folder',

@@ -27,7 +27,7 @@ function prove(path: string): void {
   try {
     const folder = readExerciseFolder(join(ROOT, path))
     for (const { title, run } of proofsOf(folder, seedsFor(folder.exercise)))
-      test(`${folder.exercise.id}: ${title}`, () => expect(run()).toEqual([]))
+      test(`${folder.exercise.id}: ${title}`, () => expect(run().problems).toEqual([]))
   } catch (error) {
     test(`${path}: the files are valid`, () => expect.fail((error as Error).message))
   }

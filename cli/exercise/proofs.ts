@@ -1,4 +1,5 @@
 /** The tests of an exercise. `kubefold exercise test` and the tests of the course both run them. */
+import { exitCodeProblems, logFailures, type TypedCommand } from '../../engine/check/grading/exit-codes.ts'
 import { type GradeResult, gradeWorld, type TaskResult, verifyScene } from '../../engine/check/grading/grade.ts'
 import { CHECK_MESSAGES, formatCheckMessage } from '../../engine/check/grading/messages.ts'
 import { commandsOf, listedFilesOf } from '../../engine/check/grading/prose.ts'
@@ -10,10 +11,16 @@ import { counted } from '../check/report/wording.ts'
 import { unknownName } from '../suggest.ts'
 import type { ExerciseFolder } from './folder.ts'
 
+/** Each entry names its file. */
+export interface Findings {
+  readonly problems: readonly string[]
+  /** The commands whose exit codes differ from their `# exit` comments. */
+  readonly exitProblems?: readonly string[]
+}
+
 export interface Proof {
   readonly title: string
-  /** Returns the problems, each of which names its file. */
-  readonly run: () => readonly string[]
+  readonly run: () => Findings
 }
 
 const begin = ({ exercise, scene }: ExerciseFolder, seed: number): World =>
@@ -36,15 +43,28 @@ function errorsIn(world: World, since?: World): readonly string[] {
     .flatMap(({ text }) => text.trimEnd().split('\n'))
 }
 
-function play(
-  folder: ExerciseFolder,
-  script: string,
-  seed?: number,
-): GradeResult & { readonly errors: readonly string[] } {
+/** Types a script line by line. A line that continues an incomplete command belongs to that command. */
+export function typeScript(initial: World, script: string): readonly [World, exitProblems: readonly string[]] {
+  let world = logFailures(initial)
+  const commands: TypedCommand[] = []
+  for (const line of commandsOf(script)) {
+    const begun = terminalOf(world, 'main').pending === '' ? { lines: [], world } : commands.pop()!
+    commands.push({ ...begun, lines: [...begun.lines, line] })
+    world = typeLine(world, line)
+  }
+  return [world, exitCodeProblems(commands, world)]
+}
+
+interface Played extends GradeResult {
+  readonly errors: readonly string[]
+  readonly exitProblems: readonly string[]
+}
+
+function play(folder: ExerciseFolder, script: string, seed?: number): Played {
   const initial = initialWorld(folder, seed)
-  const world = commandsOf(script).reduce(typeLine, initial)
+  const [world, exitProblems] = typeScript(initial, script)
   const result = gradeWorld(folder.exercise, world, gradingOf(folder.exercise, initial, world))
-  return { ...result, errors: errorsIn(world, initial) }
+  return { ...result, errors: errorsIn(world, initial), exitProblems }
 }
 
 const feedbackOf = ({ prose }: ExerciseFolder, failure: TaskResult['unmet']): string =>
@@ -63,27 +83,24 @@ function startProblems(folder: ExerciseFolder): readonly string[] {
 
 const MAX_ERROR_LINES = 5
 
-function solutionProblems(
-  folder: ExerciseFolder,
-  file: string,
-  script: string,
-  seed = folder.exercise.seed,
-): readonly string[] {
-  const { tasks, errors } = play(folder, script, seed)
+function testSolution(folder: ExerciseFolder, file: string, script: string, seed = folder.exercise.seed): Findings {
+  const { tasks, errors, exitProblems } = play(folder, script, seed)
   const problems = tasks
     .filter(({ state }) => state !== 'met')
     .map(({ id, unmet }) => `${file}: task "${id}" is not met with seed ${seed}: ${feedbackOf(folder, unmet)}`)
-  if (problems.length === 0) return []
-  return [...problems, ...errors.slice(0, MAX_ERROR_LINES).map((line) => `${file} printed: ${line}`)]
+  const printed = errors.slice(0, problems.length === 0 ? 0 : MAX_ERROR_LINES).map((line) => `${file} printed: ${line}`)
+  return { problems: [...problems, ...printed], exitProblems: exitProblems.map((problem) => `${file}: ${problem}`) }
 }
 
-function seededSolutionProblems(folder: ExerciseFolder, seeds: number): readonly string[] {
+function testSolutionWithSeeds(folder: ExerciseFolder, seeds: number): Findings {
   const candidates = new Set([folder.exercise.seed, ...Array.from({ length: seeds }, (_, at) => at + 1)])
+  const exitProblems = new Set<string>()
   for (const seed of [...candidates].slice(0, seeds)) {
-    const problems = solutionProblems(folder, 'solution.sh', folder.solution, seed)
-    if (problems.length > 0) return problems
+    const findings = testSolution(folder, 'solution.sh', folder.solution, seed)
+    if (findings.problems.length > 0) return findings
+    for (const problem of findings.exitProblems ?? []) exitProblems.add(problem)
   }
-  return []
+  return { problems: [], exitProblems: [...exitProblems] }
 }
 
 function mistakeProblems(folder: ExerciseFolder, file: string, script: string): readonly string[] {
@@ -109,18 +126,21 @@ function mistakeProblems(folder: ExerciseFolder, file: string, script: string): 
 }
 
 export const proofsOf = (folder: ExerciseFolder, seeds: number): readonly Proof[] => [
-  { title: 'the scene is as described, and no task is met at the start', run: () => startProblems(folder) },
+  {
+    title: 'the scene is as described, and no task is met at the start',
+    run: () => ({ problems: startProblems(folder) }),
+  },
   {
     title: `the solution meets every task, for ${counted(seeds, 'seed')}`,
-    run: () => seededSolutionProblems(folder, seeds),
+    run: () => testSolutionWithSeeds(folder, seeds),
   },
   ...Object.entries(folder.alternatives).map(([file, script]) => ({
     title: `${file} meets every task`,
-    run: () => solutionProblems(folder, file, script),
+    run: () => testSolution(folder, file, script),
   })),
   ...Object.entries(folder.mistakes).map(([file, script]) => ({
     title: `${file} is caught`,
-    run: () => mistakeProblems(folder, file, script),
+    run: () => ({ problems: mistakeProblems(folder, file, script) }),
   })),
 ]
 
@@ -154,7 +174,7 @@ const sceneErrors = (folder: ExerciseFolder): readonly string[] =>
 export const standaloneProofsOf = (folder: ExerciseFolder): readonly Proof[] => [
   {
     title: 'every file is listed, and every message has a text',
-    run: () => [...unlistedFiles(folder), ...undefinedMessages(folder)],
+    run: () => ({ problems: [...unlistedFiles(folder), ...undefinedMessages(folder)] }),
   },
-  { title: 'the API server accepts the scene', run: () => sceneErrors(folder) },
+  { title: 'the API server accepts the scene', run: () => ({ problems: sceneErrors(folder) }) },
 ]
