@@ -9,7 +9,7 @@ if [ -n "$deleting" ]; then
   exit
 fi
 kubectl patch database $name --type=merge -p '{"metadata":{"finalizers":["example.com/backup-entry"]}}' || exit
-kubectl create configmap $name -n backups 2> /dev/null
+kubectl create configmap $name -n backups
 
 cached "secret/$name" || kubectl create secret generic $name --from-literal=user=shop
 cached "service/$name" || kubectl create service clusterip $name --tcp=5432

@@ -8,7 +8,7 @@ if [ -n "$deleting" ]; then
   exit
 fi
 kubectl patch database $name --type=merge -p '{"metadata":{"finalizers":["example.com/backup-entry"]}}' || exit
-kubectl create configmap $name -n backups 2> /dev/null
+kubectl create configmap $name -n backups
 
 kubectl create service clusterip $name --tcp=5432
 kubectl create job $name-init-1 --image=busybox:1.37 -- true
