@@ -1,6 +1,6 @@
 /**
- * Checks that each lesson's transcripts match the simulator's output, and that the English and Chinese versions run the
- * same commands.
+ * Checks that each lesson's transcripts match the simulator's output, that only marked commands fail, and that the
+ * English and Chinese versions run the same commands.
  */
 import { globSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
@@ -9,7 +9,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { memoizeByString } from '../engine/std/cache.ts'
 import { exercisesFrom, exerciseWorld } from './site/worker/exercise.ts'
-import { countBlocks, parseSteps, replaceOutputs, runSteps } from './transcript.ts'
+import { countBlocks, parseSteps, type Replay, replaceOutputs, runSteps } from './transcript.ts'
 import '../engine/parts/index.ts'
 
 const LESSONS = fileURLToPath(new URL('.', import.meta.url))
@@ -40,7 +40,7 @@ const read = (file: string): string => readFileSync(resolve(LESSONS, file), 'utf
 const frontMatter = (text: string): FrontMatter => parse(/^---\n([\s\S]*?)\n---/.exec(text)![1]!)
 
 /** Memoized, because both languages run the same commands. */
-const replay = memoizeByString((cacheKey: string): readonly string[] => {
+const replay = memoizeByString((cacheKey: string): Replay => {
   const [id, steps] = JSON.parse(cacheKey) as readonly [string, ReturnType<typeof parseSteps>]
   return runSteps(steps, exerciseWorld(EXERCISES, id, EXERCISES.get(id)!.exercise.seed)!)
 })
@@ -54,7 +54,8 @@ describe('a lesson', () => {
       const text = read(file)
       const { exercise: id } = frontMatter(text).stage
       expect(countBlocks(text)).toBeGreaterThanOrEqual(3)
-      const printed = replay(JSON.stringify([id, parseSteps(text)]))
+      const { printed, problems } = replay(JSON.stringify([id, parseSteps(text)]))
+      expect.soft(problems).toEqual([])
       await expect(replaceOutputs(text, printed)).toMatchFileSnapshot(resolve(LESSONS, file))
     },
   )

@@ -3,6 +3,7 @@
  * it, `+30s` advances simulated time, and `# comments` are kept unchanged. A block with `title="FILE"` is saved as that
  * file in the home directory, as its button on the page does.
  */
+import { exitCodeProblems, logFailures, type TypedCommand } from '../engine/check/grading/exit-codes.ts'
 import { act, run, runUntil } from '../engine/cluster/run.ts'
 import { HOME, isAtPrompt } from '../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../engine/cluster/world.ts'
@@ -75,14 +76,24 @@ export const parseSteps = (text: string): readonly Step[] =>
     file === undefined ? stepsOf(block).filter((step) => !isComment(step)) : [{ file, lines: block.split('\n') }],
   )
 
-/** Runs the steps and returns the output of each command and pause. */
-export function runSteps(steps: readonly Step[], initialWorld: World): readonly string[] {
-  let world = initialWorld
-  return steps.flatMap((step) => {
+export interface Replay {
+  /** The output of each command and pause. */
+  readonly printed: readonly string[]
+  /** The commands whose exit codes differ from their markers. */
+  readonly problems: readonly string[]
+}
+
+export function runSteps(steps: readonly Step[], initialWorld: World): Replay {
+  let world = logFailures(initialWorld)
+  const started: TypedCommand[] = []
+  const printed = steps.flatMap((step) => {
     const before = world
+    if (step.file === undefined && step.lines[0]!.startsWith('$ '))
+      started.push({ lines: step.lines.map((line) => line.slice(2)), world })
     world = runStep(world, step)
     return step.file === undefined ? [outputBetween(before, world)] : []
   })
+  return { printed, problems: exitCodeProblems(started, world) }
 }
 
 /** Replaces the output in each `console` block with `printed`. */

@@ -6,10 +6,13 @@
  * $ kubectl run web --image=nginx
  * pod/web created
  * +10s
+ * $ kubectl get pod db  # exit 1
+ * Error from server (NotFound): pods "db" not found
  */
+import { exitCodeProblems, logFailures, type TypedCommand } from '../engine/check/grading/exit-codes.ts'
 import { foregroundPrompt, TYPED_INSIDE } from '../engine/cluster/terminal/terminal.ts'
-import { terminalOf } from '../engine/cluster/world.ts'
-import { type Cluster, minutes, seconds } from '../engine/index.ts'
+import { terminalOf, type World } from '../engine/cluster/world.ts'
+import { type Cluster, clusterFrom, minutes, seconds } from '../engine/index.ts'
 import { lastKey, sortedEntries } from '../engine/std/sorted.ts'
 
 type Step =
@@ -78,8 +81,16 @@ function runStep(cluster: Cluster, step: Step): string {
   return typedText(step.lines, currentPrompt ?? '$ ') + (trimmed === '' ? '' : `${trimmed}\n`)
 }
 
-/** Replays a transcript and returns it with this cluster's output. */
-export const replayTranscript = (cluster: Cluster, text: string): string =>
-  readTranscript(text)
-    .map((step) => runStep(cluster, step))
-    .join('')
+/** Returns the transcript with the output of this world, and the commands whose exit codes differ from their markers. */
+export function replayTranscript(
+  initial: World,
+  text: string,
+): { readonly text: string; readonly problems: readonly string[] } {
+  const cluster = clusterFrom(logFailures(initial))
+  const started: TypedCommand[] = []
+  const replayed = readTranscript(text).map((step) => {
+    if (step.is === 'typed') started.push({ lines: step.lines, world: cluster.world() })
+    return runStep(cluster, step)
+  })
+  return { text: replayed.join(''), problems: exitCodeProblems(started, cluster.world()) }
+}

@@ -1,6 +1,6 @@
 /**
- * Replays every transcript and checks that the output is unchanged. Regenerate them with `npm test -- --update` and
- * review the diff.
+ * Replays every transcript and checks that the output is unchanged and that only marked commands fail. Regenerate the
+ * output with `npm test -- --update` and review the diff.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -51,6 +51,7 @@ for (const name of names)
     const path = join(FOLDER, name)
     const cloud = name.startsWith('cloud-')
     const options = { nodes: 3, files: ADD_ONS, ...(cloud && { cloud }), ...CLUSTERS[name] }
-    const actual = replayTranscript(cluster(options), readFileSync(path, 'utf8'))
-    await expect(actual.toWellFormed()).toMatchFileSnapshot(path)
+    const { text, problems } = replayTranscript(cluster(options).world(), readFileSync(path, 'utf8'))
+    expect.soft(problems).toEqual([])
+    await expect(text.toWellFormed()).toMatchFileSnapshot(path)
   })
