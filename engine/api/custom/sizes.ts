@@ -54,8 +54,8 @@ function maxStringSize({ format = '', maxLength, enum: enumValues }: Schema): nu
 }
 
 function maxElements(schema: Schema): number {
-  const { type, maxItems, maxProperties } = schema
-  if (schema['x-kubernetes-int-or-string']) return WHOLE_REQUEST
+  const { type, maxItems, maxLength, maxProperties } = schema
+  if (schema['x-kubernetes-int-or-string']) return maxLength === undefined ? WHOLE_REQUEST : limit(maxLength) * 4
   if (type === 'string') return maxStringSize(schema)
   const [items, others] = [itemSchema(schema), additionalPropertiesSchema(schema)]
   if (type === 'array' && items) return limit(maxItems ?? Math.floor(WHOLE_REQUEST / (minSerializedSize(items) + 1)))

@@ -7,12 +7,14 @@ import { sizeEstimateOf } from '../../api/custom/sizes.ts'
 import { compile } from '../../api/expressions/cel-environment.ts'
 import { schemaType } from '../../api/expressions/schema-type.ts'
 import { isCompileFailure } from './cel.ts'
+import '../../parts/extras.ts'
 
 const SCHEMA = {
   type: 'object',
   properties: {
     s: { type: 'string', maxLength: 10 },
     t: { type: 'string', maxLength: 100 },
+    port: { 'x-kubernetes-int-or-string': true, maxLength: 10 },
     n: { type: 'integer' },
     ss: { type: 'array', maxItems: 7, items: { type: 'string', maxLength: 10 } },
   },
@@ -59,6 +61,9 @@ test.each([
   ['self.?s.optMap(x, x.size()).hasValue()', 20],
   ['self.?s.optFlatMap(x, optional.of(x.size())).hasValue()', 20],
   ['self.t.split(",", 3).size() == 1', 84],
+  ['self.t.split(",", 3).all(x, x.contains("ab"))', 95],
+  ['self.port.matches("^a+b$")', 12],
+  ['matches(self.t, "^a+b$")', 3],
   ['self.t.replace("a","bcd",2) == ""', 82],
   ['lists.range(5).size() == 5', 18],
   ['lists.range(5).all(x, x > 1)', 42],

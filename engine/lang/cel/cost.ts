@@ -114,6 +114,8 @@ interface CallArguments {
   readonly types: readonly Type[]
   readonly lengths: readonly SizeEstimate[]
   readonly estimates: readonly CostEstimate[]
+  /** The first node is the receiver. */
+  readonly isMember: boolean
 }
 
 type CostEstimator = (args: CallArguments) => CostEstimate
@@ -166,7 +168,11 @@ const replaceCost: CostEstimator = ({ lengths: [text, old, now] }) => ({
   length: upTo(longestReplaced(text!, old!, now!)),
 })
 
-const splitCost: CostEstimator = ({ lengths: [text] }) => ({ cost: traversalCost(text!, 2), length: upTo(text!.max) })
+/** A negative limit wraps around, as an unsigned integer. */
+function splitCost({ nodes: [, , limit], lengths: [text] }: CallArguments): CostEstimate {
+  const parts = intLiteralOf(limit) ?? text!.max
+  return { cost: traversalCost(text!, 2), length: upTo(parts < 0 ? UNBOUNDED : parts) }
+}
 
 const joinCost: CostEstimator = (args) => {
   const [list, between = exactly(0)] = args.lengths
@@ -243,7 +249,7 @@ const ESTIMATORS: Readonly<Record<string, CostEstimator>> = {
   startsWith: ({ lengths }) => ({ cost: traversalCost(lengths[1]!) }),
   endsWith: ({ lengths }) => ({ cost: traversalCost(lengths[1]!) }),
   contains: ({ lengths: [text, part] }) => ({ cost: capped(traversalCost(text!) * traversalCost(part!)) }),
-  matches: matchCost,
+  matches: (args) => (args.isMember ? matchCost(args) : { cost: 1 }),
   find: (args) => ({ ...matchCost(args), length: upTo(args.lengths[0]!.max) }),
   findAll: (args) => ({ ...matchCost(args), length: upTo(args.lengths[0]!.max) }),
   lowerAscii: transformCost,
@@ -263,7 +269,8 @@ const ESTIMATORS: Readonly<Record<string, CostEstimator>> = {
   string: toText,
   quantity: parseCost(),
   isQuantity: parseCost(),
-  url: parseCost(),
+  url: transformCost,
+  'jsonpatch.escapeKey': transformCost,
   isIP: parseCost(),
   cidr: parseCost(),
   isCIDR: parseCost(),
@@ -322,7 +329,8 @@ function callCost(ctx: CostContext, call: Call): CostEstimate {
   const result = (ESTIMATORS[own ?? call.name] ?? unitCost)({
     nodes,
     types,
-    estimates: estimates,
+    estimates,
+    isMember: nodes !== call.args,
     lengths: estimates.map(lengthOf),
   })
   return { ...result, cost: capped(sum(estimates) + result.cost) }
