@@ -47,3 +47,49 @@ test.each(['constructor', '__proto__', 'toString'])('%s is an ordinary property 
   expect(validateAgainstSchema(defaulted, schema)).toEqual([])
   expect(errorsOf({ type: 'string', format: name }, ["self == 'a'"], 'a')).toEqual([])
 })
+
+const text: Schema = { type: 'string' }
+
+test.each(['namespace', 'if', 'package', 'return'])(
+  'a rule may name the property %s with or without escaping',
+  (name) => {
+    const schema: Schema = { type: 'object', properties: { [name]: text } }
+    const rules = [`self.${name} == 'a'`, `self.__${name}__ == 'a'`, `has(self.${name})`, `self.?${name}.hasValue()`]
+    expect(errorsOf(schema, rules, { [name]: 'a' })).toEqual([])
+    expect(errorsOf(schema, [`!has(self.${name})`], {})).toEqual([])
+  },
+)
+
+test('the keys of a map are not escaped', () => {
+  const rules = ['!has(self.namespace)', 'has(self.__namespace__)']
+  expect(errorsOf({ type: 'object', additionalProperties: text }, rules, { __namespace__: 'a' })).toEqual([])
+})
+
+test('a property that is null is absent', () => {
+  const schema: Schema = { type: 'object', properties: { a: { ...text, nullable: true } } }
+  expect(errorsOf(schema, ['!has(self.a)'], { a: null })).toEqual([])
+})
+
+test('a list of type set ignores order, and adding to it makes a union', () => {
+  const schema: Schema = { type: 'array', items: text, 'x-kubernetes-list-type': 'set' }
+  const rules = ["self == ['b', 'a']", "['b', 'a'] != self", "self != ['a', 'a']", "size(self + ['b', 'c']) == 3"]
+  expect(errorsOf(schema, rules, ['a', 'b'])).toEqual([])
+})
+
+test('a list of type map ignores order, and adding to it merges by key', () => {
+  const list: Schema = {
+    type: 'array',
+    items: { type: 'object', properties: { k: text, v: text } },
+    'x-kubernetes-list-type': 'map',
+    'x-kubernetes-list-map-keys': ['k'],
+  }
+  const [first, second, changed] = [{ k: '1', v: '1' }, { k: '2' }, { k: '1', v: '9' }]
+  const spec = { p: [first, second], q: [second, first], r: [changed] }
+  const rules = [
+    'self.p == dyn(self.q)',
+    'self.p + dyn(self.r) != dyn(self.q)',
+    "(self.p + dyn(self.r))[0].v == '9'",
+    'size(self.p + dyn(self.r)) == 2',
+  ]
+  expect(errorsOf({ type: 'object', properties: { p: list, q: list, r: list } }, rules, spec)).toEqual([])
+})

@@ -6,7 +6,7 @@
 
 import { valueFrom } from '../../lang/cel/time.ts'
 import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
-import { bytesOf, isErrorValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
+import { bytesOf, isErrorValue, keyedList, type Value, valueOfJson } from '../../lang/cel/values.ts'
 import { decodeBase64 } from '../../std/base64.ts'
 import { memoize } from '../../std/cache.ts'
 import { isJsonString, isLargeInteger } from '../../std/int64.ts'
@@ -30,8 +30,10 @@ const ESCAPES: readonly (readonly [string, string])[] = [
   ['/', '__slash__'],
 ]
 
+const escapeReserved = (name: string): string => (RESERVED.test(name) ? `__${name}__` : name)
+
 const escapeName = (name: string): string =>
-  RESERVED.test(name) ? `__${name}__` : ESCAPES.reduce((text, [mark, word]) => text.replaceAll(mark, word), name)
+  RESERVED.test(name) ? escapeReserved(name) : ESCAPES.reduce((text, [mark, word]) => text.replaceAll(mark, word), name)
 
 const SCALARS: Readonly<Record<string, Type>> = {
   boolean: typeOf('bool'),
@@ -55,11 +57,17 @@ const META_PROPERTIES: NonNullable<Schema['properties']> = {
   metadata: METADATA,
 }
 
+/** The schema's own limits on these fields count only if it declares all of them. */
+const declaresMeta = ({ properties: { apiVersion, kind, metadata } = {} }: Schema): boolean =>
+  [apiVersion, kind, metadata?.properties?.name, metadata?.properties?.generateName].every(
+    (field) => field?.type === 'string',
+  )
+
 /** Accessible fields by escaped name, with their schema and original name. */
 export const fieldsIn = memoize(
   (schema: Schema): ReadonlyMap<string, readonly [Schema, string]> =>
     new Map(
-      Object.entries({ ...schema.properties, ...(isResource(schema) && META_PROPERTIES) }).map(
+      Object.entries({ ...schema.properties, ...(isResource(schema) && !declaresMeta(schema) && META_PROPERTIES) }).map(
         ([name, inner]) => [escapeName(name), [inner, name]] as const,
       ),
     ),
@@ -70,7 +78,7 @@ function structType(schema: Schema, name: string): Type {
   return {
     name,
     field: (field) => {
-      const [inner, originalName] = fields.get(field) ?? []
+      const [inner, originalName] = fields.get(escapeReserved(field)) ?? []
       return inner && schemaType(inner, `${name}.${originalName}`)
     },
   }
@@ -106,21 +114,38 @@ function textValue(text: string, { format = '' }: Schema): Value {
   return isErrorValue(value) ? text : value
 }
 
+/** An object with properties. A rule may write a reserved word with or without escaping. */
+class ObjectValue extends Map<Value, Value> {
+  override get(key: Value): Value | undefined {
+    const found = super.get(key)
+    return found === undefined && typeof key === 'string' ? super.get(escapeReserved(key)) : found
+  }
+}
+
+/** A property that is null counts as absent. */
 function mapValue(map: object, schema: Schema): Value {
   const { properties } = schema
   const others = additionalPropertiesSchema(schema) ?? {}
-  return new Map(
-    Object.entries(map).map(([name, inner]) => {
-      const isNamed = properties !== undefined && Object.hasOwn(properties, name)
-      return [isNamed ? escapeName(name) : name, schemaValue(inner, isNamed ? properties[name]! : others)]
-    }),
+  const entries = Object.entries(map)
+  if (!properties) return new Map(entries.map(([name, inner]) => [name, schemaValue(inner, others)]))
+  return new ObjectValue(
+    entries
+      .filter(([, inner]) => inner !== null)
+      .map(([name, inner]) => [escapeName(name), schemaValue(inner, own(properties, name) ?? others)]),
   )
+}
+
+function listValue(list: readonly unknown[], schema: Schema): Value {
+  const items = list.map((item) => schemaValue(item, itemSchema(schema) ?? {}))
+  const type = schema['x-kubernetes-list-type']
+  if (type !== 'set' && type !== 'map') return items
+  return keyedList(items, (schema['x-kubernetes-list-map-keys'] ?? []).map(escapeName))
 }
 
 /** A value of schema type `number` is always a double, even if it is integral. */
 export function schemaValue(json: unknown, schema: Schema): Value {
   if ((typeof json === 'number' || isLargeInteger(json)) && schema.type === 'number') return Number(json)
   if (isJsonString(json)) return textValue(json, schema)
-  if (Array.isArray(json)) return json.map((item) => schemaValue(item, itemSchema(schema) ?? {}))
+  if (Array.isArray(json)) return listValue(json, schema)
   return isJsonMap(json) ? mapValue(json, schema) : valueOfJson(json)
 }

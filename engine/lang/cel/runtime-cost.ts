@@ -7,7 +7,7 @@
  * Left out: the exact cost of containsIP, containsCIDR, validate and the authorizer's selectors, which is small.
  */
 import { weightOf } from './meter.ts'
-import { codePointCount, isList, isMap, isOptional, isTaggedValue, kindOf, type Value } from './values.ts'
+import { codePointCount, isKeyedList, isList, isMap, isOptional, isTaggedValue, kindOf, type Value } from './values.ts'
 
 type Measure = (args: readonly Value[]) => number
 
@@ -85,8 +85,19 @@ const visitAll: Measure = (args) => args.reduce<number>((sum, value) => sum + we
 
 const textWeight = (value: Value | undefined): number => (typeof value === 'string' ? weightOf(value) : 0)
 
+/** Finding the identity of an item turns it into text. */
+const keyedListSteps: Measure = (args) => 4 * visitAll(args)
+
 /** Comparing stops at the end of the smaller value. */
-const compareSteps = (one: Value, other: Value): number => Math.min(weightOf(one), weightOf(other))
+const compareSteps = (one: Value, other: Value): number =>
+  isKeyedList(one) && sizeOf(one) === sizeOf(other)
+    ? keyedListSteps([one, other])
+    : Math.min(weightOf(one), weightOf(other))
+
+function additionSteps([one, other]: readonly Value[]): number {
+  if (isKeyedList(one)) return keyedListSteps([one, other!])
+  return isList(one) || isText(one) ? sizeOf(one) + sizeOf(other) : 0
+}
 
 const containsSteps: Measure = ([value, list]) =>
   isList(list) ? Math.min(list.length * weightOf(value!), weightOf(list)) : textWeight(value)
@@ -117,7 +128,7 @@ const STEPS: ReadonlyMap<string, Measure> = new Map([
   ...each('optional.of optional.ofNonZeroValue ready rolledOut', () => 0),
   ...each('size', ([value]) => textWeight(value)),
   ...each('_==_ _!=_', ([one, other]) => compareSteps(one!, other!) + textWeight(one) + textWeight(other)),
-  ...each('_+_', ([one, other]) => (isList(one) || isText(one) ? sizeOf(one) + sizeOf(other) : 0)),
+  ...each('_+_', additionSteps),
   ...each('@in', containsSteps),
   ...each('reverse slice labelled', ([list]) => sizeOf(list)),
   ...each('distinct', ([list]) => sizeOf(list) * weightOf(list!)),

@@ -11,6 +11,7 @@ import {
   bytesIn,
   bytesOf,
   compareValues,
+  concatLists,
   errorValue,
   kindOf,
   lookUp,
@@ -63,7 +64,7 @@ const ARITHMETIC: FunctionTable = {
     checkDivisor(amountOf(b), 'modulus', () => uintOf(amountOf(a) % amountOf(b))),
   '_+_(string, string): string': (a: string, b: string) => a + b,
   '_+_(bytes, bytes): bytes': (a: TaggedValue, b: TaggedValue) => bytesOf([...bytesIn(a), ...bytesIn(b)]),
-  '_+_(list(A), list(A)): list(A)': (a: readonly Value[], b: readonly Value[]) => [...a, ...b],
+  '_+_(list(A), list(A)): list(A)': concatLists,
 }
 
 function ordering(left: Value, right: Value, holds: (order: number) => boolean): Value {

@@ -117,6 +117,44 @@ function mapEquals(one: ReadonlyMap<Value, Value>, other: ReadonlyMap<Value, Val
   return true
 }
 
+/** A list of x-kubernetes-list-type `map`, whose items are identified by `keyFields`, or `set`, which has none. */
+type KeyedList = readonly Value[] & { readonly keyFields: readonly string[] }
+
+export const keyedList = (items: Value[], keyFields: readonly string[]): KeyedList =>
+  Object.assign(items, { keyFields })
+
+export const isKeyedList = (value: unknown): value is KeyedList => isList(value) && 'keyFields' in value
+
+/** Equal values have the same text. */
+function identityText(value: Value): string {
+  const plain = plainKey(value)
+  if (isList(plain)) return `[${plain.map(identityText)}]`
+  if (isMap(plain)) return `{${[...plain].map(identityText).sort()}}`
+  if (isTaggedValue(plain)) return `${plain.type}(${identityText(plain.is as Value)})`
+  return typeof plain === 'string' ? JSON.stringify(plain) : String(plain)
+}
+
+const byIdentity = (items: readonly Value[], { keyFields }: KeyedList): ReadonlyMap<string, Value> =>
+  new Map(
+    items.map((item) => [
+      identityText(keyFields.length > 0 && isMap(item) ? keyFields.map((name) => item.get(name) ?? null) : item),
+      item,
+    ]),
+  )
+
+/** The left operand decides whether order matters. */
+function listEquals(one: readonly Value[], other: readonly Value[]): boolean {
+  if (one.length !== other.length) return false
+  if (one.every((item, i) => valueEquals(item, other[i]!))) return true
+  return isKeyedList(one) && mapEquals(byIdentity(one, one), byIdentity(other, one))
+}
+
+/** An item that is added to a keyed list replaces the one with its identity. */
+export function concatLists(one: readonly Value[], other: readonly Value[]): readonly Value[] {
+  const all = [...one, ...other]
+  return isKeyedList(one) ? keyedList([...byIdentity(all, one).values()], one.keyFields) : all
+}
+
 /** An integer is compared with a double as a double. */
 function compareNumbers(one: number | bigint, other: number | bigint): number {
   const [a, b] = typeof one === typeof other ? [one, other] : [Number(one), Number(other)]
@@ -153,8 +191,7 @@ export function compareValues(first: Value, second: Value): number {
 export function valueEquals(first: Value, second: Value): boolean {
   const [one, other] = [plainNumber(first), plainNumber(second)]
   if (isNumber(one) && isNumber(other)) return compareNumbers(one, other) === 0
-  if (isList(one) && isList(other))
-    return one.length === other.length && one.every((item, i) => valueEquals(item, other[i]!))
+  if (isList(one) && isList(other)) return listEquals(one, other)
   if (isMap(one) && isMap(other)) return mapEquals(one, other)
   if (isTaggedValue(one) && isTaggedValue(other))
     return one.type === other.type && valueEquals(one.is as Value, other.is as Value)
