@@ -15,7 +15,7 @@ import { checkObjectLimit } from '../object-limit.ts'
 import { isDryRun, objectOf, type RequestContext, type Stage } from '../request-context.ts'
 import { storedName } from '../resources.ts'
 import { alreadyExists, unknownError } from '../status-errors.ts'
-import { asIfStored } from '../versions.ts'
+import { asIfStored, inStoredForm } from '../versions.ts'
 import { withMetadata } from '../with-metadata.ts'
 
 function writeToStore(ctx: RequestContext, at: At): RequestContext {
@@ -77,6 +77,16 @@ export const isNoOpUpdate = (object: KubeObject, old: KubeObject): boolean =>
     equalExcept(fieldsOf(object.metadata), fieldsOf(old.metadata), 'managedFields', 'resourceVersion') &&
     sameManagedFields(object, old))
 
+/**
+ * Whether storing an unchanged custom resource again would change what is stored, because its CRD has another storage
+ * version, new defaults or fewer fields. Storage version migration relies on this.
+ */
+function isStoredFormOutdated(ctx: RequestContext, old: KubeObject): boolean {
+  const { custom } = ctx.served
+  if (!custom || (ctx.request.trusted && custom.usesConversionWebhook)) return false
+  return !equalExcept(fieldsOf(inStoredForm(ctx.resource, old)), fieldsOf(existingObjectOf(ctx)), 'metadata')
+}
+
 const hasNoFinalizers = ({ metadata }: KubeObject): boolean => (metadata.finalizers ?? []).length === 0
 
 type Namespace = KubeObject & { readonly spec?: { readonly finalizers?: readonly string[] } }
@@ -97,7 +107,10 @@ export const replace: Stage = (ctx, _server, at) => {
   const object = objectOf(ctx)
   const version = { resourceVersion: old.metadata.resourceVersion }
   if (shouldDeleteDuringUpdate(object, old)) return removeFromStore({ ...ctx, object: withMetadata(object, version) })
-  if (isNoOpUpdate(object, old)) return { ...ctx, object: old }
+  if (isNoOpUpdate(object, old)) {
+    const unchanged = { ...ctx, object: old }
+    return !isDryRun(ctx) && isStoredFormOutdated(ctx, old) ? writeToStore(unchanged, at) : unchanged
+  }
   return isDryRun(ctx) ? { ...ctx, object: asIfStored(ctx, withMetadata(object, version)) } : writeToStore(ctx, at)
 }
 
