@@ -5,11 +5,13 @@
  * Upstream: pkg/registry/<group>/<kind>/strategy.go, pkg/apis/<group>/{v1/defaults.go,validation},
  * pkg/printers/internalversion/printers.go
  */
+
 import type { Draw } from '../std/draw.ts'
 import type { Millis } from '../std/time.ts'
 import type { FieldError } from './field-error.ts'
 import type { Draft, Key, KubeObject, ResourceName } from './object.ts'
 import type { Status } from './status.ts'
+import type { CustomResourceDefinitionVersion } from './types.generated.ts'
 
 export interface UserInfo {
   readonly name: string
@@ -66,6 +68,11 @@ export interface KindStrategy<T extends KubeObject = KubeObject, Stored extends 
   readonly toStored?: (object: T) => KubeObject
   /** Converts the storage version to the requested one. */
   readonly fromStored?: (object: Stored, apiVersion: string) => KubeObject
+  /** Converts a custom resource to any version of its CRD, without pruning. Undefined if the CRD has no such version. */
+  readonly inDefinedVersion?: (
+    object: KubeObject,
+    apiVersion: string,
+  ) => { readonly object: KubeObject; readonly version: CustomResourceDefinitionVersion } | undefined
   /** Validates names. Defaults to a DNS subdomain. */
   readonly nameFormat?: (name: string) => readonly string[]
   /** Metadata is validated only if the rest is valid, and names only as path segments. */

@@ -120,3 +120,116 @@ test('a watch ends when its CRD changes', () => {
   expect(nextEvents(going, store(), 0)[0].ended).toBe(true)
   expect(send({ verb: 'get', name: 'x', version: 'v1beta1' }).code).toBe(404)
 })
+
+const AB = { a: text, b: text }
+const WITH_DEFAULT = { ...AB, c: { ...text, default: 'new' } }
+
+const version = (name: string, properties: object, flags: object = {}) => ({
+  name,
+  served: true,
+  storage: false,
+  schema: schemaWith(properties),
+  ...flags,
+})
+
+const STORAGE = { storage: true }
+
+/** A client whose CRD gets new versions over time. */
+function evolvingClient(...first: readonly object[]) {
+  const { ask: send, store } = client()
+  const patchCrd = (body: object, subresource?: string) => {
+    const { code } = send({
+      verb: 'patch',
+      patchType: 'merge',
+      resource: RESOURCE,
+      name: 'things.example.com',
+      subresource,
+      body,
+    })
+    expect(code).toBe(200)
+  }
+  const define = (...versions: readonly object[]) => patchCrd({ spec: { versions } })
+  const apply = (version: string, fieldManager: string, spec: object) =>
+    send({
+      verb: 'patch',
+      patchType: 'apply',
+      name: 'x',
+      version,
+      options: { fieldManager },
+      body: thing('x', spec, version),
+    })
+  const patch = (version: string, body: object, dryRun = false) =>
+    send({ verb: 'patch', patchType: 'merge', name: 'x', version, body, options: { dryRun } })
+  const emptyPatchWrites = (version: string, dryRun = false) => {
+    const { revision } = store()
+    expect(patch(version, {}, dryRun).code).toBe(200)
+    return store().revision !== revision
+  }
+  define(...first)
+  return { define, patchCrd, apply, patch, emptyPatchWrites }
+}
+
+test.each([
+  ['another storage version', [version('v1', AB), version('v2', AB, STORAGE)]],
+  ['a new default', [version('v1', WITH_DEFAULT, STORAGE)]],
+])('after a CRD gets %s, a write without changes stores the object once', (_, versions) => {
+  const { define, apply, emptyPatchWrites } = evolvingClient(version('v1', AB, STORAGE))
+  apply('v1', 'one', { a: '1' })
+  expect(emptyPatchWrites('v1')).toBe(false)
+  define(...versions)
+  expect([emptyPatchWrites('v1', true), emptyPatchWrites('v1'), emptyPatchWrites('v1')]).toEqual([false, true, false])
+})
+
+test.each([true, false])('apply fails if the object does not fit the version of an entry (served: %s)', (served) => {
+  const { define, apply, patch } = evolvingClient(version('v1', AB, STORAGE))
+  apply('v1', 'one', { a: '1' })
+  define(version('v1', AB, { served }), version('v2', AB, STORAGE))
+  patch('v2', { spec: { b: '1' } })
+  expect(apply('v2', 'two', { a: '2' }).body).toMatchObject({
+    code: 409,
+    message: expect.stringContaining('"one": .spec.a'),
+  })
+  define(version('v1', AB, { served }), version('v2', WITH_DEFAULT, STORAGE))
+  expect(apply('v2', 'one', { a: '1' }).body).toMatchObject({
+    code: 500,
+    message: '.spec.c: field not declared in schema',
+  })
+})
+
+test('apply cannot add a field that the version of an entry lacks', () => {
+  const { apply } = evolvingClient(version('v1', AB, STORAGE), version('v2', { ...AB, c: text }))
+  apply('v1', 'one', { a: '1' })
+  expect(['one', 'two'].map((manager) => apply('v2', manager, { c: '1' }).body)).toMatchObject([
+    {
+      message:
+        'failed to prune fields: failed to convert merged object to last applied version: .spec.c: field not declared in schema',
+    },
+    { message: 'failed to convert new object: .spec.c: field not declared in schema' },
+  ])
+})
+
+test('apply fails while an entry names a version that the CRD has lost', () => {
+  const { define, patchCrd, apply, patch } = evolvingClient(version('v1', AB, STORAGE))
+  apply('v1', 'one', { a: '1' })
+  define(version('v1', AB), version('v2', AB, STORAGE))
+  patch('v2', {})
+  patchCrd({ status: { storedVersions: ['v2'] } }, 'status')
+  define(version('v2', AB, STORAGE))
+  expect(apply('v2', 'one', { a: '2' }).body).toMatchObject({
+    message: 'request to convert CR to an invalid group/version: example.com/v1',
+  })
+})
+
+test('the owner of a part of a map that becomes atomic owns all of it', () => {
+  const map = { type: 'object', properties: AB }
+  const { define, apply } = evolvingClient(version('v1', { map }, STORAGE))
+  apply('v1', 'one', { map: { a: '1' } })
+  define(version('v1', { map: { ...map, 'x-kubernetes-map-type': 'atomic' } }, STORAGE))
+  expect(apply('v1', 'two', { map: { b: '1' } }).body).toMatchObject({
+    code: 409,
+    message: expect.stringMatching(/"one": .spec.map$/),
+  })
+  expect(apply('v1', 'one', { map: { z: '1' } }).body).toMatchObject({
+    message: expect.stringContaining('.spec.map.z: field not declared'),
+  })
+})

@@ -1,55 +1,77 @@
 /**
  * Field ownership across API versions. A write is compared in each other manager's version to find the fields that
- * manager loses. Entries for unserved versions are dropped. If the object has fields unknown to one of the versions,
- * all ownership is dropped, as upstream does.
+ * manager loses. If a custom resource does not fit one of those versions, an apply fails and an update drops all
+ * ownership, as upstream does.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/versionconverter.go
  */
 
-import { changedSet, removedSet } from '../api/apply/compare.ts'
+import { typeErrorOf } from '../api/apply/check-typed.ts'
 import { difference } from '../api/apply/field-set.ts'
 import { type Entries, setOfEntry, withSet } from '../api/apply/managed-fields.ts'
-import { hasUnknownFields as hasStrangeFields } from '../api/custom/custom-resources.ts'
-import type { KubeObject, ManagedFieldsEntry } from '../api/object.ts'
+import { isMap, type Json } from '../api/apply/shape.ts'
+import { type Converter, changesByVersion, isConversionFailure } from '../api/apply/versions.ts'
+import { shapeOf as customShapeOf, ownedShapeOf } from '../api/custom/custom-resources.ts'
+import type { KubeObject } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
+import { zeroValueOf } from '../api/zero-value.ts'
 import type { RequestContext } from './request-context.ts'
-import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
-import { asServed, withAllFields } from './versions.ts'
+import { apiVersionOf, type Resource, shapeOf, wholeShapeOf } from './resources.ts'
+import { asServed, inStoredForm } from './versions.ts'
 
-const versionOf = ({ versions }: Resource, { apiVersion }: ManagedFieldsEntry): ServedKind | undefined =>
+const versionOf = ({ versions }: Resource, apiVersion: string | undefined): ServedKind | undefined =>
   versions.find((served) => apiVersionOf(served) === apiVersion)
 
-function inVersion(resource: Resource, served: ServedKind, object: KubeObject): KubeObject {
-  const { toStored } = resource.strategy
-  return asServed(resource, served, toStored ? toStored(object) : object)
+/** Pruning leaves null in place of an empty struct. */
+function withoutNulls(value: Json): Json {
+  if (!isMap(value)) return value
+  const fields = Object.entries(value).filter(([, inner]) => inner !== null)
+  return Object.fromEntries(fields.map(([name, inner]) => [name, withoutNulls(inner)]))
 }
 
-function afterWrite(
-  { resource, old, object }: RequestContext,
-  entry: ManagedFieldsEntry,
-): ManagedFieldsEntry | undefined {
-  const served = versionOf(resource, entry)
-  if (!served) return undefined
-  const [before, after] = [old!, object!].map((one) => withAllFields(inVersion(resource, served, one)))
-  const shape = shapeOf(served)
-  const remaining = difference(setOfEntry(entry), changedSet(before, after, shape))
-  return withSet(entry, difference(remaining, removedSet(before, after, shape)))
+function convertBuiltIn(resource: Resource, object: KubeObject, from: ServedKind, to: ServedKind): KubeObject {
+  const complete = { ...zeroValueOf(from.type), ...(withoutNulls(object) as KubeObject) }
+  return asServed(resource, to, inStoredForm(resource, complete))
 }
 
-function hasUnknownFields({ resource, old, object }: RequestContext, entry: ManagedFieldsEntry): boolean {
-  const kind = versionOf(resource, entry)?.custom
-  if (!kind) return false
-  return [old!, object!].some((one) => hasStrangeFields(kind, one))
+/** A custom resource is converted without pruning or defaulting, also to versions that are not served. */
+export function converterOf({ resource, served }: RequestContext): Converter {
+  const requested = apiVersionOf(served)
+  return (value, apiVersion) => {
+    const object = value as KubeObject
+    const current = object.apiVersion || requested
+    const target = versionOf(resource, apiVersion)
+    if (target && (current === apiVersion || !target.custom)) {
+      const from = versionOf(resource, current) ?? served
+      const converted = from === target ? value : convertBuiltIn(resource, object, from, target)
+      return { value: converted, shape: wholeShapeOf(target), ownedShape: shapeOf(target) }
+    }
+    const found = resource.strategy.inDefinedVersion?.(object, apiVersion)
+    if (!found) return { notConverted: `request to convert CR to an invalid group/version: ${apiVersion}` }
+    const shape = customShapeOf(found.version)
+    const error = typeErrorOf(found.object, shape)
+    return error ? { notConverted: error } : { value: found.object, shape, ownedShape: ownedShapeOf(found.version) }
+  }
 }
 
-/** Removes the fields that this write changed from managers that use other versions. */
+/** Drops the entries of versions that a built-in resource does not have. */
+export function dropUnknownVersions({ resource, served }: RequestContext, entries: Entries): Entries {
+  const isKnown = ({ apiVersion }: Entries[number]) => versionOf(resource, apiVersion) !== undefined
+  return served.custom || entries.every(isKnown) ? entries : entries.filter(isKnown)
+}
+
+/** Removes the fields that an update changed from managers that use other versions. Undefined if conversion fails. */
 export function updateOtherVersionManagers(ctx: RequestContext, entries: Entries): Entries | undefined {
   const own = apiVersionOf(ctx.served)
   if (entries.every(({ apiVersion }) => apiVersion === own)) return entries
-  if (entries.some((entry) => hasUnknownFields(ctx, entry))) return undefined
-  return entries.flatMap((entry) => (entry.apiVersion === own ? [entry] : (afterWrite(ctx, entry) ?? [])))
+  const known = dropUnknownVersions(ctx, entries)
+  const others = known.map(({ apiVersion = '' }) => apiVersion).filter((apiVersion) => apiVersion !== own)
+  const changes = changesByVersion(others, { old: ctx.old, now: ctx.object, ignored: undefined }, converterOf(ctx))
+  if (isConversionFailure(changes)) return undefined
+  return known.flatMap((entry) => {
+    const { changed, removed } = changes.get(entry.apiVersion ?? '') ?? {}
+    return changed || removed
+      ? (withSet(entry, difference(difference(setOfEntry(entry), changed), removed)) ?? [])
+      : entry
+  })
 }
-
-/** Drops entries whose version is not served. */
-export const dropUnservedVersions = ({ resource }: RequestContext, entries: Entries): Entries =>
-  entries.every((entry) => versionOf(resource, entry)) ? entries : entries.filter((entry) => versionOf(resource, entry))

@@ -7,7 +7,7 @@
 import { goQuote } from '../../std/go-text.ts'
 import type { ManagedFieldsEntry } from '../object.ts'
 import { failure, type Status } from '../status.ts'
-import { changedSet, configuredSet, removedSet } from './compare.ts'
+import { configuredSet } from './compare.ts'
 import { difference, type FieldSet, intersection, pathsOf, union, withoutSubtrees } from './field-set.ts'
 import {
   type Entries,
@@ -20,6 +20,14 @@ import {
 } from './managed-fields.ts'
 import { mergeConfiguration, pruneReleasedFields } from './merge.ts'
 import { type Json, SERVER_FIELDS, type Shape } from './shape.ts'
+import {
+  type Changes,
+  type ConversionFailure,
+  type Converter,
+  changesByVersion,
+  isConversionFailure,
+  reconcileWithSchema,
+} from './versions.ts'
 
 export interface Configuration {
   readonly live: Json
@@ -29,6 +37,7 @@ export interface Configuration {
   readonly ownedShape: Shape
   /** Paths that this subresource cannot write. */
   readonly ignored: FieldSet
+  readonly convert: Converter
 }
 
 interface Conflict {
@@ -69,42 +78,78 @@ function conflictStatus(found: readonly Conflict[]): Status {
   return failure(409, 'Conflict', conflictText(conflicts, causes.length), { causes })
 }
 
+/** Entries with the paths that they have in the current schema. The live object must fit each entry's version. */
+function reconciled(entries: Entries, { live, convert }: Configuration): Entries | ConversionFailure {
+  const result: ManagedFieldsEntry[] = []
+  for (const entry of entries) {
+    const typed = convert(live, entry.apiVersion ?? '')
+    if (isConversionFailure(typed)) return typed
+    result.push(withSet(entry, reconcileWithSchema(setOfEntry(entry), typed.shape)) ?? entry)
+  }
+  return result
+}
+
+/** The merged object, without the fields that the applier has released. */
+function mergedValue(
+  entries: Entries,
+  applier: Manager,
+  configured: FieldSet,
+  { live, config, shape, convert }: Configuration,
+): { readonly value: Json } | ConversionFailure {
+  const merged = mergeConfiguration(live, config, shape)
+  const own = entries.find((entry) => isSameManager(entry, applier))
+  const set = own && setOfEntry(own)
+  if (!set) return { value: merged }
+  const owned = new Map([[applier.apiVersion, configured]])
+  for (const entry of entries) {
+    const { apiVersion = '' } = entry
+    if (entry !== own) owned.set(apiVersion, union(owned.get(apiVersion), setOfEntry(entry)))
+  }
+  const pruned = pruneReleasedFields(merged, { set, apiVersion: own.apiVersion ?? '' }, owned, convert)
+  const result = isConversionFailure(pruned) ? pruned : convert(pruned.value, applier.apiVersion)
+  return isConversionFailure(result) ? { notConverted: `failed to prune fields: ${result.notConverted}` } : result
+}
+
 /** The merged value and the ownership changes of an apply. */
 interface Outcome {
   readonly value: Json
   readonly set: FieldSet
-  readonly changed: FieldSet
-  readonly removed: FieldSet
-  readonly conflicts: readonly Conflict[]
+  readonly own: ManagedFieldsEntry | undefined
+  /** Each other manager, with the changes in the paths of its version. */
+  readonly others: readonly (Changes & { readonly entry: ManagedFieldsEntry })[]
+  readonly hasChanges: boolean
 }
 
-function computeOutcome(entries: Entries, applier: Manager, configuration: Configuration): Outcome {
-  const { live, config, shape, ownedShape, ignored } = configuration
+function computeOutcome(stored: Entries, applier: Manager, configuration: Configuration): Outcome | ConversionFailure {
+  const { live, config, shape, ignored, convert } = configuration
+  const entries = reconciled(stored, configuration)
+  if (isConversionFailure(entries)) return entries
   const configured = withoutSubtrees(configuredSet(config, shape), ignored)
-  const set = difference(configured, SERVER_FIELDS)
+  const merged = mergedValue(entries, applier, configured, configuration)
+  if (isConversionFailure(merged)) return merged
   const own = entries.find((entry) => isSameManager(entry, applier))
   const others = entries.filter((entry) => entry !== own)
-  const owned = others.reduce<FieldSet>((all, entry) => union(all, setOfEntry(entry)), configured)
-  const value = pruneReleasedFields(mergeConfiguration(live, config, shape), shape, own && setOfEntry(own), owned)
-  const changed = withoutSubtrees(changedSet(live, value, ownedShape), ignored)
-  const removed = withoutSubtrees(removedSet(live, value, ownedShape), ignored)
-  const conflicts = others.flatMap((entry) => {
-    const both = intersection(setOfEntry(entry), changed)
-    return both ? [{ entry, set: both }] : []
-  })
-  return { value, set, changed, removed, conflicts }
+  const apiVersions = [applier, ...others].map(({ apiVersion = '' }) => apiVersion)
+  const changes = changesByVersion(apiVersions, { old: live, now: merged.value, ignored }, convert)
+  if (isConversionFailure(changes)) return changes
+  const { changed, removed } = changes.get(applier.apiVersion)!
+  return {
+    value: merged.value,
+    set: difference(configured, SERVER_FIELDS),
+    own,
+    others: others.map((entry) => ({ entry, ...changes.get(entry.apiVersion ?? '')! })),
+    hasChanges: changed !== undefined || removed !== undefined,
+  }
 }
 
 /** Removes changed fields from other managers and records the applier's set. */
-function entriesAfter(entries: Entries, applier: Manager, { set, changed, removed }: Outcome, time: string): Entries {
-  const own = entries.find((entry) => isSameManager(entry, applier))
-  const others = entries
-    .filter((entry) => entry !== own)
-    .map((entry) => withSet(entry, difference(difference(setOfEntry(entry), changed), removed)))
-    .filter((entry) => entry !== undefined)
-  if (!set) return inStoredOrder(others)
-  const applierEntry = newEntry(applier, set, changed || removed || entries.length === 0 ? time : own?.time)
-  return inStoredOrder([...others, applierEntry])
+function entriesAfter(applier: Manager, { set, own, others, hasChanges }: Outcome, time: string): Entries {
+  const remaining = others.flatMap(
+    ({ entry, changed, removed }) => withSet(entry, difference(difference(setOfEntry(entry), changed), removed)) ?? [],
+  )
+  if (!set) return inStoredOrder(remaining)
+  const isFirst = !own && others.length === 0
+  return inStoredOrder([...remaining, newEntry(applier, set, hasChanges || isFirst ? time : own?.time)])
 }
 
 export interface Applied {
@@ -121,10 +166,11 @@ export function apply(
   { force, allowed }: { readonly force: boolean; readonly allowed?: FieldSet },
 ): Applied | Status {
   const found = computeOutcome(entries, applier, configuration)
-  const remaining = found.conflicts.flatMap(({ entry, set }) => {
-    const rest = difference(set, allowed)
-    return rest ? [{ entry, set: rest }] : []
+  if (isConversionFailure(found)) return failure(500, '', found.notConverted)
+  const conflicts = found.others.flatMap(({ entry, changed }) => {
+    const set = difference(intersection(setOfEntry(entry), changed), allowed)
+    return set ? [{ entry, set }] : []
   })
-  if (!force && remaining.length > 0) return conflictStatus(remaining)
-  return { value: found.value, entries: entriesAfter(entries, applier, found, time) }
+  if (!force && conflicts.length > 0) return conflictStatus(conflicts)
+  return { value: found.value, entries: entriesAfter(applier, found, time) }
 }

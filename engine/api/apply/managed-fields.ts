@@ -9,6 +9,7 @@ import type { FieldsV1, ManagedFieldsEntry } from '../object.ts'
 import { changedSet, removedSet } from './compare.ts'
 import { difference, type FieldSet, union, withoutSubtrees } from './field-set.ts'
 import type { Json, Shape } from './shape.ts'
+import type { Changes } from './versions.ts'
 
 /** The identity of a field manager. */
 export interface Manager {
@@ -105,11 +106,6 @@ export function capUpdateManagers(entries: Entries): Entries {
     ancient.set(version, { ...entry, manager: ANCIENT, ...(set && { fieldsV1: set }) })
   }
   return inStoredOrder([...entries.filter((entry) => !oldest.includes(entry)), ...ancient.values()])
-}
-
-interface Changes {
-  readonly changed: FieldSet
-  readonly removed: FieldSet
 }
 
 /**

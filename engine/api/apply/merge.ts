@@ -2,7 +2,6 @@
  * Merges an apply configuration into the live value and prunes fields that its manager no longer specifies.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/{typed,merge}
- * Left out: converting another API version's paths before pruning.
  */
 import { own, setOwn } from '../../std/own.ts'
 import { configuredSet } from './compare.ts'
@@ -17,6 +16,7 @@ import {
   type Shape,
   valueElement,
 } from './shape.ts'
+import { type ConversionFailure, type Converter, isConversionFailure, type Typed } from './versions.ts'
 
 type List = readonly Json[]
 
@@ -120,15 +120,51 @@ export function withNamedFields(set: FieldSet, shape: Shape | undefined): FieldS
   return setFrom(entries)
 }
 
-/** Removes fields that were in the manager's last configuration and that no manager owns any more. */
-export function pruneReleasedFields(value: Json, shape: Shape, last: FieldSet, ownedByAnyone: FieldSet): Json {
-  if (!last) return value
-  const named = (set: FieldSet) => withNamedFields(set, shape)
-  const whole = named(configuredSet(value, shape))
-  const previous = named(last)
-  const bare = withoutPaths(value, previous, shape)
-  const keep = union(named(configuredSet(bare, shape)), named(ownedByAnyone))
-  const owned = withoutPaths(value, difference(whole, keep), shape)
-  const dropped = difference(whole, named(configuredSet(owned, shape)))
-  return withoutPaths(value, intersection(dropped, previous), shape)
+const namedPathsOf = ({ value, shape }: Typed): FieldSet => withNamedFields(configuredSet(value, shape), shape)
+
+/** Starting from `pruned`, restores the fields that some manager owns. Each version has its own paths. */
+function addBackOwnedFields(
+  merged: Json,
+  pruned: Json,
+  owned: ReadonlyMap<string, FieldSet>,
+  convert: Converter,
+): Pick<Typed, 'value'> | ConversionFailure {
+  let value = pruned
+  for (const [apiVersion, set] of owned) {
+    const failure = (what: string, { notConverted }: ConversionFailure) => ({
+      notConverted: `failed add back owned items: failed to convert ${what} object at version ${apiVersion}: ${notConverted}`,
+    })
+    const whole = convert(merged, apiVersion)
+    if (isConversionFailure(whole)) return failure('merged', whole)
+    const rest = convert(value, apiVersion)
+    if (isConversionFailure(rest)) return failure('pruned', rest)
+    const keep = union(namedPathsOf(rest), withNamedFields(set, whole.shape))
+    value = withoutPaths(whole.value, difference(namedPathsOf(whole), keep), whole.shape)
+  }
+  return { value }
+}
+
+/**
+ * Removes fields that were in the manager's last configuration and that no manager owns any more. `owned` has the paths
+ * of all managers by API version. The result has the version of the last configuration.
+ */
+export function pruneReleasedFields(
+  merged: Json,
+  last: { readonly set: FieldSet; readonly apiVersion: string },
+  owned: ReadonlyMap<string, FieldSet>,
+  convert: Converter,
+): Pick<Typed, 'value'> | ConversionFailure {
+  const whole = convert(merged, last.apiVersion)
+  if (isConversionFailure(whole))
+    return { notConverted: `failed to convert merged object to last applied version: ${whole.notConverted}` }
+  const { value, shape } = whole
+  const previous = withNamedFields(last.set, shape)
+  const lastVersionFirst = new Map(
+    [...owned].sort(([a], [b]) => Number(b === last.apiVersion) - Number(a === last.apiVersion)),
+  )
+  const restored = addBackOwnedFields(merged, withoutPaths(value, previous, shape), lastVersionFirst, convert)
+  const kept = isConversionFailure(restored) ? restored : convert(restored.value, last.apiVersion)
+  if (isConversionFailure(kept)) return kept
+  const dropped = difference(namedPathsOf(whole), namedPathsOf(kept))
+  return { value: withoutPaths(value, intersection(dropped, previous), shape) }
 }

@@ -7,12 +7,10 @@
 import { memoize } from '../../std/cache.ts'
 import { ownedParts, type Shape } from '../apply/shape.ts'
 import type { AnyStrategy } from '../kind.ts'
-import type { KubeObject } from '../object.ts'
-import type { CustomKind, ServedKind, Subresource } from '../schema.ts'
+import type { ServedKind, Subresource } from '../schema.ts'
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../types.generated.ts'
 import { schemaOf } from './coerce.ts'
 import { hasCondition } from './conditions.ts'
-import { pruneUnknownFields } from './prune.ts'
 import { customShape } from './shape.ts'
 import { customStrategy } from './strategy.ts'
 import { byPreference } from './versions.ts'
@@ -125,9 +123,9 @@ const byGroupAndPriority = (a: ServedKind, b: ServedKind): number =>
 export const discovered = (definitions: readonly CustomResourceDefinition[]): readonly ServedKind[] =>
   definitions.flatMap((definition) => crdInfoOf(definition).discoverableKinds).sort(byGroupAndPriority)
 
-export const shapeOf = memoize((kind: CustomKind): Shape => customShape(schemaOf(kind)))
+export const shapeOf = memoize((kind: CustomResourceDefinitionVersion): Shape => customShape(schemaOf(kind)))
 
-export const ownedShapeOf = memoize((kind: CustomKind): Shape => ownedParts(shapeOf(kind)))
+export const ownedShapeOf = memoize((kind: CustomResourceDefinitionVersion): Shape => ownedParts(shapeOf(kind)))
 
 /** The deprecation warning for a version. */
 export function versionWarnings(
@@ -139,14 +137,6 @@ export function versionWarnings(
   const newer = others.find((one) => !one.custom?.deprecated && byPreference(one.version, version) < 0)
   const instead = newer ? `; use ${group}/${newer.version} ${kind}` : ''
   return [`${group}/${version} ${kind} is deprecated${instead}`]
-}
-
-export function hasUnknownFields(kind: CustomKind, object: KubeObject): boolean {
-  let hasUnknown = false
-  pruneUnknownFields({ ...object }, schemaOf(kind), () => {
-    hasUnknown = true
-  })
-  return hasUnknown
 }
 
 export { readCustom } from './coerce.ts'

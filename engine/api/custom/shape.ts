@@ -55,14 +55,18 @@ function othersShape(
   return others ? UNTYPED : undefined
 }
 
-function mapShape(schema: Schema, preservesUnknown: boolean): Shape {
-  if (schema['x-kubernetes-map-type'] === 'atomic') return { is: 'leaf', of: 'map' }
+function granularShape(schema: Schema, preservesUnknown: boolean): Shape {
   const others = othersShape(schema, preservesUnknown)
   const fields = Object.entries(schema.properties ?? {}).map(
     ([name, field]) => [name, shapeOf(field, preservesUnknown)] as const,
   )
   if (fields.length === 0 && others) return { is: 'map', item: others }
   return { is: 'struct', fields: new Map(fields), ...(others && { others }) }
+}
+
+function mapShape(schema: Schema, preservesUnknown: boolean): Shape {
+  const granular = granularShape(schema, preservesUnknown)
+  return schema['x-kubernetes-map-type'] === 'atomic' ? { is: 'leaf', of: 'map', inside: () => granular } : granular
 }
 
 /** preserve-unknown-fields is inherited by all descendants. */

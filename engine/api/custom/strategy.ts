@@ -42,7 +42,7 @@ export function conversionHooks(
   { spec }: CustomResourceDefinition,
   served: ServedKind,
   inVersion: Convert = renameVersion,
-): Pick<AnyStrategy, 'toStored' | 'fromStored'> {
+): Pick<AnyStrategy, 'toStored' | 'fromStored' | 'inDefinedVersion'> {
   const schemas = new Map(spec.versions.map((version) => [`${spec.group}/${version.name}`, schemaOf(version)]))
   const converted = (object: JsonMap, apiVersion: string) =>
     (object.apiVersion === apiVersion
@@ -53,6 +53,11 @@ export function conversionHooks(
     toStored: (object) => converted(object, stored),
     fromStored: (object, apiVersion) =>
       converted(coerceToSchema(object, schemas.get(object.apiVersion) ?? {}), apiVersion),
+    inDefinedVersion: (object, apiVersion) => {
+      const version = spec.versions.find(({ name }) => `${spec.group}/${name}` === apiVersion)
+      if (!version || object.apiVersion === apiVersion) return version && { object, version }
+      return { object: inVersion(object as Custom, apiVersion) as Custom, version }
+    },
   }
 }
 

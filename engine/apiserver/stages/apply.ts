@@ -16,7 +16,7 @@ import { zeroValueOf } from '../../api/zero-value.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import { parsePlainJson } from '../../std/json.ts'
 import { timestamp } from '../../std/time.ts'
-import { dropUnservedVersions, updateOtherVersionManagers } from '../managed-fields-versions.ts'
+import { converterOf, dropUnknownVersions } from '../managed-fields-versions.ts'
 import { type RequestContext, type Stage, withWarnings } from '../request-context.ts'
 import { apiVersionOf, shapeOf, wholeShapeOf } from '../resources.ts'
 import { badRequest, conflict, notFound, unknownError } from '../status-errors.ts'
@@ -55,7 +55,7 @@ const BEFORE_FIRST_APPLY = 'before-first-apply'
 function entriesOf(ctx: RequestContext, configuration: Configuration, time: string): Entries {
   const { old, served } = ctx
   const entries = old?.metadata.managedFields ?? []
-  if (!old || entries.length > 0) return dropUnservedVersions(ctx, entries)
+  if (!old || entries.length > 0) return dropUnknownVersions(ctx, entries)
   const manager = { manager: BEFORE_FIRST_APPLY, operation: 'Update', apiVersion: apiVersionOf(served) } as const
   const versions = { old: zeroValueOf(served.type), now: old, shape: configuration.ownedShape }
   return managedAfterUpdate([], versions, manager, time, undefined)
@@ -104,6 +104,7 @@ function configurationOf(ctx: RequestContext, config: Draft): Configuration {
     shape: wholeShapeOf(served),
     ownedShape: shapeOf(served),
     ignored: ignoredFields(resource, request.subresource),
+    convert: converterOf(ctx),
   }
 }
 
@@ -150,7 +151,5 @@ export const apply: Stage = (ctx, _server, at) => {
   const value = withAnnotation(ctx, result.value as KubeObject, config)
   const { uid } = metadataOf(config)
   if (uid && !ctx.old) return uidMismatch(ctx, text(uid))
-  const crossVersion = ctx.old && updateOtherVersionManagers({ ...ctx, object: value }, result.entries)
-  const owners = crossVersion ?? result.entries
-  return { ...withWarnings(ctx, strictErrors), body: value, owners }
+  return { ...withWarnings(ctx, strictErrors), body: value, owners: result.entries }
 }
