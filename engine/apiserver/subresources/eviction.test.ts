@@ -79,6 +79,10 @@ test.each([
   expect(pod().metadata.deletionTimestamp).toBeUndefined()
 })
 
+test('an Eviction must name its Pod', () => {
+  expect(withBudget(SPARE).evict({ metadata: {} }).code).toBe(400)
+})
+
 test('a dry run changes neither the budget nor the Pod', () => {
   const { evict, budget, pod, before } = withBudget(SPARE)
   expect(evict({ deleteOptions: { dryRun: ['All'] } }).code).toBe(201)

@@ -72,11 +72,10 @@ const checkBudgets: Stage = (ctx, _server, at) => {
 const multipleBudgetsError = (): Status =>
   failure(500, '', 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.')
 
-const checkName: Stage = (ctx) => {
-  const urlName = ctx.request.name ?? ''
-  const name = bodyOf<Eviction>(ctx).metadata?.name || urlName
-  return name === urlName ? ctx : badRequest('name in URL does not match name in Eviction object')
-}
+const checkName: Stage = (ctx) =>
+  bodyOf<Eviction>(ctx).metadata?.name === ctx.request.name
+    ? ctx
+    : badRequest('name in URL does not match name in Eviction object')
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
 
