@@ -9,6 +9,7 @@ import type { KubeObject } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'
 import type { APIService, Node, Pod, Service } from '../api/types.generated.ts'
 import type { HttpRequest } from '../apiserver/http/message.ts'
+import { isIdentityHeader } from '../apiserver/http/proxy-request.ts'
 import { parseUrl } from '../apiserver/http/url.ts'
 import type { User } from '../apiserver/request.ts'
 import type { AggregatedRequest, AggregatedResponse } from '../apiserver/server.ts'
@@ -30,6 +31,8 @@ import { machineOf, storeOf, type World } from './world.ts'
 const HTTPS_PORT = 443
 
 const UNAVAILABLE: AggregatedResponse = { code: 503, body: 'service unavailable\n' }
+
+const NO_EXTERNAL_NAME = 'kubefold does not model an extension API server behind an ExternalName Service'
 
 /** The availability controller connects to the backend itself, so it sees the network's error. */
 const AVAILABILITY_CHECKER = 'system:apiserver'
@@ -77,7 +80,9 @@ function parseJsonOrText(text: string): unknown {
 }
 
 const headerPairs = (headers: HttpRequest['headers']) =>
-  Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => [name, text] as const))
+  Object.entries(headers)
+    .filter(([name]) => !isIdentityHeader(name))
+    .flatMap(([name, value]) => [value].flat().map((text) => [name, text] as const))
 
 /** The front-proxy headers that pass the authenticated user to the extension API server. */
 const remoteUserHeaders = ({ name, groups }: User) => [
@@ -96,6 +101,8 @@ export function proxyToApiService(
 ): AggregatedResponse {
   const service = serviceOf(world, api)
   const port = api.spec!.service!.port ?? HTTPS_PORT
+  if (service?.spec?.type === 'ExternalName')
+    return { code: user.name === AVAILABILITY_CHECKER ? 0 : UNAVAILABLE.code, body: NO_EXTERNAL_NAME }
   if (!service?.spec?.ports?.some((one) => one.port === port)) return UNAVAILABLE
   const to = dialService(world, service, port)
   if ('error' in to)

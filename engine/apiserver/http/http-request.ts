@@ -12,6 +12,7 @@ import { isExactNumber } from '../../std/exact-number.ts'
 import { parseJson, withPlainNumbers } from '../../std/json.ts'
 import { own } from '../../std/own.ts'
 import { duplicateKeyErrors } from '../../std/yaml.ts'
+import { portsIn } from '../admission/policies/connect-options.ts'
 import type { Options, PatchType, Request, User, Verb } from '../request.ts'
 import { badRequest, unsupportedMediaType } from '../status-errors.ts'
 import { type ReadBody, readBody, readYaml, validateBodySize, validateBodyType } from './body.ts'
@@ -199,10 +200,24 @@ function readPart(query: Query, verb: Verb): RequestFields {
   return resourceVersion ? { options: { resourceVersion } } : {}
 }
 
+const CONNECT_SUBRESOURCES: readonly string[] = ['exec', 'attach', 'portforward', 'proxy']
+
+function validateConnectQuery(query: Query, subresource: string): Status | undefined {
+  if (query.has('dryRun')) return badRequest('dryRun is not supported')
+  const ports = subresource === 'portforward' ? portsIn(parametersOf(query)) : []
+  const port = ports.find((text) => !/^\d+$/.test(text) || Number(text) > 65_535)
+  if (port === undefined) return undefined
+  const problem = /^\d+$/.test(port) ? 'value out of range' : 'invalid syntax'
+  return badRequest(`cannot convert to []int32: strconv.ParseUint: parsing ${JSON.stringify(port)}: ${problem}`)
+}
+
 function partFor(http: HttpRequest, url: Url, verb: Verb, route: Route): RequestFields {
+  const { subresource = '' } = route
+  const connectError = CONNECT_SUBRESOURCES.includes(subresource) && validateConnectQuery(url.query, subresource)
+  if (connectError) return { unreadable: connectError }
   if (route.subresource === 'proxy') {
     const unreadable = validateBodySize(http.body)
-    return unreadable ? { unreadable } : parseProxyRequest(http, route)
+    return unreadable ? { unreadable } : { body: parseProxyRequest(http, route) }
   }
   const logError = route.subresource === 'log' && validateLogQuery(url.query)
   if (logError) return { unreadable: logError }

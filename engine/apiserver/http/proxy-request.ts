@@ -3,11 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/net/port_split.go
  */
-import type { Status } from '../../api/status.ts'
-import { badRequest } from '../status-errors.ts'
 import type { ProxiedRequest } from '../subresources/proxy.ts'
 import type { HttpRequest } from './message.ts'
 import type { Route } from './route.ts'
+import { parseUrl } from './url.ts'
 
 /** `name`, `name:port` or `scheme:name:port`. */
 function splitName(text: string): readonly [scheme: string, name: string, port: string] | undefined {
@@ -18,31 +17,20 @@ function splitName(text: string): readonly [scheme: string, name: string, port: 
 
 const PROXY_PATH = /^[^?]*?\/(?:pods|services|nodes)\/[^/?]+\/proxy(.*)$/s
 
-/** Headers that are not forwarded. */
-const STRIPPED_HEADERS = ['authorization', 'accept-encoding', 'connection', 'content-length']
+/** The API server consumes these headers. A backend must neither learn a client's credentials nor be told who it is. */
+export const isIdentityHeader = (name: string): boolean => /^(authorization$|impersonate-|x-remote-)/.test(name)
+
+const TRANSPORT_HEADERS = ['accept-encoding', 'connection', 'content-length']
 
 const forwardedHeaders = ({ headers }: HttpRequest): ProxiedRequest['headers'] =>
   Object.entries(headers)
-    .filter(([name]) => !STRIPPED_HEADERS.includes(name))
+    .filter(([name]) => !isIdentityHeader(name) && !TRANSPORT_HEADERS.includes(name))
     .map(([name, value]) => [name.replace(/\b[a-z]/g, (char) => char.toUpperCase()), [value].flat().join(', ')])
 
-export type ProxyFields =
-  | { readonly name: string; readonly body: Record<string, unknown> }
-  | { readonly unreadable: Status }
-
-export function parseProxyRequest(http: HttpRequest, { name = '', served }: Route): ProxyFields {
-  const parts = splitName(name)
-  if (!parts) return { unreadable: badRequest(`invalid ${served.kind.toLowerCase()} request "${name}"`) }
-  const [scheme, bare, port] = parts
+export function parseProxyRequest(http: HttpRequest, route: Route): ProxiedRequest {
+  const [scheme, name, port] = splitName(route.name ?? '') ?? ['', '', '']
   const { method, path: asked, body } = http
-  const request: ProxiedRequest = {
-    scheme,
-    port,
-    path: PROXY_PATH.exec(asked)?.[1] ?? '',
-    asked,
-    method,
-    headers: forwardedHeaders(http),
-    body,
-  }
-  return { name: bare, body: request }
+  const path = PROXY_PATH.exec(asked)?.[1] ?? ''
+  const subpath = PROXY_PATH.exec(parseUrl(asked)!.path)?.[1] ?? ''
+  return { name, scheme, port, path, subpath, asked, method, headers: forwardedHeaders(http), body }
 }

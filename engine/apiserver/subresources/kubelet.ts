@@ -17,11 +17,11 @@ import type { Verb } from '../request.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import { spendTime } from '../request-timer.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
-import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
 import { rejectMalformed } from '../stages/reject-malformed.ts'
 import { badRequest, invalid, notFound } from '../status-errors.ts'
+import { admitConnect, authorizeCreate } from './connect.ts'
 import type { SubresourceHandler } from './handler.ts'
 
 type LogOptions = Readonly<Partial<Record<'tailLines' | 'sinceSeconds' | 'limitBytes', number>>> & {
@@ -199,7 +199,7 @@ const forwardToKubelet: Stage = (ctx, server, at) => {
 }
 
 const LOG_STAGES = [authorize, rejectMalformed, find, checkLogOptions, forwardToKubelet]
-const CONNECT_STAGES = [authorize, rejectMalformed, find, admit, forwardToKubelet]
+const CONNECT_STAGES = [authorize, rejectMalformed, admitConnect, authorizeCreate, find, forwardToKubelet]
 
 const subresource = (subresource: string, ...verbs: readonly Verb[]): SubresourceHandler => ({
   resources: ['pods'],

@@ -5,24 +5,31 @@
  * Left out: node ports other than the kubelet's; TLS to the backend.
  */
 
-import { type KubeObject, keyOf } from '../../api/object.ts'
+import { type KubeObject, keyFor, keyOf } from '../../api/object.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { EndpointSubset, Endpoints, Node, Pod, Service } from '../../api/types.generated.ts'
 import { getObject, type Store } from '../../etcd/store.ts'
 import type { Millis } from '../../std/time.ts'
+import type { Verb } from '../request.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import type { ServerContext } from '../server.ts'
 import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
+import { rejectMalformed } from '../stages/reject-malformed.ts'
 import { badRequest, notFound } from '../status-errors.ts'
+import { admitConnect } from './connect.ts'
 import type { SubresourceHandler } from './handler.ts'
 
 export type ProxiedRequest = {
+  /** The object's name, without the scheme and the port. Empty if the name in the URL is invalid. */
+  readonly name: string
   /** `http`, `https`, or nothing. */
   readonly scheme: string
   readonly port: string
   /** The path and query to forward. It has no leading slash if the client sent none. */
   readonly path: string
+  /** The decoded path after `/proxy`, which admission sees. */
+  readonly subpath: string
   /** The original request path. */
   readonly asked: string
   readonly method: string
@@ -145,8 +152,24 @@ const proxyToKubelet: Stage = (ctx, _server, at) => {
   return { ...ctx, response: { code, headers: { 'Content-Type': contentType }, body: body as never } }
 }
 
+/** OPTIONS has no verb, so only a rule for all verbs allows it. */
+const authorizeMethod: Stage = (ctx, server, at) => {
+  if ((ctx.request.body as ProxiedRequest | undefined)?.method !== 'OPTIONS') return authorize(ctx, server, at)
+  const result = authorize({ ...ctx, request: { ...ctx.request, verb: '' as Verb } }, server, at)
+  return isStatus(result) ? result : ctx
+}
+
+/** Authorization and admission see the name as in the URL, such as `https:web:443`. */
+const findTarget: Stage = (ctx, server, at) => {
+  const { request, resource } = ctx
+  const { name } = request.body as ProxiedRequest
+  if (name === '') return badRequest(`invalid ${resource.kind.toLowerCase()} request "${request.name}"`)
+  const key = keyFor(resource.namespaced ? request.namespace : undefined, name)
+  return find({ ...ctx, key, request: { ...request, name } }, server, at)
+}
+
 const plans = (stage: Stage): SubresourceHandler['plans'] => {
-  const plan = [authorize, find, stage]
+  const plan = [authorizeMethod, rejectMalformed, admitConnect, findTarget, stage]
   return { get: plan, create: plan, update: plan, patch: plan, delete: plan }
 }
 

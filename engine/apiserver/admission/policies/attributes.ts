@@ -8,13 +8,13 @@ import type { Draft, KubeObject } from '../../../api/object.ts'
 import { scaleOf } from '../../../api/scale.ts'
 import type { ServedKind } from '../../../api/schema.ts'
 import { splitGroupVersion } from '../../../api/schema-table.ts'
-import { hasOwn, own } from '../../../std/own.ts'
 import { expandStored } from '../../compact-form.ts'
 import { type Options, withAuthenticatedGroup } from '../../request.ts'
 import type { RequestContext } from '../../request-context.ts'
 import { apiVersionOf } from '../../resources.ts'
 import { userInfo } from '../../subresources/self-subject-review.ts'
 import { withExpandedManagedFields } from '../../versions.ts'
+import { connectOptionsOf, isConnect } from './connect-options.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
@@ -26,27 +26,9 @@ export interface AdmissionAttributes {
   readonly old: Draft | undefined
 }
 
-const CONNECT_OPTION_KINDS: Readonly<Record<string, string>> = {
-  attach: 'PodAttachOptions',
-  exec: 'PodExecOptions',
-  portforward: 'PodPortForwardOptions',
-  proxy: 'PodProxyOptions',
-}
-
-const FLAGS: readonly string[] = ['stdin', 'stdout', 'stderr', 'tty']
-
-/** Stream options arrive as query strings, so boolean flags are converted. */
-const streamOptions = (query: Draft): Draft =>
-  Object.fromEntries(
-    Object.entries(query).flatMap(([name, value]) => {
-      if (!FLAGS.includes(name)) return [[name, value]]
-      return value === 'false' || value === '0' ? [] : [[name, true]]
-    }),
-  )
-
 export function operationOf({ request, object, old }: RequestContext): Operation {
   if (request.verb === 'delete' || request.verb === 'deletecollection') return 'DELETE'
-  if (request.subresource !== undefined && hasOwn(CONNECT_OPTION_KINDS, request.subresource)) return 'CONNECT'
+  if (isConnect({ request })) return 'CONNECT'
   return old && object ? 'UPDATE' : 'CREATE'
 }
 
@@ -73,9 +55,9 @@ function withStoredVersion(object: KubeObject | undefined, old: KubeObject | und
 }
 
 /** For subresources with their own body kind, the body is the admitted object. */
-function bodyIn({ request, body }: RequestContext): Draft {
-  const kind = own(CONNECT_OPTION_KINDS, request.subresource ?? '')
-  if (kind) return { kind, apiVersion: 'v1', ...streamOptions((request.body ?? {}) as Draft) }
+function bodyIn(exchange: RequestContext): Draft {
+  if (isConnect(exchange)) return connectOptionsOf(exchange)
+  const { request, body } = exchange
   const { namespace, name } = request
   const metadata = { name, ...(namespace && { namespace }), ...(body?.metadata as object) }
   return { ...body, metadata } as Draft
