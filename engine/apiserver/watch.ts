@@ -27,7 +27,7 @@ import {
   withConversion,
 } from './resources.ts'
 import { isSelected, type Selection, selectionOf, selectorSyntaxError } from './selection.ts'
-import { badRequest, gone, invalid, unknownError } from './status-errors.ts'
+import { badRequest, gone, invalid, tooLargeResourceVersion, unknownError } from './status-errors.ts'
 import { withMetadata } from './with-metadata.ts'
 
 export interface Watch {
@@ -106,7 +106,10 @@ export function openWatch(request: Request, resource: Resource, store: Store, no
     ...(request.namespace !== undefined && { namespace: request.namespace }),
     ...(request.name !== undefined && { name: request.name }),
     options,
-    seen: startsFromCurrentState(options) || sendInitialEvents ? store.revision : Number(resourceVersion),
+    seen:
+      startsFromCurrentState(options) || sendInitialEvents
+        ? Math.max(store.revision, Number(resourceVersion))
+        : Number(resourceVersion),
     tellsExisting: sendInitialEvents ?? startsFromCurrentState(options),
     marksInitialEnd: marksEnd(options),
     ended: false,
@@ -122,7 +125,7 @@ function deadlinesOf(
   { timeoutSeconds, allowWatchBookmarks }: Options,
   now: Millis,
 ): Pick<Watch, 'until' | 'bookmarkAt'> {
-  const until = timeoutSeconds === undefined ? undefined : now + seconds(timeoutSeconds)
+  const until = timeoutSeconds ? now + seconds(timeoutSeconds) : undefined
   const last = until === undefined ? Number.MAX_SAFE_INTEGER : until - LAST_BOOKMARKS
   return {
     ...(until !== undefined && { until }),
@@ -203,6 +206,10 @@ export type WatchStep = readonly [Watch, readonly WatchEvent[]]
 
 function collectEvents(filter: WatchFilter, store: Store): WatchStep {
   const { watch } = filter
+  if (watch.tellsExisting && watch.seen > store.revision) {
+    const object = tooLargeResourceVersion(String(watch.seen), store.revision)
+    return [{ ...watch, ended: true }, [{ type: 'ERROR', object }]]
+  }
   if (watch.tellsExisting)
     return [{ ...watch, seen: store.revision, tellsExisting: false }, initialEvents(filter, store)]
   if (watch.seen > store.revision) return [watch, []]
