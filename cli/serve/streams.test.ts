@@ -3,7 +3,7 @@ import { PassThrough, Readable } from 'node:stream'
 import { Exec, KubeConfig, PortForward, type V1Status } from '@kubernetes/client-node'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { clusterFactory } from '../../engine/library/cluster.ts'
-import { ARCHIVE_END, fileMember, membersOf } from '../../engine/std/ustar.ts'
+import { ARCHIVE_END, fileMember, membersOf, symlinkMember } from '../../engine/std/ustar.ts'
 import { decodeText } from './bytes.ts'
 import { serveCluster } from './cluster-server.ts'
 
@@ -55,6 +55,23 @@ test.each([ALL_BYTES, Buffer.from('\0é')])('tar copies a binary file in and out
   expect((await exec('web', ['cat', `/tmp/${name}`])).output).toEqual(bytes)
   const { output } = await exec('web', ['tar', 'cf', '-', '-C', '/tmp', name])
   expect(membersOf(output.toString('latin1'))).toMatchObject([{ name, bytes: bytes.toString('latin1') }])
+})
+
+test('tar keeps symlinks in both directions, also with a long target', async () => {
+  const long = `/${'é'.repeat(80)}`
+  const archive = fileMember('d/data', 0o644, 'x') + symlinkMember('d/link', 'data') + symlinkMember('d/far', long)
+  for (const _ of ['new', 'existing'])
+    expect((await exec('box', ['tar', '-xmf', '-', '-C', '/tmp'], [Buffer.from(archive, 'latin1')])).code).toBe(0)
+  expect((await exec('box', ['cat', '/tmp/d/link'])).output.toString()).toBe('x')
+  const packed = async (...args: string[]) =>
+    membersOf((await exec('box', ['tar', '-cf', '-', '-C', '/tmp', ...args])).output.toString('latin1'))
+  expect((await packed('d')).map(({ target }) => target)).toEqual(['', '', long, 'data'])
+  expect(await packed('-h', 'd/link')).toMatchObject([{ target: '', bytes: 'x' }])
+})
+
+test('tar ends on an archive with a negative size', () => {
+  const member = fileMember('a', 0o644, '')
+  expect(membersOf(`${member.slice(0, 124)}-0000001000${member.slice(135)}`)).toHaveLength(1)
 })
 
 const K9S_SHELL = 'command -v bash >/dev/null && exec bash || exec sh'

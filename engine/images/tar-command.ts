@@ -2,7 +2,7 @@
  * The `tar` command, which `kubectl cp` uses to copy files into and out of a container.
  *
  * Upstream: busybox 1.36, GNU tar 1.34, POSIX ustar
- * Left out: compression other than gzip, member owners and timestamps, device files.
+ * Left out: compression other than gzip, member owners and timestamps, device files. A hard link is extracted as a copy.
  */
 import { absolutePath, bufferedCommand, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
 import { joinLines, parseArguments } from '../shell/commands/arguments.ts'
@@ -17,8 +17,11 @@ import {
   DIRECTORY,
   fileMember,
   folderMember,
+  HARD_LINK,
   type Member,
   membersOf,
+  SYMLINK,
+  symlinkMember,
 } from '../std/ustar.ts'
 import { READ } from './file-permissions.ts'
 import { type FileError, type FileTree, isFileError, parentOf } from './file-tree.ts'
@@ -34,6 +37,8 @@ interface TarOptions {
   readonly isZipped: boolean
   /** `-O`: extract to stdout. */
   readonly isPrinted: boolean
+  /** `-h`: archive what a symlink points to. */
+  readonly followsLinks: boolean
   readonly names: readonly string[]
   readonly excluded: readonly string[]
   /** `--strip-components` */
@@ -51,7 +56,7 @@ const OPERATIONS = [
  * and ignored.
  */
 const GRAMMAR = {
-  flags: 'cxtvzOmpo',
+  flags: 'cxtvzOmpoh',
   values: 'fC!/',
   lines: '!',
   long: {
@@ -62,6 +67,7 @@ const GRAMMAR = {
     directory: 'C',
     verbose: 'v',
     gzip: 'z',
+    dereference: 'h',
     'to-stdout': 'O',
     exclude: '!',
     'strip-components': '/',
@@ -70,7 +76,8 @@ const GRAMMAR = {
   },
 }
 
-const USAGE = 'tar: kubefold supports only -c, -x and -t, with -f, -C, -v, -z, -O, --exclude and --strip-components\n'
+const USAGE =
+  'tar: kubefold supports only -c, -x and -t, with -f, -C, -v, -z, -O, -h, --exclude and --strip-components\n'
 
 /**
  * Rewrites the traditional syntax (`tar xfz FILE`), where option values follow in the order of the letters, to short
@@ -96,6 +103,7 @@ function parseTarOptions({ argv, directory }: CommandHost): TarOptions | undefin
       isVerbose: flags.has('v'),
       isZipped: flags.has('z'),
       isPrinted: flags.has('O'),
+      followsLinks: flags.has('h'),
       names: operands,
       excluded: values['!']?.split('\n') ?? [],
       stripped: Number(values['/'] ?? 0),
@@ -109,7 +117,9 @@ const isExcluded = ({ excluded }: TarOptions, name: string): boolean =>
 
 const isAtOrBelow = (name: string, requested: string): boolean => `${name}/`.startsWith(requested.replace(/\/*$/, '/'))
 
-const REGULAR_FILE_TYPES = ['0', '\0', '7']
+const FILE_TYPES = ['0', '\0', '7', HARD_LINK, SYMLINK]
+/** PAX records for the whole archive, which `git archive` writes. */
+const GLOBAL_HEADER = 'g'
 
 function makeParents(files: FileTree, path: string): void {
   if (path === '' || files.stat(path)) return
@@ -120,22 +130,57 @@ function makeParents(files: FileTree, path: string): void {
 const cannotOpen = (name: string, { problem }: FileError): string =>
   `tar: can't open '${name}': ${ERRNO_MESSAGES[problem]}\n`
 
-/** Extracts one member. Returns an error message, or an empty string on success. */
-function extract(files: FileTree, { directory, stripped }: TarOptions, { name, mode, kind, bytes }: Member): string {
+/** Undefined if `--strip-components` leaves nothing of the name. */
+function destinationOf({ directory, stripped }: TarOptions, name: string): string | undefined {
   const parts = name.split('/').filter(Boolean).slice(stripped)
-  if (parts.length === 0) return ''
-  const path = absolutePath(directory, parts.join('/'))
-  if (kind === DIRECTORY) makeParents(files, path)
-  if (!REGULAR_FILE_TYPES.includes(kind)) return ''
+  return parts.length === 0 ? undefined : absolutePath(directory, parts.join('/'))
+}
+
+function extractFile(files: FileTree, tarOptions: TarOptions, path: string, member: Member): FileError | undefined {
+  const { mode, kind, bytes, target } = member
+  const existing = files.lstat(path)
+  // A member replaces a symlink, and is not written through it.
+  const isReplaced = existing?.kind === 'link' || (existing?.kind === 'file' && kind === SYMLINK)
+  const notRemoved = isReplaced ? files.remove(path) : undefined
+  if (notRemoved) return notRemoved
+  if (kind === SYMLINK) return files.makeLink(path, target)
+  const text = kind === HARD_LINK ? files.read(destinationOf(tarOptions, target) ?? '') : textOfUtf8(bytesIn(bytes))
+  return isFileError(text) ? text : files.write(path, text, mode & 0o777)
+}
+
+/** Extracts one member. Returns an error message, or an empty string on success. */
+function extract(files: FileTree, tarOptions: TarOptions, member: Member): string {
+  const { name, kind } = member
+  const path = destinationOf(tarOptions, name)
+  if (path === undefined || kind === GLOBAL_HEADER) return ''
+  if (kind !== DIRECTORY && !FILE_TYPES.includes(kind)) return `tar: ${name}: kubefold does not model special files\n`
   makeParents(files, parentOf(path))
-  const found = files.write(path, textOfUtf8(bytesIn(bytes)), mode & 0o777)
-  return found ? cannotOpen(name, found) : ''
+  if (kind === DIRECTORY && files.stat(path)) return ''
+  const problem = kind === DIRECTORY ? files.makeDirectory(path) : extractFile(files, tarOptions, path, member)
+  return problem ? cannotOpen(name, problem) : ''
+}
+
+/** With `-h`, symlinks to directories can form a cycle, or multiply the size of the archive. */
+const MAX_FOLLOWED_DIRECTORIES = 40
+
+interface Walk {
+  readonly errors: string[]
+  followedDirectories: number
 }
 
 /** Archives a file, or a directory recursively. */
-function archivePath(files: FileTree, tarOptions: TarOptions, path: string, name: string, errors: string[]): string {
+function archivePath(files: FileTree, tarOptions: TarOptions, path: string, name: string, walk: Walk): string {
   if (isExcluded(tarOptions, name)) return ''
-  const node = files.stat(path)
+  const { errors } = walk
+  const [own, node] = [files.lstat(path), files.stat(path)]
+  if (own?.kind === 'link' && !tarOptions.followsLinks) return symlinkMember(name, own.text ?? '')
+  if (
+    own?.kind === 'link' &&
+    (!node || (node.kind === 'directory' && ++walk.followedDirectories > MAX_FOLLOWED_DIRECTORIES))
+  ) {
+    errors.push(`tar: ${name}: ${node ? 'Too many levels of symbolic links' : ERRNO_MESSAGES.ENOENT}\n`)
+    return ''
+  }
   const denied = files.access(path, READ)
   if (denied?.problem === 'EACCES') {
     errors.push(cannotOpen(name, denied))
@@ -145,7 +190,7 @@ function archivePath(files: FileTree, tarOptions: TarOptions, path: string, name
   const entries = files.list(path)
   const rest = isFileError(entries)
     ? []
-    : entries.map((entry) => archivePath(files, tarOptions, `${path}/${entry}`, `${name}/${entry}`, errors))
+    : entries.map((entry) => archivePath(files, tarOptions, `${path}/${entry}`, `${name}/${entry}`, walk))
   return folderMember(name, node.mode) + rest.join('')
 }
 
@@ -154,13 +199,14 @@ const stripLeadingSlash = (name: string): string => name.replace(/^\/+/, '') || 
 function create(files: FileTree, tarOptions: TarOptions): CommandResult {
   const { directory, names } = tarOptions
   const found = names.map((name) => ({ name, path: absolutePath(directory, name) }))
-  const missing = found.filter(({ path }) => !files.stat(path) && files.access(path, 0)?.problem !== 'EACCES')
+  const missing = found.filter(({ path }) => !files.lstat(path) && files.access(path, 0)?.problem !== 'EACCES')
   const existing = found.filter((entry) => !missing.includes(entry))
   const notice = files.lstat(BUSYBOX_PATH) ? "removing leading '/'" : "Removing leading `/'"
   const removed = names.some((name) => name.startsWith('/')) ? `tar: ${notice} from member names\n` : ''
   const errors = missing.map(({ name }) => `tar: ${name}: No such file or directory\n`)
+  const walk = { errors, followedDirectories: 0 }
   const out =
-    existing.map(({ name, path }) => archivePath(files, tarOptions, path, stripLeadingSlash(name), errors)).join('') +
+    existing.map(({ name, path }) => archivePath(files, tarOptions, path, stripLeadingSlash(name), walk)).join('') +
     ARCHIVE_END
   return { out, err: removed + errors.join(''), ...(errors.length > 0 && { code: 1 }) }
 }

@@ -14,41 +14,52 @@ export interface Member {
   readonly mode: number
   readonly kind: string
   readonly bytes: string
+  /** The target of a link. */
+  readonly target: string
 }
 
 const textAt = (archive: string, from: number, length: number): string =>
   archive.slice(from, from + length).split('\0', 1)[0]!
 
 const octalAt = (archive: string, from: number, length: number): number =>
-  Number.parseInt(textAt(archive, from, length).trim() || '0', 8)
+  Number.parseInt(/^[0-7]+/.exec(textAt(archive, from, length).trim())?.[0] ?? '0', 8)
 
 const blocksFor = (size: number): number => Math.ceil(size / BLOCK) * BLOCK
 
 export const DIRECTORY = '5'
+export const HARD_LINK = '1'
+export const SYMLINK = '2'
 const FILE = '0'
 const LONG_NAME = 'L'
+const LONG_TARGET = 'K'
 /** PAX records for the next member, which Go writes for long and non-ASCII names. */
 const EXTENDED_HEADER = 'x'
 
 export function membersOf(archive: string): readonly Member[] {
   const members: Member[] = []
   let longName: string | undefined
+  let longTarget: string | undefined
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== '\0'; ) {
     const size = octalAt(archive, at + 124, 12)
     const prefix = textAt(archive, at + 345, 155)
     const name = textAt(archive, at, 100)
     const bytes = archive.slice(at + BLOCK, at + BLOCK + size)
     const kind = archive[at + 156]!
-    if (kind === LONG_NAME) longName = bytes.replace(/\0+$/, '')
-    else if (kind === EXTENDED_HEADER) longName = /^\d+ path=([^\n]*)/m.exec(bytes)?.[1]
-    else {
+    if (kind === LONG_NAME) longName = textAt(bytes, 0, size)
+    else if (kind === LONG_TARGET) longTarget = textAt(bytes, 0, size)
+    else if (kind === EXTENDED_HEADER) {
+      longName = /^\d+ path=([^\n]*)/m.exec(bytes)?.[1]
+      longTarget = /^\d+ linkpath=([^\n]*)/m.exec(bytes)?.[1]
+    } else {
       members.push({
         name: textOfUtf8(bytesIn(longName ?? (prefix ? `${prefix}/${name}` : name))),
         mode: octalAt(archive, at + 100, 8),
         kind,
         bytes,
+        target: textOfUtf8(bytesIn(longTarget ?? textAt(archive, at + 157, 100))),
       })
       longName = undefined
+      longTarget = undefined
     }
     at += BLOCK + blocksFor(size)
   }
@@ -65,19 +76,22 @@ const octal = (value: number, width: number): string => `${value.toString(8).pad
 
 const padded = (text: string, width: number): string => text.slice(0, width).padEnd(width, '\0')
 
-function headerBlock(name: string, mode: number, size: number, kind: string): string {
+function headerBlock(name: string, mode: number, size: number, kind: string, target = ''): string {
   const front = padded(name, 100) + octal(mode, 8) + octal(0, 8) + octal(0, 8) + octal(size, 12) + octal(0, 12)
-  const back = `${kind}${'\0'.repeat(100)}ustar\0${'00'}${'\0'.repeat(247)}`
+  const back = `${kind}${padded(target, 100)}ustar\0${'00'}${'\0'.repeat(247)}`
   const sum = bytesIn(front + ' '.repeat(8) + back).reduce((total, byte) => total + byte, 0)
   return `${front}${octal(sum, 7)} ${back}`
 }
 
-/** A long name precedes its header as a member of its own, as in GNU tar. */
-function headerOf(text: string, mode: number, size: number, kind: string): string {
-  const name = binaryStringOf(utf8Bytes(text))
-  const header = headerBlock(name, mode, size, kind)
-  if (name.length <= 100) return header
-  return headerBlock('././@LongLink', 0, name.length + 1, LONG_NAME) + padded(name, blocksFor(name.length + 1)) + header
+/** A long name or link target precedes its header as a member of its own, as in GNU tar. */
+const longMember = (kind: string, name: string): string =>
+  name.length <= 100
+    ? ''
+    : headerBlock('././@LongLink', 0, name.length + 1, kind) + padded(name, blocksFor(name.length + 1))
+
+function headerOf(text: string, mode: number, size: number, kind: string, targetText = ''): string {
+  const [name, target] = [binaryStringOf(utf8Bytes(text)), binaryStringOf(utf8Bytes(targetText))]
+  return longMember(LONG_TARGET, target) + longMember(LONG_NAME, name) + headerBlock(name, mode, size, kind, target)
 }
 
 /** Encodes a text file as an archive member. */
@@ -87,6 +101,8 @@ export function fileMember(name: string, mode: number, text: string): string {
 }
 
 export const folderMember = (name: string, mode: number): string => headerOf(`${name}/`, mode, 0, DIRECTORY)
+
+export const symlinkMember = (name: string, target: string): string => headerOf(name, 0o777, 0, SYMLINK, target)
 
 /** The end-of-archive marker. */
 export const ARCHIVE_END = '\0'.repeat(2 * BLOCK)

@@ -18,6 +18,7 @@ import {
   folderMember,
   type Member,
   membersOf,
+  SYMLINK,
 } from '../../std/ustar.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { objectNames } from '../complete-values.ts'
@@ -103,10 +104,14 @@ function upload(invocation: Invocation, source: FileSpec, target: FileSpec): Com
   return result.code ? kubectlError(`command terminated with exit code ${result.code}`) : undefined
 }
 
-/** Extracts one archive member, replacing the source prefix with the target path. */
-function unpack({ client }: Session, { name, kind, bytes }: Member, prefix: string, target: string): void {
+/** The local path of an archive member: the source prefix is replaced with the target path. */
+function localPathOf({ name }: Member, prefix: string, target: string): string {
   const rest = name.slice(prefix.length).replace(/^\/|\/$/g, '')
-  const path = absolutePath(client, rest === '' ? target : joinPath(target, rest))
+  return rest === '' ? target : joinPath(target, rest)
+}
+
+function unpack({ client }: Session, { kind, bytes }: Member, localPath: string): void {
+  const path = absolutePath(client, localPath)
   client.files.makeDirectory(kind === DIRECTORY ? path : parentOf(path))
   if (kind !== DIRECTORY) client.files.write(path, textOfUtf8(bytesIn(bytes)))
 }
@@ -123,8 +128,15 @@ function download(invocation: Invocation, source: FileSpec, target: FileSpec): C
   writeStdout(session, result.err)
   const isFolder = listFiles(session.client, target.path) !== undefined
   const destination = isFolder ? joinPath(target.path, baseName(path)) : target.path
-  for (const member of membersOf(binaryStringOf(utf8Bytes(result.out))))
-    unpack(session, member, path.replace(/^\/+/, ''), destination)
+  let hint = ` (consider using "kubectl exec -n "${source.namespace ?? ''}" "${source.pod}" -- tar cf - "${source.path}" | tar xf -")`
+  for (const member of membersOf(binaryStringOf(utf8Bytes(result.out)))) {
+    const localPath = localPathOf(member, path.replace(/^\/+/, ''), destination)
+    if (member.kind !== SYMLINK) unpack(session, member, localPath)
+    else {
+      writeStderr(session, `warning: skipping symlink: "${localPath}" -> "${member.target}"${hint}\n`)
+      hint = ''
+    }
+  }
   return undefined
 }
 
