@@ -8,17 +8,18 @@ import { MAX_BODY_BYTES, PROTOBUF_TYPE } from '../../engine/apiserver/http/body.
 import { isPrettyPrint, jsonText } from '../../engine/apiserver/http/json-text.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { setOwn } from '../../engine/std/own.ts'
+import { encodeText } from './bytes.ts'
 import { listBytes } from './list-bytes.ts'
 import { OPENAPI_PROTOBUF_TYPE, openapiProtobuf } from './openapi-protobuf.ts'
 
 /** Reads the body. Resolves to undefined if it exceeds the limit. */
-export function readBytes(request: IncomingMessage): Promise<Buffer | undefined> {
+export function readBytes(request: IncomingMessage, limit = MAX_BODY_BYTES): Promise<Buffer | undefined> {
   return new Promise((resolve, reject) => {
     const pieces: Buffer[] = []
     let length = 0
     request.on('data', (piece: Buffer) => {
       length += piece.length
-      if (length <= MAX_BODY_BYTES) pieces.push(piece)
+      if (length <= limit) pieces.push(piece)
       else resolve(undefined)
     })
     request.on('end', () => resolve(Buffer.concat(pieces)))
@@ -29,9 +30,26 @@ export function readBytes(request: IncomingMessage): Promise<Buffer | undefined>
 
 const isProtobuf = (type: unknown): boolean => String(type ?? '').startsWith(PROTOBUF_TYPE)
 
+const NOT_ASCII = /[^\0-\x7f]/
+
+/** Go's headers are UTF-8, and Node's have one character per byte. */
+const decodeHeader = (value: string): string =>
+  NOT_ASCII.test(value) ? Buffer.from(value, 'latin1').toString() : value
+const encodeHeader = (value: string): string => (NOT_ASCII.test(value) ? Buffer.from(value).toString('latin1') : value)
+
+export const encodeHeaders = (headers: HttpResponse['headers']): Record<string, string | string[]> =>
+  Object.fromEntries(
+    Object.entries(headers).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? encodeHeader(value) : value.map(encodeHeader),
+    ]),
+  )
+
+/** A repeated header is a list. */
 export function httpRequestFrom(request: IncomingMessage, body: Buffer): HttpRequest {
   const headers: Record<string, string | readonly string[]> = {}
-  for (const [name, value] of Object.entries(request.headers)) if (value !== undefined) setOwn(headers, name, value)
+  for (const [name, values] of Object.entries(request.headersDistinct))
+    if (values) setOwn(headers, name, values.length === 1 ? decodeHeader(values[0]!) : values.map(decodeHeader))
   const { method = 'GET', url: path = '/' } = request
   return { method, path, headers, body: body.toString(isProtobuf(headers['content-type']) ? 'latin1' : 'utf8') }
 }
@@ -42,7 +60,9 @@ export const isText = (response: HttpResponse): response is HttpResponse & { rea
 function bytesOf(request: IncomingMessage, response: HttpResponse): Buffer {
   if (response.body === undefined) return Buffer.alloc(0)
   if (isText(response))
-    return Buffer.from(response.body, isProtobuf(response.headers['Content-Type']) ? 'latin1' : 'utf8')
+    return isProtobuf(response.headers['Content-Type'])
+      ? Buffer.from(response.body, 'latin1')
+      : encodeText(response.body)
   const [path, userAgent = '', body] = [request.url ?? '/', request.headers['user-agent'], response.body as Draft]
   const list = 'items' in body && !isPrettyPrint(path, userAgent) ? listBytes(body) : undefined
   return list ?? Buffer.from(jsonText(path, userAgent, body))
@@ -57,7 +77,7 @@ export function sendResponse(request: IncomingMessage, response: ServerResponse,
   const compressed = bytes.length > GZIP_THRESHOLD && /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''))
   const sent = compressed ? gzipSync(bytes, { level: 1 }) : bytes
   response.writeHead(result.code, {
-    ...(result.headers as Record<string, string | string[]>),
+    ...encodeHeaders(result.headers),
     ...(protobuf && { 'Content-Type': OPENAPI_PROTOBUF_TYPE }),
     ...(compressed && { 'Content-Encoding': 'gzip', Vary: 'Accept-Encoding' }),
     ...(result.code !== 204 && { 'Content-Length': sent.length }),

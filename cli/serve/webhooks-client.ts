@@ -10,9 +10,9 @@ import { lookup as systemLookup } from 'node:dns/promises'
 import type { IncomingMessage } from 'node:http'
 import { Agent, request } from 'node:https'
 import { BlockList, isIP, type LookupFunction } from 'node:net'
-import { text } from 'node:stream/consumers'
 import type { WebhookResult } from '../../engine/apiserver/admission/policies/webhooks.ts'
 import type { HostCall } from '../../engine/cluster/host-webhooks.ts'
+import { readBytes } from './node-http.ts'
 import { checkHostName, goErrorText } from './webhooks-errors.ts'
 
 export interface WebhookOptions {
@@ -82,9 +82,16 @@ function post(call: HostCall, connection: Connection): Promise<IncomingMessage> 
   })
 }
 
+/** A conversion webhook returns a whole list. */
+const MAX_RESPONSE_BYTES = 128 * 1024 * 1024
+
 async function resultOf(response: IncomingMessage): Promise<WebhookResult> {
   const { statusCode: code = 0, headers } = response
-  const body = await text(response)
+  const body = await readBytes(response, MAX_RESPONSE_BYTES).then((bytes) => bytes?.toString())
+  if (body === undefined) {
+    response.destroy()
+    return { problem: `the response is larger than ${MAX_RESPONSE_BYTES} bytes, which is the limit of kubefold` }
+  }
   if (code >= 300 && code < 400 && headers.location)
     return { problem: `the webhook redirects to ${headers.location}, and kubefold follows no redirects` }
   return { code, headers: { 'Content-Type': headers['content-type'] ?? '' }, body }
@@ -99,7 +106,7 @@ async function exchange(
 ): Promise<WebhookResult> {
   if (call.caBundle && !Buffer.from(call.caBundle, 'base64').includes('-----BEGIN CERTIFICATE-----'))
     return { problem: 'unable to load root certificates: unable to parse bytes as PEM block', isMisconfigured: true }
-  const host = hostOf(call.url)
+  const host = call.externalName ?? hostOf(call.url)
   const addresses = isIP(host) ? [host] : await resolveWebhookHost(host)
   const allowed = allowRemoteWebhooks ? addresses : addresses.filter(isLoopback)
   if (allowed.length === 0) return notLoopback(host, addresses)
@@ -120,15 +127,17 @@ const TIMED_OUT: WebhookResult = { problem: 'context deadline exceeded' }
 
 export function newWebhookClient(options: WebhookOptions): WebhookClient {
   const agents = new Map<string, Agent>()
-  const agentFor = (caBundle = ''): Agent =>
-    agents.get(caBundle) ?? agents.set(caBundle, newAgent(caBundle)).get(caBundle)!
+  function agentFor({ caBundle = '', externalName = '' }: HostCall): Agent {
+    const key = `${externalName} ${caBundle}`
+    return agents.get(key) ?? agents.set(key, newAgent(caBundle)).get(key)!
+  }
   return {
     async call(call) {
       const [startedAt, timeout] = [performance.now(), Math.round(call.timeoutSeconds * 1000)]
       const signal = AbortSignal.timeout(timeout)
       const result = await Promise.race([
         new Promise<WebhookResult>((resolve) => signal.addEventListener('abort', () => resolve(TIMED_OUT))),
-        exchange(call, options, { agent: agentFor(call.caBundle), signal }).catch((error) =>
+        exchange(call, options, { agent: agentFor(call), signal }).catch((error) =>
           signal.aborted ? TIMED_OUT : { problem: goErrorText(error) },
         ),
       ])

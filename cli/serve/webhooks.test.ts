@@ -114,6 +114,38 @@ test('empty segments are removed from the path of a URL', async () => {
   expect(paths()).toEqual(['check'])
 })
 
+test('an ExternalName Service leads to the host, under the same rule as a URL', async () => {
+  const { port } = webhook.address() as AddressInfo
+  const services = '/api/v1/namespaces/default/services'
+  const spec = { type: 'ExternalName', externalName: '127.0.0.1' }
+  await send('POST', services, { metadata: { name: 'hook' }, spec })
+  const { caBundle } = clientConfig('')
+  const through = (name: string) => ({ caBundle, service: { namespace: 'default', name, port, path: '/check' } })
+  await register('Validating', 'configmaps', { check: { clientConfig: through('hook') } })
+  expect((await createMap()).body.message).toMatch(/certificate is valid for .*, not hook.default.svc$/)
+
+  const client = newWebhookClient({ resolveWebhookHost: async (host) => [host === 'near' ? '127.0.0.1' : '192.0.2.1'] })
+  const body = JSON.stringify({ request: { uid: '1' } })
+  const call = {
+    key: '',
+    phase: 'validating',
+    url: urlOf('check', 'localhost'),
+    body,
+    timeoutSeconds: 10,
+    caBundle,
+  } as const
+  expect(await client.call({ ...call, externalName: 'near' })).toMatchObject({ code: 200 })
+  expect(await client.call({ ...call, externalName: 'far' })).toMatchObject({ isNotCalled: true })
+  client.close()
+})
+
+test('a warning may have any characters', async () => {
+  await register('Validating', 'configmaps', { check: {} })
+  answers = { check: () => ({ warnings: ['注意'] }) }
+  const { code, warning } = await createMap()
+  expect([code, Buffer.from(warning!, 'latin1').toString()]).toEqual([201, '299 - "注意"'])
+})
+
 test('a denial holds under failurePolicy Ignore', async () => {
   await register('Validating', 'configmaps', { deny: { failurePolicy: 'Ignore' } })
   answers = { deny: () => ({ allowed: false, status: { code: 403, message: 'no' } }) }

@@ -89,8 +89,9 @@ const isInCluster = (world: World, host: string): boolean =>
 
 /** Calls a webhook through its Service, by IP address or on the host. Returns undefined if it cannot be called. */
 function callWebhook(routes: Routes, world: World, call: WebhookCall): readonly [World, WebhookResult | undefined] {
-  const { url, body, service } = call
-  const [, host = '', portText = '443', path = ''] = URL.exec(url) ?? []
+  const { url, body, service, externalName } = call
+  const [, urlHost = '', portText = '443', path = ''] = URL.exec(url) ?? []
+  const host = externalName ?? urlHost
   if (!service && !isInCluster(world, host)) return world.hostWebhooks ? callOnHost(world, call) : [world, undefined]
   const port = Number(portText)
   const to: Dialled = service ? dialService(world, service, port) : dialAddress(world, host, port)

@@ -15,7 +15,10 @@ import type { Fact } from './fact.ts'
 import { atOf, scheduleFact, type World } from './world.ts'
 
 /** A call that the host application is to make. */
-export type HostCall = Pick<WebhookCall, 'key' | 'phase' | 'url' | 'body' | 'timeoutSeconds' | 'caBundle'>
+export type HostCall = Pick<
+  WebhookCall,
+  'key' | 'phase' | 'url' | 'externalName' | 'body' | 'timeoutSeconds' | 'caBundle'
+>
 
 /** The results of calls, by their keys. */
 export type WebhookAnswers = Readonly<Record<string, WebhookResult>>
@@ -121,7 +124,7 @@ const canJoin = (missing: readonly HostCall[], { phase }: HostCall): boolean =>
 export function callOnHost(world: World, call: WebhookCall): readonly [World, WebhookResult] {
   const attempt = world.hostWebhooks!.attempt ?? { used: [], missing: [] }
   const { progress, missing } = attempt
-  const { phase, url, timeoutSeconds, caBundle } = call
+  const { phase, url, timeoutSeconds, caBundle, externalName } = call
   // A reinvoked webhook gets a call of its own.
   const key = `${attempt.used.filter((used) => used === call.key).length} ${call.key}`
   const used = [...attempt.used, call.key]
@@ -132,7 +135,15 @@ export function callOnHost(world: World, call: WebhookCall): readonly [World, We
   if (Object.keys(answers).length - used.length > MAX_OUTDATED_ANSWERS)
     return [world, { problem: 'context deadline exceeded' }]
   const body = call.body.replace(call.uid, uid)
-  const next: HostCall = { key, phase, url, body, timeoutSeconds, ...(caBundle && { caBundle }) }
+  const next: HostCall = {
+    key,
+    phase,
+    url,
+    body,
+    timeoutSeconds,
+    ...(caBundle && { caBundle }),
+    ...(externalName && { externalName }),
+  }
   return [
     withAttempt(world, { ...attempt, used, missing: canJoin(missing, next) ? [...missing, next] : missing }),
     WAITING,

@@ -61,8 +61,10 @@ export interface Review {
 }
 
 export interface WebhookCall extends Review {
-  /** Absent for a webhook that is configured by URL. */
+  /** Absent for a webhook that is configured by URL, or whose Service is of type ExternalName. */
   readonly service?: Service
+  /** The host to connect to instead of the URL's, which is still the name that the certificate must have. */
+  readonly externalName?: string
   readonly url: string
   readonly timeoutSeconds: number
   readonly caBundle?: string | undefined
@@ -101,11 +103,13 @@ const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed b
 
 /** The reason why the API server cannot turn a Service port into an address; undefined if it can. */
 function resolutionError({ metadata, spec = {} }: Service, port: number): string | undefined {
-  if (spec.type === 'ExternalName') return dialErrorFor(`https://${spec.externalName}:${port}`)
   if (spec.clusterIP === 'None') return 'cannot route to service with ClusterIP "None"'
   if (spec.ports?.some((one) => one.port === port)) return undefined
   return `no service port ${port} found for service ${JSON.stringify(metadata.name)}`
 }
+
+const callHost = (call: WebhookCall, address: string, at: ServerContext): WebhookResult =>
+  (at.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(address), isNotCalled: true }
 
 function callService(
   { service: reference }: WebhookClientConfig,
@@ -116,6 +120,8 @@ function callService(
   const { namespace, name, port = 443 } = reference!
   const service = getObject(store, 'services', `${namespace}/${name}`) as Service | undefined
   if (!service) return { problem: `service ${JSON.stringify(name)} not found` }
+  const { type, externalName = '' } = service.spec ?? {}
+  if (type === 'ExternalName') return callHost({ ...call, externalName }, `https://${externalName}:${port}`, at)
   const problem = resolutionError(service, port)
   if (problem) return { problem }
   const result = at.call?.('webhook', { ...call, service }) as WebhookResult | undefined
@@ -144,9 +150,7 @@ export function postToWebhook(webhook: WebhookTarget, review: Review, store: Sto
     timeoutSeconds: Math.min(timeoutSeconds, remaining),
     caBundle: clientConfig.caBundle,
   }
-  const raw = clientConfig.service
-    ? callService(clientConfig, call, store, at)
-    : ((at.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(url), isNotCalled: true })
+  const raw = clientConfig.service ? callService(clientConfig, call, store, at) : callHost(call, url, at)
   const result = checkTlsAndTimeout(raw, webhook)
   spendTime(at.timer, result.after ?? 0)
   return 'problem' in result && !result.isMisconfigured
@@ -162,7 +166,8 @@ interface WebhookInvocation {
 }
 
 function skippedWarning({ name, clientConfig }: Webhook, { problem, uid }: WebhookFailure & WebhookResult): string {
-  const cause = uid === undefined ? `${clientConfig.url} is outside the cluster, and ${ONLY_IN_CLUSTER}` : problem
+  const target = clientConfig.url ?? `the externalName of Service "${clientConfig.service!.name}"`
+  const cause = uid === undefined ? `${target} is outside the cluster, and ${ONLY_IN_CLUSTER}` : problem
   return `webhook "${name}" was not called, and its failurePolicy Ignore admits the request: ${cause}`
 }
 
