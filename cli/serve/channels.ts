@@ -6,6 +6,8 @@
  */
 import type { WebSocket } from 'ws'
 import { encodeText } from './bytes.ts'
+import { isolated } from './isolate.ts'
+import { CLOSE_NORMAL } from './websocket.ts'
 
 export const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4, close: 255 } as const
 
@@ -17,14 +19,14 @@ export interface Channels {
   readonly onData: (listener: (channel: number, bytes: Buffer) => void) => void
   readonly onClose: (listener: () => void) => void
   readonly close: () => void
+  /** Drops the connection. */
+  readonly abort: () => void
 }
-
-const CLOSE_NORMAL = 1000
 
 /** The base64 subprotocols send text messages that start with the channel as a digit. */
 export function webSocketChannels(socket: WebSocket): Channels {
   const isBase64 = socket.protocol.includes('base64')
-  socket.on('error', () => {})
+  const abort = (): void => socket.terminate()
   return {
     protocol: socket.protocol,
     send: (channel, bytes) =>
@@ -34,12 +36,16 @@ export function webSocketChannels(socket: WebSocket): Channels {
           : Buffer.concat([Buffer.from([channel]), bytes]),
       ),
     onData: (listener) =>
-      socket.on('message', (data: Buffer) => {
-        if (data.length === 0) return
-        if (isBase64) listener(data[0]! - 48, Buffer.from(data.subarray(1).toString(), 'base64'))
-        else listener(data[0]!, data.subarray(1))
-      }),
-    onClose: (listener) => socket.on('close', listener),
+      socket.on(
+        'message',
+        isolated(abort, (data: Buffer) => {
+          if (data.length === 0) return
+          if (isBase64) listener(data[0]! - 48, Buffer.from(data.subarray(1).toString(), 'base64'))
+          else listener(data[0]!, data.subarray(1))
+        }),
+      ),
+    onClose: (listener) => socket.on('close', isolated(abort, listener)),
+    abort,
     close: () => socket.close(CLOSE_NORMAL),
   }
 }
@@ -53,9 +59,6 @@ export function sendBytes(channels: Channels, channel: number, bytes: Buffer): v
 
 export const sendOn = (channels: Channels, channel: number, text: string): void =>
   sendBytes(channels, channel, encodeText(text))
-
-/** Reads a boolean query parameter. Clients send `true`, `True` or `1`. */
-export const isOn = (value: unknown): boolean => value !== undefined && !/^(0|false)$/i.test(String(value))
 
 /** Converts line feeds to CRLF for a TTY. */
 export const translateNewlines = (text: string, isTerminal: boolean): string =>

@@ -7,14 +7,22 @@
 import { randomUUID } from 'node:crypto'
 import { internalError } from '../../engine/apiserver/status-errors.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
-import { uidOf } from '../../engine/cluster/kubelet-logs.ts'
+import { isOn, uidOf } from '../../engine/cluster/kubelet-logs.ts'
 import { act } from '../../engine/cluster/run.ts'
-import { machineOf } from '../../engine/cluster/world.ts'
+import { startError } from '../../engine/cluster/terminal/exec-attach.ts'
 import type { MachineFact } from '../../engine/node/fact.ts'
-import { closeSession, openSession, sessionState, typeIntoSession } from '../../engine/node/session.ts'
+import {
+  closeSession,
+  NOT_STARTED,
+  openSession,
+  type SessionState,
+  sessionState,
+  typeIntoSession,
+} from '../../engine/node/session.ts'
 import { END_OF_INPUT } from '../../engine/std/control-keys.ts'
 import type { LiveWorld } from '../live-world.ts'
-import { CHANNEL, type Channels, endStream, endWithStatus, isOn, sendOn, translateNewlines } from './channels.ts'
+import { type Channels, endStream, endWithStatus } from './channels.ts'
+import { relayOutput } from './relay-output.ts'
 import { forwardStdin } from './stdin.ts'
 
 export function runExec(connection: Channels, request: KubeletRequest, live: LiveWorld): void {
@@ -29,34 +37,23 @@ export function runExec(connection: Channels, request: KubeletRequest, live: Liv
     }
   }
   const command = parameters.command as readonly string[]
-  const send = (channel: number, text: string) => sendOn(connection, channel, translateNewlines(text, isTerminal))
-  let hasExited = false
-  const sent = { stdout: 0, stderr: 0 }
+  const notStarted = ({ code, stdout, stderr }: SessionState) =>
+    code === NOT_STARTED ? startError(live.now(), { stderr: stderr || stdout }) : undefined
 
-  function flush(): void {
-    const state = sessionState(machineOf(live.now(), machine), pod, session)
-    send(CHANNEL.stdout, state.stdout.slice(sent.stdout))
-    send(isTerminal ? CHANNEL.stdout : CHANNEL.stderr, state.stderr.slice(sent.stderr))
-    sent.stdout = Math.max(sent.stdout, state.stdout.length)
-    sent.stderr = Math.max(sent.stderr, state.stderr.length)
-    if (state.code === undefined) return
-    hasExited = true
-    unsubscribe()
-    endStream(connection, state.code)
-  }
-
-  forwardStdin(connection, {
-    isTerminal,
-    endsInput: true,
-    type: (text) => dispatch(typeIntoSession(pod, session, text)),
-    echo: (text) => send(CHANNEL.stdout, text),
-  })
-  connection.onClose(() => {
-    unsubscribe()
-    dispatch(closeSession(pod, session))
-  })
-  const unsubscribe = live.listen(flush)
   dispatch(openSession(pod, container, session, command, isTerminal))
-  if (!isOn(parameters.stdin) && !isTerminal) dispatch(typeIntoSession(pod, session, END_OF_INPUT))
-  if (!hasExited) flush()
+  const relay = relayOutput(connection, live, {
+    request,
+    isTerminal,
+    read: (found) => sessionState(found, pod, session),
+    hides: (state) => notStarted(state) !== undefined,
+    onExit: (state, code) => {
+      const error = notStarted(state)
+      return error ? endWithStatus(connection, error) : endStream(connection, code)
+    },
+  })
+  const type = (text: string): void => dispatch(typeIntoSession(pod, session, text))
+  if (isOn(parameters.stdin)) forwardStdin(connection, { isTerminal, endsInput: true, type, echo: relay.echo })
+  else if (!isTerminal) type(END_OF_INPUT)
+  connection.onClose(() => dispatch(closeSession(pod, session)))
+  relay.flush()
 }

@@ -19,7 +19,7 @@ import type { LiveWorld } from '../live-world.ts'
 import { certifiedUser, hasOnlyRejectedCertificate } from './client-certificate.ts'
 import { sendLog } from './logs.ts'
 import { httpRequestFrom, readBytes, sendResponse, statusResponse } from './node-http.ts'
-import { streamWatch } from './watch.ts'
+import { watchOverHttp } from './watch.ts'
 import { serveWithWebhooks, type Webhooks } from './webhooks.ts'
 
 export interface ServerContext {
@@ -83,7 +83,9 @@ function respond(
   result: DispatchResult,
 ): void {
   const { response, question, seen } = result
-  if (response.watch) streamWatch(outgoing, response, ctx.live, ctx.webhooks)
+  // The client may have left while a webhook was called.
+  if (incoming.socket.destroyed) return
+  if (response.watch) watchOverHttp(outgoing, response, ctx)
   else if (response.code === 200 && question?.subresource === 'log') sendLog(outgoing, question, seen!, ctx.live)
   else if (response.code === 200 && question) sendResponse(incoming, outgoing, statusResponse(notUpgraded()))
   else sendResponse(incoming, outgoing, response)

@@ -5,7 +5,7 @@ import type { Writable } from 'node:stream'
 import { controlEndpoints, isControlRequest } from '../ctl/endpoints.ts'
 import type { Certificates } from './certificates.ts'
 import { handleRequest, type ServerContext } from './handler.ts'
-import { handleUpgrade } from './upgrade.ts'
+import { handleUpgrade, isStreamUpgrade, withoutUpgrade } from './upgrade.ts'
 
 export interface Listener {
   readonly url: string
@@ -20,7 +20,15 @@ const HANDSHAKE = 22
 
 const PLAIN_HTTP = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n'
 
-const FOLLOWS_LOG = /\/log\?(.*&)?follow=/
+const LOG_PATH = /^[^?]*\/log\?/
+
+/** Go's limit for the request line and the headers. */
+const MAX_HEADER_BYTES = 1024 * 1024 + 4096
+
+function malformedRequest({ code }: NodeJS.ErrnoException): string {
+  const status = code === 'HPE_HEADER_OVERFLOW' ? '431 Request Header Fields Too Large' : '400 Bad Request'
+  return `HTTP/1.1 ${status}\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n${status}`
+}
 
 function secureServer(ctx: ServerContext, { authority, server, clientAuthority }: Certificates) {
   const secure = createHttps({
@@ -33,7 +41,10 @@ function secureServer(ctx: ServerContext, { authority, server, clientAuthority }
     requestTimeout: 0,
     headersTimeout: 60_000,
     keepAliveTimeout: 120_000,
+    maxHeaderSize: MAX_HEADER_BYTES,
   })
+  // By default, Node silently drops the headers after a certain number.
+  secure.maxHeadersCount = 0
   // The streams to containers, which do not outlive a restore.
   const streams = new Set<Writable>()
   const track = (stream: Writable): void => void streams.add(stream.once('close', () => streams.delete(stream)))
@@ -42,15 +53,19 @@ function secureServer(ctx: ServerContext, { authority, server, clientAuthority }
   })
   secure.on('request', (incoming, outgoing) => {
     if (isControlRequest(incoming)) return void handleControl(incoming, outgoing)
-    if (FOLLOWS_LOG.test(incoming.url ?? '')) track(outgoing)
+    if (LOG_PATH.test(incoming.url ?? '')) track(outgoing)
     void handleRequest(ctx, incoming, outgoing)
   })
   secure.on('upgrade', (incoming, socket, head) => {
-    track(socket)
-    void handleUpgrade(ctx, incoming, socket as Socket, head)
+    socket.unshift(head)
+    if (isStreamUpgrade(incoming) && !isControlRequest(incoming))
+      return handleUpgrade(ctx, incoming, socket as Socket, track)
+    // A server may ignore an Upgrade header. Node has let go of the connection, so it parses the request again.
+    socket.unshift(withoutUpgrade(incoming))
+    secure.emit('secureConnection', socket)
   })
-  secure.on('clientError', (_error, socket) => {
-    if (socket.writable) socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n')
+  secure.on('clientError', (error, socket) => {
+    if (socket.writable) socket.end(malformedRequest(error))
   })
   secure.on('tlsClientError', () => {})
   return secure

@@ -1,3 +1,4 @@
+import { Writable } from 'node:stream'
 import { expect, test } from 'vitest'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { run } from '../../engine/cluster/run.ts'
@@ -14,19 +15,14 @@ function advancingWorld(start: World, pace: number): Pick<LiveWorld, 'now'> {
 /** Follows a log to its end and returns everything that was written. */
 function followToEnd(request: KubeletRequest, seen: World, pace: number): string {
   let text = ''
-  let isOver = false
   let notify = () => {}
-  const reader = {
-    write: (piece: string) => void (text += piece),
-    end: () => void (isOver = true),
-    onClose: () => {},
-  }
+  const reader = new Writable({ write: (piece, _encoding, done) => done(void (text += piece)), highWaterMark: 1e9 })
   const listen = (listener: () => void) => {
     notify = listener
     return () => {}
   }
   streamLog(reader, request, seen, { ...advancingWorld(seen, pace), listen } as LiveWorld)
-  while (!isOver) notify()
+  while (!reader.writableEnded) notify()
   return text
 }
 

@@ -1,5 +1,6 @@
 /** Serves container logs over HTTP, either once or followed until the container exits. */
 import type { ServerResponse } from 'node:http'
+import type { Writable } from 'node:stream'
 import { isStatus } from '../../engine/api/status.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { isFollowing, logOptions, logText, uidOf } from '../../engine/cluster/kubelet-logs.ts'
@@ -9,11 +10,13 @@ import type { LogOptions } from '../../engine/node/log.ts'
 import { unreadText } from '../../engine/std/copy-suffix.ts'
 import { getSorted } from '../../engine/std/sorted.ts'
 import type { LiveWorld } from '../live-world.ts'
+import { encodeText } from './bytes.ts'
+import { isolated } from './isolate.ts'
 
 const HEADERS = { 'Content-Type': 'text/plain', 'Cache-Control': 'no-cache, private' }
 
 /** False once the container has exited or its Pod is gone. */
-export function isRunning(world: World, request: KubeletRequest): boolean {
+function isRunning(world: World, request: KubeletRequest): boolean {
   const machine = getSorted(world.machines, request.node)
   const record = machine && recordIn(machine, uidOf(world, request))
   return (
@@ -21,48 +24,41 @@ export function isRunning(world: World, request: KubeletRequest): boolean {
   )
 }
 
-/** The destination of a log: an HTTP response or a WebSocket. */
-export interface LogSink {
-  readonly write: (text: string) => void
-  readonly end: () => void
-  readonly onClose: (callback: () => void) => void
-}
-
 function textIn(world: World, request: KubeletRequest, options: LogOptions): string {
   const text = logText(world, request, options)
   return isStatus(text) ? '' : text
 }
 
-/** Sends the log as of the request, then any later output if following. */
-export function streamLog(sink: LogSink, request: KubeletRequest, snapshot: World, live: LiveWorld): void {
-  const selected = logOptions(request, snapshot)
-  const first = textIn(snapshot, request, selected)
-  if (first) sink.write(first)
-  if (!isFollowing(request)) {
-    sink.end()
-    return
+/** Sends the log as of the request, then any later output if following. The sink is an HTTP response or a WebSocket. */
+export function streamLog(sink: Writable, request: KubeletRequest, snapshot: World, live: LiveWorld): void {
+  const { limitBytes, ...selected } = logOptions(request, snapshot)
+  let remaining = limitBytes ?? Number.POSITIVE_INFINITY
+  function write(text: string): void {
+    const bytes = encodeText(text).subarray(0, remaining)
+    remaining -= bytes.length
+    if (bytes.length > 0) sink.write(bytes)
   }
-  const { tailLines: _tail, limitBytes: _limit, ...options } = selected
+  write(textIn(snapshot, request, selected))
+  if (!isFollowing(request) || selected.previous) return void sink.end()
+  const { tailLines: _tail, ...options } = selected
   let sentLength = textIn(snapshot, request, options).length
-  const flush = () => {
+  function sendNew(): void {
+    if (sink.writableEnded || sink.writableNeedDrain) return
     const world = live.now()
     const text = textIn(world, request, options)
-    const unread = unreadText(text, sentLength)
-    if (unread) sink.write(unread)
-    if (text) sentLength = text.length
-    if (!isRunning(world, request)) sink.end()
+    if (text) {
+      write(unreadText(text, sentLength))
+      sentLength = text.length
+    }
+    if (remaining === 0 || !isRunning(world, request)) sink.end()
   }
-  sink.onClose(live.listen(flush))
+  const flush = isolated(() => sink.destroy(), sendNew)
+  sink.on('drain', flush).on('close', live.listen(flush))
   flush()
 }
 
 export function sendLog(response: ServerResponse, request: KubeletRequest, snapshot: World, live: LiveWorld): void {
   response.writeHead(200, HEADERS)
   response.flushHeaders()
-  const sink: LogSink = {
-    write: (text) => response.write(text),
-    end: () => response.end(),
-    onClose: (callback) => response.on('close', callback),
-  }
-  streamLog(sink, request, snapshot, live)
+  streamLog(response, request, snapshot, live)
 }

@@ -19,6 +19,7 @@ import { serverNameOn } from '../../engine/node/programs/shell.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/std/http.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { decodeText, encodeText } from './bytes.ts'
+import { isolated } from './isolate.ts'
 import { readBytes } from './node-http.ts'
 import { serveRedis } from './redis-protocol.ts'
 
@@ -96,14 +97,16 @@ export function connectToPod(live: LiveWorld, request: KubeletRequest, connectio
       const response = call({ method: 'POST', path: '/command', headers: [], body: encodeCommand(words) })
       return response && decodeReply(response)
     })
+  const abort = () => stream.destroy()
   const failProtocol = () => fail(notModelled(`the wire protocol of ${program}`))
-  if (GREETS_FIRST.test(program)) setTimeout(failProtocol, GREETING_WAIT_MS).unref()
+  if (GREETS_FIRST.test(program)) setTimeout(isolated(abort, failProtocol), GREETING_WAIT_MS).unref()
   const endUnused = () => stream.end()
-  stream.once('end', endUnused).once('data', (first: Buffer) => {
+  const serve = (first: Buffer): void => {
     if (OTHER_PROTOCOLS.test(program)) return failProtocol()
     if (first[0] === TLS_HANDSHAKE) return fail(notModelled('TLS in Pods'))
     stream.off('end', endUnused).pause().unshift(first)
     serveHttp(stream, call)
     stream.resume()
-  })
+  }
+  stream.once('end', endUnused).once('data', isolated(abort, serve))
 }

@@ -5,6 +5,7 @@
  * Upstream: staging/src/k8s.io/cri-streaming/pkg/streaming/portforward
  */
 import { Duplex } from 'node:stream'
+import { portsIn } from '../../engine/apiserver/admission/policies/connect-options.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { type Channels, sendBytes, sendOn } from './channels.ts'
@@ -25,12 +26,8 @@ export function forwardOverSpdy(socket: Duplex, request: KubeletRequest, live: L
   })
 }
 
-/** The `ports` parameters, each of which may be a comma-separated list. */
-export const requestedPorts = ({ parameters }: KubeletRequest): readonly string[] =>
-  ((parameters.ports ?? []) as readonly string[]).flatMap((list) => list.split(','))
-
 export function forwardOverChannels(channels: Channels, request: KubeletRequest, live: LiveWorld): void {
-  const ports = requestedPorts(request).map(Number)
+  const ports = portsIn(request.parameters).map(Number)
   // Each channel starts with its port number.
   for (const [index, port] of ports.entries())
     for (const channel of [2 * index, 2 * index + 1]) channels.send(channel, Buffer.from([port & 255, port >> 8]))

@@ -9,6 +9,7 @@ import type { Duplex } from 'node:stream'
 import { REDIS_VERSION, type Reply, splitWords } from '../../engine/images/redis/commands.ts'
 import { TEXT_LENGTH } from '../../engine/std/budget.ts'
 import { decodeText, encodeText } from './bytes.ts'
+import { isolated } from './isolate.ts'
 
 /** Runs a command in the Pod. Returns undefined if the server is gone. */
 export type RedisServer = (words: readonly string[]) => Reply | undefined
@@ -113,7 +114,7 @@ export function serveRedis(stream: Duplex, server: RedisServer): void {
   const connection: Connection = { server, version: 2 }
   let buffered = Buffer.alloc(0)
   stream.on('end', () => stream.end())
-  stream.on('data', (bytes: Buffer) => {
+  const receive = (bytes: Buffer): void => {
     if (stream.writableEnded) return
     buffered = Buffer.concat([buffered, bytes])
     for (let parsed = parseCommand(buffered); parsed; parsed = parseCommand(buffered)) {
@@ -122,5 +123,9 @@ export function serveRedis(stream: Duplex, server: RedisServer): void {
       if (parsed.words.length > 0) stream.write(encodeText(execute(connection, parsed.words)))
       if (connection.isClosing) return void stream.end()
     }
-  })
+  }
+  stream.on(
+    'data',
+    isolated(() => stream.destroy(), receive),
+  )
 }

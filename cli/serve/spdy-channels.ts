@@ -5,8 +5,10 @@
  */
 import type { Duplex } from 'node:stream'
 import type { Draft } from '../../engine/api/object.ts'
+import { isOn } from '../../engine/cluster/kubelet-logs.ts'
 import { own } from '../../engine/std/own.ts'
-import { CHANNEL, type Channels, isOn } from './channels.ts'
+import { CHANNEL, type Channels } from './channels.ts'
+import { isolated } from './isolate.ts'
 import { serveSpdy } from './spdy.ts'
 
 function expectedStreams(protocol: string, { stdin, stdout, stderr, tty }: Draft): number {
@@ -15,15 +17,23 @@ function expectedStreams(protocol: string, { stdin, stdout, stderr, tty }: Draft
 }
 
 function channelsOf(socket: Duplex, protocol: string, streams: ReadonlyMap<number, Duplex>): Channels {
+  const abort = (): void => void socket.destroy()
   return {
     protocol,
+    abort,
     send: (channel, bytes) => streams.get(channel)?.write(bytes),
     onData: (listener) =>
       streams
         .get(CHANNEL.stdin)
-        ?.on('data', (bytes: Buffer) => listener(CHANNEL.stdin, bytes))
-        .on('end', () => listener(CHANNEL.close, Buffer.from([CHANNEL.stdin]))),
-    onClose: (listener) => socket.on('close', listener),
+        ?.on(
+          'data',
+          isolated(abort, (bytes: Buffer) => listener(CHANNEL.stdin, bytes)),
+        )
+        .on(
+          'end',
+          isolated(abort, () => listener(CHANNEL.close, Buffer.from([CHANNEL.stdin]))),
+        ),
+    onClose: (listener) => socket.on('close', isolated(abort, listener)),
     close: () => {
       const ended = [...streams.values()].map((stream) => new Promise((resolve) => stream.end(resolve)))
       void Promise.all(ended).then(() => socket.end())
@@ -41,7 +51,7 @@ export function acceptSpdyChannels(
   const streams = new Map<number, Duplex>()
   serveSpdy(socket, ({ headers, duplex }) => {
     const channel = own<number>(CHANNEL, headers.get('streamtype') ?? '')
-    if (channel === undefined || streams.has(channel)) return
+    if (channel === undefined || streams.has(channel)) return void duplex.resume()
     streams.set(channel, duplex)
     if (channel !== CHANNEL.stdin) duplex.resume()
     if (streams.size === expectedStreams(protocol, parameters)) run(channelsOf(socket, protocol, streams))

@@ -5,7 +5,7 @@
  * Left out: flow control, priorities, server-initiated streams.
  */
 import { Duplex } from 'node:stream'
-import { constants, inflateSync } from 'node:zlib'
+import { constants, inflateRawSync, inflateSync } from 'node:zlib'
 
 export interface SpdyStream {
   /** Header names are lower case. */
@@ -30,15 +30,19 @@ export const dictionary = Buffer.concat([
   Buffer.from(DICTIONARY_TAIL),
 ])
 
-/** All header blocks of a connection form one zlib stream, so earlier blocks are needed to decode later ones. */
+const MAX_HEADER_BYTES = 1024 * 1024
+/** How far back deflate can refer. */
+const WINDOW_BYTES = 32 * 1024
+
+/** All header blocks of a connection form one zlib stream, so a block is decoded with the text of the earlier ones. */
 function headerReader(): (block: Buffer) => ReadonlyMap<string, string> {
-  let [compressed, consumed] = [Buffer.alloc(0), 0]
+  let window: Buffer = dictionary
   return (block) => {
-    compressed = Buffer.concat([compressed, block])
-    const text = inflateSync(compressed, { dictionary, finishFlush: constants.Z_SYNC_FLUSH })
-    const decoded = text.subarray(consumed)
-    consumed = text.length
-    return parseHeaderBlock(decoded)
+    const inflate = window === dictionary ? inflateSync : inflateRawSync
+    const options = { dictionary: window, finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: MAX_HEADER_BYTES }
+    const text = inflate(block, options)
+    window = Buffer.concat([window, text]).subarray(-WINDOW_BYTES)
+    return parseHeaderBlock(text)
   }
 }
 
@@ -50,7 +54,9 @@ function parseHeaderBlock(text: Buffer): ReadonlyMap<string, string> {
     at = end
     return word
   }
-  return new Map(Array.from({ length: text.readUInt32BE(0) }, () => [next().toLowerCase(), next()]))
+  const headers = new Map<string, string>()
+  for (let count = text.readUInt32BE(0); count > 0; count--) headers.set(next().toLowerCase(), next())
+  return headers
 }
 
 const TYPE = { open: 1, reply: 2, reset: 3, ping: 6 } as const
@@ -72,6 +78,27 @@ const NO_HEADERS = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 
 const ZLIB = Buffer.from([0x78, 1])
 
 const LENGTH_MASK = 0xffffff
+const HEAD_BYTES = 8
+
+/** Returns the function that consumes bytes. They are joined only when a frame is complete. */
+function frameReader(onFrame: (first: number, flags: number, body: Buffer) => void): (bytes: Buffer) => void {
+  let pieces: Buffer[] = []
+  let [length, needed] = [0, HEAD_BYTES]
+  return (bytes) => {
+    pieces.push(bytes)
+    length += bytes.length
+    if (length < needed) return
+    let rest = Buffer.concat(pieces)
+    for (;;) {
+      needed = HEAD_BYTES + (rest.length < HEAD_BYTES ? 0 : rest.readUInt32BE(4) & LENGTH_MASK)
+      if (rest.length < needed) break
+      onFrame(rest.readUInt32BE(0), rest[4]!, rest.subarray(HEAD_BYTES, needed))
+      rest = rest.subarray(needed)
+    }
+    pieces = [rest]
+    length = rest.length
+  }
+}
 
 /** Starts a session that calls `onStream` for each new stream. Returns the function that consumes incoming bytes. */
 export function createSpdySession(
@@ -80,12 +107,15 @@ export function createSpdySession(
 ): (bytes: Buffer) => void {
   const streams = new Map<number, Duplex>()
   const readHeaders = headerReader()
-  let [buffered, hasReplied] = [Buffer.alloc(0), false]
+  let hasReplied = false
 
   const newStream = (id: number): Duplex =>
     new Duplex({
       read: () => {},
-      write: (piece: Buffer, _encoding, done) => done(void send(frame(id, 0, piece))),
+      write: (piece: Buffer, _encoding, done) => {
+        for (let at = 0; at < piece.length; at += LENGTH_MASK) send(frame(id, 0, piece.subarray(at, at + LENGTH_MASK)))
+        done()
+      },
       final: (done) => done(void send(frame(id, FINAL, Buffer.alloc(0)))),
     })
 
@@ -116,17 +146,12 @@ export function createSpdySession(
     if (flags & FINAL) end(isControl ? body.readUInt32BE(0) : first)
   }
 
-  return (bytes) => {
-    buffered = Buffer.concat([buffered, bytes])
-    while (buffered.length >= 8) {
-      const size = 8 + (buffered.readUInt32BE(4) & LENGTH_MASK)
-      if (buffered.length < size) return
-      const [first, flags, body] = [buffered.readUInt32BE(0), buffered[4]!, buffered.subarray(8, size)]
-      buffered = buffered.subarray(size)
-      handleFrame(first, flags, body)
-    }
-  }
+  return frameReader(handleFrame)
 }
+
+const MAX_OPEN_STREAMS = 10_000
+/** Reading pauses while the client leaves this many bytes unread. */
+const MAX_UNSENT_BYTES = 32 * 1024 * 1024
 
 /** Runs a session on a connection. A malformed frame closes the connection. */
 export function serveSpdy(socket: Duplex, onStream: (stream: SpdyStream) => void): void {
@@ -134,6 +159,7 @@ export function serveSpdy(socket: Duplex, onStream: (stream: SpdyStream) => void
   const feed = createSpdySession(
     (bytes) => socket.writable && socket.write(bytes),
     (stream) => {
+      if (open.size >= MAX_OPEN_STREAMS) return void socket.destroy()
       open.add(stream.duplex.on('close', () => open.delete(stream.duplex)))
       onStream(stream)
     },
@@ -144,6 +170,7 @@ export function serveSpdy(socket: Duplex, onStream: (stream: SpdyStream) => void
     } catch {
       socket.destroy()
     }
+    if (socket.writableLength > MAX_UNSENT_BYTES) socket.pause().once('drain', () => socket.resume())
   })
   socket.on('error', () => {})
   socket.on('end', () => socket.end())

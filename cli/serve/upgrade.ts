@@ -1,31 +1,37 @@
 /**
- * WebSocket and SPDY upgrades for exec, attach, port-forward and logs.
+ * WebSocket and SPDY upgrades for exec, attach, port-forward, logs and watches.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/{httpstream,remotecommand}, apiserver/pkg/util/wsstream
  */
 
-import type { IncomingMessage } from 'node:http'
+import { type IncomingMessage, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
-import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws'
-import { failure, type Status } from '../../engine/api/status.ts'
+import { createWebSocketStream, type WebSocket } from 'ws'
+import { failure, isStatus, type Status } from '../../engine/api/status.ts'
+import { portsIn } from '../../engine/apiserver/admission/policies/connect-options.ts'
 import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
-import { badRequest } from '../../engine/apiserver/status-errors.ts'
+import { badRequest, unauthorized } from '../../engine/apiserver/status-errors.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
+import { isOn } from '../../engine/cluster/kubelet-logs.ts'
+import { streamProblem } from '../../engine/cluster/terminal/exec-attach.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { own } from '../../engine/std/own.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { runAttach } from './attach.ts'
 import { type Channels, webSocketChannels } from './channels.ts'
+import { certifiedUser, hasOnlyRejectedCertificate } from './client-certificate.ts'
 import { runExec } from './exec.ts'
 import { authenticate, dispatchRequest, internalError, reportBug, type ServerContext } from './handler.ts'
-import { type LogSink, streamLog } from './logs.ts'
-import { httpRequestFrom, statusResponse } from './node-http.ts'
-import { forwardOverChannels, forwardOverSpdy, requestedPorts } from './port-forward.ts'
+import { streamLog } from './logs.ts'
+import { httpRequestFrom, sendResponse, statusResponse } from './node-http.ts'
+import { forwardOverChannels, forwardOverSpdy } from './port-forward.ts'
 import { acceptSpdyChannels } from './spdy-channels.ts'
+import { watchOverWebSocket } from './watch.ts'
+import { acceptWebSocket, isWebSocket, messageStream, moveProtocolToken, offeredProtocols } from './websocket.ts'
 
-/** SPDY inside a WebSocket. The slash is invalid in a subprotocol name, so an alias is used until the response. */
+/** SPDY inside a WebSocket. */
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io'
-const TUNNEL_ALIAS = 'spdy-tunnel'
+const BASE64_LOG = 'base64.binary.k8s.io'
 
 /** The empty name stands for a client that offers no subprotocol. */
 const V4_PROTOCOLS = ['v4.channel.k8s.io', 'v4.base64.channel.k8s.io', '']
@@ -34,7 +40,7 @@ const WEBSOCKET_PROTOCOLS: Readonly<Record<string, readonly string[]>> = {
   exec: COMMAND_PROTOCOLS,
   attach: COMMAND_PROTOCOLS,
   portforward: [TUNNEL, ...V4_PROTOCOLS],
-  log: ['binary.k8s.io', ''],
+  log: ['binary.k8s.io', BASE64_LOG, ''],
 }
 
 const SPDY_COMMAND_PROTOCOLS = ['v4.channel.k8s.io', 'v3.channel.k8s.io', 'v2.channel.k8s.io', 'channel.k8s.io']
@@ -44,21 +50,30 @@ const SPDY_PROTOCOLS: Readonly<Record<string, readonly string[]>> = {
   portforward: ['portforward.k8s.io'],
 }
 
-/** It is offered only the protocol that was negotiated. */
-const sockets = new WebSocketServer({
-  noServer: true,
-  handleProtocols: ([protocol]) => (protocol === TUNNEL_ALIAS ? TUNNEL : (protocol ?? false)),
-})
+const SPDY_PATH = /^[^?]*\/(exec|attach|portforward)\/?(\?|$)/
 
-/** Writes an HTTP response to a raw socket. */
-function writeResponse(socket: Socket, { code, body }: HttpResponse): void {
-  const text = typeof body === 'string' ? body : `${JSON.stringify(body)}\n`
-  socket.end(
-    `HTTP/1.1 ${code} Refused\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(text)}\r\nConnection: close\r\n\r\n${text}`,
-  )
+/** Whether the request can become a stream. Any other is served as if it had no Upgrade header. */
+export function isStreamUpgrade(incoming: IncomingMessage): boolean {
+  const { headers, url = '' } = incoming
+  if (Number(headers['content-length'] ?? 0) > 0 || headers['transfer-encoding']) return false
+  return isWebSocket(incoming) || (headers.upgrade?.toLowerCase() === 'spdy/3.1' && SPDY_PATH.test(url))
 }
 
-const isWebSocket = ({ headers }: IncomingMessage): boolean => headers.upgrade?.toLowerCase() === 'websocket'
+/** The request line and the headers, except Upgrade. The connection is closed after the response. */
+export function withoutUpgrade({ method, url, httpVersion, headersDistinct }: IncomingMessage): Buffer {
+  const headers: IncomingMessage['headersDistinct'] = { ...headersDistinct, connection: ['close'], upgrade: [] }
+  const lines = Object.entries(headers).flatMap(([name, values = []]) => values.map((value) => `${name}: ${value}\r\n`))
+  return Buffer.from(`${method} ${url} HTTP/${httpVersion}\r\n${lines.join('')}\r\n`, 'latin1')
+}
+
+/** Answers without upgrading, and closes the connection. */
+function answer(incoming: IncomingMessage, socket: Socket, result: HttpResponse | Status): void {
+  const outgoing = new ServerResponse(incoming)
+  outgoing.shouldKeepAlive = false
+  outgoing.assignSocket(socket)
+  outgoing.on('error', () => {}).on('finish', () => socket.destroySoon())
+  sendResponse(incoming, outgoing, isStatus(result) ? statusResponse(result) : result)
+}
 
 /** Picks the client's first protocol that the subresource supports. */
 function negotiate(incoming: IncomingMessage, { subresource }: KubeletRequest): string | Status {
@@ -66,9 +81,8 @@ function negotiate(incoming: IncomingMessage, { subresource }: KubeletRequest): 
     ? ['sec-websocket-protocol', WEBSOCKET_PROTOCOLS]
     : ['x-stream-protocol-version', SPDY_PROTOCOLS]
   const supported = own(protocols, subresource)
-  if (!supported || !/^(websocket|spdy\/3\.1)$/i.test(incoming.headers.upgrade ?? ''))
-    return badRequest('Upgrade request required')
-  const offered = String(incoming.headers[header] ?? '').split(/\s*,\s*/)
+  if (!supported) return badRequest('Upgrade request required')
+  const offered = offeredProtocols(incoming, header)
   const accepted = supported.filter(Boolean).join(' ')
   const message = `unable to upgrade: unable to negotiate protocol: client supports [${offered.join(' ')}], server accepts [${accepted}]`
   return offered.find((protocol) => supported.includes(protocol)) ?? failure(403, 'Forbidden', message)
@@ -80,25 +94,34 @@ const MAX_PORTS = 127
 function validatePorts(ports: readonly string[]): Status | undefined {
   if (ports.length === 0) return badRequest('query parameter "ports" is required')
   if (ports.length > MAX_PORTS) return badRequest(`query parameter "ports" may have at most ${MAX_PORTS} ports`)
-  const invalid = ports.find((port) => !/^\d+$/.test(port) || Number(port) < 1 || Number(port) > 65535)
+  const invalid = ports.find((port) => Number(port) === 0)
   return invalid === undefined ? undefined : badRequest(`unable to parse "${invalid}" as a port: use 1 to 65535`)
 }
 
 function validateParameters(question: KubeletRequest, protocol: string): Status | undefined {
   if (question.subresource === 'portforward' && V4_PROTOCOLS.includes(protocol))
-    return validatePorts(requestedPorts(question))
+    return validatePorts(portsIn(question.parameters))
   if (question.subresource === 'exec' && !question.parameters.command)
     return badRequest('you must specify at least 1 command for the container')
   return undefined
 }
 
+/** The kubelet's errors are plain text, which kubectl prints after "unable to upgrade connection". */
+function kubeletError(world: World, question: KubeletRequest): HttpResponse | undefined {
+  const { subresource, parameters } = question
+  if (subresource !== 'exec' && subresource !== 'attach') return undefined
+  const headers = { 'Content-Type': 'text/plain; charset=utf-8' }
+  if (![parameters.stdin, parameters.stdout, parameters.stderr].some(isOn))
+    return { code: 400, headers, body: 'you must specify at least 1 of stdin, stdout, stderr' }
+  const problem = streamProblem(world, question)
+  return problem === undefined ? undefined : { code: 500, headers, body: problem }
+}
+
 function runLog(connection: WebSocket, question: KubeletRequest, live: LiveWorld, seen: World): void {
-  const sink: LogSink = {
-    write: (text) => connection.send(Buffer.from(text)),
-    end: () => connection.close(1000),
-    onClose: (callback) => connection.on('close', callback),
-  }
-  streamLog(sink, question, seen, live)
+  const messages = messageStream(connection, connection.protocol === BASE64_LOG ? 'base64' : 'binary')
+  // An empty message tells the client that the stream is open.
+  messages.write(Buffer.alloc(0))
+  streamLog(messages, question, seen, live)
 }
 
 type ChannelHandler = (channels: Channels, question: KubeletRequest, live: LiveWorld) => void
@@ -126,29 +149,42 @@ function runSpdy(socket: Socket, protocol: string, question: KubeletRequest, liv
   )
 }
 
-async function upgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
-  const { response, question, seen } = await dispatchRequest(
-    ctx,
-    httpRequestFrom(incoming, Buffer.alloc(0)),
-    authenticate(incoming, ctx.tokens),
-  )
-  if (response.code !== 200 || !question) return writeResponse(socket, response)
-  const protocol = negotiate(incoming, question)
-  if (typeof protocol !== 'string') return writeResponse(socket, statusResponse(protocol))
-  const rejection = validateParameters(question, protocol)
-  if (rejection) return writeResponse(socket, statusResponse(rejection))
-  if (!isWebSocket(incoming)) {
-    socket.unshift(head)
-    return runSpdy(socket, protocol, question, ctx.live)
-  }
-  incoming.headers['sec-websocket-protocol'] = protocol.replace(TUNNEL, TUNNEL_ALIAS) || undefined
-  sockets.handleUpgrade(incoming, socket, head, (connection) => runWebSocket(connection, question, ctx.live, seen!))
+/** Unlike the streams of a Pod, a watch needs an Origin header, and accepts any one subprotocol. */
+function upgradeWatch(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, { watch }: HttpResponse): void {
+  const [protocol = '', ...others] = offeredProtocols(incoming)
+  if (!incoming.headers.origin)
+    answer(incoming, socket, failure(403, 'Forbidden', 'a watch over WebSocket needs an Origin header'))
+  else if (others.length > 0)
+    answer(incoming, socket, badRequest('a watch over WebSocket accepts only one subprotocol besides the token'))
+  else acceptWebSocket(incoming, socket, protocol, (connection) => watchOverWebSocket(connection, watch!, ctx))
 }
 
-export function handleUpgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, head: Buffer): void {
+/** Is told of each connection that becomes a stream to a container. */
+type Track = (socket: Socket) => void
+
+async function upgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, track: Track): Promise<void> {
+  const hasBadToken = isWebSocket(incoming) && !moveProtocolToken(incoming) && !certifiedUser(incoming)
+  if (hasBadToken || hasOnlyRejectedCertificate(incoming)) return answer(incoming, socket, unauthorized())
+  const request = httpRequestFrom(incoming, Buffer.alloc(0))
+  const { response, question, seen } = await dispatchRequest(ctx, request, authenticate(incoming, ctx.tokens))
+  if (socket.destroyed) return
+  if (response.watch && isWebSocket(incoming)) return upgradeWatch(ctx, incoming, socket, response)
+  if (response.code !== 200 || !question) return answer(incoming, socket, response)
+  const protocol = negotiate(incoming, question)
+  if (typeof protocol !== 'string') return answer(incoming, socket, protocol)
+  const rejection = validateParameters(question, protocol) ?? kubeletError(seen!, question)
+  if (rejection) return answer(incoming, socket, rejection)
+  track(socket)
+  if (!isWebSocket(incoming)) return runSpdy(socket, protocol, question, ctx.live)
+  acceptWebSocket(incoming, socket, protocol, (connection) => runWebSocket(connection, question, ctx.live, seen!))
+}
+
+export function handleUpgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, track: Track): void {
   socket.on('error', () => {})
-  upgrade(ctx, incoming, socket, head).catch((error) => {
-    reportBug(incoming, error)
-    writeResponse(socket, statusResponse(internalError(error)))
-  })
+  upgrade(ctx, incoming, socket, track)
+    .catch((error) => {
+      reportBug(incoming, error)
+      answer(incoming, socket, internalError(error))
+    })
+    .catch(() => socket.destroy())
 }

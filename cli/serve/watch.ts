@@ -1,11 +1,13 @@
 /**
- * Streams a watch over HTTP, as JSON lines or protobuf frames. With backpressure the watch pauses, and later catches up
+ * Streams a watch over HTTP or WebSocket, in JSON or protobuf. With backpressure the watch pauses, and later catches up
  * or expires.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/watch.go
  */
 
 import type { ServerResponse } from 'node:http'
+import type { Writable } from 'node:stream'
+import type { WebSocket } from 'ws'
 import type { Draft } from '../../engine/api/object.ts'
 import {
   isConvertedByWebhook,
@@ -21,8 +23,11 @@ import { boundedWeakCache, type Cache } from '../../engine/std/cache.ts'
 import { stringifyJson } from '../../engine/std/int64.ts'
 import { describeColumn } from '../column-descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
+import { abortAfter, isolated } from './isolate.ts'
+import { encodeHeaders } from './node-http.ts'
 import { batched } from './watch-batches.ts'
 import { convertedEvents, type Webhooks } from './webhooks.ts'
+import { messageStream } from './websocket.ts'
 
 type OpenedWatch = NonNullable<HttpResponse['watch']>
 
@@ -49,15 +54,9 @@ function frameOf(opened: OpenedWatch, event: WatchEvent, represented: Transforme
   return bytes
 }
 
-function framesOf(opened: OpenedWatch, watch: Watch, events: readonly WatchEvent[], now: number): Buffer {
+function framesOf(opened: OpenedWatch, watch: Watch, events: readonly WatchEvent[], now: number): readonly Buffer[] {
   const represented = transformWatchEvents(events, watch, opened.form, now, opened.include, describeColumn)
-  return Buffer.concat(events.map((event, index) => frameOf(opened, event, represented[index]!)))
-}
-
-/** Outside a request, an error must end the watch and not the process. */
-function closeAfterBug(response: ServerResponse, error: unknown): void {
-  process.stderr.write(`kubefold serve: internal error in a watch: ${(error as Error).stack ?? String(error)}\n`)
-  response.destroy()
+  return events.map((event, index) => frameOf(opened, event, represented[index]!))
 }
 
 const contentType = (opened: OpenedWatch): string =>
@@ -66,13 +65,18 @@ const contentType = (opened: OpenedWatch): string =>
 /** The polling interval that drives bookmarks and timeouts while nothing is written. */
 const POLL_INTERVAL = 1000
 
-export function streamWatch(
-  response: ServerResponse,
-  answer: HttpResponse,
-  live: LiveWorld,
-  webhooks?: Webhooks,
+interface WatchSource {
+  readonly live: LiveWorld
+  readonly webhooks?: Webhooks
+}
+
+/** `write` sends a batch of events to `response`. */
+function streamWatch(
+  response: Writable,
+  write: (frames: readonly Buffer[]) => void,
+  opened: OpenedWatch,
+  { live, webhooks }: WatchSource,
 ): void {
-  const opened = answer.watch!
   let watch: Watch = opened.watch
   let revision = -1
   let isWaiting = false
@@ -93,25 +97,16 @@ export function streamWatch(
   }
 
   function send([next, events]: WatchStep, now: number): void {
-    isWaiting = events.length > 0 && !response.write(framesOf(opened, watch, events, now))
+    if (events.length > 0) write(framesOf(opened, watch, events, now))
+    isWaiting = response.writableNeedDrain
     watch = next
     sent += events.length
     if (watch.ended) response.end()
   }
 
-  const closeAfter = (error: unknown): void => closeAfterBug(response, error)
-
-  function flushOrClose(isDue = false): void {
-    try {
-      flush(isDue)
-    } catch (error) {
-      closeAfter(error)
-    }
-  }
-
-  const { 'Content-Type': _type, ...headers } = answer.headers as Record<string, string | string[]>
-  response.writeHead(answer.code, { ...headers, 'Content-Type': contentType(opened) })
-  response.flushHeaders()
+  const abort = () => response.destroy()
+  const closeAfter = (error: unknown): void => abortAfter(error, abort)
+  const flushOrClose = isolated(abort, flush)
   response.on('drain', () => {
     isWaiting = false
     flushOrClose(true)
@@ -122,5 +117,22 @@ export function streamWatch(
     unsubscribe()
     clearInterval(timer)
   })
-  flush(true)
+  flushOrClose(true)
+}
+
+export function watchOverHttp(response: ServerResponse, answer: HttpResponse, source: WatchSource): void {
+  const headers = { ...answer.headers, 'Content-Type': contentType(answer.watch!) }
+  response.writeHead(answer.code, encodeHeaders(headers)).flushHeaders()
+  streamWatch(response, (frames) => response.write(Buffer.concat(frames)), answer.watch!, source)
+}
+
+const LENGTH_PREFIX_BYTES = 4
+
+/** Each event is one message, so a protobuf event needs no length. */
+export function watchOverWebSocket(connection: WebSocket, opened: OpenedWatch, source: WatchSource): void {
+  const messages = messageStream(connection, isBinary(opened) ? 'binary' : 'text')
+  const write = (frames: readonly Buffer[]): void => {
+    for (const frame of frames) messages.write(isBinary(opened) ? frame.subarray(LENGTH_PREFIX_BYTES) : frame)
+  }
+  streamWatch(messages, write, opened, source)
 }

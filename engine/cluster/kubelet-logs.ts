@@ -13,6 +13,7 @@ import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import { type LogOptions, readContainerLog } from '../node/log.ts'
 import { latestContainer } from '../node/runtime/cri.ts'
+import { utf8Bytes } from '../std/base64.ts'
 import { own } from '../std/own.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
@@ -44,7 +45,7 @@ const numberIn = (parameters: KubeletRequest['parameters'], name: string): numbe
   return typeof text === 'string' && /^\d+$/.test(text) ? Number(text) : undefined
 }
 
-export const isOn = (value: unknown): boolean => value !== undefined && value !== 'false' && value !== '0'
+export const isOn = (value: unknown): boolean => value !== undefined && !/^(0|false)$/i.test(String(value))
 
 export const isFollowing = ({ parameters }: KubeletRequest): boolean => isOn(parameters.follow)
 
@@ -62,11 +63,15 @@ export function logOptions({ parameters }: KubeletRequest, world: World): LogOpt
   }
 }
 
-/** Whether the log is complete because its container is not running. */
+/** Whether the log is complete because its container is not running, or it has reached `limitBytes`. */
 export function isLogAtEnd(world: World, query: KubeletRequest): boolean {
   const record = recordIn(getSorted(world.machines, query.node)!, uidOf(world, query))
   const latest = record && latestContainer(record.runtime, query.container)
-  return latest?.state !== 'running' || isOn(query.parameters.previous)
+  if (latest?.state !== 'running' || isOn(query.parameters.previous)) return true
+  const options = logOptions(query, world)
+  if (options.limitBytes === undefined) return false
+  const text = logText(world, query, options)
+  return typeof text === 'string' && utf8Bytes(text).length >= options.limitBytes
 }
 
 export function logText(world: World, query: KubeletRequest, options: LogOptions): string | Status {

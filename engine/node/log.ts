@@ -7,6 +7,7 @@
 
 import type { ContainerStatus } from '../api/types.generated.ts'
 import { containerIdIn, statusOfContainer } from '../kinds/core/pod/derived-names.ts'
+import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
 import { setSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp } from '../std/time.ts'
 import { recordIn, toStoredPod } from './kubelet/compact-pod.ts'
@@ -89,7 +90,8 @@ function formatLog(output: Output, options: LogOptions): string {
   const { sinceTime, tailLines, timestamps, limitBytes } = options
   const isWhole = sinceTime === undefined && tailLines === undefined
   const readWhole = timestamps ? timestampedText : outputText
-  return (isWhole ? readWhole(output) : formatLines(selectLines(output, options), timestamps)).slice(0, limitBytes)
+  const text = isWhole ? readWhole(output) : formatLines(selectLines(output, options), timestamps)
+  return limitBytes === undefined ? text : textOfUtf8(utf8Bytes(text.slice(0, limitBytes + 1)).slice(0, limitBytes))
 }
 
 /** Formats a log in the CRI log file format: timestamp, stream, and F or P for a full or partial line. */

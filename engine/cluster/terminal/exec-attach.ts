@@ -64,12 +64,24 @@ function readNewOutput(stream: Stream, { stdout, stderr, code, isWorking }: Sess
     : { ...output, code }
 }
 
+/** Why the kubelet cannot start an exec or an attach; undefined if it can. */
+export function streamProblem(world: World, target: KubeletRequest): string | undefined {
+  const { subresource, node, container, namespace } = target
+  const machine = machineOf(world, node)
+  if (subresource === 'exec' && !machine.runtimeUp)
+    return unavailableError(RUNTIMES[runtimeOf(machine)].endpoint.replace('/var/run/', '/run/'))
+  if (runningContainer(machine, uidOf(world, target), container)) return undefined
+  return subresource === 'exec'
+    ? `container not found ("${container}")`
+    : `container ${container} not found in pod ${target.pod}_${namespace}`
+}
+
 /** Attaches to a container's main process. */
 export function attachToContainer(world: World, target: KubeletRequest, request: StreamRequest): StreamResult {
-  const { node, container, namespace } = target
+  const { node, container } = target
   const pod = uidOf(world, target)
   const id = request.stream?.split(' ')[0] ?? runningContainer(machineOf(world, node), pod, container)
-  if (id === undefined) return [world, badRequest(`container ${container} not found in pod ${target.pod}_${namespace}`)]
+  if (id === undefined) return [world, badRequest(streamProblem(world, target)!)]
   const before = containerState(machineOf(world, node), pod, id)
   const stream =
     request.stream === undefined
@@ -88,7 +100,7 @@ function openExecSession(world: World, target: KubeletRequest, session: string, 
 }
 
 /** Turns a runtime failure to start the command into an API error. */
-function startError(world: World, { stderr = '' }: Streamed): Status | undefined {
+export function startError(world: World, { stderr = '' }: Streamed): Status | undefined {
   if (!stderr.startsWith('OCI runtime exec failed')) return undefined
   const id = hexId(atOf(world).draw, 'exec', world.now)
   const cause = `failed to exec in container: failed to start exec "${id}": ${stderr.trimEnd()}`
@@ -97,12 +109,11 @@ function startError(world: World, { stderr = '' }: Streamed): Status | undefined
 }
 
 export function execInContainer(world: World, target: KubeletRequest, request: StreamRequest): StreamResult {
-  const { node, container } = target
+  const { node } = target
   const pod = uidOf(world, target)
-  const endpoint = RUNTIMES[runtimeOf(machineOf(world, node))].endpoint.replace('/var/run/', '/run/')
-  if (!machineOf(world, node).runtimeUp) return [world, badRequest(unavailableError(endpoint))]
-  if (request.stream === undefined && !runningContainer(machineOf(world, node), pod, container))
-    return [world, badRequest(`container not found ("${container}")`)]
+  const isOpen = request.stream !== undefined && machineOf(world, node).runtimeUp
+  const problem = isOpen ? undefined : streamProblem(world, target)
+  if (problem) return [world, badRequest(problem)]
   const dispatch: Dispatch = (state, fact) => onMachineFact(state, node, fact)
   const stream =
     request.stream === undefined
