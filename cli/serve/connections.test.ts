@@ -48,6 +48,8 @@ beforeAll(async () => {
   run('kubectl create rolebinding get --role=get --user=reader --user=operator')
   run('kubectl create rolebinding create --role=create --user=operator')
   run('kubectl create rolebinding proxy --role=proxy --user=reader')
+  const containers = [{ name: 'shell', image: 'busybox', stdin: true }]
+  apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'shell' }, spec: { containers } }))
   apply(POLICY)
   advance('1m')
   const user = (name: string, ...groups: string[]) => [name, { name, groups }] as const
@@ -96,7 +98,7 @@ function send(path: string, headers: Headers = {}, method = 'GET', body = '') {
 }
 
 const EXEC = `${PODS}/box/exec?command=cat&stdin=1&stdout=1`
-const ATTACH = `${PODS}/box/attach?stdin=1&stdout=1`
+const ATTACH = `${PODS}/shell/attach?stdin=1&stdout=1`
 const FORWARD = `${PODS}/web/portforward`
 
 const CONTAINER_STREAMS = [
@@ -221,16 +223,15 @@ describe.each(ALL_STREAMS)('%s', (_name, path, headers) => {
   })
 })
 
-test('a bug in a stream ends only its connection', async () => {
-  const { tls, closed } = await upgraded(EXEC, overWebSocket('v5.channel.k8s.io'))
+test('a bug in a stream ends only its connection', PATIENT, async () => {
+  const { tls, closed } = await upgraded(ATTACH, overWebSocket('v5.channel.k8s.io'))
   reports.mockImplementationOnce(() => true)
-  vi.spyOn(server.live, 'now').mockImplementationOnce(() => {
+  vi.spyOn(server.live, 'change').mockImplementationOnce(() => {
     throw new Error('a bug')
   })
   tls.write(message(Buffer.from('\0hello')))
   await closed
-  vi.mocked(server.live.now).mockRestore()
-  expect(reports.mock.calls.splice(0).join()).toContain('a bug')
+  expect(reports.mock.calls.join()).toContain('a bug')
   reports.mockClear()
   expect((await send('/livez')).body).toBe('ok')
 })
