@@ -53,6 +53,7 @@ test.each([ALL_BYTES, Buffer.from('\0é')])('tar copies a binary file in and out
   const archive = Buffer.from(fileMember(name, 0o644, decodeText(bytes)) + ARCHIVE_END, 'latin1')
   await exec('web', ['tar', '-xmf', '-', '-C', '/tmp'], [archive])
   expect((await exec('web', ['cat', `/tmp/${name}`])).output).toEqual(bytes)
+  expect((await exec('web', ['ls', '-l', `/tmp/${name}`])).output.toString()).toContain(` root ${bytes.length} `)
   const { output } = await exec('web', ['tar', 'cf', '-', '-C', '/tmp', name])
   expect(membersOf(output.toString('latin1'))).toMatchObject([{ name, bytes: bytes.toString('latin1') }])
 })

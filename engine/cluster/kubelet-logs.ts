@@ -13,7 +13,7 @@ import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../node/kubelet/compact-pod.ts'
 import { type LogOptions, readContainerLog } from '../node/log.ts'
 import { latestContainer } from '../node/runtime/cri.ts'
-import { utf8Bytes } from '../std/base64.ts'
+import { byteLength } from '../std/byte-length.ts'
 import { own } from '../std/own.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
@@ -71,7 +71,7 @@ export function isLogAtEnd(world: World, query: KubeletRequest): boolean {
   const options = logOptions(query, world)
   if (options.limitBytes === undefined) return false
   const text = logText(world, query, options)
-  return typeof text === 'string' && utf8Bytes(text).length >= options.limitBytes
+  return typeof text === 'string' && byteLength(text) >= options.limitBytes
 }
 
 export function logText(world: World, query: KubeletRequest, options: LogOptions): string | Status {

@@ -5,8 +5,10 @@
  * Left out: colors, sorting other than by name, multi-column output (it prints one name per line, as it does into a
  * pipe).
  */
+
 import { absolutePath, type CommandHost, type CommandResult, statFailure } from '../shell/command.ts'
 import { formatPermissions } from '../shell/modes.ts'
+import { byteLength } from '../std/byte-length.ts'
 import { MONTHS } from '../std/months.ts'
 import { EPOCH, unixTimestamp } from '../std/time.ts'
 import { lookupName } from './accounts.ts'
@@ -93,7 +95,7 @@ function longLine(listing: Listing, path: string, name: string, node: FileNode):
   const named = (file: string, id: number): string =>
     (numeric ? undefined : lookupName(listing.host.files(), file, id)) ?? String(id)
   const [user, group] = [named('/etc/passwd', node.uid), named('/etc/group', node.gid)]
-  const size = isDirectory ? directorySize(entriesOf(listing, path).length) : (node.size ?? node.text.length)
+  const size = isDirectory ? directorySize(entriesOf(listing, path).length) : (node.size ?? byteLength(node.text))
   const links = isDirectory ? linkCount(listing, path) : 1
   const displayName = `${name}${node.kind === 'link' ? ` -> ${node.text}` : ''}`
   return [
@@ -139,7 +141,7 @@ function alignColumns({ host }: Listing, rows: readonly Cells[]): string[] {
 /** The `total` in KiB. Directories and symlinks take no blocks on tmpfs. */
 function totalOf(listing: Listing, path: string, names: readonly string[]): number {
   const sizes = names.map((name) => statOf(listing, `${path}/${name}`)).filter((node) => node?.kind === 'file')
-  return sizes.reduce((sum, node) => sum + Math.ceil((node!.size ?? node!.text.length) / 4096) * 4, 0)
+  return sizes.reduce((sum, node) => sum + Math.ceil((node!.size ?? byteLength(node!.text)) / 4096) * 4, 0)
 }
 
 function directoryLines(listing: Listing, path: string): string[] {
