@@ -8,6 +8,7 @@ import { fail } from '../lang/go-template/fault.ts'
 import { type Limit, limitMessage } from '../std/budget.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'
 import { own } from '../std/own.ts'
+import { type AliasUse, newAliasUse } from '../std/yaml/decode.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Files } from './chart/chart.ts'
 import { toInt } from './functions/numbers.ts'
@@ -87,8 +88,8 @@ export const splitManifests = (text: string): readonly string[] =>
     .filter((part) => part.trim() !== '')
     .map((part) => part.trimStart())
 
-function readManifest(path: string, text: string): Manifest {
-  const read = parseYaml(text, { allowsRepeated: true })
+function readManifest(path: string, text: string, aliases: AliasUse = newAliasUse()): Manifest {
+  const read = parseYaml(text, { allowsRepeated: true, aliases })
   if (!read.ok) return fail(`YAML parse error on ${path}: error converting YAML to JSON: yaml: ${read.problem.says}`)
   if (read.value !== null && !isMap(read.value)) {
     const kind = Array.isArray(read.value) ? 'array' : typeof read.value
@@ -145,8 +146,9 @@ export function sortManifests(files: Files): SortedManifests {
     .flatMap((path) => splitManifests(files[path]!).map((text) => ({ path, text })))
   if (documents.length > CHART_DOCUMENTS.max)
     fail(`the chart renders ${documents.length} documents: ${limitMessage(CHART_DOCUMENTS)}`)
+  const aliases = newAliasUse()
   const all = documents
-    .map(({ path, text }) => readManifest(path, text))
+    .map(({ path, text }) => readManifest(path, text, aliases))
     .toSorted((a, b) => byKind(kindOf(a), kindOf(b)))
   return {
     manifests: all.filter((manifest) => !isHook(manifest)),

@@ -12,6 +12,7 @@ import { goJsonOf } from '../std/go-value.ts'
 import { isList, isMap, type JsonObject } from '../std/json-value.ts'
 import { own } from '../std/own.ts'
 import { binaryStringOf } from '../std/ustar.ts'
+import { newAliasUse } from '../std/yaml/decode.ts'
 import { parseYaml, splitYaml, type YamlPart } from '../std/yaml.ts'
 import type { Client, FileContent } from './client.ts'
 import { isKubectlError, type KubectlError, kubectlError } from './errors.ts'
@@ -140,12 +141,13 @@ function splitJsonObjects(part: YamlPart): readonly YamlPart[] {
 export function readStream(text: string, source: string, check: DocumentValidator): Manifests {
   const manifests: Manifest[] = []
   const errors: KubectlError[] = []
+  const aliases = newAliasUse()
   for (const part of splitYaml(text).flatMap(splitJsonObjects)) {
     if (part.onSeparatorLine !== undefined) {
       errors.push(kubectlError(`error parsing ${source}: invalid Yaml document separator: ${part.onSeparatorLine}`))
       break
     }
-    const parsed = parseYaml(part.text, { allowsRepeated: true })
+    const parsed = parseYaml(part.text, { allowsRepeated: true, aliases })
     if (!parsed.ok) {
       errors.push(kubectlError(`error parsing ${source}: error converting YAML to JSON: yaml: ${parsed.problem.says}`))
       break

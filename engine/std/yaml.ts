@@ -4,8 +4,10 @@
  *
  * Upstream: sigs.k8s.io/yaml over go.yaml.in/yaml/v2
  */
+
 import type { Limit } from './budget.ts'
 import type { JsonValue } from './json-value.ts'
+import type { AliasUse } from './yaml/decode.ts'
 import { type DuplicateKey, decodeDocument } from './yaml/decode.ts'
 import { parseJsonStream } from './yaml/json-stream.ts'
 import { type ParsedDocument, parseDocument } from './yaml/parser.ts'
@@ -29,6 +31,8 @@ export interface YamlReading {
   readonly keepsWords?: true
   /** Accept duplicate keys. The last value wins. */
   readonly allowsRepeated?: true
+  /** Shared by the documents of one file, so that the limits on aliases hold for all of them together. */
+  readonly aliases?: AliasUse
 }
 
 /** Parses a JSON stream into its values, or else the first YAML document. Throws a problem; see `catchProblem`. */
@@ -42,14 +46,14 @@ export function parseSyntax(text: string): readonly ParsedDocument[] {
 const duplicateMessage = ({ name }: DuplicateKey): string => `key ${JSON.stringify(name)} already set in map`
 
 /** Reads the first document of a text as JSON values. */
-export function parseYaml(text: string, { keepsWords, allowsRepeated }: YamlReading = {}): YamlResult {
+export function parseYaml(text: string, { keepsWords, allowsRepeated, aliases }: YamlReading = {}): YamlResult {
   return catchProblem((): YamlResult => {
     const root = parseSyntax(text)[0]?.root
     if (!root) return { ok: true, value: null, empty: true }
     const {
       value,
       duplicates: [duplicate],
-    } = decodeDocument(root, keepsWords)
+    } = decodeDocument(root, keepsWords, aliases)
     if (duplicate && !allowsRepeated) fail(duplicateMessage(duplicate), duplicate.key, duplicate.value.line)
     return { ok: true, value, empty: false }
   })

@@ -3,7 +3,7 @@
  * document is parsed again the first time that the place of one of its fields is needed.
  */
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
-import { type DuplicateKey, decodeDocument } from '../../std/yaml/decode.ts'
+import { type AliasUse, type DuplicateKey, decodeDocument, newAliasUse } from '../../std/yaml/decode.ts'
 import { locate } from '../../std/yaml/locate.ts'
 import type { YamlNode } from '../../std/yaml/node.ts'
 import { catchProblem, type Position } from '../../std/yaml/problem.ts'
@@ -132,13 +132,13 @@ function invalidYaml({ line, column = 1, message }: YamlProblem, part: YamlPart,
   return { severity: 'error', rule: 'invalid-yaml', place, message: `invalid YAML: ${message}`, ...(fix && { fix }) }
 }
 
-function readDocuments(part: YamlPart, file: string): ReadFile {
+function readDocuments(part: YamlPart, file: string, aliases: AliasUse): ReadFile {
   const documentAt = documentsOf(part, file)
   const isJson = /^\s*\[\s*\{\s*"/.test(part.text)
   const results = parseSyntax(part.text).map(({ root, ignoredFrom }, index) => {
     if (!root) return only()
     const document = documentAt(index, placeIn(part, file, root))
-    const { value, duplicates } = decodeDocument(root)
+    const { value, duplicates } = decodeDocument(root, false, aliases)
     const warnings = duplicates.map((duplicate) => duplicateKey(duplicate, document))
     if (ignoredFrom) warnings.push(ignoredContent(document.placeAt(ignoredFrom)))
     return combine([readValue(value, document, isJson), { manifests: [], findings: warnings }])
@@ -146,15 +146,17 @@ function readDocuments(part: YamlPart, file: string): ReadFile {
   return combine(results)
 }
 
-function readPart(part: YamlPart, file: string): ReadFile {
+function readPart(part: YamlPart, file: string, aliases: AliasUse): ReadFile {
   if (part.onSeparatorLine !== undefined) {
     const message = `invalid Yaml document separator: ${part.onSeparatorLine}`
     return only(invalidYaml({ line: 1, message, says: message }, part, file))
   }
-  const read = catchProblem(() => readDocuments(part, file))
+  const read = catchProblem(() => readDocuments(part, file, aliases))
   return 'problem' in read ? only(invalidYaml(read.problem, part, file)) : read
 }
 
 /** Reads YAML documents, concatenated JSON objects or a JSON array of objects. Lists are replaced by their items. */
-export const readManifests = (text: string, file: string): ReadFile =>
-  combine(splitYaml(text).map((part) => readPart(part, file)))
+export function readManifests(text: string, file: string): ReadFile {
+  const aliases = newAliasUse()
+  return combine(splitYaml(text).map((part) => readPart(part, file, aliases)))
+}

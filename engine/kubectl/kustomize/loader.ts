@@ -7,6 +7,7 @@
 
 import { goValue } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { newAliasUse } from '../../std/yaml/decode.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import type { Client, FileContent } from '../client.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
@@ -73,10 +74,11 @@ function expandDocument(value: JsonValue): readonly Resource[] | KubectlError {
 
 export function parseResources(text: string, file: string): readonly Resource[] | KubectlError {
   const all: Resource[] = []
+  const aliases = newAliasUse()
   for (const part of splitYaml(text)) {
     // Unlike kubectl, kustomize adds no final newline, which changes a block scalar at the end of the file.
     const isUnterminated = !text.endsWith('\n') && text.endsWith(part.text.slice(0, -1))
-    const parsed = parseYaml(isUnterminated ? part.text.slice(0, -1) : part.text, { keepsWords: true })
+    const parsed = parseYaml(isUnterminated ? part.text.slice(0, -1) : part.text, { keepsWords: true, aliases })
     if (!parsed.ok) return kubectlError(`${MALFORMED}: yaml: ${parsed.problem.says} in File: ${file}`)
     if (parsed.empty || parsed.value === null) continue
     const found = expandDocument(parsed.value)

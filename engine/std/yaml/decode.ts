@@ -27,10 +27,20 @@ interface Decoder {
   depth: number
   nodes: number
   aliasedNodes: number
-  aliasedCharacters: number
+  readonly added: AliasUse
 }
 
-const ALIASED_TEXT: Limit = { what: 'characters that aliases add to a YAML document', max: 16_000_000 }
+const ALIASED_TEXT: Limit = { what: 'characters that aliases add to a YAML file', max: 16_000_000 }
+
+const ALIASED_NODES: Limit = { what: 'values that aliases add to a YAML file', max: 2_000_000 }
+
+/** What aliases have added so far. The documents of one file share it. */
+export interface AliasUse {
+  nodes: number
+  characters: number
+}
+
+export const newAliasUse = (): AliasUse => ({ nodes: 0, characters: 0 })
 
 /** The share of nodes that may come from aliases falls from 99% at 400,000 nodes to 10% at 4,000,000. */
 const allowedAliasShare = (nodes: number): number =>
@@ -40,9 +50,11 @@ function countNode(decoder: Decoder, node: YamlNode): void {
   decoder.nodes++
   if (decoder.openAliases.size === 0) return
   decoder.aliasedNodes++
-  decoder.aliasedCharacters += node.text.length
+  const { added } = decoder
+  added.nodes++
+  added.characters += node.text.length
   const hasTooMany = decoder.nodes > 1000 && decoder.aliasedNodes / decoder.nodes > allowedAliasShare(decoder.nodes)
-  if (hasTooMany || decoder.aliasedCharacters > ALIASED_TEXT.max)
+  if (hasTooMany || added.characters > ALIASED_TEXT.max || added.nodes > ALIASED_NODES.max)
     fail('document contains excessive aliasing', [...decoder.openAliases][0]!)
 }
 
@@ -130,7 +142,7 @@ export interface Decoded {
 }
 
 /** Throws a problem if the tree has no JSON form; see `catchProblem`. */
-export function decodeDocument(root: YamlNode, keepsWords = false): Decoded {
+export function decodeDocument(root: YamlNode, keepsWords = false, added: AliasUse = newAliasUse()): Decoded {
   const decoder: Decoder = {
     keepsWords,
     duplicates: [],
@@ -138,7 +150,7 @@ export function decodeDocument(root: YamlNode, keepsWords = false): Decoded {
     depth: 0,
     nodes: 0,
     aliasedNodes: 0,
-    aliasedCharacters: 0,
+    added,
   }
   return { value: decodeNode(decoder, root), duplicates: decoder.duplicates }
 }
