@@ -3,13 +3,16 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/save.go, pkg/chart/loader/archive
  */
+
 import type { FileContent } from '../kubectl/client.ts'
 import { fail } from '../lang/go-template/fault.ts'
 import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
+import { type Budget, enforce, newBudget, spend } from '../std/budget.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
 import { ARCHIVE_END, binaryStringOf, bytesIn, fileMember, membersOf } from '../std/ustar.ts'
 import { formatYaml } from '../std/yaml.ts'
 import type { Chart, Files, Metadata } from './chart/chart.ts'
+import { ARCHIVED_FILE_BYTES, BYTES_PER_ENTRY, CHART_BYTES, SUBCHART_DEPTH } from './chart/limits.ts'
 
 /** An archive's top-level directory name and the files in it. */
 export interface ChartArchive {
@@ -20,7 +23,14 @@ export interface ChartArchive {
 /** `packChart` writes one character per byte; an archive that was read as UTF-8 text has escaped bytes instead. */
 const archiveBytes = (text: string): readonly number[] => (text[1] === '\udc8b' ? utf8Bytes(text) : bytesIn(text))
 
-export function unpackChart(path: string, content: FileContent): ChartArchive {
+/** `size` is shared by all the archives of a chart, and `depth` counts the archives around this one. */
+export function unpackChart(
+  path: string,
+  content: FileContent | Uint8Array,
+  size: Budget = newBudget(CHART_BYTES),
+  depth = 0,
+): ChartArchive {
+  enforce(SUBCHART_DEPTH, depth)
   const bytes = typeof content === 'string' ? archiveBytes(content) : content
   if (!isGzip(bytes)) {
     const isYaml = /\.ya?ml$/.test(path)
@@ -30,22 +40,25 @@ export function unpackChart(path: string, content: FileContent): ChartArchive {
         : `file '${path}' does not appear to be a gzipped archive; got 'application/octet-stream'`,
     )
   }
-  const archive = gunzip(bytes)
+  const archive = gunzip(bytes, size)
   const members = archive ? membersOf(binaryStringOf(archive)).filter(({ kind }) => kind === '0' || kind === '\0') : []
   if (members.length === 0) return fail('no files in chart archive')
-  const files = members.flatMap(({ name, bytes }) =>
-    Object.entries(chartFiles(name.slice(name.indexOf('/') + 1), bytesIn(bytes))),
-  )
+  const files = members.flatMap(({ name, bytes }) => {
+    enforce(ARCHIVED_FILE_BYTES, bytes.length)
+    spend(size, BYTES_PER_ENTRY)
+    return Object.entries(chartFiles(name.slice(name.indexOf('/') + 1), bytesIn(bytes), size, depth + 1))
+  })
   return { name: members[0]!.name.split('/', 1)[0]!, files: Object.fromEntries(files) }
 }
 
 const SUBCHART_ARCHIVE = /^((?:charts\/[^/]+\/)*charts\/)[^/._][^/]*\.tgz$/
 
 /** One file of a chart as text, or the files inside it if it is a packaged subchart at any depth. */
-export function chartFiles(path: string, content: FileContent): Files {
+export function chartFiles(path: string, content: FileContent, size: Budget, depth = 0): Files {
   const folder = SUBCHART_ARCHIVE.exec(path)?.[1]
   if (folder === undefined) return { [path]: typeof content === 'string' ? content : textOfUtf8(content) }
-  const { name, files } = unpackChart(path, content)
+  const { name, files } = unpackChart(path, content, size, depth)
+  spend(size, Object.keys(files).length * (folder.length + name.length))
   return Object.fromEntries(Object.entries(files).map(([inner, text]) => [`${folder}${name}/${inner}`, text]))
 }
 

@@ -9,12 +9,14 @@
 import { absolutePath, joinPath } from '../kubectl/paths.ts'
 import { writeStdout } from '../kubectl/session.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
+import { newBudget, spend } from '../std/budget.ts'
 import { lazy } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
 import { isList, jsonAtPath } from '../std/json-value.ts'
 import { formatYaml, parseYaml } from '../std/yaml.ts'
 import { chartFiles, unpackChart } from './archive.ts'
 import { type Chart, type Files, loadChart, parseHelmignore } from './chart/chart.ts'
+import { BYTES_PER_ENTRY, CHART_BYTES } from './chart/limits.ts'
 import { compareVersions, parseConstraint, parseSemver, satisfies } from './chart/semver.ts'
 import type { HelmContext } from './context.ts'
 import { REPOSITORY_CHARTS, REPOSITORY_URL } from './repository/index.ts'
@@ -100,13 +102,15 @@ function readChartFiles(ctx: HelmContext, folder: string): Files {
   const { files } = ctx.session.client
   const ignores = parseHelmignore(String(files.read(`${folder}/.helmignore`) ?? ''))
   const found: Record<string, string> = {}
+  const size = newBudget(CHART_BYTES)
   const visit = (inner: string): void => {
     for (const name of files.list(`${folder}${inner && `/${inner}`}`) ?? []) {
       const path = inner ? `${inner}/${name}` : name
       const isFolder = files.list(`${folder}/${path}`) !== undefined
       if (ignores(path, isFolder)) continue
+      spend(size, BYTES_PER_ENTRY)
       if (isFolder) visit(path)
-      else Object.assign(found, chartFiles(path, files.read(`${folder}/${path}`) ?? ''))
+      else Object.assign(found, chartFiles(path, files.read(`${folder}/${path}`) ?? '', size))
     }
   }
   visit('')

@@ -5,13 +5,15 @@
  * Upstream: helm.sh/helm/v4/pkg/storage, pkg/release/v1
  * Left out: the other storage drivers (ConfigMaps, SQL, memory).
  */
+
 import { isKubectlError, messageOf } from '../kubectl/errors.ts'
 import { requestObject } from '../kubectl/session.ts'
 import { fail } from '../lang/go-template/fault.ts'
 import { toJson, type ValueMap } from '../lang/go-template/values.ts'
 import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from '../std/base64.ts'
+import { type Limit, newBudget } from '../std/budget.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
-import { type JsonObject, toPlainJson } from '../std/json-value.ts'
+import { isMap, type JsonObject, type JsonValue, jsonAtPath, toPlainJson } from '../std/json-value.ts'
 import type { Chart, Files, Metadata } from './chart/chart.ts'
 import { type HelmContext, requestOrUndefined } from './context.ts'
 import type { Hook } from './manifests.ts'
@@ -82,12 +84,28 @@ export const secretName = ({ name, version }: Pick<Release, 'name' | 'version'>)
 const encodeRelease = (release: Release): string =>
   encodeBase64(utf8Bytes(encodeBase64(gzip(utf8Bytes(JSON.stringify(release))))))
 
+const RELEASE_BYTES: Limit = { what: 'bytes of a Helm release, unpacked from its Secret', max: 32_000_000 }
+
+const hasStrings = (value: JsonValue | undefined, ...keys: readonly string[]): boolean =>
+  isMap(value) && keys.every((key) => typeof value[key] === 'string')
+
+/** Helm omits an empty manifest. */
+function releaseOf(value: JsonValue): Release | undefined {
+  const isRelease =
+    hasStrings(value, 'name') &&
+    typeof jsonAtPath(value, 'version') === 'number' &&
+    hasStrings(jsonAtPath(value, 'info'), 'status') &&
+    hasStrings(jsonAtPath(value, 'chart', 'metadata'), 'name', 'version')
+  return isRelease ? ({ manifest: '', ...(value as JsonObject) } as unknown as Release) : undefined
+}
+
 /** Returns undefined if the data is not a release, since any client can write to the Secret. */
 function decodeRelease(data: unknown): Release | undefined {
   if (typeof data !== 'string') return undefined
   const bytes = decodeBase64(textOfUtf8(decodeBase64(data)))
+  const text = textOfUtf8((isGzip(bytes) ? gunzip(bytes, newBudget(RELEASE_BYTES)) : bytes) ?? [])
   try {
-    return JSON.parse(textOfUtf8((isGzip(bytes) ? gunzip(bytes) : bytes) ?? [])) as Release
+    return releaseOf(JSON.parse(text))
   } catch {
     return undefined
   }

@@ -4,11 +4,13 @@
  * Upstream: busybox 1.36, GNU tar 1.34, POSIX ustar
  * Left out: compression other than gzip, member owners and timestamps, device files. A hard link is extracted as a copy.
  */
+
 import { absolutePath, bufferedCommand, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
 import { joinLines, parseArguments } from '../shell/commands/arguments.ts'
-import { bytesOf } from '../shell/commands/bytes.ts'
+import { BINARY_SIZE, bytesOf } from '../shell/commands/bytes.ts'
 import { matchesPattern } from '../shell/pattern.ts'
 import { textOfUtf8 } from '../std/base64.ts'
+import { newBudget } from '../std/budget.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
 import {
   ARCHIVE_END,
@@ -214,7 +216,7 @@ function create(files: FileTree, tarOptions: TarOptions): CommandResult {
 /** Detects gzip by its magic number, as tar does on extraction. */
 function decompress(archive: string): string {
   const bytes = bytesOf(archive)
-  return binaryStringOf(isGzip(bytes) ? (gunzip(bytes) ?? []) : bytes)
+  return binaryStringOf(isGzip(bytes) ? (gunzip(bytes, newBudget(BINARY_SIZE)) ?? []) : bytes)
 }
 
 type FileHost = Pick<ProgramHost, 'files'>

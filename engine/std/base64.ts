@@ -71,7 +71,7 @@ function sequenceLength(byte: number): number {
 
 const MIN_CODE_POINT = [0, 0, 0x80, 0x800, 0x10000]
 
-function decodeCharAt(bytes: readonly number[], at: number, length: number): string | undefined {
+function codePointAt(bytes: ArrayLike<number>, at: number, length: number): number | undefined {
   let code = length === 1 ? bytes[at]! : bytes[at]! & (0xff >> (length + 1))
   for (let i = 1; i < length; i++) {
     const byte = bytes[at + i]
@@ -79,19 +79,24 @@ function decodeCharAt(bytes: readonly number[], at: number, length: number): str
     code = (code << 6) | (byte & 63)
   }
   if (code < MIN_CODE_POINT[length]! || (code >= 0xd800 && code < 0xe000) || code > 0x10ffff) return undefined
-  return String.fromCodePoint(code)
+  return code
 }
 
+/** Text is built in pieces of this many characters. Appending single characters takes 32 bytes for each. */
+const PIECE = 4096
+
 /** Decodes UTF-8 losslessly: `utf8Bytes` returns the same bytes, even invalid ones. */
-export function textOfUtf8(bytes: readonly number[]): string {
+export function textOfUtf8(bytes: ArrayLike<number>): string {
   let text = ''
+  const codes: number[] = []
   for (let at = 0; at < bytes.length; ) {
     const length = sequenceLength(bytes[at]!)
-    const char = length === 0 ? undefined : decodeCharAt(bytes, at, length)
-    text += char ?? String.fromCharCode(RAW_BYTE_BASE + bytes[at]!)
-    at += char === undefined ? 1 : length
+    const code = length === 0 ? undefined : codePointAt(bytes, at, length)
+    codes.push(code ?? RAW_BYTE_BASE + bytes[at]!)
+    at += code === undefined ? 1 : length
+    if (codes.length === PIECE) text += String.fromCodePoint(...codes.splice(0))
   }
-  return text
+  return text + String.fromCodePoint(...codes)
 }
 
 export const textOfBase64 = (text: string): string => textOfUtf8(decodeBase64(text))

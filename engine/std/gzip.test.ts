@@ -1,6 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { newBudget, TEXT_LENGTH } from './budget.ts'
 import { gunzip, gzip } from './gzip.ts'
 
 const repeating = fc.array(fc.constantFrom('apiVersion: v1\n', 'kind: Pod\n', 'é', ' ', '{"a":1}'), { maxLength: 300 })
@@ -20,7 +21,7 @@ test('reads zlib output at several levels', () => {
     fc.assert(
       fc.property(repeating, fc.uint8Array(), (parts, more) => {
         const bytes = Buffer.concat([Buffer.from(parts.join('')), more])
-        expect(Buffer.from(gunzip([...gzipSync(bytes, { level })])!)).toEqual(bytes)
+        expect(Buffer.from(gunzip([...gzipSync(bytes, { level })], newBudget(TEXT_LENGTH))!)).toEqual(bytes)
       }),
       { numRuns: 30 },
     )

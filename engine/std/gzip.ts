@@ -1,16 +1,35 @@
 /** gzip compression, used for Helm release Secrets among others. */
-import { gunzipSync, gzipSync } from 'fflate'
+import { Gunzip, gzipSync } from 'fflate'
+import { type Budget, isLimitError, spend } from './budget.ts'
 
 /** Omits the timestamp, so the output is deterministic. */
 export const gzip = (bytes: readonly number[]): readonly number[] => [...gzipSync(Uint8Array.from(bytes), { mtime: 0 })]
 
-export const isGzip = (bytes: readonly number[]): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b && bytes[2] === 8
+export const isGzip = (bytes: ArrayLike<number>): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b && bytes[2] === 8
 
-/** Returns undefined for corrupt data. */
-export function gunzip(bytes: readonly number[]): readonly number[] | undefined {
+/** Deflate expands at most about a thousandfold, so one step yields at most a few megabytes. */
+const STEP = 4096
+
+/** Returns undefined for corrupt data. The output is charged as it grows, before the memory for all of it is taken. */
+export function gunzip(bytes: ArrayLike<number>, size: Budget): Uint8Array | undefined {
+  const input = Uint8Array.from(bytes)
+  const chunks: Uint8Array[] = []
+  const stream = new Gunzip((chunk) => {
+    spend(size, chunk.length)
+    chunks.push(chunk)
+  })
   try {
-    return [...gunzipSync(Uint8Array.from(bytes))]
-  } catch {
+    for (let at = 0; at < input.length; at += STEP)
+      stream.push(input.subarray(at, at + STEP), at + STEP >= input.length)
+  } catch (thrown) {
+    if (isLimitError(thrown)) throw thrown
     return undefined
   }
+  const output = new Uint8Array(chunks.reduce((length, chunk) => length + chunk.length, 0))
+  let end = 0
+  for (const chunk of chunks) {
+    output.set(chunk, end)
+    end += chunk.length
+  }
+  return output
 }

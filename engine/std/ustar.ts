@@ -41,6 +41,7 @@ export function membersOf(archive: string): readonly Member[] {
   let longTarget: string | undefined
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== '\0'; ) {
     const size = octalAt(archive, at + 124, 12)
+    if (!(size >= 0)) break
     const prefix = textAt(archive, at + 345, 155)
     const name = textAt(archive, at, 100)
     const bytes = archive.slice(at + BLOCK, at + BLOCK + size)
@@ -67,10 +68,18 @@ export function membersOf(archive: string): readonly Member[] {
 }
 
 /** Converts bytes to a binary string. */
-export const binaryStringOf = (bytes: readonly number[]): string =>
-  bytes.map((byte) => String.fromCharCode(byte)).join('')
+export function binaryStringOf(bytes: readonly number[] | Uint8Array): string {
+  let text = ''
+  for (let at = 0; at < bytes.length; at += 8 * BLOCK)
+    text += String.fromCharCode.apply(null, bytes.slice(at, at + 8 * BLOCK) as number[])
+  return text
+}
 
-export const bytesIn = (text: string): number[] => Array.from(text, (char) => char.charCodeAt(0))
+export function bytesIn(text: string): number[] {
+  const bytes: number[] = []
+  for (let at = 0; at < text.length; at++) bytes.push(text.charCodeAt(at))
+  return bytes
+}
 
 const octal = (value: number, width: number): string => `${value.toString(8).padStart(width - 1, '0')}\0`
 

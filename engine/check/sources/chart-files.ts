@@ -2,6 +2,8 @@
 
 import { unpackChart } from '../../helm/archive.ts'
 import { type Dependency, parseHelmignore } from '../../helm/chart/chart.ts'
+import { BYTES_PER_ENTRY, CHART_BYTES } from '../../helm/chart/limits.ts'
+import { type Budget, newBudget, spend } from '../../std/budget.ts'
 import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml, YAML_LIMIT } from '../../std/yaml.ts'
 import { type FileTree, isFolder, sortedNames } from './file-tree.ts'
@@ -41,8 +43,10 @@ export function localDependencies(files: FileTree, folder: string): readonly str
   return dependenciesOf(new Map(heads)).flatMap((dependency) => localPath(folder, dependency) ?? [])
 }
 
-export function readArchive(files: FileTree, path: string): ChartFiles {
-  return new Map(Object.entries(unpackChart(path, [...files.read(path)]).files).map(([name, text]) => [name, { text }]))
+export function readArchive(files: FileTree, path: string, size?: Budget): ChartFiles {
+  return new Map(
+    Object.entries(unpackChart(path, files.read(path), size).files).map(([name, text]) => [name, { text }]),
+  )
 }
 
 function addSubchart(chart: Map<string, ChartFile>, folder: string, subchart: ChartFiles): void {
@@ -55,7 +59,12 @@ const subchartNames = (chart: ChartFiles): readonly unknown[] =>
   )
 
 /** Throws a template fault if an archive is damaged. `parents` holds the real paths of the folders that led here. */
-export function readChart(files: FileTree, folder: string, parents: readonly string[] = []): ChartFiles {
+export function readChart(
+  files: FileTree,
+  folder: string,
+  parents: readonly string[] = [],
+  size: Budget = newBudget(CHART_BYTES),
+): ChartFiles {
   const chart = new Map<string, ChartFile>()
   const isIgnored = parseHelmignore(textOf(files, join(folder, '.helmignore')))
   const visit = (inner: string, above: readonly string[]): void => {
@@ -67,9 +76,10 @@ export function readChart(files: FileTree, folder: string, parents: readonly str
       const info = files.stat(source)
       if (!info || info.isSpecial || isIgnored(path, info.isFolder)) continue
       if (info.isFolder && chain.includes(files.realPath(source))) continue
-      if (inner === 'charts' && isChart(files, source)) addSubchart(chart, path, readChart(files, source, chain))
+      spend(size, BYTES_PER_ENTRY + (info.isFolder || info.size > YAML_LIMIT ? 0 : info.size))
+      if (inner === 'charts' && isChart(files, source)) addSubchart(chart, path, readChart(files, source, chain, size))
       else if (info.isFolder) visit(path, chain)
-      else if (ARCHIVE.test(path)) addSubchart(chart, path.replace(/\.tgz$/, ''), readArchive(files, source))
+      else if (ARCHIVE.test(path)) addSubchart(chart, path.replace(/\.tgz$/, ''), readArchive(files, source, size))
       else if (info.size <= YAML_LIMIT) chart.set(path, { text: decodeText(files.read(source)) ?? '', source })
     }
   }
@@ -79,7 +89,7 @@ export function readChart(files: FileTree, folder: string, parents: readonly str
     const path = localPath(folder, dependency)
     if (path === undefined || !isFolder(files, path) || chain.includes(files.realPath(path))) continue
     if (!subchartNames(chart).includes(dependency.name))
-      addSubchart(chart, `charts/${dependency.name}`, readChart(files, path, chain))
+      addSubchart(chart, `charts/${dependency.name}`, readChart(files, path, chain, size))
   }
   return chart
 }

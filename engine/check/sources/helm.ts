@@ -133,7 +133,7 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
   const hasValues = release.values.length + release.set.length > 0
   let source: Source = { path, files: new Map(), head }
   let chart: Chart | undefined
-  const loaded = orFault((): Loaded => {
+  const loaded = orFaultOrLimit((): Loaded => {
     source = { path, head, files: head === path ? readArchive(files, path) : readChart(files, path) }
     const values = readGivenValues(files, release)
     const placeholders = new Map<Chart['raw'], Dependency>()

@@ -6,13 +6,16 @@
 
 import { fail } from '../../lang/go-template/fault.ts'
 import { isMap, typed, type Value, type ValueMap } from '../../lang/go-template/values.ts'
+import { type Budget, enforce, newBudget, spend } from '../../std/budget.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goFloat } from '../../std/go-value.ts'
 import { isList, isMap as isTreeMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
+import { type AliasUse, newAliasUse } from '../../std/yaml/decode.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import { fromJson } from '../functions/formats.ts'
 import { mergeMaps } from './coalesce.ts'
 import { globPattern } from './glob.ts'
+import { CHART_VALUES, SUBCHART_DEPTH, SUBCHARTS, spendOnValues } from './limits.ts'
 import { parseSemver } from './semver.ts'
 
 /** File contents by path, relative to the chart's directory. */
@@ -58,8 +61,8 @@ export interface Chart {
   readonly enabledDependencies?: readonly Dependency[]
 }
 
-function readTable(text: string, context: string): JsonObject {
-  const read = parseYaml(text, { allowsRepeated: true })
+function readTable(text: string, context: string, aliases: AliasUse = newAliasUse()): JsonObject {
+  const read = parseYaml(text, { allowsRepeated: true, aliases })
   if (!read.ok) return fail(`${context}: error converting YAML to JSON: yaml: ${read.problem.says}`)
   const { value } = read
   if (value === null) return {}
@@ -72,10 +75,15 @@ function readTable(text: string, context: string): JsonObject {
 }
 
 /** Parses a values file, merging its documents if there are several. */
-export const readValues = (text: string, context: string): ValueMap =>
-  splitYaml(text)
-    .map((subchart) => fromJson(readTable(subchart.text, `${context}: cannot unmarshal yaml document`)) as ValueMap)
+export function readValues(text: string, context: string): ValueMap {
+  const aliases = newAliasUse()
+  return splitYaml(text)
+    .map(
+      (subchart) =>
+        fromJson(readTable(subchart.text, `${context}: cannot unmarshal yaml document`, aliases)) as ValueMap,
+    )
     .reduce<ValueMap>(mergeMaps, {})
+}
 
 const STRING_FIELDS = [
   'apiVersion',
@@ -137,42 +145,44 @@ function validateMetadata({ name, version, type, dependencies = [] }: Metadata):
   if (!parseSemver(version)) invalid(`chart.metadata.version ${goQuote(version)} is invalid`)
   if (type && type !== 'application' && type !== 'library')
     invalid('chart.metadata.type must be application or library')
+  enforce(SUBCHARTS, dependencies.length)
   const names = dependencies.map((dependency) => dependency.alias || dependency.name)
   const duplicate = names.find((one, at) => names.indexOf(one) !== at)
   if (duplicate !== undefined) invalid(`more than one dependency with name or alias ${goQuote(duplicate)}`)
 }
 
-const filesUnder = (files: Files, folder: string): Files =>
-  Object.fromEntries(
-    Object.entries(files)
-      .filter(([path]) => path.startsWith(folder))
-      .map(([path, text]) => [path.slice(folder.length), text]),
-  )
-
-/** Loads the subcharts in `charts/`, sorted by directory name. */
-function loadSubcharts(files: Files, name: string): readonly Chart[] {
-  const inside = filesUnder(files, 'charts/')
-  const folders = new Set(
-    Object.keys(inside)
-      .filter((path) => path.includes('/'))
-      .map((path) => path.split('/')[0]!),
-  )
-  return [...folders]
-    .filter((folder) => !/^[._]/.test(folder))
-    .sort()
-    .map((folder) => loadSubchart(filesUnder(inside, `${folder}/`), folder, name))
+/** What the loading of one chart has used so far. */
+interface LoadBudget {
+  readonly subcharts: Budget
+  readonly values: Budget
 }
 
-function loadSubchart(files: Files, folder: string, name: string): Chart {
-  return files['Chart.yaml'] === undefined
-    ? fail(`error unpacking subchart ${folder} in ${name}: Chart.yaml file is missing`)
-    : loadChart(files)
+/** Loads the subcharts in `charts/`, sorted by directory name. */
+function loadSubcharts(files: Files, name: string, budget: LoadBudget, depth: number): readonly Chart[] {
+  const folders = new Map<string, [string, string][]>()
+  for (const [path, text] of Object.entries(files)) {
+    const [prefix, folder] = /^charts\/([^/._][^/]*)\//.exec(path) ?? []
+    if (prefix === undefined || folder === undefined) continue
+    if (!folders.has(folder)) folders.set(folder, [])
+    folders.get(folder)!.push([path.slice(prefix.length), text])
+  }
+  spend(budget.subcharts, folders.size)
+  return [...folders.keys()].sort().map((folder) => {
+    const inside: Files = Object.fromEntries(folders.get(folder)!)
+    return inside['Chart.yaml'] === undefined
+      ? fail(`error unpacking subchart ${folder} in ${name}: Chart.yaml file is missing`)
+      : loadChartAt(inside, budget, depth + 1)
+  })
 }
 
 const RESERVED_PATHS = /^(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)$|^(templates|charts)\//
 
 /** Loads a chart from its files. Throws a fault if it is invalid. */
-export function loadChart(files: Files): Chart {
+export const loadChart = (files: Files): Chart =>
+  loadChartAt(files, { subcharts: newBudget(SUBCHARTS), values: newBudget(CHART_VALUES) }, 0)
+
+function loadChartAt(files: Files, budget: LoadBudget, depth: number): Chart {
+  enforce(SUBCHART_DEPTH, depth)
   const raw: Files = Object.fromEntries(
     Object.entries(files).map(([path, text]) => [path, text.replace(/^\ufeff/, '')]),
   )
@@ -180,6 +190,7 @@ export function loadChart(files: Files): Chart {
   if (text === undefined) return fail('Chart.yaml file is missing')
   const metadata = readMetadata(text, raw['requirements.yaml'])
   const values = readValues(raw['values.yaml'] ?? '', 'cannot load values.yaml')
+  spendOnValues(budget.values, values)
   validateMetadata(metadata)
   const filesMatching = (accept: (path: string) => boolean): Files =>
     Object.fromEntries(Object.entries(raw).filter(([path]) => accept(path)))
@@ -191,7 +202,7 @@ export function loadChart(files: Files): Chart {
     ...(schema !== undefined && { schema }),
     templates: filesMatching((path) => path.startsWith('templates/')),
     files: filesMatching((path) => !RESERVED_PATHS.test(path)),
-    parts: loadSubcharts(raw, metadata.name),
+    parts: loadSubcharts(raw, metadata.name, budget, depth),
   }
 }
 

@@ -4,8 +4,10 @@
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/dependencies.go, pkg/chart/common/util/coalesce.go
  */
 
+import { VALUE_DEPTH } from '../../lang/go-template/meter.ts'
 import type { Value, ValueMap } from '../../lang/go-template/values.ts'
 import { isMap } from '../../lang/go-template/values.ts'
+import { type Budget, enforce, newBudget, spend } from '../../std/budget.ts'
 import { setOwn } from '../../std/own.ts'
 import type { Chart, Dependency } from './chart.ts'
 import {
@@ -19,27 +21,30 @@ import {
   valueAt,
   valueOfKey,
 } from './coalesce.ts'
+import { CHART_VALUES, COPIED_VALUES, SUBCHART_TEXT, SUBCHARTS, spendOnValues } from './limits.ts'
 import { parseConstraint, parseSemver, satisfies } from './semver.ts'
 
 const COALESCING: CoalesceOptions = { keepsNulls: false }
 const MERGING: CoalesceOptions = { keepsNulls: true }
 
 /** Copies `global` values into a subchart. The parent's values take precedence. */
-function coalesceGlobals(to: Table, from: Table): void {
+function coalesceGlobals(to: Table, from: Table, size: Budget): void {
   const [own, inherited] = [to.global ?? {}, from.global ?? {}]
   if (!isTable(own) || !isTable(inherited)) return
+  spendOnValues(size, inherited)
   to.global = mergeMaps(own, deepCopy(inherited))
 }
 
-function coalesce(chart: Chart, over: Table, options: CoalesceOptions): Table {
+function coalesce(chart: Chart, over: Table, options: CoalesceOptions, size: Budget = newBudget(CHART_VALUES)): Table {
+  spendOnValues(size, chart.values)
   const names = chart.parts.map((subchart) => subchart.metadata.name)
   coalesceDefaults(over, chart.values, names, options)
   for (const subchart of chart.parts) {
     const { name } = subchart.metadata
     const inner = valueOfKey(over, name) ?? {}
     if (!isTable(inner)) continue
-    coalesceGlobals(inner, over)
-    setOwn<Value>(over, name, coalesce(subchart, inner, options))
+    coalesceGlobals(inner, over, size)
+    setOwn<Value>(over, name, coalesce(subchart, inner, options, size))
   }
   return over
 }
@@ -70,10 +75,41 @@ function isEnabled({ condition = '', tags = [] }: Dependency, values: ValueMap, 
   return tagValues.includes(true) || !tagValues.includes(false)
 }
 
+/** What the enabled subcharts of one chart have used so far. */
+interface DependencyBudget {
+  readonly subcharts: Budget
+  readonly text: Budget
+  readonly copies: Budget
+}
+
+function spendOnSubchart(budget: DependencyBudget, { templates, files }: Chart): void {
+  spend(budget.subcharts)
+  for (const [path, text] of [...Object.entries(templates), ...Object.entries(files)])
+    spend(budget.text, path.length + (/^(templates|crds)\//.test(path) ? text.length : 0))
+}
+
+function spendOnAllSubcharts(budget: DependencyBudget, { parts }: Chart): void {
+  for (const subchart of parts) {
+    spendOnSubchart(budget, subchart)
+    spendOnAllSubcharts(budget, subchart)
+  }
+}
+
 /** Removes disabled subcharts, and applies aliases and `import-values`. */
-export function processDependencies(chart: Chart, overrides: ValueMap, path = ''): Chart {
+export const processDependencies = (chart: Chart, overrides: ValueMap): Chart =>
+  processChart(chart, overrides, '', {
+    subcharts: newBudget(SUBCHARTS),
+    text: newBudget(SUBCHART_TEXT),
+    copies: newBudget(COPIED_VALUES),
+  })
+
+function processChart(chart: Chart, overrides: ValueMap, path: string, budget: DependencyBudget): Chart {
   const { dependencies } = chart.metadata
-  if (!dependencies) return chart
+  if (path !== '') spendOnSubchart(budget, chart)
+  if (!dependencies) {
+    spendOnAllSubcharts(budget, chart)
+    return chart
+  }
   const undeclared = chart.parts.filter(
     (subchart) => !dependencies.some((dependency) => matchesDependency(subchart, dependency)),
   )
@@ -83,25 +119,27 @@ export function processDependencies(chart: Chart, overrides: ValueMap, path = ''
   })
   const all = { ...chart, parts: [...undeclared, ...declared.map(({ part: subchart }) => subchart)] }
   const values = coalesceValues(all, overrides)
+  spendOnValues(budget.copies, values)
   // Helm disables by name, so a condition also applies to a subchart whose version does not match.
   const disabled = dependencies.filter((item) => !isEnabled(item, values, path)).map(({ alias, name }) => alias || name)
   const parts = all.parts
     .filter((subchart) => !disabled.includes(subchart.metadata.name))
-    .map((subchart) => processDependencies(subchart, values, `${path}${subchart.metadata.name}.`))
+    .map((subchart) => processChart(subchart, values, `${path}${subchart.metadata.name}.`, budget))
   const enabled = dependencies
     .map((item) => ({ ...item, name: item.alias || item.name, enabled: true }))
     .filter(({ name }) => !disabled.includes(name))
-  return { ...processImportValues({ ...all, parts }), enabledDependencies: enabled }
+  return { ...processImportValues({ ...all, parts }, budget.copies), enabledDependencies: enabled }
 }
 
 const nested = (path: string, value: Value): Value =>
   path === '.' ? value : path.split('.').reduceRight<Value>((inner, key) => ({ [key]: inner }), value)
 
 /** `import-values`: copies a subchart's values into its parent's. */
-function processImportValues(chart: Chart): Chart {
+function processImportValues(chart: Chart, copies: Budget): Chart {
   const dependencies = (chart.metadata.dependencies ?? []).filter((dependency) => dependency['import-values'])
   if (dependencies.length === 0) return chart
-  const values = coalesce(chart, {}, MERGING)
+  const size = newBudget(CHART_VALUES)
+  const values = coalesce(chart, {}, MERGING, size)
   const imported: Table = {}
   for (const dependency of dependencies)
     for (const spec of dependency['import-values']!) {
@@ -110,8 +148,12 @@ function processImportValues(chart: Chart): Chart {
           ? [`exports.${spec}`, '.']
           : [String((spec as ValueMap | null)?.child), String((spec as ValueMap | null)?.parent)]
       const found = valueAt(values, `${dependency.alias || dependency.name}.${child}`)
-      if (isMap(found)) coalesceTables(imported, nested(parent, deepCopy(found)) as Table, MERGING)
+      if (!isMap(found)) continue
+      enforce(VALUE_DEPTH, parent.split('.').length)
+      spendOnValues(size, found)
+      coalesceTables(imported, nested(parent, deepCopy(found)) as Table, MERGING)
     }
+  spend(copies, size.spent)
   return { ...chart, values: coalesceTables(values, imported, MERGING) }
 }
 

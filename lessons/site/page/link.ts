@@ -1,5 +1,7 @@
 /** Share links: the user's actions, compressed into the URL fragment, which is never sent to a server. */
+
 import type { Shared } from '../../../engine/cluster/history.ts'
+import { newBudget, spend, TEXT_LENGTH } from '../../../engine/std/budget.ts'
 
 const FRAGMENT_PREFIX = '#s='
 
@@ -24,15 +26,33 @@ export async function linkFor(shared: Shared, page: string): Promise<string> {
   return page.replace(/#.*$/, '') + FRAGMENT_PREFIX + base64Url(bytes)
 }
 
+/** Input is fed in small pieces, because a stream inflates each piece whole. */
+const PIECE = 4096
+
 async function decompress(text: string): Promise<string> {
   try {
-    return new TextDecoder().decode(await pipeBytes(bytesOf(text), new DecompressionStream('deflate-raw')))
+    const [bytes, size] = [bytesOf(text), newBudget(TEXT_LENGTH)]
+    let at = 0
+    const pieces = new ReadableStream<BufferSource>({
+      pull(controller) {
+        if (at >= bytes.length) return controller.close()
+        controller.enqueue(bytes.subarray(at, at + PIECE))
+        at += PIECE
+      },
+    })
+    const reader = pieces.pipeThrough(new DecompressionStream('deflate-raw')).getReader()
+    const chunks: BlobPart[] = []
+    for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      spend(size, read.value.length)
+      chunks.push(read.value)
+    }
+    return await new Blob(chunks).text()
   } catch {
     return ''
   }
 }
 
-/** The session text in a URL. Undefined if there is none, and empty if it is truncated. */
+/** The session text in a URL. Undefined if there is none, and empty if it is truncated or too large. */
 export async function sessionInUrl(url: string): Promise<string | undefined> {
   const at = url.indexOf(FRAGMENT_PREFIX)
   return at < 0 ? undefined : decompress(url.slice(at + FRAGMENT_PREFIX.length))
