@@ -20,7 +20,7 @@ import { loadConfigFromCrds } from './crds.ts'
 import { absorb, appendNameHash } from './generators.ts'
 import type { ChartOptions } from './helm-charts.ts'
 import { readKustomization } from './kustomization.ts'
-import { type BuildBudget, KUSTOMIZE_DEPTH, newBuildBudget } from './limits.ts'
+import { type BuildBudget, enforceAddedValues, KUSTOMIZE_DEPTH, newBuildBudget, spendOnObjects } from './limits.ts'
 import { isWithin, type Loader, loadFile, MALFORMED, missingPathError, parseResources } from './loader.ts'
 import { type MergeSchema, schemaFromOpenApi } from './merge-schema.ts'
 import { fixNameReferences } from './name-references.ts'
@@ -180,6 +180,7 @@ function accumulateResource(ctx: BuildContext, all: Accumulator, path: string): 
   const found = readResources(ctx, path)
   if (isKubectlError(found)) return found
   spend(ctx.budget.objects, found.length)
+  spendOnObjects(ctx.budget, found)
   return (
     duplicateFromFileError(ctx, all, found, path) ?? {
       ...all,
@@ -238,6 +239,8 @@ function runGenerators(ctx: BuildContext, all: readonly Resource[], kustomizatio
       const generate = generators[plugins.indexOf(plugin)]!
       const generated = isKubectlError(generate) ? generate : generate(ctx, plugin.config)
       if (isKubectlError(generated)) return generated
+      spend(ctx.budget.objects, generated.generated.length)
+      spendOnObjects(ctx.budget, [...before, ...generated.generated])
       return reduceUntilError(from(generated.generated, plugin.origin), before, (now, item) =>
         absorb(ctx, now, item, generated.behavior),
       )
@@ -256,6 +259,10 @@ function missingMetadataError(all: readonly Resource[], { kind }: Plugin): Kubec
   )
 }
 
+/** The labels and annotations that a transformer adds to every resource. */
+const keysAddedToAll = ({ config }: Plugin): number =>
+  [config.labels, config.annotations].filter(isMap).flatMap((keys) => Object.keys(keys)).length
+
 /** Configures all transformers before it runs the first. */
 function applyTransformers(ctx: BuildContext, all: readonly Resource[], plugins: readonly Plugin[]) {
   const changes = plugins.map((plugin) => configureTransformer(ctx, plugin))
@@ -263,8 +270,11 @@ function applyTransformers(ctx: BuildContext, all: readonly Resource[], plugins:
     changes.find(isKubectlError) ??
     reduceUntilError(plugins, all, (before, plugin) => {
       const change = changes[plugins.indexOf(plugin)]!
+      enforceAddedValues(before.length * keysAddedToAll(plugin))
       const after = isKubectlError(change) ? change : change(before)
-      return isKubectlError(after) ? after : (missingMetadataError(after, plugin) ?? recordTransformer(after, plugin))
+      if (isKubectlError(after)) return after
+      spendOnObjects(ctx.budget, after)
+      return missingMetadataError(after, plugin) ?? recordTransformer(after, plugin)
     })
   )
 }
@@ -507,6 +517,7 @@ function buildRoot(session: Session, path: string, options: BuildOptions): reado
   const accumulated = accumulateTarget(kustomization, { ...initial, schema }, EMPTY_ACCUMULATOR)
   const resources = isKubectlError(accumulated) ? accumulated : resolveNames(session, accumulated)
   if (isKubectlError(resources)) return resources
+  spendOnObjects(initial.budget, resources)
   const order = orderOf(kustomization)
   if (isKubectlError(order)) return order
   const sorted = order && !options.keepsOrder ? sortResources(resources, order) : resources

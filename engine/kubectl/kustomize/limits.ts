@@ -10,15 +10,24 @@ export const KUSTOMIZE_OBJECTS: Limit = { what: 'objects loaded by one kustomize
 
 const OBJECT_SIZE: Limit = { what: 'bytes of an object after a kustomize replacement or JSON patch', max: 8_000_000 }
 
+const BUILD_SIZE: Limit = { what: 'bytes of the objects of a kustomization', max: 128_000_000 }
+
+const BUILD_VALUES: Limit = { what: 'values loaded or changed by one kustomize build', max: 4_000_000 }
+
 /** What one build has loaded so far. */
 export interface BuildBudget {
   readonly directories: Budget
   readonly objects: Budget
+  readonly values: Budget
+  /** The sizes of the maps and lists that have been charged. */
+  readonly sizes: WeakMap<object, number>
 }
 
 export const newBuildBudget = (): BuildBudget => ({
   directories: newBudget(KUSTOMIZE_DIRECTORIES),
   objects: newBudget(KUSTOMIZE_OBJECTS),
+  values: newBudget(BUILD_VALUES),
+  sizes: new WeakMap(),
 })
 
 /** About what a field name and its indentation take in YAML. */
@@ -30,3 +39,25 @@ export function enforceObjectSize(value: JsonValue, size: Budget = newBudget(OBJ
   enforce(NESTING_DEPTH, depth)
   if (isList(value) || isMap(value)) for (const item of Object.values(value)) enforceObjectSize(item, size, depth + 1)
 }
+
+function sizeOf(budget: BuildBudget, value: JsonValue): number {
+  if (!isList(value) && !isMap(value)) return BYTES_PER_VALUE + (typeof value === 'string' ? value.length : 0)
+  let size = budget.sizes.get(value)
+  if (size !== undefined) return size
+  const items: readonly JsonValue[] = Object.values(value)
+  spend(budget.values, items.length)
+  size = items.reduce<number>((sum, item) => sum + sizeOf(budget, item), BYTES_PER_VALUE)
+  budget.sizes.set(value, size)
+  return size
+}
+
+/** Charges the values that are new in these objects, and bounds their total size. */
+export function spendOnObjects(budget: BuildBudget, all: readonly { readonly object: JsonValue }[]): void {
+  enforce(
+    BUILD_SIZE,
+    all.reduce((sum, { object }) => sum + sizeOf(budget, object), 0),
+  )
+}
+
+/** Rejects a change that adds `count` values, before it is made. */
+export const enforceAddedValues = (count: number): void => enforce(BUILD_VALUES, count)

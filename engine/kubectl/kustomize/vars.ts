@@ -3,6 +3,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/accumulator/refvartransformer.go
  */
+import { type Limit, newBudget, spend } from '../../std/budget.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { type FieldSpec, updateFieldSpecs } from './field-spec.ts'
@@ -32,6 +33,8 @@ function resolveVars(
   return values
 }
 
+const EXPANDED_VARS: Limit = { what: 'characters that kustomize vars add', max: 32_000_000 }
+
 export interface Expanded {
   readonly resources: readonly Resource[]
   /** The vars that were never referenced. */
@@ -47,8 +50,10 @@ export function expandVars(
   const values = resolveVars(all, variables)
   if (isKubectlError(values)) return values
   const unused = new Set(values.keys())
+  const added = newBudget(EXPANDED_VARS)
   const valueOf = (name: string): JsonValue | undefined => {
     unused.delete(name)
+    spend(added, String(values.get(name) ?? '').length)
     return values.get(name)
   }
   const expand = (text: JsonValue): JsonValue => {
