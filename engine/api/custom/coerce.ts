@@ -6,6 +6,7 @@
  * (unstructuredSchemaCoercer)
  */
 
+import { isLimitError } from '../../std/budget.ts'
 import { type Duplicates, withPlainNumbers } from '../../std/json.ts'
 import { type Decoded, decode, type FieldValidation } from '../decode.ts'
 import type { Draft } from '../object.ts'
@@ -86,10 +87,22 @@ function embeddedTypeError(value: unknown, schema: Schema, path: string): string
   return found
 }
 
+interface Coerced {
+  readonly object: JsonMap
+  /** Set if the defaults are too large. The object is then only pruned. */
+  readonly error?: string
+}
+
 /** Prunes and defaults an object, and reports each pruned field. */
-export function coerceToSchema(object: JsonMap, schema: Schema, report: (text: string) => void = () => {}): JsonMap {
+export function coerceToSchema(object: JsonMap, schema: Schema, report: (text: string) => void = () => {}): Coerced {
   const prunedObject = pruneUnknownFields(object, schema, (path) => report(unknownField(path)))
-  return withSchemaDefaults(withInnerMetadata(prunedObject, schema, { place: '', onError: report }), schema) as JsonMap
+  const decoded = withInnerMetadata(prunedObject, schema, { place: '', onError: report }) as JsonMap
+  try {
+    return { object: withSchemaDefaults(decoded, schema) as JsonMap }
+  } catch (thrown) {
+    if (!isLimitError(thrown)) throw thrown
+    return { object: decoded, error: thrown.message }
+  }
 }
 
 /** `duplicates` come from the text parser, as for the types that are built in. */
@@ -99,7 +112,9 @@ export function readCustom(value: unknown, kind: CustomKind, mode: FieldValidati
   const { metadata = {}, unknown, error = embeddedTypeError(draft, schemaOf(kind), '') } = readMetadata(draft, '')
   if (error !== undefined) return { object: draft, strictErrors: [], error }
   const unknownErrors: string[] = []
-  const object = coerceToSchema({ ...draft, metadata }, schemaOf(kind), (text) => unknownErrors.push(text))
+  const coerced = coerceToSchema({ ...draft, metadata }, schemaOf(kind), (text) => unknownErrors.push(text))
+  if (coerced.error !== undefined) return { object: draft, strictErrors: [], error: coerced.error }
+  const { object } = coerced
   const strictErrors = mode === 'Ignore' ? [] : [...duplicateErrors, ...unknown, ...unknownErrors.sort()]
   if (mode !== 'Strict' || strictErrors.length === 0) return { object, strictErrors }
   return { object, strictErrors, error: `strict decoding error: ${strictErrors.join(', ')}` }

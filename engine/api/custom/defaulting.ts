@@ -3,6 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go
  */
+import { type Budget, type Limit, newBudget, spend } from '../../std/budget.ts'
 import { own, setOwn } from '../../std/own.ts'
 import {
   additionalPropertiesSchema,
@@ -15,31 +16,43 @@ import {
   withItems,
 } from './structural.ts'
 
+/** A default can contain objects that have defaults themselves. Kubernetes could not store an object of this size. */
+const DEFAULTED_BYTES: Limit = { what: 'bytes that the defaults of a CRD add to an object', max: 3_145_728 }
+
+function defaultOf({ default: value }: Schema, added: Budget): unknown {
+  spend(added, 4 + JSON.stringify(value ?? null).length)
+  return value ?? null
+}
+
 const isUnset = (value: unknown, schema: Schema): boolean => value === undefined || (value === null && !schema.nullable)
 
-function withOwnDefaults(map: JsonMap, properties: NonNullable<Schema['properties']>): JsonMap {
+function withOwnDefaults(map: JsonMap, properties: NonNullable<Schema['properties']>, added: Budget): JsonMap {
   let withSchemaDefaults: Record<string, unknown> | undefined
   for (const [name, schema] of Object.entries(properties)) {
     if (schema.default === undefined || schema.default === null || !isUnset(own(map, name), schema)) continue
     withSchemaDefaults ??= { ...map }
-    setOwn(withSchemaDefaults, name, schema.default)
+    setOwn(withSchemaDefaults, name, defaultOf(schema, added))
   }
   return withSchemaDefaults ?? map
 }
 
 /** List items and additional properties cannot be absent, but a null is defaulted. */
-const defaultElement = (value: unknown, schema: Schema | undefined): unknown => {
+const defaultElement = (value: unknown, schema: Schema | undefined, added: Budget): unknown => {
   if (!schema) return value
-  return withSchemaDefaults(value === null && !schema.nullable ? (schema.default ?? null) : value, schema)
+  return withSchemaDefaults(value === null && !schema.nullable ? defaultOf(schema, added) : value, schema, added)
 }
 
-export function withSchemaDefaults(value: unknown, schema: Schema): unknown {
-  if (Array.isArray(value)) return withItems(value, (item) => defaultElement(item, itemSchema(schema)))
+export function withSchemaDefaults(
+  value: unknown,
+  schema: Schema,
+  added: Budget = newBudget(DEFAULTED_BYTES),
+): unknown {
+  if (Array.isArray(value)) return withItems(value, (item) => defaultElement(item, itemSchema(schema), added))
   if (!isJsonMap(value)) return value
   const { properties = {} } = schema
-  return withFields(withOwnDefaults(value, properties), (inner, name) =>
+  return withFields(withOwnDefaults(value, properties, added), (inner, name) =>
     Object.hasOwn(properties, name)
-      ? withSchemaDefaults(inner, fieldSchema(schema, name)!)
-      : defaultElement(inner, additionalPropertiesSchema(schema)),
+      ? withSchemaDefaults(inner, fieldSchema(schema, name)!, added)
+      : defaultElement(inner, additionalPropertiesSchema(schema), added),
   )
 }

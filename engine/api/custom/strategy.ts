@@ -52,7 +52,7 @@ export function conversionHooks(
   return {
     toStored: (object) => converted(object, stored),
     fromStored: (object, apiVersion) =>
-      converted(coerceToSchema(object, schemas.get(object.apiVersion) ?? {}), apiVersion),
+      converted(coerceToSchema(object, schemas.get(object.apiVersion) ?? {}).object, apiVersion),
     inDefinedVersion: (object, apiVersion) => {
       const version = spec.versions.find(({ name }) => `${spec.group}/${name}` === apiVersion)
       if (!version || object.apiVersion === apiVersion) return version && { object, version }

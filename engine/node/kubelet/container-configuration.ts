@@ -10,7 +10,7 @@ import type { NodeContext } from '../node-context.ts'
 import { standInOf } from '../programs/program-registry.ts'
 import { readySandbox } from '../runtime/cri.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
-import { containerEnvironment, expand, hasReferences, variablesOf } from './environment.ts'
+import { containerEnvironment, expand, expansionProblem, hasReferences, variablesOf } from './environment.ts'
 import { isMissing } from './missing-reference.ts'
 import type { Failure, PodRecord } from './pod-record.ts'
 import { missingProfileFailure } from './seccomp.ts'
@@ -30,8 +30,9 @@ export function validateContainerConfig(
     const environment = containerEnvironment(ctx, container, context)
     if (isMissing(environment)) return configError(environment.problem)
     const inheritance = { own: [...environment], services: linkedServices(ctx, record.pod) }
-    const subPathError = validateSubPaths(container, variablesOf(inheritance))
-    if (subPathError) return configError(subPathError)
+    const variables = variablesOf(inheritance)
+    const invalid = expansionProblem(container, variables) ?? validateSubPaths(container, variables)
+    if (invalid) return configError(invalid)
   }
   const problem = verifyRunAsNonRoot(ctx, record, container, image)
   return problem === undefined ? validateSeccompProfile(ctx, record, container) : configError(problem)

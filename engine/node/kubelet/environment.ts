@@ -7,6 +7,7 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Container, EnvFromSource, Pod } from '../../api/types.generated.ts'
+import { type Budget, isLimitError, type Limit, newBudget, spend } from '../../std/budget.ts'
 import type { NodeContext } from '../node-context.ts'
 import type { Environment, InitialEnvironment } from '../runtime/process.ts'
 import type { FieldContext } from './downward-api.ts'
@@ -20,13 +21,47 @@ export interface DataHolder extends KubeObject {
   readonly binaryData?: Readonly<Record<string, string>>
 }
 
+const EXPANDED_TEXT: Limit = {
+  what: "characters that $(VAR) references add to a container's env or args",
+  max: 4_000_000,
+}
+
 /** Expands `$(NAME)` if it is defined. `$$` is a literal dollar sign. */
-export function expand(text: string, variables: ReadonlyMap<string, string>): string {
+export function expand(
+  text: string,
+  variables: ReadonlyMap<string, string>,
+  added: Budget = newBudget(EXPANDED_TEXT),
+): string {
   if (!text.includes('$')) return text
   return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
     if (name === undefined) return '$'
+    spend(added, variables.get(name)?.length ?? 0)
     return variables.get(name) ?? whole
   })
+}
+
+/** Runs expansions that share one budget. An exceeded limit is returned as a problem of `field`. */
+function withinLimit<Result>(field: string, run: (added: Budget) => Result): Result | MissingReference {
+  try {
+    return run(newBudget(EXPANDED_TEXT))
+  } catch (thrown) {
+    if (!isLimitError(thrown)) throw thrown
+    return missing(`${field}: ${thrown.message}`)
+  }
+}
+
+const expandedTexts = ({ command = [], args = [], volumeMounts = [] }: Container): readonly string[] => [
+  ...command,
+  ...args,
+  ...volumeMounts.flatMap(({ subPathExpr }) => subPathExpr ?? []),
+]
+
+/** Why the command line and the subPathExprs of a container cannot be expanded. */
+export function expansionProblem(container: Container, variables: ReadonlyMap<string, string>): string | undefined {
+  const expanded = withinLimit('command, args and subPathExpr', (added) =>
+    expandedTexts(container).map((text) => expand(text, variables, added)),
+  )
+  return isMissing(expanded) ? expanded.problem : undefined
 }
 
 export type ResolvedValue = string | undefined | MissingReference
@@ -65,13 +100,14 @@ function addVariables(
   container: Container,
   context: FieldContext,
   into: Map<string, string>,
+  added: Budget,
 ): ResolvedValue {
   const variables = new Map(serviceVariables(linkedServices(ctx, context.pod)))
   for (const [name, value] of into) variables.set(name, value)
   for (const variable of container.env ?? []) {
     const value = variable.valueFrom
       ? resolveValueFrom(ctx, container, variable, context)
-      : expand(variable.value ?? '', variables)
+      : expand(variable.value ?? '', variables, added)
     if (isMissing(value)) return value
     if (value === undefined) continue
     into.set(variable.name, value)
@@ -87,13 +123,17 @@ export function containerEnvironment(
   context: FieldContext,
 ): ReadonlyMap<string, string> | MissingReference {
   const values = new Map<string, string>()
-  const problem = addEnvFrom(ctx, container, context, values) ?? addVariables(ctx, container, context, values)
+  const problem =
+    addEnvFrom(ctx, container, context, values) ??
+    withinLimit('env', (added) => addVariables(ctx, container, context, values, added))
   return isMissing(problem) ? problem : values
 }
 
-/** Whether the environment refers to other objects and so can fail to resolve. */
-export const hasReferences = ({ env, envFrom }: Container): boolean =>
-  envFrom !== undefined || (env?.some(({ valueFrom }) => valueFrom !== undefined) ?? false)
+/** Whether the container refers to other objects or to variables, and so can fail to resolve. */
+export const hasReferences = (container: Container): boolean =>
+  container.envFrom !== undefined ||
+  container.env?.some(({ value, valueFrom }) => valueFrom !== undefined || value?.includes('$(')) ||
+  expandedTexts(container).some((text) => text.includes('$('))
 
 /** Variables from the spec come first and override Service variables. */
 export function variablesOf({ own, services }: InitialEnvironment): ReadonlyMap<string, string> {

@@ -5,6 +5,7 @@
  * Left out: heredocs, RUN mounts.
  */
 
+import { type Limit, newBudget, spend } from '../../std/budget.ts'
 import { setOwn } from '../../std/own.ts'
 
 export interface Instruction {
@@ -27,14 +28,19 @@ export interface Stage {
 
 export type Variables = ReadonlyMap<string, string>
 
+const EXPANDED_TEXT: Limit = { what: 'characters that variables add to a Dockerfile instruction', max: 1_000_000 }
+
 /** `$NAME`, `${NAME}`, `${NAME:-otherwise}`, `${NAME:+instead}`. */
-export const expandVariables = (text: string, variables: Variables): string =>
-  text.replace(/\\\$|\$(\w+)|\$\{(\w+)(?::([-+])([^}]*))?\}/g, (whole, plain, braced, sign, other = '') => {
+export function expandVariables(text: string, variables: Variables): string {
+  const added = newBudget(EXPANDED_TEXT)
+  return text.replace(/\\\$|\$(\w+)|\$\{(\w+)(?::([-+])([^}]*))?\}/g, (whole, plain, braced, sign, other = '') => {
     if (whole === '\\$') return '$'
     const value = variables.get(plain ?? braced) ?? ''
+    spend(added, value.length)
     if (sign === '+') return value && other
     return sign === '-' ? value || other : value
   })
+}
 
 /** Splits text into words, honoring and removing quotes. */
 export const splitWords = (text: string): readonly string[] =>
@@ -46,7 +52,8 @@ export const splitWords = (text: string): readonly string[] =>
 export function parseJsonForm(text: string): readonly string[] | undefined {
   if (!/^\s*\[.*\]\s*$/s.test(text)) return undefined
   try {
-    return JSON.parse(text) as readonly string[]
+    const words = JSON.parse(text) as readonly unknown[]
+    return words.every((word) => typeof word === 'string') ? words : undefined
   } catch {
     return undefined
   }
