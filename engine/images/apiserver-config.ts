@@ -7,6 +7,7 @@
  */
 
 import type { AuditLevel, AuditPolicyRule } from '../apiserver/audit-and-encryption.ts'
+import { type Struct, strings, typeErrorIn, withZeroValues } from '../std/go-struct.ts'
 import { isMap, type JsonObject, type JsonValue } from '../std/json-value.ts'
 import { own } from '../std/own.ts'
 import { parseYaml } from '../std/yaml.ts'
@@ -59,6 +60,8 @@ function validateProvider({ kind, keys }: Provider, path: string): string | unde
   const lengths = own(KEY_LENGTHS, kind)
   if (kind === 'kms') return 'kubefold does not model the provider kms'
   if (!lengths) return `strict decoding error: unknown field "${path}.${kind}"`
+  if (kind !== 'identity' && keys.length === 0)
+    return `${path}.${kind}.keys: Required value: at least one keys is required`
   const invalid = keys.map((key) => validateKey(key, lengths))
   const at = invalid.findIndex((error) => error !== undefined)
   return at < 0 ? undefined : `${path}.${kind}.keys[${at}].secret: Invalid value: "REDACTED": ${invalid[at]}`
@@ -67,14 +70,25 @@ function validateProvider({ kind, keys }: Provider, path: string): string | unde
 const prefixOf = ({ kind, keys: [first] }: Provider): string =>
   kind === 'identity' ? '' : `k8s:enc:${kind}:v1:${String(isMap(first!) ? first.name : '')}:`
 
+const KEYS: Struct = { keys: [strings('name secret')] }
+
+const ENCRYPTION_CONFIGURATION: Struct = {
+  resources: [{ resources: ['string'], providers: [{ aescbc: KEYS, aesgcm: KEYS, secretbox: KEYS, identity: {} }] }],
+}
+
 export function parseEncryptionConfig(text: string): ParseResult<readonly Encryption[]> {
   const parsed = parseYaml(text)
-  const sections = parsed.ok ? listAt(parsed.value, 'resources') : []
+  if (!parsed.ok) return { problem: `yaml: ${parsed.problem.says}` }
+  const typeError = isMap(parsed.value) && typeErrorIn(parsed.value, ENCRYPTION_CONFIGURATION)
+  if (typeError) return { problem: typeError }
+  const sections = listAt(parsed.value, 'resources')
   if (sections.length === 0) return { problem: 'resources: Required value: at least one resource is required' }
   const found = sections.map((section) => ({
     resources: listAt(section, 'resources').map(String),
     providers: listAt(section, 'providers').map(providerOf),
   }))
+  const empty = found.findIndex(({ providers }) => providers.length === 0)
+  if (empty >= 0) return { problem: `resources[${empty}].providers: Required value: at least one provider is required` }
   for (const [at, { providers }] of found.entries())
     for (const [index, provider] of providers.entries()) {
       const problem = validateProvider(provider, `resources[${at}].providers[${index}]`)
@@ -85,16 +99,34 @@ export function parseEncryptionConfig(text: string): ParseResult<readonly Encryp
 
 const LEVELS: readonly AuditLevel[] = ['None', 'Metadata', 'Request', 'RequestResponse']
 
+const AUDIT_POLICY: Struct = {
+  rules: [
+    {
+      level: 'string',
+      users: ['string'],
+      userGroups: ['string'],
+      verbs: ['string'],
+      namespaces: ['string'],
+      resources: [{ group: 'string', resources: ['string'], resourceNames: ['string'] }],
+      nonResourceURLs: ['string'],
+      omitStages: ['string'],
+    },
+  ],
+}
+
 export function parseAuditPolicy(text: string): ParseResult<readonly AuditPolicyRule[]> {
   const parsed = parseYaml(text)
-  const policy = parsed.ok && isMap(parsed.value) ? parsed.value : ({} as JsonObject)
-  const rules = listAt(policy, 'rules') as unknown as readonly AuditPolicyRule[]
+  if (!parsed.ok) return { problem: `failed decoding: yaml: ${parsed.problem.says}` }
+  const policy = isMap(parsed.value) ? parsed.value : ({} as JsonObject)
+  const typeError = typeErrorIn(policy, AUDIT_POLICY)
+  if (typeError) return { problem: `failed decoding: ${typeError}` }
+  const rules = listAt(withZeroValues(policy, AUDIT_POLICY), 'rules') as unknown as readonly AuditPolicyRule[]
   const invalid = rules.findIndex(({ level }) => !LEVELS.includes(level))
   if (rules.length === 0) return { problem: 'loaded illegal policy with 0 rules' }
   if (invalid < 0) return { found: rules }
   const supported = LEVELS.map((level) => `"${level}"`).join(', ')
   return {
-    problem: `rules[${invalid}].level: Unsupported value: "${rules[invalid]!.level}": supported values: ${supported}`,
+    problem: `rules[${invalid}].level: Unsupported value: "${rules[invalid]!.level ?? ''}": supported values: ${supported}`,
   }
 }
 

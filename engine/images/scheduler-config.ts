@@ -2,13 +2,15 @@
  * Parses and validates a KubeSchedulerConfiguration file, with the errors that make kube-scheduler exit.
  *
  * Upstream: cmd/kube-scheduler/app/options, pkg/scheduler/apis/config/validation
- * Left out: validation of `pluginConfig`; checking that the kubeconfig points to this cluster.
+ * Left out: most validation of `pluginConfig` beyond its types; checking that the kubeconfig points to this cluster.
  */
 
-import { isMap, type JsonObject, type JsonValue } from '../std/json-value.ts'
+import { typeErrorIn, withZeroValues } from '../std/go-struct.ts'
+import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import { own } from '../std/own.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { ParseResult } from './apiserver-config.ts'
+import { EXTENSION_POINTS, SCHEDULER_CONFIGURATION } from './scheduler-config-types.ts'
 
 const VERSION = 'kubescheduler.config.k8s.io/v1'
 const KIND = 'KubeSchedulerConfiguration'
@@ -17,8 +19,6 @@ const SCHEME = 'pkg/runtime/scheme.go:111'
 const TOP_LEVEL_FIELDS = `apiVersion kind parallelism leaderElection clientConnection enableProfiling enableContentionProfiling percentageOfNodesToScore
   podInitialBackoffSeconds podMaxBackoffSeconds profiles extenders delayCacheUntilActive`
 const PROFILE_FIELDS = 'schedulerName percentageOfNodesToScore plugins pluginConfig'
-const EXTENSION_POINTS =
-  'preEnqueue queueSort preFilter filter postFilter preScore score reserve permit preBind bind postBind multiPoint'
 const IN_TREE_PLUGINS = `PrioritySort SchedulingGates NodeUnschedulable NodeName TaintToleration NodeAffinity NodePorts NodeResourcesFit
   VolumeRestrictions NodeVolumeLimits VolumeBinding VolumeZone PodTopologySpread InterPodAffinity DynamicResources DefaultPreemption
   NodeResourcesBalancedAllocation ImageLocality NodeDeclaredFeatures DefaultBinder`
@@ -84,6 +84,28 @@ function missingPlugin(profiles: readonly JsonValue[]): string | undefined {
   return undefined
 }
 
+/** The arguments that a plugin cannot work without. */
+const missingPluginArgs = (profile: JsonValue, index: number): readonly string[] =>
+  listAt(profile as JsonObject, 'pluginConfig').flatMap((plugin, at) => {
+    const args = mapAt(plugin, 'args')
+    const [strategy, affinity] = [mapAt(args, 'scoringStrategy'), mapAt(args, 'addedAffinity')]
+    const required = affinity.requiredDuringSchedulingIgnoredDuringExecution
+    const preferred = listAt(affinity, 'preferredDuringSchedulingIgnoredDuringExecution')
+    const missing = [
+      strategy.type === 'RequestedToCapacityRatio' &&
+        !jsonAtPath(strategy, 'requestedToCapacityRatio', 'shape', 0) &&
+        'scoringStrategy.requestedToCapacityRatio.shape',
+      required &&
+        !jsonAtPath(required, 'nodeSelectorTerms') &&
+        'addedAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms',
+      preferred.some((term) => !jsonAtPath(term, 'preference')) &&
+        'addedAffinity.preferredDuringSchedulingIgnoredDuringExecution[].preference',
+    ]
+    return missing.flatMap((field) =>
+      field ? `profiles[${index}].pluginConfig[${at}].args.${field}: Required value` : [],
+    )
+  })
+
 function validateExtenders(extenders: readonly JsonValue[]): readonly string[] {
   const maps = extenders.filter(isMap)
   const weightErrors = maps.flatMap(({ prioritizeVerb, weight = 0 }, index) =>
@@ -91,6 +113,10 @@ function validateExtenders(extenders: readonly JsonValue[]): readonly string[] {
       ? `extenders[${index}].weight: Invalid value: ${weight}: must have a positive weight applied to it`
       : [],
   )
+  const urlErrors = maps.flatMap(({ urlPrefix }, index) =>
+    urlPrefix === undefined ? `extenders[${index}].urlPrefix: Required value` : [],
+  )
+  if (urlErrors.length > 0) return urlErrors
   const binders = maps.filter(({ bindVerb }) => bindVerb).length
   const detail = `"found ${binders} extenders implementing bind": only one extender can implement bind`
   return binders > 1 ? [...weightErrors, `extenders: Invalid value: ${detail}`] : weightErrors
@@ -108,15 +134,22 @@ const NO_KUBECONFIG =
 export function parseSchedulerConfig(text: string): ParseResult<JsonObject> {
   const parsed = parseYaml(text)
   if (!parsed.ok) return { problem: `yaml: ${parsed.problem.says}` }
-  const tree = isMap(parsed.value) ? parsed.value : ({} as JsonObject)
-  const { apiVersion, kind } = tree
+  const written = isMap(parsed.value) ? parsed.value : ({} as JsonObject)
+  const { apiVersion, kind } = written
   if (!kind) return { problem: `Object 'Kind' is missing in '${text}'` }
   if (apiVersion !== VERSION || kind !== KIND)
     return { problem: `no kind "${kind}" is registered for version "${apiVersion}" in scheme "${SCHEME}"` }
-  const unknown = unknownFields(tree)
+  const typeError = typeErrorIn(written, SCHEDULER_CONFIGURATION)
+  if (typeError) return { problem: typeError }
+  const tree = withZeroValues(written, SCHEDULER_CONFIGURATION) as JsonObject
+  const unknown = unknownFields(written)
   if (unknown.length > 0) return { problem: `strict decoding error: ${unknown.join(', ')}` }
   const profiles = listAt(tree, 'profiles')
-  const errors = [...duplicateProfileErrors(profiles), ...validateExtenders(listAt(tree, 'extenders'))]
+  const errors = [
+    ...duplicateProfileErrors(profiles),
+    ...profiles.flatMap(missingPluginArgs),
+    ...validateExtenders(listAt(tree, 'extenders')),
+  ]
   if (errors.length > 0) return { problem: aggregate(errors) }
   const problem = hasKubeconfig(tree) ? missingPlugin(profiles) : NO_KUBECONFIG
   return problem === undefined ? { found: tree } : { problem }

@@ -5,16 +5,16 @@
  * Upstream: github.com/rancher/local-path-provisioner
  * Left out: shared file systems, path patterns, multiple configurations, and installation in another namespace.
  */
+
 import { type Draft, keyFor } from '../../api/object.ts'
 import type { ConfigMap, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
-import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 import { instantOf, seconds } from '../../std/time.ts'
-import { parseYaml } from '../../std/yaml.ts'
 import { create, record, remove } from '../requests.ts'
 import { claimAndVolumeReconciler, keyOfVolume } from '../volume/persistentvolume/controller-base.ts'
+import { basePathOn, type HelperPodSpec, helperPodSpec } from './local-path-config.ts'
 import {
   CLAIMS,
   classToProvision,
@@ -42,22 +42,6 @@ const CONFIGURATION = 'local-path-config'
 const configuration = (view: View): Readonly<Record<string, string>> =>
   view.get<ConfigMap>('configmaps', keyFor(NAMESPACE, CONFIGURATION))?.data ?? {}
 
-interface NodePaths {
-  readonly node: string
-  readonly paths: readonly string[]
-}
-
-const DEFAULT_NODE = 'DEFAULT_PATH_FOR_NON_LISTED_NODES'
-
-/** The base directory for a node's volumes, or an error message. */
-function basePathOn(view: View, node: string): { readonly path: string } | string {
-  const { nodePathMap = [] } = JSON.parse(configuration(view)['config.json'] ?? '{}') as { nodePathMap?: NodePaths[] }
-  const found = nodePathMap.find((one) => one.node === node) ?? nodePathMap.find((one) => one.node === DEFAULT_NODE)
-  if (!found) return `config doesn't contain node ${node}, and no ${DEFAULT_NODE} available`
-  const [path] = found.paths
-  return path === undefined ? `no local path available on node ${node}` : { path }
-}
-
 type Action = 'create' | 'delete'
 
 interface VolumeLocation {
@@ -69,15 +53,12 @@ interface VolumeLocation {
 
 const helperName = (action: Action, volume: string): string => `helper-pod-${action}-${volume}`
 
-function helperPodSpec(view: View): JsonObject {
-  const parsed = parseYaml(configuration(view)['helperPod.yaml'] ?? '')
-  const spec = parsed.ok && isMap(parsed.value) ? parsed.value.spec : undefined
-  return isMap(spec) ? spec : { containers: [{ name: 'helper-pod', image: 'busybox' }] }
-}
-
-function buildHelperPod(view: View, action: Action, { volume, node, path, bytes }: VolumeLocation): Draft {
+function buildHelperPod(
+  { containers, ...spec }: HelperPodSpec,
+  action: Action,
+  { volume, node, path, bytes }: VolumeLocation,
+): Draft {
   const parent = path.slice(0, path.lastIndexOf('/'))
-  const { containers, ...spec } = helperPodSpec(view) as { readonly containers: readonly JsonObject[] }
   const script = action === 'create' ? 'setup' : 'teardown'
   const container = {
     ...containers[0],
@@ -122,7 +103,11 @@ function runHelperPod(
   fail: (reason: string) => readonly Command[],
 ): readonly Command[] {
   const pod = view.get<Pod>('pods', keyFor(NAMESPACE, helperName(action, location.volume)))
-  if (!pod) return [create('pods', NAMESPACE, buildHelperPod(view, action, location)), REQUEUE_SOON]
+  if (!pod) {
+    const spec = helperPodSpec(configuration(view)['helperPod.yaml'])
+    if (typeof spec === 'string') return fail(spec)
+    return [create('pods', NAMESPACE, buildHelperPod(spec, action, location)), REQUEUE_SOON]
+  }
   if (pod.status?.phase === 'Succeeded') return [remove('pods', pod), ...next]
   if (view.now - (instantOf(pod.metadata.creationTimestamp) ?? 0) < HELPER_TIMEOUT) return [REQUEUE_SOON]
   const reason = `failed to ${action} volume ${location.volume}: create process timeout after 120 seconds`
@@ -156,7 +141,7 @@ function provision(view: View, claim: PersistentVolumeClaim, storageClass: Stora
   const { name, namespace, annotations } = claim.metadata
   const node = annotations?.[SELECTED_NODE]
   const reason = validateClaim(claim, node)
-  const base = reason ?? basePathOn(view, node!)
+  const base = reason ?? basePathOn(node!, configuration(view)['config.json'])
   if (typeof base === 'string') return [recordProvisioning(claim), ...provisioningFailed(claim, base)]
   const volume = volumeNameFor(claim)
   const bytes = valueOfQuantity(quantityOf(claim.spec?.resources?.requests?.storage ?? '0'))

@@ -4,21 +4,18 @@
  * Upstream: pkg/credentialprovider, pkg/kubelet/kubelet_pods.go (getPullSecretsForPod)
  * Left out: credential provider plugins, wildcards in registry names.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { ImageReference } from '../../images/registry/image-reference.ts'
 import type { Credentials } from '../../images/registry/registry.ts'
 import { textOfBase64 } from '../../std/base64.ts'
+import { strings, typeErrorIn } from '../../std/go-struct.ts'
+import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { type NodeContext, record as recordEvent } from '../node-context.ts'
 
 interface PullSecret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>
-}
-
-interface AuthEntry {
-  readonly username?: string
-  readonly password?: string
-  readonly auth?: string
 }
 
 /** `https://index.docker.io/v1/` names docker.io. */
@@ -27,13 +24,15 @@ const registryOf = (key: string): string => {
   return host === 'index.docker.io' || host === 'registry-1.docker.io' ? 'docker.io' : host
 }
 
+const AUTH_ENTRY = strings('username password auth')
+
 function credentialsFor(text: string, registry: string): Credentials | undefined {
   const config = parseDockerConfig(text)
-  const accounts = (config?.auths ?? config) as Readonly<Record<string, AuthEntry>> | undefined
+  const accounts = (config?.auths ?? config) as JsonObject | undefined
   for (const [key, account] of Object.entries(accounts ?? {})) {
-    if (registryOf(key) !== registry) continue
-    const [username = '', password = ''] = textOfBase64(account.auth ?? '').split(':')
-    return { username: account.username ?? username, password: account.password ?? password }
+    if (registryOf(key) !== registry || !isMap(account) || typeErrorIn(account, AUTH_ENTRY)) continue
+    const [username = '', password = ''] = textOfBase64(String(account.auth ?? '')).split(':')
+    return { username: String(account.username ?? username), password: String(account.password ?? password) }
   }
   return undefined
 }

@@ -3,11 +3,13 @@
  *
  * Upstream: cmd/kubeadm/app/util/config, cmd/kubeadm/app/util/marshal.go
  */
+
+import { type DecodingErrors, decode } from '../../../std/go-struct.ts'
 import { isMap, type JsonObject } from '../../../std/json-value.ts'
 import { own } from '../../../std/own.ts'
 import { parseYaml } from '../../../std/yaml.ts'
 import { stringAt } from './cluster-configuration.ts'
-import { DEPRECATED_VERSION, type DecodingErrors, decode, shapeOf, toV1beta4 } from './schema.ts'
+import { DEPRECATED_VERSION, shapeOf, toV1beta4 } from './schema.ts'
 
 /** A klog warning, with the source line that upstream logs it from. */
 export type Warning = readonly [source: string, message: string]

@@ -1,21 +1,12 @@
 /**
- * The fields of kubeadm's configuration kinds, strict decoding against them, and the conversion of v1beta3.
+ * The fields of kubeadm's configuration kinds, and the conversion of v1beta3.
  *
  * Upstream: cmd/kubeadm/app/apis/kubeadm/{v1beta3,v1beta4}, cmd/kubeadm/app/util/config/strict
- * Left out: the names of Go structs in type errors; the path of the field is printed instead.
  */
-import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
+import { type Struct, strings } from '../../../std/go-struct.ts'
+import { isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
 import { own } from '../../../std/own.ts'
 import { API_VERSION } from './cluster-configuration.ts'
-
-/** A scalar's Go type, a list of one element type, or a struct. */
-type Shape = 'string' | 'bool' | 'int32' | 'map' | readonly [Shape] | Struct
-
-interface Struct {
-  readonly [field: string]: Shape
-}
-
-const strings = (names: string): Struct => Object.fromEntries(names.split(' ').map((name) => [name, 'string']))
 
 const ENDPOINT: Struct = { advertiseAddress: 'string', bindPort: 'int32' }
 const IMAGE = strings('imageRepository imageTag')
@@ -102,45 +93,6 @@ export function shapeOf(apiVersion: string, kind: string): Struct | undefined {
         kind,
       )
     : undefined
-}
-
-const JSON_TYPES: Readonly<Record<string, string>> = { string: 'string', bool: 'bool', int32: 'number', map: 'object' }
-
-const jsonTypeOf = (value: JsonValue): string =>
-  isList(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
-
-const isListShape = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape)
-
-function goTypeOf(shape: Shape, path: string): string {
-  if (typeof shape === 'string') return shape === 'map' ? 'map[string]string' : shape
-  if (!isListShape(shape)) return 'struct'
-  return /xtraArgs$/.test(path) ? '[]v1beta4.Arg' : `[]${goTypeOf(shape[0], path)}`
-}
-
-export interface DecodingErrors {
-  readonly unknownFields: string[]
-  readonly typeErrors: string[]
-}
-
-/** Returns the value without its unknown fields, and adds what is wrong with it to `errors`. */
-export function decode(value: JsonValue, shape: Shape, errors: DecodingErrors, path = ''): JsonValue {
-  if (value === null) return value
-  const expected = typeof shape === 'string' ? JSON_TYPES[shape] : isListShape(shape) ? 'array' : 'object'
-  if (jsonTypeOf(value) !== expected) {
-    errors.typeErrors.push(
-      `json: cannot unmarshal ${jsonTypeOf(value)} into Go struct field ${path} of type ${goTypeOf(shape, path)}`,
-    )
-    return null
-  }
-  if (typeof shape === 'string') return value
-  if (isListShape(shape))
-    return (value as readonly JsonValue[]).map((item, at) => decode(item, shape[0], errors, `${path}[${at}]`))
-  const fields = Object.entries(value as JsonObject).flatMap(([name, item]) => {
-    const [fieldShape, fieldPath] = [own(shape, name), path ? `${path}.${name}` : name]
-    if (!fieldShape) errors.unknownFields.push(fieldPath)
-    return fieldShape ? [[name, decode(item, fieldShape, errors, fieldPath)] as const] : []
-  })
-  return Object.fromEntries(fields)
 }
 
 /** Converts to v1beta4, in which extra arguments are lists and timeouts of the default length are elsewhere. */
