@@ -5,12 +5,14 @@
  * Left out: subresources that are proxied to the kubelet (`logs`, `exec`, `attach`, `port-forward`); they return an
  * error.
  */
+
 import type { HttpRequest, HttpResponse } from '../kubectl/client.ts'
 import { encodeQuery } from '../kubectl/query.ts'
 import { bodyText } from '../kubectl/session.ts'
 import { kubectlCommand, type Send, STARTUP_DELAY } from '../kubectl/shell-command.ts'
 import { withUnmodelledWarnings } from '../kubectl/unmodelled-warnings.ts'
 import type { Command, CommandInput } from '../shell/command.ts'
+import { tryObject } from '../std/foreign-data.ts'
 import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
 import { GO_DIAL_ERRORS, parseUrl } from './http-clients.ts'
 import { isFetchFailure, type ProgramHost } from './program.ts'
@@ -30,15 +32,13 @@ function headersOf({ headers = {}, credentials }: HttpRequest): ProgramRequest['
   )
 }
 
-const isJson = (text: string): boolean => text.startsWith('{')
-
 function toApiResponse({ code, headers = [], body, after }: ProgramResponse): HttpResponse {
   const warnings = headers
     .filter(([name]) => name.toLowerCase() === 'warning')
     .map(([, text]) => /^299 - "(.*)"$/s.exec(text)?.[1]?.replaceAll('\\"', '"') ?? text)
   return {
     code,
-    body: isJson(body) ? (JSON.parse(body) as unknown) : body,
+    body: tryObject<unknown>(body) ?? body,
     headers: Object.fromEntries(headers.map(([name, value]) => [name.toLowerCase(), value])),
     ...(warnings.length > 0 && { warnings }),
     ...(after && { after }),

@@ -9,6 +9,7 @@
 
 import type { CommandResult as Finished } from '../shell/command.ts'
 import { strftime } from '../shell/commands/strftime.ts'
+import { expectObject, tryObject } from '../std/foreign-data.ts'
 import type { HttpRequest } from '../std/http.ts'
 import { own } from '../std/own.ts'
 import type { Millis } from '../std/time.ts'
@@ -56,7 +57,9 @@ const logPath = ({ dataDirectory }: Settings): string => `${dataDirectory}/versi
 
 function loadTree(host: ProgramHost, settings: Settings): DataTree {
   const text = host.files().read(logPath(settings))
-  return isFileError(text) || text === '' ? INITIAL_TREE : (JSON.parse(text) as DataTree)
+  return isFileError(text) || text === ''
+    ? INITIAL_TREE
+    : expectObject<DataTree>(text, `the transaction log ${logPath(settings)} is corrupt`, 'entries')
 }
 
 const saveTree = (host: ProgramHost, settings: Settings, tree: DataTree): void =>
@@ -74,7 +77,7 @@ const peerRequest = (path: string, body = ''): HttpRequest => ({
 /** Fetches a peer's data. Returns undefined if it is unreachable. */
 function fetchTree(host: ProgramHost, { serverPort }: Settings, member: string): DataTree | undefined {
   const answer = host.fetch(member, serverPort, peerRequest('/stored'))
-  return isFetchFailure(answer) || answer.code !== 200 ? undefined : (JSON.parse(answer.body) as DataTree)
+  return isFetchFailure(answer) || answer.code !== 200 ? undefined : tryObject<DataTree>(answer.body, 'entries')
 }
 
 interface Ensemble {

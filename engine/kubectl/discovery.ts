@@ -9,6 +9,7 @@
 import { memoizeByString } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
+import { parsePlainJson } from '../std/json.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import { klogLine, type LogLevel } from '../std/klog.ts'
 import { isKubectlError, type KubectlError, kubectlError, serverError } from './errors.ts'
@@ -122,8 +123,11 @@ function writeCache(session: Session, resources: readonly Resource[]): void {
   session.state.resources = resources
 }
 
-/** Memoized, because every kubectl invocation reads the same cache file. */
-const parseCacheFile = memoizeByString((text) => JSON.parse(text) as readonly Resource[])
+/** Memoized, because every kubectl invocation reads the same cache file. A damaged file is ignored. */
+const parseCacheFile = memoizeByString((text): readonly Resource[] | undefined => {
+  const resources = parsePlainJson(text) as JsonValue | undefined
+  return isList(resources) && resources.every(isMap) ? (resources as unknown as readonly Resource[]) : undefined
+})
 
 function readCache(session: Session): readonly Resource[] | undefined {
   if (session.state.resources) return session.state.resources
@@ -132,7 +136,7 @@ function readCache(session: Session): readonly Resource[] | undefined {
   const text = session.client.files.read(cachePath(session, connection.server))
   if (typeof text !== 'string') return undefined
   const resources = parseCacheFile(text)
-  session.state.resources = resources
+  if (resources) session.state.resources = resources
   return resources
 }
 

@@ -6,8 +6,10 @@
  * Left out: revisions continue instead of going back; restoring a single member is enough; switching back to the old
  * directory.
  */
+
 import { EMPTY_LOG } from '../../etcd/change-log.ts'
 import type { Machine } from '../../node/machine-state.ts'
+import { tryObject } from '../../std/foreign-data.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
 import { controlPlaneOf } from './connectivity.ts'
@@ -23,7 +25,7 @@ export function restoreFromSnapshot(world: World, machine: Machine): World {
   const text = getSorted(machine.files, `${directory}/member/snap/db`)?.text
   if (text === undefined) return world
   const { snapshots, restored } = controlPlaneOf(world)
-  const { hash } = JSON.parse(text) as { readonly hash: number }
+  const { hash } = tryObject<{ readonly hash?: number }>(text) ?? {}
   const snapshot = snapshots && getSorted(snapshots, String(hash))
   const mark = `${directory} ${hash}`
   if (!snapshot || restored === mark) return world

@@ -4,6 +4,7 @@
  *
  * Upstream: client/v3 (retry_interceptor.go)
  */
+import { tryObject } from '../../std/foreign-data.ts'
 import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
 import { GO_DIAL_ERRORS } from '../http-clients.ts'
 import { isFetchFailure, type ProgramHost } from '../program.ts'
@@ -105,7 +106,8 @@ export function callEndpoint(line: CommandLine, host: ProgramHost, endpoint: str
       ),
     )
   if (response.code === 0) return deadlineExceeded(notConnected(response.body))
-  const body = JSON.parse(response.body) as Body
+  const body = tryObject<Body>(response.body)
+  if (!body) return { failure: `the server at ${hostPort} is not an etcd server` }
   if (response.code === 200) return body
   const error = String(body.error)
   return error === 'context deadline exceeded' ? deadlineExceeded(error) : { failure: error }

@@ -4,6 +4,7 @@
  * Upstream: go.etcd.io/etcd, etcdutl/etcdutl (output of v3.6)
  * Left out: hashkv, migrate, defrag.
  */
+import { tryObject } from '../../std/foreign-data.ts'
 import { isFileError } from '../file-tree.ts'
 import type { ProgramHost } from '../program.ts'
 import { type CommandLine, parseCommandLine } from './command-line.ts'
@@ -24,11 +25,7 @@ const errorResult = (text: string, exit = 1): CliResult => ({ err: `Error: ${tex
 function readSnapshot(host: ProgramHost, path: string): Snapshot | string {
   const text = host.files().read(path)
   if (isFileError(text)) return `stat ${path}: no such file or directory`
-  try {
-    return JSON.parse(text) as Snapshot
-  } catch {
-    return 'invalid database'
-  }
+  return tryObject<Snapshot>(text, 'totalKey') ?? 'invalid database'
 }
 
 function status(line: CommandLine, host: ProgramHost, [path]: readonly string[]): CliResult {

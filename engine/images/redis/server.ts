@@ -7,6 +7,7 @@
 
 import { absolutePath } from '../../shell/command.ts'
 import { base64OfText, textOfBase64 } from '../../std/base64.ts'
+import { tryObject } from '../../std/foreign-data.ts'
 import { type HttpRequest, type HttpResponse, queryOf } from '../../std/http.ts'
 import { reasonOf, serverFiles, switchUser } from '../entrypoint.ts'
 import { WRITE } from '../file-permissions.ts'
@@ -98,7 +99,8 @@ export const encodeCommand = (words: readonly string[]): string => words.map(bas
 /** Reads the response to `POST /command`. */
 export function decodeReply({ code, body }: HttpResponse): Reply {
   if (code !== 200) return { is: 'error', text: body.trim() }
-  const reply = JSON.parse(body) as Reply
+  const reply = tryObject<Reply>(body, 'is')
+  if (!reply) return { is: 'error', text: 'Protocol error: the server is not a Redis server' }
   return reply.is === 'number' ? { ...reply, number: BigInt(reply.number) } : reply
 }
 

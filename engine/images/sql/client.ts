@@ -1,4 +1,5 @@
 /** Shared code for SQL clients: sending statements to a server and parsing options. */
+import { expectObject } from '../../std/foreign-data.ts'
 import { own, setOwn } from '../../std/own.ts'
 import type { ProgramHost, ProgramOutput } from '../program.ts'
 import type { Result } from './database.ts'
@@ -27,7 +28,16 @@ export function sendQuery(connection: Connection, sql: string, host: ProgramHost
   const request = { method: 'GET', path, headers: [], body: '', remote: '127.0.0.1:50000', local }
   const response = host.fetch(server, port, request)
   if ('error' in response) return { unreached: response.error }
-  return response.code === 403 ? { denied: true } : (JSON.parse(response.body) as Result)
+  return response.code === 403
+    ? { denied: true }
+    : expectObject<Result>(
+        response.body,
+        `the server at ${local} is not a database server`,
+        'columns',
+        'done',
+        'problem',
+        'uses',
+      )
 }
 
 /** Runs statements in order and stops at the first error. */

@@ -4,6 +4,7 @@
  * Upstream: MySQL 5.7
  * Left out: replication lag, binary log positions, replication filters.
  */
+import { tryObject } from '../../std/foreign-data.ts'
 import { timestamp } from '../../std/time.ts'
 import { isFetchFailure, type ProgramHost } from '../program.ts'
 import type { Databases } from './database.ts'
@@ -65,5 +66,5 @@ export function fetchFromSource({ source, isFollowing }: ReplicationState, host:
     local,
   }
   const response = host.fetch(source, 3306, request)
-  return isFetchFailure(response) || response.code !== 200 ? undefined : (JSON.parse(response.body) as Databases)
+  return isFetchFailure(response) || response.code !== 200 ? undefined : tryObject<Databases>(response.body)
 }

@@ -5,6 +5,7 @@
  * Left out: multiple accounts, PostgreSQL replication, the real wire protocols.
  */
 
+import { expectObject } from '../../std/foreign-data.ts'
 import { queryOf } from '../../std/http.ts'
 import { serverFiles } from '../entrypoint.ts'
 import { isFileError } from '../file-tree.ts'
@@ -60,7 +61,8 @@ function persist(product: Product, state: ServerState, host: ProgramHost): void 
 /** Loads existing data or initializes a new data directory. Returns undefined if authentication is not configured. */
 function loadOrInitialize(product: Product, host: ProgramHost): ServerState | undefined {
   const saved = serverFiles(host, accountOf(product)).read(fileOf(product, host))
-  if (!isFileError(saved)) return JSON.parse(saved) as ServerState
+  if (!isFileError(saved))
+    return expectObject<ServerState>(saved, `the data file ${fileOf(product, host)} is corrupt`, 'databases')
   if (!product.needs.some((name) => getEnv(host, name) !== undefined)) return undefined
   const { database, user, password } = product.names
   const owner = getEnv(host, user) ?? product.owner

@@ -5,7 +5,9 @@
  * Upstream: gcr.io/google-samples/xtrabackup, from the tutorial "Run a Replicated Stateful Application"
  * Left out: everything that the tutorial does not use.
  */
+
 import { END_OF_INPUT } from '../../std/control-keys.ts'
+import { expectObject } from '../../std/foreign-data.ts'
 import { isFileError } from '../file-tree.ts'
 import { isFetchFailure, type Program, type ProgramHost, type ProgramOutput } from '../program.ts'
 import { textResponse } from '../web-server.ts'
@@ -58,7 +60,11 @@ export const ncat: Program<null> = {
 function unpack(text: string, host: ProgramHost): ProgramOutput {
   const directory = host.argv[host.argv.indexOf('-C') + 1] ?? host.workingDirectory
   if (text.trim() === '') return { stderr: 'xbstream: nothing to extract\n', exit: 1 }
-  const { source, isFollowing: _, ...rest } = JSON.parse(text) as ReplicationState
+  const {
+    source,
+    isFollowing: _,
+    ...rest
+  } = expectObject<ReplicationState>(text, 'the input is not in xbstream format')
   const files = host.files()
   files.makeDirectory(`${directory}/mysql`)
   files.write(`${directory}/${DATA_FILE}`, JSON.stringify(rest))

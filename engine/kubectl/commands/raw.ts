@@ -21,10 +21,15 @@ const splitUrl = (url: string): readonly [string, Record<string, string>] => {
   const pairs = query
     .split('&')
     .filter((pair) => pair !== '')
-    .map((pair) => [
-      decodeURIComponent(pair.split('=')[0]!),
-      decodeURIComponent(pair.includes('=') ? pair.slice(pair.indexOf('=') + 1) : ''),
-    ])
+    .flatMap((pair) => {
+      const [name = '', ...value] = pair.split('=')
+      try {
+        return [[decodeURIComponent(name), decodeURIComponent(value.join('='))]]
+      } catch {
+        // Go drops a parameter that has an invalid escape.
+        return []
+      }
+    })
   return [path, Object.fromEntries(pairs)]
 }
 

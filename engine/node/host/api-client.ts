@@ -5,11 +5,13 @@
  * Upstream: staging/src/k8s.io/client-go/{rest,tools/clientcmd}
  * Left out: contexts other than the first; certificate authorities (nothing is encrypted).
  */
+
 import type { Draft } from '../../api/object.ts'
 import { GO_DIAL_ERRORS } from '../../images/http-clients.ts'
 import { type FetchFailure, isFetchFailure } from '../../images/program.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { memoizeByString } from '../../std/cache.ts'
+import { tryObject } from '../../std/foreign-data.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
@@ -82,6 +84,6 @@ export function callApi(
   })
   if (isFetchFailure(response))
     return { code: 0, body: {}, message: `dial tcp ${authority}: ${GO_DIAL_ERRORS[response.error]}` }
-  const object = response.body.startsWith('{') ? (JSON.parse(response.body) as Draft) : {}
+  const object = tryObject<Draft>(response.body) ?? {}
   return { code: response.code, body: object, message: String(object.message ?? response.body) }
 }

@@ -1,5 +1,7 @@
 /** Turns an exception from a command or an expansion into an error message and an exit code. */
+
 import { isLimitError, type Limit, limitMessage } from '../../std/budget.ts'
+import { isForeignDataError } from '../../std/foreign-data.ts'
 import { isImageError } from '../../std/image-error.ts'
 import { isMissingPart } from '../../std/part.ts'
 import { SHELL_LEVELS, SHELL_PROCESSES, SHELL_STEPS } from '../limits.ts'
@@ -13,7 +15,7 @@ import { abandon, endGroup, groupOf, jobsOf, popWith } from './tasks.ts'
 const INTERNAL_ERROR_CODE = 70
 
 function describe(thrown: unknown): readonly [message: string, code: number] {
-  if (isLimitError(thrown)) return [thrown.message, 1]
+  if (isLimitError(thrown) || isForeignDataError(thrown)) return [thrown.message, 1]
   const { expansion } = (thrown ?? {}) as { expansion?: string }
   if (expansion !== undefined) return [expansion, 1]
   const reason = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : JSON.stringify(thrown)

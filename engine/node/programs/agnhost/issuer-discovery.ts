@@ -5,10 +5,12 @@
  * Upstream: test/images/agnhost/openidmetadata
  * Left out: issuers outside the cluster. Claims are printed as JSON instead of in Go's format.
  */
+
 import { AUDIENCE, type Claims, claimsOf, KEY_ID } from '../../../apiserver/service-account-claims.ts'
 import { fileText } from '../../../images/dns-client.ts'
 import { parseUrl } from '../../../images/http-clients.ts'
 import { isFetchFailure, type Program, type ProgramHost } from '../../../images/program.ts'
+import { tryObject } from '../../../std/foreign-data.ts'
 import { EPOCH, slashedTime } from '../../../std/time.ts'
 import { flagText } from './flags.ts'
 
@@ -29,7 +31,7 @@ function fetchJson(address: string, host: ProgramHost): JsonDocument | string {
     isSecure: url.isSecure,
   })
   if (isFetchFailure(response)) return `Get "${address}": ${response.error}`
-  return response.code === 200 ? (JSON.parse(response.body) as JsonDocument) : `${response.code}: ${response.body}`
+  return (response.code === 200 && tryObject<JsonDocument>(response.body)) || `${response.code}: ${response.body}`
 }
 
 /** Returns the validation error, or undefined if the token is valid. */

@@ -10,6 +10,7 @@ import { isFileError } from '../../../images/file-tree.ts'
 import { healthOfService, isHealthCheck, type ServingStatus } from '../../../images/grpc-health.ts'
 import { getEnv, isFetchFailure, type Program, type ProgramHost, type ProgramOutput } from '../../../images/program.ts'
 import { htmlResponse, httpServer, sniffedResponse, textResponse } from '../../../images/web-server.ts'
+import { expectObject } from '../../../std/foreign-data.ts'
 import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../../../std/http.ts'
 import { own } from '../../../std/own.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
@@ -176,7 +177,17 @@ function register(book: Guestbook, host: ProgramHost): GuestbookStep {
     : hosts.split('\n').find((text) => text.split(/\s+/).includes(host.hostname))
   const reply = callPeer(host, primary, `/register?host=${line?.split(/\s+/)[0] ?? host.hostname}`)
   if (reply === undefined) return [book, { wakeAt: host.now() + RETRY_INTERVAL }]
-  return [{ ...book, entries: JSON.parse(reply).data }, { stderr: `Registered to node: ${primary}\n` }]
+  return [
+    {
+      ...book,
+      entries: expectObject<{ readonly data: typeof book.entries }>(
+        reply,
+        `${primary} is not a guestbook server`,
+        'data',
+      ).data,
+    },
+    { stderr: `Registered to node: ${primary}\n` },
+  ]
 }
 
 /** A key-value store that writes to a primary and reads from replicas. */
