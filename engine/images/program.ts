@@ -90,6 +90,8 @@ export interface ProgramOutput {
   readonly exit?: number
   /** Sets the process's timer. If omitted, a pending timer stays set. */
   readonly wakeAt?: Millis
+  /** The work that a user's script did for this input. A process that works too much between its sleeps is slowed. */
+  readonly steps?: number
   /** The ports that the process listens on; unchanged if omitted. */
   readonly listens?: readonly number[]
   readonly response?: HttpResponse

@@ -115,6 +115,8 @@ export interface CommandHost {
   readonly draw: Draw
   /** Whether stdin and stdout are a TTY. */
   readonly isTerminal: { readonly input: boolean; readonly output: boolean }
+  /** Reports work that the size of the input and output does not show, such as the steps of an awk program. */
+  readonly charge?: (steps: number) => void
   /** Whether stdout is a pipe. */
   readonly isPiped?: boolean
   readonly columns: number

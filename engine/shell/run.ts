@@ -64,6 +64,7 @@ function createInterpreter(shell: Shell, host: ShellHost): Interpreter {
     typedEnd: shell.typedEnd,
     budget: sliceOf(shell),
     steps: 0,
+    programSteps: 0,
     stack: { depth: 0 },
     active: new Set(),
     holders: new Map(),
@@ -283,6 +284,7 @@ export function resume(shell: Shell, input: ShellInput, host: ShellHost): readon
     wakeAt: wakeAtOf(interpreter),
     reads: [...interpreter.tasks.values()].some(waitsForTerminal),
     isBusy: interpreter.budget <= 0,
+    steps: sliceOf(shell) - interpreter.budget + interpreter.programSteps,
     done: doneCode(interpreter),
   }
   return [snapshot(interpreter, load), output]

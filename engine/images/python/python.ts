@@ -9,7 +9,7 @@ import { isFileError } from '../file-tree.ts'
 import { defaultSignalAction, type Program, type ProgramHost, type ProgramOutput } from '../program.ts'
 import { errnoText } from './files.ts'
 import { type Block, parseProgram, type UnsupportedSyntax } from './parse.ts'
-import { runProgram, type SleepingProgram } from './run.ts'
+import { newPythonBudget, runProgram, type SleepingProgram } from './run.ts'
 
 const VERSION = 'Python 3.13.7\n'
 
@@ -61,8 +61,9 @@ function resume(host: ProgramHost, from: Sleeping | number): readonly [Sleeping 
   if (typeof program === 'string') return [0, { stderr: program, exit: 1 }]
   const { hostname, files, workingDirectory } = host
   const context = { environment: new Map(host.environment), hostname, files, workingDirectory, argv: script.argv }
-  const [stdout, rest] = runProgram(program, context, typeof from === 'number' ? from : from.saved)
-  const output = stdout && { stdout }
+  const budget = newPythonBudget()
+  const [stdout, rest] = runProgram(program, context, typeof from === 'number' ? from : from.saved, budget)
+  const output = { steps: budget.spent + script.text.length + stdout.length, ...(stdout && { stdout }) }
   if ('sleep' in rest)
     return [
       { script, saved: rest.saved },

@@ -65,6 +65,8 @@ type Jump = 'break' | 'continue' | 'sleep' | undefined
 
 const PYTHON_STEPS: Limit = { what: 'steps of a Python program between two sleeps', max: 5_000_000 }
 
+export const newPythonBudget = (): Budget => newBudget(PYTHON_STEPS)
+
 const PYTHON_LIST: Limit = { what: 'items in a Python list', max: 1_000_000 }
 
 const fail = (error: string): never => {
@@ -367,6 +369,7 @@ export function runProgram(
   program: Block,
   context: ProcessContext,
   from: SleepingProgram | number,
+  budget: Budget = newPythonBudget(),
 ): readonly [printed: string, Outcome] {
   const saved = typeof from === 'number' ? undefined : from
   const run: Interpreter = {
@@ -376,7 +379,7 @@ export function runProgram(
     printed: '',
     sleeps: typeof from === 'number' ? from : 0,
     sleep: undefined,
-    budget: newBudget(PYTHON_STEPS),
+    budget,
     depth: 0,
   }
   try {

@@ -17,7 +17,9 @@ import type { ImageContent } from '../../images/registry/image-content.ts'
 import { isControlCommand } from '../../images/web-server.ts'
 import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
 import { withFailure } from '../../shell/failed-commands.ts'
+import { isLimitError } from '../../std/budget.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
+import { isForeignDataError } from '../../std/foreign-data.ts'
 import { hexId } from '../../std/hex-id.ts'
 import type { HttpRequest } from '../../std/http.ts'
 import { isImageError } from '../../std/image-error.ts'
@@ -58,6 +60,7 @@ import {
   programFor,
   treeOf,
 } from './process-context.ts'
+import { chargeProbe, paced } from './process-pace.ts'
 import { scheduleDiskCheck } from './storage-eviction.ts'
 import { terminationMessage } from './termination-message.ts'
 
@@ -269,16 +272,21 @@ export function deliverWithOutput(
     kernel: () => ({ ctx, pod: current, container, running }),
     onFailure: instance.purpose.is === 'session' ? failureLogger(ctx) : undefined,
   }
-  const [state, output] = runProgram(instance, input, host)
+  const [state, produced] = runProgram(instance, input, host)
+  const [loaded, output] = paced(instance, produced, ctx.at.now)
   let next = persistChanges(
     context,
-    applyOutput(ctx, current, instance, state, withPendingTimer(instance, input, output), askedTime),
+    applyOutput(ctx, current, loaded, state, withPendingTimer(instance, input, output), askedTime),
   )
   if (mainStdout) next = writeToMainProcess(ctx, next, running.id, mainStdout)
+  if (output.steps) next = chargeProbe(next, instance, output.steps, ctx.at.now)
   return { record: next, output, steady: !askedTime && state === instance.state }
 }
 
-/** An exception while handling an HTTP request becomes a 500 response, and the program continues, except in a user's model. */
+/**
+ * An exception while handling an HTTP request becomes a 500 response, and the program continues, except in a user's model.
+ * At other times, a limit or unreadable data ends the process.
+ */
 function runProgram(
   { program, state }: Process,
   input: ProgramInput,
@@ -287,6 +295,8 @@ function runProgram(
   try {
     return getProgram(program).run(state, input, host)
   } catch (fault) {
+    if (input.type !== 'http' && (isLimitError(fault) || isForeignDataError(fault)))
+      return [state ?? null, { stderr: `${fault.message}\n`, exit: 1 }]
     if (input.type !== 'http' || isImageError(fault) || !(fault instanceof Error) || isMissingPart(fault)) throw fault
     return [state, { response: { code: 500, headers: [], body: `kubefold: ${fault.message}\n` } }]
   }

@@ -193,8 +193,9 @@ const createShellHost = (host: NodeHost): ShellHost => ({
   rows: 24,
 })
 
-function toProgramOutput({ printed, wakeAt, done }: ShellOutput, ends: boolean): ProgramOutput {
+function toProgramOutput({ printed, wakeAt, done, steps }: ShellOutput, ends: boolean): ProgramOutput {
   return {
+    steps,
     ...(printed.length > 0 && { printed }),
     ...(wakeAt !== undefined && { wakeAt }),
     ...(done !== undefined && ends && { exit: done & 255 }),

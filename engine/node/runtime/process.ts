@@ -8,6 +8,7 @@ import type { Files } from '../../images/file-tree.ts'
 import type { SignalName } from '../../images/program.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Output } from './output.ts'
+import type { ProbeLoad } from './pace.ts'
 
 export type ProcessPurpose =
   | { readonly is: 'main' }
@@ -36,6 +37,10 @@ export interface Process {
   readonly workingDirectory: string
   readonly state: unknown
   readonly wakeAt?: Millis
+  /** The steps that its sleeps have not paid for. See `pace.ts`. */
+  readonly load?: number
+  /** Set on the main process if the container's exec probes are expensive. */
+  readonly probeLoad?: ProbeLoad
   readonly ports: readonly number[]
   readonly memory: number
   /** CPU use without requests, if the program reports it. */

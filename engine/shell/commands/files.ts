@@ -4,7 +4,7 @@
  * Left out: multi-column `ls` output.
  */
 
-import { enforce, NESTING_DEPTH, TEXT_LENGTH } from '../../std/budget.ts'
+import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend, TEXT_LENGTH } from '../../std/budget.ts'
 import type { Millis } from '../../std/time.ts'
 import {
   absolutePath,
@@ -247,8 +247,21 @@ interface CopyFailure extends FileFailure {
   readonly unread?: string
 }
 
+/** A directory that is copied into itself again and again doubles each time. */
+const COPIED_FILES: Limit = { what: 'files in a directory that cp copies', max: 5_000 }
+
+const STEPS_PER_COPY = 200
+
 /** A new file gets the mode of its source without the umask. `preserves` also copies the owner, where that is permitted. */
-function copyTree(host: CommandHost, from: string, to: string, preserves: boolean): CopyFailure | undefined {
+function copyTree(
+  host: CommandHost,
+  from: string,
+  to: string,
+  preserves: boolean,
+  copied: Budget = newBudget(COPIED_FILES),
+): CopyFailure | undefined {
+  spend(copied)
+  host.charge?.(STEPS_PER_COPY)
   const { files } = host
   const [source, isNew] = [files.stat(from), !files.stat(to)]
   const content = source?.kind === 'directory' ? files.list(from) : files.read(from)
@@ -258,7 +271,7 @@ function copyTree(host: CommandHost, from: string, to: string, preserves: boolea
     typeof content === 'string'
       ? files.write(to, content, from)
       : ((isNew ? files.makeDirectory(to) : undefined) ??
-        content.map((name) => copyTree(host, `${from}/${name}`, `${to}/${name}`, preserves)).find(Boolean))
+        content.map((name) => copyTree(host, `${from}/${name}`, `${to}/${name}`, preserves, copied)).find(Boolean))
   if (failed || !source) return failed
   if (preserves) files.chown?.(to, source.uid, source.gid)
   const inherited = (files.stat(to)?.mode ?? 0) & 0o2000

@@ -62,6 +62,8 @@ export interface ShellOutput {
   readonly reads: boolean
   /** Whether the step budget ran out. The shell should be resumed after TIME_FOR_STEPS. */
   readonly isBusy: boolean
+  /** The work done in this call, including that of programs. */
+  readonly steps: number
   /** The exit code, once the script has finished. */
   readonly done: number | undefined
 }
@@ -88,6 +90,8 @@ export interface Interpreter {
   typedEnd: boolean
   /** What is left of the time slice. A step costs one or more. */
   budget: number
+  /** The work of programs in this time slice: their own steps, and the text that they read and write. */
+  programSteps: number
   readonly stack: Stack
   /** The steps taken in this time slice. */
   steps: number

@@ -44,11 +44,23 @@ function killChildOnTimeout(work: Interpreter, frame: ProgramFrame): CommandInpu
   return { type: 'woke', traps }
 }
 
+const chargingReads = (work: Interpreter, files: CommandHost['files']): CommandHost['files'] => ({
+  ...files,
+  read: (path) => {
+    const text = files.read(path)
+    if (typeof text === 'string') work.programSteps += text.length >> 1
+    return text
+  },
+})
+
 const hostFor = (work: Interpreter, task: Task, frame: ProgramFrame): CommandHost => ({
   argv: frame.argv,
   environment: frame.environment,
   directory: task.scope.directory,
-  files: withUmask(work.host.files, task.scope.umask),
+  files: chargingReads(work, withUmask(work.host.files, task.scope.umask)),
+  charge: (steps) => {
+    work.programSteps += steps
+  },
   now: work.host.now,
   draw: work.host.draw,
   isTerminal: {
@@ -73,6 +85,7 @@ export const advanceProgram: Advance<'program'> = (work, task, frame) => {
   enforce(TEXT_LENGTH, frame.held ?? 0)
   work.budget -= PROGRAM_COST + (taken >> 6)
   const [state, output] = command.run(started ? frame.state : undefined, input, hostFor(work, task, frame))
+  work.programSteps += (taken + (output.stdout?.length ?? 0)) >> 1
   frame.state = state === undefined ? null : state
   if (output.stdout) delete frame.held
   if (output.errorsFirst) write(work, task, 2, output.stderr ?? '')

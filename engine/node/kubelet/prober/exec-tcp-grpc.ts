@@ -4,6 +4,7 @@
  * Upstream: pkg/probe/{exec,tcp}, pkg/kubelet/prober/prober.go
  * Left out: the `host` field of TCP probes.
  */
+
 import type { Container, Probe } from '../../../api/types.generated.ts'
 import { HEALTH_CHECK, servingStatusOf, UNKNOWN_SERVICE } from '../../../images/grpc-health.ts'
 import { isFetchFailure } from '../../../images/program.ts'
@@ -28,6 +29,7 @@ import {
   USER_AGENT,
   unknownResult,
 } from '../probe-answer.ts'
+import { probeOverload } from '../process-pace.ts'
 import type { ProbeKind } from './worker.ts'
 
 export const probeProcess = (container: string, kind: ProbeKind): string => `${container} ${kind} probe`
@@ -44,6 +46,8 @@ export function runExecProbe(
   // Deletion cancels the context with which the probe workers call the runtime.
   if (record.pod.metadata.deletionTimestamp !== undefined) return { record, result: CANCELED, steady: false }
   if (running.state === 'exited') return { record, result: unknownResult(EXEC_IN_EXITED), steady: false }
+  const overload = probeOverload(record, running.id)
+  if (overload) return { record, result: failureResult(overload), steady: false }
   const command = probe.exec?.command ?? []
   const { now } = ctx.at
   const deadline = now + timeoutOf(probe)

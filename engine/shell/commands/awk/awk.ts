@@ -155,6 +155,8 @@ function resume(state: AwkState, host: CommandHost): readonly [AwkState, Command
     const message = isLimitError(thrown) ? thrown.message : problem
     if (message === undefined) throw thrown
     return [{}, { ...output(`awk: ${message}\n`), exit: 2 }]
+  } finally {
+    host.charge?.((machine?.budget.spent ?? 0) >> 2)
   }
 }
 

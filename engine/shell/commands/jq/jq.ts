@@ -103,6 +103,8 @@ function runJq(stdin: string, host: CommandHost): CommandResult {
     if (isLimitError(thrown)) return result(5, `jq: error: ${thrown.message}\n`)
     if (isJqError(thrown)) return result(5, `jq: parse error: ${thrown.jq}\n`)
     throw thrown
+  } finally {
+    host.charge?.(run.budget.spent)
   }
 }
 
