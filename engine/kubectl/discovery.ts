@@ -124,9 +124,9 @@ function writeCache(session: Session, resources: readonly Resource[]): void {
 }
 
 /** Memoized, because every kubectl invocation reads the same cache file. A damaged file is ignored. */
-const parseCacheFile = memoizeByString((text): readonly Resource[] | undefined => {
+const parseCacheFile = memoizeByString((text): readonly Resource[] => {
   const resources = parsePlainJson(text) as JsonValue | undefined
-  return isList(resources) && resources.every(isMap) ? (resources as unknown as readonly Resource[]) : undefined
+  return isList(resources) && resources.every(isMap) ? (resources as unknown as readonly Resource[]) : []
 })
 
 function readCache(session: Session): readonly Resource[] | undefined {
@@ -136,7 +136,8 @@ function readCache(session: Session): readonly Resource[] | undefined {
   const text = session.client.files.read(cachePath(session, connection.server))
   if (typeof text !== 'string') return undefined
   const resources = parseCacheFile(text)
-  if (resources) session.state.resources = resources
+  if (resources.length === 0) return undefined
+  session.state.resources = resources
   return resources
 }
 
