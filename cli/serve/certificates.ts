@@ -4,8 +4,21 @@
  *
  * Upstream: cmd/kubeadm/app/phases/certs
  */
-
-import { generate } from 'selfsigned'
+import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
+import {
+  AuthorityKeyIdentifierExtension,
+  BasicConstraintsExtension,
+  ExtendedKeyUsage,
+  ExtendedKeyUsageExtension,
+  type Extension,
+  type JsonName,
+  KeyUsageFlags,
+  KeyUsagesExtension,
+  SubjectAlternativeNameExtension,
+  SubjectKeyIdentifierExtension,
+  X509Certificate,
+  X509CertificateGenerator,
+} from '@peculiar/x509'
 
 export interface KeyPair {
   readonly cert: string
@@ -23,30 +36,49 @@ export interface Certificates {
 const VALID_FOR_DAYS = 365
 const DAY = 86_400_000
 
-const dates = () => ({
-  notBeforeDate: new Date(Date.now() - DAY),
-  notAfterDate: new Date(Date.now() + VALID_FOR_DAYS * DAY),
-})
+const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
-const COMMON = { keyType: 'ec', algorithm: 'sha256' } as const
+const AUTHORITY: JsonName = [{ CN: ['kubernetes'] }]
 
-const subjectAttributes = (...names: readonly (readonly [name: string, value: string])[]) =>
-  names.map(([name, value]) => ({ name, value }))
+const newKey = (): KeyObject => generateKeyPairSync('ec', { namedCurve: ALGORITHM.namedCurve }).privateKey
 
-const GROUPS = ['kubeadm:cluster-admins', 'system:masters']
+const publicKeyInfo = (key: KeyObject): Uint8Array<ArrayBuffer> =>
+  new Uint8Array(createPublicKey(key).export({ type: 'spki', format: 'der' }))
 
-async function generateKeyPair(
-  attributes: ReturnType<typeof subjectAttributes>,
-  extensions: NonNullable<Parameters<typeof generate>[1]>['extensions'],
-  authority?: KeyPair,
+/** Strict verifiers, such as Python's from 3.13 on, require the key identifiers. */
+async function issue(
+  subject: JsonName,
+  extensions: readonly Extension[],
+  authorityKey: KeyObject,
+  key = newKey(),
 ): Promise<KeyPair> {
-  const options = { ...COMMON, ...dates(), ...(extensions && { extensions }), ...(authority && { ca: authority }) }
-  const { cert, private: key } = await generate(attributes, options)
-  return { cert, key }
+  const signer = new Uint8Array(authorityKey.export({ type: 'pkcs8', format: 'der' }))
+  const parameters = {
+    serialNumber: `01${randomBytes(15).toString('hex')}`,
+    subject,
+    issuer: AUTHORITY,
+    notBefore: new Date(Date.now() - DAY),
+    notAfter: new Date(Date.now() + VALID_FOR_DAYS * DAY),
+    signingAlgorithm: ALGORITHM,
+    publicKey: publicKeyInfo(key),
+    signingKey: await crypto.subtle.importKey('pkcs8', signer, ALGORITHM, false, ['sign']),
+    extensions: [
+      ...extensions,
+      await SubjectKeyIdentifierExtension.create(publicKeyInfo(key), false, crypto),
+      await AuthorityKeyIdentifierExtension.create(publicKeyInfo(authorityKey), false, crypto),
+    ],
+  }
+  const certificate = await X509CertificateGenerator.create(parameters, crypto)
+  // SEC 1, as kubeadm writes an ECDSA key. The fabric8 Java client takes every PKCS #8 key for RSA.
+  return { cert: `${certificate.toString('pem')}\n`, key: key.export({ type: 'sec1', format: 'pem' }) as string }
 }
 
-const DNS = 2
-const IP = 7
+const leafExtensions = (usage: ExtendedKeyUsage): readonly Extension[] => [
+  new BasicConstraintsExtension(false, undefined, true),
+  new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
+  new ExtendedKeyUsageExtension([usage]),
+]
+
 const NAMES = [
   'localhost',
   'kubernetes',
@@ -56,38 +88,27 @@ const NAMES = [
 ]
 const ADDRESSES = ['127.0.0.1', '::1', '10.96.0.1']
 
-export async function generateCertificates(): Promise<Certificates> {
-  const authority = await generateKeyPair(subjectAttributes(['commonName', 'kubernetes']), [
-    { name: 'basicConstraints', cA: true, critical: true },
-    { name: 'keyUsage', keyCertSign: true, digitalSignature: true, cRLSign: true, critical: true },
+const ADMINISTRATOR: JsonName = [
+  { O: ['kubeadm:cluster-admins'] },
+  { O: ['system:masters'] },
+  { CN: ['kubernetes-admin'] },
+]
+
+/** With the key of an earlier CA, the old and the new certificates verify each other. */
+export async function generateCertificates(authorityKey?: string): Promise<Certificates> {
+  const key = authorityKey === undefined ? newKey() : createPrivateKey(authorityKey)
+  const usages = KeyUsageFlags.keyCertSign | KeyUsageFlags.cRLSign | KeyUsageFlags.digitalSignature
+  const asAuthority = [new BasicConstraintsExtension(true, undefined, true), new KeyUsagesExtension(usages, true)]
+  const names = new SubjectAlternativeNameExtension([
+    ...NAMES.map((value) => ({ type: 'dns', value }) as const),
+    ...ADDRESSES.map((value) => ({ type: 'ip', value }) as const),
   ])
-  const server = await generateKeyPair(
-    subjectAttributes(['commonName', 'kube-apiserver']),
-    [
-      { name: 'basicConstraints', cA: false },
-      { name: 'keyUsage', digitalSignature: true, critical: true },
-      { name: 'extKeyUsage', serverAuth: true },
-      {
-        name: 'subjectAltName',
-        altNames: [
-          ...NAMES.map((value) => ({ type: DNS, value }) as const),
-          ...ADDRESSES.map((ip) => ({ type: IP, ip }) as const),
-        ],
-      },
-    ],
-    authority,
-  )
-  const administrator = await generateKeyPair(
-    subjectAttributes(...GROUPS.map((group) => ['organizationName', group] as const), [
-      'commonName',
-      'kubernetes-admin',
-    ]),
-    [
-      { name: 'basicConstraints', cA: false },
-      { name: 'keyUsage', digitalSignature: true, critical: true },
-      { name: 'extKeyUsage', clientAuth: true },
-    ],
-    authority,
-  )
-  return { authority, server, administrator }
+  return {
+    authority: await issue(AUTHORITY, asAuthority, key, key),
+    server: await issue([{ CN: ['kube-apiserver'] }], [...leafExtensions(ExtendedKeyUsage.serverAuth), names], key),
+    administrator: await issue(ADMINISTRATOR, leafExtensions(ExtendedKeyUsage.clientAuth), key),
+  }
 }
+
+export const hasKeyIdentifier = ({ cert }: KeyPair): boolean =>
+  new X509Certificate(cert).getExtension(SubjectKeyIdentifierExtension) !== null
