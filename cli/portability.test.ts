@@ -1,11 +1,11 @@
 /** Files as Windows tools write them, and output that differs between platforms. */
-import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { manifestFiles } from './check/each-files.ts'
 import { diskFiles } from './check/files.ts'
-import { useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
+import { useKubeconfigCommand } from './serve/kubeconfig.ts'
 import { readTokenFile } from './serve/token-file.ts'
 import { readScript } from './shell/script.ts'
 import { readTextFile } from './text-file.ts'
@@ -40,12 +40,4 @@ test.each([
   ['win32', "C:\\Users\\O'Brien\\kc", "$env:KUBECONFIG = 'C:\\Users\\O''Brien\\kc'"],
 ] as const)('the command that selects a kubeconfig on %s', (platform, path, command) => {
   expect(useKubeconfigCommand(path, platform)).toBe(command)
-})
-
-test.skipIf(process.platform === 'win32')('an existing kubeconfig is replaced and made private', () => {
-  const path = join(folder, 'kubeconfig')
-  writeFileSync(path, 'a longer, older text')
-  chmodSync(path, 0o644)
-  writeKubeconfig(path, 'new')
-  expect([readFileSync(path, 'utf8'), statSync(path).mode & 0o777]).toEqual(['new', 0o600])
 })

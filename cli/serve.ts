@@ -1,11 +1,10 @@
 /** `kubefold serve`: serves the API of a simulated cluster over HTTPS, in real time. It listens on loopback only. */
-import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { EXIT, type ParsedArgs, type Subcommand } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
 import { startStoredServer } from './serve/data.ts'
 import { CLUSTER_FLAGS, clusterText, initialWorld } from './serve/initial-world.ts'
-import { useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
+import { defaultKubeconfigPath, useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
 import { type Server, type ServerOptions, startServer } from './serve/server.ts'
 import { readTokenFile } from './serve/token-file.ts'
 import { WEBHOOK_FLAGS, webhookOptionsOf } from './serve/webhooks-flags.ts'
@@ -51,9 +50,9 @@ async function run(args: ParsedArgs): Promise<number> {
   const tokenFile = args.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
   const [server, cluster] = await start(args, { port, speed, tokens, ...webhookOptionsOf(args) })
-  const kubeconfig = resolve(args.text('write-kubeconfig') ?? join(tmpdir(), `kubefold-${server.port}.kubeconfig`))
   try {
-    writeKubeconfig(kubeconfig, server.kubeconfig)
+    const kubeconfig = resolve(args.text('write-kubeconfig') ?? defaultKubeconfigPath(server.port))
+    await writeKubeconfig(kubeconfig, server.kubeconfig)
     printInstructions(cluster, server, kubeconfig, args.text('data'))
     await shutdownSignal()
   } finally {
@@ -75,7 +74,7 @@ With a --speed other than 1, the ages in \`kubectl describe\` are wrong, because
     'write-kubeconfig': {
       value: 'FILE',
       completion: 'file',
-      help: 'Where to write the kubeconfig, instead of the temporary directory.',
+      help: 'The kubeconfig to create or merge into, instead of one in the temporary directory.',
     },
     'token-auth-file': {
       value: 'FILE',
@@ -85,7 +84,7 @@ With a --speed other than 1, the ages in \`kubectl describe\` are wrong, because
     data: {
       value: 'DIR',
       completion: 'folder',
-      help: 'Keep the cluster, its CA, its tokens and its port in this folder, and continue from it at the next start.',
+      help: 'Keep the cluster, its keys, its tokens and its port in this folder, and continue from it at the next start.',
     },
     speed: { value: 'X', default: '1', help: 'Simulated seconds per real second.' },
     ...WEBHOOK_FLAGS,

@@ -1,8 +1,23 @@
 /** The kubeconfig of a served cluster: the server address, the CA certificate and the administrator's credentials. */
-import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from 'node:fs'
+import {
+  accessSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import { UsageError } from '../command.ts'
+import { replaceFile } from '../replace-file.ts'
 import { shellWord } from '../shell-word.ts'
 import type { Certificates } from './certificates.ts'
+import { mergeKubeconfig } from './kubeconfig-merge.ts'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
@@ -26,25 +41,56 @@ users:
     client-key-data: ${base64(administrator.key)}
 `
 
-const OWNER_ONLY = 0o600
+const LOCK_TIMEOUT = 2000
+const LOCK_RETRY = 20
 
-/** The file holds a private key, so an existing file is restricted too. On Windows, the ACL of its folder applies instead. */
-function writePrivateFile(path: string, text: string): void {
-  const file = openSync(path, 'w', OWNER_ONLY)
-  try {
-    if (process.platform !== 'win32' && fstatSync(file).isFile()) fchmodSync(file, OWNER_ONLY)
-    writeFileSync(file, text)
-  } finally {
-    closeSync(file)
+/** Takes the lock that kubectl and kind take, and returns its path. */
+async function lock(path: string): Promise<string> {
+  const lockPath = `${path}.lock`
+  for (let waited = 0; ; waited += LOCK_RETRY) {
+    try {
+      writeFileSync(lockPath, '', { flag: 'wx' })
+      return lockPath
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+    }
+    if (waited >= LOCK_TIMEOUT) throw new Error(`it is locked. If no program is writing it, delete "${lockPath}"`)
+    await setTimeout(LOCK_RETRY)
   }
 }
 
-export function writeKubeconfig(path: string, text: string): void {
+function mergedText(path: string, text: string): string {
+  if (!existsSync(path)) return text
+  accessSync(path, constants.R_OK | constants.W_OK)
   try {
-    writePrivateFile(path, text)
+    return mergeKubeconfig(new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path)), text)
+  } catch (error) {
+    throw new Error(`${(error as Error).message}. It was left unchanged. Choose another file with --write-kubeconfig`)
+  }
+}
+
+/** Merges `text` into the file in one step. It then holds a private key, so only its owner can read it. */
+export async function writeKubeconfig(path: string, text: string): Promise<void> {
+  let lockPath: string | undefined
+  try {
+    // A pipe or a device has nothing to merge with.
+    if (statSync(path, { throwIfNoEntry: false })?.isFile() === false) return writeFileSync(path, text)
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
+    lockPath = await lock(path)
+    replaceFile(path, mergedText(path, text))
   } catch (error) {
     throw new UsageError(`cannot write the kubeconfig "${path}": ${(error as Error).message}`)
+  } finally {
+    if (lockPath) rmSync(lockPath, { force: true })
   }
+}
+
+/** Other users can write to the temporary directory, so a link or a file of theirs is not used. */
+export function defaultKubeconfigPath(port: number): string {
+  const path = join(tmpdir(), `kubefold-${port}.kubeconfig`)
+  const existing = lstatSync(path, { throwIfNoEntry: false })
+  if (!existing || (existing.isFile() && existing.uid === (process.getuid?.() ?? existing.uid))) return path
+  throw new UsageError(`"${path}" is not a regular file of yours. Choose another file with --write-kubeconfig`)
 }
 
 /** The command that points kubectl at `path`: for PowerShell on Windows, and for a POSIX shell elsewhere. */

@@ -1,0 +1,113 @@
+import {
+  lstatSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { KubeConfig } from '@kubernetes/client-node'
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { parse } from 'yaml'
+import { generateCertificates } from './certificates.ts'
+import { defaultKubeconfigPath, kubeconfigText, writeKubeconfig } from './kubeconfig.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'kubefold-kubeconfig-'))
+afterAll(() => rmSync(root, { recursive: true }))
+
+const certificates = await generateCertificates()
+const own = (port = 1) => kubeconfigText(`https://127.0.0.1:${port}`, certificates)
+
+const KUBEADM = `# production
+apiVersion: v1
+kind: Config
+clusters: [{name: work, cluster: {server: "https://work.example", insecure-skip-tls-verify: yes}}]
+users:
+- name: kubernetes-admin
+  user:
+    token: 0123456789012345678901234567890
+contexts: [{name: work, context: {cluster: work, user: kubernetes-admin}}]
+current-context: work
+`
+
+function fileWith(text: string) {
+  const folder = mkdtempSync(join(root, 'case-'))
+  const path = join(folder, 'config')
+  writeFileSync(path, text, { mode: 0o644 })
+  return { folder, path, read: () => readFileSync(path, 'utf8') }
+}
+
+test('other entries stay as they were written, and those of an earlier server are replaced', async () => {
+  const { folder, path, read } = fileWith(KUBEADM)
+  await Promise.all([writeKubeconfig(path, own(1)), writeKubeconfig(path, own(1))])
+  await writeKubeconfig(path, own(2))
+  for (const kept of ['# production', 'tls-verify: yes', 'token: 0123456789012345678901234567890'])
+    expect(read()).toContain(kept)
+  const config = new KubeConfig()
+  config.loadFromFile(path)
+  expect(config.users.map(({ name }) => name)).toEqual(['kubernetes-admin', 'kubernetes-admin@kubefold'])
+  expect(config.clusters.map(({ name }) => name)).toEqual(['work', 'kubefold'])
+  expect(config.getCurrentCluster()?.server).toBe('https://127.0.0.1:2')
+  expect(config.getCurrentUser()?.keyData).toBe(btoa(certificates.administrator.key))
+  expect(readdirSync(folder)).toEqual(['config'])
+})
+
+test.each(['', '# empty\n', '{}', 'apiVersion: v1\nkind: Config\nclusters: null\ncontexts:\nusers: []\n', own(9)])(
+  'a file without other entries gets only those of the server (%#)',
+  async (text) => {
+    const { path, read } = fileWith(text)
+    await writeKubeconfig(path, own())
+    expect(parse(read())).toEqual(parse(own()))
+  },
+)
+
+test('JSON stays JSON', async () => {
+  const cluster = { name: 'work', cluster: { 'insecure-skip-tls-verify': true } }
+  const { path, read } = fileWith(JSON.stringify({ kind: 'Config', clusters: [cluster], users: null }))
+  await writeKubeconfig(path, own())
+  expect(JSON.parse(read())).toEqual({ ...parse(own()), clusters: [cluster, ...parse(own()).clusters] })
+})
+
+test.each([
+  ['clusters: [', 'not one YAML document'],
+  [`${KUBEADM}---\n${KUBEADM}`, 'not one YAML document'],
+  ['my notes', 'not a kubeconfig'],
+  ['replicas: 3', 'not a kubeconfig'],
+  ['apiVersion: v1\nkind: Pod', 'not a kubeconfig'],
+  ['kind: Config\nusers: {jane: 1}', '"users" is not a list'],
+  [KUBEADM.replace('name: work', 'name: kubefold'), 'not one that kubefold wrote'],
+])('an unusable file is left unchanged (%#)', async (text, message) => {
+  const { folder, path, read } = fileWith(text)
+  await expect(writeKubeconfig(path, own())).rejects.toThrow(message)
+  expect([read(), readdirSync(folder)]).toEqual([text, ['config']])
+})
+
+test("another program's lock is respected", async () => {
+  const { folder, path, read } = fileWith(KUBEADM)
+  writeFileSync(`${path}.lock`, '')
+  await expect(writeKubeconfig(path, own())).rejects.toThrow('it is locked')
+  expect([read(), readdirSync(folder).sort()]).toEqual([KUBEADM, ['config', 'config.lock']])
+})
+
+describe.skipIf(process.platform === 'win32')('on POSIX', () => {
+  test.each(['config', 'missing'])('a link to %s stays a link, and its target becomes private', async (target) => {
+    const { folder } = fileWith(KUBEADM)
+    const link = join(folder, 'link')
+    symlinkSync(target, link)
+    await writeKubeconfig(link, own())
+    expect([lstatSync(link).isSymbolicLink(), statSync(link).mode & 0o777]).toEqual([true, 0o600])
+    expect(readFileSync(join(folder, target), 'utf8')).toContain('https://127.0.0.1:1')
+  })
+
+  test('a link in the temporary directory is not followed', () => {
+    const { folder, path } = fileWith('')
+    vi.stubEnv('TMPDIR', folder)
+    onTestFinished(() => void vi.unstubAllEnvs())
+    symlinkSync(path, defaultKubeconfigPath(1))
+    expect(() => defaultKubeconfigPath(1)).toThrow('not a regular file of yours')
+  })
+})
