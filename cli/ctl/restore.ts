@@ -1,4 +1,5 @@
 /** Replaces a served world with a snapshot, as `etcdutl snapshot restore --bump-revision --mark-compacted` does for etcd. */
+import { withHostKeys } from '../../engine/cluster/host-keys.ts'
 import { storeOf, type World } from '../../engine/cluster/world.ts'
 import { withoutHistory } from '../../engine/etcd/store.ts'
 import { firstSorted } from '../../engine/std/sorted.ts'
@@ -27,10 +28,10 @@ export function restoreConflict(current: World, snapshot: World): string | undef
  */
 export function restored(current: World, snapshot: World): World {
   const { isOnline: _isOnline, server, controlPlane, ...rest } = snapshot
-  const { userControllers, definedImages, isOnline } = current
+  const { userControllers, definedImages, isOnline, hostKeys } = current
   const revision = Math.max(storeOf(current).revision, server.store.revision) + 1
   const skipped = revision - server.store.revision
-  return {
+  const world: World = {
     ...rest,
     server: { ...server, store: { ...withoutHistory(server.store), revision } },
     ...(controlPlane && { controlPlane: { ...controlPlane, logged: controlPlane.logged + skipped } }),
@@ -38,4 +39,5 @@ export function restored(current: World, snapshot: World): World {
     ...(definedImages && { definedImages }),
     ...(isOnline && { isOnline }),
   }
+  return hostKeys ? withHostKeys(world, hostKeys()) : world
 }

@@ -15,6 +15,8 @@ import { unknownName } from '../suggest.ts'
 export interface ApiServerFlags {
   /** The last value of a flag. */
   readonly text: (name: string) => string | undefined
+  /** All values of a flag. */
+  readonly list: (name: string) => readonly string[]
   readonly port: number
   readonly serviceCidr: string
   readonly admissionPlugins: Readonly<Record<string, boolean>>
@@ -25,7 +27,7 @@ export interface ApiServerFlags {
 
 /** Flags that take effect with any valid value, or that only concern the storage and the log. */
 const ACCEPTED = `secure-port cert-dir tls-cert-file tls-private-key-file client-ca-file token-auth-file etcd-servers
-  service-account-issuer service-account-key-file service-account-signing-key-file v vmodule`.split(/\s+/)
+  service-account-issuer service-account-key-file service-account-signing-key-file api-audiences v vmodule`.split(/\s+/)
 
 const SWITCHABLE = [...SWITCHABLE_PLUGINS, 'NodeRestriction']
 
@@ -43,6 +45,7 @@ const DEFAULT_SERVICE_CIDR = '10.0.0.0/24'
 
 /** The values of these flags are comma-separated lists, which add up if the flag is repeated. */
 const LISTS = [
+  'api-audiences',
   'enable-admission-plugins',
   'disable-admission-plugins',
   'authorization-mode',
@@ -109,6 +112,7 @@ export function parseApiServerFlags(argv: readonly string[]): ApiServerFlags {
   const modes = list('authorization-mode')
   return {
     text,
+    list,
     port: Number(text('secure-port') ?? 6443),
     serviceCidr: parseCidr(list('service-cluster-ip-range').find(isIpv4Cidr) ?? DEFAULT_SERVICE_CIDR).text,
     admissionPlugins: admissionPluginsOf(list('enable-admission-plugins'), list('disable-admission-plugins')),

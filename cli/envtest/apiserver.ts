@@ -1,8 +1,4 @@
-/**
- * The stand-in for kube-apiserver: serves a simulated cluster with the port, certificates and settings of its flags.
- *
- * Left out: the ServiceAccount keys and issuer. Tokens work, but only this server can verify them.
- */
+/** The stand-in for kube-apiserver: serves a simulated cluster with the port, certificates, keys and settings of its flags. */
 
 import type { ParsedArgs } from '../command.ts'
 import { parseFlags, UsageError } from '../command.ts'
@@ -13,13 +9,10 @@ import { readTokenFile } from '../serve/token-file.ts'
 import { WEBHOOK_FLAGS, webhookOptionsOf } from '../serve/webhooks-flags.ts'
 import { certificatesFor } from './apiserver-certificates.ts'
 import { parseApiServerFlags } from './apiserver-flags.ts'
+import { hostKeysFor } from './apiserver-keys.ts'
 import { withAccessFlags, withServiceCidr } from './apiserver-settings.ts'
 import type { Stop } from './etcd.ts'
 import { openStorage } from './storage.ts'
-
-const TOKEN_NOTE =
-  'kubefold signs ServiceAccount tokens with a simulated key, and ignores --service-account-issuer, ' +
-  '--service-account-key-file and --service-account-signing-key-file'
 
 const RESUME_NOTE =
   'kubefold resumes the cluster in etcd, which keeps its nodes, its controllers and its --service-cluster-ip-range'
@@ -44,6 +37,7 @@ export async function startApiServer(argv: readonly string[]): Promise<Stop> {
   const tokenFile = flags.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
   const certificates = await certificatesFor(flags)
+  const keys = hostKeysFor(flags)
   const etcd = flags.text('etcd-servers')
   const storage = etcd ? await openStorage(etcd) : undefined
   if (storage?.world) console.error(RESUME_NOTE)
@@ -54,9 +48,9 @@ export async function startApiServer(argv: readonly string[]): Promise<Stop> {
   const ignored = etcd && !storage ? [...flags.ignored, `--etcd-servers=${etcd}`] : flags.ignored
   // envtest discards this output by default, but client-go logs a Warning header.
   const unsentWarnings = ignored.length > 0 ? [ignoredWarning(ignored)] : []
-  for (const warning of [...unsentWarnings, TOKEN_NOTE]) console.error(warning)
+  for (const warning of unsentWarnings) console.error(warning)
   const webhooks = await fromEnvironment(webhookOptionsOf)
-  const server = await startServer(world, { port: flags.port, certificates, tokens, unsentWarnings, ...webhooks })
+  const server = await startServer(world, { port: flags.port, certificates, keys, tokens, unsentWarnings, ...webhooks })
   console.error(`kubefold is serving at ${server.url}`)
   return async () => {
     await server.close()

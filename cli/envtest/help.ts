@@ -15,6 +15,10 @@ export const API_SERVER_HELP = `This is kubefold's stand-in for kube-apiserver. 
   --tls-private-key-file FILE
   --client-ca-file FILE
   --token-auth-file FILE
+  --service-account-signing-key-file FILE
+  --service-account-key-file FILE
+  --service-account-issuer URL
+  --api-audiences NAME,...
   --authorization-mode RBAC|Node,RBAC|AlwaysAllow
   --enable-admission-plugins NAME,...
   --disable-admission-plugins NAME,...

@@ -3,11 +3,13 @@
  * bundle, which the library loads on first use.
  */
 import '../../engine/parts/index.ts'
+import { withHostKeys } from '../../engine/cluster/host-keys.ts'
 import { withoutHostWebhooks } from '../../engine/cluster/host-webhooks.ts'
 import { BOOLEAN, fail, integer, requireOptions, type } from '../../engine/library/arguments.ts'
 import type { Listen, State } from '../../engine/library/state.ts'
 import { loadInstalledDescriptions } from '../descriptions.ts'
 import type { LiveWorld } from '../live-world.ts'
+import { hostKeysOf } from './host-keys.ts'
 import { startServer } from './server.ts'
 
 const MAX_PORT = 65_535
@@ -39,14 +41,15 @@ export const serveCluster: Listen = async (state, options) => {
   if (served.has(state)) fail('listen: this cluster is already being served. Call close() first, or serve a fork().')
   served.add(state)
   loadInstalledDescriptions()
-  const server = await startServer(state.world, { port, speed, allowRemoteWebhooks }).catch((error: Error) => {
+  const keys = hostKeysOf()
+  const server = await startServer(state.world, { port, speed, keys, allowRemoteWebhooks }).catch((error: Error) => {
     served.delete(state)
     const isInUse = (error.cause as NodeJS.ErrnoException | undefined)?.code === 'EADDRINUSE'
     throw isInUse ? new Error(`listen: port ${port} is already in use. Omit "port" to get a free one.`) : error
   })
   // The caller may have changed the cluster while the server started.
   const [cell, { world }] = [cellOf(server.live), state]
-  cell.world = world
+  cell.world = withHostKeys(world, keys)
   state.cell = cell
   let closed: Promise<void> | undefined
   async function close(): Promise<void> {

@@ -18,6 +18,8 @@ const FORMAT = 'kubefold data 1'
 export interface Settings {
   readonly port: number
   readonly certificates: Certificates
+  /** The private key for ServiceAccount tokens, in PEM. A file without one gets a new key. */
+  readonly signingKey?: string
   readonly tokens: readonly (readonly [token: string, user: User])[]
   /** The values of the flags that the cluster was created with. */
   readonly flags: Readonly<Record<string, string>>

@@ -1,5 +1,5 @@
 /** `kubefold serve --data`: starts a server whose cluster, credentials and port are kept in a folder. */
-import { X509Certificate } from 'node:crypto'
+import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { mkdirSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import type { World } from '../../engine/cluster/world.ts'
@@ -7,10 +7,11 @@ import { EPOCH, hours } from '../../engine/std/time.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
 import type { Persist } from '../live-world.ts'
 import { syncFolder } from '../replace-file.ts'
-import { type Certificates, generateCertificates } from './certificates.ts'
+import { type Certificates, generateCertificates, hasKeyIdentifier } from './certificates.ts'
 import { createDataFile, type DataWriter, readDataFile, type Settings, type Stored } from './data-file.ts'
 import { clusterFlagsOf, requireSameFlags } from './data-flags.ts'
 import { lockFolder, type Unlock } from './data-lock.ts'
+import { hostKeysOf, newSigningKey } from './host-keys.ts'
 import { initialWorld } from './initial-world.ts'
 import { type Server, type ServerOptions, startServer } from './server.ts'
 
@@ -35,7 +36,8 @@ const atCurrentTime = (world: World): World => ({ ...world, now: Math.max(world.
 
 async function usableCertificates(stored: Certificates | undefined): Promise<Certificates> {
   if (!stored) return generateCertificates()
-  if (Date.parse(new X509Certificate(stored.authority.cert).validTo) > Date.now() + hours(24)) return stored
+  if (Date.parse(new X509Certificate(stored.authority.cert).validTo) > Date.now() + hours(24))
+    return hasKeyIdentifier(stored.authority) ? stored : generateCertificates(stored.authority.key)
   console.error('Warning: the stored certificates expire within a day, and were replaced. Use the new kubeconfig.')
   return generateCertificates()
 }
@@ -69,11 +71,18 @@ async function start(folder: string, args: ParsedArgs, options: ServerOptions, u
   const flags = stored?.settings.flags ?? clusterFlagsOf(args)
   const certificates = await usableCertificates(stored?.settings.certificates)
   const tokens = args.given.includes('token-auth-file') ? options.tokens! : new Map(stored?.settings.tokens)
+  const signingKey = stored?.settings.signingKey ?? (newSigningKey().export({ type: 'pkcs8', format: 'pem' }) as string)
+  const keys = hostKeysOf({ signingKey: createPrivateKey(signingKey) })
   // No client can be served until the next turn of the event loop, and by then the writer exists.
   let writer: DataWriter | undefined
   const persist: Persist = (next) => writer && writeOrExit(writer, next, path)
-  const server = await startOnPort(args, world, { ...options, certificates, tokens, persist }, stored?.settings.port)
-  const settings: Settings = { port: server.port, certificates, tokens: [...tokens], flags }
+  const server = await startOnPort(
+    args,
+    world,
+    { ...options, certificates, keys, tokens, persist },
+    stored?.settings.port,
+  )
+  const settings: Settings = { port: server.port, certificates, signingKey, tokens: [...tokens], flags }
   try {
     writer = createDataFile(path, { settings, world: server.live.now() })
   } catch (error) {

@@ -1,9 +1,13 @@
 /** Starts the HTTPS server of a world. The `serve` and `envtest` commands and the library's `listen` all use it. */
+
+import { withHostKeys } from '../../engine/cluster/host-keys.ts'
 import type { World } from '../../engine/cluster/world.ts'
+import type { HostKeys } from '../../engine/std/host-keys.ts'
 import { UsageError } from '../command.ts'
 import { type LiveWorld, liveWorld, type Persist } from '../live-world.ts'
 import { type Certificates, generateCertificates } from './certificates.ts'
 import type { ServerContext } from './handler.ts'
+import { hostKeysOf } from './host-keys.ts'
 import { kubeconfigText } from './kubeconfig.ts'
 import { listen } from './listener.ts'
 import { startWebhooks } from './webhooks.ts'
@@ -17,6 +21,8 @@ export interface ServerOptions extends Partial<Omit<ServerContext, 'live' | 'web
   readonly speed?: number
   /** Default: new ones. */
   readonly certificates?: Certificates
+  /** Default: a random key. */
+  readonly keys?: HostKeys
   /** Default: the world is only in memory. */
   readonly persist?: Persist
 }
@@ -45,8 +51,15 @@ function listenError(error: NodeJS.ErrnoException, port: number): unknown {
 }
 
 export async function startServer(world: World, options: ServerOptions = {}): Promise<Server> {
-  const { port = 0, speed = 1, certificates = await generateCertificates(), persist, ...context } = options
-  const live = liveWorld(world, speed, undefined, persist)
+  const {
+    port = 0,
+    speed = 1,
+    certificates = await generateCertificates(),
+    keys = hostKeysOf(),
+    persist,
+    ...context
+  } = options
+  const live = liveWorld(withHostKeys(world, keys), speed, undefined, persist)
   const webhooks = startWebhooks(live, options)
   const listener = await listen({ tokens: new Map(), ...context, live, webhooks }, certificates, port).catch(
     (error) => {

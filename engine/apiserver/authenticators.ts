@@ -4,21 +4,31 @@
  * Upstream: plugin/pkg/auth/authenticator/token/bootstrap, staging/src/k8s.io/apiserver/pkg/authentication/request/x509
  * Left out: signature verification. Any certificate that names the cluster CA as its issuer is accepted.
  */
+
+import type { Secret } from '../api/types.generated.ts'
 import { getObject, type Store } from '../etcd/store.ts'
-import { isBootstrapToken, tokenField, usableToken } from '../kinds/core/secret/bootstrap-token.ts'
+import { derivedSecret, isBootstrapToken, tokenField, usableToken } from '../kinds/core/secret/bootstrap-token.ts'
 import { readCertificate } from '../std/certificate.ts'
 import { instantOf, type Millis } from '../std/time.ts'
 import type { User } from './request.ts'
+import type { ServerContext } from './server.ts'
 
 const TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 
-export function userOfBootstrapToken(store: Store, text: string, now: Millis): User | undefined {
+/** Whether the simulated kubeadm wrote the token without the keys of this server, and so may have drawn it from the seed. */
+const isPredictable = (secret: Secret, id: string, { hostKeys }: ServerContext): boolean =>
+  hostKeys !== undefined &&
+  (secret.metadata.managedFields ?? []).some(({ manager }) => manager === 'kubeadm') &&
+  tokenField(secret, 'token-secret') !== derivedSecret(id, hostKeys)
+
+export function userOfBootstrapToken(store: Store, text: string, at: ServerContext): User | undefined {
   const [, id, secret] = TOKEN.exec(text) ?? []
   const tokenSecret = id && getObject(store, 'secrets', `kube-system/bootstrap-token-${id}`)
   if (
     !tokenSecret ||
     !isBootstrapToken(tokenSecret) ||
-    usableToken(tokenSecret, 'authentication', now)?.secret !== secret
+    usableToken(tokenSecret, 'authentication', at.now)?.secret !== secret ||
+    (at.isExternal && isPredictable(tokenSecret, id, at))
   )
     return undefined
   const extra = tokenField(tokenSecret, 'auth-extra-groups').split(',').filter(Boolean)

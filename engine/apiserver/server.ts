@@ -66,6 +66,8 @@ export interface AggregatedResponse {
 export interface ServerContext extends At {
   /** Resolves a static bearer token to a user. */
   readonly tokens?: (token: string) => User | undefined
+  /** Set if the request comes from outside the simulation. */
+  readonly isExternal?: true
   /** Calls a kubelet or a webhook. Returns undefined if it is unreachable. */
   readonly call?: (service: string, request: unknown) => unknown
   /** The time that this request has spent waiting for webhooks. */

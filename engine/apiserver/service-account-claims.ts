@@ -2,7 +2,7 @@
  * The JWT claims and signing of ServiceAccount tokens, for TokenRequests, projected volumes and legacy Secrets.
  *
  * Upstream: pkg/serviceaccount/{claims,jwt}.go
- * Left out: real signatures. A keyed random draw is used instead.
+ * Left out: real signatures, unless the cluster is served. A keyed random draw is used instead.
  */
 
 import type { At } from '../std/at.ts'
@@ -11,6 +11,12 @@ import { type Draw, randomUid } from '../std/draw.ts'
 import { EPOCH } from '../std/time.ts'
 
 export const AUDIENCE = 'https://kubernetes.default.svc.cluster.local'
+
+type Signer = Pick<At, 'draw' | 'hostKeys'>
+
+export const issuerOf = ({ hostKeys }: Signer): string => hostKeys?.issuers[0] ?? AUDIENCE
+
+export const apiAudiencesOf = ({ hostKeys }: Signer): readonly string[] => hostKeys?.audiences ?? [AUDIENCE]
 
 export interface Claims {
   readonly iss: string
@@ -32,6 +38,7 @@ export interface Claims {
 /** The claims of a legacy, non-expiring token stored in a Secret. */
 type LegacyClaims = Readonly<Record<string, string>>
 
+const LEGACY_ISSUER = 'kubernetes/serviceaccount'
 const LEGACY_PREFIX = 'kubernetes.io/serviceaccount/'
 
 const base64Url = (text: string): string =>
@@ -53,29 +60,31 @@ export function signature(draw: Draw, body: string): string {
   return `${text}A`
 }
 
-export function signToken(claims: Claims | LegacyClaims, draw: Draw): string {
-  const body = `${HEADER}.${base64Url(JSON.stringify(claims))}`
+export function signToken(claims: Claims | LegacyClaims, { draw, hostKeys }: Signer): string {
+  const payload = base64Url(JSON.stringify(claims))
+  if (hostKeys) return hostKeys.sign(payload)
+  const body = `${HEADER}.${payload}`
   return `${body}.${signature(draw, body)}`
 }
 
 /** A legacy token for the named Secret. */
-export const legacyToken = ({ namespace, name, uid }: Account, secret: string, draw: Draw): string =>
+export const legacyToken = ({ namespace, name, uid }: Account, secret: string, signer: Signer): string =>
   signToken(
     {
-      iss: 'kubernetes/serviceaccount',
+      iss: LEGACY_ISSUER,
       [`${LEGACY_PREFIX}namespace`]: namespace,
       [`${LEGACY_PREFIX}secret.name`]: secret,
       [`${LEGACY_PREFIX}service-account.name`]: name,
       [`${LEGACY_PREFIX}service-account.uid`]: uid,
       sub: `system:serviceaccount:${namespace}:${name}`,
     },
-    draw,
+    signer,
   )
 
-/** Converts legacy claims to the current format. */
+/** Converts legacy claims to the current format. They name no audience, which means those of the API server. */
 const fromLegacyClaims = (legacy: LegacyClaims): Claims => ({
   iss: legacy.iss!,
-  aud: [AUDIENCE],
+  aud: [],
   exp: Number.MAX_SAFE_INTEGER,
   iat: 0,
   nbf: 0,
@@ -90,13 +99,39 @@ const fromLegacyClaims = (legacy: LegacyClaims): Claims => ({
   },
 })
 
-/** Returns the claims if the signature is valid. */
-export function claimsOf(token: string, draw: Draw): Claims | undefined {
+function payloadOf(token: string): Partial<Claims> | undefined {
+  const text = (token.split('.')[1] ?? '').replaceAll('-', '+').replaceAll('_', '/')
+  try {
+    return JSON.parse(textOfBase64(text.padEnd(Math.ceil(text.length / 4) * 4, '='))) ?? undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** Undefined unless the token names a ServiceAccount. Whoever has the signing key may have left out optional claims. */
+export function unverifiedClaims(token: string): Claims | undefined {
+  const payload = payloadOf(token)
+  if (!payload) return undefined
+  const claims = payload.iss === LEGACY_ISSUER ? fromLegacyClaims(payload as LegacyClaims) : (payload as Claims)
+  const { namespace, serviceaccount } = claims['kubernetes.io'] ?? {}
+  if (typeof namespace !== 'string' || typeof serviceaccount?.name !== 'string') return undefined
+  return { ...claims, aud: [claims.aud ?? []].flat(), sub: `system:serviceaccount:${namespace}:${serviceaccount.name}` }
+}
+
+function isSignedWithSeed(token: string, draw: Draw): boolean {
   const [header, payload = '', tokenSignature] = token.split('.')
-  if (header !== HEADER || tokenSignature !== signature(draw, `${header}.${payload}`)) return undefined
-  const text = payload.replaceAll('-', '+').replaceAll('_', '/')
-  const claims = JSON.parse(textOfBase64(text.padEnd(Math.ceil(text.length / 4) * 4, '='))) as Claims
-  return 'kubernetes.io' in claims ? claims : fromLegacyClaims(claims)
+  return header === HEADER && tokenSignature === signature(draw, `${header}.${payload}`)
+}
+
+/**
+ * Returns the claims if the signature and the issuer are valid. In a served cluster, a signature from the seed is valid
+ * only inside the simulation, where a process may hold a token from before the cluster was served.
+ */
+export function claimsOf(token: string, at: Signer & { readonly isExternal?: true }): Claims | undefined {
+  const { draw, hostKeys, isExternal } = at
+  if (!(hostKeys && isExternal) && isSignedWithSeed(token, draw)) return unverifiedClaims(token)
+  const claims = hostKeys?.verify(token) ? unverifiedClaims(token) : undefined
+  return claims && [LEGACY_ISSUER, ...hostKeys!.issuers].includes(claims.iss) ? claims : undefined
 }
 
 interface TokenOptions {
@@ -113,13 +148,14 @@ interface Account {
   readonly uid: string
 }
 
-export function tokenClaims({ namespace, name, uid }: Account, options: TokenOptions, { draw, now }: At): Claims {
+export function tokenClaims({ namespace, name, uid }: Account, options: TokenOptions, at: At): Claims {
+  const { draw, now } = at
   const issued = Math.floor((EPOCH + now) / 1000)
   return {
-    aud: options.audiences.length > 0 ? options.audiences : [AUDIENCE],
+    aud: options.audiences.length > 0 ? options.audiences : apiAudiencesOf(at),
     exp: issued + options.expirationSeconds,
     iat: issued,
-    iss: AUDIENCE,
+    iss: issuerOf(at),
     jti: randomUid(draw, 'token', namespace, name, now),
     'kubernetes.io': { namespace, ...options.bound, serviceaccount: { name, uid } },
     nbf: issued,

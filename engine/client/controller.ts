@@ -8,6 +8,7 @@ import type { Reason } from '../api/status.ts'
 import type { Options, PatchType, PrecomputedStatus, Verb } from '../apiserver/request.ts'
 import type { EventSource } from '../kinds/core/event/compact.ts'
 import type { Draw } from '../std/draw.ts'
+import type { HostKeys } from '../std/host-keys.ts'
 import type { Sorted } from '../std/sorted.ts'
 import type { Subtrees } from '../std/sorted-differences.ts'
 import type { Millis } from '../std/time.ts'
@@ -19,6 +20,7 @@ import type { Millis } from '../std/time.ts'
 export interface View {
   readonly now: Millis
   readonly draw: Draw
+  readonly hostKeys?: HostKeys | undefined
   /** The cache without own writes that the watch has not yet confirmed. Used to report observed status. */
   readonly heard?: (this: View) => View
   /**

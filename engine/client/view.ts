@@ -55,10 +55,11 @@ function by<T extends KubeObject>(this: View, resource: ResourceName, index: str
   return objectsByIndex(storeOf(this), resource, index, value) as readonly T[]
 }
 
-export function viewOf(store: Store, { now, draw, getAggregated }: ViewContext, observed = store): View {
+export function viewOf(store: Store, { now, draw, hostKeys, getAggregated }: ViewContext, observed = store): View {
   const view: StoreView = {
     now,
     draw,
+    hostKeys,
     getAggregated,
     store,
     observedStore: observed,

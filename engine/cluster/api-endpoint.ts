@@ -50,20 +50,22 @@ const NO_TOKENS: Tokens = () => undefined
 
 type Served = readonly [World, HttpResponse]
 
-type IncomingRequest = Omit<HttpFact, 'type'> & { readonly tokens?: Tokens }
+/** A request of a simulated client is not a fact, and has no `type`. */
+type IncomingRequest = Omit<HttpFact, 'type'> & { readonly type?: HttpFact['type']; readonly tokens?: Tokens }
 
 const withServer = (world: World, server: World['server']): World =>
   server === world.server ? world : { ...world, server }
 
 function serve(
   world: World,
-  { request, tokens = NO_TOKENS, ...credentials }: IncomingRequest,
+  { type, request, tokens = NO_TOKENS, ...credentials }: IncomingRequest,
   call?: ServerContext['call'],
   describeColumn?: DescribeColumn,
 ): Served {
   const at: ServerContext = {
     ...apiServerAtOf(world),
     ...serverHooksOf(ROUTES, world),
+    ...(type && { isExternal: true }),
     ...(call && { call }),
     ...(describeColumn && { describeColumn }),
   }

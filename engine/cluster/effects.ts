@@ -103,5 +103,12 @@ export function machineEnvironment(ctx: ClusterContext): AtMachine {
   const at = atOf(ctx.world)
   const view = viewOf(sharedInformerOf(ctx.world, 'kubelets').seen, at)
   const { definedImages } = ctx.world
-  return { now: at.now, draw: at.draw, view, outside: () => ctx.routes.networkOf(ctx), definedImages }
+  return {
+    now: at.now,
+    draw: at.draw,
+    hostKeys: at.hostKeys,
+    view,
+    outside: () => ctx.routes.networkOf(ctx),
+    definedImages,
+  }
 }

@@ -108,7 +108,7 @@ export function apiServerAtOf(world: World): At {
     purpose[0] === 'uid' || (purpose[0] === 'suffix' && purpose[2] === 'name')
       ? at.draw(progress.id, ...purpose)
       : at.draw(...purpose)
-  return { now: progress.startedAt, draw }
+  return { ...at, now: progress.startedAt, draw }
 }
 
 /** An answer is outdated if the object changed while the webhook ran. A request gives up after this many. */

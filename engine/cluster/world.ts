@@ -19,6 +19,7 @@ import type { Scheduler } from '../scheduler/scheduler.ts'
 import { type Agenda, schedule } from '../std/agenda.ts'
 import type { At } from '../std/at.ts'
 import { type Draw, drawForSeed } from '../std/draw.ts'
+import type { HostKeys } from '../std/host-keys.ts'
 import { emptySorted, getNamed, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/state.ts'
@@ -107,6 +108,8 @@ export interface World {
   readonly isOnline?: true
   /** Set if the host application calls the webhooks that have a URL. */
   readonly hostWebhooks?: HostWebhooks
+  /** Set if the host application serves the cluster. It is a function so that saving drops it. */
+  readonly hostKeys?: () => HostKeys
 }
 
 export const NO_FAULTS: Faults = {
@@ -120,7 +123,11 @@ export const NO_FAULTS: Faults = {
 export const linkName = ([one, other]: readonly [string, string]): string =>
   one < other ? `${one} ${other}` : `${other} ${one}`
 
-export const atOf = (world: World): At => ({ now: world.now, draw: world.recordedDraw ?? drawForSeed(world.seed) })
+export const atOf = (world: World): At => ({
+  now: world.now,
+  draw: world.recordedDraw ?? drawForSeed(world.seed),
+  hostKeys: world.hostKeys?.(),
+})
 
 export const storeOf = (world: World): Store => world.server.store
 

@@ -8,6 +8,7 @@
 import type { Container, Pod } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import type { Draw } from '../std/draw.ts'
+import type { HostKeys } from '../std/host-keys.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
 import type { DnsResponse, Query } from './dns/message.ts'
@@ -42,6 +43,7 @@ export interface ProgramHost {
   /** Reading the clock marks the result as time-dependent. A process that never reads it need not be run again. */
   readonly now: () => Millis
   readonly draw: Draw
+  readonly hostKeys?: HostKeys | undefined
   /** Whether this is PID 1 of the container, which ignores signals that it has no handler for. */
   readonly isFirst: boolean
   /** Whether this is a foreground child of a shell that is PID 1. */

@@ -3,9 +3,12 @@
  * on the world.
  */
 import type { Draw } from './draw.ts'
+import type { HostKeys } from './host-keys.ts'
 import type { Millis } from './time.ts'
 
 export interface At {
   readonly now: Millis
   readonly draw: Draw
+  /** Set if the cluster is served to real clients. */
+  readonly hostKeys?: HostKeys | undefined
 }

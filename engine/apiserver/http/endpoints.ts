@@ -20,11 +20,12 @@ import { openapiV2Document } from '../../api/openapi-v2.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import type { Store } from '../../etcd/store.ts'
 import { boundedCache } from '../../std/cache.ts'
+import type { PublicKey } from '../../std/host-keys.ts'
 import { own } from '../../std/own.ts'
 import { SERVER_HOST, SERVER_PORT } from '../address.ts'
 import { kindsIn } from '../resources.ts'
 import type { ServerContext } from '../server.ts'
-import { KEY_ID, signature } from '../service-account-claims.ts'
+import { issuerOf, KEY_ID, signature } from '../service-account-claims.ts'
 import { aggregatedGroups, aggregatedKinds, unavailableGroups } from './aggregator.ts'
 import { JSON_TYPE, YAML_TYPE } from './body.ts'
 import { notAcceptable, wantsAggregated } from './content-negotiation.ts'
@@ -121,26 +122,29 @@ function serveHealth(path: string, query: Query): PlainResponse | undefined {
   return textResponse(200, `${lines.join('')}${probe} check passed\n`)
 }
 
-const ISSUER = 'https://kubernetes.default.svc.cluster.local'
+/** The keys that verify ServiceAccount tokens. Only those of a served cluster are cryptographically real. */
+const keysOf = ({ hostKeys, draw }: ServerContext): readonly PublicKey[] =>
+  hostKeys?.publicKeys() ?? [
+    { use: 'sig', kty: 'RSA', kid: KEY_ID, alg: 'RS256', n: signature(draw, KEY_ID), e: 'AQAB' },
+  ]
 
-const openIdConfiguration = (): PlainResponse => ({
+const openIdConfiguration = (at: ServerContext): PlainResponse => ({
   code: 200,
   headers: { 'Cache-Control': 'public, max-age=3600' },
   body: {
-    issuer: ISSUER,
+    issuer: issuerOf(at),
     jwks_uri: `https://${SERVER_HOST}:${SERVER_PORT}/openid/v1/jwks`,
     response_types_supported: ['id_token'],
     subject_types_supported: ['public'],
-    id_token_signing_alg_values_supported: ['RS256'],
+    id_token_signing_alg_values_supported: [...new Set(keysOf(at).map(({ alg }) => alg))].sort(),
   },
 })
 
-/** The JWKS for ServiceAccount tokens. The key is not cryptographically real. */
 const publicKeys = (at: ServerContext): PlainResponse => ({
   code: 200,
   contentType: 'application/jwk-set+json',
   headers: { 'Cache-Control': 'public, max-age=3600' },
-  body: { keys: [{ use: 'sig', kty: 'RSA', kid: KEY_ID, alg: 'RS256', n: signature(at.draw, KEY_ID), e: 'AQAB' }] },
+  body: { keys: keysOf(at) },
 })
 
 const checkPaths = (probe: string): readonly string[] => [
@@ -231,7 +235,7 @@ export function serveNonResource(
   if (trimmed === '/') return found(rootPaths(kinds))
   if (path === '/debug/pprof') return MOVED
   if (trimmed === '/version') return found(serverVersion())
-  if (trimmed === '/.well-known/openid-configuration') return openIdConfiguration()
+  if (trimmed === '/.well-known/openid-configuration') return openIdConfiguration(at)
   if (trimmed === '/openid/v1/jwks') return publicKeys(at)
   if (trimmed === '/openapi/v2')
     return { ...textResponse(200, ''), body: cachedDocument('v2', kinds, () => openapiV2Document(kinds))! }

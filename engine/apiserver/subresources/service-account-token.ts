@@ -18,7 +18,7 @@ import { groupsOf } from '../implicit-groups.ts'
 import { type User, withAuthenticatedGroup } from '../request.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import type { ServerContext } from '../server.ts'
-import { AUDIENCE, type Claims, claimsOf, signToken, tokenClaims } from '../service-account-claims.ts'
+import { apiAudiencesOf, type Claims, claimsOf, signToken, tokenClaims } from '../service-account-claims.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
@@ -100,27 +100,32 @@ interface TokenAuthentication {
   readonly audiences: readonly string[]
 }
 
-const API_AUDIENCES = [AUDIENCE]
 const INVALID_TOKEN = 'invalid bearer token'
+
+/** The allowance for a signer whose clock is ahead. */
+const CLOCK_SKEW = seconds(60)
+
+const isCurrent = ({ exp = Number.POSITIVE_INFINITY, nbf = 0 }: Claims, now: Millis): boolean =>
+  exp * 1000 >= EPOCH + now && nbf * 1000 <= EPOCH + now + CLOCK_SKEW
 
 /** Returns the result or an error message. */
 function authenticateToken(
   store: Store,
   token: string,
   at: ServerContext,
-  audiences = API_AUDIENCES,
+  audiences = apiAudiencesOf(at),
 ): TokenAuthentication | string {
-  const staticUser = at.tokens?.(token) ?? userOfBootstrapToken(store, token, at.now)
+  const staticUser = at.tokens?.(token) ?? userOfBootstrapToken(store, token, at)
+  const ofApi = apiAudiencesOf(at).filter((audience) => audiences.includes(audience))
   if (staticUser)
-    return audiences.includes(AUDIENCE)
-      ? { user: withAuthenticatedGroup(staticUser), audiences: API_AUDIENCES }
-      : INVALID_TOKEN
-  const claims = claimsOf(token, at.draw)
-  if (!claims || claims.exp * 1000 < EPOCH + at.now || !boundObjectsExist(store, claims, at.now)) return INVALID_TOKEN
-  const matching = claims.aud.filter((audience) => audiences.includes(audience))
+    return ofApi.length > 0 ? { user: withAuthenticatedGroup(staticUser), audiences: ofApi } : INVALID_TOKEN
+  const claims = claimsOf(token, at)
+  if (!claims || !isCurrent(claims, at.now) || !boundObjectsExist(store, claims, at.now)) return INVALID_TOKEN
+  const claimed = claims.aud.length > 0 ? claims.aud : apiAudiencesOf(at)
+  const matching = claimed.filter((audience) => audiences.includes(audience))
   if (matching.length > 0) return { user: userOf(claims), audiences: matching }
   const list = (names: readonly string[]) => `[${names.map(goQuote).join(' ')}]`
-  return `[${INVALID_TOKEN}, token audiences ${list(claims.aud)} is invalid for the target audiences ${list(audiences)}]`
+  return `[${INVALID_TOKEN}, token audiences ${list(claimed)} is invalid for the target audiences ${list(audiences)}]`
 }
 
 export function userOfToken(store: Store, token: string, at: ServerContext): User | undefined {
@@ -220,7 +225,7 @@ const completeRequest: Stage = (ctx, _server, at) => {
 
 const issue: Stage = (ctx, _server, at) => {
   const request = bodyOf<TokenRequest>(ctx)
-  const token = signToken(claimsFor(ctx, request, at), at.draw)
+  const token = signToken(claimsFor(ctx, request, at), at)
   const expirationTimestamp = timestamp(at.now + seconds(request.spec!.expirationSeconds!))
   const body = { ...request, status: { token, expirationTimestamp } }
   return { ...ctx, response: { code: 201, body } }

@@ -27,7 +27,7 @@ function withTokenData(secret: Secret, account: ServiceAccount, view: View): Sec
   const data = {
     'ca.crt': base64OfText(CERTIFICATE),
     namespace: base64OfText(namespace),
-    token: base64OfText(legacyToken({ namespace, name: accountName, uid }, name, view.draw)),
+    token: base64OfText(legacyToken({ namespace, name: accountName, uid }, name, view)),
     ...secret.data,
   }
   return { ...secret, data, metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID]: uid } } }

@@ -4,7 +4,7 @@
  * Upstream: cmd/kubeadm/app/cmd/token.go, cmd/kubeadm/app/phases/bootstraptoken/node/token.go
  */
 import type { Secret } from '../../api/types.generated.ts'
-import { isBootstrapToken, tokenField } from '../../kinds/core/secret/bootstrap-token.ts'
+import { derivedSecret, isBootstrapToken, TOKEN_ALPHABET, tokenField } from '../../kinds/core/secret/bootstrap-token.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { publicKeyIn } from '../../std/certificate.ts'
 import { sha256 } from '../../std/digests.ts'
@@ -27,12 +27,10 @@ const TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 const PATTERN = '"\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"'
 const ID_PATTERN = '"\\\\A([a-z0-9]{6})\\\\z"'
 
-const ALPHABET = 'abcdefghijklmnopqrstuvwxyz0123456789'
-
 export function newToken(draw: Draw, now: Millis, ...attempt: readonly number[]): string {
   const chars = Array.from(
     { length: 22 },
-    (_, at) => ALPHABET[Math.floor(draw('token', now, at, ...attempt) * ALPHABET.length)],
+    (_, at) => TOKEN_ALPHABET[Math.floor(draw('token', now, at, ...attempt) * TOKEN_ALPHABET.length)],
   )
   return `${chars.slice(0, 6).join('')}.${chars.slice(6).join('')}`
 }
@@ -43,7 +41,8 @@ export function newTokenAt(ctx: KubeadmContext): string {
     callAsAdmin(ctx, ['GET', `${SECRETS}/bootstrap-token-${token.slice(0, 6)}`]).code === 200
   let token = newToken(ctx.host.draw, ctx.now)
   for (let attempt = 1; isTaken(token); attempt++) token = newToken(ctx.host.draw, ctx.now, attempt)
-  return token
+  const [id, { hostKeys }] = [token.slice(0, 6), ctx.host]
+  return hostKeys ? `${id}.${derivedSecret(id, hostKeys)}` : token
 }
 
 export interface TokenSpec {

@@ -247,6 +247,7 @@ export function deliverWithOutput(
       return ctx.at.now
     },
     draw: ctx.at.draw,
+    hostKeys: ctx.at.hostKeys,
     isFirst: instance.purpose.is === 'main',
     hasInput: instance.purpose.is === 'main' ? container.stdin === true : instance.purpose.is === 'session',
     isAtTerminal:

@@ -9,6 +9,7 @@ import type { KubeObject } from '../../../api/object.ts'
 import type { Secret } from '../../../api/types.generated.ts'
 import { base64OfText, encodeBase64, textOfBase64 } from '../../../std/base64.ts'
 import { hmacSha256 } from '../../../std/digests.ts'
+import type { HostKeys } from '../../../std/host-keys.ts'
 import { own } from '../../../std/own.ts'
 import { instantOf, type Millis } from '../../../std/time.ts'
 
@@ -41,6 +42,15 @@ export function usableToken(
   const isValid = NAME.exec(secret.metadata.name)?.[1] === id && (timeLeft(secret, now) ?? 1) > 0
   return isValid && key && tokenField(secret, `usage-bootstrap-${usage}`) === 'true' ? { id, secret: key } : undefined
 }
+
+export const TOKEN_ALPHABET = 'abcdefghijklmnopqrstuvwxyz0123456789'
+
+/** The secret half of a token that kubeadm generates in a served cluster. */
+export const derivedSecret = (id: string, { derive }: HostKeys): string =>
+  derive(`bootstrap token ${id}`)
+    .slice(0, 16)
+    .map((byte) => TOKEN_ALPHABET[byte % TOKEN_ALPHABET.length])
+    .join('')
 
 /** The key prefix of the signatures in the cluster-info ConfigMap. */
 export const JWS_KEY_PREFIX = 'jws-kubeconfig-'

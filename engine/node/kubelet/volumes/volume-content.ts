@@ -125,8 +125,8 @@ function tokenOf(
     expirationSeconds,
     bound: { node: { name: ctx.machine.name, uid: nodeUid }, pod: { name, uid } },
   }
-  const at = { draw: ctx.at.draw, now: issued }
-  return signToken(tokenClaims({ namespace, name: account, uid: accountUid }, tokenRequest, at), ctx.at.draw)
+  const at = { ...ctx.at, now: issued }
+  return signToken(tokenClaims({ namespace, name: account, uid: accountUid }, tokenRequest, at), at)
 }
 
 /** If the Pod has an fsGroup or all its containers have the same runAsUser, only they can read the token. */

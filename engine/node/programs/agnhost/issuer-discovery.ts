@@ -6,7 +6,7 @@
  * Left out: issuers outside the cluster. Claims are printed as JSON instead of in Go's format.
  */
 
-import { AUDIENCE, type Claims, claimsOf, KEY_ID } from '../../../apiserver/service-account-claims.ts'
+import { AUDIENCE, type Claims, claimsOf } from '../../../apiserver/service-account-claims.ts'
 import { fileText } from '../../../images/dns-client.ts'
 import { parseUrl } from '../../../images/http-clients.ts'
 import { isFetchFailure, type Program, type ProgramHost } from '../../../images/program.ts'
@@ -40,8 +40,7 @@ function validateToken(claims: Claims | undefined, host: ProgramHost): string | 
   if (typeof provider === 'string') return provider
   const jwks = fetchJson(String(provider.jwks_uri), host)
   if (typeof jwks === 'string') return `fetching keys ${jwks}`
-  const keys = jwks.keys as readonly { readonly kid: string }[]
-  if (!claims || !keys.some(({ kid }) => kid === KEY_ID)) return 'failed to verify signature'
+  if (!claims) return 'failed to verify signature'
   const audience = flagText(host, 'audience') ?? ''
   if (!claims.aud.includes(audience))
     return `oidc: expected audience ${JSON.stringify(audience)} got ${JSON.stringify(claims.aud)}`
@@ -49,7 +48,7 @@ function validateToken(claims: Claims | undefined, host: ProgramHost): string | 
 }
 
 function runValidation(host: ProgramHost): { readonly lines: readonly string[]; readonly exit: number } {
-  const claims = claimsOf(fileText(host, flagText(host, 'token-path') ?? ''), host.draw)
+  const claims = claimsOf(fileText(host, flagText(host, 'token-path') ?? ''), host)
   const preamble = ['OK: Got token', 'validating with in-cluster discovery', `OK: got issuer ${claims?.iss}`]
   const error = validateToken(claims, host)
   if (error) return { lines: [...preamble, `failed to validate with in-cluster discovery: ${error}`], exit: 1 }
