@@ -1,7 +1,7 @@
 /** The fields of exercise.yaml, for authors: a misspelled or misplaced field is an error, where the grader would ignore it. */
 import { z } from 'zod'
 import type { Check, Exercise, Mode, Task } from '../../engine/check/grading/exercise.ts'
-import { ADD_ONS } from '../../engine/cluster/presets/add-ons.ts'
+import { ADD_ON_NAMES } from '../../engine/cluster/presets/add-ons.ts'
 import { unknownName } from '../suggest.ts'
 
 const text = z.string()
@@ -116,8 +116,6 @@ function taskProblems({ id, mode, check, needs }: Task, at: number, tasks: reado
     ...modeProblems(mode, check, `tasks.${id}.check`),
   ]
 }
-
-const ADD_ON_NAMES = [...Object.keys(ADD_ONS).map((path) => path.replace(/^add-ons\/|\.yaml$/g, '')), 'gateway-api']
 
 /** Fields that are valid by themselves, but refer to something that does not exist or do not fit together. */
 export const referenceProblems = ({ addOns, tasks }: Exercise): readonly string[] => [

@@ -1,4 +1,5 @@
 /** The flags of `kubefold serve` that describe the cluster, and the world that they give. */
+import { ADD_ON_NAMES } from '../../engine/cluster/presets/add-ons.ts'
 import { nodes } from '../../engine/cluster/presets/cluster.ts'
 import { CONTROLLER_NAMES, controllerWarnings, unknownController } from '../../engine/cluster/presets/components.ts'
 import { HOME_FILES, PRESETS } from '../../engine/cluster/presets/presets.ts'
@@ -6,6 +7,7 @@ import { shapedWorld } from '../../engine/cluster/presets/shaped.ts'
 import { act, run } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import type { ImageSettings } from '../../engine/images/registry/image-settings.ts'
+import { ADD_ON_STARTUP, installAddOns, unknownAddOn } from '../../engine/library/add-ons.ts'
 import { EPOCH, type Millis, minutes } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { unknownName } from '../suggest.ts'
@@ -28,6 +30,13 @@ export const CLUSTER_FLAGS: Readonly<Record<string, Flag>> = {
     isRepeatable: true,
     completion: CONTROLLER_NAMES,
     help: "The controllers to run, as for kube-controller-manager: '*' for the default ones, 'foo' to add one, '-foo' to remove one.",
+  },
+  'add-ons': {
+    value: 'LIST',
+    isList: true,
+    isRepeatable: true,
+    completion: ADD_ON_NAMES,
+    help: `Add-ons to install: ${ADD_ON_NAMES.join(', ')}. The first storage add-on provides the default StorageClass.`,
   },
   'unknown-images': {
     value: 'MODE',
@@ -61,9 +70,23 @@ function requireCompatible(args: ParsedArgs): void {
     )
 }
 
+const itemsOf = (args: ParsedArgs, flag: string): readonly string[] =>
+  args.list(flag).flatMap((list) => list.split(',').flatMap((item) => item.trim() || []))
+
+function addOnsOf(args: ParsedArgs): readonly string[] {
+  const names = itemsOf(args, 'add-ons')
+  const unknown = unknownAddOn(names)
+  if (unknown !== undefined) throw new UsageError(`--add-ons: ${unknownName('add-on', unknown, ADD_ON_NAMES)}`)
+  if (names.length > 0 && PRESETS[presetOf(args)]!.bare)
+    throw new UsageError(
+      `--add-ons cannot be combined with --preset ${presetOf(args)}, which has no cluster. Remove one`,
+    )
+  return names
+}
+
 function controllersOf(args: ParsedArgs): readonly string[] | undefined {
   if (!args.given.includes('controllers')) return undefined
-  const items = args.list('controllers').flatMap((list) => list.split(',').flatMap((item) => item.trim() || []))
+  const items = itemsOf(args, 'controllers')
   const unknown = unknownController(items)
   if (unknown !== undefined)
     throw new UsageError(`--controllers: ${unknownName('controller', unknown, CONTROLLER_NAMES)}`)
@@ -77,15 +100,16 @@ function nodeCountOf(args: ParsedArgs): number {
 }
 
 /** How long ago the cluster starts. The controllers' rate limits make thousands of nodes take minutes to become Ready. */
-const startOf = (nodeCount: number): Millis => Date.now() - EPOCH - minutes(nodeCount > 200 ? 6 : 1)
+const startOf = (args: ParsedArgs, nodeCount: number): Millis =>
+  Date.now() - EPOCH - minutes(nodeCount > 200 ? 6 : 1) - (addOnsOf(args).length > 0 ? ADD_ON_STARTUP + minutes(1) : 0)
 
 function startWorld(args: ParsedArgs, described: Described | undefined): World {
-  if (!isShaped(args) && !described?.machines) return createWorld(args, startOf(0))
+  if (!isShaped(args) && !described?.machines) return createWorld(args, startOf(args, 0))
   const hasOwnCount = args.given.includes('nodes') || args.isSet('api-only')
   const machines = (hasOwnCount ? undefined : described?.machines) ?? nodes(nodeCountOf(args))
   return shapedWorld({
     seed: seedOf(args),
-    now: startOf(machines.length),
+    now: startOf(args, machines.length),
     files: HOME_FILES,
     machines,
     apiOnly: args.isSet('api-only'),
@@ -113,7 +137,8 @@ export async function initialWorld(args: ParsedArgs): Promise<World> {
   if (described?.machines && args.given.includes('preset'))
     throw new UsageError(`--preset cannot be combined with the nodes of ${file}. Remove one`)
   const settings = imageSettingsOf(args, described)
-  const started = startWorld(args, described)
+  const started = installAddOns(startWorld(args, described), addOnsOf(args))
+  if (typeof started === 'string') throw new UsageError(`--add-ons: ${started}`)
   const world = settings ? act(started, { type: 'images/configured', settings }) : started
   return run(described?.createObjects(world) ?? world, Date.now() - EPOCH)
 }

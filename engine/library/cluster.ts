@@ -1,9 +1,11 @@
 /** Creates clusters: binds the methods to one mutable state. */
 
+import { withCurrentTokens } from '../cluster/host-keys.ts'
 import { withoutHostWebhooks } from '../cluster/host-webhooks.ts'
 import { act, run, settle } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
 import { cacheSlot } from '../std/cache.ts'
+import { withAddOnFiles } from './add-ons.ts'
 import { applyObjects } from './apply.ts'
 import { ARRAY, fail, isRecord, millisOf, requireOptions, requireType, STRING, valueText } from './arguments.ts'
 import { withControllers } from './controller/install.ts'
@@ -50,7 +52,7 @@ function bind(world: World, protect: () => void, listen: Listen): Cluster {
     events: (resource, key) => listEvents(state.world, resource, key),
     run: (line) => {
       requireType('run: the command line', line, STRING)
-      return commit(runLine(state.world, line))
+      return commit(runLine(withAddOnFiles(state.world, [line]), line))
     },
     waitFor: (predicate, options) => waitFor(state, predicate, self, options),
     settle: (limit = '10m') =>
@@ -78,6 +80,7 @@ export function continueCluster(listen: Listen, world: World, options: UserCode 
     fail(`clusterFrom: expected the result of world() or loadWorld(), but got ${valueText(world)}.`)
   requireOptions('clusterFrom', options, { controllers: ARRAY, images: ARRAY })
   if (options.images || !world.definedImages) world = withImages('clusterFrom', world, options.images)
+  world = withCurrentTokens(world)
   const hasCode = options.controllers === undefined && world.userControllers?.run
   return bind(hasCode ? world : withControllers('clusterFrom', world, options.controllers ?? []), () => {}, listen)
 }

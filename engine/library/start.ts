@@ -1,6 +1,7 @@
 /** Validates the options of `cluster()` and builds the initial state. */
 import { machinesOf } from '../check/cluster/nodes.ts'
 import type { NodePool } from '../check/config/config.ts'
+import { ADD_ON_NAMES } from '../cluster/presets/add-ons.ts'
 import { bareMachines } from '../cluster/presets/bare-machines.ts'
 import { bareCloudCluster } from '../cluster/presets/cloud.ts'
 import { newCluster, nodes as numberedMachines } from '../cluster/presets/cluster.ts'
@@ -12,12 +13,16 @@ import type { World } from '../cluster/world.ts'
 import type { ImageRule, ImageSettings } from '../images/registry/image-settings.ts'
 import { ALL_SERIES, isSeries, LATEST, seriesOf } from '../images/registry/releases.ts'
 import { minutes } from '../std/time.ts'
+import { installAddOns, unknownAddOn, withAddOnFiles } from './add-ons.ts'
 import { ARRAY, BOOLEAN, either, fail, integer, OBJECT, requireOptions, STRING, STRING_MAP, type } from './arguments.ts'
 import { configOf } from './config.ts'
 import { rulesOfImages } from './image/define-image.ts'
 import type { ClusterOptions } from './types.ts'
 
 export const MAX_NODES = 5000
+
+const isStringArray = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((item) => typeof item === 'string')
 
 const OPTIONS = {
   nodes: either(integer(0, MAX_NODES), { ...ARRAY, description: 'an array of node pools' }),
@@ -27,13 +32,11 @@ const OPTIONS = {
   version: type('a version such as "v1.35.7"', (value) => typeof value === 'string' && /^v?1\.\d+\.\d+$/.test(value)),
   bare: BOOLEAN,
   cloud: BOOLEAN,
+  addOns: type('an array of names, such as ["local-path-storage"]', isStringArray),
   seed: type('an integer', Number.isInteger),
   files: STRING_MAP,
   controllers: ARRAY,
-  builtInControllers: type(
-    'an array of names, such as ["*", "-deployment-controller"]',
-    (value) => Array.isArray(value) && value.every((item) => typeof item === 'string'),
-  ),
+  builtInControllers: type('an array of names, such as ["*", "-deployment-controller"]', isStringArray),
   scheduler: BOOLEAN,
   apiOnly: BOOLEAN,
   unknownImages: type('"stand-in" or "fail"', (value) => value === 'stand-in' || value === 'fail'),
@@ -50,6 +53,7 @@ interface Plan {
   readonly version: string | undefined
   readonly bare: boolean
   readonly cloud: boolean
+  readonly addOns: readonly string[]
   readonly seed: number
   readonly files: Readonly<Record<string, string>>
 }
@@ -91,6 +95,14 @@ function componentsOf(options: ClusterOptions): Components {
   return { apiOnly, controllers, scheduler }
 }
 
+function addOnsOf({ addOns = [], bare }: ClusterOptions): readonly string[] {
+  const unknown = unknownAddOn(addOns)
+  if (unknown !== undefined)
+    fail(`cluster: the option "addOns" names the unknown add-on "${unknown}". Use one of: ${ADD_ON_NAMES.join(', ')}.`)
+  if (bare && addOns.length > 0) fail('cluster: the options "addOns" and "bare" cannot be combined. Remove one.')
+  return addOns
+}
+
 export function planOf(options: ClusterOptions): Plan {
   requireOptions('cluster', options, OPTIONS)
   const { nodes, images, controlPlanes = 0, version, bare = false, cloud = false, seed = 1, files = {} } = options
@@ -104,6 +116,7 @@ export function planOf(options: ClusterOptions): Plan {
         : (nodes ?? (options.apiOnly ? 0 : (config?.nodes ?? 3))),
     components: componentsOf(options),
     unknownImages: options.unknownImages,
+    addOns: addOnsOf(options),
     images: images ? [...rulesOfImages('cluster', images), ...(config?.images ?? [])] : config?.images,
     version: version?.replace(/^v?/, 'v'),
     ...{ controlPlanes, bare, cloud, seed, files },
@@ -122,7 +135,8 @@ function startNodes({ nodes, components, controlPlanes, version, bare, cloud, se
 }
 
 export function initialWorld(plan: Plan): World {
-  const world = startNodes(plan)
+  const world = installAddOns(withAddOnFiles(startNodes(plan), Object.values(plan.files)), plan.addOns)
+  if (typeof world === 'string') return fail(`cluster: the option "addOns" cannot take effect: ${world}.`)
   if (!plan.images && !plan.unknownImages) return world
   const { images: rules = [], unknownImages = 'stand-in' } = plan
   const settings = {

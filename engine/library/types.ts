@@ -30,8 +30,10 @@ export interface ClusterOptions {
   readonly version?: string | undefined
   /** Starts machines without a cluster, for `kubeadm init` and `kubeadm join`. */
   readonly bare?: boolean | undefined
-  /** Runs the nodes at a cloud provider. They stay tainted until `add-ons/cloud-controller-manager.yaml` is applied. */
+  /** Runs the nodes at a cloud provider. They stay tainted until the add-on `cloud-controller-manager` is installed. */
   readonly cloud?: boolean | undefined
+  /** Add-ons to install, such as `local-path-storage`, which becomes the default StorageClass, or `metrics-server`. */
+  readonly addOns?: readonly string[] | undefined
   /**
    * The same seed and the same calls give the same names, timings and results.
    * @defaultValue 1

@@ -1,6 +1,6 @@
 /** Starts an empty cluster. Every step is a recorded fact, so that a link can replay it. */
 import { advanceHistory, applyAction, beginHistory, type History } from '../../cluster/history.ts'
-import { addOnLocation } from '../../cluster/presets/add-ons.ts'
+import { addOnLocation, PATCH_METRICS_SERVER } from '../../cluster/presets/add-ons.ts'
 import { presetWorld } from '../../cluster/presets/presets.ts'
 import { settle } from '../../cluster/run.ts'
 import { HOME, isAtPrompt } from '../../cluster/terminal/terminal.ts'
@@ -50,13 +50,7 @@ export function runCommand(history: History, line: string): History {
   return running
 }
 
-const INSECURE_TLS = [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--kubelet-insecure-tls' }]
-
-/** The kubelets have self-signed serving certificates, which metrics-server rejects as it is published. */
-const METRICS_SERVER_SETUP = [
-  `kubectl patch deployment metrics-server -n kube-system --type=json -p '${JSON.stringify(INSECURE_TLS)}'`,
-  'kubectl rollout status deployment metrics-server -n kube-system',
-]
+const METRICS_SERVER_SETUP = [PATCH_METRICS_SERVER, 'kubectl rollout status deployment metrics-server -n kube-system']
 
 export function installAddOn(history: History, name: string): History {
   const setup = name === 'metrics-server' ? METRICS_SERVER_SETUP : []

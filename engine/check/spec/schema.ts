@@ -1,6 +1,6 @@
 /** The schema of `kind: Check`. The JSON Schema and the tables of docs/check-file.md are generated from it. */
 import { z } from 'zod'
-import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
+import { ADD_ON_NAMES } from '../../cluster/presets/add-ons.ts'
 import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/presets.ts'
 import { imageRule } from '../config/images-schema.ts'
 import { nodePools } from '../config/nodes-schema.ts'
@@ -32,8 +32,6 @@ export const DEFAULTS = {
   /** The time after the last step. */
   afterSteps: '2m',
 } as const
-
-const ADD_ON_NAMES = [...Object.keys(ADD_ONS).map((path) => path.replace(/^add-ons\/|\.yaml$/g, '')), 'gateway-api']
 
 /** The clock counts whole milliseconds, and `1.1s` is not exactly 1100 in floating point. */
 const duration = anyDuration.transform(Math.round)

@@ -35,5 +35,15 @@ const PUBLISHED: Readonly<Record<string, string>> = {
   'gateway-api': 'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.6.1/standard-install.yaml',
 }
 
+export const ADD_ON_NAMES: readonly string[] = [
+  ...Object.keys(ADD_ONS).map((path) => path.replace(/^add-ons\/|\.yaml$/g, '')),
+  ...Object.keys(PUBLISHED),
+]
+
+const INSECURE_TLS = [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--kubelet-insecure-tls' }]
+
+/** The kubelets have self-signed serving certificates, which metrics-server rejects as it is published. */
+export const PATCH_METRICS_SERVER = `kubectl patch deployment metrics-server -n kube-system --type=json -p '${JSON.stringify(INSECURE_TLS)}'`
+
 /** The argument of `kubectl apply -f` that installs an add-on. */
 export const addOnLocation = (name: string): string => own(PUBLISHED, name) ?? `add-ons/${name}.yaml`

@@ -1,0 +1,63 @@
+/** Installs add-ons for `cluster({ addOns })` and `serve --add-ons`, and provides their manifests to the library's terminal. */
+import { ADD_ON_NAMES, ADD_ONS, addOnLocation, PATCH_METRICS_SERVER } from '../cluster/presets/add-ons.ts'
+import { run } from '../cluster/run.ts'
+import { HOME, newTerminal } from '../cluster/terminal/terminal.ts'
+import { terminalOf, type World, withTerminal } from '../cluster/world.ts'
+import { withTextFile } from '../images/file-tree.ts'
+import { own } from '../std/own.ts'
+import { hasSorted } from '../std/sorted.ts'
+import { type Millis, minutes } from '../std/time.ts'
+import { runLine } from './terminal.ts'
+
+/** The time for add-ons to become ready. */
+export const ADD_ON_STARTUP: Millis = minutes(2)
+
+/** A terminal with the administrator's kubeconfig, so that the user's stays untouched. */
+const INSTALLER = 'add-ons'
+
+const STORAGE_CLASSES: Readonly<Record<string, string>> = { 'local-path-storage': 'local-path', 'disk-driver': 'disk' }
+
+/** The first storage add-on provides the default StorageClass. */
+function commandsFor(names: readonly string[]): readonly string[] {
+  const all = new Set([...(names.includes('gateway-controller') ? ['gateway-api'] : []), ...names])
+  const [storageClass] = names.flatMap((name) => own(STORAGE_CLASSES, name) ?? [])
+  return [
+    ...[...all].map((name) => `kubectl apply -f ${addOnLocation(name)}`),
+    ...(all.has('metrics-server') ? [PATCH_METRICS_SERVER] : []),
+    ...(storageClass
+      ? [`kubectl annotate storageclass ${storageClass} storageclass.kubernetes.io/is-default-class=true`]
+      : []),
+  ]
+}
+
+export const unknownAddOn = (names: readonly string[]): string | undefined =>
+  names.find((name) => !ADD_ON_NAMES.includes(name))
+
+/** Returns the world after the add-ons have had time to start, or an error message. */
+export function installAddOns(initial: World, names: readonly string[]): World | string {
+  if (names.length === 0) return initial
+  if (names.includes('cloud-controller-manager') && !initial.cloud)
+    return 'cloud-controller-manager needs nodes at a cloud provider'
+  let world = withTerminal(initial, INSTALLER, newTerminal(ADD_ONS))
+  for (const line of commandsFor(names)) {
+    const [next, { code, err }] = runLine(world, line, INSTALLER)
+    if (code !== 0) return `"${line}" failed: ${err.trim()}`
+    world = next
+  }
+  return run({ ...world, terminals: initial.terminals }, world.now + ADD_ON_STARTUP)
+}
+
+/**
+ * Creates the folder `add-ons` when a command line, or a file in `texts`, first names it. If it were always there,
+ * `kubectl apply -R -f .` would install every add-on.
+ */
+export function withAddOnFiles(world: World, texts: readonly string[]): World {
+  if (!texts.some((text) => /\badd-ons\b/.test(text))) return world
+  const terminal = terminalOf(world, 'main')
+  if (hasSorted(terminal.files, `${HOME}/add-ons`)) return world
+  const files = Object.entries(ADD_ONS).reduce(
+    (all, [path, text]) => withTextFile(all, [`${HOME}/${path}`, text]),
+    terminal.files,
+  )
+  return withTerminal(world, 'main', { ...terminal, files })
+}
