@@ -192,3 +192,11 @@ test('an unusable key file is an error', () => {
   expect(() => keysWith(`signing-key-file=${keyFile('k1', 'secp256k1')}`)).toThrow('does not contain an RSA or ECDSA')
   expect(() => keysWith(`key-file=${keyFile('alone')}`)).toThrow('requires --service-account-signing-key-file')
 })
+
+test('the key file can be a certificate, as envtest writes it', async () => {
+  const { cert, key } = (await generateCertificates()).server
+  writeFileSync(join(root, 'signer.crt'), cert)
+  writeFileSync(join(root, 'signer.key'), key)
+  const keys = keysWith(`signing-key-file=${join(root, 'signer.key')}`, `key-file=${join(root, 'signer.crt')}`)
+  expect(keys.verify(keys.sign('e30'))).toBe(true)
+})
