@@ -2,7 +2,9 @@
  * `kubefold shell`: the terminal of the course on the command line. Interactively, the cluster runs in real time. A script runs as fast
  * as possible, and its transcript is printed.
  */
+
 import { withInternet } from '../engine/cluster/internet.ts'
+import { utf8Bytes } from '../engine/std/base64.ts'
 import { readStandardInput } from './check/files.ts'
 import { counted } from './check/report/wording.ts'
 import type { ParsedArgs, Subcommand } from './command.ts'
@@ -15,6 +17,9 @@ import { playScript } from './shell/play-script.ts'
 import { readScript } from './shell/script.ts'
 import { decodeInput, readTextFile } from './text-file.ts'
 import { createWorld, presetOf, WORLD_FLAGS } from './world-flags.ts'
+
+/** Text can hold bytes that are not UTF-8. */
+const asBytes = (text: string): string | Uint8Array => (text.isWellFormed() ? text : Uint8Array.from(utf8Bytes(text)))
 
 const scriptText = (path = '-'): string =>
   path === '-' ? decodeInput(readStandardInput()!, 'the script on standard input') : readTextFile(path, 'the script')
@@ -39,7 +44,12 @@ async function run(args: ParsedArgs): Promise<number> {
   if (path === undefined && process.stdin.isTTY) return openTerminal(args, speed)
   const steps = readScript(scriptText(path))
   const guard = newGuard(presetOf(args))
-  const { code } = playScript(withInternet(createWorld(args)), steps, (text) => void process.stdout.write(text), guard)
+  const { code } = playScript(
+    withInternet(createWorld(args)),
+    steps,
+    (text) => void process.stdout.write(asBytes(text)),
+    guard,
+  )
   return guard.hasFailed() ? EXIT.internal : code
 }
 

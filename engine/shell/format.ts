@@ -3,7 +3,11 @@
  *
  * Left out: `%a` and `%(…)T`; floating-point numbers have double precision.
  */
+
+import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
 import { enforce, TEXT_LENGTH } from '../std/budget.ts'
+import { byteLength } from '../std/byte-length.ts'
+import { joinBytes, textOfByte } from '../std/raw-bytes.ts'
 
 const ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',
@@ -25,6 +29,12 @@ const ESCAPE = {
   echo: /\\(?:(x[\da-fA-F]{1,2}|u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})|(0[0-7]{0,3})|(.))/g,
 } as const
 
+/** `\x` gives a byte; `\u` and `\U` give a character. */
+function decodeHexadecimal(sequence: string): string {
+  const code = Number.parseInt(sequence.slice(1), 16)
+  return sequence.startsWith('x') ? textOfByte(code) : String.fromCodePoint(Math.min(code, 0x10ffff))
+}
+
 /** `stops` is set by `\c`, which ends the output. */
 export function decodeEscapes(source: string, syntax: keyof typeof ESCAPE): { text: string; stops: boolean } {
   let stops = false
@@ -34,12 +44,12 @@ export function decodeEscapes(source: string, syntax: keyof typeof ESCAPE): { te
     text += source.slice(from, index)
     from = index + whole.length
     stops = char === 'c' && syntax !== 'format'
-    if (stops) return { text, stops }
-    if (hexadecimal) text += String.fromCodePoint(Math.min(Number.parseInt(hexadecimal.slice(1), 16), 0x10ffff))
-    else if (octal) text += String.fromCharCode(Number.parseInt(octal, 8) & 255)
+    if (stops) return { text: joinBytes(text), stops }
+    if (hexadecimal) text += decodeHexadecimal(hexadecimal)
+    else if (octal) text += textOfByte(Number.parseInt(octal, 8))
     else text += ESCAPES[char] ?? (syntax === 'format' && `"'?`.includes(char) ? char : whole)
   }
-  return { text: text + source.slice(from), stops }
+  return { text: joinBytes(text + source.slice(from)), stops }
 }
 
 export const singleQuoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
@@ -119,12 +129,16 @@ function formatFloat(value: number, { precision = 6, kind }: Specifier): string 
   return text.includes('.') ? text.replace(/\.?0*(?=e|$)/, '') : text
 }
 
+/** Widths and precisions count bytes. */
+const firstBytes = (text: string, count = Number.POSITIVE_INFINITY): string =>
+  byteLength(text) <= count ? text : textOfUtf8(utf8Bytes(text.slice(0, count + 1)).slice(0, count))
+
 function formatText(printer: Printer, argument: string, { kind, precision }: Specifier): string {
-  if (kind === 'c') return argument.charAt(0)
-  if (kind !== 'b') return (kind === 'q' ? backslashQuoted(argument) : argument).slice(0, precision)
+  if (kind === 'c') return firstBytes(argument, 1)
+  if (kind !== 'b') return firstBytes(kind === 'q' ? backslashQuoted(argument) : argument, precision)
   const { text, stops } = decodeEscapes(argument, 'argument')
   printer.stops = stops
-  return text.slice(0, precision)
+  return firstBytes(text, precision)
 }
 
 function formatNumber(printer: Printer, argument: string, specifier: Specifier): readonly [string, string] {
@@ -152,8 +166,9 @@ function convert(printer: Printer, [whole, flags = '', width, precision, kind = 
   const [sign, text] = isText
     ? ['', formatText(printer, argument, specifier)]
     : formatNumber(printer, argument, specifier)
-  if (flags.includes('-') || size < 0) return (sign + text).padEnd(specifier.width)
-  return flags.includes('0') && !isText ? sign + text.padStart(size - sign.length, '0') : (sign + text).padStart(size)
+  const length = specifier.width && specifier.width - byteLength(text) + text.length
+  if (flags.includes('-') || size < 0) return (sign + text).padEnd(length)
+  return flags.includes('0') && !isText ? sign + text.padStart(size - sign.length, '0') : (sign + text).padStart(length)
 }
 
 export interface PrintfResult {
@@ -177,5 +192,6 @@ export function sprintf(format: string, args: readonly string[]): PrintfResult {
       enforce(TEXT_LENGTH, text.length)
     }
   } while (printer.at > 0 && printer.at < args.length && !printer.stops)
+  text = joinBytes(text)
   return printer.problem === undefined ? { text } : { text, problem: printer.problem }
 }

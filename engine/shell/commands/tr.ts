@@ -4,10 +4,11 @@
  * Upstream: GNU coreutils 9
  * Left out: a multi-byte character is translated as a whole, not byte by byte.
  */
+import { textOfUtf8 } from '../../std/base64.ts'
 import { enforce, type Limit } from '../../std/budget.ts'
 import type { Command, CommandResult } from '../command.ts'
 import { type Arguments, decodeEscapes, parseArguments, usageError } from './arguments.ts'
-import { chunksOf } from './bytes.ts'
+import { bytesOf, chunksOf } from './bytes.ts'
 import { filter } from './filter.ts'
 
 const SET_SIZE: Limit = { what: 'characters in a set of tr', max: 200_000 }
@@ -32,6 +33,10 @@ const CLASSES = new Map(
 const range = (from: number, to: number): string[] =>
   Array.from({ length: to - from + 1 }, (_, at) => String.fromCharCode(from + at))
 
+/** The members of a set are numbered like characters, so `\351` is the code 233. */
+const decodeMember = (text: string): string =>
+  /^\\[0-7]/.test(text) ? String.fromCharCode(Number.parseInt(text.slice(1), 8) & 255) : decodeEscapes(text)
+
 const CHAR = String.raw`(\\[0-7]{1,3}|\\.|.)`
 
 const ELEMENT = new RegExp(String.raw`\[:(\w*):\]|\[=(.)=\]|\[${CHAR}\*(\d*)\]|${CHAR}(?:-${CHAR})?`, 'gsu')
@@ -41,14 +46,14 @@ function expandSet(set: string, size = 0): string[] | string {
   const parts: string[][] = []
   let [length, filler] = [0, -1]
   for (const [whole, name, equivalent, repeated, count, first, last] of set.matchAll(ELEMENT)) {
-    const char = decodeEscapes(equivalent ?? repeated ?? first ?? '')
+    const char = decodeMember(equivalent ?? repeated ?? first ?? '')
     if (name !== undefined && !CLASSES.has(name)) return `invalid character class ‘${name}’`
-    if (last !== undefined && decodeEscapes(last) < char)
+    if (last !== undefined && decodeMember(last) < char)
       return `range-endpoints of '${whole}' are in reverse collating sequence order`
     enforce(SET_SIZE, length + Number(count ?? 0))
     if (repeated !== undefined && Number(count) === 0) filler = parts.length
     if (name !== undefined) parts.push(range(0, 127).filter((member) => CLASSES.get(name)!.test(member)))
-    else if (last !== undefined) parts.push(range(char.charCodeAt(0), decodeEscapes(last).charCodeAt(0)))
+    else if (last !== undefined) parts.push(range(char.charCodeAt(0), decodeMember(last).charCodeAt(0)))
     else parts.push(Array(Number(count) || 1).fill(char))
     length += parts.at(-1)!.length
   }
@@ -64,7 +69,7 @@ function operandProblem({ flags, operands }: Arguments): string | undefined {
 }
 
 /** `previous` is the last character of the earlier output, which -s needs. */
-function translate(text: string, args: Arguments, previous = ''): CommandResult {
+function translateCharacters(text: string, args: Arguments, previous = ''): CommandResult {
   const {
     flags,
     operands: [first = '', second],
@@ -97,6 +102,24 @@ function translate(text: string, args: Arguments, previous = ''): CommandResult 
     return chars.join('')
   }
   return { out: chunksOf(text, 65_536).map(convert).join('') }
+}
+
+const oneCharacterPerByte = (text: string): string =>
+  bytesOf(text)
+    .map((byte) => String.fromCharCode(byte))
+    .join('')
+
+/** Works on bytes if a set names one above 127, such as `\303`. */
+function translate(text: string, args: Arguments, previous = ''): CommandResult {
+  if (!args.operands.some((set) => /\\[23][0-7]{2}|[\udc80-\udcff]/u.test(set)))
+    return translateCharacters(text, args, previous)
+  const operands = args.operands.map(oneCharacterPerByte)
+  const { out = '', ...rest } = translateCharacters(
+    oneCharacterPerByte(text),
+    { ...args, operands },
+    oneCharacterPerByte(previous).at(-1),
+  )
+  return { ...rest, out: textOfUtf8(Array.from(out, (char) => char.charCodeAt(0))) }
 }
 
 const OPTIONS = {

@@ -1,5 +1,7 @@
 /** Reading from and writing to file descriptors: pipes, files and the terminal. */
+
 import { enforce, type Limit, TEXT_LENGTH } from '../../std/budget.ts'
+import { appendBytes, joinBytes, startsInsideCharacter } from '../../std/raw-bytes.ts'
 import { type FileFailure, textBefore } from '../command.ts'
 import { deviceChunk } from '../devices.ts'
 import type { Channel, Channels, Task } from '../state.ts'
@@ -48,14 +50,19 @@ export function isOutputFull(work: Interpreter, task: Task): boolean {
 const WRITE_LENGTH: Limit = { what: 'characters that a command writes to a terminal or a log at once', max: 16_000_000 }
 
 /** Writes to a task's file descriptor. Returns false on a broken pipe. */
-export function write(work: Interpreter, task: Task, descriptor: number, text: string): boolean {
-  if (text === '') return true
+export function write(work: Interpreter, task: Task, descriptor: number, written: string): boolean {
+  if (written === '') return true
+  const text = joinBytes(written)
   const channel = task.channels[descriptor] ?? { to: 'nothing' }
   work.budget -= text.length >> 7
   if (channel.to === 'terminal') {
     enforce(WRITE_LENGTH, text.length)
     work.budget -= 20 + (text.length >> 2)
-    work.printed.push({ stream: channel.stream, text })
+    const isContinued = startsInsideCharacter(text) && work.printed.at(-1)?.stream === channel.stream
+    work.printed.push({
+      stream: channel.stream,
+      text: isContinued ? appendBytes(work.printed.pop()!.text, text) : text,
+    })
   }
   const failed = channel.to === 'file' && appendFile(work, channel.path, text)
   if (failed && descriptor !== 2) printError(work, task, `write error: ${failed.failure}`)
@@ -63,14 +70,14 @@ export function write(work: Interpreter, task: Task, descriptor: number, text: s
   if (!isCapture(channel.pipe) && !hasReader(work, channel.pipe)) return false
   const pending = work.pipes.get(channel.pipe) ?? ''
   enforce(TEXT_LENGTH, pending.length + text.length)
-  work.pipes.set(channel.pipe, pending + text)
+  work.pipes.set(channel.pipe, appendBytes(pending, text))
   return true
 }
 
 export const isCapture = (pipe: number): boolean => pipe >= FIRST_CAPTURE
 
 function appendFile(work: Interpreter, path: string, text: string): FileFailure | undefined {
-  const content = textBefore(work.host.files, path) + text
+  const content = appendBytes(textBefore(work.host.files, path), text)
   enforce(TEXT_LENGTH, content.length)
   work.budget -= 10 + (content.length >> 10)
   return work.host.files.write(path, content, path)

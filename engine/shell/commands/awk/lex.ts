@@ -1,4 +1,5 @@
 /** The tokenizer for awk, and the errors of awk programs. */
+import { joinBytes, textOfByte } from '../../../std/raw-bytes.ts'
 
 /** A syntax error or a fatal error at run time. */
 export interface AwkError {
@@ -36,10 +37,12 @@ const ESCAPES = new Map(Object.entries({ n: '\n', t: '\t', r: '\r', a: '\x07', b
 
 /** Decodes the escapes of a string literal or of a `-v` assignment. An unknown escape keeps its backslash. */
 export const decodeEscapes = (text: string): string =>
-  text.replace(/\\(?:([0-7]{1,3})|x([0-9a-fA-F]{1,2})|(.))/gs, (whole, octal, hex, char) => {
-    if (char === undefined) return String.fromCharCode(Number.parseInt(octal ?? hex, octal ? 8 : 16))
-    return '\\"/'.includes(char) ? char : (ESCAPES.get(char) ?? whole)
-  })
+  joinBytes(
+    text.replace(/\\(?:([0-7]{1,3})|x([0-9a-fA-F]{1,2})|(.))/gs, (whole, octal, hex, char) => {
+      if (char === undefined) return textOfByte(Number.parseInt(octal ?? hex, octal ? 8 : 16))
+      return '\\"/'.includes(char) ? char : (ESCAPES.get(char) ?? whole)
+    }),
+  )
 
 /** A slash starts a regular expression unless the previous token ends an operand. */
 const mayDivide = (last: Token | undefined): boolean =>

@@ -1,5 +1,7 @@
 /** The values of awk and the conversions between them. */
+
 import { enforce, TEXT_LENGTH } from '../../../std/budget.ts'
+import { textOfByte } from '../../../std/raw-bytes.ts'
 import { type Conversion, formatNumber, pad } from '../c-format.ts'
 import { fail } from './lex.ts'
 
@@ -39,8 +41,9 @@ const CONVERSION = /%([-+ #0']{0,9})(\*|\d*)(?:\.(\*|\d*))?[hlL]{0,2}([diouxXeEf
 function convert(conversion: Conversion, value: Value, numberFormat: string): string {
   if (conversion.type === 's') return pad(conversion, valueText(value, numberFormat).slice(0, conversion.precision))
   if (conversion.type !== 'c') return formatNumber(conversion, toNumber(value))
-  const code = typeof value === 'string' ? value.codePointAt(0) : (toNumber(value) >>> 0) % 0x110000
-  return pad(conversion, code === undefined ? '' : String.fromCodePoint(code))
+  if (typeof value === 'string') return pad(conversion, [...value.slice(0, 2)][0] ?? '')
+  const code = (toNumber(value) >>> 0) % 0x110000
+  return pad(conversion, code < 256 ? textOfByte(code) : String.fromCodePoint(code))
 }
 
 export function sprintf(format: string, values: readonly Value[], numberFormat = DEFAULT_FORMAT): string {

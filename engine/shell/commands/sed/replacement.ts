@@ -1,6 +1,8 @@
 /** The replacement of sed's `s` command, and the escapes that it shares with `y`, `a`, `i` and `c`. */
+
 import type { Match } from '../../../lang/regexp/regex.ts'
 import { enforce, TEXT_LENGTH } from '../../../std/budget.ts'
+import { joinBytes, textOfByte } from '../../../std/raw-bytes.ts'
 
 /** Literal text, the number of a group, or a case conversion such as `\U`. */
 export type ReplacementPart = string | number | { readonly conversion: string }
@@ -14,12 +16,20 @@ const CONTROLS: ReadonlyMap<string, string> = new Map(
 function decodeEscape(sequence: string): string {
   const [kind, digits] = [sequence.charAt(1), sequence.slice(2)]
   if (digits === '') return CONTROLS.get(kind) ?? kind
-  return String.fromCharCode(
+  return textOfByte(
     kind === 'c' ? digits.charCodeAt(0) & 31 : Number.parseInt(digits, kind === 'x' ? 16 : kind === 'o' ? 8 : 10),
   )
 }
 
-export const decodeEscapes = (text: string): string => text.replace(ESCAPE, decodeEscape)
+export const decodeEscapes = (text: string): string => joinBytes(text.replace(ESCAPE, decodeEscape))
+
+/** Decodes only the bytes above 127 in a regular expression, which matches characters. */
+export const decodeHighBytes = (pattern: string): string =>
+  joinBytes(
+    pattern.replace(ESCAPE, (sequence) =>
+      decodeEscape(sequence) > '\x7f' && sequence.length > 3 ? decodeEscape(sequence) : sequence,
+    ),
+  )
 
 const PART = /&|\\[\dLUElu]|\\(?:x[\da-fA-F]{1,2}|d\d{1,3}|o[0-7]{1,3}|c[A-Za-z]|.?)|[^\\&]+/gs
 
@@ -46,5 +56,5 @@ export function expandReplacement(parts: readonly ReplacementPart[], match: Matc
     } else if ('lu'.includes(part.conversion)) nextMode = part.conversion.toUpperCase()
     else mode = part.conversion
   }
-  return result
+  return joinBytes(result)
 }

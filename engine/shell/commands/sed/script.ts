@@ -4,7 +4,7 @@
  * Upstream: sed/compile.c of GNU sed 4
  */
 import { compileRegex, type Regex } from '../../../lang/regexp/regex.ts'
-import { decodeEscapes, parseReplacement, type ReplacementPart } from './replacement.ts'
+import { decodeEscapes, decodeHighBytes, parseReplacement, type ReplacementPart } from './replacement.ts'
 
 export interface Pattern {
   readonly regex: Regex
@@ -101,8 +101,9 @@ function readUntil(cursor: Cursor, delimiter: string, command: string, isPattern
   throw scriptError(cursor, command === '/' ? 'unterminated address regex' : `unterminated \`${command}' command`)
 }
 
-function patternOf(cursor: Cursor, source: string, flags: string): Pattern | 'last' {
-  if (source === '') return 'last'
+function patternOf(cursor: Cursor, written: string, flags: string): Pattern | 'last' {
+  if (written === '') return 'last'
+  const source = decodeHighBytes(written)
   const options = { ignoreCase: /i/i.test(flags), multiline: /m/i.test(flags) }
   const withNewlines = source.replaceAll('\\n', '\n')
   const isLiteral = !options.ignoreCase && !/[.*+?^${}()|[\\]/.test(withNewlines)
