@@ -1,5 +1,6 @@
 /** Runs the jq command without a shell or a cluster. */
 import '../engine/parts/extras.ts'
+import '../engine/parts/helm.ts'
 import type { CommandHost } from '../engine/shell/command.ts'
 import { jq } from '../engine/shell/commands/jq/jq.ts'
 

@@ -1,5 +1,6 @@
 /** Runs a command line in a shell that has the text tools and a few files in memory, but no cluster. */
 import '../engine/parts/extras.ts'
+import '../engine/parts/helm.ts'
 import type { ShellFiles } from '../engine/shell/command.ts'
 import { COMMANDS } from '../engine/shell/commands/index.ts'
 import type { ShellHost } from '../engine/shell/interpreter/context.ts'

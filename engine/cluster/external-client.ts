@@ -9,7 +9,6 @@ import { bindNslookup } from '../images/bind-nslookup.ts'
 import { curl } from '../images/curl.ts'
 import type { DnsResponse } from '../images/dns/message.ts'
 import { wget } from '../images/http-clients.ts'
-import { warnAboutIgnoredOptions } from '../images/ignored-options.ts'
 import { netcat } from '../images/nslookup-nc.ts'
 import type { FetchFailure } from '../images/program.ts'
 import { KNOWN_AUTHORITY } from '../images/tls-verify.ts'
@@ -107,7 +106,7 @@ export function externalCommands(ctx: ClientContext): Readonly<Record<ExternalCo
   return {
     curl: { ...curl(host), description: 'Send an HTTP request: curl http://NODE-ADDRESS:NODE-PORT' },
     wget: {
-      ...warnAboutIgnoredOptions('wget', wget(host)),
+      ...wget(host),
       description: 'Download a URL: wget -qO- http://NODE-ADDRESS:NODE-PORT',
     },
     nslookup: simpleCommand(({ argv }) => bindNslookup(resolver, argv), 'Resolve a name from outside the cluster.'),

@@ -8,12 +8,13 @@
 
 import type { Client } from '../kubectl/client.ts'
 import type { Progress } from '../kubectl/command.ts'
-import { findCommand } from '../kubectl/find-command.ts'
+import { findCommand, firstPositionalIndex } from '../kubectl/find-command.ts'
 import { type FlagValues, parseFlags } from '../kubectl/flags.ts'
 import type { Outcome, RunningCommand } from '../kubectl/outcome.ts'
 import { emptyOutput, writeStdout } from '../kubectl/session.ts'
 import { suggestions } from '../kubectl/suggest.ts'
 import { fail, isFault, orFault, orFaultOrLimit } from '../lang/go-template/fault.ts'
+import { optionError, subcommandError } from '../shell/options/not-modelled.ts'
 import { goQuote } from '../std/go-text.ts'
 import { own } from '../std/own.ts'
 import { CHART_COMMANDS } from './commands/charts.ts'
@@ -112,7 +113,10 @@ function connectionFlags(flags: FlagValues): FlagValues {
 function prepareCommand(argv: readonly string[], client: Client): readonly [HelmCommand, string, HelmContext] | string {
   const { command, path, words, flags } = findCommand(argv, ROOT, 'helm', GLOBAL_FLAGS)
   const line = parseFlags(flags, words)
-  if ('problem' in line) return fail(line.problem)
+  const subcommand = command.commands && words[firstPositionalIndex(flags, words)]
+  const missing = subcommand === undefined ? '' : subcommandError(path, subcommand, '')
+  if (missing) return fail(missing)
+  if ('problem' in line) return fail(line.unknown ? optionError(path, line.unknown, line.problem) : line.problem)
   if (line.help || (command.commands && (command !== ROOT || line.args.length === 0)))
     return helpText(path, command, GLOBAL_FLAGS)
   checkArguments(path, command, line.args)

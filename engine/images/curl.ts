@@ -7,6 +7,7 @@
  */
 
 import { absolutePath, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
+import { optionError } from '../shell/options/not-modelled.ts'
 import { base64OfText } from '../std/base64.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { hasOwn, own } from '../std/own.ts'
@@ -40,6 +41,7 @@ const WITH_VALUE: Readonly<Record<string, string | null>> = {
   interface: null,
   key: null,
   'max-time': 'm',
+  noproxy: null,
   output: 'o',
   request: 'X',
   resolve: null,
@@ -58,16 +60,26 @@ const WITHOUT_VALUE: Readonly<Record<string, string | null>> = {
   get: 'G',
   globoff: 'g',
   head: 'I',
+  'http1.1': null,
   http1: null,
   include: 'i',
   insecure: 'k',
   ipv4: '4',
   location: 'L',
   'no-buffer': 'N',
+  'no-keepalive': null,
   'no-progress-meter': null,
+  'progress-bar': '#',
   'remote-name': 'O',
   'show-error': 'S',
   silent: 's',
+  'tcp-nodelay': null,
+  // These set the lowest version. Every simulated server has TLS 1.3.
+  tlsv1: '1',
+  'tlsv1.0': null,
+  'tlsv1.1': null,
+  'tlsv1.2': null,
+  'tlsv1.3': null,
   verbose: 'v',
 }
 
@@ -97,6 +109,9 @@ function expandShortOptions(argument: string): readonly string[] {
   return args
 }
 
+const unknownOption = (option: string): string =>
+  optionError('curl', option, `option ${option}: is unknown`).replace(/^curl: /, '')
+
 function parseOptions(argv: readonly string[]): Options {
   const values = new Map<string, string>()
   const [headers, urls]: [string[], string[]] = [[], []]
@@ -117,7 +132,7 @@ function parseOptions(argv: readonly string[]): Options {
         else if (name === 'url') urls.push(value)
         else values.set(name, value)
         break
-      } else return { ...read, problem: `option ${name.startsWith(' ') ? `-${name[1]}` : argv[at]}: is unknown` }
+      } else return { ...read, problem: unknownOption(name.startsWith(' ') ? `-${name[1]}` : argv[at]!) }
     }
   }
   return read

@@ -8,6 +8,7 @@
 
 import { absolutePath, type CommandHost, type CommandResult, statFailure } from '../shell/command.ts'
 import { formatPermissions } from '../shell/modes.ts'
+import { optionError } from '../shell/options/not-modelled.ts'
 import { byteLength } from '../std/byte-length.ts'
 import { MONTHS } from '../std/months.ts'
 import { EPOCH, unixTimestamp } from '../std/time.ts'
@@ -32,7 +33,9 @@ function parseOptions(argv: readonly string[]): LsOptions | string {
     .join('')
     .replaceAll('-', '')
   const unknown = [...letters].find((letter) => !'laAdLRn1hF'.includes(letter))
-  if (unknown) return unknown
+  if (unknown) return optionError('ls', `-${unknown}`, `ls: unrecognized option: ${unknown}`)
+  const long = argv.find((arg) => /^--./.test(arg) && !/^--color=(auto|never)$/.test(arg))
+  if (long) return optionError('ls', long, `ls: unrecognized option '${long}'`)
   const has = (letter: string) => letters.includes(letter)
   return {
     long: has('l') || has('n'),
@@ -183,10 +186,10 @@ function treeLines(listing: Listing, path: string, displayName: string, titled: 
 
 export function listFiles(host: ProgramHost, command: CommandHost): CommandResult {
   const options = parseOptions(command.argv.slice(1))
-  if (typeof options === 'string') return { err: `ls: unrecognized option: ${options}\n`, code: 1 }
+  if (typeof options === 'string') return { err: `${options}\n`, code: 1 }
   const listing: Listing = { host, options, errors: [] }
   const { errors } = listing
-  const args = command.argv.slice(1).filter((arg) => !/^-[^-]/.test(arg))
+  const args = command.argv.slice(1).filter((arg) => !/^-./.test(arg))
   const operands = args.length > 0 ? args : ['.']
   const paths = operands.map((displayName) => {
     const path = absolutePath(command.directory, displayName)

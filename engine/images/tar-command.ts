@@ -8,6 +8,7 @@
 import { absolutePath, bufferedCommand, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
 import { joinLines, parseArguments } from '../shell/commands/arguments.ts'
 import { BINARY_SIZE, bytesOf } from '../shell/commands/bytes.ts'
+import { isNotModelledError } from '../shell/options/not-modelled.ts'
 import { matchesPattern } from '../shell/pattern.ts'
 import { textOfUtf8 } from '../std/base64.ts'
 import { newBudget } from '../std/budget.ts'
@@ -92,6 +93,12 @@ function expandTraditionalOptions([name = '', first = '', ...rest]: readonly str
 }
 
 /** Returns undefined for unsupported arguments. */
+function usageProblem({ argv }: CommandHost): string {
+  const read = parseArguments(expandTraditionalOptions(argv), GRAMMAR)
+  if (typeof read !== 'string') return USAGE
+  return isNotModelledError(read) ? `${read}\n` : `${read.split('\n')[0]}\n${USAGE}`
+}
+
 function parseTarOptions({ argv, directory }: CommandHost): TarOptions | undefined {
   const read = parseArguments(expandTraditionalOptions(argv), GRAMMAR)
   if (typeof read === 'string') return undefined
@@ -256,7 +263,7 @@ function unpackNamed(files: FileTree, tarOptions: TarOptions, archive: string): 
 
 function run(files: FileTree, command: CommandHost, input: string): CommandResult {
   const tarOptions = parseTarOptions(command)
-  if (!tarOptions) return { err: USAGE, code: 1 }
+  if (!tarOptions) return { err: usageProblem(command), code: 1 }
   if (tarOptions.operation === 'create') return pack(files, tarOptions, command.directory)
   const archive = tarOptions.file === '-' ? input : files.read(absolutePath(command.directory, tarOptions.file))
   return isFileError(archive)

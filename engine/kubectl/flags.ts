@@ -153,6 +153,8 @@ export interface ParsedLine {
 }
 
 export interface FlagError {
+  /** The flag, if the command does not declare it. */
+  readonly unknown?: string
   readonly problem: string
 }
 
@@ -190,7 +192,7 @@ function parseLongArg(parser: ParserState, word: string): FlagError | undefined 
   const equals = body.indexOf('=')
   const name = equals < 0 ? body : body.slice(0, equals)
   const flag = name === 'help' ? HELP : Object.hasOwn(parser.flags, name) ? parser.flags[name] : undefined
-  if (!flag) return { problem: `unknown flag: --${name}` }
+  if (!flag) return { problem: `unknown flag: --${name}`, unknown: `--${name}` }
   if (equals >= 0) return setFlag(parser, name, body.slice(equals + 1))
   const alone = noOptDefaultOf(flag)
   if (alone !== undefined) return setFlag(parser, name, alone)
@@ -205,7 +207,8 @@ function parseShortArg(parser: ParserState, word: string): FlagError | undefined
   for (let at = 1; at < word.length; at++) {
     const short = word[at]!
     const name = flagByShort(parser.flags, short)
-    if (!name) return { problem: `unknown shorthand flag: ${quoteChar(short)} in -${word.slice(at)}` }
+    if (!name)
+      return { problem: `unknown shorthand flag: ${quoteChar(short)} in -${word.slice(at)}`, unknown: `-${short}` }
     const rest = word.slice(at + 1)
     const alone = noOptDefaultOf(own(parser.flags, name) ?? HELP)
     if (rest.startsWith('=')) return setFlag(parser, name, rest.slice(1))

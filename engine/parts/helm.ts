@@ -1,6 +1,10 @@
-/** The large tools for manifests: helm, with its template engine and the bundled charts, and yq. Loaded when one is first run. */
+/**
+ * Large code and data that few sessions need: helm, with its template engine and the bundled charts, yq, and the names of the
+ * real tools' options.
+ */
 import * as helm from '../helm/helm.ts'
 import * as yq from '../shell/commands/yq/yq.ts'
+import * as realNames from '../shell/options/real-names.ts'
 import { registerPart } from '../std/part.ts'
 
-registerPart('helm', { ...helm, ...yq })
+registerPart('helm', { ...helm, ...yq, ...realNames })

@@ -73,7 +73,8 @@ const OPTION_NAMES: ReadonlySet<string> = new Set<keyof ShellOptions>([...Object
 /** Options that are accepted and ignored, because they do not affect a script's output. */
 const IGNORED_OPTIONS = /^([bhmB]|notify|hashall|monitor|braceexpand|posix)$/
 
-const UNSUPPORTED_OPTIONS = /^([nvT]|noexec|verbose|functrace)$/
+const UNSUPPORTED_OPTIONS =
+  /^([knptvHPT]|emacs|functrace|histexpand|history|ignoreeof|interactive-comments|keyword|noexec|nolog|onecmd|physical|privileged|verbose|vi)$/
 
 /** Returns an error message, or undefined on success. */
 function setOption(task: Task, name: string, on: boolean): string | undefined {
@@ -359,7 +360,8 @@ function scriptFor(work: Interpreter, task: Task, { from, rest: [first = ''] }: 
 /** Starts a child shell: `sh -c`, `bash script`, `… | sh`. */
 const childShell: Builtin = (work, task, args, assignments) => {
   const invocation = parseInvocation(args)
-  const { prelude, from, rest, unknown } = invocation
+  const { prelude, from, rest, unknown, notModelled } = invocation
+  if (notModelled) return failWith(work, task, `kubefold does not model the option ${notModelled}`, 2)
   if (unknown) {
     printError(work, task, `-${unknown}: invalid option`)
     return 2

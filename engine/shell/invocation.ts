@@ -12,7 +12,11 @@ export interface Invocation {
   readonly rest: readonly string[]
   /** The first invalid option. */
   readonly unknown?: string
+  /** The first long option that is not modelled. */
+  readonly notModelled?: string
 }
+
+const HARMLESS_LONG_OPTION = /^--(login|noediting|noprofile|norc|posix)?$/
 
 const VALID_OPTION = /^[abcefhiklmnoprstuvxBCDEHOPT]$/
 
@@ -43,10 +47,12 @@ export function parseInvocation(args: readonly string[]): Invocation {
   const rest = end < 0 ? [] : args.slice(end)
   const [settings, letters] = [settingsIn(options), lettersIn(options)]
   const unknown = letters.find((letter) => !VALID_OPTION.test(letter))
+  const notModelled = options.find((option) => option.startsWith('--') && !HARMLESS_LONG_OPTION.test(option))
   return {
     prelude: settings.length > 0 ? `set ${settings.join(' ')}\n` : '',
     from: sourceOf(letters, rest),
     rest: rest[0] === '-' ? rest.slice(1) : rest,
     ...(unknown && { unknown }),
+    ...(notModelled && { notModelled }),
   }
 }

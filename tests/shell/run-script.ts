@@ -1,5 +1,6 @@
 /** Runs a script in a shell with the common commands and files in memory, without a cluster. */
 import '../../engine/parts/extras.ts'
+import '../../engine/parts/helm.ts'
 import type { ShellFiles } from '../../engine/shell/command.ts'
 import { COMMANDS } from '../../engine/shell/commands/index.ts'
 import { readDevice } from '../../engine/shell/devices.ts'

@@ -6,6 +6,7 @@ import { parseScript } from '../../engine/shell/parse.ts'
 import { resume } from '../../engine/shell/run.ts'
 import { newShell, withScript } from '../../engine/shell/state.ts'
 import '../../engine/parts/extras.ts'
+import '../../engine/parts/helm.ts'
 
 const FILES: Readonly<Record<string, string>> = {
   a: 'foo\nfoobar foo_x\n  bar -x baz\nFoo key=v1 "q" "r"\n\n1234567 ms a.b {x} *\ncafé\tfoo\na^b$c d] a)\n',

@@ -29,6 +29,7 @@ import { lazyCommand } from '../../shell/commands/lazy-tools.ts'
 import { readDevice } from '../../shell/devices.ts'
 import { type FailedCommand, withFailure } from '../../shell/failed-commands.ts'
 import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
+import { withOptionCheck } from '../../shell/options/ignored-options.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
 import { isIdle, takeTypeAhead, withScript, withSyntaxError } from '../../shell/state.ts'
@@ -194,7 +195,7 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
     files: { ...files, read: (path) => readDevice(path) ?? files.read(path) },
     now,
     draw,
-    command: (name) => (Object.hasOwn(commands, name) ? commands[name] : undefined),
+    command: (name) => (Object.hasOwn(commands, name) ? withOptionCheck(name, commands[name]!) : undefined),
     commandNames: () => Object.keys(commands).sort(),
     hintFor: hintForMissingCommand,
     interactive: true,

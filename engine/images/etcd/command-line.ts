@@ -4,6 +4,7 @@
  *
  * Upstream: github.com/spf13/cobra, etcdctl/ctlv3/command/global.go
  */
+import { optionError } from '../../shell/options/not-modelled.ts'
 import { getEnv, type ProgramHost } from '../program.ts'
 
 export interface CommandLine {
@@ -23,13 +24,13 @@ const BOOLEAN_FLAGS: ReadonlySet<string> = new Set(
   ),
 )
 
-const SHORTHANDS: Readonly<Record<string, string>> = { '-w': '--write-out', '-h': '--help' }
-
-/** Returns the parsed command line, or the first unknown flag. */
-export function parseCommandLine({ argv }: ProgramHost): CommandLine | string {
+/** Returns the parsed command line, or the error for the first unknown flag. */
+export function parseCommandLine(tool: string, { argv }: ProgramHost): CommandLine | string {
   const [words, values, switches]: [string[], Record<string, string>, Set<string>] = [[], {}, new Set()]
   for (let at = 1; at < argv.length; at++) {
-    const arg = SHORTHANDS[argv[at]!] ?? argv[at]!
+    const arg = argv[at]!.replace(/^-h$/, '--help').replace(/^-w$/, '--write-out').replace(/^-w=?/, '--write-out=')
+    if (arg === '--') return { words: [...words, ...argv.slice(at + 1)], values, switches }
+    if (/^-[^-]/.test(arg)) return optionError(tool, arg.slice(0, 2), `unknown shorthand flag: '${arg[1]}' in ${arg}`)
     if (!arg.startsWith('--')) {
       words.push(arg)
       continue
@@ -37,7 +38,7 @@ export function parseCommandLine({ argv }: ProgramHost): CommandLine | string {
     const [name = '', value] = arg.slice(2).split(/=(.*)/s)
     if (VALUE_FLAGS.has(name)) values[name] = value ?? argv[++at] ?? ''
     else if (BOOLEAN_FLAGS.has(name)) value === 'false' || switches.add(name)
-    else return arg.split('=', 1)[0]!
+    else return optionError(tool, arg, `unknown flag: --${name}`)
   }
   return { words, values, switches }
 }

@@ -5,6 +5,7 @@
  * Upstream: go.etcd.io/etcd, etcdctl/ctlv3/command (output of v3.6)
  * Left out: leases, locks, elections, transactions, watches, users and roles; `-w protobuf`.
  */
+import { groupError, subcommandError } from '../../shell/options/not-modelled.ts'
 import { base64OfText, textOfBase64 } from '../../std/base64.ts'
 import { type Millis, microTimestamp } from '../../std/time.ts'
 import type { Program, ProgramHost } from '../program.ts'
@@ -441,8 +442,8 @@ const COMMANDS: Readonly<Record<string, Subcommand>> = {
 const USAGE = `NAME:\n  etcdctl - A simple command line client for etcd3.\n\nUSAGE:\n  etcdctl [flags]\n\nVERSION:\n  3.6.8\n\nAPI VERSION:\n  3.6\n\nCOMMANDS:\n`
 
 function run(host: ProgramHost): CliResult {
-  const line = parseCommandLine(host)
-  if (typeof line === 'string') return { err: `Error: unknown flag: ${line}\n`, exit: 1 }
+  const line = parseCommandLine('etcdctl', host)
+  if (typeof line === 'string') return { err: `Error: ${line}\n`, exit: 1 }
   const [first, second] = line.words
   if (first === undefined || first === 'help' || line.switches.has('help'))
     return {
@@ -452,7 +453,10 @@ function run(host: ProgramHost): CliResult {
     }
   const name = [`${first} ${second}`, first].find((candidate) => Object.hasOwn(COMMANDS, candidate))
   if (name) return COMMANDS[name]!(line, host, line.words.slice(name.split(' ').length))
-  return { err: `Error: unknown command "${first}" for "etcdctl"\nRun 'etcdctl --help' for usage.\n`, exit: 1 }
+  const unknown = `unknown command "${first}" for "etcdctl"\nRun 'etcdctl --help' for usage.`
+  const isGroup = Object.keys(COMMANDS).some((other) => other.startsWith(`${first} `))
+  const error = isGroup ? groupError(`etcdctl ${first}`, second) : subcommandError('etcdctl', first, unknown)
+  return { err: `Error: ${error}\n`, exit: 1 }
 }
 
 /** Wraps a function as a program that exits at once or after the result's delay. */

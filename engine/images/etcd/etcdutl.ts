@@ -4,6 +4,8 @@
  * Upstream: go.etcd.io/etcd, etcdutl/etcdutl (output of v3.6)
  * Left out: hashkv, migrate, defrag.
  */
+
+import { groupError } from '../../shell/options/not-modelled.ts'
 import { tryObject } from '../../std/foreign-data.ts'
 import { isFileError } from '../file-tree.ts'
 import type { ProgramHost } from '../program.ts'
@@ -62,13 +64,14 @@ Available Commands:
 `
 
 function run(host: ProgramHost): CliResult {
-  const line = parseCommandLine(host)
-  if (typeof line === 'string') return errorResult(`unknown flag: ${line}`)
+  const line = parseCommandLine('etcdutl', host)
+  if (typeof line === 'string') return errorResult(line)
   const [name, second, ...rest] = line.words
   if (name === 'version') return versionOf('etcdutl')
   if (name === 'snapshot' && second === 'status') return status(line, host, rest)
   if (name === 'snapshot' && second === 'restore') return restore(line, host, rest)
-  return name === undefined ? { out: USAGE } : errorResult(`unknown command "${name}" for "etcdutl"`)
+  if (name === undefined) return { out: USAGE }
+  return errorResult(name === 'snapshot' ? groupError('etcdutl snapshot', second) : groupError('etcdutl', name))
 }
 
 export const etcdutl = cliProgram(run)

@@ -6,6 +6,7 @@
  * Blocking commands return immediately.
  */
 
+import { subcommandError } from '../../shell/options/not-modelled.ts'
 import { matchesPattern } from '../../shell/pattern.ts'
 import { limitMessage, TEXT_LENGTH } from '../../std/budget.ts'
 import { isInt64 } from '../../std/int64.ts'
@@ -136,8 +137,10 @@ const SET_OPTIONS = /^((NX|XX|GET|KEEPTTL|(EX|PX)(AT)? \d+)( |$))*$/
 
 function configure(state: RedisState, [subcommand = '', name = '', value]: readonly string[]): CommandResult {
   if (/^get$/i.test(subcommand)) return [state, { is: 'list', items: matchSettings(state.settings, name) }]
-  if (!/^set$/i.test(subcommand) || value === undefined)
-    return [state, error(`ERR unknown subcommand '${subcommand}'. Try CONFIG HELP.`)]
+  const unknown = `unknown subcommand '${subcommand}'. Try CONFIG HELP.`
+  if (!/^set$/i.test(subcommand))
+    return [state, error(`ERR ${subcommandError('redis config', subcommand.toLowerCase(), unknown)}`)]
+  if (value === undefined) return [state, error("ERR wrong number of arguments for 'config|set' command")]
   const settings = withSetting(state.settings, name, value)
   return settings
     ? [{ ...state, settings }, OK]
@@ -254,7 +257,8 @@ export const executeCommand = (state: RedisState, line: string, now: Millis = 0)
 
 export function executeWords(state: RedisState, [name = '', ...args]: readonly string[], now: Millis): CommandResult {
   const command = own(COMMANDS, name.toUpperCase())
-  if (!command) return [state, error(`ERR unknown command '${name}', with args beginning with: ${quoted(args)}`)]
+  const unknown = `unknown command '${name}', with args beginning with: ${quoted(args)}`
+  if (!command) return [state, error(`ERR ${subcommandError('redis', name.toLowerCase(), unknown)}`)]
   const { minArguments, maxArguments = Number.POSITIVE_INFINITY, run } = command
   return args.length < minArguments || args.length > maxArguments
     ? [state, error(`ERR wrong number of arguments for '${name.toLowerCase()}' command`)]

@@ -11,6 +11,7 @@ import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { LATEST } from '../../images/registry/releases.ts'
 import { compileRegex, type Regex } from '../../lang/regexp/regex.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
+import { optionError } from '../../shell/options/not-modelled.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { MONTHS } from '../../std/months.ts'
 import { own } from '../../std/own.ts'
@@ -310,6 +311,10 @@ const FLAGS: Readonly<Record<string, string>> = {
   '--reverse': 'r',
   '--output': 'o',
   '--no-pager': '',
+  '--full': 'l',
+  '--all': 'a',
+  '--utc': '',
+  '--system': '',
   '--pager-end': 'e',
   '--catalog': 'x',
   '--quiet': 'q',
@@ -320,19 +325,24 @@ const FLAGS: Readonly<Record<string, string>> = {
 
 const WITH_VALUE = 'unSog'
 
+const unknownOption = (option: string, cause: string): string =>
+  `${optionError('journalctl', option, `journalctl: ${cause}`)}\n`
+
 /** Parses flags into a map from short name to values. */
 function parseFlags(argv: readonly string[]): ReadonlyMap<string, readonly string[]> | string {
   const found = new Map<string, readonly string[]>()
   for (let at = 1; at < argv.length; at++) {
     const arg = argv[at]!
+    if (arg === '0' && /^(-\w*b|--boot)$/.test(argv[at - 1]!)) continue
+    if (!arg.startsWith('-')) return `journalctl: kubefold does not model the match "${arg}": select a unit with -u\n`
     const [long, value] = arg.startsWith('--')
       ? [arg.split('=', 1)[0]!, arg.split(/=(.*)/s)[1]]
       : [undefined, undefined]
     const letters = long === undefined ? arg.slice(1) : own(FLAGS, long)
-    if (letters === undefined) return `journalctl: unrecognized option '${arg}'\n`
+    if (letters === undefined) return unknownOption(arg, `unrecognized option '${arg}'`)
     for (let i = 0; i < letters.length; i++) {
       const letter = letters[i]!
-      if (!Object.values(FLAGS).includes(letter)) return `journalctl: invalid option -- '${letter}'\n`
+      if (!Object.values(FLAGS).includes(letter)) return unknownOption(`-${letter}`, `invalid option -- '${letter}'`)
       const takes = WITH_VALUE.includes(letter)
       const rest = letters.slice(i + 1)
       const flagValue = takes ? (value ?? (rest || argv[++at] || '')) : ''
@@ -350,6 +360,9 @@ function parseOptions(argv: readonly string[], now: Millis): JournalOptions | st
   const since = flags.get('S')?.[0]
   const instant = since === undefined ? 0 : parseTime(since, now)
   if (instant === undefined) return `Failed to parse timestamp: ${since}\n`
+  const format = flags.get('o')?.find((name) => name !== 'cat' && name !== 'short')
+  if (format !== undefined)
+    return `journalctl: kubefold does not model the output format "${format}": use short or cat\n`
   const follows = flags.has('f')
   const source = flags.get('g')?.at(-1) ?? ''
   // A pattern without capital letters ignores case.

@@ -7,6 +7,7 @@
  */
 
 import type { Command, CommandHost, CommandOutput, ShellFiles } from '../../shell/command.ts'
+import { subcommandError } from '../../shell/options/not-modelled.ts'
 import { humanDuration } from '../../std/human-duration.ts'
 import { own } from '../../std/own.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
@@ -157,9 +158,11 @@ function runSystemctl(host: NodeHost, { argv: typed, files }: CommandHost): Comm
   const list = own({ '': listUnits, 'list-units': listUnits, 'list-unit-files': listUnitFiles }, verb)
   if (list) return list(host.kernel().ctx.machine, units, argv)
   if (!own(QUERIES, verb) && !CONTROL_VERBS.includes(verb))
-    return { stderr: `systemctl: kubefold does not model "${verb}"\n`, exit: 1 }
+    return { stderr: `${subcommandError('systemctl', verb, `Unknown command verb ${verb}.`)}\n`, exit: 1 }
   if (units.length === 0) return { stderr: 'Too few arguments.\n', exit: 1 }
-  return units.map((unit) => runForUnit(host, files, options, unit)).reduce(mergeOutputs)
+  const output = units.map((unit) => runForUnit(host, files, options, unit)).reduce(mergeOutputs)
+  const isQuiet = argv.includes('-q') || argv.includes('--quiet')
+  return isQuiet && verb.startsWith('is-') ? { ...output, stdout: '' } : output
 }
 
 function runForUnit(host: NodeHost, files: ShellFiles, options: Options, unit: string): CommandOutput {

@@ -3,7 +3,9 @@
  *
  * Upstream: cmd/kubeadm/app/cmd/certs.go, cmd/kubeadm/app/phases/certs/renewal
  */
+
 import type { ConfigMap } from '../../api/types.generated.ts'
+import { groupError } from '../../shell/options/not-modelled.ts'
 import { readCertificate } from '../../std/certificate.ts'
 import { humanDuration } from '../../std/human-duration.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
@@ -146,7 +148,7 @@ export function renewNamed(ctx: KubeadmContext, certName: string): void {
 const renewStep: Step = (ctx) => {
   const [certName = ''] = ctx.words
   const chosen = certName === 'all' ? RENEWABLE_CERTS : RENEWABLE_CERTS.filter(({ name }) => name === certName)
-  if (chosen.length === 0) return { fails: `unknown command "${certName}" for "kubeadm certs renew"` }
+  if (chosen.length === 0) return { fails: groupError('kubeadm certs renew', certName) }
   const out = chosen.map((cert) => (renew(ctx, cert) ? `${cert.title} renewed\n` : `MISSING! ${cert.title}\n`)).join('')
   const advice =
     '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n'

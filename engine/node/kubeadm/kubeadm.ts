@@ -9,6 +9,7 @@
 import { minorOf } from '../../images/registry/releases.ts'
 import { type Flag, type Flags, parseFlags } from '../../kubectl/flags.ts'
 import { type Command, simpleCommand } from '../../shell/command.ts'
+import { groupError, optionError } from '../../shell/options/not-modelled.ts'
 import { own } from '../../std/own.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { CHECK_STEPS, RENEW_STEPS } from './certs.ts'
@@ -201,8 +202,6 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 
 const VERBOSITY: Flag = { kind: 'int32', short: 'v', help: 'Log level.' }
 
-const UNMODELLED = /^(kubeconfig|completion|config|certs|help)$/
-
 const errorCommand = (message: string): Command => simpleCommand(() => ({ err: errorText(message), code: 1 }))
 
 /** Finds the longest prefix of the arguments that names a subcommand. */
@@ -212,17 +211,40 @@ function findSubcommand(args: readonly string[]): readonly [name: string, rest: 
   return length === undefined ? undefined : [nameOf(length), args.slice(length)]
 }
 
+const namesBelow = (words: readonly string[]): readonly string[] =>
+  Object.keys(SUBCOMMANDS).filter((name) => words.every((word, at) => name.split(' ')[at] === word))
+
+/** Lists the subcommands of a group such as `kubeadm token`, or reports the first word that names none. */
+function missingSubcommand(args: readonly string[]): Command {
+  const at = args.findIndex((_word, index) => namesBelow(args.slice(0, index + 1)).length === 0)
+  const [group, word] = at < 0 ? [args, '-h'] : [args.slice(0, at), args[at]!]
+  const path = ['kubeadm', ...group].join(' ')
+  if (/^(-h|--help|help)$/.test(word)) {
+    const names = namesBelow(group).map((name) => `  kubeadm ${name}\n`)
+    return simpleCommand(() => ({ out: `kubefold models these commands:\n${names.join('')}` }))
+  }
+  return errorCommand(word.startsWith('-') ? optionError(path, word, `unknown flag: ${word}`) : groupError(path, word))
+}
+
+function helpText(name: string, flags: Flags): string {
+  const rows = Object.entries(flags).flatMap(([flag, { help, notModelled }]) =>
+    notModelled ? [] : `  --${flag}\n      ${help}\n`,
+  )
+  return `Usage:\n  kubeadm ${name} [flags]\n${rows.length > 0 ? `\nFlags that kubefold models:\n${rows.join('')}` : ''}`
+}
+
 function commandFor(host: NodeHost, args: readonly string[]): Command {
   const found = findSubcommand(args)
-  if (!found && UNMODELLED.test(args[0] ?? '')) return errorCommand(`kubefold does not model kubeadm ${args.join(' ')}`)
-  if (!found) return errorCommand(`unknown command "${args[0] ?? ''}" for "kubeadm"`)
+  if (!found) return missingSubcommand(args)
   const [name, rest] = found
+  if (rest.includes('phase')) return errorCommand('kubefold does not model single phases of kubeadm')
   const { flags, steps } = SUBCOMMANDS[name]!
   const line = parseFlags({ ...flags, v: VERBOSITY }, rest)
-  if ('problem' in line) return errorCommand(line.problem)
+  if ('problem' in line)
+    return errorCommand(line.unknown ? optionError(`kubeadm ${name}`, line.unknown, line.problem) : line.problem)
+  if (line.help) return simpleCommand(() => ({ out: helpText(name, flags) }))
   const ignored = line.provided.find((flag) => own(flags, flag)?.notModelled)
   if (ignored) return errorCommand(`kubefold does not model --${ignored} of kubeadm ${name}`)
-  if (line.args[0] === 'phase') return errorCommand('kubefold does not model single phases of kubeadm')
   const verbosity = line.values.isSet('v') ? [() => ({ err: notModelled('--v') })] : []
   return workflow(host, [...verbosity, ...steps], { flags: line.values, words: line.args }) as Command
 }

@@ -5,10 +5,10 @@
  * Left out: detached containers, volumes, networks, Compose, confirmation prompts.
  */
 
-import { ignoredOptionsWarning } from '../../images/ignored-options.ts'
 import { type RegistryImage, resolveCommandLine } from '../../images/registry/image-content.ts'
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
+import { ignoredOptionsWarning, optionError, subcommandError } from '../../shell/options/not-modelled.ts'
 import { own } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
 import { archiveOf, FORMATS, parseImageArchive } from './archives.ts'
@@ -465,7 +465,9 @@ function runSubcommand(shelf: ImageStore, host: CommandHost, given: string): Res
   if (verb === '--version' || verb === '-v') return printed('podman version 5.8.2\n')
   if (verb === 'version') return printed('Client:       Podman Engine\nVersion:      5.8.2\nAPI Version:  5.8.2\n')
   if (CONTAINER_SUBCOMMANDS.includes(verb)) return failed(NO_DETACHED_CONTAINERS)
-  return failed(`unrecognized command \`${program} ${verb}\`\nTry 'podman --help' for more information`)
+  if (verb.startsWith('-')) return failed(optionError(program, verb, `unknown flag: ${verb}`))
+  const unknown = `unrecognized command \`${program} ${verb}\`\nTry 'podman --help' for more information`
+  return failed(subcommandError(isGrouped ? `${program} ${first}` : program, verb, unknown))
 }
 
 interface PendingOutput {

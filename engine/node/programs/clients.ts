@@ -11,6 +11,7 @@ import { isSupportedScript, python } from '../../images/python/python.ts'
 import { mysql } from '../../images/sql/mysql.ts'
 import { psql } from '../../images/sql/psql.ts'
 import { htmlResponse, httpServer } from '../../images/web-server.ts'
+import { withOptionCheck } from '../../shell/options/ignored-options.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 import { anyProgram } from './stand-in.ts'
 
@@ -90,10 +91,10 @@ export const CLIENTS = {
   'hello-world': oneShot(() => ({ stdout: HELLO, exit: 0 })),
   interpreter,
   python: pythonOrServer,
-  'mysql-client': mysql,
+  'mysql-client': withOptionCheck('mysql', mysql),
   mysqladmin: pingClient(3306, / ping\b/, 'mysqld is alive\n', PING_DOWN, 1),
   mongosh: pingClient(27_017, /\b(?:ping|hello|isMaster)\b/, '{ ok: 1 }\n', MONGO_DOWN, 1),
-  psql,
+  psql: withOptionCheck('psql', psql),
   'pg-isready': pingClient(
     5432,
     /./,

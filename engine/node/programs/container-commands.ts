@@ -12,7 +12,6 @@ import { etcdctl } from '../../images/etcd/etcdctl.ts'
 import { etcdutl } from '../../images/etcd/etcdutl.ts'
 import { wget } from '../../images/http-clients.ts'
 import { hostname, type IdentityCommand, id, uname, whoami } from '../../images/identity.ts'
-import { warnAboutIgnoredOptions } from '../../images/ignored-options.ts'
 import { listFiles } from '../../images/ls.ts'
 import { memoryLimitOf } from '../../images/memory-limit.ts'
 import { busyboxNslookup, hasLegacyNslookup, legacyBusyboxNslookup, netcat } from '../../images/nslookup-nc.ts'
@@ -27,6 +26,7 @@ import {
   simpleCommand,
 } from '../../shell/command.ts'
 import { COMMANDS } from '../../shell/commands/index.ts'
+import { withOptionCheck } from '../../shell/options/ignored-options.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { own } from '../../std/own.ts'
 import { host } from '../host-part.ts'
@@ -226,7 +226,7 @@ function findCommand(name: string, host: NodeHost): Command | undefined {
   if (!host.files().lstat(`/bin/${name}`)) return undefined
   if (HOST_PROGRAMS.has(name)) return asCommand(HOST_PROGRAMS.get(name)!, host)
   const factory = Object.hasOwn(CONTAINER_COMMANDS, name) ? CONTAINER_COMMANDS[name] : undefined
-  return warnAboutIgnoredOptions(name, factory?.(host) ?? sharedCommand(name, host) ?? createTool(name, host))
+  return withOptionCheck(name, factory?.(host) ?? sharedCommand(name, host) ?? createTool(name, host))
 }
 
 export function containerCommand(name: string, host: NodeHost): Command | undefined {

@@ -42,6 +42,7 @@ import {
 } from '../../images/tutorial-servers.ts'
 import { wordpress } from '../../images/wordpress.ts'
 import { ZOOKEEPER } from '../../images/zookeeper.ts'
+import { withOptionCheck } from '../../shell/options/ignored-options.ts'
 import { agnhost } from './agnhost/agnhost.ts'
 import { calicoInstall, calicoNode } from './calico.ts'
 import { CLIENTS } from './clients.ts'
@@ -110,7 +111,7 @@ export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   postgres: databaseServer(POSTGRES),
   rabbitmq: listener(5672, ' Server startup complete; 4 plugins started.'),
   redis,
-  'redis-cli': redisCli,
+  'redis-cli': withOptionCheck('redis-cli', redisCli),
   'redis-follower': redisFollower,
   'sample-apiserver': sampleApiServer,
   'serve-hostname': serveHostname,

@@ -87,8 +87,11 @@ const unknownOption = (name: string, letter: string): string =>
   baseName(name) === 'bash' ? `${name}: -${letter}: invalid option` : `${name}: illegal option -${letter}`
 
 function parseShellArgs(name: string, args: readonly string[], host: NodeHost): Invocation {
-  const { prelude, from, rest, unknown } = parseInvocation(args)
-  if (unknown) return { name, script: `echo ${shellQuote(unknownOption(name, unknown))} >&2; exit 2`, positional: [] }
+  const { prelude, from, rest, unknown, notModelled } = parseInvocation(args)
+  const error = notModelled
+    ? `${name}: kubefold does not model the option ${notModelled}`
+    : unknown && unknownOption(name, unknown)
+  if (error) return { name, script: `echo ${shellQuote(error)} >&2; exit 2`, positional: [] }
   if (from === 'word') return { name: rest[1] ?? name, script: `${prelude}${rest[0] ?? ''}`, positional: rest.slice(2) }
   if (from === 'input') return { name, script: undefined, positional: rest }
   const [file = '', ...positional] = rest

@@ -1,6 +1,8 @@
 /** The interface of a builtin, and the parsing of its options. */
+
 import type { Interpreter } from '../interpreter/context.ts'
 import { printError } from '../interpreter/pipes.ts'
+import { optionError } from '../options/not-modelled.ts'
 import type { Task } from '../state.ts'
 
 /** Returns an exit code, or undefined if it pushed a frame that will produce one. */
@@ -23,7 +25,11 @@ export const invalidIdentifier = (builtin: string, name: string): string =>
 
 export type Options = ReadonlyMap<string, string>
 
-function parseOptions(letters: string, args: readonly string[]): readonly [Options, readonly string[]] | string {
+function parseOptions(
+  name: string,
+  letters: string,
+  args: readonly string[],
+): readonly [Options, readonly string[]] | string {
   const options = new Map<string, string>()
   let at = 0
   for (; /^-./.test(args[at] ?? ''); at++) {
@@ -32,10 +38,14 @@ function parseOptions(letters: string, args: readonly string[]): readonly [Optio
     for (let offset = 1; offset < group.length; offset++) {
       const letter = group.charAt(offset)
       if (letter === ':' || !letters.includes(letter))
-        return `-${letter}: invalid option, or one that kubefold does not model`
+        return optionError(
+          `bash ${name}`,
+          group === '--help' ? group : `-${letter}`,
+          `${name}: -${letter}: invalid option`,
+        )
       const takesValue = letters.includes(`${letter}:`)
       const value = takesValue ? group.slice(offset + 1) || args[++at] : ''
-      if (value === undefined) return `-${letter}: option requires an argument`
+      if (value === undefined) return `${name}: -${letter}: option requires an argument`
       options.set(letter, value)
       if (takesValue) break
     }
@@ -51,8 +61,6 @@ export const withOptions =
     run: (work: Interpreter, task: Task, operands: readonly string[], options: Options) => number | undefined,
   ): Builtin =>
   (work, task, args) => {
-    const parsed = parseOptions(letters, args)
-    return typeof parsed === 'string'
-      ? failWith(work, task, `${name}: ${parsed}`, 2)
-      : run(work, task, parsed[1], parsed[0])
+    const parsed = parseOptions(name, letters, args)
+    return typeof parsed === 'string' ? failWith(work, task, parsed, 2) : run(work, task, parsed[1], parsed[0])
   }

@@ -1,10 +1,12 @@
 /**
  * getopt-style option parsing for the shell's utilities: short options, combined or with values, and long options.
- * Unknown options produce the GNU error message.
+ * An option that the real tool lacks produces the GNU error message.
  */
+
 import { enforce, type Limit, TEXT_LENGTH } from '../../std/budget.ts'
+import { joinBytes, textOfByte } from '../../std/raw-bytes.ts'
 import { absolutePath, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
-import { isNotModelled } from './not-modelled.ts'
+import { optionError } from '../options/not-modelled.ts'
 
 export interface Arguments {
   readonly flags: ReadonlySet<string>
@@ -55,11 +57,11 @@ export function parseArguments(
       const error = arg.startsWith('--')
         ? parseLongOption(arg, rest, spec, flags, values)
         : parseShortOptions(arg, rest, spec, flags, values)
-      const [, letter, name] = /^(?:invalid option -- '(.)|unrecognized option '(--[^=']+))/.exec(error ?? '') ?? []
+      if (error === undefined) continue
+      const [, letter, name] = /^(?:invalid option -- '(.)|unrecognized option '(--[^=']*))/s.exec(error) ?? []
       const unknown = name ?? (letter && `-${letter}`)
-      if (unknown && isNotModelled(argv[0]!, unknown))
-        return `${argv[0]}: option ${unknown} is not modelled by kubefold`
-      if (error) return `${argv[0]}: ${error}\nTry '${argv[0]} --help' for more information.`
+      const message = `${argv[0]}: ${error}\nTry '${argv[0]} --help' for more information.`
+      return unknown ? optionError(argv[0]!.replace(/^.*\//, ''), unknown, message) : message
     }
   }
   return { flags, ...values, operands }
@@ -166,8 +168,10 @@ export function writeOutput(host: CommandHost, name: string | undefined, out: st
 
 /** Decodes `\n`, `\t` and octal escapes in the value of an option. Any other escaped character stands for itself. */
 export const decodeEscapes = (text: string): string =>
-  text.replace(/\\(?:([0-7]{1,3})|(.))/gs, (_whole, octal, char) =>
-    octal ? String.fromCharCode(Number.parseInt(octal, 8)) : ('\n\t\r\f\v\b\x07'['ntrfvba'.indexOf(char)] ?? char),
+  joinBytes(
+    text.replace(/\\(?:([0-7]{1,3})|(.))/gs, (_whole, octal, char) =>
+      octal ? textOfByte(Number.parseInt(octal, 8)) : ('\n\t\r\f\v\b\x07'['ntrfvba'.indexOf(char)] ?? char),
+    ),
   )
 
 const LINES: Limit = { what: 'lines that a text tool holds at once', max: 4_000_000 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { CommandHost, CommandOutput } from '../command.ts'
 import { COMMANDS } from './index.ts'
 import '../../parts/extras.ts'
+import '../../parts/helm.ts'
 
 /** Runs a command to completion, passing all input at once. */
 function runCommand(

@@ -18,6 +18,7 @@ import {
   lstatKind,
   statFailure,
 } from '../command.ts'
+import { optionError } from '../options/not-modelled.ts'
 import { matchesPattern } from '../pattern.ts'
 import { joinLines } from './arguments.ts'
 import { resolveId } from './chown.ts'
@@ -111,9 +112,6 @@ const VALID_ARGUMENTS: Readonly<Record<string, RegExp>> = {
   '-mindepth': /^\d+$/,
   '-regextype': /^(emacs|findutils-default|(posix-)?(basic|extended|egrep)|sed|grep)$/,
 }
-
-const UNMODELLED =
-  /^-(?:f?printf|fprint0?|f?ls|execdir|ok|depth|no(?:user|group)|[ac](?:time|min)|newer\w+|links|inum|i?lname|xtype|follow|[HL])$/
 
 /** The actions collected during the walk. */
 interface Actions {
@@ -226,8 +224,7 @@ function parsePrimary(parser: Parser): Expression {
   const simple = token === '-exec' ? parseExec(parser) : (ACTIONS[token] ?? SIMPLE_EXPRESSIONS[token])
   if (simple) return simple
   const test = TESTS[token]
-  if (!test)
-    throw findError(UNMODELLED.test(token) ? `kubefold does not model \`${token}'` : `unknown predicate \`${token}'`)
+  if (!test) throw findError(optionError('find', token, `unknown predicate \`${token}'`).replace(/^find: /, ''))
   const value = argumentOf(parser, token)
   return (entry) => test(entry, value, host)
 }

@@ -44,8 +44,6 @@ const GRAMMAR: OptionSpec = {
 const LONG_WITH_VALUE = /^--(include|exclude|exclude-dir|label|group-separator|binary-files)(?:=(.*))?$/s
 const LONG_FLAG = /^--(colou?r|line-buffered|no-group-separator|help)(?:=(.*))?$/s
 
-const UNMODELLED = /^(?:-[TdDV]|--(?:initial-tab|directories|devices|exclude-from|no-ignore-case|version)\b)/
-
 const USAGE = 'Usage: grep [OPTION]... PATTERNS [FILE]...'
 
 export const DESCRIPTION = 'Print lines that match PATTERN.'
@@ -74,13 +72,12 @@ const takesNextWord = (word: string): boolean =>
   /^-[^-efABCm]*[efABCm]$/.test(word) || /^--(?:regexp|file|(?:after-|before-)?context|max-count)$/.test(word)
 
 /** Separates the options that getopt's short forms cannot express, and rewrites `-3` to `-C3`. */
-function splitLongOptions(argv: readonly string[]): { words: string[]; long: Map<string, string[]> } | string {
+function splitLongOptions(argv: readonly string[]): { words: string[]; long: Map<string, string[]> } {
   const words: string[] = []
   const long = new Map<string, string[]>()
   for (let at = 0; at < argv.length; at++) {
     const word = argv[at]!
     if (word === '--') return { words: words.concat(argv.slice(at)), long }
-    if (UNMODELLED.test(word)) return `grep: kubefold does not model the option ${word}`
     const [, name, attached] = LONG_WITH_VALUE.exec(word) ?? LONG_FLAG.exec(word) ?? []
     if (name) {
       const value = attached ?? (LONG_FLAG.test(word) ? '' : (argv[++at] ?? ''))
@@ -95,7 +92,6 @@ function splitLongOptions(argv: readonly string[]): { words: string[]; long: Map
 /** Returns the options or an error message. */
 export function parseGrepOptions(argv: readonly string[]): GrepOptions | string {
   const split = splitLongOptions(argv)
-  if (typeof split === 'string') return split
   const args = parseArguments(split.words, GRAMMAR)
   if (typeof args === 'string') return args
   const { flags, values, operands } = args

@@ -75,7 +75,7 @@ export const timeCommand: Command<Millis> = {
   description: 'Measure how long a command takes.',
   run: (started, input, host) => {
     if (input.type === 'signal') return [started ?? 0, { exit: 130 }]
-    if (input.type !== 'ended') return [host.now(), { runs: { argv: host.argv.slice(1) } }]
+    if (input.type !== 'ended') return [host.now(), { runs: { argv: host.argv.slice(host.argv[1] === '-p' ? 2 : 1) } }]
     const took = (host.now() - started!) / 1000
     return [started!, { stderr: `\nreal\t${Math.floor(took / 60)}m${(took % 60).toFixed(3)}s\n`, exit: input.code }]
   },

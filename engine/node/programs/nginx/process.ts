@@ -15,6 +15,7 @@ import {
 import { handleRequest, portsIn } from '../../../images/nginx/request-handler.ts'
 import type { ProgramOutput } from '../../../images/program.ts'
 import { isControlCommand, isProbe } from '../../../images/web-server.ts'
+import { optionError } from '../../../shell/options/not-modelled.ts'
 import type { HttpRequest } from '../../../std/http.ts'
 import { own } from '../../../std/own.ts'
 import { slashedTime } from '../../../std/time.ts'
@@ -114,6 +115,7 @@ const SIGNALS = { reload: 'SIGHUP', stop: 'SIGTERM', quit: 'SIGQUIT' } as const
 
 function sendSignal(host: NodeHost, value: string): ProgramOutput {
   const signal = own(SIGNALS, value)
+  if (value === 'reopen') return { stderr: 'nginx: kubefold does not model the signal "reopen"\n', exit: 1 }
   if (!signal) return { stderr: `nginx: invalid option: "-s ${value}"\n`, exit: 1 }
   signalProcess(host, 1, signal)
   return { stderr: errorLogLine(host, 'signal process started', 'notice'), exit: 0 }
@@ -126,7 +128,7 @@ function runOption(host: NodeHost, name: string): ProgramOutput {
   const version = `nginx version: ${name}\n`
   if (option === '-v' || option === '-V') return { stderr: version, exit: 0 }
   if (option === '-h' || option === '-?') return { stderr: version + USAGE, exit: 0 }
-  return { stderr: `nginx: invalid option: "${option.slice(1)}"\n`, exit: 1 }
+  return { stderr: `${optionError('nginx', option, `nginx: invalid option: "${option.slice(1)}"`)}\n`, exit: 1 }
 }
 
 export function nginxEarlyExit(host: NodeHost, name: string): ProgramOutput | undefined {

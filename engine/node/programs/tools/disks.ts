@@ -107,12 +107,7 @@ const diskAt = (disks: readonly Disk[], path: string): Disk =>
 
 export function df(host: NodeHost, { argv, directory }: CommandHost): CommandResult {
   const parsed = parseArguments(argv, { flags: 'PkmhTai', values: 'Bt' })
-  if (typeof parsed === 'string')
-    return busyboxUsage(
-      'df',
-      '[-PkmhTai] [-B SIZE] [-t TYPE] [FILESYSTEM]...',
-      parsed.split('\n')[0]!.replace('df: ', ''),
-    )
+  if (typeof parsed === 'string') return busyboxUsage('df', '[-PkmhTai] [-B SIZE] [-t TYPE] [FILESYSTEM]...', parsed)
   const { flags, operands } = parsed
   const all = disksOf(host)
   const paths = operands.map((name) => absolutePath(directory, name))
@@ -175,8 +170,7 @@ function measure(walk: Walk, path: string): number {
 
 export function du(host: NodeHost, { argv, directory }: CommandHost): CommandResult {
   const parsed = parseArguments(argv, { flags: 'aHLscxhmk', values: 'd', long: { 'max-depth': 'd' } })
-  if (typeof parsed === 'string')
-    return busyboxUsage('du', '[-aHLdclsxhmk] [FILE]...', parsed.split('\n')[0]!.replace('du: ', ''))
+  if (typeof parsed === 'string') return busyboxUsage('du', '[-aHLdclsxhmk] [FILE]...', parsed)
   const { flags, values, operands } = parsed
   const format = (size: number) => {
     if (flags.has('h')) return isBusybox(host) ? humanSize(size) : gnuSize(size)

@@ -5,7 +5,6 @@
  * Left out: all messages but those of netfilter; gVisor's joke boot messages.
  */
 
-import { ignoredOptionsWarning } from '../../../images/ignored-options.ts'
 import type { CommandResult } from '../../../shell/command.ts'
 import { joinLines } from '../../../shell/commands/arguments.ts'
 import { strftime } from '../../../shell/commands/strftime.ts'
@@ -24,9 +23,9 @@ export function dmesg(program: NodeHost, [, ...args]: readonly string[]): Comman
   const { messages } = packetLogOf(program)
   if (messages.length === 0)
     return { err: 'dmesg: kubefold models only the messages of netfilter, and there are none\n' }
-  const ignored = args.filter((arg) => !/^(-T|--ctime)$/.test(arg))
+  const showsDates = args.some((arg) => /^(-T|--ctime)$/.test(arg))
   const timeOf = (at: number): string =>
-    ignored.length < args.length ? strftime(at, '%a %b %e %T %Y') : (at / 1000).toFixed(6).padStart(12)
+    showsDates ? strftime(at, '%a %b %e %T %Y') : (at / 1000).toFixed(6).padStart(12)
   const out = joinLines(messages.map(({ at, text }) => `[${timeOf(at)}] ${text}`))
-  return { out, ...(ignored.length > 0 && { err: ignoredOptionsWarning('dmesg', ignored) }) }
+  return { out }
 }

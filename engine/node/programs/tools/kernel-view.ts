@@ -5,6 +5,7 @@
 
 import { BUSYBOX_PATH } from '../../../images/registry/image-files.ts'
 import type { CommandResult } from '../../../shell/command.ts'
+import { isNotModelledError } from '../../../shell/options/not-modelled.ts'
 import { ipRoute, ipvsLink, type Link, machineLinks, podGateway, podIpRoute, podLinks } from '../../network/iproute2.ts'
 import type { MachineNetwork } from '../../network/machine-network.ts'
 import type { KernelRules } from '../../node-context.ts'
@@ -77,7 +78,8 @@ export const networkChangeError = (host: NodeHost, prefix: string, code: number)
     : { err: `${prefix}: Operation not permitted\n`, code }
 
 /** busybox's usage error. */
-export const busyboxUsage = (name: string, usage: string, problem?: string): CommandResult => ({
-  err: `${problem ? `${name}: ${problem}\n` : ''}BusyBox v1.36.1 multi-call binary.\n\nUsage: ${name} ${usage}\n`,
-  code: 1,
-})
+export function busyboxUsage(name: string, usage: string, problem?: string): CommandResult {
+  if (problem && isNotModelledError(problem)) return { err: `${problem}\n`, code: 1 }
+  const cause = problem ? `${name}: ${problem.split('\n')[0]!.replace(`${name}: `, '')}\n` : ''
+  return { err: `${cause}BusyBox v1.36.1 multi-call binary.\n\nUsage: ${name} ${usage}\n`, code: 1 }
+}

@@ -170,8 +170,7 @@ const NETSTAT_TITLES: Readonly<Record<string, string>> = { l: 'only servers', a:
 
 export function netstat(host: NodeHost, argv: readonly string[]): CommandResult {
   const parsed = parseArguments(argv, { flags: 'raltuwxenWp' })
-  if (typeof parsed === 'string')
-    return busyboxUsage('netstat', '[-ral] [-tuwx] [-enWp]', parsed.split('\n')[0]!.replace('netstat: ', ''))
+  if (typeof parsed === 'string') return busyboxUsage('netstat', '[-ral] [-tuwx] [-enWp]', parsed)
   const { flags } = parsed
   if (flags.has('r')) return { out: routingTable(host, flags.has('n'), ['  MSS Window  irtt', '    0 0          0']) }
   const which = flags.has('a') ? 'a' : flags.has('l') ? 'l' : ''

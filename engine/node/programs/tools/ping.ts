@@ -229,7 +229,7 @@ const pingState = (sendProbe: SendProbe, format: PingFormat): Command<PingState 
   run: (state, input, command) => {
     const args = parseArguments(command.argv, format.grammar)
     if (typeof args === 'string' || args.operands[0] === undefined) {
-      const problem = typeof args === 'string' ? args.split('\n')[0]!.replace('ping: ', '') : undefined
+      const problem = typeof args === 'string' ? args : undefined
       const { err, code = 1 } = busyboxUsage('ping', '[OPTIONS] HOST', problem)
       return [null, { stderr: err!, exit: code }]
     }
@@ -275,6 +275,7 @@ export const traceroute = (host: NodeHost): Command<TraceState | null> => ({
       const { err, code = 1 } = busyboxUsage(
         'traceroute',
         '[-46FIlnrv] [-f 1ST_TTL] [-m MAXTTL] [-q PROBES] HOST [BYTES]',
+        typeof args === 'string' ? args : undefined,
       )
       return [null, { stderr: err!, exit: code }]
     }

@@ -267,7 +267,7 @@ export function humanSize(kibibytes: number): string {
 
 export function free(host: NodeHost, argv: readonly string[]): CommandResult {
   const read = parseArguments(argv, { flags: 'bkmgh' })
-  if (typeof read === 'string') return busyboxUsage('free', '[-bkmgh]')
+  if (typeof read === 'string') return busyboxUsage('free', '[-bkmgh]', read)
   const { total, used, cached, free: unused } = memoryOf(withPendingWrites(host).machine)
   const unit = [...read.flags].find((letter) => UNITS[letter]) ?? 'k'
   const shown = (size: number) => (read.flags.has('h') ? humanSize(size) : String(Math.floor(size / UNITS[unit]!)))
@@ -328,7 +328,7 @@ export const top = (host: NodeHost): Command<number> => ({
     if (input.type === 'signal') return [shown, { exit: 130 }]
     const read = parseArguments(command.argv, { flags: 'bmH', values: 'nd' })
     if (typeof read === 'string') {
-      const { err } = busyboxUsage('top', '[-bmH] [-n COUNT] [-d SECONDS]')
+      const { err } = busyboxUsage('top', '[-bmH] [-n COUNT] [-d SECONDS]', read)
       return [shown, { stderr: err!, exit: 1 }]
     }
     const { flags, values } = read

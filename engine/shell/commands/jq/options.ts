@@ -1,5 +1,7 @@
 /** Parses jq's command line. */
+
 import type { CommandResult } from '../../command.ts'
+import { optionError as errorForOption } from '../../options/not-modelled.ts'
 
 export interface NamedArgument {
   readonly option: 'arg' | 'argjson' | 'rawfile' | 'slurpfile'
@@ -34,21 +36,19 @@ const SHORT_FLAGS: ReadonlyMap<string, string> = new Map([
   ['C', 'color-output'],
   ['f', 'from-file'],
   ['b', 'binary'],
-  ['L', 'library-path'],
   ['h', 'help'],
   ['V', 'version'],
 ])
 
 const FLAGS: ReadonlySet<string> = new Set([...SHORT_FLAGS.values(), 'tab', 'raw-output0', 'unbuffered', 'stream'])
 
-const NOT_MODELLED: ReadonlySet<string> = new Set(
-  'library-path seq stream-errors build-configuration run-tests debug-trace debug-dump-disasm'.split(' '),
-)
-
 const HINT =
   'Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://jqlang.github.io/jq\n'
 
 export const optionError = (message: string): CommandResult => ({ err: `jq: ${message}\n${HINT}`, code: 2 })
+
+const unknownOption = (option: string, arg: string): string =>
+  errorForOption('jq', option, `Unknown option ${arg}`).replace(/^jq: /, '')
 
 const OPERAND_NAMES: ReadonlyMap<string, string> = new Map([
   ['arg', 'value'],
@@ -77,9 +77,8 @@ function parseIndent(options: Options, text: string | undefined): string | undef
 function parseLong(options: Options, name: string, rest: string[]): string | undefined {
   if (OPERAND_NAMES.has(name)) return parseNamed(options, name as NamedArgument['option'], rest)
   if (name === 'indent') return parseIndent(options, rest.shift())
-  if (NOT_MODELLED.has(name)) return `--${name} is not modelled by kubefold`
   if (name === 'args' || name === 'jsonargs') options.operandKind = name
-  else if (!FLAGS.has(name)) return `Unknown option --${name}`
+  else if (!FLAGS.has(name)) return unknownOption(`--${name}`, `--${name}`)
   if (name === 'tab') options.indent = '\t'
   if (name === 'compact-output') options.indent = undefined
   options.flags.add(name)
@@ -89,7 +88,7 @@ function parseLong(options: Options, name: string, rest: string[]): string | und
 function parseShort(options: Options, arg: string): string | undefined {
   for (const letter of arg.slice(1)) {
     const name = SHORT_FLAGS.get(letter)
-    const problem = name === undefined ? `Unknown option ${arg}` : parseLong(options, name, [])
+    const problem = name === undefined ? unknownOption(`-${letter}`, arg) : parseLong(options, name, [])
     if (problem !== undefined) return problem
   }
   return undefined

@@ -41,8 +41,6 @@ const USAGE = 'Usage: sed [-nEsuz] [-i[SUFFIX]] [-e SCRIPT] [-f FILE] [SCRIPT] [
 /** `-i.bak` keeps a backup with that suffix. */
 const BACKUP_OPTION = /^(?:(-[nErsuz]*i)|--in-place=)(.+)$/
 
-const UNMODELLED_OPTION = /^(?:-l|--(?:debug|posix|sandbox|line-length|follow-symlinks|version)\b)/
-
 interface Invocation {
   readonly commands: readonly SedCommand[]
   readonly flags: ReadonlySet<string>
@@ -54,8 +52,6 @@ interface Invocation {
 function prepare(host: CommandHost): Invocation | CommandResult {
   const { argv } = host
   if (argv[1] === '--help') return { out: `${USAGE}\n` }
-  const unmodelled = argv.find((arg) => UNMODELLED_OPTION.test(arg))
-  if (unmodelled) return usageError(`sed: kubefold does not model the option ${unmodelled}`, 1)
   const backupSuffix = argv.map((arg) => BACKUP_OPTION.exec(arg)?.[2]).find(Boolean) ?? ''
   const args = parseArguments(
     argv.map((arg) => arg.replace(BACKUP_OPTION, (_all, flags?: string) => flags ?? '-i')),

@@ -7,9 +7,17 @@
 import { own } from '../../../../std/own.ts'
 import { chainNames, printRule } from '../../../network/iptables-save.ts'
 import { type Chains, type FirewallTable, HOOKS, type Hook, type Rule, type Ruleset } from '../../../network/rule.ts'
-import { type IptablesError, isIptablesError, kernelProblem, NO_CHAIN, ruleProblem, usageProblem } from './errors.ts'
+import {
+  type IptablesError,
+  illegalOption,
+  isIptablesError,
+  kernelProblem,
+  NO_CHAIN,
+  ruleProblem,
+  usageProblem,
+} from './errors.ts'
 import { type IptablesCommand, wordsOf } from './parse-command.ts'
-import { isTargetName, parseRules } from './parse-rule.ts'
+import { isRuleOption, isTargetName, parseRules } from './parse-rule.ts'
 
 type Result = Ruleset | IptablesError
 
@@ -176,7 +184,7 @@ export function editRules(ruleset: Ruleset, command: IptablesCommand, known: Kno
   const { table, verb, operands, rule } = command
   if (/[ACDIR]/.test(verb)) return editRule(ruleset, command, known)
   if (verb === '') return usageProblem('no command specified')
-  if (rule.length > 0) return usageProblem(`Illegal option \`${rule[0]}' with this command`)
+  if (rule.length > 0) return illegalOption(rule[0]!, isRuleOption(rule[0]!))
   if (verb === 'P') return setPolicy(ruleset, command)
   if (verb === 'N') return newChain(ruleset, command)
   const [chain] = operands

@@ -1,4 +1,5 @@
 /** The errors of the iptables commands. `{}` in a message stands for the program's name and version. */
+import { isInvalidOption } from '../../../../shell/options/not-modelled.ts'
 
 export interface IptablesError {
   readonly error: string
@@ -18,6 +19,12 @@ export const kernelProblem = (operation: string, errno: string, subject: string)
   error: `{}:  ${operation} failed (${errno}): ${subject}`,
   code: 4,
 })
+
+/** The error for an option that does not belong to a command such as -L. */
+export const illegalOption = (option: string, isModelled: boolean): IptablesError =>
+  isModelled || !option.startsWith('-') || isInvalidOption('iptables', option)
+    ? usageProblem(`Illegal option \`${option}' with this command`)
+    : notModelled(`the option ${option}`)
 
 export const notModelled = (what: string): IptablesError => ({ error: `{}: kubefold does not model ${what}`, code: 2 })
 

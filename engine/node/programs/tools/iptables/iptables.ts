@@ -18,13 +18,14 @@ import { editRules, hasChain, hasTooManyLinks, knownRulesOf, ruleRejected } from
 import {
   errorText,
   type IptablesError,
+  illegalOption,
   isIptablesError,
   NO_CHAIN,
   NOT_ROOT,
-  usageProblem,
   versionOf,
 } from './errors.ts'
 import { type IptablesCommand, parseCommand } from './parse-command.ts'
+import { isRuleOption } from './parse-rule.ts'
 import { keepCounters, loadRuleset, storeRuleset, viewOf } from './ruleset.ts'
 
 const HELP = `Usage: iptables [-t TABLE] -A|-C|-D CHAIN RULE
@@ -55,7 +56,7 @@ function printRules(table: TableView, names: readonly string[], isVerbose: boole
 function show(host: NodeHost, ruleset: Ruleset, command: IptablesCommand): CommandResult | IptablesError {
   const { table, verb, operands, flags, rule } = command
   const [chain, number] = operands
-  if (rule.length > 0) return usageProblem(`Illegal option \`${rule[0]}' with this command`)
+  if (rule.length > 0) return illegalOption(rule[0]!, isRuleOption(rule[0]!))
   if (chain !== undefined && !hasChain(ruleset, table, chain)) return NO_CHAIN
   const view = viewOf(host, ruleset, table)
   const names = chain === undefined ? chainNames(table, view.chains) : [chain]

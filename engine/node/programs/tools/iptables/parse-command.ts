@@ -5,10 +5,11 @@
  * Left out: -E and -c.
  */
 
+import { isInvalidOption } from '../../../../shell/options/not-modelled.ts'
 import { own } from '../../../../std/own.ts'
 import { type FirewallTable, isTable } from '../../../network/rule.ts'
 import { type IptablesError, notModelled, usageProblem } from './errors.ts'
-import { valueCountOf } from './parse-rule.ts'
+import { isRuleOption, valueCountOf } from './parse-rule.ts'
 
 export interface IptablesCommand {
   readonly table: FirewallTable
@@ -87,6 +88,8 @@ export function parseCommand(args: readonly string[], defaultTable = 'filter'): 
       return letter === 'Z' ? notModelled(`-Z with -${verb}`) : usageProblem(`Cannot use -${letter} with -${verb}`)
     else [verb, operands] = [letter, values]
   }
+  if (verb === '' && rule[0]?.startsWith('-') && !isRuleOption(rule[0]) && isInvalidOption('iptables', rule[0]))
+    return usageProblem(`unknown option "${rule[0]}"`)
   if (table === 'security') return notModelled('the security table')
   if (!isTable(table))
     return {

@@ -5,6 +5,7 @@
  * Left out: host names; the matches and targets that are not listed here. They are refused.
  */
 
+import { isInvalidOption } from '../../../../shell/options/not-modelled.ts'
 import { parseCidr, parseIpv4 } from '../../../../std/ipv4.ts'
 import { own } from '../../../../std/own.ts'
 import { LOG_LEVELS, PORT_NAMES } from '../../../network/iptables-list.ts'
@@ -324,6 +325,8 @@ function findOption(name: string): Option | undefined {
   return Object.entries(OPTIONS).find(([names]) => names.split(' ').includes(name))?.[1]
 }
 
+export const isRuleOption = (name: string): boolean => findOption(name) !== undefined
+
 /** The number of values that follow an option of a rule. */
 export const valueCountOf = (name: string): number => {
   const option = findOption(name)
@@ -337,6 +340,7 @@ function applyOptions(draft: Draft, args: readonly string[]): IptablesError | un
     if (!name.startsWith('-')) return { error: `Bad argument \`${name}'`, code: 2, isUsage: true }
     const isList = /^--[sd]port$/.test(name) && draft.modules.has('multiport') && args[at + 1]?.includes(',')
     const option = findOption(isList ? `${name}s` : name)
+    if (!option && !isInvalidOption('iptables', name)) return notModelled(`the option ${name}`)
     if (!option || option.of?.every((module) => !draft.modules.has(module)))
       return usageProblem(`unknown option "${name}"`)
     const count = option.values ?? 1

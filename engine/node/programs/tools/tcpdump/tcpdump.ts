@@ -6,10 +6,10 @@
  * Left out: capture files; the contents of packets; link-layer headers; verbose output.
  */
 
-import { ignoredOptionsWarning } from '../../../../images/ignored-options.ts'
 import type { Command, CommandHost, CommandOutput } from '../../../../shell/command.ts'
 import { type Arguments, joinLines, parseArguments } from '../../../../shell/commands/arguments.ts'
 import { strftime } from '../../../../shell/commands/strftime.ts'
+import { ignoredOptionsWarning } from '../../../../shell/options/not-modelled.ts'
 import type { Millis } from '../../../../std/time.ts'
 import { isInPod } from '../../../network/links.ts'
 import { podLink } from '../../../network/machine-network.ts'

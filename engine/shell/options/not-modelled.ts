@@ -1,0 +1,48 @@
+/**
+ * Decides what a tool says about an option or a subcommand that it does not implement. It gives the real tool's error only
+ * if the real tool is known to lack the name. The names are loaded when a command first needs them.
+ */
+import { part } from '../../std/part.ts'
+
+const realNames = part<typeof import('./real-names.ts')>('helm')
+
+/** Go's flag parsers accept no abbreviations. */
+const EXACT_NAMES = /^(etcdctl|etcdutl|helm|kubeadm|yq)\b/
+
+const withoutNegation = (option: string): string =>
+  option.replace(/^--no-|^(\+)no/, (_all, plus?: string) => plus ?? '--')
+
+/** `option` is `-x`, `--name`, `-name` or `+name`, with or without `=VALUE`. A number, as in `fold -20`, is never invalid. */
+export function isInvalidOption(command: string, option: string): boolean {
+  const name = option.split('=', 1)[0]!
+  const real = realNames().realOptions(command)
+  if (real === undefined || real.includes(name) || /^-\d|^--help$/.test(name)) return false
+  if (EXACT_NAMES.test(command) || !/^(--|\+)./.test(name)) return true
+  return !real.some((other) => other.startsWith(name) || withoutNegation(other) === withoutNegation(name))
+}
+
+const NOT_MODELLED = ': kubefold does not model the '
+
+/** The error for an option that the model of a command does not implement. */
+export const optionError = (command: string, option: string, realError: string): string =>
+  isInvalidOption(command, option)
+    ? realError
+    : `${command.replace(/^bash /, '')}${NOT_MODELLED}option ${option.split('=', 1)[0]}`
+
+/** The error for a subcommand that the model of a command does not implement. */
+export const subcommandError = (command: string, name: string, realError: string): string =>
+  realNames().realSubcommands(command)?.includes(name) === false
+    ? realError
+    : `${command}${NOT_MODELLED}subcommand "${name}"`
+
+/** The error of a cobra command that only groups others, such as `kubeadm token`. */
+export const groupError = (command: string, name: string | undefined): string =>
+  name === undefined
+    ? `"${command}" requires a subcommand`
+    : subcommandError(command, name, `unknown command "${name}" for "${command}"`)
+
+/** Whether an error of the functions above is kubefold's own, to which no usage text belongs. */
+export const isNotModelledError = (error: string): boolean => error.includes(NOT_MODELLED)
+
+export const ignoredOptionsWarning = (command: string, options: readonly string[]): string =>
+  `${command}: kubefold does not model ${options.join(' ')}; ignored\n`
