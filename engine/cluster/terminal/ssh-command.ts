@@ -8,12 +8,14 @@
 import { HOST } from '../../node/machine-state.ts'
 import { sessionState, typeIntoSession } from '../../node/session.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
+import { ignoredOptionsWarning } from '../../shell/options/not-modelled.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
 import { copySuffix } from '../../std/copy-suffix.ts'
 import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { onMachineFact } from '../components.ts'
 import { machineOf, type World } from '../world.ts'
+import { type Destination, parseSshArguments } from './ssh-arguments.ts'
 
 interface CommandContext {
   world: World
@@ -29,49 +31,11 @@ interface Connected {
   readonly terminal: boolean
   /** Stdin has ended. Reading again would return immediately, in an endless loop. */
   readonly isOver?: true
+  readonly isQuiet?: true
 }
 
 type State = Connected | { readonly problem: string } | null
 type StepResult = readonly [State, CommandOutput]
-
-/** Options that take a value. */
-const OPTIONS_WITH_VALUE = /^-[BbcDEeFIiJLlmOopQRSWw]$/
-
-/** Options for tunnels. */
-const TUNNEL_OPTIONS = /^-[46AaCqTtXxY]*[DfJLNRWw]/
-
-interface Destination {
-  readonly name: string
-  readonly user: string
-  readonly command: string
-  readonly wantsTerminal: boolean
-  readonly wantsTunnel: boolean
-}
-
-function destinationOf(argv: readonly string[]): Destination | undefined {
-  let at = 1
-  let user = 'root'
-  let wantsTerminal = false
-  for (; argv[at]?.startsWith('-'); at++) {
-    if (argv[at] === '-l') user = argv[at + 1] ?? ''
-    wantsTerminal ||= /^-t+$/.test(argv[at]!)
-    if (OPTIONS_WITH_VALUE.test(argv[at]!)) at++
-  }
-  const target = argv[at]
-  if (target === undefined) return undefined
-  const name = target.slice(target.indexOf('@') + 1)
-  const command = argv.slice(at + 1).join(' ')
-  const wantsTunnel = argv.slice(1, at).some((arg) => TUNNEL_OPTIONS.test(arg))
-  return {
-    name,
-    user: target.includes('@') ? target.slice(0, target.indexOf('@')) : user,
-    command,
-    wantsTerminal,
-    wantsTunnel,
-  }
-}
-
-const USAGE = 'usage: ssh [-t] [-l login_name] destination [command [argument ...]]\n'
 
 const SSH_ERROR_EXIT = 255
 
@@ -81,23 +45,20 @@ const CONNECT_TIMEOUT: Millis = seconds(3)
 const findMachine = ({ machines }: World, name: string): string | undefined =>
   getSorted(machines, name)?.name ?? sortedValues(machines).find(({ identity }) => identity.address === name)?.name
 
-function connect(ctx: CommandContext, host: CommandHost): StepResult {
-  const destination = destinationOf(host.argv)
-  if (!destination) return [null, { stderr: USAGE, exit: SSH_ERROR_EXIT }]
-  const { name, user, command, wantsTerminal } = destination
+function connect(ctx: CommandContext, destination: Destination, host: CommandHost): StepResult {
+  const { name, user, port, command, wantsTerminal, isQuiet, ignoresInput } = destination
   const machine = findMachine(ctx.world, name)
   const fail = (message: string): StepResult => [null, { stderr: `${message}\n`, exit: SSH_ERROR_EXIT }]
-  if (destination.wantsTunnel)
-    return fail('ssh: kubefold does not model tunnels; "kubectl port-forward" makes one to a Pod')
   if (machine === undefined) return fail(`ssh: Could not resolve hostname ${name}: Name or service not known`)
   if (hasSorted(ctx.world.faults.down, machine))
     return [
-      { problem: `ssh: connect to host ${name} port 22: No route to host\n` },
+      { problem: `ssh: connect to host ${name} port ${port}: No route to host\n` },
       { wakeAt: host.now() + CONNECT_TIMEOUT },
     ]
+  if (port !== 22) return fail(`ssh: connect to host ${name} port ${port}: Connection refused`)
   if (user !== 'root') return fail(`${user}@${name}: Permission denied (publickey).`)
   const session = `ssh-${ctx.world.happened}-${host.now()}`
-  const terminal = host.isTerminal.input && (command === '' || wantsTerminal)
+  const terminal = host.isTerminal.input && !ignoresInput && wantsTerminal
   ctx.world = onMachineFact(ctx.world, machine, {
     type: 'login/opened',
     session,
@@ -105,7 +66,25 @@ function connect(ctx: CommandContext, host: CommandHost): StepResult {
     ...(terminal && { terminal }),
   })
   const { bootId } = machineOf(ctx.world, machine).identity
-  return poll(ctx, { name, machine, bootId, session, told: { stdout: 0, stderr: 0 }, terminal }, host)
+  const state = {
+    name,
+    machine,
+    bootId,
+    session,
+    told: { stdout: 0, stderr: 0 },
+    terminal,
+    ...(isQuiet && { isQuiet }),
+  }
+  return ignoresInput ? sendInput(ctx, { ...state, isOver: true }, END_OF_INPUT, host) : poll(ctx, state, host)
+}
+
+function start(ctx: CommandContext, host: CommandHost): StepResult {
+  const destination = parseSshArguments(host.argv)
+  if (typeof destination === 'string') return [null, { stderr: `${destination}\n`, exit: SSH_ERROR_EXIT }]
+  const [state, output] = connect(ctx, destination, host)
+  if (destination.ignored.length === 0) return [state, output]
+  const stderr = ignoredOptionsWarning('ssh', destination.ignored) + (output.stderr ?? '')
+  return [state, { ...output, stderr, errorsFirst: true }]
 }
 
 /** The polling interval for output. */
@@ -121,7 +100,7 @@ function poll(ctx: CommandContext, state: Connected, host: CommandHost): StepRes
   const next = { ...state, told: { stdout: stdout.length, stderr: stderr.length } }
   if (code === undefined) return [next, { ...output, reads: !isOver, isWorking, wakeAt: host.now() + POLL_INTERVAL }]
   ctx.world = onMachineFact(ctx.world, machine, { type: 'session/closed', pod: HOST, session })
-  const closed = terminal ? `Connection to ${name} closed.\n` : ''
+  const closed = terminal && !state.isQuiet ? `Connection to ${name} closed.\n` : ''
   return [null, { ...output, stderr: output.stderr + closed, exit: code }]
 }
 
@@ -133,7 +112,7 @@ function sendInput(ctx: CommandContext, state: Connected, text: string, host: Co
 export const sshCommand = (ctx: CommandContext): Command<State> => ({
   description: 'Log in to a node as root: ssh NODE',
   run: (state, input, host) => {
-    if (!state) return input.type === 'signal' ? [null, { exit: 130 }] : connect(ctx, host)
+    if (!state) return input.type === 'signal' ? [null, { exit: 130 }] : start(ctx, host)
     if ('problem' in state) return [null, { stderr: state.problem, exit: SSH_ERROR_EXIT }]
     if (input.type === 'signal') return state.terminal ? sendInput(ctx, state, INTERRUPT, host) : [null, { exit: 130 }]
     if (input.type !== 'input') return poll(ctx, state, host)
