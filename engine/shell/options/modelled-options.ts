@@ -27,20 +27,16 @@ const APT: ModelledOptions = {
 
 const MODPROBE: ModelledOptions = { modelled: /^(-[aqr]+|--remove)$/ }
 
-/** `names` are alternatives of a pattern. Simulated keys and signatures have no algorithm, so any may be chosen. */
-const openssl = (names: string): ModelledOptions => ({
-  modelled: new RegExp(`^-(${names})$`),
+/** Simulated keys and signatures have no algorithm, so any may be chosen. */
+const openssl = (modelled: RegExp): ModelledOptions => ({
+  modelled,
   withValue: /^-(subj|passin|passout|hmac)$/,
   hasWords: true,
   invalid: (option, command) =>
     `Unknown option: ${option}\nUse -help for summary.`.replace(/^/gm, `${command.slice(8)}: `),
 })
 
-const DIGESTS = 'md5|sha(1|256|512)'
-
-const CONVERT_KEY = openssl('in|out|outform|pubin|pubout|noout')
-
-const cfssl = (names: string): ModelledOptions => ({ modelled: new RegExp(`^--?(${names})(=|$)`) })
+const CONVERT_KEY = openssl(/^-(in|out|outform|pubin|pubout|noout)$/)
 
 export const MODELLED_OPTIONS: Readonly<Record<string, ModelledOptions>> = {
   apk: { modelled: /^(-[qU]+|--(no-cache|update|update-cache|quiet))$/ },
@@ -50,8 +46,8 @@ export const MODELLED_OPTIONS: Readonly<Record<string, ModelledOptions>> = {
   'apt-mark': { modelled: /^-q+$/ },
   arp: { modelled: /^-[an]+$/ },
   bridge: NONE,
-  cfssl: cfssl('ca|ca-key|config|profile|hostname|initca'),
-  cfssljson: cfssl('bare'),
+  cfssl: { modelled: /^--?(ca|ca-key|config|profile|hostname|initca)(=|$)/ },
+  cfssljson: { modelled: /^--?(bare)(=|$)/ },
   chroot: { ...NONE_BEFORE_COMMAND, code: 125 },
   clear: NONE,
   ctr: { modelled: /^--?(n|namespace|q|quiet|a|address|timeout|connect-timeout)(=|$)/ },
@@ -77,20 +73,20 @@ export const MODELLED_OPTIONS: Readonly<Record<string, ModelledOptions>> = {
   nc: { modelled: /^-[zuvn]*(w\d*)?$/ },
   nproc: { modelled: /^--all$/ },
   nslookup: { modelled: /^-(q|qt|query|querytype|ty|type)=/i },
-  'openssl dgst': openssl(`${DIGESTS}|hex`),
-  'openssl ecparam': openssl('out|genkey|name|noout'),
-  'openssl genpkey': openssl('out|algorithm|pkeyopt|quiet'),
-  'openssl genrsa': openssl('out'),
+  'openssl dgst': openssl(/^-(md5|sha(1|256|512)|hex)$/),
+  'openssl ecparam': openssl(/^-(out|genkey|name|noout)$/),
+  'openssl genpkey': openssl(/^-(out|algorithm|pkeyopt|quiet)$/),
+  'openssl genrsa': openssl(/^-(out)$/),
   'openssl pkey': CONVERT_KEY,
-  'openssl rand': openssl('out|hex|base64'),
+  'openssl rand': openssl(/^-(out|hex|base64)$/),
   'openssl req': openssl(
-    `${DIGESTS}|in|out|new|newkey|pkeyopt|x509|key|keyout|nodes|noenc|batch|days|subj|addext|config|text|subject|verify|noout`,
+    /^-(md5|sha(1|256|512)|in|out|new|newkey|pkeyopt|x509|key|keyout|nodes|noenc|batch|days|subj|addext|config|text|subject|verify|noout)$/,
   ),
   'openssl rsa': CONVERT_KEY,
-  'openssl verify': openssl('CAfile'),
-  'openssl version': openssl('v'),
+  'openssl verify': openssl(/^-(CAfile)$/),
+  'openssl version': openssl(/^-(v)$/),
   'openssl x509': openssl(
-    `${DIGESTS}|in|out|noout|text|subject|issuer|dates|startdate|enddate|serial|fingerprint|pubkey|ext|checkend|req|CA|CAkey|CAcreateserial|signkey|key|days|extfile|extensions`,
+    /^-(md5|sha(1|256|512)|in|out|noout|text|subject|issuer|dates|startdate|enddate|serial|fingerprint|pubkey|ext|checkend|req|CA|CAkey|CAcreateserial|signkey|key|days|extfile|extensions)$/,
   ),
   pgrep: { modelled: /^-[fxlac]+$/, code: 2 },
   pidof: NONE,
