@@ -20,7 +20,7 @@ const streamOptions = (query: Draft): Draft => ({
 
 /** The simulated kubectl sends a command as one parameter, with NUL between its words. */
 function commandOption({ command }: Draft): Draft {
-  const words = [command ?? []].flat() as readonly string[]
+  const words = [command ?? []].flat().map(String)
   return words.length === 0 ? {} : { command: words.length === 1 ? words[0]!.split('\0') : words }
 }
 
