@@ -1,6 +1,6 @@
 /**
  * For every exercise: its files are valid, its initial state meets no task, its solutions meet all of them, and each
- * recorded mistake is caught by the task that it names, with the message that it names.
+ * recorded mistake is caught by the task that it names, with the message that it names. In a solution, only marked commands fail.
  */
 import { globSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -27,7 +27,10 @@ function prove(path: string): void {
   try {
     const folder = readExerciseFolder(join(ROOT, path))
     for (const { title, run } of proofsOf(folder, seedsFor(folder.exercise)))
-      test(`${folder.exercise.id}: ${title}`, () => expect(run().problems).toEqual([]))
+      test(`${folder.exercise.id}: ${title}`, () => {
+        const { problems, exitProblems = [] } = run()
+        expect([...problems, ...exitProblems]).toEqual([])
+      })
   } catch (error) {
     test(`${path}: the files are valid`, () => expect.fail((error as Error).message))
   }

@@ -1,6 +1,6 @@
 leader=$(sh scene/members.sh | grep true | cut -c 15)
 other=$(sh scene/members.sh | grep -m 1 false | cut -c 15)
-disconnect control-plane-$leader; sh scene/etcd.sh $leader put bridge red
+disconnect control-plane-$leader; sh scene/etcd.sh $leader put bridge red  # exit 1
 sh scene/etcd.sh $other put bridge green
 reconnect control-plane-$leader
 sleep 1

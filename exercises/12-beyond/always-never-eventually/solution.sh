@@ -15,4 +15,4 @@ spec:
     because: every order is paid
 END
 sed 's/payment-$RANDOM/payment-$order/' scene/banks/eager.yaml > bank.yaml
-kubefold check law.yaml --runs 12 --each scene/banks,bank.yaml
+kubefold check law.yaml --runs 12 --each scene/banks,bank.yaml  # exit 1

@@ -15,4 +15,4 @@ spec:
     within: 1m
     because: the rollout must complete
 END
-kubefold check licence.yaml --runs 1 --each scene
+kubefold check licence.yaml --runs 1 --each scene  # exit 1

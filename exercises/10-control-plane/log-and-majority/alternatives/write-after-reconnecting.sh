@@ -1,5 +1,5 @@
 leader=$(sh scene/members.sh | grep true | cut -c 15)
-disconnect control-plane-$leader; sh scene/etcd.sh $leader put bridge red
+disconnect control-plane-$leader; sh scene/etcd.sh $leader put bridge red  # exit 1
 sleep 3
 reconnect control-plane-$leader
 sleep 3
