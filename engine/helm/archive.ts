@@ -54,7 +54,12 @@ export function unpackChart(
 const SUBCHART_ARCHIVE = /^((?:charts\/[^/]+\/)*charts\/)[^/._][^/]*\.tgz$/
 
 /** One file of a chart as text, or the files inside it if it is a packaged subchart at any depth. */
-export function chartFiles(path: string, content: FileContent, size: Budget, depth = 0): Files {
+export function chartFiles(
+  path: string,
+  content: FileContent,
+  size: Budget = newBudget(CHART_BYTES),
+  depth = 0,
+): Files {
   const folder = SUBCHART_ARCHIVE.exec(path)?.[1]
   if (folder === undefined) return { [path]: typeof content === 'string' ? content : textOfUtf8(content) }
   const { name, files } = unpackChart(path, content, size, depth)
