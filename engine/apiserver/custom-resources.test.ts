@@ -222,14 +222,24 @@ test('apply fails while an entry names a version that the CRD has lost', () => {
 
 test('the owner of a part of a map that becomes atomic owns all of it', () => {
   const map = { type: 'object', properties: AB }
-  const { define, apply } = evolvingClient(version('v1', { map }, STORAGE))
+  const { define, apply, patch } = evolvingClient(version('v1', { map }, STORAGE))
   apply('v1', 'one', { map: { a: '1' } })
   define(version('v1', { map: { ...map, 'x-kubernetes-map-type': 'atomic' } }, STORAGE))
   expect(apply('v1', 'two', { map: { b: '1' } }).body).toMatchObject({
     code: 409,
     message: expect.stringMatching(/"one": .spec.map$/),
   })
+  expect((patch('v1', {}, true).body as KubeObject).metadata.managedFields![0]!.fieldsV1).toEqual({
+    'f:spec': { 'f:map': {} },
+  })
   expect(apply('v1', 'one', { map: { z: '1' } }).body).toMatchObject({
     message: expect.stringContaining('.spec.map.z: field not declared'),
   })
+})
+
+test('an embedded resource can be applied with its apiVersion, kind and metadata', () => {
+  const inner = { type: 'object', 'x-kubernetes-embedded-resource': true, properties: { data: text } }
+  const { apply } = evolvingClient(version('v1', { inner }, STORAGE))
+  const spec = { inner: { apiVersion: 'v1', kind: 'Note', metadata: { name: 'n', labels: { a: 'b' } }, data: 'x' } }
+  expect(specOf(apply('v1', 'one', spec))).toEqual(spec)
 })

@@ -10,7 +10,7 @@ import { typeErrorOf } from '../api/apply/check-typed.ts'
 import { difference } from '../api/apply/field-set.ts'
 import { type Entries, setOfEntry, withSet } from '../api/apply/managed-fields.ts'
 import { isMap, type Json } from '../api/apply/shape.ts'
-import { type Converter, changesByVersion, isConversionFailure } from '../api/apply/versions.ts'
+import { type Converter, changesByVersion, isConversionFailure, reconcileWithSchema } from '../api/apply/versions.ts'
 import { shapeOf as customShapeOf, ownedShapeOf } from '../api/custom/custom-resources.ts'
 import type { KubeObject } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
@@ -60,8 +60,15 @@ export function dropUnknownVersions({ resource, served }: RequestContext, entrie
   return served.custom || entries.every(isKnown) ? entries : entries.filter(isKnown)
 }
 
+/** A CRD may have changed since an entry was written. */
+function reconciled({ resource }: RequestContext, entry: Entries[number]): Entries[number] {
+  const served = versionOf(resource, entry.apiVersion)
+  return (served?.custom && withSet(entry, reconcileWithSchema(setOfEntry(entry), wholeShapeOf(served)))) ?? entry
+}
+
 /** Removes the fields that an update changed from managers that use other versions. Undefined if conversion fails. */
-export function updateOtherVersionManagers(ctx: RequestContext, entries: Entries): Entries | undefined {
+export function updateOtherVersionManagers(ctx: RequestContext, stored: Entries): Entries | undefined {
+  const entries = ctx.served.custom ? stored.map((entry) => reconciled(ctx, entry)) : stored
   const own = apiVersionOf(ctx.served)
   if (entries.every(({ apiVersion }) => apiVersion === own)) return entries
   const known = dropUnknownVersions(ctx, entries)

@@ -5,7 +5,7 @@
  */
 import { type KeyedShape, type MapShape, type Shape, type StructShape, structShape } from '../apply/shape.ts'
 import type { Scalar } from '../schema.ts'
-import { fieldSchema, isJsonMap, itemSchema, preservesUnknownFields, type Schema } from './structural.ts'
+import { fieldSchema, isJsonMap, isResource, itemSchema, preservesUnknownFields, type Schema } from './structural.ts'
 
 /** The deduced shape for untyped values: maps are granular, and everything else is atomic. */
 const UNTYPED: MapShape = {
@@ -55,11 +55,16 @@ function othersShape(
   return others ? UNTYPED : undefined
 }
 
+/** An embedded resource also has apiVersion, kind and metadata. */
 function granularShape(schema: Schema, preservesUnknown: boolean): Shape {
   const others = othersShape(schema, preservesUnknown)
   const fields = Object.entries(schema.properties ?? {}).map(
     ([name, field]) => [name, shapeOf(field, preservesUnknown)] as const,
   )
+  if (isResource(schema)) {
+    const isOpen = preservesUnknown || schema.additionalProperties !== undefined
+    return { is: 'struct', fields: new Map([...fields, ...metaShape().fields]), ...(isOpen && others && { others }) }
+  }
   if (fields.length === 0 && others) return { is: 'map', item: others }
   return { is: 'struct', fields: new Map(fields), ...(others && { others }) }
 }
