@@ -11,15 +11,17 @@ import type { World } from '../../engine/cluster/world.ts'
 import { UsageError } from '../command.ts'
 import { replaceFile } from '../replace-file.ts'
 import type { Certificates } from './certificates.ts'
+import { newSigningKeyText } from './host-keys.ts'
 
-const FORMAT = 'kubefold data 1'
+const FORMAT = 'kubefold data 2'
+const FORMAT_WITHOUT_KEY = 'kubefold data 1'
 
 /** What a server needs besides its world, so that an earlier kubeconfig keeps working. */
 export interface Settings {
   readonly port: number
   readonly certificates: Certificates
-  /** The private key for ServiceAccount tokens, in PEM. A file without one gets a new key. */
-  readonly signingKey?: string
+  /** The private key for ServiceAccount tokens, in PEM. */
+  readonly signingKey: string
   readonly tokens: readonly (readonly [token: string, user: User])[]
   /** The values of the flags that the cluster was created with. */
   readonly flags: Readonly<Record<string, string>>
@@ -75,13 +77,14 @@ export function readDataFile(path: string): Stored {
   const bytes = readFileSync(path)
   const format = /^kubefold data \d+(?=\n)/.exec(bytes.toString('latin1', 0, 64))?.[0]
   if (format === undefined) throw damaged(path, 0, 0)
-  if (format !== FORMAT)
+  if (format !== FORMAT && format !== FORMAT_WITHOUT_KEY)
     throw new UsageError(`"${path}" has the format "${format}", and this version reads "${FORMAT}". Upgrade kubefold`)
   const [header, ...changes] = readRecords(path, bytes, format.length + 1)
   const { worldFormat, settings } = header as Header
   const world = worldFromNodes(worldFormat, changes.flat())
   if (typeof world === 'string') throw new UsageError(`cannot open "${path}": ${world}`)
-  return { settings, world }
+  // The tokens of format 1 were signed with a key that derived from the seed.
+  return { settings: format === FORMAT ? settings : { ...settings, signingKey: newSigningKeyText() }, world }
 }
 
 export interface DataWriter {

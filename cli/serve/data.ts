@@ -11,7 +11,7 @@ import { type Certificates, generateCertificates, hasKeyIdentifier } from './cer
 import { createDataFile, type DataWriter, readDataFile, type Settings, type Stored } from './data-file.ts'
 import { clusterFlagsOf, requireSameFlags } from './data-flags.ts'
 import { lockFolder, type Unlock } from './data-lock.ts'
-import { hostKeysOf, newSigningKey } from './host-keys.ts'
+import { hostKeysOf, newSigningKeyText } from './host-keys.ts'
 import { initialWorld } from './initial-world.ts'
 import { type Server, type ServerOptions, startServer } from './server.ts'
 
@@ -71,7 +71,7 @@ async function start(folder: string, args: ParsedArgs, options: ServerOptions, u
   const flags = stored?.settings.flags ?? clusterFlagsOf(args)
   const certificates = await usableCertificates(stored?.settings.certificates)
   const tokens = args.given.includes('token-auth-file') ? options.tokens! : new Map(stored?.settings.tokens)
-  const signingKey = stored?.settings.signingKey ?? (newSigningKey().export({ type: 'pkcs8', format: 'pem' }) as string)
+  const signingKey = stored?.settings.signingKey ?? newSigningKeyText()
   const keys = hostKeysOf({ signingKey: createPrivateKey(signingKey) })
   // No client can be served until the next turn of the event loop, and by then the writer exists.
   let writer: DataWriter | undefined

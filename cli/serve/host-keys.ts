@@ -87,3 +87,6 @@ export function hostKeysOf(options: KeyOptions = {}): HostKeys {
     ],
   }
 }
+
+/** A new key in PEM, for a data folder. */
+export const newSigningKeyText = (): string => newSigningKey().export({ type: 'pkcs8', format: 'pem' }) as string
