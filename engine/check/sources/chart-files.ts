@@ -2,7 +2,7 @@
 
 import { unpackChart } from '../../helm/archive.ts'
 import { type Dependency, parseHelmignore } from '../../helm/chart/chart.ts'
-import { BYTES_PER_ENTRY, CHART_BYTES } from '../../helm/chart/limits.ts'
+import { BYTES_PER_CHART, BYTES_PER_ENTRY, CHART_BYTES } from '../../helm/chart/limits.ts'
 import { type Budget, newBudget, spend } from '../../std/budget.ts'
 import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml, YAML_LIMIT } from '../../std/yaml.ts'
@@ -65,6 +65,7 @@ export function readChart(
   parents: readonly string[] = [],
   size: Budget = newBudget(CHART_BYTES),
 ): ChartFiles {
+  spend(size, BYTES_PER_CHART)
   const chart = new Map<string, ChartFile>()
   const isIgnored = parseHelmignore(textOf(files, join(folder, '.helmignore')))
   const visit = (inner: string, above: readonly string[]): void => {

@@ -29,6 +29,9 @@ export const COPIED_VALUES: Limit = {
 /** What a file or folder counts towards `CHART_BYTES` besides its content, so that empty ones are bounded too. */
 export const BYTES_PER_ENTRY = 2048
 
+/** What a chart folder counts, so that reading a web of `file://` dependencies ends soon after `SUBCHARTS` charts. */
+export const BYTES_PER_CHART = 16 * BYTES_PER_ENTRY
+
 /** Charges one unit for a value and for each value inside it. */
 export function spendOnValues(budget: Budget, value: Value, depth = 0): void {
   spend(budget)
