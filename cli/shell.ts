@@ -19,7 +19,8 @@ import { decodeInput, readTextFile } from './text-file.ts'
 import { createWorld, presetOf, WORLD_FLAGS } from './world-flags.ts'
 
 /** Text can hold bytes that are not UTF-8. */
-const asBytes = (text: string): string | Uint8Array => (text.isWellFormed() ? text : Uint8Array.from(utf8Bytes(text)))
+const asBytes = (text: string): string | Uint8Array =>
+  /[\udc80-\udcff]/u.test(text) ? Uint8Array.from(utf8Bytes(text)) : text
 
 const scriptText = (path = '-'): string =>
   path === '-' ? decodeInput(readStandardInput()!, 'the script on standard input') : readTextFile(path, 'the script')
