@@ -1,7 +1,7 @@
 /** A served cluster accepts no credential that another cluster with the same seed can produce. */
 import { createPublicKey, generateKeyPairSync, verify } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { request } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -141,6 +141,7 @@ test('a data folder without a key or key identifiers gets them, and keeps them',
   const old = await generate([{ name: 'commonName', value: 'kubernetes' }], options)
   const certificates = { ...(await generateCertificates(old.private)), authority: { cert: old.cert, key: old.private } }
   createDataFile(path, { settings: { port: 0, certificates, tokens: [], flags: {} }, world: subject.world() }).close()
+  writeFileSync(path, readFileSync(path, 'utf8').replace('kubefold data 2', 'kubefold data 1'))
   const start = () => startStoredServer(folder, parseFlags(serve, ['--port=0']), { port: 0 })
 
   const first = await start()
