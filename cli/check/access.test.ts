@@ -20,6 +20,7 @@ function machineWith(files, { hasGit = true } = {}) {
     'private/text': MARKER,
     'private/values.yaml': `name: ${MARKER}\n`,
     'private/app.yaml': configMap(MARKER),
+    'private/config.yaml': `${MARKER}: true\n`,
     'private/base/kustomization.yaml': 'resources: [app.yaml]',
     'private/base/app.yaml': configMap(MARKER),
     'private/chart/Chart.yaml': '{apiVersion: v2, name: inner, version: 1.0.0}',
@@ -74,6 +75,7 @@ const ESCAPES = {
     ...chart('{{ .Values.name }}'),
     'kubefold.yaml': 'sources: [{chart: chart, values: [../private/values.yaml]}]',
   },
+  'a linked Config': { 'kubefold.yaml': '->../private/config.yaml' },
   'a source in the Config': { 'kubefold.yaml': 'sources: [../private/app.yaml]' },
 }
 
@@ -107,6 +109,31 @@ test.each([
   ['the Config', { 'kubefold.yaml': '->../private/values.yaml' }, 'repo'],
 ])('a committed link in place of %s is not followed', (_, files, path) => {
   expect(outputOf(machineWith(files), path)).toMatch(/leads outside the git work tree/)
+})
+
+test('a link whose real path is too long to resolve is not followed', () => {
+  const root = machineWith(generator('0/1/2/link'))
+  const deep = Array(8).fill('d'.repeat(200)).join('/')
+  let folder = join(root, 'repo')
+  for (const name of ['0', '1', '2']) {
+    mkdirSync(join(folder, deep), { recursive: true })
+    symlinkSync(deep, join(folder, name))
+    folder = join(folder, name)
+  }
+  symlinkSync(join(root, 'private/text'), join(folder, 'link'))
+  // These folders can be removed only through the links.
+  onTestFinished(() => {
+    for (const above of ['repo/0/1', 'repo/0']) rmSync(join(root, above, deep.slice(0, 200)), { recursive: true })
+  })
+  expect(outputOf(root)).not.toContain(MARKER)
+  expect(outputOf(root)).toContain('path-not-allowed')
+})
+
+test('without a work tree, a Config that the user names may be a link', () => {
+  const root = machineWith({ 'kubefold.yaml': '->../private/config.yaml' }, { hasGit: false })
+  const configFile = join(root, 'repo/kubefold.yaml')
+  const files = gatedFiles(diskFiles, { paths: [join(root, 'repo')], configFile, named: [configFile] })
+  expect(files.refusal(configFile)).toBeUndefined()
 })
 
 test('a Check cannot name manifests outside', () => {

@@ -23,8 +23,10 @@ function allowedPaths(args: ParsedArgs): readonly string[] {
 
 /** `others` are further paths to check, such as those of `--each`. */
 export async function openInput(args: ParsedArgs, others: readonly string[] = []): Promise<Input> {
-  const configFile = args.text('config') ?? findConfig(args.positionals)
+  const namedConfig = args.text('config')
+  const configFile = namedConfig ?? findConfig(args.positionals)
+  const named = [...valuesOf(args), ...(namedConfig === undefined ? [] : [namedConfig])]
   const paths = [...args.positionals, ...others]
-  const access: Access = { paths, configFile, named: valuesOf(args), allowed: allowedPaths(args) }
+  const access: Access = { paths, configFile, named, allowed: allowedPaths(args) }
   return openGate(diskFiles, access, await configLoader(configFile))
 }

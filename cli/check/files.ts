@@ -1,5 +1,14 @@
 /** The disk and standard input, as `kubefold check` reads them. A path that cannot be read is a usage error. */
-import { readdirSync, readFileSync, readlinkSync, readSync, realpathSync, statSync } from 'node:fs'
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  readSync,
+  realpathSync,
+  statSync,
+} from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import type { FileInfo, FileTree } from '../../engine/check/sources/file-tree.ts'
 import { UsageError } from '../command.ts'
@@ -38,7 +47,7 @@ function stat(path: string): FileInfo | undefined {
 const MAX_LINKS = 40
 
 /** Undefined if the call fails. */
-function attempt(call: () => string): string | undefined {
+function attempt<T>(call: () => T): T | undefined {
   try {
     return call()
   } catch {
@@ -46,10 +55,27 @@ function attempt(call: () => string): string | undefined {
   }
 }
 
+/** Stands for the unknown place of a file that has no real path. It is outside every repository. */
+const UNRESOLVED = `${sep}(unresolved)`
+
+/**
+ * Undefined if nothing is there. The system can open some paths that it cannot resolve: a pipe or a deleted file in
+ * /dev/fd, and a file whose real path is too long.
+ */
+function existingPath(path: string): string | undefined {
+  try {
+    return realpathSync.native(path)
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    const opens = code === 'ENAMETOOLONG' ? attempt(() => lstatSync(path)) : code === 'ENOENT' && existsSync(path)
+    return opens ? join(UNRESOLVED, resolve(path)) : undefined
+  }
+}
+
 /** Where a path leads, even if nothing is there: the links in the part that exists are followed, including a dangling one. */
 function resolveLinks(path: string, links = 0): string {
   const absolute = resolve(path)
-  const existing = attempt(() => realpathSync.native(path))
+  const existing = existingPath(path)
   if (existing !== undefined || dirname(absolute) === absolute) return existing ?? absolute
   const folder = resolveLinks(dirname(absolute), links)
   const entry = join(folder, basename(absolute))

@@ -2,7 +2,7 @@
 import type { Config } from '../config/config.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
 import { owningChart } from './find.ts'
-import { clean, isWithin, join, parentOf, segmentsOf } from './paths.ts'
+import { clean, isWithin, join, nameOf, parentOf, segmentsOf } from './paths.ts'
 import { textOf } from './text.ts'
 import { isChart, kustomizationFile } from './walk.ts'
 
@@ -10,8 +10,9 @@ import { isChart, kustomizationFile } from './walk.ts'
 export interface Access {
   /** The files and folders to check. Each opens its git work tree. */
   readonly paths: readonly string[]
-  /** Other files that the user named, such as values files. */
+  /** Other files that the user named, such as values files and the file of `--config`. */
   readonly named?: readonly string[] | undefined
+  /** Unless it is also in `named`, it was discovered, and may be a link that the repository supplied. */
   readonly configFile?: string | undefined
   /** `--allow-path` */
   readonly allowed?: readonly string[] | undefined
@@ -76,7 +77,10 @@ function refusalFinder(files: FileTree, access: Access): (path: string) => strin
       ...(access.allowed ?? []).map((path) => files.realPath(files.normalize(path))),
     ]),
   ]
-  const named = new Set([...usable(access.paths), ...usable(access.named ?? []), ...configFiles].map(files.realPath))
+  const named = new Set([
+    ...[...usable(access.paths), ...usable(access.named ?? [])].map(files.realPath),
+    ...configFiles.map((file) => join(files.realPath(parentOf(file)), nameOf(file))),
+  ])
   const gitFolders = trees.map((tree) => gitFolderOf(files, tree))
   // An overlay's `../base` and a chart's `file://../common` are outside the path that the user named.
   const isInLocalPackage = (realPath: string): boolean =>
