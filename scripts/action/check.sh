@@ -34,6 +34,16 @@ add_path() {
   if [[ -e $1 ]]; then command+=("$1"); else command+=($1); fi
 }
 
+# Whether a folder of this path is a symbolic link in the workspace, which a pull request may have committed.
+has_linked_folder() {
+  local folder=$1
+  [[ $folder == /* ]] || folder=$PWD/$folder
+  while folder=$(dirname -- "$folder") && [[ $folder == "$GITHUB_WORKSPACE"/* ]]; do
+    [[ ! -L $folder ]] || return 0
+  done
+  return 1
+}
+
 case $INPUT_UPLOAD_SARIF in
   true) [[ -n $INPUT_SARIF_FILE ]] || finish_with_error 2 'The input "upload-sarif" needs a "sarif-file".' ;;
   false | '') ;;
@@ -67,6 +77,8 @@ if [[ -f $reports/report.json ]]; then
   # GitHub drops a summary of more than 1 MiB.
   head -c 1000000 "$reports/report.md" >>"$GITHUB_STEP_SUMMARY"
   if [[ -n $INPUT_SARIF_FILE ]]; then
+    ! has_linked_folder "$INPUT_SARIF_FILE" ||
+      finish_with_error 2 'A folder in the input "sarif-file" is a symbolic link. Remove the link, or choose another path.'
     # A pull request may have committed a symbolic link under this name. It is replaced, not followed.
     [[ ! -L $INPUT_SARIF_FILE ]] || rm -- "$INPUT_SARIF_FILE"
     { mkdir -p -- "$(dirname -- "$INPUT_SARIF_FILE")" && cat "$reports/report.sarif" >"$INPUT_SARIF_FILE"; } ||

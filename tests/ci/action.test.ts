@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { deployment } from '../check-fixtures.ts'
@@ -53,4 +53,12 @@ test.each([
   expect(status).toBe(2)
   expect(outputs).toEqual({ 'exit-code': '2', outcome: 'error', 'sarif-file': '' })
   expect(log).toContain(message)
+})
+
+test('the SARIF file is not written through a linked folder', () => {
+  const [workspace, outside] = [folderWith({ 'web.yaml': SOUND_APP }), folderWith({ 'kubefold.sarif': 'other' })]
+  symlinkSync(outside, join(workspace, 'reports'))
+  const { status, log } = runAction(workspace, { args: '--static', 'sarif-file': 'reports/kubefold.sarif' })
+  expect([status, readFileSync(join(outside, 'kubefold.sarif'), 'utf8')]).toEqual([2, 'other'])
+  expect(log).toContain('is a symbolic link')
 })
