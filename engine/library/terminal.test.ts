@@ -45,4 +45,12 @@ describe('run()', () => {
     const { out } = cluster({ nodes: 1 }).run('for i in $(seq 5200); do echo $i; sleep 0.001; done')
     expect(out.trimEnd().split('\n')).toHaveLength(5200)
   })
+
+  test('throws at the limit of its output, and leaves the cluster as it was', () => {
+    const { run } = cluster({ nodes: 1 })
+    expect(() => run("while true; do printf '%900000s\\n' x; sleep 1; done")).toThrow(
+      'characters that one call of run() returns',
+    )
+    expect(run('echo next').out).toBe('next\n')
+  })
 })

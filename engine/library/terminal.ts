@@ -3,6 +3,7 @@ import { act, run } from '../cluster/run.ts'
 import { hasReached, nextStop } from '../cluster/terminal/next-stop.ts'
 import { isAtPrompt, isReadyForLine, newTerminal } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../cluster/world.ts'
+import { type Limit, newBudget, spend } from '../std/budget.ts'
 import { hasSorted, lastKey, sortedEntries } from '../std/sorted.ts'
 import { hours, type Millis } from '../std/time.ts'
 import { fail } from './arguments.ts'
@@ -16,6 +17,8 @@ const INTERNAL = 'library'
 /** The exit code of timeout(1). */
 const STILL_RUNNING = 124
 
+const OUTPUT: Limit = { what: 'characters that one call of run() returns', max: 32_000_000 }
+
 export function runLine(
   before: World,
   line: string,
@@ -24,10 +27,12 @@ export function runLine(
 ): readonly [World, Answer] {
   const deadline = before.now + limit
   const output = { stdout: '', stderr: '', typed: '' }
+  const size = newBudget(OUTPUT)
   let lastRead = lastKey(terminalOf(before, terminal).printed) ?? 0
   // The output is read after every fact, because the terminal's scrollback is limited.
   const read = (world: World): World => {
     for (const [number, { stream, text }] of sortedEntries(terminalOf(world, terminal).printed, lastRead + 1)) {
+      spend(size, text.length)
       output[stream] += text
       lastRead = number
     }
