@@ -92,13 +92,13 @@ function expandTraditionalOptions([name = '', first = '', ...rest]: readonly str
   return [name, ...options, ...rest]
 }
 
-/** Returns undefined for unsupported arguments. */
 function usageProblem({ argv }: CommandHost): string {
   const read = parseArguments(expandTraditionalOptions(argv), GRAMMAR)
   if (typeof read !== 'string') return USAGE
   return isNotModelledError(read) ? `${read}\n` : `${read.split('\n')[0]}\n${USAGE}`
 }
 
+/** Returns undefined for unsupported arguments. */
 function parseTarOptions({ argv, directory }: CommandHost): TarOptions | undefined {
   const read = parseArguments(expandTraditionalOptions(argv), GRAMMAR)
   if (typeof read === 'string') return undefined
@@ -220,10 +220,11 @@ function create(files: FileTree, tarOptions: TarOptions): CommandResult {
   return { out, err: removed + errors.join(''), ...(errors.length > 0 && { code: 1 }) }
 }
 
-/** Detects gzip by its magic number, as tar does on extraction. */
-function decompress(archive: string): string {
+/** Detects gzip by its magic number, as tar does on extraction. Returns undefined if the compressed data is corrupt. */
+function decompress(archive: string): string | undefined {
   const bytes = bytesOf(archive)
-  return binaryStringOf(isGzip(bytes) ? (gunzip(bytes, newBudget(BINARY_SIZE)) ?? []) : bytes)
+  const plain = isGzip(bytes) ? gunzip(bytes, newBudget(BINARY_SIZE)) : bytes
+  return plain && binaryStringOf(plain)
 }
 
 type FileHost = Pick<ProgramHost, 'files'>
@@ -249,7 +250,9 @@ function unpack(files: FileTree, tarOptions: TarOptions, members: readonly Membe
 /** Unpacks the named members, or all members if none are named. */
 function unpackNamed(files: FileTree, tarOptions: TarOptions, archive: string): CommandResult {
   const { names } = tarOptions
-  const all = membersOf(decompress(archive))
+  const plain = decompress(archive)
+  if (plain === undefined) return { err: 'tar: the gzip data is corrupt or truncated\n', code: 1 }
+  const all = membersOf(plain)
   const isNamed = ({ name }: Member) => names.length === 0 || names.some((requested) => isAtOrBelow(name, requested))
   const done = unpack(
     files,

@@ -26,3 +26,11 @@ test('reads zlib output at several levels', () => {
       { numRuns: 30 },
     )
 })
+
+test('the trailer may be split between two steps, and truncated data is corrupt', () => {
+  for (let length = 4060; length < 4100; length++) {
+    const packed = gzipSync(Buffer.alloc(length, 1), { level: 0 })
+    expect(gunzip(packed, newBudget(TEXT_LENGTH))).toHaveLength(length)
+    expect(gunzip(packed.subarray(0, -20), newBudget(TEXT_LENGTH))).toBeUndefined()
+  }
+})

@@ -41,7 +41,6 @@ export function membersOf(archive: string): readonly Member[] {
   let longTarget: string | undefined
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== '\0'; ) {
     const size = octalAt(archive, at + 124, 12)
-    if (!(size >= 0)) break
     const prefix = textAt(archive, at + 345, 155)
     const name = textAt(archive, at, 100)
     const bytes = archive.slice(at + BLOCK, at + BLOCK + size)

@@ -77,6 +77,15 @@ describe('$(VAR) references', () => {
   })
 })
 
+test('tar fails on a truncated gzip archive', () => {
+  const truncated = gzipOfSpaces(1).subarray(0, 100).toString('base64')
+  const { run } = runPod(script('sleep 1d'), '30s')
+  expect(run(`kubectl exec p -- sh -c 'echo ${truncated} | base64 -d | tar tz'`)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('corrupt or truncated'),
+  })
+})
+
 test('tar and cp have limits', () => {
   const { run } = runPod({ command: ['sleep', '1d'] }, '20s')
   const inPod = (line) => run(`kubectl exec p -- sh -c '${line}'`).err
