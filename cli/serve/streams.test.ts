@@ -72,7 +72,7 @@ test('tar keeps symlinks in both directions, also with a long target', async () 
 
 test('tar ends on an archive with a negative size', () => {
   const member = fileMember('a', 0o644, '')
-  expect(membersOf(`${member.slice(0, 124)}-0000001000${member.slice(135)}`)).toHaveLength(1)
+  expect(membersOf(`${member.slice(0, 124)}-0000001000${member.slice(135)}`)).toEqual([])
 })
 
 const K9S_SHELL = 'command -v bash >/dev/null && exec bash || exec sh'

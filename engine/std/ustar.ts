@@ -40,6 +40,8 @@ export function membersOf(archive: string): readonly Member[] {
   let longName: string | undefined
   let longTarget: string | undefined
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== '\0'; ) {
+    // Without a valid size, the next header cannot be found.
+    if (!/^[0-7]*$/.test(textAt(archive, at + 124, 12).trim())) break
     const size = octalAt(archive, at + 124, 12)
     const prefix = textAt(archive, at + 345, 155)
     const name = textAt(archive, at, 100)
