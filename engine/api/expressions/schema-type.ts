@@ -115,11 +115,12 @@ function textValue(text: string, { format = '' }: Schema): Value {
 }
 
 /** An object with properties. A rule may write a reserved word with or without escaping. */
-class ObjectValue extends Map<Value, Value> {
-  override get(key: Value): Value | undefined {
-    const found = super.get(key)
-    return found === undefined && typeof key === 'string' ? super.get(escapeReserved(key)) : found
-  }
+function objectValue(entries: readonly (readonly [Value, Value])[]): Value {
+  const fields = new Map(entries)
+  const stored = fields.get.bind(fields)
+  const get = (key: Value): Value | undefined =>
+    fields.has(key) || typeof key !== 'string' ? stored(key) : stored(escapeReserved(key))
+  return Object.defineProperty(fields, 'get', { value: get })
 }
 
 /** A property that is null counts as absent. */
@@ -128,7 +129,7 @@ function mapValue(map: object, schema: Schema): Value {
   const others = additionalPropertiesSchema(schema) ?? {}
   const entries = Object.entries(map)
   if (!properties) return new Map(entries.map(([name, inner]) => [name, schemaValue(inner, others)]))
-  return new ObjectValue(
+  return objectValue(
     entries
       .filter(([, inner]) => inner !== null)
       .map(([name, inner]) => [escapeName(name), schemaValue(inner, own(properties, name) ?? others)]),
