@@ -4,6 +4,7 @@ import { runProgram } from '../../engine/images/python/run.ts'
 import { executeCommand, formatTtyReply } from '../../engine/images/redis/commands.ts'
 import { executeStatement } from '../../engine/images/sql/database.ts'
 import { parseStatement } from '../../engine/images/sql/statement.ts'
+import '../../engine/parts/index.ts'
 import { fuzz, mutations } from './fuzz.ts'
 
 const PYTHON = [
