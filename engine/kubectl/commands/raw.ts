@@ -5,6 +5,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/rawhttp
  */
 import { inServerFieldOrder } from '../../api/typed.ts'
+import { parseQuery } from '../../apiserver/http/url.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { overflowingNumber, parseJson, withPlainNumbers } from '../../std/json.ts'
@@ -18,19 +19,7 @@ import { INITIAL_EVENTS_QUERY, pollWatch, type WatchCursor } from '../watch.ts'
 
 const splitUrl = (url: string): readonly [string, Record<string, string>] => {
   const [path = '', query = ''] = url.split('?')
-  const pairs = query
-    .split('&')
-    .filter((pair) => pair !== '')
-    .flatMap((pair) => {
-      const [name = '', ...value] = pair.split('=')
-      try {
-        return [[decodeURIComponent(name), decodeURIComponent(value.join('='))]]
-      } catch {
-        // Go drops a parameter that has an invalid escape.
-        return []
-      }
-    })
-  return [path, Object.fromEntries(pairs)]
+  return [path, Object.fromEntries([...parseQuery(query)].map(([name, values]) => [name, values.at(-1)!]))]
 }
 
 /** The paths whose responses the server indents and sends without a trailing newline. */
