@@ -144,6 +144,10 @@ describe('authorization and admission', () => {
       expect(JSON.parse((await send(path, headers)).body).message.split('denied request: ')[1]).toBe(seen)
   })
 
+  test.each(['DELETE', 'PUT', 'PATCH', 'POST'])('%s through a proxy is a CONNECT for admission', async (method) => {
+    expect((await send(`${PODS}/denied/proxy/a`, {}, method)).body).toContain('denied PodProxyOptions /a')
+  })
+
   test('a token may be a subprotocol', async () => {
     const token = (user: string) => `base64url.bearer.authorization.k8s.io.${Buffer.from(user).toString('base64url')}`
     const code = async (protocols: string) =>

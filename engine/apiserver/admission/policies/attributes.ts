@@ -27,8 +27,8 @@ export interface AdmissionAttributes {
 }
 
 export function operationOf({ request, object, old }: RequestContext): Operation {
-  if (request.verb === 'delete' || request.verb === 'deletecollection') return 'DELETE'
   if (isConnect({ request })) return 'CONNECT'
+  if (request.verb === 'delete' || request.verb === 'deletecollection') return 'DELETE'
   return old && object ? 'UPDATE' : 'CREATE'
 }
 
