@@ -93,3 +93,10 @@ test('ignores invalid manifests and hidden files', () => {
   })
   expect(listObjects(world.server.store, 'pods', 'default')).toEqual([])
 })
+
+test('runs the last file in sorted order when several define the same Pod', () => {
+  const world = startCluster({ [PATH]: manifest('nginx:1.28'), [`${PATH}.bak`]: manifest('nginx:1.27') })
+  expect(onMachine(world)).toEqual(['nginx:1.27'])
+  const edited = editManifest(world, manifest('nginx:1.26'))
+  expect(onMachine(run(edited, edited.now + minutes(1)))).toEqual(['nginx:1.27'])
+})

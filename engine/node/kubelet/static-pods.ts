@@ -30,7 +30,11 @@ export const withStaticPods = (ctx: NodeContext, bound: readonly Pod[]): readonl
 export function readManifests(ctx: NodeContext): void {
   const previous = manifestsIn(ctx)
   const found = manifestsOf(ctx).flatMap(({ pod }) => pod ?? [])
-  const desired = found.map((pod) => previous.find(({ metadata }) => metadata.uid === pod.metadata.uid) ?? pod)
+  // Of several files that define the same Pod, such as a manifest and its backup, the last in sorted order wins.
+  const byName = new Map(found.map((pod) => [nameOf(pod), pod]))
+  const desired = [...byName.values()].map(
+    (pod) => previous.find(({ metadata }) => metadata.uid === pod.metadata.uid) ?? pod,
+  )
   ctx.machine = { ...ctx.machine, manifests: desired }
   const gone = previous.filter((pod) => !desired.includes(pod))
   for (const pod of gone) handlePodRemoval(ctx, pod)
