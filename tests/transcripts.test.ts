@@ -22,6 +22,7 @@ const CLUSTERS: Readonly<Record<string, ClusterOptions>> = {
   'control-plane-restore.txt': { nodes: 2, controlPlanes: 1 },
   'scheduler-configuration.txt': { nodes: 3, controlPlanes: 1 },
   'flannel-backends.txt': { nodes: 2 },
+  'flannel-subnet-file.txt': { nodes: 1, controlPlanes: 1 },
   'kubeadm.txt': { nodes: 2, bare: true },
   'kubeadm-config.txt': { nodes: 1, bare: true },
   'kubeadm-flags.txt': { nodes: 1, bare: true },

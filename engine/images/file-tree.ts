@@ -79,6 +79,8 @@ export interface Mount {
   readonly source: string
   /** A single file is mounted, not a directory. */
   readonly single?: true
+  /** Read-only only because kubefold derives the files from other state. `removable` files can still be deleted. */
+  readonly generated?: 'fixed' | 'removable'
 }
 
 export type Errno =
@@ -92,6 +94,18 @@ export type Errno =
   | 'EACCES'
   | 'EPERM'
   | 'EXDEV'
+  /** A change that a real system allows and kubefold does not model. */
+  | 'ENOTSUP'
+
+/** A mount of files that are derived from other state. It is hidden from mount listings. */
+export const generatedMount = (at: string, files: Files): Mount => ({
+  at,
+  files,
+  readOnly: true,
+  generated: 'fixed',
+  fileSystem: '',
+  source: '',
+})
 
 /** The file operations available to a process. Paths are absolute. */
 export interface FileTree {
@@ -251,8 +265,10 @@ function put({ mount, real }: Entry, node: FileNode): undefined {
   mount.files = setSorted(mount.files, real.slice(mount.at.length), node)
 }
 
+const readOnlyError = ({ generated }: Mount): FileError => problem(generated ? 'ENOTSUP' : 'EROFS')
+
 function checkAccess({ user }: Accessor, { mount, node }: Existing, access: number): Outcome {
-  if (access & WRITE && mount.readOnly) return problem('EROFS')
+  if (access & WRITE && mount.readOnly) return readOnlyError(mount)
   // A volume root without a node of its own is open to everyone.
   return (node === ROOT && mount.at !== '') || permits(user, node, access) ? undefined : problem('EACCES')
 }
@@ -294,7 +310,8 @@ function writeFile(by: Accessor, path: string, text: string, mode?: number, size
 }
 
 function checkUnlink(by: Accessor, entry: Existing): Outcome {
-  const parent = writableParent(by, entry)
+  const isRemovable = entry.mount.generated === 'removable' && entry.node.kind === 'file'
+  const parent = writableParent(by, isRemovable ? { ...entry, mount: { ...entry.mount, readOnly: false } } : entry)
   if (isFileError(parent)) return parent
   if (parent.mode & STICKY && parent.uid !== by.user.uid && !actsAsOwner(by.user, entry.node)) return problem('EPERM')
   return entry.mount.at === entry.real ? problem('EBUSY') : undefined
@@ -327,7 +344,7 @@ function rename(by: Accessor, from: Existing, path: string): Outcome {
 }
 
 function chmod({ user }: Accessor, entry: Existing, mode: number): Outcome {
-  if (entry.mount.readOnly) return problem('EROFS')
+  if (entry.mount.readOnly) return readOnlyError(entry.mount)
   if (!actsAsOwner(user, entry.node)) return problem('EPERM')
   const keepsSetgid = isInGroup(user, entry.node.gid) || isCapable(user, 'FSETID')
   return put(entry, { ...entry.node, mode: keepsSetgid ? mode : mode & ~SETGID })
@@ -335,7 +352,7 @@ function chmod({ user }: Accessor, entry: Existing, mode: number): Outcome {
 
 function chown({ user }: Accessor, entry: Existing, uid = entry.node.uid, gid = entry.node.gid): Outcome {
   const { mount, node } = entry
-  if (mount.readOnly) return problem('EROFS')
+  if (mount.readOnly) return readOnlyError(mount)
   if (!mayChown(user, node, uid, gid)) return problem('EPERM')
   // A program loses its setuid and setgid bits.
   const lost = node.kind === 'file' ? 0o4000 | (node.mode & 0o010 && SETGID) : 0

@@ -18,6 +18,7 @@ export const ERRNO_MESSAGES: Readonly<Record<Errno, string>> = {
   EACCES: 'Permission denied',
   EPERM: 'Operation not permitted',
   EXDEV: 'Invalid cross-device link',
+  ENOTSUP: 'kubefold does not model this change to the file',
 }
 
 const failureOf = (value: unknown): FileFailure | undefined =>

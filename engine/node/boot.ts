@@ -76,7 +76,7 @@ const withoutHostProcesses = (machine: Machine): Machine =>
 export function bootMachine(machine: Machine, at: At): Machine {
   const identity = { ...machine.identity, bootId: bootIdOf(at.draw, machine.name, machine.identity.bootId) }
   const {
-    network: { kernel: _lost, ...network },
+    network: { kernel: _lost, subnetFileRemoved: _rewritten, ...network },
     ...stopped
   } = mapPods(withoutRunningContainers(machine, at), unmountVolumes)
   const booted = withoutHostProcesses({ ...stopped, network, identity, files: withoutVolatileFiles(machine.files) })

@@ -4,16 +4,14 @@
  * Upstream: flannel-io/flannel, containernetworking/plugins/plugins/ipam/host-local
  */
 
-import { type Files, type Mount, noFiles, withTextFile } from '../../images/file-tree.ts'
+import { type Files, generatedMount, type Mount, noFiles, withTextFile } from '../../images/file-tree.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { recordIn } from '../kubelet/compact-pod.ts'
 import { subnetEnv } from '../network/cni/flannel.ts'
 import { HOST_LOCAL_DIR } from '../network/iproute2.ts'
+import type { MachineNetwork } from '../network/machine-network.ts'
 import type { NodeContext } from '../node-context.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
-
-/** A mount that is hidden from mount listings. */
-const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
 
 const filesOf = (texts: Readonly<Record<string, string>>): Files => Object.entries(texts).reduce(withTextFile, noFiles)
 
@@ -29,9 +27,12 @@ function allocationFiles(ctx: NodeContext): Files {
   return filesOf({ ...Object.fromEntries(allocations), '/last_reserved_ip.0': lastReserved, '/lock': '' })
 }
 
+function flannelMount(network: MachineNetwork): Mount {
+  const files = network.subnetFileRemoved ? noFiles : filesOf({ '/subnet.env': subnetEnv(network) })
+  return { ...generatedMount('/run/flannel', files), generated: 'removable', source: 'flannel' }
+}
+
 export const networkMounts = (ctx: NodeContext): readonly Mount[] => [
-  ...(ctx.machine.network.overlay
-    ? [mount('/run/flannel', filesOf({ '/subnet.env': subnetEnv(ctx.machine.network) }))]
-    : []),
-  ...(ctx.machine.network.bridged ? [mount(HOST_LOCAL_DIR, allocationFiles(ctx))] : []),
+  ...(ctx.machine.network.overlay ? [flannelMount(ctx.machine.network)] : []),
+  ...(ctx.machine.network.bridged ? [generatedMount(HOST_LOCAL_DIR, allocationFiles(ctx))] : []),
 ]

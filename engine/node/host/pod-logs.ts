@@ -4,7 +4,15 @@
  * Upstream: pkg/kubelet/kuberuntime/logs, containerd's CRI plugin
  */
 
-import { directory, type Files, link, type Mount, noFiles, withTextFile } from '../../images/file-tree.ts'
+import {
+  directory,
+  type Files,
+  generatedMount,
+  link,
+  type Mount,
+  noFiles,
+  withTextFile,
+} from '../../images/file-tree.ts'
 import { setSorted } from '../../std/sorted.ts'
 import { recordsIn } from '../kubelet/compact-pod.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
@@ -19,9 +27,6 @@ export function logPath({ pod }: PodRecord, { name, attempt }: ContainerRecord):
   return `${POD_LOGS_DIR}/${namespace}_${podName}_${uid}/${name}/${attempt}.log`
 }
 
-/** A mount that is hidden from mount listings. */
-const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
-
 export function logMounts({ machine }: NodeContext): readonly Mount[] {
   let pods: Files = setSorted(noFiles, '', directory())
   let links: Files = pods
@@ -32,5 +37,5 @@ export function logMounts({ machine }: NodeContext): readonly Mount[] {
       pods = withTextFile(pods, [path.slice(POD_LOGS_DIR.length), formatCriLog(record, container.id)])
       links = setSorted(links, `/${name}_${namespace}_${container.name}-${container.id}.log`, link(path))
     }
-  return [mount(POD_LOGS_DIR, pods), mount('/var/log/containers', links)]
+  return [generatedMount(POD_LOGS_DIR, pods), generatedMount('/var/log/containers', links)]
 }

@@ -54,6 +54,8 @@ export interface MachineNetwork {
   readonly bridge?: 'docker0'
   /** flanneld runs and has written subnet.env. */
   readonly overlay: boolean
+  /** subnet.env was deleted, so no Pod can be attached until flanneld starts again. */
+  readonly subnetFileRemoved?: true
   /** Keyed by the base address of their Pod CIDR. Includes this machine's own. */
   readonly leases: Sorted<FlannelLease, number>
   readonly pods: Sorted<PodLink>

@@ -11,6 +11,11 @@ import { graftSubtree } from './sub-path.ts'
 export function persistMount(ctx: NodeContext, record: PodRecord, mount: Mount): PodRecord {
   const [kind, name = ''] = splitFirst(mount.source, ' ')
   if (kind === 'layer') return scheduleDiskCheck(ctx, { ...record, layers: { ...record.layers, [name]: mount.files } })
+  if (kind === 'flannel') {
+    // The only possible change to /run/flannel is the removal of subnet.env.
+    ctx.machine = { ...ctx.machine, network: { ...ctx.machine.network, subnetFileRemoved: true } }
+    return record
+  }
   const [owner, sub = ''] = splitFirst(name, '\n')
   if (kind === 'host') {
     persistHostFiles(ctx, `${owner}${sub}`, mount.files)

@@ -137,9 +137,16 @@ export function leasesOf(nodes: Sorted<KubeObject>): FlannelLeases {
 export const withFlannelLeases = (network: MachineNetwork, leases: FlannelLeases): MachineNetwork =>
   network.leases === leases ? network : { ...network, leases }
 
+/** Restores a deleted subnet.env, which flanneld writes each time it starts. */
+function withSubnetFile(network: MachineNetwork): MachineNetwork {
+  if (!network.subnetFileRemoved) return network
+  const { subnetFileRemoved: _removed, ...restored } = network
+  return restored
+}
+
 /** Starts flanneld with the Node's Pod CIDR, which creates subnet.env and flannel.1. */
 export const withFlannelStarted = (network: MachineNetwork, podCidr: string): MachineNetwork =>
-  network.overlay && network.podCidr === podCidr ? network : { ...network, podCidr, overlay: true }
+  withSubnetFile(network.overlay && network.podCidr === podCidr ? network : { ...network, podCidr, overlay: true })
 
 /** Finds the remote lease that contains an address. All Pod CIDRs have the same prefix length. */
 export function leaseFor({ leases, podCidr, node }: MachineNetwork, address: string): FlannelLease | undefined {

@@ -51,6 +51,7 @@ export function cniAdd(
 ): readonly [network: MachineNetwork, address: string | undefined] {
   const existing = getSorted(network.pods, pod.uid)
   if (existing) return [network, existing.address]
+  if (network.subnetFileRemoved) return [network, undefined]
   const address = network.podCidr === undefined ? undefined : nextAddress(network, parseCidr(network.podCidr))
   if (address === undefined) return [network, undefined]
   const { uid, name } = pod
