@@ -380,7 +380,7 @@ function exceedsMemoryLimit(record: PodRecord, instance: Process, memory: number
 }
 
 /** Finds an executable that the image provides. */
-const imageProgram = ({ executables }: ImageContent, path: string): NodeProgram | undefined => {
+export const imageProgram = ({ executables }: ImageContent, path: string): NodeProgram | undefined => {
   const executable = executables?.find((candidate) => candidate.path === path || candidate.path.endsWith(`bin/${path}`))
   return executable && getProgram(executable.program)
 }

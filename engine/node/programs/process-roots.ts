@@ -2,10 +2,10 @@
  * `/proc/<pid>/root`: the root file system of another process, through which a debug container reads its target's
  * files.
  *
- * Left out: writes through this path.
+ * Left out: writes through this path, which are refused with a message; the ptrace access check.
  */
 
-import type { FileTree } from '../../images/file-tree.ts'
+import type { FileError, FileTree } from '../../images/file-tree.ts'
 import { withDefaultNginxFiles } from './nginx/default-files.ts'
 import type { NodeHost } from './node-host.ts'
 import { filesOfProcess } from './tools/processes.ts'
@@ -24,8 +24,16 @@ function withRoots(host: NodeHost, base: FileTree): FileTree {
     <Found>(operation: (tree: FileTree, path: string) => Found) =>
     (path: string): Found =>
       operation(...resolveRoot(host, base, path))
+  const refusal = (...paths: readonly string[]): FileError | undefined =>
+    paths.some((path) => resolveRoot(host, base, path)[0] !== base) ? { problem: 'ENOTSUP' } : undefined
   return {
     ...base,
+    write: (path, ...rest) => refusal(path) ?? base.write(path, ...rest),
+    makeDirectory: (path) => refusal(path) ?? base.makeDirectory(path),
+    makeLink: (path, target) => refusal(path) ?? base.makeLink(path, target),
+    remove: (path) => refusal(path) ?? base.remove(path),
+    rename: (from, to) => refusal(from, to) ?? base.rename(from, to),
+    chmod: (path, mode) => refusal(path) ?? base.chmod(path, mode),
     stat: redirected((tree, path) => tree.stat(path)),
     lstat: redirected((tree, path) => tree.lstat(path)),
     read: redirected((tree, path) => tree.read(path)),

@@ -78,7 +78,7 @@ const DEFAULTS = fileTree([MOUNT], () => 0)
 const isHidden = ({ mounts }: FileTree, path: string): boolean =>
   mounts.some(({ at }) => at.startsWith(CONFIG_DIR) && `${path}/`.startsWith(`${at}/`))
 
-function overlayDefaults(base: FileTree): FileTree {
+export function overlayDefaults(base: FileTree): FileTree {
   const root = base.as(ROOT_USER)
   const defaultsFor = (path: string): FileTree | undefined =>
     path.startsWith('/etc') && !isHidden(base, normalizePath(path)) ? DEFAULTS : undefined

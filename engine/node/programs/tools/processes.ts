@@ -20,6 +20,7 @@ import { isUp, serviceOn } from '../../host/unit-state.ts'
 import { SERVICE_NAMES, UNITS as SYSTEMD_UNITS } from '../../host/units.ts'
 import { recordsIn } from '../../kubelet/compact-pod.ts'
 import { containerNamed } from '../../kubelet/container-kind.ts'
+import { imageProgram } from '../../kubelet/container-process.ts'
 import type { PodRecord } from '../../kubelet/pod-record.ts'
 import { contextOf, treeOf } from '../../kubelet/process-context.ts'
 import { HOST, type Machine } from '../../machine-state.ts'
@@ -28,6 +29,7 @@ import { containerById, processById } from '../../runtime/cri.ts'
 import { usedMemory } from '../../runtime/node-usage.ts'
 import type { Process } from '../../runtime/process.ts'
 import { withPendingWrites } from '../free-space.ts'
+import { overlayDefaults } from '../nginx/default-files.ts'
 import type { NodeHost } from '../node-host.ts'
 import { busyboxUsage, isBusybox } from './kernel-view.ts'
 import { listProcesses } from './procps.ts'
@@ -139,7 +141,9 @@ export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefine
   const { ctx, pod } = host.kernel()
   const owner = [pod, ...recordsIn(ctx.machine)].find((record) => id && processById(record.processes, id))
   const running = owner && containerById(owner.runtime, processById(owner.processes, id!)!.container)
-  return running && treeOf(contextOf(ctx, owner, containerNamed(owner.pod, running.name)!, running))
+  if (!running) return undefined
+  const context = contextOf(ctx, owner, containerNamed(owner.pod, running.name)!, running)
+  return imageProgram(context.content, 'nginx') ? overlayDefaults(treeOf(context)) : treeOf(context)
 }
 
 const SHELLS: ReadonlySet<string> = new Set(['sh', 'ash', 'bash', 'dash', 'zsh', 'busybox'])
