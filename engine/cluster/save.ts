@@ -5,7 +5,7 @@
 import { memoize } from '../std/cache.ts'
 import type { World } from './world.ts'
 
-export const FORMAT = 'kubefold world 4'
+export const FORMAT = 'kubefold world 5'
 
 /** For each format that can be loaded, the migration of its worlds to the current one. */
 const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
@@ -18,6 +18,9 @@ const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
   // Format 4 added optional fields to machines, their networks and their files. Their absence means containerd, Flannel with
   // VXLAN, no rules or limits of the user's, and no resource pressure.
   ['kubefold world 3', (world: World): World => world],
+  // Format 5 added optional fields to processes, machine networks and held webhook calls. Their absence means no recent load,
+  // an intact subnet file, and no ExternalName.
+  ['kubefold world 4', (world: World): World => world],
   [FORMAT, (world: World): World => world],
 ])
 

@@ -35,16 +35,19 @@ test.each([1, 2])('scripts and pipelines that were running in a world of format 
   expect(run('echo $list $X; g; tail -qn1 seen copy').out).toBe('a 1\ng\n20\n20\n')
 })
 
-test.each(['three-nodes', 'control-plane'])('a %s world of format 3 keeps its files and serves traffic', (preset) => {
-  const { advance, run } = clusterFrom(loadWorld(gunzipSync(fixture(`world-3-${preset}.json.gz`)).toString()) as World)
-  run('kubectl rollout restart deployment shop')
-  advance(minutes(5))
-  expect(run('kubectl get deployment shop --no-headers').out).toMatch(/^shop +2\/2 +2 +2 /)
-  expect(run(`kubectl exec client -- sh -c 'cat /tmp/note; wget -qO- shop | grep title'`).out).toBe(
-    'kept\n<title>Welcome to nginx!</title>\n',
-  )
-  expect(run('ssh node-1 systemctl is-active kubelet containerd').out).toBe('active\nactive\n')
-})
+test.each(['3-three-nodes', '3-control-plane', '4-control-plane'])(
+  'the world %s keeps its files and serves traffic',
+  (name) => {
+    const { advance, run } = clusterFrom(loadWorld(gunzipSync(fixture(`world-${name}.json.gz`)).toString()) as World)
+    run('kubectl rollout restart deployment shop')
+    advance(minutes(5))
+    expect(run('kubectl get deployment shop --no-headers').out).toMatch(/^shop +2\/2 +2 +2 /)
+    expect(run(`kubectl exec client -- sh -c 'cat /tmp/note; wget -qO- shop | grep title'`).out).toBe(
+      'kept\n<title>Welcome to nginx!</title>\n',
+    )
+    expect(run('ssh node-1 systemctl is-active kubelet containerd').out).toBe('active\nactive\n')
+  },
+)
 
 test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', async (_preset, link) => {
   const shared = readShared((await sessionInUrl(String(link)))!) as Shared
