@@ -129,9 +129,9 @@ function withoutRepeatedLints(findings: readonly Finding[]): readonly Finding[] 
 const NOTHING: Outcome = { nodes: 0, readyAfter: undefined, objects: [], findings: [], assumptions: [], scenarios: [] }
 
 export function checkApplication(application: Application, options: ApplicationOptions): ApplicationResult {
-  const { name, type, path, manifests, builtImages } = application
+  const { name, type, path, manifests, builtImages, environment, deployedBy } = application
   const isIncomplete = application.findings.some(
-    ({ severity, isInconclusive }) => severity === 'error' || isInconclusive,
+    ({ severity, isInconclusive, gap }) => severity === 'error' || isInconclusive || gap,
   )
   const limit = options.isStatic ? undefined : tooLarge(manifests)
   const check = options.isStatic || limit ? validate : simulate
@@ -141,6 +141,8 @@ export function checkApplication(application: Application, options: ApplicationO
     name,
     type,
     path,
+    ...(environment !== undefined && { environment }),
+    ...(deployedBy && { deployedBy: titleOf(deployedBy) }),
     findings: [...application.findings, ...(limit ? [limit] : []), ...withoutRepeatedLints(outcome.findings)],
     assumptions: [...application.assumptions, ...outcome.assumptions],
   }

@@ -18,6 +18,10 @@ export interface ApplicationResult {
   readonly name: string
   readonly type: SourceType
   readonly path: string
+  /** The cluster that it shares with other applications, if that is known. */
+  readonly environment?: string | undefined
+  /** The Flux or Argo CD object that deploys it: `HelmRelease shop/web`. */
+  readonly deployedBy?: string | undefined
   readonly nodes: number
   /** Simulated time until every object was ready; undefined if that never happened or nothing was simulated. */
   readonly readyAfter: Millis | undefined

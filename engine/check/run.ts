@@ -85,9 +85,9 @@ export function loadEnvironment(
 
 export function checkSources(files: FileTree, options: RunOptions): Report {
   const { config, seed, timeout, nodeCount, isStatic, onProgress = () => {} } = options
-  const sources = loadSources(files, options)
-  if (!options.allowsEmpty) requireInput(files, sources, options.paths)
   const { environment, findings } = loadEnvironment(files, config, nodeCount)
+  const sources = loadSources(files, { ...options, existing: environment.existing })
+  if (!options.allowsEmpty) requireInput(files, sources, options.paths)
   const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
     (one) => ({ ...one, builtImages: builtImages(files, one.path) }),
   )

@@ -9,6 +9,14 @@ export interface Place {
   readonly column: number
 }
 
+/** Why part of the input was left out. Reports count the gaps that have the same reason. */
+export interface Gap {
+  /** The same words for every gap of its kind: `a remote source has not been fetched`. */
+  readonly reason: string
+  /** The flag or command that would cover it: `add --fetch`. */
+  readonly remedy: string
+}
+
 export interface Finding {
   readonly severity: Severity
   /** The name of the lint that found it, if one did. For a renamed lint this is the former name, and `rule` is the current one. */
@@ -17,6 +25,8 @@ export interface Finding {
   readonly rule?: string
   /** The checker could not decide. If nothing worse is found, the exit code is 4. */
   readonly isInconclusive?: true
+  /** Something was not checked. */
+  readonly gap?: Gap
   readonly place: Place
   /** `Deployment default/web`; absent if the document could not be read as an object. */
   readonly object?: string

@@ -1,13 +1,13 @@
 /** An application is a set of manifests that are deployed together. Each is checked in a cluster of its own. */
 import type { Assumption } from '../manifests/assumption.ts'
-import type { Finding, Place } from '../manifests/finding.ts'
+import type { Finding, Gap, Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { BuiltImage } from './built-images.ts'
 
 export type SourceType = 'manifests' | 'kustomize' | 'helm'
 
 export interface Application {
-  /** Unique in a report; usually the path. */
+  /** Unique in its environment; usually the path. */
   readonly name: string
   readonly type: SourceType
   readonly path: string
@@ -16,6 +16,10 @@ export interface Application {
   /** Problems with reading, building or rendering it. */
   readonly findings: readonly Finding[]
   readonly assumptions: readonly Assumption[]
+  /** The cluster that it shares with other applications, if that is known. */
+  readonly environment?: string | undefined
+  /** The Flux or Argo CD object that deploys it. */
+  readonly deployedBy?: Manifest | undefined
   readonly builtImages?: readonly BuiltImage[]
 }
 
@@ -38,6 +42,15 @@ export const notChecked = (rule: string, place: Place, message: string, fix: str
   place,
   message,
   fix,
+})
+
+/** Something that was left out. It changes the verdict only if nothing else was judged, or with `--require-coverage`. */
+export const coverageGap = (rule: string, place: Place, message: string, gap: Gap): Finding => ({
+  severity: 'note',
+  rule,
+  place,
+  message,
+  gap,
 })
 
 /** A bug in kubefold's Helm or kustomize leaves one source unchecked. It must not lose the report on the others. */

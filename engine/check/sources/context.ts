@@ -1,5 +1,6 @@
 /** The options of a run, and what all steps of discovery share. */
 import type { Config, SourceConfig } from '../config/config.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import type { FileTree } from './file-tree.ts'
 import type { Reference } from './kustomize-references.ts'
 
@@ -15,6 +16,8 @@ export interface SourceOptions {
   /** The namespace of objects that specify none, and of Helm releases. */
   readonly namespace?: string | undefined
   readonly stdin?: string | Uint8Array | undefined
+  /** The objects of `cluster.existing`. */
+  readonly existing?: readonly Manifest[] | undefined
 }
 
 /** The file name under which standard input is reported. */
@@ -24,6 +27,9 @@ export interface Context {
   readonly files: FileTree
   readonly options: SourceOptions
   readonly config: Config
+  readonly existing: readonly Manifest[]
+  /** Whether Flux and Argo CD objects are followed to what they deploy. */
+  readonly followsDeployers: boolean
   readonly referencesOf: (folder: string) => readonly Reference[]
   /** The Config's entry that is being loaded, if one is. */
   readonly source?: SourceConfig

@@ -1,20 +1,21 @@
 /** The entry points of this folder: find the applications in files and folders, or load paths as one set of manifests. */
 
 import { DEFAULT_CONFIG, type SourceConfig } from '../config/config.ts'
+import { followDeployments } from '../gitops/deployments.ts'
 import type { Finding } from '../manifests/finding.ts'
 import type { Application, Loaded, Skipped } from './application.ts'
 import type { SourceFile } from './classify.ts'
 import type { Context, SourceOptions } from './context.ts'
-import { draftOf, finish, loadCharts, loadKustomizations } from './drafts.ts'
+import { type Draft, draftOf, finish, loadCharts, loadKustomizations } from './drafts.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
 import { find } from './find.ts'
 import { groupFiles } from './grouping.ts'
 import { referenceFinder } from './kustomize-references.ts'
-import { clean } from './paths.ts'
+import { clean, join } from './paths.ts'
 import { startOf } from './positions.ts'
 import { readFile, readLooseFiles } from './read-files.ts'
 import { textOf } from './text.ts'
-import { isChart } from './walk.ts'
+import { isChart, kustomizationFile } from './walk.ts'
 
 export { type SourceOptions, STDIN_NAME } from './context.ts'
 
@@ -34,6 +35,14 @@ const merged = (parts: readonly Partial<Loaded>[]): Loaded => ({
   assumptions: parts.flatMap(({ assumptions = [] }) => assumptions),
 })
 
+const isPlain = (file: SourceFile): boolean => !file.hasCheck && file.manifests.length + file.findings.length > 0
+
+const byName = (a: Draft, b: Draft): number => (a.name < b.name ? -1 : Number(a.name > b.name))
+
+/** The file whose use by a deployer shows that the chart or kustomization is deployed. */
+const headOf = (files: FileTree, { type, path }: Draft): string =>
+  type === 'kustomize' ? kustomizationFile(files, path)! : isFolder(files, path) ? join(path, 'Chart.yaml') : path
+
 /** With `isOneSet`, all plain manifests form one application, however they are laid out. */
 function discover(context: Context, paths: readonly string[], isOneSet: boolean): Sources {
   const { files, referencesOf } = context
@@ -44,28 +53,32 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
     .filter((path) => !used.has(files.realPath(path)))
     .map((path) => readFile(context, path, true))
   const loose = readLooseFiles(context, found, references, used)
-  const isPlain = (file: SourceFile): boolean => !file.hasCheck && file.manifests.length + file.findings.length > 0
+  const parts = [loadKustomizations(context, found, used), loadCharts(context, found, used)]
+  const built = parts.flatMap((part) => part.drafts)
+  const discovered = [
+    ...[...named, ...loose].filter(isPlain).map(({ path, manifests }) => ({ path, file: path, manifests })),
+    ...built.map((draft) => ({ path: draft.path, file: headOf(files, draft), manifests: draft.manifests })),
+  ]
+  const deployments = followDeployments(context, context.followsDeployers ? discovered : [])
+  const isLeft = (file: string): boolean => !deployments.used.has(files.realPath(file))
+  const isLeftPlain = (file: SourceFile): boolean => isPlain(file) && isLeft(file.path)
   const read = [...named, ...loose]
   const groups = isOneSet
-    ? [{ name: paths[0]!, path: paths[0]!, files: read.filter(isPlain), assumptions: [] }].filter(
+    ? [{ name: paths[0]!, path: paths[0]!, files: read.filter(isLeftPlain), assumptions: [] }].filter(
         (one) => one.files.length > 0,
       )
-    : groupFiles(loose.filter(isPlain), named.filter(isPlain), found.roots)
+    : groupFiles(loose.filter(isLeftPlain), named.filter(isLeftPlain), found.roots)
   const plain = groups.map((group) =>
     draftOf(context, 'manifests', group.path, merged([...group.files, group]), group.name),
   )
-  const parts = [loadKustomizations(context, found, used), loadCharts(context, found, used)]
-  const drafts = [...plain, ...parts.flatMap((part) => part.drafts)]
-  const finished = finish(
-    context,
-    drafts.sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name))),
-  )
+  const finished = finish(context, [...plain, ...built.filter((draft) => isLeft(headOf(files, draft)))].sort(byName))
   const checkFiles = read.filter(({ hasCheck }) => hasCheck)
+  const unused = [...read, ...parts].flatMap(({ skipped }) => skipped).filter(({ file }) => isLeft(file))
   return {
-    applications: finished.applications,
+    applications: [...finished.applications, ...deployments.applications],
     checkFiles: checkFiles.map(({ path, text }) => ({ path, text })),
     findings: checkFiles.flatMap(({ findings }) => findings),
-    skipped: [...read, ...parts, finished].flatMap(({ skipped }) => skipped),
+    skipped: [...unused, ...finished.skipped, ...deployments.skipped],
     fileCount: parts.reduce((sum, part) => sum + part.fileCount, read.filter(({ text }) => text !== '').length),
   }
 }
@@ -102,8 +115,9 @@ function loadConfigured(
 function withUniqueNames(applications: readonly Application[]): readonly Application[] {
   const counts = new Map<string, number>()
   return applications.map((application) => {
-    const count = (counts.get(application.name) ?? 0) + 1
-    counts.set(application.name, count)
+    const key = JSON.stringify([application.environment, application.name])
+    const count = (counts.get(key) ?? 0) + 1
+    counts.set(key, count)
     return count === 1 ? application : { ...application, name: `${application.name} (${count})` }
   })
 }
@@ -131,6 +145,8 @@ const contextOf = (files: FileTree, options: SourceOptions): Context => ({
   files,
   options,
   config: options.config ?? DEFAULT_CONFIG,
+  existing: options.existing ?? [],
+  followsDeployers: true,
   referencesOf: referenceFinder(files),
 })
 
@@ -163,6 +179,6 @@ export function loadManifests(
   const config = { ...DEFAULT_CONFIG, variables: options.config?.variables ?? {} }
   const context = contextOf(files, { ...options, paths, config })
   const load = (path: string): readonly Application[] =>
-    discover({ ...context, source: { path } }, [path], true).applications
+    discover({ ...context, source: { path }, followsDeployers: false }, [path], true).applications
   return merged([...new Set(cleanPaths(files, paths))].flatMap(load))
 }

@@ -14,7 +14,7 @@ import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
 /** An application before `prepare`, with the namespace that the user chose for it. */
-type Draft = Application & { readonly namespace: string | undefined }
+export type Draft = Application & { readonly namespace: string | undefined }
 
 export function draftOf(
   { source, options }: Context,

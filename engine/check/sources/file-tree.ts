@@ -1,6 +1,7 @@
 /** The read-only file system from which sources are loaded. Paths use forward slashes and may be relative to the working directory. */
 import { strToU8 } from 'fflate'
 import { cleanPath } from '../../kubectl/paths.ts'
+import type { Located, RemoteSource } from '../remote/source.ts'
 
 export interface FileInfo {
   readonly isFolder: boolean
@@ -19,6 +20,10 @@ export interface FileTree {
   readonly realPath: (path: string) => string
   /** Why a path may not be read, as the rest of a sentence about it. `stat` treats such a path as missing. */
   readonly refusal?: (path: string) => string | undefined
+  /** The URLs of the remotes of the git work tree at this path. They are only compared, never shown. */
+  readonly gitRemotes?: (root: string) => readonly string[]
+  /** Finds the local copy of a remote source. It never downloads anything. */
+  readonly locate?: (source: RemoteSource) => Located
   /** Converts a path as the user typed it to forward slashes. */
   readonly normalize: (path: string) => string
   /** Throws the caller's usage error, for a path that the user named and that cannot be used. */

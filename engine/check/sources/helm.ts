@@ -9,6 +9,7 @@ import { capabilitiesWith, renderRelease } from '../../helm/render-release.ts'
 import { isFault, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { drawForSeed } from '../../std/draw.ts'
+import type { Place } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { readArchive, readChart } from './chart-files.ts'
@@ -27,15 +28,29 @@ export interface Release {
   /** Values files, in the order in which they apply. */
   readonly values: readonly string[]
   readonly set: readonly string[]
+  /** Values that a deployer supplies. They apply after the files and before `set`. */
+  readonly layers?: readonly ValuesLayer[] | undefined
+  /** Custom APIs that `.Capabilities` lists. */
+  readonly apiVersions?: readonly string[] | undefined
+  /** The field of the deployer that names the chart. A finding that has no line in the repository is reported there. */
+  readonly place?: Place | undefined
+  readonly skipsCrds?: boolean | undefined
+  readonly skipsSchemaValidation?: boolean | undefined
 }
 
-function readGivenValues(files: FileTree, { values, set }: Release): ValueMap {
+export interface ValuesLayer {
+  readonly values: ValueMap
+  /** The line that sets a value, given its path in `values`. */
+  readonly placeOf: (path: readonly string[]) => Place
+}
+
+function readGivenValues(files: FileTree, { values, set, layers = [] }: Release): ValueMap {
   const read = (path: string): ValueMap => {
     requireAllowed(files, path, 'the values file ')
     if (files.stat(path)?.isFolder !== false) files.reject(`there is no values file "${path}"`)
     return readValues(decodeText(files.read(path)) ?? '', `failed to parse ${path}`)
   }
-  const table = values.map(read).reduce<ValueMap>(mergeMaps, {}) as Table
+  const table = [...values.map(read), ...layers.map((layer) => layer.values)].reduce<ValueMap>(mergeMaps, {}) as Table
   for (const line of set) {
     const problem = orFaultOrLimit(() => parseInto(table, line, typedValue))
     if (isFault(problem)) files.reject(`--set "${line}" is invalid: ${problem.fault}. Write it as key=value`)
@@ -86,7 +101,8 @@ function definitionManifests(source: Source, chart: Chart, reported: string, tex
   return { manifests: file ? manifests : archived(), findings, assumptions: [] }
 }
 
-function render(source: Source, chart: Chart, values: ValueMap, { name, namespace }: Release): Loaded {
+function render(source: Source, chart: Chart, values: ValueMap, release: Release): Loaded {
+  const { name, namespace, apiVersions = [], skipsCrds, skipsSchemaValidation = false } = release
   const releaseName =
     name ??
     chart.metadata.name
@@ -96,14 +112,17 @@ function render(source: Source, chart: Chart, values: ValueMap, { name, namespac
   const result = renderRelease(chart, {
     release: { name: releaseName, namespace: namespace ?? 'default', revision: 1, isUpgrade: false },
     values,
+    skipsSchemaValidation,
     environment: {
       draw: drawForSeed(1),
       nowUnix: RENDER_TIME,
-      capabilities: capabilitiesWith('v1.36.0', servedVersions()),
+      capabilities: capabilitiesWith('v1.36.0', [...servedVersions(), ...apiVersions]),
       lookup: () => ({}),
     },
   })
-  const definitions = crdFilesOf(result.chart).map(([path, text]) => definitionManifests(source, chart, path, text))
+  const definitions = (skipsCrds ? [] : crdFilesOf(result.chart)).map(([path, text]) =>
+    definitionManifests(source, chart, path, text),
+  )
   const hooks = (isEarly: boolean): readonly Manifest[] =>
     result.hooks
       .filter(({ events }) => events.includes('pre-install') === isEarly)
@@ -118,7 +137,11 @@ function render(source: Source, chart: Chart, values: ValueMap, { name, namespac
   }
 }
 
-type LoadedChart = Loaded & { readonly fileCount: number }
+export type LoadedChart = Loaded & {
+  readonly fileCount: number
+  /** Custom APIs that the templates asked `.Capabilities` for and did not find. */
+  readonly missedApiVersions?: readonly string[]
+}
 
 /** Loads a chart from a folder or a .tgz archive. */
 export function loadChart(files: FileTree, path: string, release: Release): LoadedChart {
@@ -130,7 +153,7 @@ export function loadChart(files: FileTree, path: string, release: Release): Load
 }
 
 function readAndRender(files: FileTree, path: string, head: string, release: Release): LoadedChart {
-  const hasValues = release.values.length + release.set.length > 0
+  const hasValues = release.values.length + release.set.length > 0 || release.layers !== undefined
   let source: Source = { path, files: new Map(), head }
   let chart: Chart | undefined
   const loaded = orFaultOrLimit((): Loaded => {

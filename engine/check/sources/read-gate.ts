@@ -48,6 +48,15 @@ function gitFolderOf(files: FileTree, tree: string): string {
   return files.realPath(target === undefined ? entry : join(openable(tree), files.normalize(target)))
 }
 
+function gitRemotes(files: FileTree, root: string): readonly string[] {
+  // The folder of a linked work tree is below that of the repository, which has the configuration.
+  const folder = gitFolderOf(files, files.realPath(root)).replace(/\/worktrees\/[^/]+$/, '')
+  const sections = textOf(files, join(openable(folder), 'config')).split(/^(?=\[)/m)
+  return sections.flatMap(
+    (section) => (section.startsWith('[remote ') && /^\s*url\s*=\s*(\S+)/m.exec(section)?.[1]) || [],
+  )
+}
+
 /** Without a work tree, a named file opens its folder: a Check names the manifests beside it. */
 function foldersOpenedBy(files: FileTree, path: string): readonly string[] {
   if (!isFile(files, path)) return isFolder(files, path) ? [files.realPath(path)] : []
@@ -109,6 +118,7 @@ export function gatedFiles(disk: FileTree, access: Access): FileTree {
   return {
     ...files,
     refusal,
+    gitRemotes: (root) => gitRemotes(files, root),
     stat: (path) => (refusal(path) && !isMarker(path) ? undefined : files.stat(path)),
     list: (path) => files.list(allowed(path)),
     read: (path) => files.read(allowed(path)),

@@ -1,0 +1,81 @@
+/** Finds where a GitOps repository starts: the sources with deployers that no other deployer deploys. */
+import { groupBy } from '../../std/group-by.ts'
+import { kindOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Context } from '../sources/context.ts'
+import { type FileTree, isFolder } from '../sources/file-tree.ts'
+import { clean, join, parentOf, segmentsOf } from '../sources/paths.ts'
+import { type Followed, followEntryPoint } from './follow.ts'
+import { toolOf } from './tools.ts'
+
+/** A file of plain manifests, a built kustomization or a rendered chart, as discovery found it. */
+export interface Discovered {
+  readonly path: string
+  /** The file that stands for it: itself, its kustomization file or its Chart.yaml. */
+  readonly file: string
+  readonly manifests: readonly Manifest[]
+}
+
+export interface EntryPoint {
+  /** Usually a folder, such as `clusters/prod`. */
+  readonly label: string
+  readonly sources: readonly Discovered[]
+  readonly followed: readonly Followed[]
+  /** The real paths of the files that its deployers read. */
+  readonly used: ReadonlySet<string>
+}
+
+/** The root of the work tree. Without one, the outermost folder that may be read. */
+function repositoryRoot(files: FileTree, folder: string): string {
+  const parent = parentOf(folder)
+  const isTop = files.realPath(parent) === files.realPath(folder) || !isFolder(files, parent)
+  const isWorkingDirectory = !files.refusal && files.realPath(folder) === files.realPath('.')
+  return isTop || isWorkingDirectory || files.stat(join(folder, '.git')) ? clean(folder) : repositoryRoot(files, parent)
+}
+
+/** `flux bootstrap` writes its own objects to `flux-system` in the folder of the cluster. */
+const labelOf = (files: FileTree, { path }: Discovered): string =>
+  (isFolder(files, path) ? path : parentOf(path)).replace(/(^|\/)flux-system$/, '') || '.'
+
+function recordingReads(context: Context): { readonly context: Context; readonly used: Set<string> } {
+  const { files } = context
+  const used = new Set<string>()
+  const read: FileTree['read'] = (path) => {
+    used.add(files.realPath(path))
+    return files.read(path)
+  }
+  return { used, context: { ...context, files: { ...files, read } } }
+}
+
+const hasRelease = ({ manifests }: Discovered): boolean => manifests.some((one) => kindOf(one) === 'HelmRelease')
+
+/** Likely entry points come first, so that what they deploy is not also followed on its own. */
+const rankOf = ([label, sources]: readonly [string, readonly Discovered[]]): number =>
+  (sources.some(hasRelease) ? 1000 : 0) +
+  (/(^|\/)(clusters?|bootstrap)(\/|$)/.test(label) ? 0 : 100) +
+  segmentsOf(label).length
+
+export function followEntryPoints(outer: Context, all: readonly Discovered[]): readonly EntryPoint[] {
+  const { files } = outer
+  const candidates = all.filter(({ manifests }) => manifests.some(toolOf))
+  if (candidates.length === 0) return []
+  const byKind = groupBy(
+    all.flatMap(({ manifests }) => manifests),
+    kindOf,
+  )
+  const discovered = (kind: string): readonly Manifest[] => byKind.get(kind) ?? []
+  const isUsedBy = ({ used }: EntryPoint, { file }: Discovered): boolean => used.has(files.realPath(file))
+  let entries: readonly EntryPoint[] = []
+  for (const [label, group] of [...groupBy(candidates, (one) => labelOf(files, one))].sort(
+    (a, b) => rankOf(a) - rankOf(b),
+  )) {
+    const sources = group.filter((source) => !entries.some((entry) => isUsedBy(entry, source)))
+    if (sources.length === 0) continue
+    const { context, used } = recordingReads(outer)
+    const manifests = sources.flatMap((source) => source.manifests)
+    const followed = followEntryPoint(manifests, { context, discovered, root: repositoryRoot(files, label) })
+    const entry = { label, sources, followed, used: new Set(used) }
+    entries = [...entries.filter((other) => !other.sources.every((source) => isUsedBy(entry, source))), entry]
+  }
+  return entries
+}

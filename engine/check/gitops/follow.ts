@@ -1,0 +1,96 @@
+/** Follows the deployers of one entry point, and those that they deploy, until none is left. */
+import { type Limit, limitMessage } from '../../std/budget.ts'
+import { kindOf, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { containingCrashes, failed, notChecked } from '../sources/application.ts'
+import { apiVersionsOf } from './api-versions.ts'
+import { type Deployer, IN_CLUSTER, type Scope, type Target } from './tool.ts'
+import { toolOf } from './tools.ts'
+
+export const DEPLOYERS: Limit = { what: 'Flux and Argo CD objects followed from one entry point', max: 5000 }
+
+export interface Followed {
+  readonly deployer: Deployer
+  /** The destination of the deployer itself. */
+  readonly cluster: string | undefined
+  readonly targets: readonly Target[]
+}
+
+type Surroundings = Pick<Scope, 'context' | 'root' | 'discovered'>
+
+/** What an entry point has deployed so far. */
+function deployedObjects(): Pick<Scope, 'deployed'> & {
+  readonly add: (manifests: readonly Manifest[]) => void
+  readonly apis: ReadonlySet<string>
+} {
+  const [byKind, apis] = [new Map<string, Manifest[]>(), new Set<string>()]
+  const add = (manifests: readonly Manifest[]): void => {
+    for (const manifest of manifests) {
+      if (!byKind.has(kindOf(manifest))) byKind.set(kindOf(manifest), [])
+      byKind.get(kindOf(manifest))!.push(manifest)
+      for (const api of apiVersionsOf(manifest)) apis.add(api)
+    }
+  }
+  return { add, apis, deployed: (kind) => byKind.get(kind) ?? [] }
+}
+
+const unchecked = (deployer: Deployer, loaded: ReturnType<typeof failed>): Target => ({
+  ...loaded,
+  name: titleOf(deployer),
+  type: 'manifests',
+  path: deployer.place.file,
+  skipped: [],
+})
+
+function targetsOf(deployer: Deployer, scope: Scope): readonly Target[] {
+  let targets: readonly Target[] | undefined
+  const crash = containingCrashes(deployer.place.file, () => {
+    targets = toolOf(deployer)!.follow(deployer, scope)
+    return failed([])
+  })
+  return targets ?? [unchecked(deployer, crash)]
+}
+
+function tooMany(deployer: Deployer): Target {
+  const message = `${titleOf(deployer)} was not followed, because ${limitMessage(DEPLOYERS)}`
+  const fix = 'Look for a deployer that generates further ones without end, or check a part of the repository.'
+  return unchecked(deployer, failed([notChecked('too-large', deployer.place, message, fix)]))
+}
+
+/** `in-cluster` means the cluster of the deployer, if that is known by another name. */
+export const destinationOf = ({ destination }: Target, cluster: string | undefined): string | undefined =>
+  destination === undefined || destination === IN_CLUSTER ? (cluster ?? destination) : destination
+
+export function followEntryPoint(manifests: readonly Manifest[], surroundings: Surroundings): readonly Followed[] {
+  const { add, apis, deployed } = deployedObjects()
+  const scopeNow = (): Scope => ({ ...surroundings, deployed, apiVersions: [...apis] })
+  const [pending, clusters, seen] = [[] as Deployer[], new Map<Deployer, string | undefined>(), new Set<string>()]
+  const enqueue = (objects: readonly Manifest[], cluster: string | undefined): void => {
+    add(objects)
+    // A deployer may deploy itself, as Flux's own Kustomization does.
+    const keyOf = (one: Deployer): string => `${cluster === IN_CLUSTER ? '' : (cluster ?? '')} ${titleOf(one)}`
+    for (const one of objects.filter(toolOf)) {
+      if (seen.has(keyOf(one))) continue
+      seen.add(keyOf(one))
+      clusters.set(one, cluster)
+      pending.push(one)
+    }
+  }
+  add(surroundings.context.existing)
+  enqueue(manifests, undefined)
+  const followed: Followed[] = []
+  while (pending.length > 0) {
+    const scope = scopeNow()
+    const next = pending.findIndex((one) => !toolOf(one)!.isWaiting(one, scope, pending))
+    const deployer = pending.splice(Math.max(next, 0), 1)[0]!
+    const cluster = clusters.get(deployer)
+    if (followed.length >= DEPLOYERS.max) return [...followed, { deployer, cluster, targets: [tooMany(deployer)] }]
+    const targets = targetsOf(deployer, scope)
+    followed.push({ deployer, cluster, targets })
+    for (const target of targets) enqueue(target.manifests, destinationOf(target, cluster))
+  }
+  const isOutdated = ({ missedApiVersions = [] }: Target): boolean => missedApiVersions.some((api) => apis.has(api))
+  return followed.map((one) =>
+    one.targets.some(isOutdated) ? { ...one, targets: targetsOf(one.deployer, scopeNow()) } : one,
+  )
+}

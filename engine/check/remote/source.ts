@@ -1,0 +1,66 @@
+/** Content that a repository refers to and does not hold. The engine never downloads it: it asks its file tree for a local copy. */
+
+/** A chart in a Helm repository (`https://…`) or below a path of an OCI registry (`oci://…`). */
+export interface ChartSource {
+  readonly type: 'chart'
+  readonly repository: string
+  readonly name: string
+  /** An exact version or a range. Without one, the newest stable version. */
+  readonly version?: string | undefined
+}
+
+/** An OCI artifact, such as a Helm chart or the output of `flux push artifact`. A digest beats a range, which beats a tag. */
+export interface OciSource {
+  readonly type: 'oci'
+  readonly url: string
+  readonly digest?: string | undefined
+  readonly semver?: string | undefined
+  /** A regular expression that selects the tags to which `semver` applies. */
+  readonly semverFilter?: string | undefined
+  readonly tag?: string | undefined
+  /** The layer to unpack. By default, the first one. */
+  readonly mediaType?: string | undefined
+}
+
+export interface GitSource {
+  readonly type: 'git'
+  readonly url: string
+  /** A branch, a tag, a full reference name or a commit. Without this and `semver`, the default branch. */
+  readonly ref?: string | undefined
+  /** A range. The tag with the highest version in it is used. */
+  readonly semver?: string | undefined
+}
+
+/** One file. */
+export interface UrlSource {
+  readonly type: 'url'
+  readonly url: string
+}
+
+export type RemoteSource = ChartSource | OciSource | GitSource | UrlSource
+
+export type Located =
+  /** `path` is a file for a URL, the folder with Chart.yaml for a chart (also in an OCI artifact), and else the unpacked folder. */
+  | { readonly state: 'present'; readonly path: string }
+  | { readonly state: 'not-fetched' }
+  /** The server answered that there is no such chart, version or reference, so the deployment would fail too. */
+  | { readonly state: 'not-found'; readonly message: string }
+  /** It could not be downloaded here, which says nothing about the cluster. */
+  | { readonly state: 'unavailable'; readonly message: string }
+
+/** Local copies appear in the file tree below this folder, under the same path on every machine. */
+export const REMOTE_ROOT = '/<remote>'
+
+export const isRemotePath = (path: string): boolean => path.startsWith(`${REMOTE_ROOT}/`)
+
+const withVersion = (address: string, version: string | undefined): string =>
+  version ? `${address} (${version})` : address
+
+/** `oci://ghcr.io/acme/charts/web (1.2.x)`, without the credentials that a URL may contain. */
+export function sourceText(source: RemoteSource): string {
+  const address = source.type === 'chart' ? `${source.repository.replace(/\/$/, '')}/${source.name}` : source.url
+  const shown = address.replace(/^(https?:\/\/)[^/]*@/, '$1')
+  if (source.type === 'chart') return withVersion(shown, source.version)
+  if (source.type === 'oci') return withVersion(shown, source.digest ?? source.semver ?? source.tag)
+  return source.type === 'git' ? withVersion(shown, source.semver ?? source.ref) : shown
+}
