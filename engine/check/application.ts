@@ -43,6 +43,9 @@ const objectResult = (manifest: Manifest, verdict: ObjectResult['verdict']): Obj
   verdict,
 })
 
+const unvalidatedResult = (manifest: Manifest): ObjectResult =>
+  Object.assign(objectResult(manifest, 'unjudged'), { isValidated: false } as const)
+
 /** Where the lints look before they report an object as missing. */
 const lintContext = (manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions) => ({
   manifests,
@@ -67,7 +70,7 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
     readyAfter: undefined,
     objects: [
       ...applied.map(({ manifest }) => objectResult(manifest, 'valid')),
-      ...unvalidated.map((manifest) => objectResult(manifest, 'unjudged')),
+      ...unvalidated.map(unvalidatedResult),
     ],
     findings: [...findings, ...unpullableImages(planning.input.workloads, images), ...lints],
     assumptions: assumptions.filter(({ topic }) => topic !== 'add-ons'),
@@ -91,7 +94,7 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
     readyAfter: deployed.readyAfter,
     objects: [
       ...applied.map((one) => objectResult(one.manifest, verdicts.get(one)!)),
-      ...unvalidated.map((manifest) => objectResult(manifest, 'unjudged')),
+      ...unvalidated.map(unvalidatedResult),
     ],
     findings: [
       ...deployed.findings,

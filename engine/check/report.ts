@@ -12,6 +12,8 @@ export interface ObjectResult {
   readonly place: Place
   /** `unjudged`: its readiness cannot be known here. `valid`: it was validated and not simulated (`--static`). */
   readonly verdict: 'ready' | 'not ready' | 'unjudged' | 'valid'
+  /** Present for a custom resource that no schema covered. */
+  readonly isValidated?: false
 }
 
 export interface ApplicationResult {
