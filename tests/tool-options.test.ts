@@ -90,6 +90,9 @@ describe.each(Object.keys(PLACES))('%s', (place) => {
   }, 120_000)
 })
 
+/** These stop the node, and with it the rest of a batch. engine/node/host/power.test.ts runs them. */
+const ENDS_SESSION = ['systemctl poweroff', 'systemctl reboot']
+
 test.each([
   ['workstation', /^(helm|podman|docker)\b/],
   ['node', /^(kubeadm|etcdctl|etcdutl|systemctl)\b/],
@@ -100,6 +103,7 @@ test.each([
     const lines = Object.keys(generated.subcommands)
       .filter((command) => pattern.test(command))
       .flatMap((command) => realSubcommands(command)!.map((name) => `${command.replace('redis', 'redis-cli')} ${name}`))
+      .filter((line) => !ENDS_SESSION.includes(line))
     expect(lines.length).toBeGreaterThan(50)
     expect(outputsOf(place, lines).filter(({ output }) => DENIAL.test(output))).toEqual([])
   },

@@ -14,6 +14,9 @@ export type MachineFact =
   | { readonly type: 'kubelet/stopped' }
   /** The network lets the kubelet reach the API server again. */
   | { readonly type: 'kubelet/reconnected' }
+  /** A command shuts the machine down or restarts it. The cluster handles these, like the faults of the same names. */
+  | { readonly type: 'machine/crashed' }
+  | { readonly type: 'machine/booted' }
   /** The Node status may have changed and is recomputed. */
   | { readonly type: 'node/statusDue' }
   /** Configuration files on the machine changed. */

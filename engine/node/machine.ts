@@ -185,6 +185,9 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
     case 'image/pullFailed':
       onPullFailed(ctx, fact.image, fact.message)
       break
+    case 'machine/crashed':
+    case 'machine/booted':
+      throw new Error(`${fact.type} is handled by the cluster`)
     default:
       onPodFact(ctx, fact)
   }

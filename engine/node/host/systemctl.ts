@@ -17,6 +17,7 @@ import type { NodeHost } from '../programs/node-host.ts'
 import { fileOn, KUBELET_DROP_IN } from './files.ts'
 import { formatJournalLine, journalOf, lastPid } from './journalctl.ts'
 import { exitStatusOf, kubeletCommandLine } from './kubelet-command-line.ts'
+import { shutDown } from './power.ts'
 import { listUnitFiles, listUnits, stateOf } from './unit-lists.ts'
 import { isUp, RESTART_DELAY, type Service, type ServiceName, serviceOn, servicesOf } from './unit-state.ts'
 import { programOf, serviceNamed, UNITS, unitPath, unitTitle } from './units.ts'
@@ -155,6 +156,10 @@ function runSystemctl(host: NodeHost, { argv: typed, files }: CommandHost): Comm
   const options = parseOptions(argv)
   const { verb, units } = options
   if (verb === 'daemon-reload') return { exit: 0 }
+  if (verb === 'reboot' || verb === 'poweroff')
+    return argv.every((arg, at) => at === 0 || arg === verb)
+      ? shutDown(host, verb)
+      : { stderr: `systemctl: in kubefold, "${verb}" takes no options or arguments\n`, exit: 1 }
   const list = own({ '': listUnits, 'list-units': listUnits, 'list-unit-files': listUnitFiles }, verb)
   if (list) return list(host.kernel().ctx.machine, units, argv)
   if (!own(QUERIES, verb) && !CONTROL_VERBS.includes(verb))

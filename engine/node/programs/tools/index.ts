@@ -45,7 +45,19 @@ const withFiles =
 
 /** Commands that administer a machine. */
 const onHost =
-  (name: 'aptCache' | 'aptMark' | 'chroot' | 'crictl' | 'ctr' | 'journalctl' | 'systemctl'): CommandFactory =>
+  (
+    name:
+      | 'aptCache'
+      | 'aptMark'
+      | 'chroot'
+      | 'crictl'
+      | 'ctr'
+      | 'journalctl'
+      | 'poweroff'
+      | 'reboot'
+      | 'shutdown'
+      | 'systemctl',
+  ): CommandFactory =>
   (program) =>
     host()[name](program) as Command
 
@@ -115,9 +127,12 @@ const TOOLS: Readonly<Record<string, CommandFactory>> = {
   openssl: () => openssl,
   ping: ping as CommandFactory,
   pkill: withArgv(pkill),
+  poweroff: onHost('poweroff'),
   ps: withArgv(ps),
+  reboot: onHost('reboot'),
   rmmod: withArgv(modprobe),
   route: withArgv(route),
+  shutdown: onHost('shutdown'),
   ss: withArgv(ss),
   su: withArgv(su),
   swapoff: withArgv(() => ({})),
