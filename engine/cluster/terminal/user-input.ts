@@ -48,7 +48,7 @@ import { attachToContainer, execInContainer } from './exec-attach.ts'
 import { sshCommand } from './ssh-command.ts'
 import { teachingCommands } from './teaching-commands.ts'
 import { borrowFiles, type PrintedText, promptOf, type Terminal, withPrinted } from './terminal.ts'
-import { hintForMissingCommand, workstationCommands } from './workstation.ts'
+import { hintForMissingCommand, notModelledMessage, workstationCommands } from './workstation.ts'
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
 const externalClient = part<typeof import('../external-client.ts')>('extras')
@@ -197,6 +197,7 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
     draw,
     command: (name) => (Object.hasOwn(commands, name) ? withOptionCheck(name, commands[name]!) : undefined),
     commandNames: () => Object.keys(commands).sort(),
+    notFound: notModelledMessage,
     hintFor: hintForMissingCommand,
     interactive: true,
     columns: terminal.columns,

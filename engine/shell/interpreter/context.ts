@@ -23,7 +23,7 @@ export interface ShellHost {
   readonly hasShell?: (name: string) => boolean
   /** Returns a hint to print when a command is not found. */
   readonly hintFor?: (name: string) => string | undefined
-  /** The "command not found" message of a shell other than bash. */
+  /** Replaces bash's "command not found" message. */
   readonly notFound?: (name: string) => string | undefined
   /** Whether `echo` interprets escapes without `-e`, as in dash. */
   readonly echoesEscapes?: boolean
