@@ -118,6 +118,14 @@ const ALL_STREAMS = [
   ['a watch', WATCH, overWebSocket()],
 ] as const
 
+test.each([
+  ['OPTIONS', '*', ''],
+  ['GET', 'https://localhost/livez', 'ok'],
+])('%s accepts the request target %s', async (method, path, body) => {
+  const [response] = await once(request(server.url, { method, path, ca, agent: false }).end(), 'response')
+  expect([response.statusCode, await text(response)]).toEqual([200, body])
+})
+
 describe('authorization and admission', () => {
   test.each(CONTAINER_STREAMS)('%s needs the verb create', async (_name, path, headers) => {
     expect((await send(path, { ...headers, ...as('reader') })).code).toBe(403)

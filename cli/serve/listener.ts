@@ -1,4 +1,5 @@
 /** The loopback listener. It serves TLS with the cluster's certificates, and answers plain HTTP with an error. */
+import type { IncomingMessage } from 'node:http'
 import { createServer as createHttps } from 'node:https'
 import { type AddressInfo, createServer as createPlain, type Socket } from 'node:net'
 import type { Writable } from 'node:stream'
@@ -30,6 +31,11 @@ function malformedRequest({ code }: NodeJS.ErrnoException): string {
   return `HTTP/1.1 ${status}\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n${status}`
 }
 
+/** A request target may be a whole URL, of which only the path and the query count. */
+function dropOrigin(incoming: IncomingMessage): void {
+  incoming.url = incoming.url?.replace(/^https?:\/\/[^/?]*\/?/i, '/')
+}
+
 function secureServer(ctx: ServerContext, { authority, server, clientAuthority }: Certificates) {
   const secure = createHttps({
     key: server.key,
@@ -52,12 +58,15 @@ function secureServer(ctx: ServerContext, { authority, server, clientAuthority }
     for (const stream of streams) stream.destroy()
   })
   secure.on('request', (incoming, outgoing) => {
+    if (incoming.method === 'OPTIONS' && incoming.url === '*') return void outgoing.end()
+    dropOrigin(incoming)
     if (isControlRequest(incoming)) return void handleControl(incoming, outgoing)
     if (LOG_PATH.test(incoming.url ?? '')) track(outgoing)
     void handleRequest(ctx, incoming, outgoing)
   })
   secure.on('upgrade', (incoming, socket, head) => {
     socket.unshift(head)
+    dropOrigin(incoming)
     if (isStreamUpgrade(incoming) && !isControlRequest(incoming))
       return handleUpgrade(ctx, incoming, socket as Socket, track)
     // A server may ignore an Upgrade header. Node has let go of the connection, so it parses the request again.
