@@ -4,7 +4,12 @@ import { EXIT, type ParsedArgs, type Subcommand } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
 import { startStoredServer } from './serve/data.ts'
 import { CLUSTER_FLAGS, clusterText, initialWorld } from './serve/initial-world.ts'
-import { defaultKubeconfigPath, useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
+import {
+  removeDefaultKubeconfig,
+  useKubeconfigCommand,
+  writeDefaultKubeconfig,
+  writeKubeconfig,
+} from './serve/kubeconfig.ts'
 import { type Server, type ServerOptions, startServer } from './serve/server.ts'
 import { readTokenFile } from './serve/token-file.ts'
 import { WEBHOOK_FLAGS, webhookOptionsOf } from './serve/webhooks-flags.ts'
@@ -51,10 +56,15 @@ async function run(args: ParsedArgs): Promise<number> {
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
   const [server, cluster] = await start(args, { port, speed, tokens, ...webhookOptionsOf(args) })
   try {
-    const kubeconfig = resolve(args.text('write-kubeconfig') ?? defaultKubeconfigPath(server.port))
-    await writeKubeconfig(kubeconfig, server.kubeconfig)
-    printInstructions(cluster, server, kubeconfig, args.text('data'))
-    await shutdownSignal()
+    const [chosen, folder] = [args.text('write-kubeconfig'), args.text('data')]
+    const kubeconfig =
+      chosen === undefined ? await writeDefaultKubeconfig(server.port, server.kubeconfig) : resolve(chosen)
+    if (chosen !== undefined) await writeKubeconfig(kubeconfig, server.kubeconfig)
+    const stopped = shutdownSignal()
+    printInstructions(cluster, server, kubeconfig, folder)
+    await stopped
+    // This happens while the port is still taken, so the file cannot be that of the next server.
+    if (chosen === undefined && folder === undefined) removeDefaultKubeconfig(kubeconfig)
   } finally {
     await server.close()
   }

@@ -62,6 +62,13 @@ function put(document: Document, section: Section, entry: Entry): void {
   else list.items.push(node)
 }
 
+/** False for a text that is not a kubeconfig. */
+export function hasOnlyCluster(text: string, name: string): boolean {
+  const document = parseDocument(text, { schema: 'failsafe' })
+  const clusters = document.errors.length === 0 && document.get('clusters', true)
+  return isSeq(clusters) && clusters.items.every((entry) => isMap(entry) && entry.get('name') === name)
+}
+
 /** Replaces the entries of an earlier server, keeps all others, and selects the new context. Throws if `existing` is unusable. */
 export function mergeKubeconfig(existing: string, own: string): string {
   if (existing.trim() === '') return own

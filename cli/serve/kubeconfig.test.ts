@@ -1,4 +1,8 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import {
+  existsSync,
+  linkSync,
   lstatSync,
   mkdtempSync,
   readdirSync,
@@ -10,11 +14,12 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { KubeConfig } from '@kubernetes/client-node'
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import { generateCertificates } from './certificates.ts'
-import { defaultKubeconfigPath, kubeconfigText, writeKubeconfig } from './kubeconfig.ts'
+import { kubeconfigText, removeDefaultKubeconfig, writeDefaultKubeconfig, writeKubeconfig } from './kubeconfig.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'kubefold-kubeconfig-'))
 afterAll(() => rmSync(root, { recursive: true }))
@@ -103,11 +108,60 @@ describe.skipIf(process.platform === 'win32')('on POSIX', () => {
     expect(readFileSync(join(folder, target), 'utf8')).toContain('https://127.0.0.1:1')
   })
 
-  test('a link in the temporary directory is not followed', () => {
-    const { folder, path } = fileWith('')
-    vi.stubEnv('TMPDIR', folder)
+  function temporaryDirectory() {
+    const file = fileWith(KUBEADM)
+    vi.stubEnv('TMPDIR', file.folder)
     onTestFinished(() => void vi.unstubAllEnvs())
-    symlinkSync(path, defaultKubeconfigPath(1))
-    expect(() => defaultKubeconfigPath(1)).toThrow('not a regular file of yours')
+    return { ...file, usual: join(file.folder, 'kubefold-1.kubeconfig') }
+  }
+
+  test.each([
+    ['a link', (path, usual) => symlinkSync(path, usual)],
+    ['a dangling link', (path, usual) => symlinkSync(`${path}.missing`, usual)],
+    ['a hard link', (path, usual) => linkSync(path, usual)],
+    [
+      "another user's file",
+      (_path, usual) => {
+        writeFileSync(usual, KUBEADM)
+        const getuid = vi.spyOn(process, 'getuid').mockReturnValue(statSync(usual).uid + 1)
+        onTestFinished(() => getuid.mockRestore())
+      },
+    ],
+  ])('%s in the temporary directory is refused', async (_name, prepare) => {
+    const { folder, path, read, usual } = temporaryDirectory()
+    prepare(path, usual)
+    await expect(writeDefaultKubeconfig(1, own())).rejects.toThrow('not a regular file of yours')
+    removeDefaultKubeconfig(usual)
+    expect([read(), readdirSync(folder).sort()]).toEqual([KUBEADM, ['config', 'kubefold-1.kubeconfig']])
+  })
+
+  test('the default file is private from the start, so nothing can take its place', async () => {
+    const { usual } = temporaryDirectory()
+    const written = writeDefaultKubeconfig(1, own())
+    expect([readFileSync(usual, 'utf8'), statSync(usual).mode & 0o777]).toEqual([own(), 0o600])
+    expect(await written).toBe(usual)
+  })
+
+  test('a default file with another cluster is not removed', async () => {
+    const { usual } = temporaryDirectory()
+    writeFileSync(usual, KUBEADM)
+    removeDefaultKubeconfig(await writeDefaultKubeconfig(1, own()))
+    expect(parse(readFileSync(usual, 'utf8')).clusters).toMatchObject([{ name: 'work' }, { name: 'kubefold' }])
+  })
+
+  test.each([
+    [[], false],
+    [['--data=data'], true],
+  ])('after serve %j, the default file exists: %s', { timeout: 120_000 }, async (flags, isKept) => {
+    const { folder } = temporaryDirectory()
+    const args = [fileURLToPath(new URL('../bin/kubefold.js', import.meta.url)), 'serve', '--port=0', '--nodes=1']
+    const server = spawn(process.execPath, [...args, ...flags], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
+    onTestFinished(() => void server.kill('SIGKILL'))
+    const [, port] = /127\.0\.0\.1:(\d+)/.exec(String(await once(server.stdout, 'data')))!
+    const path = join(folder, `kubefold-${port}.kubeconfig`)
+    expect(existsSync(path)).toBe(true)
+    server.kill('SIGTERM')
+    expect(await once(server, 'exit')).toEqual([0, null])
+    expect(existsSync(path)).toBe(isKept)
   })
 })

@@ -11,13 +11,13 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { UsageError } from '../command.ts'
 import { replaceFile } from '../replace-file.ts'
 import { shellWord } from '../shell-word.ts'
 import type { Certificates } from './certificates.ts'
-import { mergeKubeconfig } from './kubeconfig-merge.ts'
+import { hasOnlyCluster, mergeKubeconfig } from './kubeconfig-merge.ts'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
@@ -85,12 +85,34 @@ export async function writeKubeconfig(path: string, text: string): Promise<void>
   }
 }
 
-/** Other users can write to the temporary directory, so a link or a file of theirs is not used. */
-export function defaultKubeconfigPath(port: number): string {
-  const path = join(tmpdir(), `kubefold-${port}.kubeconfig`)
-  const existing = lstatSync(path, { throwIfNoEntry: false })
-  if (!existing || (existing.isFile() && existing.uid === (process.getuid?.() ?? existing.uid))) return path
-  throw new UsageError(`"${path}" is not a regular file of yours. Choose another file with --write-kubeconfig`)
+function isOwnFile(path: string): boolean {
+  const entry = lstatSync(path, { throwIfNoEntry: false })
+  return entry?.isFile() === true && entry.nlink === 1 && entry.uid === (process.getuid?.() ?? entry.uid)
+}
+
+/**
+ * Writes the kubeconfig in the temporary directory, and returns its path. Other users can create entries there, but not replace
+ * ours, so the file is either created exclusively or already ours.
+ */
+export async function writeDefaultKubeconfig(port: number, text: string): Promise<string> {
+  const path = resolve(tmpdir(), `kubefold-${port}.kubeconfig`)
+  try {
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
+    writeFileSync(path, text, { flag: 'wx', mode: 0o600 })
+    return path
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST')
+      throw new UsageError(`cannot write the kubeconfig "${path}": ${(error as Error).message}`)
+  }
+  if (!isOwnFile(path))
+    throw new UsageError(`"${path}" is not a regular file of yours. Choose another file with --write-kubeconfig`)
+  await writeKubeconfig(path, text)
+  return path
+}
+
+/** A tool such as kind may have added its cluster to the file, which then stays. */
+export function removeDefaultKubeconfig(path: string): void {
+  if (isOwnFile(path) && hasOnlyCluster(readFileSync(path, 'utf8'), 'kubefold')) rmSync(path, { force: true })
 }
 
 /** The command that points kubectl at `path`: for PowerShell on Windows, and for a POSIX shell elsewhere. */
