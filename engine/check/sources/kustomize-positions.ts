@@ -95,8 +95,16 @@ function locate(build: Build, { revisions = [] }: Resource, path: readonly strin
   return source?.placeOf(follow(object, steps).path, word) ?? startOf(file)
 }
 
-export function locatedResources(files: FileTree, root: string, resources: readonly Resource[]): readonly Manifest[] {
-  const parsed = new Map<string, readonly Manifest[]>()
+/** The manifests of files whose positions are known without reading them. */
+export type KnownFiles = ReadonlyMap<string, readonly Manifest[]>
+
+export function locatedResources(
+  files: FileTree,
+  root: string,
+  resources: readonly Resource[],
+  known?: KnownFiles,
+): readonly Manifest[] {
+  const parsed = new Map(known)
   const manifestsIn = (file: string): readonly Manifest[] => {
     if (!parsed.has(file)) parsed.set(file, readManifests(textOf(files, file), file).manifests)
     return parsed.get(file)!

@@ -10,7 +10,7 @@ import { readManifests } from '../manifests/manifest.ts'
 import { containingCrashes, failed, type Loaded, notChecked } from './application.ts'
 import { isGitIgnored } from './exclusions.ts'
 import { type FileTree, isFile } from './file-tree.ts'
-import { locatedResources } from './kustomize-positions.ts'
+import { type KnownFiles, locatedResources } from './kustomize-positions.ts'
 import type { Reference } from './kustomize-references.ts'
 import { type OfflineClient, offlineClient } from './offline-client.ts'
 import { placeOfTexts, startOf } from './positions.ts'
@@ -101,16 +101,21 @@ function buildFindings(
 
 const CHARTS = { command: 'helm', apiVersions: [], kubeVersion: '', isDebugged: false }
 
-export function loadKustomization(files: FileTree, root: string, references: readonly Reference[]): Loaded {
+export function loadKustomization(
+  files: FileTree,
+  root: string,
+  references: readonly Reference[],
+  known?: KnownFiles,
+): Loaded {
   const absent = references.filter(({ state }) => state !== 'present')
   if (absent.length > 0) return failed(absent.map((one) => referenceFinding(files, root, one)))
   const file = kustomizationFile(files, root) ?? root
   return containingCrashes(file, () =>
-    unlessRefused(files, startOf(file), (watched) => build(watched, root, references)),
+    unlessRefused(files, startOf(file), (watched) => build(watched, root, references, known)),
   )
 }
 
-function build(files: FileTree, root: string, references: readonly Reference[]): Loaded {
+function build(files: FileTree, root: string, references: readonly Reference[], known?: KnownFiles): Loaded {
   const client = offlineClient(files, root)
   // A build reads no flags: they only describe the connection to a cluster.
   const session: Session = { client, commandPath: 'kustomize build', flags: NO_FLAGS, output: emptyOutput(), state: {} }
@@ -124,5 +129,9 @@ function build(files: FileTree, root: string, references: readonly Reference[]):
     message: 'reads files outside its folder; built with --load-restrictor LoadRestrictionsNone, as Flux does',
     place: startOf(kustomizationFile(files, root) ?? root),
   }
-  return { manifests: locatedResources(files, root, built), findings: [], assumptions: leavesRoot ? [assumption] : [] }
+  return {
+    manifests: locatedResources(files, root, built, known),
+    findings: [],
+    assumptions: leavesRoot ? [assumption] : [],
+  }
 }

@@ -2,6 +2,7 @@
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import type { Loaded } from './application.ts'
 
 /** A step into an object: a key, or a list item with its index and its `name`. */
 export type Step = string | { readonly index: number; readonly name: JsonValue | undefined }
@@ -24,6 +25,13 @@ export const lazyManifest = (object: Manifest['object'], placeOf: Manifest['plac
 /** The same manifest with another object. It does not evaluate the position. */
 export const withObject = (manifest: Manifest, object: Manifest['object']): Manifest =>
   object === manifest.object ? manifest : lazyManifest(object, manifest.placeOf)
+
+/** The same contents with every place mapped. It does not evaluate the positions of the manifests. */
+export const withPlaces = (loaded: Loaded, map: (place: Place) => Place): Loaded => ({
+  manifests: loaded.manifests.map(({ object, placeOf }) => lazyManifest(object, (...field) => map(placeOf(...field)))),
+  findings: loaded.findings.map((one) => ({ ...one, place: map(one.place) })),
+  assumptions: loaded.assumptions.map((one) => (one.place ? { ...one, place: map(one.place) } : one)),
+})
 
 /** The steps of a field path, as far as they exist in the object. */
 export function stepsOf(value: JsonValue | undefined, path: readonly string[]): readonly Step[] {
