@@ -16,7 +16,7 @@ function surveyFolder(folder: string): Survey {
     loadSources(gatedFiles(diskFiles, { paths: [folder] }), { paths: [folder] }).applications,
   )
   const fromFolder = (path: string): string => relative(folder, path).split(sep).join('/') || '.'
-  return { ...survey, applications: survey.applications.map(({ type, path }) => ({ type, path: fromFolder(path) })) }
+  return { ...survey, applications: survey.applications.map((one) => ({ ...one, path: fromFolder(one.path) })) }
 }
 
 /** The file to write. A Config in a parent folder needs `--force` too, because the new file would hide it. */

@@ -12,7 +12,7 @@ import type { Application } from '../sources/application.ts'
 import { DEFAULT_CONFIG, type NodePool } from './config.ts'
 
 export interface Survey {
-  readonly applications: readonly Pick<Application, 'type' | 'path'>[]
+  readonly applications: readonly Pick<Application, 'type' | 'path' | 'deployedBy'>[]
   /** The names of the images that run as stand-ins, without tags. */
   readonly images: readonly string[]
   readonly nodes: readonly NodePool[]

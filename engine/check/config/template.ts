@@ -37,15 +37,19 @@ const header = (): Lines => [
   'kind: Config',
 ]
 
+const sourceEntry = ({ type, path }: Survey['applications'][number]): string =>
+  `- ${type === 'helm' ? 'chart' : 'path'}: ${scalar(path)}`
+
 const sources = ({ applications }: Survey): Lines => [
   ...explanation(
     'The applications, each checked in a cluster of its own. They are discovered on every run; once you list some,',
     'only those are checked. A chart also takes values, set, release and namespace.',
   ),
   'sources:',
-  ...disabled([
-    ...new Set(applications.map(({ type, path }) => `- ${type === 'helm' ? 'chart' : 'path'}: ${scalar(path)}`)),
-  ]),
+  // Listing a chart that Flux or Argo CD deploys would check it with its defaults instead.
+  ...(applications.some(({ deployedBy }) => deployedBy)
+    ? explanation('This repository needs no entries: its Flux or Argo CD objects say what is deployed.')
+    : disabled([...new Set(applications.map(sourceEntry))])),
 ]
 
 const exclude = (): Lines => [
