@@ -71,6 +71,7 @@ async function optionsOf(args: ParsedArgs): Promise<Options> {
     values: valuesOf(args),
     set: args.list('set'),
     namespace: args.text('namespace'),
+    environmentName: args.text('environment'),
     seed: seedOf(args),
     timeout: timeoutOf(args),
     nodeCount: nodeCountOf(args),

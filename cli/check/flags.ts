@@ -16,6 +16,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     completion: ['all', 'none', ...SCENARIO_NAMES],
     help: `Scenarios to run, separated by commas: all, none, ${SCENARIO_NAMES.join(', ')}.`,
   },
+  environment: { value: 'NAME', help: 'Check only what Flux or Argo CD deploys to this cluster.' },
   static: { help: 'Only decode, validate and lint. Nothing is simulated, and Checks are not run.' },
   config: { value: 'FILE', completion: 'file', help: 'The Config to use instead of the nearest kubefold.yaml.' },
   controllers: {

@@ -7,6 +7,7 @@ import { install } from './cluster/install.ts'
 import { type PlanOptions, planCluster } from './cluster/plan.ts'
 import { NO_NODES, startCluster } from './cluster/start.ts'
 import { unpullableImages } from './cluster/unpullable-images.ts'
+import type { Peers } from './environments.ts'
 import { findLints } from './lints/find.ts'
 import type { Choice } from './lints/lints.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
@@ -30,6 +31,7 @@ export interface ApplicationOptions {
   readonly scenarios?: readonly ScenarioName[]
   /** The objects of other applications that may share the cluster. */
   readonly neighbours?: Inventory | undefined
+  readonly peers?: Peers | undefined
   readonly onProgress?: (text: string) => void
 }
 
@@ -68,10 +70,7 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
   return {
     nodes: 0,
     readyAfter: undefined,
-    objects: [
-      ...applied.map(({ manifest }) => objectResult(manifest, 'valid')),
-      ...unvalidated.map(unvalidatedResult),
-    ],
+    objects: [...applied.map(({ manifest }) => objectResult(manifest, 'valid')), ...unvalidated.map(unvalidatedResult)],
     findings: [...findings, ...unpullableImages(planning.input.workloads, images), ...lints],
     assumptions: assumptions.filter(({ topic }) => topic !== 'add-ons'),
     scenarios: [],

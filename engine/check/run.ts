@@ -4,6 +4,7 @@ import type { Millis } from '../std/time.ts'
 import { assumptionError, checkApplications } from './applications.ts'
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
+import { selectEnvironment } from './environments.ts'
 import type { Executor } from './executor.ts'
 import type { Choice } from './lints/lints.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
@@ -31,6 +32,8 @@ export interface RunOptions extends SourceOptions {
   readonly lints: Choice
   readonly scenarios: readonly ScenarioName[] | undefined
   readonly isStatic: boolean
+  /** `--environment`: only its applications are checked, and no Check is run. */
+  readonly environmentName?: string | undefined
   readonly forbidsAssumptions: boolean
   /** Input without Kubernetes objects passes instead of being a usage error. */
   readonly allowsEmpty?: boolean
@@ -91,6 +94,8 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
   const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
     (one) => ({ ...one, builtImages: builtImages(files, one.path) }),
   )
+  const only =
+    options.environmentName === undefined ? undefined : selectEnvironment(files, applications, options.environmentName)
   const results = checkApplications(
     applications,
     {
@@ -99,9 +104,10 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
       scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
     },
     options.executor,
+    (application) => only === undefined || application.environment === only,
   )
   const flags = { ...options, environment: { ...environment, controllers: options.controllers } }
-  const checks = isStatic ? [] : runChecks(files, sources.checkFiles, flags)
+  const checks = isStatic || only !== undefined ? [] : runChecks(files, sources.checkFiles, flags)
   const assumptions = [...results, ...checks].flatMap((one) => ('assumptions' in one ? one.assumptions : []))
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
   return {

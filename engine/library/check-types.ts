@@ -45,6 +45,8 @@ export interface CheckOptions {
   readonly allowInconclusive?: boolean | undefined
   /** The namespace of Helm releases and of objects that specify none. */
   readonly namespace?: string | undefined
+  /** Checks only what Flux or Argo CD deploys to this cluster. */
+  readonly environment?: string | undefined
   /** Paths of values files for Helm charts. */
   readonly values?: readonly string[] | undefined
   /** Values for Helm charts, as for `helm --set`. */

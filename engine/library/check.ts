@@ -59,6 +59,7 @@ const OPTIONS = {
   noAssumptions: BOOLEAN,
   allowInconclusive: BOOLEAN,
   namespace: NAME,
+  environment: NAME,
   values: STRINGS,
   set: STRINGS,
   exclude: STRINGS,
@@ -154,6 +155,7 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
   const { files, config } = openSource(source, options)
   const report = checkSources(files, {
     ...{ seed, runs, namespace, values, set, exclude, page, lints },
+    environmentName: options.environment,
     paths: source.paths,
     stdin: source.stdin,
     controllers: checkControllers(options.controllers),

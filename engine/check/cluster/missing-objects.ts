@@ -4,11 +4,14 @@ import type { ConfigMap, Secret } from '../../api/types.generated.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isMap, type JsonObject } from '../../std/json-value.ts'
+import type { Peers } from '../environments.ts'
 import { placeText } from '../manifests/finding.ts'
 import { findingAt, pathText, titleOf } from '../manifests/identity.ts'
 import type { Entry, Inventory } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import { type Reference, type ReferencedKind, referencesOf } from '../manifests/references.ts'
 import { similarName } from '../manifests/similar-name.ts'
+import { type GeneratedObject, generatedObjects, PLATFORM_CONFIG_MAPS } from './generated-objects.ts'
 import { possibleCreator } from './operators.ts'
 import { addPlaceholder, assume, type Planning, substitute } from './planning.ts'
 import { hasVolumesOfClass, standInClass } from './storage.ts'
@@ -16,6 +19,8 @@ import { hasVolumesOfClass, standInClass } from './storage.ts'
 export interface MissingObjectOptions {
   /** Other applications of the same repository, which may be deployed to the same cluster. */
   readonly neighbours?: Inventory | undefined
+  /** The applications that are known to be deployed to the same cluster. */
+  readonly peers?: Peers | undefined
   /** Part of the input could not be read. That error is the root cause of whatever is missing. */
   readonly isIncomplete?: boolean | undefined
 }
@@ -60,13 +65,32 @@ function placeholderOf(references: readonly Reference[]): JsonObject {
   }
 }
 
+/** The options, and the objects that operators create for the custom resources of the application and of its peers. */
+interface Lookup extends MissingObjectOptions {
+  readonly generated: readonly GeneratedObject[]
+}
+
+const HASH_SUFFIX = /^-[2456789bcdfghkmt]{10}$/
+
 /** An object of the input that the reference may have meant: a similar name, or the same name in another namespace. */
-function hintFor({ known }: Planning, { kind, name, namespace }: Reference): string | undefined {
-  const candidates = known.all(kind)
+function hintFor(
+  { known }: Planning,
+  { kind, name, namespace }: Reference,
+  { peers, generated }: Lookup,
+): string | undefined {
+  const candidates = [
+    ...known.all(kind),
+    ...(peers?.inventory.all(kind) ?? []),
+    ...generated.filter((one) => one.kind === kind),
+  ]
   const names = candidates.filter((one) => one.namespace === namespace).map((one) => one.name)
   const meant = similarName(name, [...names, ...(ALWAYS_PRESENT[kind] ?? [])])
   if (meant) return `Did you mean "${meant}"?`
-  const elsewhere = candidates.find((one) => one.name === name)
+  const hashed = names.find((one) => one.startsWith(`${name}-`) && HASH_SUFFIX.test(one.slice(name.length)))
+  if (hashed)
+    return `kustomize named it "${hashed}", and did not update this reference. Add a nameReference configuration, or set disableNameSuffixHash.`
+  // A Secret that many namespaces need is often copied into them.
+  const elsewhere = peers && kind === 'Secret' ? undefined : candidates.find((one) => one.name === name)
   return (
     elsewhere && `The input has it in namespace "${elsewhere.namespace}", and this reference cannot cross namespaces.`
   )
@@ -80,6 +104,8 @@ const EXISTS = 'These objects are not in the input and were assumed to exist in 
 function excuseFor(planning: Planning, reference: Reference, options: MissingObjectOptions): string | undefined {
   const { kind, namespace, name } = reference
   if (!planning.isClosed && (kind !== 'ConfigMap' || namespace === 'kube-system')) return EXISTS
+  const platform = kind === 'ConfigMap' && PLATFORM_CONFIG_MAPS.get(name)
+  if (platform) return `These objects are not in the input; ${platform} creates them.`
   const resource = RESOURCES[kind]
   const creator = resource && possibleCreator(planning.input, resource)
   if (creator) return `These objects are not in the input; ${creator} may create them.`
@@ -88,10 +114,14 @@ function excuseFor(planning: Planning, reference: Reference, options: MissingObj
   return options.isIncomplete ? EXISTS : undefined
 }
 
-function reportMissing(planning: Planning, references: readonly Reference[], options: MissingObjectOptions): void {
+function reportMissing(planning: Planning, references: readonly Reference[], options: Lookup): void {
   const first = references.find(({ isSoft }) => !isSoft) ?? references[0]!
-  const excuse = excuseFor(planning, first, options)
-  const hint = hintFor(planning, first)
+  const likely = excuseFor(planning, first, options)
+  const creator = RESOURCES[first.kind] && options.peers?.creatorIn(first.namespace, RESOURCES[first.kind]!)
+  const excuse = likely ?? (creator && `These objects are not in the input; ${creator} may create them.`)
+  const hint = hintFor(planning, first, options)
+  // An environment normally holds its own ConfigMaps and claims.
+  const isDoubtful = !likely || (options.peers !== undefined && first.kind === 'PersistentVolumeClaim')
   const users = new Set(references.map(({ from }) => from))
   const others = [...users].filter((user) => user !== first.from).map(titleOf)
   const finding = {
@@ -101,11 +131,14 @@ function reportMissing(planning: Planning, references: readonly Reference[], opt
     fix: hint ?? `Add the ${first.kind} to the manifests, or list it under cluster.existing in kubefold.yaml.`,
   }
   if (excuse) assume(planning, first.from, first.path, { topic: 'objects', subject: subjectOf(first), message: excuse })
-  if (!excuse || hint) planning.findings.push(findingAt(first.from, first.path, excuse ? 'warning' : 'error', finding))
-  for (const { from, isSoft } of references) {
-    if (!excuse && !isSoft) planning.failing.add(from)
-    if (!isSoft && RESOURCES[first.kind]) planning.usingPlaceholders.add(from)
-  }
+  if (isDoubtful || hint)
+    planning.findings.push(findingAt(first.from, first.path, excuse ? 'warning' : 'error', finding))
+  for (const { from, isSoft } of references) if (!excuse && !isSoft) planning.failing.add(from)
+  addStandIn(planning, references, first)
+}
+
+function addStandIn(planning: Planning, references: readonly Reference[], first: Reference): void {
+  for (const { from, isSoft } of references) if (!isSoft && RESOURCES[first.kind]) planning.usingPlaceholders.add(from)
   addPlaceholder(planning, placeholderOf(references), first.from, first.path)
 }
 
@@ -126,9 +159,18 @@ function fillEmptySecret(planning: Planning, secret: Entry, references: readonly
   }))
 }
 
-function reportMissingKeys(planning: Planning, target: Entry<DataObject>, references: readonly Reference[]): void {
+function checkKeys(planning: Planning, target: Entry<DataObject>, references: readonly Reference[]): void {
   const present = keysOf(target)
-  if (present.length === 0 && references[0]!.kind === 'Secret') return fillEmptySecret(planning, target, references)
+  if (present.length === 0 && references[0]!.kind === 'Secret') fillEmptySecret(planning, target, references)
+  else reportMissingKeys(planning, target.manifest, present, references)
+}
+
+function reportMissingKeys(
+  planning: Planning,
+  source: Manifest,
+  present: readonly string[],
+  references: readonly Reference[],
+): void {
   for (const reference of references)
     for (const { key, path } of (reference.keys ?? []).filter((one) => !present.includes(one.key))) {
       const meant = present.find((one) => one.toLowerCase() === key.toLowerCase()) ?? similarName(key, present)
@@ -137,7 +179,7 @@ function reportMissingKeys(planning: Planning, target: Entry<DataObject>, refere
         findingAt(reference.from, path, 'error', {
           rule: 'missing-key',
           message: `${pathText(path)}: ${subjectOf(reference)} has no key "${key}", so the Pod cannot start`,
-          because: [`Its keys (${placeText(target.manifest.place)}): ${present.join(', ') || 'none'}`],
+          because: [`Its keys (${placeText(source.place)}): ${present.join(', ') || 'none'}`],
           fix: meant ? `Did you mean "${meant}"?` : 'Add the key, or set optional: true on the reference.',
         }),
       )
@@ -150,13 +192,19 @@ export function planMissingObjects(
   options: MissingObjectOptions,
   isInCluster: (reference: Reference) => boolean,
 ): void {
+  const generated = [...generatedObjects(planning.known.manifests), ...(options.peers?.generated ?? [])]
   for (const references of groupBy(referencesOf(planning.input), subjectOf).values()) {
     const reference = references[0]!
     const { kind, namespace, name } = reference
     const target = planning.known.find<DataObject>(kind, namespace, name)
-    if (target && RESOURCES[kind]) reportMissingKeys(planning, target, references)
+    if (target && RESOURCES[kind]) checkKeys(planning, target, references)
     const isStaticClass = kind === 'StorageClass' && hasVolumesOfClass(planning.known, name)
     if (target || isStaticClass || ALWAYS_PRESENT[kind]?.includes(name) || isInCluster(reference)) continue
-    reportMissing(planning, references, options)
+    const made = generated.find(
+      (one) => one.kind === kind && one.name === name && (one.namespace ?? namespace) === namespace,
+    )
+    if (made?.keys) reportMissingKeys(planning, made.from, made.keys, references)
+    if (made || options.peers?.inventory.find(kind, namespace, name)) addStandIn(planning, references, reference)
+    else reportMissing(planning, references, { ...options, generated })
   }
 }

@@ -20,7 +20,7 @@ const CREATES_ONLY_SECRETS = new Set([
   'secrets-store.csi.x-k8s.io',
 ])
 
-function mayCreate(manifest: Manifest, resource: string): boolean {
+export function mayCreate(manifest: Manifest, resource: string): boolean {
   const names = [String(manifest.object.kind), groupOf(manifest)]
   if (!isCustomResource(manifest) || names.some((name) => CREATES_NOTHING.has(name))) return false
   return resource === 'secrets' || !CREATES_ONLY_SECRETS.has(groupOf(manifest))

@@ -12,6 +12,7 @@ import { planExternalComponents } from './external-components.ts'
 import { type MissingObjectOptions, planMissingObjects } from './missing-objects.ts'
 import type { Planning } from './planning.ts'
 import { planSelectors } from './selectors.ts'
+import { sharedObjects } from './shared-objects.ts'
 import { planStandInDriver, planStorage } from './storage.ts'
 
 export interface PlanOptions extends MissingObjectOptions {
@@ -25,6 +26,11 @@ function has({ server }: World, kind: string, namespace: string, name: string): 
   const served = allServed().find((one) => one.kind === kind)!
   return getObject(server.store, resourceNameOf(served), keyFor(namespace || undefined, name)) !== undefined
 }
+
+/** CRDs alone say nothing about the Secrets, classes and namespaces that the cluster has. */
+const describesCluster = ({ config, existing }: Environment): boolean =>
+  config.existing !== undefined &&
+  (existing.length === 0 || existing.some(({ object }) => object.kind !== 'CustomResourceDefinition'))
 
 /** What later manifests lack is assumed too. Their errors show when they are applied. */
 function planLater(planning: Planning, later: readonly Manifest[], options: PlanOptions, world: World): void {
@@ -46,13 +52,16 @@ export function planCluster(
   isPreset: boolean,
 ): Planning {
   const { environment, later = [] } = options
+  const input = inventoryOf(manifests)
+  const own = inventoryOf([...manifests, ...environment.existing, ...later])
+  const shared = options.peers ? sharedObjects(input, own, options.peers.inventory) : []
   const planning: Planning = {
-    input: inventoryOf(manifests),
-    known: inventoryOf([...manifests, ...environment.existing, ...later]),
-    isClosed: environment.config.existing !== undefined,
+    input,
+    known: shared.length > 0 ? inventoryOf([...own.manifests, ...shared]) : own,
+    isClosed: describesCluster(environment),
     findings: [],
     assumptions: [],
-    placeholders: [],
+    placeholders: [...shared],
     substitutes: new Map(),
     failing: new Set(),
     skipped: new Set(),

@@ -42,13 +42,16 @@ const isNear = (selector: Labels, labels: Labels): boolean =>
   )
 
 /** A workload that the selector was probably meant for. */
-function hintFor({ known }: Planning, selector: Labels, namespace: string): string | undefined {
+function hintFor({ known }: Pick<Planning, 'known'>, selector: Labels, namespace: string): string | undefined {
   const near = known.workloads.filter(({ labels }) => isNear(selector, labels))
   const meant = near.find((workload) => workload.namespace === namespace)
   if (meant)
     return `Did you mean the Pods of ${titleOf(meant.manifest)}, which are labelled ${labelsText(meant.labels)}?`
   return near[0] && `A Service selects only Pods of its own namespace. Did you mean ${titleOf(near[0].manifest)}?`
 }
+
+const peerHint = ({ peers }: MissingObjectOptions, selector: Labels, namespace: string): string | undefined =>
+  peers && hintFor({ known: peers.inventory }, selector, namespace)
 
 /** Who else may create the Pods or the workload; undefined if their absence is an error. */
 function otherSource(planning: Planning, namespace: string, options: MissingObjectOptions): string | undefined {
@@ -90,12 +93,15 @@ function planService(planning: Planning, service: Entry<Service>, options: Missi
   planning.skipped.add(manifest)
   if (backends.length > 0) return
   const isInNeighbour = options.neighbours && backendsOf({ known: options.neighbours }, service).length > 0
-  const source = isInNeighbour ? 'another application in the input has them' : otherSource(planning, namespace, options)
-  const hint = hintFor(planning, selector, namespace)
+  const likely = isInNeighbour ? 'another application in the input has them' : otherSource(planning, namespace, options)
+  const creator = options.peers?.creatorIn(namespace, 'pods')
+  const source = likely ?? (creator && `${creator} may create them`)
+  const hint =
+    hintFor(planning, selector, namespace) ?? (isInNeighbour ? undefined : peerHint(options, selector, namespace))
   reportMissingTarget(planning, manifest, {
     path: ['spec', 'selector'],
     assumption: source && `The Pods that these Services select are not in the input; ${source}.`,
-    isLikelyTypo: Boolean(hint),
+    isLikelyTypo: Boolean(hint) || !likely,
     problem: {
       rule: 'no-endpoints',
       message: `spec.selector (${labelsText(selector)}) matches no Pod, so the Service has no endpoints`,
@@ -115,8 +121,13 @@ function planAutoscaler(
   const { apiVersion = '', kind, name } = object.spec?.scaleTargetRef ?? {}
   if (!kind || !name || planning.known.find(kind, namespace, name)) return
   const isCustom = splitGroupVersion(apiVersion)[1].includes('.')
-  const source = isCustom ? 'they are custom resources' : otherSource(planning, namespace, options)
-  const names = planning.known.all(kind).flatMap((one) => (one.namespace === namespace ? one.name : []))
+  const isInNeighbour = options.neighbours?.find(kind, namespace, name)
+  const elsewhere = isInNeighbour
+    ? 'another application in the input has them'
+    : otherSource(planning, namespace, options)
+  const source = isCustom ? 'they are custom resources' : elsewhere
+  const candidates = isInNeighbour ? [] : [...planning.known.all(kind), ...(options.peers?.inventory.all(kind) ?? [])]
+  const names = candidates.flatMap((one) => (one.namespace === namespace ? one.name : []))
   const meant = similarName(name, names)
   planning.skipped.add(manifest)
   reportMissingTarget(planning, manifest, {

@@ -42,7 +42,7 @@ const cluster = z.strictObject({
     .nullish()
     .meta({
       description:
-        'Files and folders with what the cluster already has: manifests, CRDs or `kubectl get -o yaml` output. Once this is set, missing objects are no longer assumed to exist.',
+        'Files and folders with what the cluster already has: manifests, CRDs or `kubectl get -o yaml` output. Unless it holds only CRDs, missing objects are then no longer assumed to exist.',
       examples: [['platform/', 'dump.yaml']],
     }),
 })

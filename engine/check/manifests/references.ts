@@ -1,5 +1,12 @@
 /** The objects that manifests name and cannot work without. */
-import type { Container, Ingress, PersistentVolumeClaim, StatefulSet, Volume } from '../../api/types.generated.ts'
+import type {
+  Container,
+  Ingress,
+  PersistentVolumeClaim,
+  Secret,
+  StatefulSet,
+  Volume,
+} from '../../api/types.generated.ts'
 import { builtInKindOf, type FieldPath, kindOf } from './identity.ts'
 import { containersOf, type Entry, type Inventory, type Workload } from './inventory.ts'
 import type { Manifest } from './manifest.ts'
@@ -177,10 +184,25 @@ function namespaceReference(manifest: Manifest): readonly Reference[] {
   return resolved({ manifest, namespace: '' }, [{ kind: 'Namespace', name, path: ['metadata', 'namespace'] }])
 }
 
+const ACCOUNT_NAME = 'kubernetes.io/service-account.name'
+
+/** The tokens controller deletes a token Secret whose ServiceAccount does not exist. */
+const tokenTargets = ({ type, metadata }: Secret): readonly Target[] =>
+  type === 'kubernetes.io/service-account-token'
+    ? [
+        {
+          kind: 'ServiceAccount',
+          name: metadata?.annotations?.[ACCOUNT_NAME],
+          path: ['metadata', 'annotations', ACCOUNT_NAME],
+        },
+      ]
+    : []
+
 export const referencesOf = (inventory: Inventory): readonly Reference[] => [
   ...inventory.manifests.flatMap(namespaceReference),
   ...inventory.workloads.flatMap((workload) => resolved(workload, workloadTargets(workload))),
   ...inventory.all<Ingress>('Ingress').flatMap((entry) => resolved(entry, ingressTargets(entry.object))),
+  ...inventory.all<Secret>('Secret').flatMap((entry) => resolved(entry, tokenTargets(entry.object))),
   ...claimsOf(inventory).flatMap(({ owner, path, className }) =>
     resolved(owner, [{ kind: 'StorageClass', name: className, path: [...path, 'spec', 'storageClassName'] }]),
   ),

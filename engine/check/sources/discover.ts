@@ -14,6 +14,7 @@ import { referenceFinder } from './kustomize-references.ts'
 import { clean, join } from './paths.ts'
 import { startOf } from './positions.ts'
 import { readFile, readLooseFiles } from './read-files.ts'
+import { withSharedConfigMaps } from './shared-config-maps.ts'
 import { textOf } from './text.ts'
 import { isChart, kustomizationFile } from './walk.ts'
 
@@ -160,7 +161,7 @@ export function loadSources(files: FileTree, options: SourceOptions): Sources {
   const { sources } = context.config
   const parts = sources ? loadConfigured(context, paths, sources) : [discover(context, paths, false)]
   const checkFiles = parts.flatMap((part) => part.checkFiles)
-  const applications = withUniqueNames(parts.flatMap((part) => part.applications))
+  const applications = withSharedConfigMaps(withUniqueNames(parts.flatMap((part) => part.applications)))
   return {
     applications,
     checkFiles: [...new Map(checkFiles.map((file) => [files.realPath(file.path), file])).values()],

@@ -9,7 +9,6 @@ import { loadKustomization } from './kustomize.ts'
 import { readKustomization } from './kustomize-references.ts'
 import { clean, join } from './paths.ts'
 import { prepare } from './prepare.ts'
-import { withSharedConfigMaps } from './shared-config-maps.ts'
 import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
@@ -48,7 +47,7 @@ export function finish(
     return { applications: [], skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }] }
   })
   return {
-    applications: withSharedConfigMaps(prepared.flatMap(({ applications }) => applications)),
+    applications: prepared.flatMap(({ applications }) => applications),
     skipped: prepared.flatMap(({ skipped }) => skipped),
   }
 }

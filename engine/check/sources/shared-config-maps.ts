@@ -22,6 +22,8 @@ export function withSharedConfigMaps(applications: readonly Application[]): read
   const entries = applications.flatMap((owner) => owner.manifests.map((manifest) => ({ owner, manifest })))
   const index = groupBy(entries, ({ manifest }) => identityOf(manifest.object) ?? '')
   return applications.map((application) => {
+    // What Flux or Argo CD deploys uses the objects of its environment.
+    if (application.deployedBy || application.environment) return application
     const objects = application.manifests.map(({ object }) => object)
     const workloads = objects.filter(({ kind }) =>
       /^(Deployment|\w+Set|\w*Job|Pod|ReplicationController)$/.test(String(kind)),

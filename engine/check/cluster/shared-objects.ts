@@ -1,0 +1,24 @@
+/** The objects of an environment that one of its applications needs, and that its own cluster therefore gets too. */
+import { kindOf, namespaceOf } from '../manifests/identity.ts'
+import type { Inventory } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { referencesOf } from '../manifests/references.ts'
+
+/** Their contents affect Pods. For a claim or another class, a placeholder is enough. */
+const COPIED = ['ConfigMap', 'Namespace', 'PriorityClass', 'Secret', 'ServiceAccount']
+
+/** These apply to a whole namespace without being named. */
+const NAMESPACE_POLICIES = ['LimitRange', 'ResourceQuota']
+
+/** @param known What the application's cluster has without them. */
+export function sharedObjects(input: Inventory, known: Inventory, environment: Inventory): readonly Manifest[] {
+  const namespaces = new Set(input.workloads.map(({ manifest }) => namespaceOf(manifest)))
+  const candidates = [
+    ...referencesOf(input).flatMap(({ kind, namespace, name }) =>
+      COPIED.includes(kind) ? (environment.find(kind, namespace, name) ?? []) : [],
+    ),
+    ...NAMESPACE_POLICIES.flatMap((kind) => environment.all(kind)).filter(({ namespace }) => namespaces.has(namespace)),
+  ]
+  const missing = candidates.filter(({ manifest, namespace, name }) => !known.find(kindOf(manifest), namespace, name))
+  return [...new Set(missing.map(({ manifest }) => manifest))]
+}

@@ -1,0 +1,89 @@
+/** Environments: the applications that go to one cluster, and what they share there. */
+import { groupBy } from '../std/group-by.ts'
+import { type GeneratedObject, generatedObjects } from './cluster/generated-objects.ts'
+import { mayCreate } from './cluster/operators.ts'
+import { toolOf } from './gitops/tools.ts'
+import { groupOf, namespaceOf, titleOf } from './manifests/identity.ts'
+import { type Inventory, inventoryOf } from './manifests/inventory.ts'
+import type { Manifest } from './manifests/manifest.ts'
+import { similarName } from './manifests/similar-name.ts'
+import type { Application } from './sources/application.ts'
+import type { FileTree } from './sources/file-tree.ts'
+import { nameOf } from './sources/paths.ts'
+
+/** All applications of an environment, as one of them sees it. */
+export interface Peers {
+  readonly inventory: Inventory
+  readonly generated: readonly GeneratedObject[]
+  /** Names something unmodelled or unrendered that may create objects of a resource in the namespace. */
+  readonly creatorIn: (namespace: string, resource: string) => string | undefined
+}
+
+const isUnrendered = ({ findings }: Application): boolean =>
+  findings.some(({ severity, isInconclusive, gap }) => severity === 'error' || isInconclusive || gap)
+
+/** A deployer names the namespace that it deploys to in one of several fields, or else uses its own. */
+function targetNamespaceOf(deployer: Manifest): string {
+  const spec = deployer.object.spec as { targetNamespace?: unknown; destination?: { namespace?: unknown } } | null
+  return String(spec?.targetNamespace ?? spec?.destination?.namespace ?? namespaceOf(deployer))
+}
+
+function peersOf(applications: readonly Application[]): Peers {
+  const manifests = applications.flatMap((application) => application.manifests)
+  const unrendered = groupBy(
+    applications.filter(isUnrendered).flatMap(({ deployedBy }) => deployedBy ?? []),
+    targetNamespaceOf,
+  )
+  const others = groupBy(
+    manifests.filter((one) => !toolOf(one) && !groupOf(one).endsWith('.fluxcd.io')),
+    namespaceOf,
+  )
+  const creatorIn: Peers['creatorIn'] = (namespace, resource) => {
+    const [deployer] = unrendered.get(namespace) ?? []
+    if (deployer) return `${titleOf(deployer)}, which was not rendered,`
+    const custom = others.get(namespace)?.find((one) => mayCreate(one, resource))
+    return custom && `the operator of ${titleOf(custom)}`
+  }
+  return { inventory: inventoryOf(manifests), generated: generatedObjects(manifests), creatorIn }
+}
+
+/**
+ * Returns a function from an application to its peers. The application that holds a deployer counts too, although it may belong to no
+ * environment: a folder of Argo CD Applications can deploy to several clusters.
+ */
+export function peerFinder(applications: readonly Application[]): (application: Application) => Peers | undefined {
+  // Preparing a manifest replaces its object and keeps `placeOf`.
+  const holders = new Map(
+    applications.flatMap((one) => (one.environment ? [] : one.manifests.map(({ placeOf }) => [placeOf, one] as const))),
+  )
+  const holderOf = ({ deployedBy }: Application): Application | undefined =>
+    deployedBy && holders.get(deployedBy.placeOf)
+  const keyOf = (one: Application): string =>
+    one.environment === undefined ? `holder ${(holderOf(one) ?? one).name}` : `environment ${one.environment}`
+  const groups = groupBy(applications, keyOf)
+  const known = new Map<string, Peers>()
+  return (application) => {
+    const key = keyOf(application)
+    const members = groups.get(key)!
+    if (!members.some(({ deployedBy, environment }) => deployedBy || environment)) return undefined
+    if (!known.has(key))
+      known.set(key, peersOf([...new Set([...members, ...members.flatMap((one) => holderOf(one) ?? [])])]))
+    return known.get(key)
+  }
+}
+
+/** The full name of the environment that `--environment` selects. The last part of a name is enough if it is unambiguous. */
+export function selectEnvironment(files: FileTree, applications: readonly Application[], wanted: string): string {
+  const names = [...new Set(applications.flatMap(({ environment }) => environment ?? []))].sort()
+  const name = wanted.replace(/^\.\/|\/$/g, '')
+  const matching = names.includes(name) ? [name] : names.filter((one) => one.endsWith(`/${name}`))
+  if (matching.length === 1) return matching[0]!
+  if (matching.length > 1)
+    return files.reject(`the environment "${wanted}" is ambiguous. Use one of ${matching.join(', ')}`)
+  const meant = similarName(name, [...names, ...names.map(nameOf)])
+  const hint =
+    names.length === 0
+      ? 'Environments come from Flux entry points and Argo CD destinations, and the input has none'
+      : `${meant ? `Did you mean "${meant}"? ` : ''}The environments are ${names.join(', ')}`
+  return files.reject(`there is no environment "${wanted}". ${hint}`)
+}
