@@ -128,6 +128,12 @@ function withoutRepeatedLints(findings: readonly Finding[]): readonly Finding[] 
   return failed.size === 0 ? findings : findings.filter((one) => !one.lint || !failed.has(fieldOf(one)))
 }
 
+function asWarning(finding: Finding, chart: string | undefined): Finding {
+  if (chart === undefined || finding.severity !== 'error') return finding
+  const reason = `This follows from the defaults of ${chart}. List the chart with its real values under "sources" in kubefold.yaml.`
+  return { ...finding, severity: 'warning', because: [...(finding.because ?? []), reason] }
+}
+
 const NOTHING: Outcome = { nodes: 0, readyAfter: undefined, objects: [], findings: [], assumptions: [], scenarios: [] }
 
 export function checkApplication(application: Application, options: ApplicationOptions): ApplicationResult {
@@ -145,7 +151,9 @@ export function checkApplication(application: Application, options: ApplicationO
     path,
     ...(environment !== undefined && { environment }),
     ...(deployedBy && { deployedBy: titleOf(deployedBy) }),
-    findings: [...application.findings, ...(limit ? [limit] : []), ...withoutRepeatedLints(outcome.findings)],
+    findings: [...application.findings, ...(limit ? [limit] : []), ...withoutRepeatedLints(outcome.findings)].map(
+      (one) => asWarning(one, application.defaultsOf),
+    ),
     assumptions: [...application.assumptions, ...outcome.assumptions],
   }
 }

@@ -3,7 +3,8 @@ import { groupBy } from '../../std/group-by.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
 import type { Application, Skipped } from '../sources/application.ts'
 import type { Context } from '../sources/context.ts'
-import { type Discovered, type EntryPoint, followEntryPoints } from './entry-points.ts'
+import { followAllEntryPoints } from './argocd/roots.ts'
+import type { Discovered, EntryPoint } from './entry-points.ts'
 import { destinationOf } from './follow.ts'
 import { IN_CLUSTER } from './tool.ts'
 
@@ -23,8 +24,17 @@ function alternativesAmong(entries: readonly EntryPoint[]): ReadonlySet<EntryPoi
   return new Set(repeated.flat().map(({ entry }) => entry))
 }
 
+/** An environment that is named after a values file is split only if it spans several clusters besides that of Argo CD. */
+function partOf({ followed }: EntryPoint, environment: string, destination = IN_CLUSTER): string {
+  const isOther = (one = IN_CLUSTER): boolean => one !== IN_CLUSTER && one !== destination
+  const isSplit =
+    destination !== IN_CLUSTER && followed.some(({ targets }) => targets.some((one) => isOther(one.destination)))
+  return isSplit ? `${environment} (${destination})` : environment
+}
+
 /** Undefined for releases that no entry point of a cluster leads to. */
 function environmentOf(entry: EntryPoint, destination: string | undefined, isAlternative: boolean): string | undefined {
+  if (entry.environment !== undefined) return partOf(entry, entry.environment, destination)
   const isFluxCluster = entry.followed.some(({ deployer, cluster }) => !cluster && kindOf(deployer) === 'Kustomization')
   if (destination !== undefined && destination !== IN_CLUSTER)
     return isAlternative && isFluxCluster ? `${entry.label} (${destination})` : destination
@@ -32,7 +42,7 @@ function environmentOf(entry: EntryPoint, destination: string | undefined, isAlt
 }
 
 export function followDeployments(context: Context, discovered: readonly Discovered[]): Deployments {
-  const entries = followEntryPoints(context, discovered)
+  const entries = followAllEntryPoints(context, discovered)
   const alternatives = alternativesAmong(entries)
   const parts = entries.flatMap((entry) =>
     entry.followed.flatMap(({ deployer, cluster, targets }) =>
@@ -48,6 +58,7 @@ export function followDeployments(context: Context, discovered: readonly Discove
           assumptions,
           environment,
           deployedBy: deployer,
+          defaultsOf: target.defaultsOf,
         }
         return { application, skipped }
       }),

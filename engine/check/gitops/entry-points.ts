@@ -19,6 +19,8 @@ export interface Discovered {
 export interface EntryPoint {
   /** Usually a folder, such as `clusters/prod`. */
   readonly label: string
+  /** The name of its environment, if that comes from a values file. */
+  readonly environment?: string
   readonly sources: readonly Discovered[]
   readonly followed: readonly Followed[]
   /** The real paths of the files that its deployers read. */
@@ -26,7 +28,7 @@ export interface EntryPoint {
 }
 
 /** The root of the work tree. Without one, the outermost folder that may be read. */
-function repositoryRoot(files: FileTree, folder: string): string {
+export function repositoryRoot(files: FileTree, folder: string): string {
   const parent = parentOf(folder)
   const isTop = files.realPath(parent) === files.realPath(folder) || !isFolder(files, parent)
   const isWorkingDirectory = !files.refusal && files.realPath(folder) === files.realPath('.')
@@ -55,9 +57,10 @@ const rankOf = ([label, sources]: readonly [string, readonly Discovered[]]): num
   (/(^|\/)(clusters?|bootstrap)(\/|$)/.test(label) ? 0 : 100) +
   segmentsOf(label).length
 
-export function followEntryPoints(outer: Context, all: readonly Discovered[]): readonly EntryPoint[] {
+/** Only `roots` can become entry points. */
+export function followEntryPoints(outer: Context, all: readonly Discovered[], roots = all): readonly EntryPoint[] {
   const { files } = outer
-  const candidates = all.filter(({ manifests }) => manifests.some(toolOf))
+  const candidates = roots.filter(({ manifests }) => manifests.some(toolOf))
   if (candidates.length === 0) return []
   const byKind = groupBy(
     all.flatMap(({ manifests }) => manifests),

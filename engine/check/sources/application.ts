@@ -20,6 +20,8 @@ export interface Application {
   readonly environment?: string | undefined
   /** The Flux or Argo CD object that deploys it. */
   readonly deployedBy?: Manifest | undefined
+  /** A chart whose defaults led to it, although the real values of that chart are unknown. Its errors count as warnings. */
+  readonly defaultsOf?: string | undefined
   readonly builtImages?: readonly BuiltImage[]
 }
 

@@ -67,7 +67,7 @@ const failWithWarning = (message: string): never => fail(`${WARN_START}${message
 
 const ROOT = 'gotpl'
 
-const PURE_FUNCTIONS: Functions = {
+export const PURE_FUNCTIONS: Functions = {
   ...BUILT_IN,
   ...STRING_FUNCTIONS,
   ...NUMBERS,

@@ -1,0 +1,97 @@
+/**
+ * Charts that render Applications, and that nothing in the repository deploys. Their real values come from outside, for example from
+ * Terraform. A values file for each environment stands in for them; without one, only the defaults are known.
+ */
+import type { JsonObject } from '../../../std/json-value.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { chartField } from '../../sources/chart-files.ts'
+import type { Context } from '../../sources/context.ts'
+import { type FileTree, isFolder } from '../../sources/file-tree.ts'
+import { join, nameOf, relative } from '../../sources/paths.ts'
+import { lazyManifest, startOf } from '../../sources/positions.ts'
+import { textOf } from '../../sources/text.ts'
+import type { Discovered } from '../entry-points.ts'
+import { pathInSource } from '../repository.ts'
+import type { Deployer } from '../tool.ts'
+import { LOCAL_SERVER } from './clusters.ts'
+import { at, fieldOf, itemsAt, textAt } from './field.ts'
+import { isArgoDeployer, sourcesOf, THIS_REPOSITORY } from './repositories.ts'
+import { entriesBelow } from './tree.ts'
+
+const DECLARES_APPLICATION =
+  /^apiVersion: *["']?argoproj\.io\/[^\n]*\s+kind: *["']?Application|^kind: *["']?Application(Set)?["']?\s+apiVersion: *["']?argoproj\.io\//m
+
+/** True if the user gave the chart no values. Its defaults need not render any Application. */
+export function isAppOfAppsChart({ files, options, source }: Context, { path, file, manifests }: Discovered): boolean {
+  const hasValues = source !== undefined || [...(options.values ?? []), ...(options.set ?? [])].length > 0
+  if (hasValues || nameOf(file) !== 'Chart.yaml' || !isFolder(files, path)) return false
+  const templates = join(path, 'templates')
+  return (
+    manifests.some(isArgoDeployer) ||
+    entriesBelow(files, templates).some((one) => DECLARES_APPLICATION.test(textOf(files, join(templates, one.path))))
+  )
+}
+
+const VALUES_FILE = /^(?:values[-._/]([\w.-]+)|([\w.-]+)[-._]values)\.ya?ml$/
+const NOT_AN_ENVIRONMENT = /^(common|base|defaults?|global|shared|examples?|sample|secrets?|schema|template|ci|lint)$/
+const SHARED = /^(common|base|global|shared)$/
+
+/** Paths relative to the chart, by environment. Files such as `values-common.yaml` come first in each. */
+function valuesByEnvironment(files: FileTree, chart: string): ReadonlyMap<string, readonly string[]> {
+  const named = entriesBelow(files, chart, 2).flatMap(({ path, isFolder }) => {
+    const [, after, before] = VALUES_FILE.exec(path) ?? []
+    return isFolder || !(after ?? before) ? [] : [{ name: (after ?? before)!, path }]
+  })
+  const shared = named.filter(({ name }) => SHARED.test(name)).map(({ path }) => path)
+  return new Map(
+    named.filter(({ name }) => !NOT_AN_ENVIRONMENT.test(name)).map(({ name, path }) => [name, [...shared, path]]),
+  )
+}
+
+export interface Installation {
+  readonly environment: string
+  /** An Application that installs the chart with the values of the environment. */
+  readonly deployer: Deployer
+}
+
+/** A bootstrap chart among `others` still tells the name and the namespace of the release. */
+export function installationsOf(
+  { files, options }: Context,
+  root: string,
+  { path }: Discovered,
+  others: readonly Manifest[],
+): readonly Installation[] {
+  const isChart = (written: string): boolean => files.realPath(pathInSource(root, written)) === files.realPath(path)
+  const bootstrap = others
+    .filter(isArgoDeployer)
+    .map(fieldOf)
+    .find((one) => sourcesOf(one).some((source) => isChart(textAt(source, 'path'))))
+  const told = (...field: readonly string[]): string => (bootstrap ? textAt(bootstrap, ...field) : '')
+  const name = told('metadata', 'name') || String(chartField(textOf(files, join(path, 'Chart.yaml')), 'name') ?? 'root')
+  const syncOptions = bootstrap
+    ? itemsAt(at(bootstrap, 'spec'), 'syncPolicy', 'syncOptions').map((one) => textAt(one))
+    : []
+  return [...valuesByEnvironment(files, path)].map(([environment, valueFiles]) => {
+    const spec: JsonObject = {
+      project: 'default',
+      source: {
+        repoURL: THIS_REPOSITORY,
+        path: relative(files.realPath(root), files.realPath(path)) || '.',
+        helm: { valueFiles, releaseName: told('spec', 'source', 'helm', 'releaseName') },
+      },
+      destination: {
+        server: LOCAL_SERVER,
+        namespace: told('spec', 'destination', 'namespace') || (options.namespace ?? 'argocd'),
+      },
+      syncPolicy: { syncOptions },
+    }
+    const object = { apiVersion: 'argoproj.io/v1alpha1', kind: 'Application', metadata: { name }, spec }
+    return { environment, deployer: lazyManifest(object, () => startOf(join(path, valueFiles.at(-1)!))) }
+  })
+}
+
+/** Whether an Application holds values itself, which it may have from the defaults of the chart that rendered it. */
+export const hasInlineValues = (deployer: Deployer): boolean =>
+  sourcesOf(fieldOf(deployer)).some((source) =>
+    ['values', 'valuesObject', 'parameters'].some((key) => at(source, 'helm', key).value !== undefined),
+  )

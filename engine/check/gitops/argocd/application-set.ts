@@ -1,0 +1,129 @@
+/**
+ * Expands an ApplicationSet to its Applications, which are then followed like any other.
+ *
+ * Upstream: github.com/argoproj/argo-cd/applicationset/controllers/template
+ */
+import { mergePatch } from '../../../api/merge-patch.ts'
+import { enforce } from '../../../std/budget.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
+import { type Finding, type Place, placeText } from '../../manifests/finding.ts'
+import { nameOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { lazyManifest } from '../../sources/positions.ts'
+import { type Deployer, IN_CLUSTER, type Scope, type Target } from '../tool.ts'
+import { at, errorAt, type Field, fieldOf, fieldOfString, isFinding, isSetAt, itemsAt, textAt } from './field.ts'
+import { GENERATED, generate, typesOf } from './generators.ts'
+import { type Generation, overridden, type Parameters } from './parameters.ts'
+import { rendererOf } from './templates.ts'
+
+/** The path up to the first scalar on it, since it may lead into a string of YAML. */
+function withinObject({ value }: Field, path: readonly string[]): readonly string[] {
+  const end = path.findIndex((_, index) => typeof jsonAtPath(value, ...path.slice(0, index)) === 'string')
+  return end < 0 ? path : path.slice(0, end)
+}
+
+/** The template of a generator overrides that of the ApplicationSet. */
+function templateOf(spec: Field, generator: Field): Field {
+  const [base, own] = [at(spec, 'template'), at(generator, typesOf(generator)[0] ?? '', 'template')]
+  if (!isMap(base.value) || !isMap(own.value)) return base
+  return {
+    value: overridden(base.value, own.value),
+    placeOf: (path) => (at(own, ...withinObject(own, path)).value === undefined ? base : own).placeOf(path),
+  }
+}
+
+/** A field that is nothing but one parameter is edited where that parameter is set. */
+function placeOfParameter(text: string, { origins }: Parameters): Place | undefined {
+  const path = /^\{\{-?\s*\.?([\w.-]+)\s*-?\}\}$/.exec(text)?.[1]?.split('.')
+  return path && origins.find((origin) => at(origin, ...path).value !== undefined)?.placeOf(path)
+}
+
+function applicationOf(
+  generation: Generation,
+  set: Field,
+  template: Field,
+  parameters: Parameters,
+): readonly Manifest[] {
+  const { render, scope } = generation
+  const problems: Finding[] = []
+  const rendered = render(template, parameters.values, problems)
+  const written = at(set, 'spec', 'templatePatch')
+  const text = render(written, parameters.values, problems)
+  const patch = problems[0] ?? fieldOfString(scope.context.files, written, typeof text === 'string' ? text : '')
+  if (isFinding(patch)) {
+    generation.findings.push(patch)
+    return []
+  }
+  const patched = mergePatch(rendered as never, (isMap(patch.value) ? patch.value : {}) as never) as JsonObject
+  const fixed = [
+    [['spec', 'project'], jsonAtPath(rendered, 'spec', 'project')],
+    [['metadata', 'namespace'], at(set, 'metadata', 'namespace').value],
+  ] as const
+  const object = fixed.reduce<JsonObject>(
+    (all, [path, value]) => (value === undefined ? all : (withJsonAtPath(all, path, value) as JsonObject)),
+    { apiVersion: 'argoproj.io/v1alpha1', kind: 'Application', ...patched },
+  )
+  const placeOf = (path: readonly string[]): Place => {
+    const isPatched = !isMap(at(template, ...path).value) && at(patch, ...withinObject(patch, path)).value !== undefined
+    return isPatched
+      ? patch.placeOf(path)
+      : (placeOfParameter(textAt(template, ...path), parameters) ?? template.placeOf(path))
+  }
+  return [lazyManifest(object, placeOf)]
+}
+
+function withValidNames({ title, findings }: Generation, applications: readonly Manifest[]): readonly Manifest[] {
+  const names = new Set<string>()
+  return applications.filter((application) => {
+    const name = nameOf(application) ?? ''
+    const reject = (problem: string, fix: string): false => {
+      findings.push(errorAt(application.placeOf(['metadata', 'name']), 'invalid-template', `${title} ${problem}`, fix))
+      return false
+    }
+    if (!/^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$/.test(name))
+      return reject(
+        `generates an Application with the invalid name "${name}"`,
+        'Check the names of the parameters, and use lower-case letters, digits and "-".',
+      )
+    if (names.has(name))
+      return reject(
+        `generates two Applications named "${name}"`,
+        'Put a parameter in the name that differs between them.',
+      )
+    names.add(name)
+    return true
+  })
+}
+
+export function followApplicationSet(deployer: Deployer, scope: Scope): Target {
+  const [set, title] = [fieldOf(deployer), titleOf(deployer)]
+  const spec = at(set, 'spec')
+  const generation: Generation = {
+    scope,
+    title,
+    isGoTemplate: isSetAt(spec, 'goTemplate'),
+    render: rendererOf(spec, title),
+    findings: [],
+    assumptions: [],
+  }
+  const generated: Manifest[] = []
+  for (const generator of itemsAt(spec, 'generators')) {
+    const template = templateOf(spec, generator)
+    for (const parameters of generate(generation, generator))
+      enforce(GENERATED, generated.push(...applicationOf(generation, set, template, parameters)))
+  }
+  const manifests = withValidNames(generation, generated)
+  const once = <Item extends { readonly place: Place; readonly message: string }>(
+    items: readonly Item[],
+  ): readonly Item[] => [...new Map(items.map((one) => [placeText(one.place) + one.message, one])).values()]
+  return {
+    name: title,
+    type: 'manifests',
+    path: deployer.place.file,
+    destination: IN_CLUSTER,
+    manifests,
+    findings: once(generation.findings),
+    assumptions: once(generation.assumptions),
+    skipped: [],
+  }
+}

@@ -1,0 +1,192 @@
+/**
+ * Follows an Application to the objects that Argo CD would apply.
+ *
+ * Upstream: github.com/argoproj/argo-cd/reposerver/repository, controller/state.go
+ * Left out: config management plugins, the restrictions of an AppProject, tracking labels, and the order of sync waves.
+ */
+import { groupBy } from '../../../std/group-by.ts'
+import { type Finding, placeText } from '../../manifests/finding.ts'
+import { findingAt, groupOf, isBuiltIn, nameOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { isRemotePath } from '../../remote/source.ts'
+import { coverageGap, failed, type Loaded, type SourceType } from '../../sources/application.ts'
+import { type FileTree, isFile, isFolder } from '../../sources/file-tree.ts'
+import { join } from '../../sources/paths.ts'
+import { lazyManifest } from '../../sources/positions.ts'
+import { prepare } from '../../sources/prepare.ts'
+import { kustomizationFile } from '../../sources/walk.ts'
+import { pathInSource } from '../repository.ts'
+import type { Deployer, Scope, Target } from '../tool.ts'
+import { clusterNameOf } from './clusters.ts'
+import { loadDirectorySource } from './directory-source.ts'
+import { at, errorAt, type Field, fieldOf, isFinding, itemsAt, placeAt, textAt, textsByKey } from './field.ts'
+import { loadHelmSource } from './helm-source.ts'
+import { loadKustomizeSource } from './kustomize-source.ts'
+import { type Following, locateRepository, sourcesOf } from './repositories.ts'
+import { type Source, withOverrides } from './source.ts'
+import { missingPath } from './tree.ts'
+
+type Part = Loaded & Partial<Pick<Target, 'type' | 'path' | 'missedApiVersions'>>
+
+const TOOLS = ['helm', 'kustomize', 'directory', 'plugin'] as const
+
+const PLUGIN = {
+  reason: 'an Argo CD plugin generates the manifests',
+  remedy: 'argocd app manifests NAME | kubefold check -',
+}
+
+const invalid = (field: Field, title: string, problem: string, fix: string): Part =>
+  failed([errorAt(placeAt(field), 'invalid-source', `${title}: ${problem}`, fix)])
+
+const detectedTool = (files: FileTree, folder: string): (typeof TOOLS)[number] =>
+  kustomizationFile(files, folder) ? 'kustomize' : isFile(files, join(folder, 'Chart.yaml')) ? 'helm' : 'directory'
+
+/** Settings for a tool select that tool, whatever the folder holds. Argo CD drops settings that are empty. */
+const namedTools = (settings: Field): readonly (typeof TOOLS)[number][] =>
+  TOOLS.filter((tool) => {
+    const { value } = at(settings, tool)
+    const isEmpty = (one: unknown): boolean => !one || (typeof one === 'object' && Object.values(one).every(isEmpty))
+    return tool === 'plugin' ? value !== undefined : !isEmpty(value)
+  })
+
+function render(source: Source): Part {
+  const { scope, settings, folder, title } = source
+  const { files } = scope.context
+  const [tool = detectedTool(files, folder), other] = namedTools(settings)
+  if (other)
+    return invalid(at(settings, other), title, `a source cannot set both ${tool} and ${other}`, 'Remove one of them.')
+  const as = (type: SourceType, loaded: Loaded): Part => ({
+    ...loaded,
+    type,
+    ...(!isRemotePath(folder) && { path: folder }),
+  })
+  const lacks = (file: string): Part =>
+    invalid(
+      at(settings, 'path'),
+      title,
+      `the source has ${tool} settings, but its folder has no ${file}`,
+      'Correct the path, or remove the settings.',
+    )
+  if (tool === 'helm')
+    return isFile(files, join(folder, 'Chart.yaml')) ? as('helm', loadHelmSource(source)) : lacks('Chart.yaml')
+  if (tool !== 'kustomize') return as('manifests', loadDirectorySource(source))
+  return kustomizationFile(files, folder) ? as('kustomize', loadKustomizeSource(source)) : lacks('kustomization.yaml')
+}
+
+function loadSource(following: Following, application: Field, written: Field): Part {
+  const { title, scope } = following
+  const { files } = scope.context
+  const [path, chart] = [textAt(written, 'path'), textAt(written, 'chart')]
+  if (!textAt(written, 'repoURL'))
+    return invalid(written, title, 'the source has no repoURL', 'Add the URL of its repository.')
+  if (!path && !chart && textAt(written, 'ref')) return failed([])
+  if (!path && !chart)
+    return invalid(
+      written,
+      title,
+      'the source has neither a path nor a chart',
+      'Add "path: ." for the root of the repository.',
+    )
+  if (/^\/|^\.\.(\/|$)/.test(path) && !chart)
+    return invalid(
+      at(written, 'path'),
+      title,
+      `the path "${path}" is not within the repository`,
+      'Make it relative to the root.',
+    )
+  const root = locateRepository(following, written)
+  const usesPlugin = (settings: Field): boolean => namedTools(settings).includes('plugin')
+  const plugin = (settings: Field): Part =>
+    failed([
+      coverageGap(
+        'not-rendered',
+        placeAt(settings, 'plugin'),
+        `${title} uses a plugin, so its source was not checked`,
+        PLUGIN,
+      ),
+    ])
+  if (isFinding(root)) return usesPlugin(written) ? plugin(written) : failed([root])
+  const folder = chart ? root : pathInSource(root, path)
+  if (!isFolder(files, folder))
+    return failed([
+      missingPath(files, { folder: root, written: path }, placeAt(written, 'path'), `${title}: the folder`),
+    ])
+  const settings = withOverrides(files, folder, textAt(application, 'metadata', 'name'), written)
+  if (isFinding(settings)) return failed([settings])
+  return usesPlugin(settings) ? plugin(settings) : render({ ...following, application, settings, root, folder })
+}
+
+/** Argo CD applies the last definition of an object. Between sources that is a way to override; within one it is a mistake. */
+function withoutRepeated(parts: readonly Loaded[]): Pick<Loaded, 'manifests' | 'findings'> {
+  const all = parts.flatMap((part) => part.manifests.map((manifest) => ({ part, manifest })))
+  const named = all.filter(({ manifest }) => nameOf(manifest) !== undefined)
+  const groups = [...groupBy(named, ({ manifest }) => `${groupOf(manifest)} ${titleOf(manifest)}`).values()]
+  const dropped = new Set(groups.flatMap((same) => same.slice(0, -1)))
+  const findings = groups.flatMap((same): readonly Finding[] => {
+    const [earlier, last] = same.slice(-2)
+    if (earlier!.part !== last?.part) return []
+    const message = `the object is already defined at ${placeText(earlier!.manifest.place)}, and Argo CD applies only the last definition`
+    return [
+      findingAt(last.manifest, ['metadata', 'name'], 'warning', {
+        rule: 'duplicate-object',
+        message,
+        fix: 'Rename or remove one of the two.',
+      }),
+    ]
+  })
+  return { manifests: all.filter((one) => !dropped.has(one)).map(({ manifest }) => manifest), findings }
+}
+
+function createdNamespace(spec: Field, manifests: readonly Manifest[]): readonly Manifest[] {
+  const name = textAt(spec, 'destination', 'namespace')
+  const isCreated = itemsAt(spec, 'syncPolicy', 'syncOptions').some((one) => textAt(one) === 'CreateNamespace=true')
+  const isDeclared = manifests.some((one) => isBuiltIn(one, 'Namespace') && nameOf(one) === name)
+  if (!isCreated || isDeclared || manifests.length === 0 || /^(|default|kube-system)$/.test(name)) return []
+  const managed = at(spec, 'syncPolicy', 'managedNamespaceMetadata')
+  const given = ['labels', 'annotations'].filter((key) => at(managed, key).value !== undefined)
+  const metadata = { name, ...Object.fromEntries(given.map((key) => [key, textsByKey(managed, key)])) }
+  return [
+    lazyManifest({ apiVersion: 'v1', kind: 'Namespace', metadata }, ([, ...path]) =>
+      given.includes(path[0]!) ? managed.placeOf(path) : placeAt(spec, 'destination', 'namespace'),
+    ),
+  ]
+}
+
+function destinationFindings(title: string, destination: Field): readonly Finding[] {
+  if (Boolean(textAt(destination, 'name')) !== Boolean(textAt(destination, 'server'))) return []
+  const message = `${title}: spec.destination must have either a server or a name`
+  return [errorAt(placeAt(destination), 'invalid-destination', message, 'Set exactly one of the two.')]
+}
+
+export function followApplication(deployer: Deployer, scope: Scope): Target {
+  const [application, title] = [fieldOf(deployer), titleOf(deployer)]
+  const spec = at(application, 'spec')
+  const following: Following = { scope, title, assumptions: [] }
+  const hydrated = at(spec, 'sourceHydrator', 'drySource')
+  const sources = hydrated.value === undefined ? sourcesOf(application) : [hydrated]
+  const parts =
+    sources.length > 0
+      ? sources.map((source) => loadSource(following, application, source))
+      : [invalid(spec, title, 'spec has neither source nor sources', 'Add a source.')]
+  const preparation = {
+    namespace: textAt(spec, 'destination', 'namespace') || undefined,
+    variables: scope.context.config.variables,
+  }
+  const prepared = parts.map((part) => prepare(part, preparation))
+  const { manifests, findings } = withoutRepeated(prepared)
+  return {
+    name: title,
+    type: parts.find(({ type }) => type)?.type ?? 'manifests',
+    path: parts.find(({ path }) => path)?.path ?? deployer.place.file,
+    destination: clusterNameOf(scope, at(spec, 'destination')),
+    manifests: [...createdNamespace(spec, manifests), ...manifests],
+    findings: [
+      ...destinationFindings(title, at(spec, 'destination')),
+      ...prepared.flatMap((part) => part.findings),
+      ...findings,
+    ],
+    assumptions: [...following.assumptions, ...prepared.flatMap((part) => part.assumptions)],
+    skipped: prepared.flatMap((part) => part.skipped),
+    missedApiVersions: parts.flatMap(({ missedApiVersions = [] }) => missedApiVersions),
+  }
+}

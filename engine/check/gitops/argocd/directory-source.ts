@@ -1,0 +1,52 @@
+/**
+ * A folder of plain manifests, as Argo CD reads it.
+ *
+ * Upstream: github.com/argoproj/argo-cd/reposerver/repository
+ * Left out: Jsonnet.
+ */
+import { groupOf, kindOf } from '../../manifests/identity.ts'
+import { readManifests } from '../../manifests/manifest.ts'
+import { coverageGap, failed, type Loaded } from '../../sources/application.ts'
+import { join } from '../../sources/paths.ts'
+import { startOf } from '../../sources/positions.ts'
+import { refusedPath } from '../../sources/refused-paths.ts'
+import { textOf } from '../../sources/text.ts'
+import { at, isSetAt, placeAt, textAt } from './field.ts'
+import type { Source } from './source.ts'
+import { entriesBelow, greedyMatcher } from './tree.ts'
+
+const JSONNET = { reason: 'Jsonnet is not evaluated', remedy: 'jsonnet FILE | kubefold check -' }
+
+function loadFile({ scope, title, settings }: Source, file: string): Loaded {
+  const { files } = scope.context
+  const refusal = files.refusal?.(file)
+  if (refusal) return failed([refusedPath(placeAt(settings, 'path'), file, refusal)])
+  const text = textOf(files, file)
+  if (text.includes('+argocd:skip-file-rendering')) return failed([])
+  if (file.endsWith('.jsonnet'))
+    return failed([
+      coverageGap('not-rendered', startOf(file), `${title} deploys this Jsonnet file, which was not checked`, JSONNET),
+    ])
+  const { manifests, findings } = readManifests(text, file)
+  const isUnrelated =
+    !manifests.some(kindOf) && !['apiVersion:', 'kind:', 'metadata:'].every((key) => text.includes(key))
+  const isForKubefold = manifests.some((one) => groupOf(one) === 'kubefold')
+  return isUnrelated || isForKubefold ? failed([]) : { manifests, findings, assumptions: [] }
+}
+
+export function loadDirectorySource(source: Source): Loaded {
+  const { scope, folder, settings } = source
+  const directory = at(settings, 'directory')
+  const isIncluded = greedyMatcher(textAt(directory, 'include') || '*')
+  const isExcluded = greedyMatcher(textAt(directory, 'exclude'))
+  const hasExtension = (path: string): boolean =>
+    isSetAt(directory, 'disableExtensionFilter') || /\.(ya?ml|json|jsonnet)$/.test(path)
+  const parts = entriesBelow(scope.context.files, folder, isSetAt(directory, 'recurse') ? undefined : 1)
+    .filter(({ path, isFolder }) => !isFolder && hasExtension(path) && isIncluded(path) && !isExcluded(path))
+    .map(({ path }) => loadFile(source, join(folder, path)))
+  return {
+    manifests: parts.flatMap(({ manifests }) => manifests),
+    findings: parts.flatMap(({ findings }) => findings),
+    assumptions: [],
+  }
+}

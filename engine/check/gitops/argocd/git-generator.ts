@@ -1,0 +1,105 @@
+/**
+ * The git generator: parameters for each matching folder, or from each matching file.
+ *
+ * Upstream: github.com/argoproj/argo-cd/applicationset/generators/git.go
+ */
+import { isList, isMap, type JsonObject } from '../../../std/json-value.ts'
+import { isFile } from '../../sources/file-tree.ts'
+import { join, nameOf, parentOf } from '../../sources/paths.ts'
+import { errorAt, type Field, fieldOfFile, isFinding, isSetAt, itemsAt, placeAt, textAt } from './field.ts'
+import { flattened, type Generation, type Parameters, rejectGenerator } from './parameters.ts'
+import { locateRepository } from './repositories.ts'
+import { normalized } from './templates.ts'
+import { candidatesFor, fixedFolderOf, greedyMatcher, isGlob, nearestPath, pathMatcher } from './tree.ts'
+
+function pathParameters({ isGoTemplate }: Generation, git: Field, folder: string, file?: string): JsonObject {
+  const [prefix, segments] = [textAt(git, 'pathParamPrefix'), folder.split('/')]
+  const names = {
+    basename: nameOf(folder),
+    basenameNormalized: normalized(nameOf(folder)),
+    ...(file !== undefined && { filename: file, filenameNormalized: normalized(file) }),
+  }
+  if (isGoTemplate) {
+    const path = { path: folder, segments, ...names }
+    return prefix ? { [prefix]: { path } } : { path }
+  }
+  const key = prefix ? `${prefix}.path` : 'path'
+  const indexed = Object.fromEntries(segments.map((segment, index) => [`${key}[${index}]`, segment]))
+  return { [key]: folder, ...flattened({ [key]: names }), ...indexed }
+}
+
+/** An exclusion beats every inclusion, wherever it is in the list. */
+function select(
+  { scope, findings, title }: Generation,
+  root: string,
+  entries: readonly Field[],
+  find: (pattern: string) => readonly string[],
+): readonly string[] {
+  const excluded = new Set(entries.filter((one) => isSetAt(one, 'exclude')).flatMap((one) => find(textAt(one, 'path'))))
+  const included = entries
+    .filter((one) => !isSetAt(one, 'exclude'))
+    .flatMap((entry) => {
+      const pattern = textAt(entry, 'path')
+      const found = find(pattern)
+      const fixed = isGlob(pattern) ? fixedFolderOf(pattern) : pattern
+      const nearest = found.length === 0 ? nearestPath(scope.context.files, root, fixed, 0) : undefined
+      if (nearest !== undefined && nearest !== fixed) {
+        const message = `${title}: "${pattern}" matches nothing, so it generates no Application`
+        const fix = `Did you mean "${nearest}${pattern.slice(fixed.length)}"?`
+        findings.push({ ...errorAt(placeAt(entry, 'path'), 'path-not-found', message, fix), severity: 'warning' })
+      }
+      return found
+    })
+  return [...new Set(included)].filter((path) => !excluded.has(path)).sort()
+}
+
+function fromFile(generation: Generation, git: Field, root: string, path: string): readonly Parameters[] {
+  const file = fieldOfFile(generation.scope.context.files, join(root, path))
+  if (isFinding(file)) {
+    generation.findings.push(file)
+    return []
+  }
+  return (isList(file.value) ? itemsAt(file) : [file]).flatMap((origin): readonly Parameters[] => {
+    const { value = {} } = origin
+    if (!isMap(value))
+      return rejectGenerator(
+        generation,
+        origin,
+        'the git generator needs a mapping here',
+        'Write the parameters as "key: value".',
+      )
+    const paths = pathParameters(generation, git, parentOf(path), nameOf(path))
+    return [{ values: { ...(generation.isGoTemplate ? value : flattened(value)), ...paths }, origins: [origin] }]
+  })
+}
+
+export function gitParameters(generation: Generation, git: Field): readonly Parameters[] {
+  const { files } = generation.scope.context
+  const root = locateRepository(generation, git, 'revision')
+  if (isFinding(root)) {
+    generation.findings.push(root)
+    return []
+  }
+  const findFolders = (pattern: string): readonly string[] =>
+    candidatesFor(files, root, pattern, pattern.split('/').length)
+      .flatMap(({ path, isFolder }) => (isFolder && !/(^|\/)\./.test(path) ? [path] : []))
+      .filter(pathMatcher(pattern))
+  // The pattern is a pathspec of git, so `*` crosses folders and the name of a folder selects all files in it.
+  const findFiles = (pattern: string): readonly string[] => {
+    const matches = greedyMatcher(isGlob(pattern) ? pattern : `${pattern}{,/*}`)
+    return candidatesFor(files, root, pattern).flatMap(({ path }) =>
+      matches(path) && isFile(files, join(root, path)) ? [path] : [],
+    )
+  }
+  const [folders, patterns] = [itemsAt(git, 'directories'), itemsAt(git, 'files')]
+  if (folders.length > 0)
+    return select(generation, root, folders, findFolders).map((folder) => ({
+      values: pathParameters(generation, git, folder),
+      origins: [],
+    }))
+  if (patterns.length === 0)
+    return rejectGenerator(generation, git, 'the git generator has neither directories nor files', 'Add one of them.')
+  return select(generation, root, patterns, (pattern) => findFiles(pattern.replace(/^\.\/|\/$/g, ''))).flatMap((path) =>
+    fromFile(generation, git, root, path),
+  )
+}

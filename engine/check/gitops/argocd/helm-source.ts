@@ -1,0 +1,160 @@
+/**
+ * Renders a chart with the settings of an Application. From weakest to strongest: `valueFiles`, `valuesObject` or else `values`,
+ * `parameters`, `fileParameters`.
+ *
+ * Upstream: github.com/argoproj/argo-cd/reposerver/repository, util/helm
+ * Left out: `kubeVersion`.
+ */
+import { readValues } from '../../../helm/chart/chart.ts'
+import { isTable, mergeMaps, type Table } from '../../../helm/chart/coalesce.ts'
+import { parseInto, typedValue, type ValueParser } from '../../../helm/chart/strvals.ts'
+import { fromJson } from '../../../helm/functions/formats.ts'
+import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
+import { isList, type Value, type ValueMap } from '../../../lang/go-template/values.ts'
+import { isMap } from '../../../std/json-value.ts'
+import { own } from '../../../std/own.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { failed } from '../../sources/application.ts'
+import type { FileTree } from '../../sources/file-tree.ts'
+import { type LoadedChart, loadChart, type ValuesLayer } from '../../sources/helm.ts'
+import { textOf } from '../../sources/text.ts'
+import {
+  at,
+  errorAt,
+  type Field,
+  fieldOfFile,
+  fieldOfString,
+  isFinding,
+  isSetAt,
+  itemsAt,
+  placeAt,
+  textAt,
+} from './field.ts'
+import { withInheritedPlaces } from './inherited-values.ts'
+import { type Source, withBuildVariables } from './source.ts'
+import { resolveFiles, valueFilesOf } from './value-files.ts'
+
+const RULE = 'invalid-values'
+
+/** Helm merges all documents of a text. */
+function layerOf(field: Field | Finding, text = ''): ValuesLayer | Finding {
+  if (isFinding(field)) return field
+  const { value = {}, placeOf } = field
+  if (!isMap(value)) return errorAt(placeOf([]), RULE, 'Helm values must be a mapping', 'Write them as "key: value".')
+  const values = /\n---/.test(text) ? orFaultOrLimit(() => readValues(text, 'invalid values')) : fromJson(value)
+  return isFault(values) ? errorAt(placeOf([]), RULE, values.fault) : { values: values as ValueMap, placeOf }
+}
+
+function inlineLayer(files: FileTree, helm: Field): ValuesLayer | Finding {
+  const [object, text] = [at(helm, 'valuesObject'), at(helm, 'values')]
+  if (object.value !== undefined) return layerOf(object)
+  if (typeof text.value !== 'object') return layerOf(fieldOfString(files, text), textAt(text))
+  return errorAt(placeAt(text), RULE, 'helm.values must be a string', 'Write "values: |", or use valuesObject.')
+}
+
+interface Parameter {
+  readonly entry: Field
+  readonly text: string
+  readonly parse: ValueParser
+}
+
+function parametersOf(source: Source, helm: Field): readonly (Parameter | Finding)[] {
+  const plain = itemsAt(helm, 'parameters')
+    .toSorted((a, b) => Number(isSetAt(a, 'forceString')) - Number(isSetAt(b, 'forceString')))
+    .map((entry) => {
+      const value = withBuildVariables(source, textAt(entry, 'value'))
+      const text = /^\{.*\}$/s.test(value) ? value : value.replace(/(?<!\\),/g, '\\,')
+      return { entry, text, parse: isSetAt(entry, 'forceString') ? String : typedValue }
+    })
+  const fromFiles = itemsAt(helm, 'fileParameters').flatMap((entry) =>
+    resolveFiles(source, at(entry, 'path')).map((file) =>
+      isFinding(file) ? file : { entry, text: 'file', parse: () => textOf(source.scope.context.files, file) },
+    ),
+  )
+  return [...plain, ...fromFiles]
+}
+
+const copyOf = (value: Value): Value =>
+  isList(value)
+    ? value.map(copyOf)
+    : isTable(value)
+      ? Object.fromEntries(Object.entries(value).map(([key, one]) => [key, copyOf(one)]))
+      : value
+
+/** The part of `whole` that has the keys of `shape`. Lists are taken whole. */
+const partOf = (whole: Value, shape: Value): Value =>
+  isTable(whole) && isTable(shape)
+    ? Object.fromEntries(Object.entries(shape).map(([key, one]) => [key, partOf(own(whole, key), one)]))
+    : whole
+
+/** A parameter such as `env[0].value` changes an item of the list that the earlier values have. */
+function parameterLayer(earlier: ValueMap, { entry, text, parse }: Parameter): ValuesLayer | Finding {
+  const name = textAt(entry, 'name')
+  const values = orFaultOrLimit(() => {
+    const alone: Table = {}
+    parseInto(alone, `${name}=${text}`, parse)
+    const merged = copyOf(partOf(earlier, alone)) as Table
+    parseInto(merged, `${name}=${text}`, parse)
+    return merged
+  })
+  if (isFault(values))
+    return errorAt(placeAt(entry, 'name'), RULE, `the Helm parameter "${name}" is invalid: ${values.fault}`)
+  return { values, placeOf: () => placeAt(entry, 'value') }
+}
+
+function layersOf(source: Source, helm: Field): readonly (ValuesLayer | Finding)[] {
+  const { files } = source.scope.context
+  const layers = [
+    ...valueFilesOf(source, helm).map((file) =>
+      isFinding(file) ? file : layerOf(fieldOfFile(files, file), textOf(files, file)),
+    ),
+    inlineLayer(files, helm),
+  ]
+  let merged = layers.reduce<ValueMap>((all, one) => (isFinding(one) ? all : mergeMaps(all, one.values)), {})
+  for (const parameter of parametersOf(source, helm)) {
+    const layer = isFinding(parameter) ? parameter : parameterLayer(merged, parameter)
+    if (!isFinding(layer)) merged = mergeMaps(merged, layer.values)
+    layers.push(layer)
+  }
+  return layers
+}
+
+function ignoredValues({ title }: Source, helm: Field): readonly Finding[] {
+  if (at(helm, 'valuesObject').value === undefined || textAt(helm, 'values').trim() === '') return []
+  const message = `${title}: Argo CD ignores helm.values, because helm.valuesObject is set`
+  return [
+    {
+      ...errorAt(placeAt(helm, 'values'), 'unused-values', message, 'Move the values to valuesObject.'),
+      severity: 'warning',
+    },
+  ]
+}
+
+export function loadHelmSource(source: Source): LoadedChart {
+  const { scope, application, settings, folder, title, assumptions } = source
+  const helm = at(settings, 'helm')
+  const results = layersOf(source, helm)
+  const layers = results.filter((one): one is ValuesLayer => !isFinding(one))
+  if (layers.length < results.length) return { ...failed(results.filter(isFinding)), fileCount: 0 }
+  if (textAt(helm, 'kubeVersion')) {
+    const message = 'sets helm.kubeVersion; the chart was rendered for v1.36 instead'
+    assumptions.push({ topic: 'input', subject: title, message, place: placeAt(helm, 'kubeVersion') })
+  }
+  const apiVersions = itemsAt(helm, 'apiVersions').map((one) => textAt(one))
+  const loaded = loadChart(scope.context.files, folder, {
+    name: textAt(helm, 'releaseName') || textAt(application, 'metadata', 'name'),
+    namespace: textAt(helm, 'namespace') || textAt(application, 'spec', 'destination', 'namespace') || undefined,
+    values: [],
+    set: [],
+    layers,
+    apiVersions: apiVersions.length > 0 ? apiVersions : scope.apiVersions,
+    place: placeAt(settings, textAt(settings, 'chart') ? 'chart' : 'path'),
+    skipsCrds: isSetAt(helm, 'skipCrds'),
+    skipsSchemaValidation: isSetAt(helm, 'skipSchemaValidation'),
+  })
+  return {
+    ...loaded,
+    manifests: loaded.manifests.map((manifest) => withInheritedPlaces(manifest, layers)),
+    findings: [...ignoredValues(source, helm), ...loaded.findings],
+  }
+}

@@ -1,0 +1,66 @@
+/** An app-of-apps chart hands parts of its own values to the Applications that it renders. This finds the line that set such a value. */
+import { toJson, type Value } from '../../../lang/go-template/values.ts'
+import { memoize } from '../../../std/cache.ts'
+import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
+import { parseYaml } from '../../../std/yaml.ts'
+import type { Place } from '../../manifests/finding.ts'
+import { kindOf, nameOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { ValuesLayer } from '../../sources/helm.ts'
+import { lazyManifest } from '../../sources/positions.ts'
+
+const treeOf = memoize(({ values }: ValuesLayer): JsonValue => toJson(values as Value))
+
+interface Branch {
+  readonly path: readonly string[]
+  readonly value: JsonValue
+}
+
+function branchesOf(value: JsonValue, path: readonly string[], depth: number): readonly Branch[] {
+  if (typeof value !== 'object' || value === null) return []
+  const below =
+    depth === 0 ? [] : Object.entries(value).flatMap(([key, one]) => branchesOf(one, [...path, key], depth - 1))
+  return [{ path, value }, ...below]
+}
+
+/** The parts of the values that describe one Application: an entry with its name, and what that entry holds. */
+const branchesFor = (tree: JsonValue, name: string): readonly Branch[] =>
+  branchesOf(tree, [], 3)
+    .filter(({ path, value }) => path.at(-1) === name || jsonAtPath(value, 'name') === name)
+    .flatMap(({ path, value }) => branchesOf(value, path, 3))
+
+/** The value at a path that may lead into a string of YAML, and its path within the Helm values. */
+function helmValueAt({ object }: Manifest, path: readonly string[]): Branch | undefined {
+  const start = path.indexOf('helm') + 2
+  if (start < 2 || start >= path.length || !/^values(Object)?$/.test(path[start - 1]!)) return undefined
+  const given = jsonAtPath(object, ...path.slice(0, start))
+  const parsed = typeof given === 'string' ? parseYaml(given, { allowsRepeated: true }) : undefined
+  const value = jsonAtPath(parsed?.ok ? parsed.value : given, ...path.slice(start))
+  return value === undefined ? undefined : { path: path.slice(start), value }
+}
+
+function inheritedPlace(
+  manifest: Manifest,
+  layers: readonly ValuesLayer[],
+  path: readonly string[],
+): Place | undefined {
+  const wanted = helmValueAt(manifest, path)
+  if (!wanted) return undefined
+  const strongestFirst = layers.toReversed()
+  const candidates = [
+    ...strongestFirst.flatMap((layer) =>
+      branchesFor(treeOf(layer), nameOf(manifest) ?? '').map((one) => ({ layer, ...one })),
+    ),
+    ...strongestFirst.map((layer) => ({ layer, path: [], value: treeOf(layer) })),
+  ]
+  const found = candidates.find(({ value }) => jsonEquals(jsonAtPath(value, ...wanted.path), wanted.value))
+  return found?.layer.placeOf([...found.path, ...wanted.path])
+}
+
+export const withInheritedPlaces = (manifest: Manifest, layers: readonly ValuesLayer[]): Manifest =>
+  kindOf(manifest) === 'Application'
+    ? lazyManifest(
+        manifest.object,
+        (path, word) => inheritedPlace(manifest, layers, path) ?? manifest.placeOf(path, word),
+      )
+    : manifest

@@ -1,0 +1,49 @@
+/** What the generators of an ApplicationSet produce: one set of parameters for each Application. */
+import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
+import { own } from '../../../std/own.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { errorAt, type Field, placeAt } from './field.ts'
+import type { Following } from './repositories.ts'
+import type { Renderer } from './templates.ts'
+
+export interface Parameters {
+  /** Nested for Go templates. Otherwise flat, with dots in the keys. */
+  readonly values: JsonObject
+  /** The list elements and files that supplied them, strongest first. */
+  readonly origins: readonly Field[]
+}
+
+export interface Generation extends Following {
+  readonly isGoTemplate: boolean
+  readonly render: Renderer
+  readonly findings: Finding[]
+}
+
+/** Reports a generator that Argo CD rejects. It produces nothing. */
+export function rejectGenerator(
+  { findings, title }: Generation,
+  field: Field,
+  problem: string,
+  fix: string,
+): readonly never[] {
+  findings.push(errorAt(placeAt(field), 'invalid-generator', `${title}: ${problem}`, fix))
+  return []
+}
+
+function leavesOf(value: JsonValue, key: string): readonly (readonly [string, string])[] {
+  if (!isMap(value) && !isList(value)) return [[key, value === null ? '<nil>' : String(value)]]
+  return Object.entries(value).flatMap(([name, one]) => leavesOf(one, key === '' ? name : `${key}.${name}`))
+}
+
+/** `{a: {b: 1}}` as `{'a.b': '1'}`. */
+export const flattened = (values: JsonObject): Readonly<Record<string, string>> =>
+  Object.fromEntries(leavesOf(values, ''))
+
+/** Merges mappings at every depth. */
+export function overridden(base: JsonObject, overrides: JsonObject): JsonObject {
+  const merged = Object.entries(overrides).map(([key, value]) => {
+    const earlier = own(base, key)
+    return [key, isMap(earlier) && isMap(value) ? overridden(earlier, value) : value]
+  })
+  return { ...base, ...Object.fromEntries(merged) }
+}

@@ -1,0 +1,126 @@
+/** Finds the folder that a `repoURL` stands for: the checked repository, or the local copy of a remote one. */
+import { memoize } from '../../../std/cache.ts'
+import type { Assumption } from '../../manifests/assumption.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { groupOf, kindOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { locateRemote } from '../../remote/locate.ts'
+import type { RemoteSource } from '../../remote/source.ts'
+import { isFile } from '../../sources/file-tree.ts'
+import { parentOf } from '../../sources/paths.ts'
+import { isThisRepository, pathInSource, repositoryKey } from '../repository.ts'
+import type { Scope } from '../tool.ts'
+import { at, type Field, fieldOf, itemsAt, placeAt, textAt } from './field.ts'
+import { fixedFolderOf, isGlob, nearestPath } from './tree.ts'
+
+/** What following one Application or ApplicationSet needs, and collects. */
+export interface Following {
+  readonly scope: Scope
+  /** `Application argocd/web` */
+  readonly title: string
+  readonly assumptions: Assumption[]
+}
+
+export const isArgoDeployer = (manifest: Manifest): boolean =>
+  /^Application(Set)?$/.test(kindOf(manifest)) && groupOf(manifest) === 'argoproj.io'
+
+/** The `repoURL` of an Application that kubefold assumes. */
+export const THIS_REPOSITORY = '<this repository>'
+
+/** `sources` replaces `source`. */
+export function sourcesOf(application: Field): readonly Field[] {
+  const several = itemsAt(application, 'spec', 'sources')
+  return several.length > 0 ? several : [at(application, 'spec', 'source')].filter(({ value }) => value !== undefined)
+}
+
+/** A path that a deployer expects in a repository. */
+interface Use {
+  readonly repository: string
+  readonly path: string
+  readonly isFile?: true
+}
+
+const repositoryOf = (source: Field): string => repositoryKey(textAt(source, 'repoURL'))
+
+function generatorUses(generator: Field): readonly Use[] {
+  const git = at(generator, 'git')
+  const patterns = ['directories', 'files'].flatMap((key) => itemsAt(git, key)).map((one) => textAt(one, 'path'))
+  const nested = ['matrix', 'merge'].flatMap((key) => itemsAt(generator, key, 'generators'))
+  return [
+    ...patterns.map((pattern) => ({
+      repository: repositoryOf(git),
+      path: fixedFolderOf(pattern.replaceAll('{{', '*')),
+    })),
+    ...nested.flatMap(generatorUses),
+  ]
+}
+
+const usesOf = memoize((deployer: Manifest): readonly Use[] => {
+  const sources = sourcesOf(fieldOf(deployer))
+  const valueFiles = sources.flatMap((source) => itemsAt(source, 'helm', 'valueFiles')).map((one) => textAt(one))
+  const ofSource = (source: Field): readonly Use[] => {
+    const [repository, prefix] = [repositoryOf(source), `$${textAt(source, 'ref')}/`]
+    const referenced = valueFiles.filter((path) => path.startsWith(prefix)).map((path) => path.slice(prefix.length))
+    return [
+      { repository, path: textAt(source, 'path') },
+      ...referenced.map(
+        (path): Use => (isGlob(path) ? { repository, path: fixedFolderOf(path) } : { repository, path, isFile: true }),
+      ),
+    ]
+  }
+  const uses = [
+    ...sources.flatMap(ofSource),
+    ...itemsAt(fieldOf(deployer), 'spec', 'generators').flatMap(generatorUses),
+  ]
+  return uses.filter(({ path }) => path !== '')
+})
+
+const SAMPLED_PATHS = 40
+
+function isLocal(scope: Scope, url: string): boolean {
+  if (url === THIS_REPOSITORY) return true
+  const { root, context } = scope
+  const key = repositoryKey(url)
+  const uses = ['Application', 'ApplicationSet']
+    .flatMap((kind) => [...scope.deployed(kind), ...scope.discovered(kind)])
+    .flatMap(usesOf)
+    .filter(({ repository }) => repository === key)
+  const sample = [...new Map(uses.map((use) => [use.path, use])).values()].slice(0, SAMPLED_PATHS)
+  const hasAllFiles = sample.every((use) => use.isFile && isFile(context.files, pathInSource(root, use.path)))
+  // A typing error in a nested path must not make the repository look like another one.
+  const corrected = (path: string): string => (path.includes('/') && nearestPath(context.files, root, path, 0)) || path
+  const folders = sample.map((use) => corrected(use.isFile ? parentOf(use.path) : use.path))
+  return (sample.length > 0 && hasAllFiles) || isThisRepository(scope, url, folders)
+}
+
+const isRange = (revision: string): boolean => /[*^~<>=|, ]|^v?\d+(\.\d+)?\.[xX]/.test(revision)
+
+function remoteOf(url: string, chart: string, revision: string): RemoteSource {
+  const given = revision === '' || revision === 'HEAD' ? undefined : revision
+  if (chart)
+    return { type: 'chart', repository: url.includes('://') ? url : `oci://${url}`, name: chart, version: given }
+  if (!url.startsWith('oci://')) return { type: 'git', url, [isRange(revision) ? 'semver' : 'ref']: given }
+  return { type: 'oci', url, [revision.startsWith('sha256:') ? 'digest' : isRange(revision) ? 'semver' : 'tag']: given }
+}
+
+const DEFAULT_BRANCH = /^(|HEAD|(refs\/heads\/)?(main|master|trunk))$/
+
+/** The root of the repository of a source or a git generator. For a `chart`, the folder of that chart. */
+export function locateRepository(
+  { scope, title, assumptions }: Following,
+  source: Field,
+  revisionKey = 'targetRevision',
+): string | Finding {
+  const [url, chart, revision] = [textAt(source, 'repoURL'), textAt(source, 'chart'), textAt(source, revisionKey)]
+  const remote = remoteOf(url, chart, revision)
+  if (remote.type !== 'git' || !isLocal(scope, url))
+    return locateRemote(scope.context.files, remote, placeAt(source, chart ? 'chart' : 'repoURL'), title)
+  if (!DEFAULT_BRANCH.test(revision))
+    assumptions.push({
+      topic: 'input',
+      subject: `${title} (${revision})`,
+      message: 'pins this repository to a revision; the work tree was checked instead',
+      place: placeAt(source, revisionKey),
+    })
+  return scope.root
+}

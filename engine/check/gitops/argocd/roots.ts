@@ -1,0 +1,85 @@
+/** Adds the rules of Argo CD to the search for entry points: app-of-apps charts, and root Applications that are alternatives. */
+import { groupBy } from '../../../std/group-by.ts'
+import { titleOf } from '../../manifests/identity.ts'
+import type { Context } from '../../sources/context.ts'
+import { parentOf } from '../../sources/paths.ts'
+import { type Discovered, type EntryPoint, followEntryPoints, repositoryRoot } from '../entry-points.ts'
+import type { Followed } from '../follow.ts'
+import { hasInlineValues, installationsOf, isAppOfAppsChart } from './app-of-apps.ts'
+import { isArgoDeployer } from './repositories.ts'
+
+const uses = ({ files }: Context, { used }: EntryPoint, file: string): boolean => used.has(files.realPath(file))
+
+/** Files in one folder that define the same Application, such as `bootstrap/prod.yaml` and `bootstrap/staging.yaml`. */
+function alternativeFiles(all: readonly Discovered[]): readonly Discovered[] {
+  const definitions = all
+    .filter(({ path, file }) => path === file)
+    .flatMap((source) =>
+      [...new Set(source.manifests.filter(isArgoDeployer).map(titleOf))].map((title) => ({ source, title })),
+    )
+  const groups = groupBy(definitions, ({ source, title }) => `${parentOf(source.file)} ${title}`)
+  return [...new Set([...groups.values()].flatMap((same) => (same.length > 1 ? same.map(({ source }) => source) : [])))]
+}
+
+/** One entry point for each environment that a chart has a values file for. */
+function followInstallations(
+  context: Context,
+  plain: readonly Discovered[],
+  charts: readonly Discovered[],
+  chart: Discovered,
+): readonly EntryPoint[] {
+  const others = charts.filter((one) => one !== chart).flatMap(({ manifests }) => manifests)
+  return installationsOf(context, repositoryRoot(context.files, chart.path), chart, others).flatMap(
+    ({ environment, deployer }) =>
+      followEntryPoints(context, plain, [{ ...chart, manifests: [deployer] }]).map((entry) => ({
+        ...entry,
+        environment,
+      })),
+  )
+}
+
+/** What is deployed with real values elsewhere is left out. What is left may be wrong only because the values are. */
+function fromDefaults(entry: EntryPoint, deployedPaths: ReadonlySet<string>): EntryPoint {
+  const followed = entry.followed.map(({ deployer, targets, ...rest }): Followed => {
+    const left = targets.filter(({ path }) => !deployedPaths.has(path))
+    const isFromChart = /(^|\/)templates\//.test(deployer.place.file)
+    const restsOnDefaults = (hasObjects: boolean): boolean => isFromChart && (!hasObjects || hasInlineValues(deployer))
+    return {
+      ...rest,
+      deployer,
+      targets: left.map((one) =>
+        restsOnDefaults(one.manifests.length > 0) ? { ...one, defaultsOf: entry.label } : one,
+      ),
+    }
+  })
+  return { ...entry, followed: followed.filter(({ targets }) => targets.length > 0) }
+}
+
+export function followAllEntryPoints(context: Context, all: readonly Discovered[]): readonly EntryPoint[] {
+  const charts = all.filter((one) => isAppOfAppsChart(context, one))
+  const alternatives = alternativeFiles(all)
+  const plain = all.filter((one) => !charts.includes(one) && !alternatives.includes(one))
+  let entries = followEntryPoints(context, plain)
+  const isDeployed = ({ file }: Discovered): boolean => entries.some((entry) => uses(context, entry, file))
+  const add = (added: readonly EntryPoint[]): void => {
+    const isCovered = ({ file }: Discovered): boolean => added.some((entry) => uses(context, entry, file))
+    entries = [...entries.filter(({ sources }) => !sources.every(isCovered)), ...added]
+  }
+  for (const source of alternatives)
+    if (!isDeployed(source))
+      add(
+        followEntryPoints(context, plain, [source]).map((entry) => ({
+          ...entry,
+          label: source.file.replace(/\.\w+$/, ''),
+        })),
+      )
+  for (const chart of charts) if (!isDeployed(chart)) add(followInstallations(context, plain, charts, chart))
+  const paths = new Set(
+    entries.flatMap(({ followed }) => followed.flatMap(({ targets }) => targets.map(({ path }) => path))),
+  )
+  const left = charts.filter((chart) => !isDeployed(chart))
+  return [
+    ...entries,
+    ...followEntryPoints(context, [...plain, ...left], left).map((entry) => fromDefaults(entry, paths)),
+  ]
+}

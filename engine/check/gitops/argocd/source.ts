@@ -1,0 +1,56 @@
+/**
+ * One source of an Application, located in a repository, and the variables that Argo CD offers to its settings.
+ *
+ * Upstream: github.com/argoproj/argo-cd/reposerver/repository
+ */
+import { mergePatch } from '../../../api/merge-patch.ts'
+import { type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { type FileTree, isFile } from '../../sources/file-tree.ts'
+import { join } from '../../sources/paths.ts'
+import { type Field, fieldOfFile, isFinding, textAt } from './field.ts'
+import type { Following } from './repositories.ts'
+
+export interface Source extends Following {
+  readonly application: Field
+  /** The entry of `source` or `sources`. */
+  readonly settings: Field
+  /** The root of its repository. */
+  readonly root: string
+  readonly folder: string
+}
+
+/** Files in the folder of a source override its settings. Argo CD Image Updater writes them. */
+export function withOverrides(files: FileTree, folder: string, name: string, settings: Field): Field | Finding {
+  let merged = settings
+  for (const file of ['.argocd-source.yaml', `.argocd-source-${name.replaceAll('/', '')}.yaml`]) {
+    if (!isFile(files, join(folder, file))) continue
+    const [base, patch] = [merged, fieldOfFile(files, join(folder, file))]
+    if (isFinding(patch)) return patch
+    merged = {
+      value: mergePatch(base.value as never, (patch.value ?? {}) as never) as JsonValue,
+      placeOf: (path) => (jsonAtPath(patch.value, ...path.slice(0, 2)) === undefined ? base : patch).placeOf(path),
+    }
+  }
+  return merged
+}
+
+/** The commit is not known, and any commit will do. */
+const COMMIT = 'abcdef0123456789abcdef0123456789abcdef01'
+
+/** Replaces `$NAME` and `${NAME}`. An unknown variable is empty, and `$$` is a dollar sign. */
+export function withBuildVariables({ application, settings }: Source, text: string): string {
+  const variables = new Map([
+    ['$', '$'],
+    ['ARGOCD_APP_NAME', textAt(application, 'metadata', 'name')],
+    ['ARGOCD_APP_NAMESPACE', textAt(application, 'spec', 'destination', 'namespace')],
+    ['ARGOCD_APP_PROJECT_NAME', textAt(application, 'spec', 'project')],
+    ['ARGOCD_APP_REVISION', COMMIT],
+    ['ARGOCD_APP_REVISION_SHORT', COMMIT.slice(0, 7)],
+    ['ARGOCD_APP_REVISION_SHORT_8', COMMIT.slice(0, 8)],
+    ['ARGOCD_APP_SOURCE_REPO_URL', textAt(settings, 'repoURL')],
+    ['ARGOCD_APP_SOURCE_PATH', textAt(settings, 'path')],
+    ['ARGOCD_APP_SOURCE_TARGET_REVISION', textAt(settings, 'targetRevision')],
+  ])
+  return text.replace(/\$(?:\{([^}$]*)\}|([$*#@!?\d-]|\w+))/g, (_, braced, bare) => variables.get(braced ?? bare) ?? '')
+}
