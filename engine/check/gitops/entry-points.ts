@@ -68,6 +68,7 @@ export function followEntryPoints(outer: Context, all: readonly Discovered[], ro
   )
   const discovered = (kind: string): readonly Manifest[] => byKind.get(kind) ?? []
   const isUsedBy = ({ used }: EntryPoint, { file }: Discovered): boolean => used.has(files.realPath(file))
+  const byLabel = groupBy(all, (one) => labelOf(files, one))
   let entries: readonly EntryPoint[] = []
   for (const [label, group] of [...groupBy(candidates, (one) => labelOf(files, one))].sort(
     (a, b) => rankOf(a) - rankOf(b),
@@ -75,7 +76,8 @@ export function followEntryPoints(outer: Context, all: readonly Discovered[], ro
     const sources = group.filter((source) => !entries.some((entry) => isUsedBy(entry, source)))
     if (sources.length === 0) continue
     const { context, used } = recordingReads(outer)
-    const manifests = sources.flatMap((source) => source.manifests)
+    const siblings = (byLabel.get(label) ?? []).filter((source) => !group.includes(source))
+    const manifests = [...siblings, ...sources].flatMap((source) => source.manifests)
     const followed = followEntryPoint(manifests, { context, discovered, root: repositoryRoot(files, label) })
     const entry = { label, sources, followed, used: new Set(used) }
     entries = [...entries.filter((other) => !other.sources.every((source) => isUsedBy(entry, source))), entry]

@@ -61,15 +61,28 @@ function tooMany(deployer: Deployer): Target {
 export const destinationOf = ({ destination }: Target, cluster: string | undefined): string | undefined =>
   destination === undefined || destination === IN_CLUSTER ? (cluster ?? destination) : destination
 
+function reviewed(followed: Followed, scope: Scope): Followed {
+  const [first, ...others] = followed.targets
+  const findings = toolOf(followed.deployer)!.review?.(followed.deployer, scope) ?? []
+  return first
+    ? { ...followed, targets: [{ ...first, findings: [...first.findings, ...findings] }, ...others] }
+    : followed
+}
+
 export function followEntryPoint(manifests: readonly Manifest[], surroundings: Surroundings): readonly Followed[] {
   const { add, apis, deployed } = deployedObjects()
-  const scopeNow = (): Scope => ({ ...surroundings, deployed, apiVersions: [...apis] })
+  const unread: Deployer[] = []
+  const scopeNow = (): Scope => ({ ...surroundings, deployed, unread, apiVersions: [...apis] })
   const [pending, clusters, seen] = [[] as Deployer[], new Map<Deployer, string | undefined>(), new Set<string>()]
+  const roots = new Set(manifests)
   const enqueue = (objects: readonly Manifest[], cluster: string | undefined): void => {
     add(objects)
     // A deployer may deploy itself, as Flux's own Kustomization does.
     const keyOf = (one: Deployer): string => `${cluster === IN_CLUSTER ? '' : (cluster ?? '')} ${titleOf(one)}`
     for (const one of objects.filter(toolOf)) {
+      // What the entry point holds as it is written gives way to the version that is really applied.
+      const written = pending.findIndex((other) => roots.has(other) && titleOf(other) === titleOf(one))
+      if (written >= 0 && !roots.has(one) && cluster === undefined) pending[written] = one
       if (seen.has(keyOf(one))) continue
       seen.add(keyOf(one))
       clusters.set(one, cluster)
@@ -87,10 +100,12 @@ export function followEntryPoint(manifests: readonly Manifest[], surroundings: S
     if (followed.length >= DEPLOYERS.max) return [...followed, { deployer, cluster, targets: [tooMany(deployer)] }]
     const targets = targetsOf(deployer, scope)
     followed.push({ deployer, cluster, targets })
+    if (targets.some((target) => target.manifests.length === 0 && target.findings.length > 0)) unread.push(deployer)
     for (const target of targets) enqueue(target.manifests, destinationOf(target, cluster))
   }
   const isOutdated = ({ missedApiVersions = [] }: Target): boolean => missedApiVersions.some((api) => apis.has(api))
-  return followed.map((one) =>
-    one.targets.some(isOutdated) ? { ...one, targets: targetsOf(one.deployer, scopeNow()) } : one,
-  )
+  const scope = scopeNow()
+  return followed
+    .map((one) => (one.targets.some(isOutdated) ? { ...one, targets: targetsOf(one.deployer, scope) } : one))
+    .map((one) => reviewed(one, scope))
 }

@@ -1,4 +1,5 @@
 /** What the checker needs from a GitOps tool, such as Flux or Argo CD, to follow its objects to what they deploy. */
+import type { Finding } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application, Skipped } from '../sources/application.ts'
 import type { Context } from '../sources/context.ts'
@@ -16,6 +17,8 @@ export interface Scope {
   readonly deployed: (kind: string) => readonly Manifest[]
   /** The objects of a kind anywhere in the input, as they are written. They may belong to other clusters. */
   readonly discovered: (kind: string) => readonly Manifest[]
+  /** The deployers that have been followed and whose objects are not known. */
+  readonly unread: readonly Deployer[]
   /** The custom APIs of the cluster, for Helm's `.Capabilities`: `cert-manager.io/v1`, `cert-manager.io/v1/Issuer`. */
   readonly apiVersions: readonly string[]
 }
@@ -35,6 +38,8 @@ export interface GitOpsTool {
   readonly isWaiting: (deployer: Deployer, scope: Scope, pending: readonly Deployer[]) => boolean
   /** Deployers among the manifests of the targets are followed in turn. */
   readonly follow: (deployer: Deployer, scope: Scope) => readonly Target[]
+  /** Judges a deployer's references after everything has been followed. The findings go to its first target. */
+  readonly review?: (deployer: Deployer, scope: Scope) => readonly Finding[]
 }
 
 /** The destination of an Argo CD Application that deploys to the cluster in which Argo CD runs. */

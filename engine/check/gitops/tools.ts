@@ -1,8 +1,9 @@
 /** The GitOps tools that the checker follows. */
 import type { Manifest } from '../manifests/manifest.ts'
 import { ARGO_CD } from './argocd/argocd.ts'
+import { FLUX } from './flux/flux.ts'
 import type { GitOpsTool } from './tool.ts'
 
-const TOOLS: readonly GitOpsTool[] = [ARGO_CD]
+const TOOLS: readonly GitOpsTool[] = [FLUX, ARGO_CD]
 
 export const toolOf = (manifest: Manifest): GitOpsTool | undefined => TOOLS.find((tool) => tool.isDeployer(manifest))

@@ -3,7 +3,6 @@ import type { Application, Loaded, Skipped, SourceType } from './application.ts'
 import { chartField, localDependencies } from './chart-files.ts'
 import type { Context } from './context.ts'
 import type { Found } from './find.ts'
-import { fluxSettings } from './flux.ts'
 import { loadChart, type Release } from './helm.ts'
 import { loadKustomization } from './kustomize.ts'
 import { readKustomization } from './kustomize-references.ts'
@@ -34,14 +33,11 @@ const NOTHING_PRODUCED: Readonly<Record<SourceType, string>> = {
 }
 
 export function finish(
-  { files, config }: Context,
+  { config }: Context,
   drafts: readonly Draft[],
 ): { applications: readonly Application[]; skipped: readonly Skipped[] } {
-  const fluxSettingsOf = fluxSettings(drafts)
   const prepared = drafts.map(({ namespace, ...draft }) => {
-    const flux = fluxSettingsOf(files.realPath(draft.path))
-    const variables = { ...flux?.variables, ...config.variables }
-    const { skipped, ...loaded } = prepare(draft, { namespace: namespace ?? flux?.namespace, variables })
+    const { skipped, ...loaded } = prepare(draft, { namespace, variables: config.variables })
     const isEmpty = loaded.manifests.length + loaded.findings.length === 0
     if (!isEmpty) return { applications: [{ ...draft, ...loaded }], skipped }
     return { applications: [], skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }] }

@@ -106,13 +106,3 @@ test('a local chart in helmCharts is rendered as part of the kustomization', () 
   })
   expect(layoutOf(sources)).toEqual({ app: ['ConfigMap/given'] })
 })
-
-test('a Flux Kustomization gives its folder a namespace and variables', () => {
-  const spec = 'spec: {path: ./base, targetNamespace: shop, postBuild: {substitute: {NAME: web}}}'
-  const { applications } = load({
-    ...BASE,
-    'base/web.yaml': deployment('web').replace('name: web', 'name: $NAME'),
-    'cluster/apps.yaml': `apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\n${spec}`,
-  })
-  expect(applications[0]!.manifests[0]!.object.metadata).toEqual({ name: 'web', namespace: 'shop' })
-})

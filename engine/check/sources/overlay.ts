@@ -69,7 +69,8 @@ function placeMapper(text: string, merged: JsonObject, placeOf: Overlay['placeOf
   }
 }
 
-function withFile(files: FileTree, path: string, text: string): FileTree {
+/** The same tree with one file added or replaced. */
+export function withFile(files: FileTree, path: string, text: string): FileTree {
   const bytes = strToU8(text)
   const isIt = (asked: string): boolean =>
     asked.endsWith(path.slice(-4)) && files.realPath(asked) === files.realPath(path)

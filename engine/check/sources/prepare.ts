@@ -9,12 +9,13 @@ import { hookEvents, runsOnInstall, withHookName } from './hooks.ts'
 import { identityOf, namespaceOf } from './links.ts'
 import { withObject } from './positions.ts'
 import { isEncrypted, withoutEncryption } from './sops.ts'
-import { type Variables, withVariables } from './variables.ts'
+import { UNRESOLVED, type Variables, withVariables } from './variables.ts'
 
 export interface Preparation {
   /** For objects that specify none. */
   readonly namespace: string | undefined
-  readonly variables: Variables
+  /** Undefined leaves placeholders as they are. */
+  readonly variables: Variables | undefined
 }
 
 /** Collects what the steps report, once for each subject. */
@@ -93,7 +94,6 @@ function namespaceSetter(
 }
 
 const ENCRYPTED = 'is encrypted with SOPS; its keys were kept and its values replaced'
-const UNRESOLVED = 'has no value, so a stand-in was used; set it under "variables" in kubefold.yaml'
 
 export function prepare(
   loaded: Loaded,
@@ -105,6 +105,7 @@ export function prepare(
     const object = inNamespace(manifest.object)
     if (isEncrypted(object)) assume(notes, manifest, [], titleOf(object), ENCRYPTED)
     const plain = isEncrypted(object) ? withoutEncryption(object) : object
+    if (!variables) return withObject(manifest, plain)
     return withObject(
       manifest,
       withVariables(plain, variables, (name, path) => assume(notes, manifest, path, `\${${name}}`, UNRESOLVED)),

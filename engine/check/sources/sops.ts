@@ -7,11 +7,13 @@ export const isEncrypted = (object: JsonObject): boolean => isMap(object.sops)
 
 export const isCiphertext = (value: unknown): boolean => typeof value === 'string' && /^ENC\[\w+,data:/.test(value)
 
+export const DECRYPTED_STAND_IN = 'encrypted'
+
 function standIn(ciphertext: string, path: readonly string[], isSecret: boolean): JsonValue {
   if (/type:(int|float)\]$/.test(ciphertext)) return 1
   if (ciphertext.endsWith('type:bool]')) return false
   if (isSecret && path[0] === 'type') return 'Opaque'
-  const text = /^\.docker(cfg|configjson)$/.test(path[1] ?? '') ? '{"auths":{}}' : 'encrypted'
+  const text = /^\.docker(cfg|configjson)$/.test(path[1] ?? '') ? '{"auths":{}}' : DECRYPTED_STAND_IN
   return path[0] === (isSecret ? 'data' : 'binaryData') ? base64OfText(text) : text
 }
 

@@ -15,6 +15,8 @@ export type Variables = Readonly<Record<string, string>>
 /** Called for each variable that got a stand-in, with the path of its field. */
 export type OnUnresolved = (name: string, path: readonly string[]) => void
 
+export const UNRESOLVED = 'has no value, so a stand-in was used; set it under "variables" in kubefold.yaml'
+
 const PLACEHOLDER = /(?<!\$)\$(?:\{([A-Za-z_]\w*)(?:(:?[=-])([^{}]*)|[:/%#^,][^{}]*)?\}|([A-Z_][A-Z0-9_]+)\b)/g
 
 function typeAt(object: JsonObject, path: readonly string[]): Slot['type'] {
@@ -66,16 +68,28 @@ function substitute(text: string, slot: Slot, variables: Variables, onUnresolved
   )
 }
 
-export function withVariables(object: JsonObject, variables: Variables, onUnresolved: OnUnresolved): JsonObject {
-  const isDisabled = ['annotations', 'labels'].some(
+export const slotAt = (object: JsonObject, path: readonly string[]): Slot => ({
+  object,
+  path,
+  field: path.findLast((key) => !/^\d+$/.test(key)) ?? '',
+  type: typeAt(object, path),
+})
+
+export const isSubstitutionDisabled = (object: JsonObject): boolean =>
+  ['annotations', 'labels'].some(
     (field) => jsonAtPath(object, 'metadata', field, 'kustomize.toolkit.fluxcd.io/substitute') === 'disabled',
   )
-  if (isDisabled || object.kind === 'CustomResourceDefinition' || !hasString(object, (text) => text.includes('$')))
+
+export function withVariables(object: JsonObject, variables: Variables, onUnresolved: OnUnresolved): JsonObject {
+  if (
+    isSubstitutionDisabled(object) ||
+    object.kind === 'CustomResourceDefinition' ||
+    !hasString(object, (text) => text.includes('$'))
+  )
     return object
   return mapStrings(object, (text, path) => {
     if (!text.includes('$') || path.length < 2) return text
-    const field = path.findLast((key) => !/^\d+$/.test(key)) ?? ''
-    return substitute(text, { object, path, field, type: typeAt(object, path) }, variables, onUnresolved)
+    return substitute(text, slotAt(object, path), variables, onUnresolved)
   }) as JsonObject
 }
 

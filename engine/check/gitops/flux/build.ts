@@ -1,0 +1,112 @@
+/**
+ * Builds the path of a Kustomization as Flux does: it edits the folder's kustomization file, or generates one.
+ *
+ * Upstream: github.com/fluxcd/pkg/kustomize, github.com/fluxcd/pkg/sourceignore
+ */
+import { isList, isMap, withoutKey } from '../../../std/json-value.ts'
+import { failed, type Loaded } from '../../sources/application.ts'
+import type { Context } from '../../sources/context.ts'
+import { matches, type Rules, rulesOf } from '../../sources/exclusions.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from '../../sources/file-tree.ts'
+import { readKustomization } from '../../sources/kustomize-references.ts'
+import { loadOverlay } from '../../sources/overlay.ts'
+import { join, relative, segmentsOf } from '../../sources/paths.ts'
+import { startOf } from '../../sources/positions.ts'
+import { textOf } from '../../sources/text.ts'
+import { kustomizationFile } from '../../sources/walk.ts'
+import type { Deployer } from '../tool.ts'
+import { valueAt } from './objects.ts'
+import { overlayOf, patchSettings, type Setting, settingsAt } from './overlays.ts'
+import type { SourceFolder } from './sources.ts'
+
+/** The folders and YAML files that the source controller leaves out of every artifact. */
+const NEVER_PACKAGED: readonly string[] = [
+  '.git/',
+  '.github/',
+  '.circleci/',
+  ...['.travis', '.gitlab-ci', 'appveyor', '.drone', 'codeship-services', 'codeship-steps', '.goreleaser'].map(
+    (name) => `${name}.yml`,
+  ),
+  ...['cloudbuild', '.sops', '.flux'].map((name) => `${name}.yaml`),
+]
+
+const sourceIgnoreIn = (files: FileTree, folder: string): readonly Rules[] =>
+  isFile(files, join(folder, '.sourceignore'))
+    ? [rulesOf(files.realPath(folder), textOf(files, join(folder, '.sourceignore')))]
+    : []
+
+/** The YAML files below a folder. A folder with a kustomization file stands for its content. */
+function resourcesIn(files: FileTree, { root, ignore }: SourceFolder, start: string): readonly string[] {
+  const [realRoot, visited] = [files.realPath(root), new Set<string>()]
+  const own = rulesOf(realRoot, ignore)
+  const scan = (folder: string, inherited: readonly Rules[]): readonly string[] => {
+    if (visited.has(files.realPath(folder))) return []
+    visited.add(files.realPath(folder))
+    const rules = [...inherited, ...sourceIgnoreIn(files, folder)]
+    const isIgnored = (path: string): boolean => matches([...rules, own], files.realPath(path), isFolder(files, path))
+    return sortedNames(files, folder).flatMap((name) => {
+      const path = join(folder, name)
+      if (!isFolder(files, path)) {
+        const isYaml = /\.ya?ml$/.test(name) && isFile(files, path) && !isIgnored(path)
+        return isYaml && !isForKubefold(files, path) ? [path] : []
+      }
+      if (matches(rules, files.realPath(path), true)) return []
+      const file = kustomizationFile(files, path)
+      return file && !isIgnored(file) ? [path] : scan(path, rules)
+    })
+  }
+  const steps = segmentsOf(relative(realRoot, files.realPath(start)))
+  const above = steps.flatMap((_, depth) => sourceIgnoreIn(files, join(root, steps.slice(0, depth).join('/') || '.')))
+  return scan(start, [rulesOf(realRoot, NEVER_PACKAGED), ...above])
+}
+
+const isForKubefold = (files: FileTree, path: string): boolean =>
+  /^apiVersion: *["']?kubefold\//m.test(textOf(files, path))
+
+function fluxSettings(files: FileTree, deployer: Deployer, folder: string): readonly Setting[] {
+  const at = (field: string): readonly Setting[] => settingsAt(deployer, ['spec'], field)
+  const ignoresMissing = valueAt(deployer, 'spec', 'ignoreMissingComponents') === true
+  return [
+    ...at('targetNamespace').map((setting) => ({ ...setting, field: 'namespace' })),
+    ...['namePrefix', 'nameSuffix'].flatMap(at),
+    ...at('components').filter(({ value }) => !ignoresMissing || files.stat(join(folder, String(value)))),
+    ...patchSettings(deployer, ['spec']),
+  ]
+}
+
+/** An entry for an image that the file already lists changes that entry. A tag and a digest are replaced together. */
+function withMergedImage(files: FileTree, folder: string, setting: Setting): Setting {
+  const { field, value } = setting
+  if (field !== 'images' || !isMap(value)) return setting
+  const { images } = readKustomization(files, folder)
+  const earlier = (isList(images) ? images : []).filter(isMap).find(({ name }) => name === value.name) ?? {}
+  const kept = value.newTag || value.digest ? withoutKey(withoutKey(earlier, 'newTag'), 'digest') : earlier
+  return { ...setting, value: { ...kept, ...value } }
+}
+
+/** Reads all that a failed build refers to, so that it counts as deployed and the failure is reported once. */
+function readAll({ files, referencesOf }: Context, paths: readonly string[]): void {
+  for (const path of paths.flatMap((one) => [one, ...referencesOf(one).map((reference) => reference.path)]))
+    textOf(files, kustomizationFile(files, path) ?? path)
+}
+
+export function buildPath(context: Context, deployer: Deployer, source: SourceFolder, folder: string): Loaded {
+  const { files } = context
+  const paths = kustomizationFile(files, folder) ? [] : resourcesIn(files, source, folder)
+  const resources = paths.map((path) => ({
+    field: 'resources',
+    value: `./${folder === '.' ? path : path.slice(folder.length + 1)}`,
+    isItem: true,
+    placeOf: () => startOf(kustomizationFile(files, path) ?? path),
+  }))
+  const added = fluxSettings(files, deployer, folder).map((setting) => withMergedImage(files, folder, setting))
+  const components = added.filter(({ field }) => field === 'components').map(({ value }) => join(folder, String(value)))
+  if (!kustomizationFile(files, folder) && paths.length + components.length === 0) return failed([])
+  const loaded = loadOverlay(
+    files,
+    overlayOf(folder, [...resources, ...added], () => deployer.placeOf(['spec', 'path'])),
+  )
+  if (loaded.findings.length > 0) readAll(context, [folder, ...paths, ...components])
+  // Flux always builds without load restrictions.
+  return { ...loaded, assumptions: loaded.assumptions.filter(({ message }) => !message.includes('--load-restrictor')) }
+}

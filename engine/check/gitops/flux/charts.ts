@@ -1,0 +1,135 @@
+/**
+ * Finds the chart of a HelmRelease, from `spec.chart` or `spec.chartRef`.
+ *
+ * Upstream: github.com/fluxcd/source-controller
+ */
+import { readValues } from '../../../helm/chart/chart.ts'
+import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
+import { findingAt, namespaceOf, pathText } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { type FileTree, isFile, isFolder } from '../../sources/file-tree.ts'
+import type { ValuesLayer } from '../../sources/helm.ts'
+import { withFile } from '../../sources/overlay.ts'
+import { join } from '../../sources/paths.ts'
+import { textOf } from '../../sources/text.ts'
+import { isChart } from '../../sources/walk.ts'
+import { pathInSource } from '../repository.ts'
+import type { Deployer, Scope } from '../tool.ts'
+import type { Notes } from './data-objects.ts'
+import { listAt, type Reference, referenceAt, textAt, valueAt } from './objects.ts'
+import { findSource, locate, missingPath, missingSource, remoteOf, sourceFolder } from './sources.ts'
+import { placeInValues } from './values.ts'
+
+export interface FoundChart {
+  readonly files: FileTree
+  readonly path: string
+  /** The `valuesFiles`. */
+  readonly layers: readonly ValuesLayer[]
+}
+
+/** The specification of a HelmChart: its own, or the template in a HelmRelease. */
+interface ChartSpec {
+  readonly owner: Manifest
+  readonly base: readonly string[]
+}
+
+function requireSource(scope: Scope, reference: Reference, notes: Notes): Manifest | undefined {
+  const source = findSource(scope, reference, notes)
+  if (!source) notes.findings.push(missingSource(scope, reference))
+  return source
+}
+
+/** `valuesFiles` are relative to `root`, and replace the chart's values.yaml unless they list it. */
+function withValuesFiles(
+  files: FileTree,
+  spec: ChartSpec,
+  root: string,
+  path: string,
+  notes: Notes,
+): FoundChart | undefined {
+  const { owner, base } = spec
+  const fields = [
+    [...base, 'valuesFile'],
+    ...listAt(owner, ...base, 'valuesFiles').map((_, at) => [...base, 'valuesFiles', at]),
+  ]
+  const before = notes.findings.length
+  const read = fields.flatMap((field) => {
+    const name = textAt(owner, ...field)
+    if (name === undefined) return []
+    const file = pathInSource(root, name)
+    if (!isFile(files, file)) {
+      if (valueAt(owner, ...base, 'ignoreMissingValuesFiles') !== true)
+        notes.findings.push(missingPath(files, owner, field, root, name))
+      return []
+    }
+    const text = textOf(files, file)
+    const values = orFaultOrLimit(() => readValues(text, `failed to parse ${name}`))
+    if (!isFault(values)) return [{ file, values, placeOf: (at: readonly string[]) => placeInValues(file, text, at) }]
+    notes.findings.push(findingAt(owner, field, 'error', { rule: 'invalid-values', message: values.fault }))
+    return []
+  })
+  if (notes.findings.length > before) return undefined
+  const defaults = join(path, 'values.yaml')
+  if (read.length === 0 || read[0]!.file === defaults) return { files, path, layers: read.slice(1) }
+  return { files: isFolder(files, path) ? withFile(files, defaults, '') : files, path, layers: read }
+}
+
+function chartInRepository(
+  scope: Scope,
+  spec: ChartSpec,
+  reference: Reference,
+  name: string,
+  notes: Notes,
+): FoundChart | undefined {
+  const { owner, base } = spec
+  const source = requireSource(scope, reference, notes)
+  if (!source) return undefined
+  const version = textAt(owner, ...base, 'version')
+  const repository = textAt(source, 'spec', 'url') ?? ''
+  const remote = { type: 'chart', repository, name, version: version === '*' ? undefined : version } as const
+  const path = locate(scope, remote, owner, owner.placeOf([...base, version ? 'version' : 'chart']), notes)
+  return path === undefined ? undefined : withValuesFiles(scope.context.files, spec, path, path, notes)
+}
+
+function chartOfSpec(scope: Scope, spec: ChartSpec, notes: Notes): FoundChart | undefined {
+  const { owner, base } = spec
+  const { files } = scope.context
+  const field = [...base, 'chart']
+  const name = textAt(owner, ...field)
+  if (name === undefined) {
+    const fix = 'Name the chart in spec.chart.spec.chart, or refer to one with spec.chartRef.'
+    notes.findings.push(findingAt(owner, base, 'error', { rule: 'missing-chart', message: 'no chart is named', fix }))
+    return undefined
+  }
+  const written = referenceAt(owner, [...base, 'sourceRef'], 'HelmRepository')
+  const reference = base.length === 1 ? { ...written, namespace: namespaceOf(owner) } : written
+  if (reference.kind === 'HelmRepository') return chartInRepository(scope, spec, reference, name, notes)
+  const source = sourceFolder(scope, reference, name, notes)
+  if (!source) return undefined
+  const path = pathInSource(source.root, name)
+  if (isChart(files, path) || isFile(files, path)) return withValuesFiles(files, spec, source.root, path, notes)
+  const message = `${pathText(field)}: "${name}" has no Chart.yaml`
+  notes.findings.push(
+    isFolder(files, path)
+      ? findingAt(owner, field, 'error', { rule: 'path-not-found', message, fix: 'Name the folder of a chart.' })
+      : missingPath(files, owner, field, source.root, name),
+  )
+  return undefined
+}
+
+/** Undefined after a finding has been noted. */
+export function findChart(deployer: Deployer, scope: Scope, notes: Notes): FoundChart | undefined {
+  const { files } = scope.context
+  if (!valueAt(deployer, 'spec', 'chartRef'))
+    return chartOfSpec(scope, { owner: deployer, base: ['spec', 'chart', 'spec'] }, notes)
+  const reference = referenceAt(deployer, ['spec', 'chartRef'])
+  if (reference.kind === 'ExternalArtifact') {
+    const source = sourceFolder(scope, reference, '.', notes)
+    return source && { files, path: source.root, layers: [] }
+  }
+  const source = requireSource(scope, reference, notes)
+  if (!source) return undefined
+  if (reference.kind === 'HelmChart') return chartOfSpec(scope, { owner: source, base: ['spec'] }, notes)
+  const path = locate(scope, remoteOf(source), deployer, source.placeOf(['spec', 'ref']), notes)
+  return path === undefined ? undefined : { files, path, layers: [] }
+}

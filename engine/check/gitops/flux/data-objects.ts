@@ -1,0 +1,96 @@
+/** Reads the ConfigMaps and Secrets that `substituteFrom` and `valuesFrom` name, and judges those that are missing. */
+import { textOfBase64 } from '../../../std/base64.ts'
+import type { Assumption } from '../../manifests/assumption.ts'
+import type { Finding, Severity } from '../../manifests/finding.ts'
+import { findingAt, kindOf, nameOf, namespaceOf, pathText } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { DECRYPTED_STAND_IN, isCiphertext } from '../../sources/sops.ts'
+import type { Scope } from '../tool.ts'
+import {
+  findDeployed,
+  findDiscovered,
+  isClusterKnown,
+  mapAt,
+  nameHint,
+  namespaceHint,
+  type Reference,
+  subjectOf,
+  textAt,
+  valueAt,
+} from './objects.ts'
+
+/** Collects what the steps for one deployer report. */
+export interface Notes {
+  readonly findings: Finding[]
+  readonly assumptions: Assumption[]
+}
+
+/** The values by key. An encrypted value is undefined. */
+export type Data = ReadonlyMap<string, string | undefined>
+
+export function dataOf(manifest: Manifest): Data {
+  const entries = (field: string, decode: (text: string) => string): (readonly [string, string | undefined])[] =>
+    Object.entries(mapAt(manifest, field)).map(([key, value]) => {
+      const text = isCiphertext(value) ? DECRYPTED_STAND_IN : decode(String(value ?? ''))
+      return [key, text === DECRYPTED_STAND_IN || isCiphertext(text) ? undefined : text]
+    })
+  return new Map([
+    ...entries('data', kindOf(manifest) === 'Secret' ? textOfBase64 : String),
+    ...entries('stringData', String),
+  ])
+}
+
+export const isOptional = ({ from, path }: Reference): boolean => valueAt(from, ...path, 'optional') === true
+
+/** Kinds whose controller writes a Secret, by default under the object's own name. */
+const SECRET_WRITERS: readonly string[] = ['ExternalSecret', 'SealedSecret', 'OnePasswordItem', 'VaultStaticSecret']
+
+const writtenSecrets = ({ deployed }: Scope, { kind, namespace }: Reference): readonly string[] =>
+  (kind === 'Secret' ? SECRET_WRITERS.flatMap(deployed) : [])
+    .filter((one) => namespaceOf(one) === namespace)
+    .map((one) => textAt(one, 'spec', 'target', 'name') ?? textAt(one, 'spec', 'destination', 'name') ?? nameOf(one)!)
+    .filter(Boolean)
+
+/** Evidence that a missing object is a mistake. Without any, it may be created outside the repository. */
+function suspicionOf(scope: Scope, reference: Reference): readonly [Severity, string] | undefined {
+  const { from, kind, name, namespace } = reference
+  const written = writtenSecrets(scope, reference)
+  if (written.includes(name)) return undefined
+  const hasHash = (one: Manifest): boolean =>
+    namespaceOf(one) === namespace && nameOf(one)?.replace(/-[2456789bcdfghkmt]{10}$/, '') === name
+  const generated = scope.deployed(kind).find(hasHash)
+  if (generated)
+    return [
+      'error',
+      `kustomize names it "${nameOf(generated)}". Set disableNameSuffixHash, or add a nameReference for this field.`,
+    ]
+  const isKnown = isClusterKnown(scope, from)
+  const meant = nameHint(scope, reference, written)
+  if (meant) return [isKnown && kind === 'ConfigMap' ? 'error' : 'warning', meant]
+  const elsewhere = namespaceHint(scope, reference)
+  if (elsewhere) return ['warning', `${elsewhere} This reference cannot cross namespaces.`]
+  const isListed = scope.context.existing.some((one) => kindOf(one) === kind)
+  return isKnown && isListed ? ['error', `Deploy the ${kind}, or add it to cluster.existing.`] : undefined
+}
+
+/** `absent` if Flux does without the object; `unknown` if it is assumed to exist outside the input. */
+export function findData(scope: Scope, reference: Reference, notes: Notes): Manifest | 'absent' | 'unknown' {
+  const { from, path } = reference
+  const deployed = findDeployed(scope, reference)
+  if (deployed) return deployed
+  const written = isClusterKnown(scope, from) ? [] : findDiscovered(scope, reference)
+  if (written.length === 1) return written[0]!
+  const [severity, fix] = (isOptional(reference) ? undefined : suspicionOf(scope, reference)) ?? []
+  const message = `${pathText(path)}: ${subjectOf(reference)} is not deployed to this cluster`
+  if (severity)
+    notes.findings.push(findingAt(from, [...path, 'name'], severity, { rule: 'missing-object', message, fix: fix! }))
+  const isAbsent = isOptional(reference) && !writtenSecrets(scope, reference).includes(reference.name)
+  if (severity !== 'error')
+    notes.assumptions.push({
+      topic: 'objects',
+      subject: subjectOf(reference),
+      message: `Flux reads values from these objects, which are not in the input. ${isAbsent ? 'They are optional and were left out.' : 'They were assumed to exist.'}`,
+      place: from.placeOf(path.map(String)),
+    })
+  return isAbsent ? 'absent' : 'unknown'
+}

@@ -1,0 +1,111 @@
+/**
+ * Flux's variable substitution: `${NAME}` with most of Bash's string operators. `$NAME` is left alone, and `$$` stands for `$`.
+ *
+ * Upstream: github.com/fluxcd/pkg/envsubst
+ * Left out: character classes in the patterns of `#` and `%`.
+ */
+import { NESTING_DEPTH } from '../../../std/budget.ts'
+import { matchesWildcard } from '../../../std/wildcard.ts'
+
+/** The value of a variable. `standIn` replaces the whole expression, whatever its operator. */
+export type Lookup = (name: string, hasDefault: boolean) => string | { readonly standIn: string }
+
+interface Scanner {
+  readonly text: string
+  readonly lookup: Lookup
+  at: number
+  isBroken: boolean
+}
+
+const HEAD = /(#?)([\p{L}\p{Nd}_]+)(:[-=?+]|=|:|[,^]{1,2}|\/[/#%]?|##?|%%?|)/uy
+const DEFAULT_OPERATOR = /^(:[-=?+]|=)$/
+
+/** Longer values are not matched against patterns, which takes quadratic time. */
+const MAX_TRIMMED = 4096
+const MAX_RESULT = 4_194_304
+
+function take(scanner: Scanner, token: string): boolean {
+  const isNext = scanner.text.startsWith(token, scanner.at)
+  if (isNext) scanner.at += token.length
+  return isNext
+}
+
+/** Reads text and nested expressions up to one of the `stops`. `escapes` are pairs that stand for their second character. */
+function readText(scanner: Scanner, stops: string, escapes: readonly string[], depth: number): string {
+  let result = ''
+  while (!scanner.isBroken && scanner.at < scanner.text.length && !stops.includes(scanner.text[scanner.at]!)) {
+    const pair = escapes.find((one) => take(scanner, one))
+    result += pair?.[1] ?? (take(scanner, '${') ? readExpression(scanner, depth + 1) : scanner.text[scanner.at++])
+    scanner.isBroken ||= result.length > MAX_RESULT
+  }
+  return result
+}
+
+function readOperands(scanner: Scanner, operator: string, depth: number): readonly string[] {
+  if (/^[,^]*$/.test(operator)) return []
+  if (operator.startsWith('/')) {
+    const escapes = ['$$', '\\/', '\\\\']
+    const pattern = readText(scanner, '/', escapes, depth)
+    scanner.isBroken ||= !take(scanner, '/')
+    return [pattern, readText(scanner, '}', escapes, depth)]
+  }
+  const first = readText(scanner, operator === ':' ? ':}' : '}', [], depth)
+  return take(scanner, ':') ? [first, readText(scanner, '}', [], depth)] : [first]
+}
+
+function trimmed(value: string, operator: string, pattern: string): string {
+  if (value.length > MAX_TRIMMED) return value
+  const isPrefix = operator.startsWith('#')
+  const lengths = Array.from({ length: value.length }, (_, index) => index + 1)
+  const matches = (length: number): boolean =>
+    matchesWildcard(isPrefix ? value.slice(0, length) : value.slice(-length), pattern)
+  const length = (operator.length === 1 ? lengths.find(matches) : lengths.findLast(matches)) ?? 0
+  return isPrefix ? value.slice(length) : value.slice(0, value.length - length)
+}
+
+function substring(value: string, operands: readonly string[]): string {
+  if (!operands.every((operand) => /^[-+]?\d+$/.test(operand))) return value
+  const [offset = 0, length] = operands.map(Number)
+  return value.slice(offset).slice(0, length)
+}
+
+function replaced(value: string, operator: string, pattern: string, replacement: string): string {
+  if (operator === '/#') return value.startsWith(pattern) ? replacement + value.slice(pattern.length) : value
+  if (operator === '/%')
+    return value.endsWith(pattern) ? value.slice(0, value.length - pattern.length) + replacement : value
+  return operator === '/' ? value.replace(pattern, () => replacement) : value.replaceAll(pattern, () => replacement)
+}
+
+function evaluate(value: string, operator: string, operands: readonly string[]): string {
+  const [first = '', second = ''] = operands
+  if (DEFAULT_OPERATOR.test(operator)) return value || first
+  if (operator === ':') return substring(value, operands)
+  if (operator.startsWith('/')) return replaced(value, operator, first, second)
+  if (/^[#%]/.test(operator)) return trimmed(value, operator, first)
+  if (operator === '^^') return value.toUpperCase()
+  if (operator === ',,') return value.toLowerCase()
+  if (operator === '^') return value.slice(0, 1).toUpperCase() + value.slice(1)
+  return operator === ',' ? value.slice(0, 1).toLowerCase() + value.slice(1) : value
+}
+
+/** Reads what follows `${`. */
+function readExpression(scanner: Scanner, depth: number): string {
+  HEAD.lastIndex = scanner.at
+  const [head = '', length, name, operator = ''] = HEAD.exec(scanner.text) ?? []
+  scanner.at += head.length
+  scanner.isBroken ||= !name || Boolean(length && operator) || depth > NESTING_DEPTH.max
+  const operands = readOperands(scanner, operator, depth)
+  scanner.isBroken ||= !take(scanner, '}')
+  if (scanner.isBroken) return ''
+  const value = scanner.lookup(name!, DEFAULT_OPERATOR.test(operator))
+  if (typeof value !== 'string') return value.standIn
+  scanner.isBroken ||= operator === '//' && value.length * operands[1]!.length > MAX_RESULT
+  return length || scanner.isBroken ? String(value.length) : evaluate(value, operator, operands)
+}
+
+/** Undefined if an expression is malformed. */
+export function envsubst(text: string, lookup: Lookup): string | undefined {
+  const scanner: Scanner = { text, lookup, at: 0, isBroken: false }
+  const result = readText(scanner, '', ['$$'], 0)
+  return scanner.isBroken ? undefined : result
+}

@@ -1,0 +1,112 @@
+/**
+ * Follows a HelmRelease to the objects of its first installation.
+ *
+ * Upstream: github.com/fluxcd/helm-controller
+ * Left out: upgrades, remediation, tests, `serviceAccountName`, and the labels that name the HelmRelease.
+ */
+import { sha256 } from '../../../std/digests.ts'
+import { formatYaml } from '../../../std/yaml.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { isRemotePath } from '../../remote/source.ts'
+import { coverageGap, type Loaded } from '../../sources/application.ts'
+import type { FileTree } from '../../sources/file-tree.ts'
+import { loadChart } from '../../sources/helm.ts'
+import { hookEvents } from '../../sources/hooks.ts'
+import { loadOverlay } from '../../sources/overlay.ts'
+import { prepare } from '../../sources/prepare.ts'
+import type { Deployer, Scope, Target } from '../tool.ts'
+import { findChart } from './charts.ts'
+import type { Notes } from './data-objects.ts'
+import { type Applied, listAt, textAt, valueAt } from './objects.ts'
+import { overlayOf, patchSettings } from './overlays.ts'
+import { targetOf, withCommonMetadata } from './targets.ts'
+import { valuesOf } from './values.ts'
+
+const MAX_RELEASE_NAME = 53
+
+function releaseNameOf(deployer: Deployer): string {
+  const name =
+    textAt(deployer, 'spec', 'releaseName') ??
+    [textAt(deployer, 'spec', 'targetNamespace'), nameOf(deployer)].filter(Boolean).join('-')
+  return name.length > MAX_RELEASE_NAME ? `${name.slice(0, 40)}-${sha256(name).slice(0, 12)}` : name
+}
+
+function postRendered(files: FileTree, deployer: Deployer, loaded: Loaded, index: number): Loaded {
+  const base = ['spec', 'postRenderers', index, 'kustomize']
+  const settings = patchSettings(deployer, base)
+  if (settings.length === 0 || loaded.manifests.length === 0) return loaded
+  const patchesCrds = settings.some(({ value }) => formatYaml(value).includes('CustomResourceDefinition'))
+  const skipsHooks = textAt(deployer, 'spec', 'postRenderStrategy') === 'nohooks'
+  const isKept = (one: Manifest): boolean =>
+    (kindOf(one) === 'CustomResourceDefinition' && !patchesCrds) || (skipsHooks && hookEvents(one.object).length > 0)
+  const patched = loaded.manifests.filter((one) => !isKept(one))
+  const built = loadOverlay(
+    files,
+    overlayOf(patched, settings, () => deployer.placeOf(base.map(String))),
+  )
+  return {
+    manifests: built.findings.length > 0 ? [] : [...loaded.manifests.filter(isKept), ...built.manifests],
+    findings: [...loaded.findings, ...built.findings],
+    assumptions: loaded.assumptions,
+  }
+}
+
+/** A chart that fails without all of its values may well render with them. */
+const asGap = (deployer: Deployer, finding: Finding): Finding =>
+  finding.severity !== 'error' && !(finding.isInconclusive && !finding.gap)
+    ? finding
+    : coverageGap(
+        'values-not-known',
+        deployer.placeOf(['spec', 'valuesFrom']),
+        `${titleOf(deployer)} was not rendered, because some of its values are encrypted or not in the input: ${finding.message}`,
+        {
+          reason: 'the values of a release are not known',
+          remedy: 'add dummy values to cluster.existing or "variables"',
+        },
+      )
+
+export function followHelmRelease(deployer: Applied, scope: Scope): Target {
+  const notes: Notes = { findings: [], assumptions: [] }
+  const chart = findChart(deployer, scope, notes)
+  const { layers, areKnown } = valuesOf(deployer, scope, notes)
+  const lacksValues = notes.findings.some(({ severity, rule }) => severity === 'error' && rule !== 'missing-source')
+  if (!chart || lacksValues) return targetOf(deployer, notes, { type: 'helm' })
+  const namespace = textAt(deployer, 'spec', 'targetNamespace') ?? namespaceOf(deployer)
+  const install = (field: string): unknown => valueAt(deployer, 'spec', 'install', field)
+  const rendered = loadChart(chart.files, chart.path, {
+    name: releaseNameOf(deployer),
+    namespace,
+    values: [],
+    set: [],
+    layers: [...chart.layers, ...layers],
+    apiVersions: scope.apiVersions,
+    place: deployer.placeOf(
+      valueAt(deployer, 'spec', 'chartRef') ? ['spec', 'chartRef'] : ['spec', 'chart', 'spec', 'chart'],
+    ),
+    skipsCrds: install('crds') === 'Skip' || (install('crds') === undefined && install('skipCRDs') === true),
+    skipsSchemaValidation: install('disableSchemaValidation') === true,
+  })
+  const wanted = rendered.manifests.filter(
+    ({ object }) => install('disableHooks') !== true || hookEvents(object).length === 0,
+  )
+  const { skipped, ...installed } = prepare(
+    { ...rendered, manifests: wanted },
+    { namespace: undefined, variables: undefined },
+  )
+  const patched = listAt(deployer, 'spec', 'postRenderers').reduce<Loaded>(
+    (loaded, _, index) => postRendered(scope.context.files, deployer, loaded, index),
+    installed,
+  )
+  const { manifests, findings, assumptions } = prepare(patched, { namespace, variables: undefined })
+  return targetOf(deployer, notes, {
+    type: 'helm',
+    ...(!isRemotePath(chart.path) && { path: chart.path }),
+    manifests: manifests.map((one) => withCommonMetadata(deployer, one)),
+    findings: areKnown || manifests.length > 0 ? findings : findings.map((one) => asGap(deployer, one)),
+    assumptions,
+    skipped,
+    missedApiVersions: rendered.missedApiVersions,
+  })
+}

@@ -1,0 +1,30 @@
+/**
+ * Follows `spec.sync` of the Flux Operator's FluxInstance to the source and the Kustomization that the operator creates.
+ *
+ * Left out: Flux's own controllers, and `spec.kustomize.patches`.
+ */
+import type { JsonObject } from '../../../std/json-value.ts'
+import { namespaceOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { lazyManifest } from '../../sources/positions.ts'
+import type { Deployer, Target } from '../tool.ts'
+import { textAt } from './objects.ts'
+import { targetOf } from './targets.ts'
+
+export function followInstance(deployer: Deployer): readonly Target[] {
+  const [kind, url, ref = '', path = '.'] = ['kind', 'url', 'ref', 'path'].map((field) =>
+    textAt(deployer, 'spec', 'sync', field),
+  )
+  if (!url || (kind !== 'GitRepository' && kind !== 'OCIRepository')) return []
+  const namespace = namespaceOf(deployer)
+  const name = textAt(deployer, 'spec', 'sync', 'name') ?? namespace
+  const created = (group: string, kind: string, spec: JsonObject): Manifest =>
+    lazyManifest({ apiVersion: `${group}.toolkit.fluxcd.io/v1`, kind, metadata: { name, namespace }, spec }, (field) =>
+      deployer.placeOf(['spec', 'sync', ...field.slice(1, 2)]),
+    )
+  const manifests = [
+    created('source', kind, { interval: '1m', url, ref: kind === 'GitRepository' ? { name: ref } : { tag: ref } }),
+    created('kustomize', 'Kustomization', { interval: '10m', path, prune: true, sourceRef: { kind, name } }),
+  ]
+  return [targetOf(deployer, { findings: [], assumptions: [] }, { type: 'manifests', manifests })]
+}

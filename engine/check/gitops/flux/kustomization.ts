@@ -1,0 +1,81 @@
+/**
+ * Follows a Flux Kustomization to the objects that it applies.
+ *
+ * Upstream: github.com/fluxcd/kustomize-controller
+ * Left out: health checks, pruning, `serviceAccountName`, and the labels that name the Kustomization.
+ */
+import type { Finding } from '../../manifests/finding.ts'
+import { builtInKindOf, findingAt, groupOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { isFolder } from '../../sources/file-tree.ts'
+import { lazyManifest } from '../../sources/positions.ts'
+import { prepare } from '../../sources/prepare.ts'
+import { pathInSource } from '../repository.ts'
+import type { Deployer, Scope, Target } from '../tool.ts'
+import { buildPath } from './build.ts'
+import type { Notes } from './data-objects.ts'
+import { type Applied, isInCluster, referenceAt, textAt } from './objects.ts'
+import { substituted, variablesOf } from './post-build.ts'
+import { leftOut, missingPath, type SourceFolder, sourceFolder } from './sources.ts'
+import { targetOf, withCommonMetadata } from './targets.ts'
+
+const PATH: readonly string[] = ['spec', 'path']
+
+function findFolder(deployer: Deployer, scope: Scope, notes: Notes): readonly [SourceFolder, string] | undefined {
+  const { files } = scope.context
+  const path = textAt(deployer, ...PATH) ?? '.'
+  if (path.includes('${')) {
+    const because = `its path "${path}" holds a variable without a value`
+    notes.findings.push(leftOut(deployer, PATH, because, 'a path holds a variable', 'set it under "variables"'))
+    return undefined
+  }
+  const source = sourceFolder(scope, referenceAt(deployer, ['spec', 'sourceRef']), path, notes)
+  if (!source) return undefined
+  const folder = pathInSource(source.root, path)
+  if (isFolder(files, folder)) return [source, folder]
+  const message = `spec.path: "${path}" is a file`
+  notes.findings.push(
+    files.stat(folder)
+      ? findingAt(deployer, PATH, 'error', { rule: 'path-not-found', message, fix: 'Name its folder.' })
+      : missingPath(files, deployer, PATH, source.root, path),
+  )
+  return undefined
+}
+
+/** Unlike kubectl, Flux has no default namespace. */
+function withoutNamespace(deployer: Deployer, manifests: readonly Manifest[]): readonly Finding[] {
+  const isNamespaced = (one: Manifest): boolean => builtInKindOf(one)?.namespaced ?? groupOf(one).endsWith('.fluxcd.io')
+  const [first, ...others] = manifests.filter((one) => isNamespaced(one) && !textAt(one, 'metadata', 'namespace'))
+  if (!first || !isInCluster(deployer)) return []
+  return [
+    findingAt(first, ['metadata'], 'warning', {
+      rule: 'namespace-not-specified',
+      message: 'metadata.namespace is not set, and Flux has no default namespace',
+      ...(others.length > 0 && { because: [`Other objects without one: ${others.length}.`] }),
+      fix: `Set it, or set spec.targetNamespace in ${titleOf(deployer)}.`,
+    }),
+  ]
+}
+
+export function followKustomization(deployer: Deployer, scope: Scope): Target {
+  const { config } = scope.context
+  const notes: Notes = { findings: [], assumptions: [] }
+  const [source, folder] = findFolder(deployer, scope, notes) ?? []
+  if (!source || folder === undefined) return targetOf(deployer, notes, { type: 'kustomize' })
+  const variables = variablesOf(deployer, scope, notes)
+  // An unknown parent may add `postBuild`, and the Config's variables may stand for a step of the user's pipeline.
+  const hasPlaceholders = !variables && (!isInCluster(deployer) || Object.keys(config.variables).length > 0)
+  const built = prepare(buildPath(scope.context, deployer, source, folder), {
+    namespace: undefined,
+    variables: hasPlaceholders ? config.variables : undefined,
+  })
+  const results = variables
+    ? substituted(deployer, built.manifests, variables, notes)
+    : built.manifests.map((manifest) => ({ manifest, hasStandIns: false }))
+  const manifests = results.map(({ manifest, hasStandIns }): Applied => {
+    const { object, placeOf } = withCommonMetadata(deployer, manifest)
+    return Object.assign(lazyManifest(object, placeOf), { hasStandIns, isInCluster: isInCluster(deployer) })
+  })
+  const findings = [...built.findings, ...withoutNamespace(deployer, manifests)]
+  return targetOf(deployer, notes, { ...built, type: 'kustomize', path: folder, manifests, findings })
+}

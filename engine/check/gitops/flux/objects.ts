@@ -1,0 +1,104 @@
+/** Recognises Flux's objects, reads their fields, and finds the objects that they refer to. */
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { type FieldPath, groupOf, kindOf, nameOf, namespaceOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { similarName } from '../../manifests/similar-name.ts'
+import type { Scope } from '../tool.ts'
+
+/** The name that `flux bootstrap` gives to its namespace, its GitRepository and its Kustomization. */
+export const FLUX_SYSTEM = 'flux-system'
+
+const isKind = (kind: string, group: string) => (manifest: Manifest) =>
+  manifest.object.kind === kind && groupOf(manifest) === group
+
+type Test = (manifest: Manifest) => boolean
+
+export const isKustomization: Test = isKind('Kustomization', 'kustomize.toolkit.fluxcd.io')
+export const isHelmRelease: Test = isKind('HelmRelease', 'helm.toolkit.fluxcd.io')
+export const isFluxInstance: Test = isKind('FluxInstance', 'fluxcd.controlplane.io')
+
+/** An object that a Kustomization has applied. */
+export interface Applied extends Manifest {
+  /** The Kustomization belongs to a cluster whose entry point is in the input. */
+  readonly isInCluster?: boolean
+  readonly hasStandIns?: boolean
+}
+
+/** False for an object that was found on its own. An unknown parent may patch it, and deploy what it needs. */
+export const isInCluster = (manifest: Applied): boolean =>
+  manifest.isInCluster ??
+  (isKustomization(manifest) && (nameOf(manifest) === FLUX_SYSTEM || /(^|\/)clusters?\//.test(manifest.place.file)))
+
+export const valueAt = ({ object }: Manifest, ...path: FieldPath): JsonValue | undefined => jsonAtPath(object, ...path)
+
+export function textAt(manifest: Manifest, ...path: FieldPath): string | undefined {
+  const value = valueAt(manifest, ...path)
+  return (typeof value === 'string' && value !== '') || typeof value === 'number' ? String(value) : undefined
+}
+
+export function listAt(manifest: Manifest, ...path: FieldPath): readonly JsonValue[] {
+  const value = valueAt(manifest, ...path)
+  return isList(value) ? value : []
+}
+
+export function mapAt(manifest: Manifest, ...path: FieldPath): JsonObject {
+  const value = valueAt(manifest, ...path)
+  return isMap(value) ? value : {}
+}
+
+export interface Reference {
+  readonly from: Manifest
+  readonly path: FieldPath
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+}
+
+export const referenceAt = (from: Manifest, path: FieldPath, defaultKind = ''): Reference => ({
+  from,
+  path,
+  kind: textAt(from, ...path, 'kind') ?? defaultKind,
+  namespace: textAt(from, ...path, 'namespace') ?? namespaceOf(from),
+  name: textAt(from, ...path, 'name') ?? '',
+})
+
+export const referencesAt = (from: Manifest, path: FieldPath, defaultKind = ''): readonly Reference[] =>
+  listAt(from, ...path).map((_, index) => referenceAt(from, [...path, index], defaultKind))
+
+export const subjectOf = ({ kind, namespace, name }: Reference): string => `${kind} ${namespace}/${name}`
+
+export const keyOf = (manifest: Manifest): string => `${kindOf(manifest)} ${namespaceOf(manifest)}/${nameOf(manifest)}`
+
+export const findDeployed = ({ deployed }: Scope, { kind, namespace, name }: Reference): Manifest | undefined =>
+  deployed(kind).findLast((one) => nameOf(one) === name && namespaceOf(one) === namespace)
+
+/** The definitions anywhere in the input. One without a namespace may get it from an overlay. */
+export const findDiscovered = (
+  { discovered }: Scope,
+  { from, kind, namespace, name }: Reference,
+): readonly Manifest[] =>
+  discovered(kind).filter(
+    (one) =>
+      nameOf(one) === name &&
+      ((textAt(one, 'metadata', 'namespace') ?? namespace) === namespace || !textAt(from, 'metadata', 'namespace')),
+  )
+
+/** A deployed object with nearly the name of a missing one. */
+export function nameHint({ deployed }: Scope, reference: Reference, more: readonly string[] = []): string | undefined {
+  const others = deployed(reference.kind).filter((one) => one !== reference.from)
+  const names = others.filter((one) => namespaceOf(one) === reference.namespace).map((one) => nameOf(one) ?? '')
+  const meant = similarName(
+    reference.name,
+    [...names, ...more].filter((name) => name !== reference.name),
+  )
+  return meant && `Did you mean "${meant}"?`
+}
+
+export function namespaceHint({ deployed }: Scope, { from, kind, name }: Reference): string | undefined {
+  const elsewhere = deployed(kind).findLast((one) => nameOf(one) === name && keyOf(one) !== keyOf(from))
+  return elsewhere && `A ${kind} of that name is in namespace "${namespaceOf(elsewhere)}".`
+}
+
+/** Whether every Kustomization of the object's cluster has been built, so that what is not deployed is missing. */
+export const isClusterKnown = (scope: Scope, manifest: Manifest): boolean =>
+  isInCluster(manifest) && !scope.unread.some(isKustomization) && scope.deployed('ResourceSet').length === 0

@@ -1,0 +1,53 @@
+/** Turns the kustomize settings of a Kustomization or a post-renderer into an overlay whose lines lead back to them. */
+import { groupBy } from '../../../std/group-by.ts'
+import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
+import type { Place } from '../../manifests/finding.ts'
+import type { FieldPath } from '../../manifests/identity.ts'
+import type { Overlay } from '../../sources/overlay.ts'
+import type { Deployer } from '../tool.ts'
+import { valueAt } from './objects.ts'
+
+/** A field of the kustomization, or one item of a field that is a list. */
+export interface Setting {
+  readonly field: string
+  readonly value: JsonValue
+  readonly isItem: boolean
+  readonly placeOf: (path: readonly string[]) => Place
+}
+
+export function settingsAt(deployer: Deployer, base: FieldPath, field: string): readonly Setting[] {
+  const setting = (value: JsonValue, ...index: readonly number[]): Setting => ({
+    field,
+    value,
+    isItem: index.length > 0,
+    placeOf: (path) => deployer.placeOf([...base, field, ...index, ...path].map(String)),
+  })
+  const value = valueAt(deployer, ...base, field)
+  return isList(value) ? value.map((item, index) => setting(item, index)) : value ? [setting(value)] : []
+}
+
+const asText = (setting: Setting): Setting => ({ ...setting, value: JSON.stringify(setting.value) })
+
+function withTextPatch(setting: Setting): Setting {
+  const { value } = setting
+  return isMap(value) ? { ...setting, value: { ...value, patch: JSON.stringify(value.patch ?? []) } } : setting
+}
+
+/** The fields that a Kustomization and a post-renderer share, including those of older API versions. */
+export const patchSettings = (deployer: Deployer, base: FieldPath): readonly Setting[] => [
+  ...settingsAt(deployer, base, 'patches'),
+  ...settingsAt(deployer, base, 'patchesStrategicMerge').map(asText),
+  ...settingsAt(deployer, base, 'patchesJson6902').map(withTextPatch),
+  ...settingsAt(deployer, base, 'images'),
+]
+
+/** `whole` is the place of the settings together. */
+export function overlayOf(base: Overlay['base'], settings: readonly Setting[], whole: () => Place): Overlay {
+  const byField = groupBy(settings, ({ field }) => field)
+  const fields = Object.fromEntries(
+    [...byField].map(([field, all]) => [field, all[0]!.isItem ? all.map(({ value }) => value) : all[0]!.value]),
+  )
+  const placeOf = ([field = '', index = '0', ...rest]: readonly string[]): Place =>
+    byField.get(field)?.[Number(index)]?.placeOf(rest) ?? whole()
+  return { base, fields, placeOf }
+}

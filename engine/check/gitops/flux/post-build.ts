@@ -1,0 +1,166 @@
+/**
+ * Applies `spec.postBuild` of a Kustomization. Flux substitutes in the YAML text of each object and parses it again, so a scalar that
+ * needs no quotes takes the type of its new text.
+ *
+ * Upstream: github.com/fluxcd/pkg/kustomize
+ */
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { formatYaml, parseYaml } from '../../../std/yaml.ts'
+import type { Severity } from '../../manifests/finding.ts'
+import { findingAt, nameOf, pathText, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { similarName } from '../../manifests/similar-name.ts'
+import { withObject } from '../../sources/positions.ts'
+import { standInValue } from '../../sources/stand-in-values.ts'
+import { isSubstitutionDisabled, slotAt, UNRESOLVED } from '../../sources/variables.ts'
+import type { Deployer, Scope } from '../tool.ts'
+import { type Data, dataOf, findData, type Notes } from './data-objects.ts'
+import { envsubst } from './envsubst.ts'
+import { isInCluster, isKustomization, mapAt, referencesAt, textAt } from './objects.ts'
+
+export interface Variables {
+  readonly values: Data
+  /** Some variables come from outside the input, so one without a value here may still have one. */
+  readonly isOpen: boolean
+}
+
+const NAME = /^[A-Za-z_]\w*$/
+
+/** Undefined if Flux substitutes nothing. */
+export function variablesOf(deployer: Deployer, scope: Scope, notes: Notes): Variables | undefined {
+  const values = new Map<string, string | undefined>()
+  const define = (name: string, value: string | undefined, from: Manifest, path: readonly string[]): void => {
+    if (NAME.test(name)) return void values.set(name, value?.replaceAll('\n', ''))
+    const message = `${titleOf(deployer)} cannot use "${name}" as the name of a variable`
+    const fix = 'Use only letters, digits and underscores, and do not start with a digit.'
+    notes.findings.push(findingAt(from, [...path, name], 'error', { rule: 'flux-substitution', message, fix }))
+  }
+  const sources = referencesAt(deployer, ['spec', 'postBuild', 'substituteFrom']).map((one) =>
+    findData(scope, one, notes),
+  )
+  for (const source of sources)
+    if (typeof source !== 'string') for (const [name, value] of dataOf(source)) define(name, value, source, ['data'])
+  const inline = ['spec', 'postBuild', 'substitute']
+  for (const [name, value] of Object.entries(mapAt(deployer, ...inline)))
+    define(name, String(value).includes('${') ? undefined : String(value ?? ''), deployer, inline)
+  const isOpen = sources.some((source) => typeof source === 'string')
+  if (values.size === 0 && !isOpen && textAt(deployer, 'spec', 'postBuild', 'substituteStrategy') !== 'Always')
+    return undefined
+  for (const [name, value] of Object.entries(scope.context.config.variables)) values.set(name, value)
+  return { values, isOpen: isOpen || !isInCluster(deployer) }
+}
+
+interface Substitution {
+  readonly deployer: Deployer
+  readonly variables: Variables
+  readonly notes: Notes
+  /** The variables that have been reported. */
+  readonly reported: Set<string>
+  readonly manifest: Manifest
+  hasStandIns: boolean
+}
+
+/** Marks a variable of unknown value, with characters for private use. */
+const UNKNOWN = /\uE000([^\uE001]*)\uE001/g
+
+function report(
+  { manifest, notes }: Substitution,
+  path: readonly string[],
+  severity: Severity,
+  message: string,
+  fix: string,
+): void {
+  const rule = severity === 'error' ? 'flux-substitution' : 'unset-variable'
+  const field = pathText(path.map((key) => (/^\d+$/.test(key) ? Number(key) : key)))
+  notes.findings.push(findingAt(manifest, path, severity, { rule, message: `${field}: ${message}`, fix }))
+}
+
+function lookUp(state: Substitution, path: readonly string[], name: string, hasDefault: boolean): string | undefined {
+  const { deployer, variables, notes, reported, manifest } = state
+  const value = variables.values.get(name)
+  if (value !== undefined || hasDefault) return value ?? ''
+  const isUnknown = variables.isOpen || variables.values.has(name)
+  const isFirst = !reported.has(name)
+  reported.add(name)
+  if (isFirst && isUnknown)
+    notes.assumptions.push({
+      topic: 'input',
+      subject: `\${${name}}`,
+      message: UNRESOLVED,
+      place: manifest.placeOf(path),
+    })
+  if (isFirst && !isUnknown) {
+    const meant = similarName(name, [...variables.values.keys()])
+    const message = `Kustomization "${nameOf(deployer)}" does not set \${${name}}, so Flux replaces it with nothing, or fails in strict mode`
+    const fix = meant
+      ? `Did you mean \${${meant}}?`
+      : `Set it under spec.postBuild, or write $\${${name}} to keep the text.`
+    report(state, path, 'warning', message, fix)
+  }
+  return isUnknown ? undefined : ''
+}
+
+function standInFor(state: Substitution, path: readonly string[], text: string, name: string): JsonValue {
+  const fill = (replacement: (name: string) => string): string => text.replace(UNKNOWN, (_, one) => replacement(one))
+  // The next Kustomization must know that these have no value.
+  const isPassedOn = isKustomization(state.manifest) && /^(path|postBuild|components)$/.test(path[1] ?? '')
+  state.hasStandIns = true
+  return isPassedOn ? fill((one) => `\${${one}}`) : standInValue(slotAt(state.manifest.object, path), name, fill)
+}
+
+const isUnquoted = (text: string): boolean => !text.includes('\n') && !/^["'|>]/.test(formatYaml(text))
+
+function substituteText(state: Substitution, text: string, path: readonly string[]): JsonValue {
+  const result = envsubst(
+    text,
+    (name, hasDefault) => lookUp(state, path, name, hasDefault) ?? { standIn: `\uE000${name}\uE001` },
+  )
+  if (result === undefined) {
+    const fix =
+      'Double the "$" of text that is not for Flux, or annotate the object with kustomize.toolkit.fluxcd.io/substitute: disabled.'
+    report(state, path, 'error', 'Flux cannot parse an expression that starts with "${"', fix)
+    return text
+  }
+  const [unknown] = result.matchAll(UNKNOWN)
+  if (unknown) return standInFor(state, path, result, unknown[1]!)
+  if (result === text || !isUnquoted(text)) return result
+  const parsed = parseYaml(`value: ${result}`)
+  if (parsed.ok) return jsonAtPath(parsed.value, 'value') ?? null
+  const message = `the result of substituting "${text}" is not valid YAML: ${parsed.problem.says}`
+  report(state, path, 'error', message, 'Put quotation marks into the value of the variable.')
+  return result
+}
+
+function substituteIn(state: Substitution, value: JsonValue, path: readonly string[]): JsonValue {
+  if (typeof value === 'string') return /\$[{$]/.test(value) ? substituteText(state, value, path) : value
+  if (isList(value)) return value.map((item, index) => substituteIn(state, item, [...path, String(index)]))
+  if (!isMap(value)) return value
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [
+      String(substituteIn(state, key, [...path, key])),
+      substituteIn(state, item as JsonValue, [...path, key]),
+    ]),
+  )
+}
+
+export function substituted(
+  deployer: Deployer,
+  manifests: readonly Manifest[],
+  variables: Variables,
+  notes: Notes,
+): readonly { readonly manifest: Manifest; readonly hasStandIns: boolean }[] {
+  const reported = new Set<string>()
+  return manifests.map((manifest) => {
+    const { object } = manifest
+    if (isSubstitutionDisabled(object) || !hasExpression(object)) return { manifest, hasStandIns: false }
+    const state: Substitution = { deployer, variables, notes, reported, manifest, hasStandIns: false }
+    const result = substituteIn(state, object, []) as JsonObject
+    return { manifest: withObject(manifest, result), hasStandIns: state.hasStandIns }
+  })
+}
+
+function hasExpression(value: JsonValue | undefined): boolean {
+  if (typeof value === 'string') return /\$[{$]/.test(value)
+  if (isList(value)) return value.some(hasExpression)
+  return isMap(value) && Object.entries(value).some(([key, item]) => hasExpression(key) || hasExpression(item))
+}

@@ -1,0 +1,229 @@
+/** Resolves a `sourceRef` to a folder: the checked repository, or the local copy of a remote source. */
+import type { Finding, Place } from '../../manifests/finding.ts'
+import { type FieldPath, findingAt, kindOf, nameOf, pathText, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { similarName } from '../../manifests/similar-name.ts'
+import { locateRemote } from '../../remote/locate.ts'
+import type { GitSource, OciSource, RemoteSource } from '../../remote/source.ts'
+import { coverageGap } from '../../sources/application.ts'
+import { type FileTree, isFolder, sortedNames } from '../../sources/file-tree.ts'
+import { clean, join, parentOf, segmentsOf, sharedDepth } from '../../sources/paths.ts'
+import { refusedPath } from '../../sources/refused-paths.ts'
+import { isThisRepository, pathInSource } from '../repository.ts'
+import type { Scope } from '../tool.ts'
+import { generatedArtifact } from './artifact-generator.ts'
+import type { Notes } from './data-objects.ts'
+import {
+  FLUX_SYSTEM,
+  findDeployed,
+  findDiscovered,
+  isClusterKnown,
+  isInCluster,
+  listAt,
+  nameHint,
+  namespaceHint,
+  type Reference,
+  referenceAt,
+  subjectOf,
+  textAt,
+} from './objects.ts'
+
+export interface SourceFolder {
+  readonly root: string
+  /** Patterns in .gitignore syntax for files that are not part of the artifact. */
+  readonly ignore: readonly string[]
+}
+
+const SOURCE_KINDS: readonly string[] = ['GitRepository', 'OCIRepository', 'HelmRepository', 'HelmChart', 'Bucket']
+
+export const leftOut = (from: Manifest, path: FieldPath, because: string, reason: string, remedy: string): Finding =>
+  coverageGap('not-followed', from.placeOf(path.map(String)), `${titleOf(from)} was not followed, because ${because}`, {
+    reason,
+    remedy,
+  })
+
+function sourceHint(scope: Scope, reference: Reference): string | undefined {
+  const kind = SOURCE_KINDS.find((one) => findDeployed(scope, { ...reference, kind: one }))
+  const isBootstrapped = reference.kind === 'GitRepository' && reference.namespace === FLUX_SYSTEM
+  return (
+    nameHint(scope, reference, isBootstrapped ? [FLUX_SYSTEM] : []) ??
+    namespaceHint(scope, reference) ??
+    (kind && `The source of that name is a ${kind}.`)
+  )
+}
+
+const notDeployed = (reference: Reference, severity: Finding['severity'], fix: string): Finding =>
+  findingAt(reference.from, [...reference.path, 'name'], severity, {
+    rule: 'missing-source',
+    message: `${pathText(reference.path)}: ${subjectOf(reference)} is not deployed to this cluster`,
+    fix,
+  })
+
+/** A source that the cluster does not deploy is looked for in the whole input, nearest first. */
+export function findSource(scope: Scope, reference: Reference, notes: Notes): Manifest | undefined {
+  const deployed = findDeployed(scope, reference)
+  const isKnown = isClusterKnown(scope, reference.from)
+  if (deployed || (isKnown && namespaceHint(scope, reference))) return deployed
+  const { file } = reference.from.place
+  const nearness = ({ place }: Manifest): number => sharedDepth(segmentsOf(place.file), segmentsOf(file))
+  const [nearest] = findDiscovered(scope, reference).toSorted((a, b) => nearness(b) - nearness(a))
+  if (nearest && isKnown && kindOf(reference.from) === 'HelmRelease' && reference.name !== FLUX_SYSTEM) {
+    const severity = parentOf(nearest.place.file) === parentOf(file) ? 'error' : 'warning'
+    notes.findings.push(
+      notDeployed(reference, severity, `Add ${nearest.place.file} to a kustomization of this cluster.`),
+    )
+  }
+  return nearest
+}
+
+/** An error if the cluster should have the source, and otherwise a gap. */
+export function missingSource(scope: Scope, reference: Reference): Finding {
+  const { from, path, kind, name } = reference
+  const hint = isInCluster(from) && name !== FLUX_SYSTEM ? sourceHint(scope, reference) : undefined
+  const isExpected = isClusterKnown(scope, from) && kind !== 'GitRepository' && scope.deployed(kind).length > 0
+  if (name !== '' && (hint || isExpected))
+    return notDeployed(reference, 'error', hint ?? `Deploy the ${kind}, or add it to cluster.existing.`)
+  const because = name === '' ? `${pathText(path)} names no source` : `${subjectOf(reference)} is not in the input`
+  return leftOut(from, path, because, 'a Flux source is not in the input', 'add it to cluster.existing')
+}
+
+export function remoteOf(source: Manifest): GitSource | OciSource {
+  const url = textAt(source, 'spec', 'url') ?? ''
+  const ref = (field: string): string | undefined => textAt(source, 'spec', 'ref', field)
+  if (kindOf(source) === 'OCIRepository') {
+    const mediaType = textAt(source, 'spec', 'layerSelector', 'mediaType')
+    const [digest, semver, semverFilter] = ['digest', 'semver', 'semverFilter'].map(ref)
+    return { type: 'oci', url, digest, semver, semverFilter, tag: ref('tag') ?? 'latest', mediaType }
+  }
+  const exact = ref('commit') ?? ref('name')
+  if (!exact && ref('semver')) return { type: 'git', url, semver: ref('semver') }
+  return { type: 'git', url, ref: exact ?? ref('tag') ?? ref('branch') ?? 'master' }
+}
+
+/** The local copy, or undefined after a finding has been noted. `versioned` is the field that selects the version. */
+export function locate(
+  { context }: Scope,
+  remote: RemoteSource,
+  from: Manifest,
+  versioned: Place,
+  notes: Notes,
+): string | undefined {
+  const located = locateRemote(context.files, remote, versioned, titleOf(from))
+  if (typeof located === 'string') return located
+  notes.findings.push(located)
+  return undefined
+}
+
+/** Every path that the cluster's objects use in a source. */
+function pathsIn({ deployed }: Scope, reference: Reference): readonly string[] {
+  const uses = (kind: string, base: readonly string[], field: string): readonly string[] =>
+    deployed(kind)
+      .filter((one) => subjectOf(referenceAt(one, [...base, 'sourceRef'])) === subjectOf(reference))
+      .flatMap((one) => textAt(one, ...base, field) ?? [])
+  const paths = [...uses('Kustomization', ['spec'], 'path'), ...uses('HelmRelease', ['spec', 'chart', 'spec'], 'chart')]
+  return paths.filter((path) => !path.includes('${'))
+}
+
+/** The root of the source in the checked repository. That of an unpacked example is the working directory. */
+function localRoot(scope: Scope, reference: Reference, url: string, path: string): string | undefined {
+  const paths = [path, ...pathsIn(scope, reference)]
+  return [scope.root, '.'].find((root) => isThisRepository({ ...scope, root }, url, paths))
+}
+
+/** The existing path that differs from a missing one only by misspelt names. */
+function nearestPath(files: FileTree, root: string, path: string): string | undefined {
+  const found: string[] = []
+  for (const segment of segmentsOf(clean(`/${path}`))) {
+    const folder = join(root, found.join('/') || '.')
+    const names = isFolder(files, folder) ? sortedNames(files, folder) : []
+    const meant = names.includes(segment) ? segment : similarName(segment, names)
+    if (meant === undefined) return undefined
+    found.push(meant)
+  }
+  return `./${found.join('/')}`
+}
+
+export function missingPath(files: FileTree, from: Manifest, field: FieldPath, root: string, path: string): Finding {
+  const refusal = files.refusal?.(pathInSource(root, path))
+  if (refusal) return refusedPath(from.placeOf(field.map(String)), path, refusal)
+  const meant = nearestPath(files, root, path)
+  const segments = segmentsOf(clean(`/${path}`))
+  const depth = segments.findIndex(
+    (_, index) => !files.stat(pathInSource(root, segments.slice(0, index + 1).join('/'))),
+  )
+  const fix = `Create it, or correct the path. The nearest folder that exists is "./${segments.slice(0, depth).join('/')}".`
+  return findingAt(from, field, 'error', {
+    rule: 'path-not-found',
+    message: `${pathText(field)}: "${path}" does not exist in the source`,
+    fix: meant ? `Did you mean "${meant}"?` : fix,
+  })
+}
+
+/** The source that `flux bootstrap` or Terraform creates is often not committed. Its paths show that it is this repository. */
+function uncommittedSource(scope: Scope, reference: Reference, path: string, notes: Notes): SourceFolder | undefined {
+  const missing = missingSource(scope, reference)
+  const isBootstrap = reference.name === FLUX_SYSTEM
+  const mayBeHere = isBootstrap && nearestPath(scope.context.files, scope.root, path) !== undefined
+  const isGit = isBootstrap || reference.kind === 'GitRepository' || reference.name === ''
+  const root = isGit ? (localRoot(scope, reference, '?', path) ?? (mayBeHere ? scope.root : undefined)) : undefined
+  if (root === undefined || missing.severity === 'error') notes.findings.push(missing)
+  else if (reference.name !== '')
+    notes.assumptions.push({
+      topic: 'input',
+      subject: subjectOf(reference),
+      message: 'is not in the input and was assumed to be this repository',
+      place: missing.place,
+    })
+  return root === undefined ? undefined : { root, ignore: [] }
+}
+
+function repositoryFolder(
+  scope: Scope,
+  reference: Reference,
+  source: Manifest,
+  path: string,
+  notes: Notes,
+): string | undefined {
+  const remote = remoteOf(source)
+  const root = localRoot(scope, reference, remote.url, path)
+  const ref = (field: string): string => textAt(source, 'spec', 'ref', field) ?? ''
+  const isPinned =
+    remote.type === 'oci' || ['tag', 'semver', 'commit'].some(ref) || ref('name').startsWith('refs/tags/')
+  if (root !== undefined && !isPinned) return root
+  const place = source.placeOf(['spec', 'ref'])
+  const folder = root === undefined ? undefined : pathInSource(root, path)
+  if (folder === undefined || folder === root || !scope.context.files.stat(folder))
+    return locate(scope, remote, reference.from, place, notes)
+  const message = 'names a published version of this repository; the working tree was checked in its place'
+  notes.assumptions.push({ topic: 'input', subject: titleOf(source), message, place })
+  return root
+}
+
+/** Undefined after a finding has been noted. `path` is what the referring object wants in the source. */
+export function sourceFolder(scope: Scope, reference: Reference, path: string, notes: Notes): SourceFolder | undefined {
+  const { from, kind } = reference
+  const artifact = kind === 'ExternalArtifact' ? generatedArtifact(scope, reference) : undefined
+  if (artifact) {
+    const base = sourceFolder(scope, artifact.source, join(artifact.folder, `./${path}`), notes)
+    return base && { root: pathInSource(base.root, artifact.folder), ignore: artifact.ignore }
+  }
+  if (kind === 'Bucket' || kind === 'ExternalArtifact') {
+    const because = `kubefold cannot read the content of ${subjectOf(reference)}`
+    notes.findings.push(
+      leftOut(from, reference.path, because, 'a Flux source cannot be read', 'check its content on its own'),
+    )
+    return undefined
+  }
+  const source = findSource(scope, reference, notes)
+  if (!source) return uncommittedSource(scope, reference, path, notes)
+  const root = repositoryFolder(scope, reference, source, path, notes)
+  if (root === undefined) return undefined
+  const includes = listAt(source, 'spec', 'include').length > 0
+  if (!includes || scope.context.files.stat(pathInSource(root, path)))
+    return { root, ignore: (textAt(source, 'spec', 'ignore') ?? '').split('\n') }
+  const because = `GitRepository "${nameOf(source)}" includes other repositories, which is not modelled`
+  notes.findings.push(
+    leftOut(from, reference.path, because, 'a Flux source cannot be read', 'check its content on its own'),
+  )
+  return undefined
+}

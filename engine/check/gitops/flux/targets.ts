@@ -1,0 +1,58 @@
+/** What Kustomizations and HelmReleases have in common: `commonMetadata`, `kubeConfig` and `suspend`. */
+import { type JsonObject, withJsonAtPath } from '../../../std/json-value.ts'
+import { hasOwn } from '../../../std/own.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { lazyManifest } from '../../sources/positions.ts'
+import type { Deployer, Target } from '../tool.ts'
+import type { Notes } from './data-objects.ts'
+import { mapAt, textAt, valueAt } from './objects.ts'
+
+export function withCommonMetadata(deployer: Deployer, manifest: Manifest): Manifest {
+  const common = (field: string): JsonObject => mapAt(deployer, 'spec', 'commonMetadata', field)
+  const fields = ['labels', 'annotations'].filter((field) => Object.keys(common(field)).length > 0)
+  if (fields.length === 0) return manifest
+  const merge = (object: JsonObject, field: string): JsonObject =>
+    withJsonAtPath(object, ['metadata', field], {
+      ...mapAt(manifest, 'metadata', field),
+      ...common(field),
+    }) as JsonObject
+  return lazyManifest(fields.reduce(merge, manifest.object), (path, word) => {
+    const [top, field = '', key = word ?? ''] = path
+    const isCommon = top === 'metadata' && hasOwn(common(field), key)
+    return isCommon ? deployer.placeOf(['spec', 'commonMetadata', field, key]) : manifest.placeOf(path, word)
+  })
+}
+
+export const isSuspended = (deployer: Deployer): boolean => valueAt(deployer, 'spec', 'suspend') === true
+
+/** Flux does not reconcile a suspended object, so what keeps it from being built fails nothing yet. */
+export const unlessSuspended = (deployer: Deployer, finding: Finding): Finding =>
+  isSuspended(deployer) && finding.severity === 'error' ? { ...finding, severity: 'warning' } : finding
+
+type Content = Pick<Target, 'type'> & Partial<Target>
+
+export function targetOf(deployer: Deployer, notes: Notes, content: Content): Target {
+  const kubeConfig = (field: string): string | undefined => textAt(deployer, 'spec', 'kubeConfig', field, 'name')
+  const assumptions = [...notes.assumptions, ...(content.assumptions ?? [])]
+  if (isSuspended(deployer)) {
+    const message = 'is suspended, and was checked as if it were resumed'
+    assumptions.push({
+      topic: 'input',
+      subject: titleOf(deployer),
+      message,
+      place: deployer.placeOf(['spec', 'suspend']),
+    })
+  }
+  return {
+    name: titleOf(deployer),
+    path: deployer.place.file,
+    manifests: [],
+    skipped: [],
+    destination: kubeConfig('secretRef') ?? kubeConfig('configMapRef'),
+    ...content,
+    findings: [...notes.findings, ...(content.findings ?? [])].map((finding) => unlessSuspended(deployer, finding)),
+    assumptions,
+  }
+}

@@ -1,0 +1,151 @@
+/**
+ * The values of a HelmRelease: `valuesFrom` in order, then `values`, then the entries with a `targetPath`.
+ *
+ * Upstream: github.com/fluxcd/pkg/chartutil
+ */
+import { readValues } from '../../../helm/chart/chart.ts'
+import { deepCopy, isTable, mergeMaps, type Table, valueOfKey } from '../../../helm/chart/coalesce.ts'
+import { parseInto, parseLiteralInto, typedValue } from '../../../helm/chart/strvals.ts'
+import { fromJson } from '../../../helm/functions/formats.ts'
+import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
+import type { Value, ValueMap } from '../../../lang/go-template/values.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
+import type { Place } from '../../manifests/finding.ts'
+import { findingAt, pathText } from '../../manifests/identity.ts'
+import { type Manifest, readManifests } from '../../manifests/manifest.ts'
+import { similarName } from '../../manifests/similar-name.ts'
+import { isFile } from '../../sources/file-tree.ts'
+import type { ValuesLayer } from '../../sources/helm.ts'
+import { parentOf } from '../../sources/paths.ts'
+import { startOf } from '../../sources/positions.ts'
+import { isEncrypted, withoutEncryption } from '../../sources/sops.ts'
+import { standInValue } from '../../sources/stand-in-values.ts'
+import { textOf } from '../../sources/text.ts'
+import { slotAt } from '../../sources/variables.ts'
+import type { Scope } from '../tool.ts'
+import { dataOf, findData, isOptional, type Notes } from './data-objects.ts'
+import { type Applied, mapAt, type Reference, referencesAt, subjectOf, textAt, valueAt } from './objects.ts'
+
+export interface Values {
+  readonly layers: readonly ValuesLayer[]
+  /** False if some values are encrypted, outside the input or stand-ins. */
+  readonly areKnown: boolean
+}
+
+/** An entry of `valuesFrom`. Its text is undefined if it is not known. */
+interface Entry {
+  readonly reference: Reference
+  readonly key: string
+  readonly holder?: Applied
+  readonly text?: string | undefined
+}
+
+function entryOf(scope: Scope, reference: Reference, notes: Notes): readonly Entry[] {
+  const { from, path } = reference
+  const key = textAt(from, ...path, 'valuesKey') ?? 'values.yaml'
+  const holder = findData(scope, reference, notes)
+  if (typeof holder === 'string') return holder === 'absent' ? [] : [{ reference, key }]
+  const data = dataOf(holder)
+  if (!data.has(key) && isOptional(reference)) return []
+  // A Secret without data is a slot that a controller or a person fills in.
+  if (!data.has(key) && (data.size > 0 || reference.kind !== 'Secret')) {
+    const meant = similarName(key, [...data.keys()])
+    notes.findings.push(
+      findingAt(from, [...path, 'valuesKey'], 'error', {
+        rule: 'missing-key',
+        message: `${pathText(path)}: ${subjectOf(reference)} has no key "${key}"`,
+        fix: meant
+          ? `Did you mean "${meant}"?`
+          : `Set valuesKey to one of its keys: ${[...data.keys()].join(', ') || 'none'}.`,
+      }),
+    )
+  }
+  return [{ reference, key, holder, text: data.get(key) }]
+}
+
+export const placeInValues = (file: string, text: string, path: readonly string[]): Place =>
+  readManifests(text, file).manifests[0]?.placeOf(path) ?? startOf(file)
+
+/** The line of a value in a block scalar, or in the file from which kustomize generated the object. */
+function placeInHolder(
+  { context }: Scope,
+  holder: Manifest,
+  key: string,
+  text: string,
+  path: readonly string[],
+): Place {
+  const { files } = context
+  const place = holder.placeOf([valueAt(holder, 'stringData', key) === undefined ? 'data' : 'stringData', key])
+  const generated = context
+    .referencesOf(parentOf(place.file))
+    .find((one) => one.field.endsWith('Generator') && isFile(files, one.path) && textOf(files, one.path) === text)
+  if (generated) return placeInValues(generated.path, text, path)
+  const lines = textOf(files, place.file).split(/\r?\n/)
+  if (!/\|[-+]?\s*$/.test(lines[place.line - 1] ?? '')) return place
+  const line = place.line + placeInValues(place.file, text, path).line
+  return { file: place.file, line, column: Math.max((lines[line - 1] ?? '').search(/\S/), 0) + 1 }
+}
+
+function unusable({ from, path }: Reference, fault: string, notes: Notes): readonly ValuesLayer[] {
+  const message = `${pathText(path)}: Flux cannot use these values: ${fault}`
+  notes.findings.push(findingAt(from, path, 'error', { rule: 'invalid-values', message }))
+  return []
+}
+
+function documentLayer(scope: Scope, { reference, key, holder, text }: Entry, notes: Notes): readonly ValuesLayer[] {
+  if (!holder || text === undefined) return []
+  const read = orFaultOrLimit(() => readValues(text, `key "${key}" of ${subjectOf(reference)}`))
+  if (isFault(read)) return unusable(reference, read.fault, notes)
+  const values = isEncrypted(read as JsonObject) ? (withoutEncryption(read as JsonObject) as ValueMap) : read
+  return [{ values, placeOf: (path) => placeInHolder(scope, holder, key, text, path) }]
+}
+
+/** The part of `value` that has the keys of `shape`. */
+const restricted = (value: Value, shape: Value): Value =>
+  isTable(shape)
+    ? Object.fromEntries(Object.keys(shape).map((key) => [key, restricted(valueOfKey(value, key), shape[key])]))
+    : value
+
+function pathLayer(
+  entry: Entry,
+  target: string,
+  earlier: readonly ValuesLayer[],
+  notes: Notes,
+): readonly ValuesLayer[] {
+  const { reference, holder, key } = entry
+  const { from, path } = reference
+  const text =
+    entry.text ?? String(standInValue(slotAt({}, ['values', ...target.split('.')]), key, (name) => name(key)))
+  const isQuoted = /^(["'])[\s\S]*\1$/.test(text)
+  const setIn = (table: Table): Table => {
+    if (valueAt(from, ...path, 'literal') === true) parseLiteralInto(table, `${target}=${text}`)
+    else
+      parseInto(
+        table,
+        `${target}=${isQuoted ? text.replace(/^["']+|["']+$/g, '') : text}`,
+        isQuoted ? String : typedValue,
+      )
+    return table
+  }
+  // An index in the path changes one item of a list that earlier values hold.
+  const merged = earlier.map(({ values }) => values).reduce<ValueMap>(mergeMaps, {})
+  const values = orFaultOrLimit(() => restricted(setIn(deepCopy(merged) as Table), setIn({})) as ValueMap)
+  if (isFault(values)) return unusable(reference, values.fault, notes)
+  return [{ values, placeOf: () => holder?.placeOf(['data', key]) ?? from.placeOf(path.map(String)) }]
+}
+
+export function valuesOf(deployer: Applied, scope: Scope, notes: Notes): Values {
+  const entries = referencesAt(deployer, ['spec', 'valuesFrom']).flatMap((one) => entryOf(scope, one, notes))
+  const targetOf = ({ reference }: Entry): string | undefined => textAt(deployer, ...reference.path, 'targetPath')
+  const layers: ValuesLayer[] = [
+    ...entries.filter((entry) => !targetOf(entry)).flatMap((entry) => documentLayer(scope, entry, notes)),
+    {
+      values: fromJson(mapAt(deployer, 'spec', 'values')) as ValueMap,
+      placeOf: (path) => deployer.placeOf(['spec', 'values', ...path]),
+    },
+  ]
+  for (const entry of entries.filter(targetOf)) layers.push(...pathLayer(entry, targetOf(entry)!, layers, notes))
+  const isKnown = ({ text, holder }: Entry): boolean =>
+    text !== undefined && !/^sops:/m.test(text) && !holder?.hasStandIns
+  return { layers, areKnown: !deployer.hasStandIns && entries.every(isKnown) }
+}
