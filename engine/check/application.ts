@@ -3,11 +3,14 @@ import type { Millis } from '../std/time.ts'
 import { builtImageFallbacks } from './cluster/built-images.ts'
 import { type Deployed, deploy } from './cluster/deploy.ts'
 import type { Environment } from './cluster/environment.ts'
-import { install } from './cluster/install.ts'
-import { type PlanOptions, planCluster } from './cluster/plan.ts'
+import { customResourceAssumptions, install, isAboutUnvalidated } from './cluster/install.ts'
+import { describesCluster, type PlanOptions, planCluster } from './cluster/plan.ts'
 import { NO_NODES, startCluster } from './cluster/start.ts'
 import { unpullableImages } from './cluster/unpullable-images.ts'
+import { objectsToInstall, type SchemaSources } from './custom-resources/sources.ts'
+import { validateCustomResources } from './custom-resources/validate.ts'
 import type { Peers } from './environments.ts'
+import { ignoresUnknownFields } from './gitops/field-validation.ts'
 import { findLints } from './lints/find.ts'
 import type { Choice } from './lints/lints.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
@@ -32,10 +35,15 @@ export interface ApplicationOptions {
   /** The objects of other applications that may share the cluster. */
   readonly neighbours?: Inventory | undefined
   readonly peers?: Peers | undefined
+  /** Schemas for the custom resources whose CRDs the application does not hold. */
+  readonly schemasOf?: (application: Application) => SchemaSources
   readonly onProgress?: (text: string) => void
 }
 
 type Outcome = Omit<ApplicationResult, 'name' | 'type' | 'path'>
+
+/** `unvalidated` holds the custom resources for which the cluster has no CRD. They are not among `objects`. */
+type ClusterOutcome = Outcome & { readonly unvalidated: readonly Manifest[] }
 
 const objectResult = (manifest: Manifest, verdict: ObjectResult['verdict']): ObjectResult => ({
   object: titleOf(manifest),
@@ -55,7 +63,7 @@ const lintContext = (manifests: readonly Manifest[], options: ApplicationOptions
   neighbours: [inventoryOf(options.environment.existing), ...(options.neighbours ? [options.neighbours] : [])],
 })
 
-function validate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): Outcome {
+function validate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): ClusterOutcome {
   const empty = startCluster(NO_NODES, options.seed)
   const planning = planCluster(manifests, options, empty.world, false)
   const { history, applied, unvalidated, findings, assumptions } = install(
@@ -70,14 +78,15 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
   return {
     nodes: 0,
     readyAfter: undefined,
-    objects: [...applied.map(({ manifest }) => objectResult(manifest, 'valid')), ...unvalidated.map(unvalidatedResult)],
+    objects: applied.map(({ manifest }) => objectResult(manifest, 'valid')),
+    unvalidated,
     findings: [...findings, ...unpullableImages(planning.input.workloads, images), ...lints],
     assumptions: assumptions.filter(({ topic }) => topic !== 'add-ons'),
     scenarios: [],
   }
 }
 
-function simulate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): Outcome {
+function simulate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): ClusterOutcome {
   const { lints = [], scenarios: names = [], onProgress } = options
   const deployed: Deployed = deploy(manifests, {
     ...options,
@@ -91,10 +100,8 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
   return {
     nodes: world.machines.size,
     readyAfter: deployed.readyAfter,
-    objects: [
-      ...applied.map((one) => objectResult(one.manifest, verdicts.get(one)!)),
-      ...unvalidated.map(unvalidatedResult),
-    ],
+    objects: applied.map((one) => objectResult(one.manifest, verdicts.get(one)!)),
+    unvalidated,
     findings: [
       ...deployed.findings,
       ...(scenarios?.findings ?? []),
@@ -102,6 +109,42 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
     ],
     assumptions: [...deployed.assumptions, ...(scenarios?.assumptions ?? [])],
     scenarios: scenarios?.results ?? [],
+  }
+}
+
+/** No operator runs, so a custom resource that a schema outside the cluster accepts is never ready. */
+function validateOrSimulate(
+  application: Application,
+  options: ApplicationOptions & PlanOptions,
+  isStatic: boolean,
+): Outcome {
+  const { manifests, deployedBy } = application
+  const { environment } = options
+  const schemas = options.schemasOf?.(application)
+  const isLenient = ignoresUnknownFields(deployedBy)
+  const { unvalidated, ...outcome } = (isStatic ? validate : simulate)(manifests, {
+    ...options,
+    ...(schemas && {
+      environment: { ...environment, existing: objectsToInstall(environment.existing, manifests, schemas) },
+    }),
+    isClosed: describesCluster(environment),
+    ignoresUnknownFields: isLenient,
+  })
+  if (!schemas) return { ...outcome, objects: [...outcome.objects, ...unvalidated.map(unvalidatedResult)] }
+  const custom = validateCustomResources(unvalidated, schemas, isLenient)
+  return {
+    ...outcome,
+    objects: [
+      ...outcome.objects,
+      ...custom.valid.map((manifest) => objectResult(manifest, isStatic ? 'valid' : 'unjudged')),
+      ...custom.unvalidated.map(unvalidatedResult),
+    ],
+    findings: [...outcome.findings, ...custom.findings],
+    assumptions: [
+      ...outcome.assumptions.filter((one) => !isAboutUnvalidated(one)),
+      ...custom.assumptions,
+      ...customResourceAssumptions(custom.unvalidated),
+    ],
   }
 }
 
@@ -142,8 +185,11 @@ export function checkApplication(application: Application, options: ApplicationO
     ({ severity, isInconclusive, gap }) => severity === 'error' || isInconclusive || gap,
   )
   const limit = options.isStatic ? undefined : tooLarge(manifests)
-  const check = options.isStatic || limit ? validate : simulate
-  const outcome = manifests.length === 0 ? NOTHING : check(manifests, { ...options, isIncomplete, builtImages })
+  const isStatic = options.isStatic === true || limit !== undefined
+  const outcome =
+    manifests.length === 0
+      ? NOTHING
+      : validateOrSimulate(application, { ...options, isIncomplete, builtImages }, isStatic)
   return {
     ...outcome,
     name,

@@ -4,6 +4,9 @@ import type { Millis } from '../std/time.ts'
 import { assumptionError, checkApplications } from './applications.ts'
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
+import { bundledKinds } from './custom-resources/bundled.ts'
+import { loadConfigured } from './custom-resources/configured.ts'
+import { schemaSourceFinder } from './custom-resources/sources.ts'
 import { selectEnvironment } from './environments.ts'
 import type { Executor } from './executor.ts'
 import type { Choice } from './lints/lints.ts'
@@ -96,10 +99,16 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
   )
   const only =
     options.environmentName === undefined ? undefined : selectEnvironment(files, applications, options.environmentName)
+  const crds = loadConfigured(
+    files,
+    config,
+    applications.flatMap(({ manifests }) => manifests),
+  )
+  const schemasOf = schemaSourceFinder(applications, environment.existing, crds, bundledKinds)
   const results = checkApplications(
     applications,
     {
-      ...{ environment, seed, timeout, isStatic, onProgress },
+      ...{ environment, seed, timeout, isStatic, onProgress, schemasOf },
       lints: [options.lints, config.lints],
       scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
     },
@@ -116,7 +125,12 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
     ...(nodeCount && { nodes: nodeCount }),
     ...{ seed, timeout, isStatic, checks },
     applications: results.map((result) => withoutRepeats(files, result, checks)),
-    findings: [...sources.findings, ...findings, ...new Map(forbidden.map((one) => [keyOf(one), one])).values()],
+    findings: [
+      ...sources.findings,
+      ...findings,
+      ...crds.findings,
+      ...new Map(forbidden.map((one) => [keyOf(one), one])).values(),
+    ],
     skipped: sources.skipped,
   }
 }

@@ -21,9 +21,11 @@ export interface Installed {
 }
 
 const NOT_VALIDATED =
-  'These custom resources were not validated, and their operators were not simulated. Add their CRDs to cluster.existing in kubefold.yaml.'
+  'These custom resources were not validated, and their operators were not simulated. Add their CRDs or a schema catalog to cluster.crds in kubefold.yaml.'
 
-const customResourceAssumptions = (unvalidated: readonly Manifest[]): readonly Assumption[] =>
+export const isAboutUnvalidated = ({ message }: Assumption): boolean => message === NOT_VALIDATED
+
+export const customResourceAssumptions = (unvalidated: readonly Manifest[]): readonly Assumption[] =>
   [...groupBy(unvalidated, (one) => `${kindOf(one)} (${String(one.object.apiVersion)})`)].map(([subject, [first]]) => ({
     topic: 'custom-resources',
     subject,
@@ -39,12 +41,12 @@ const aboutExisting = (finding: Finding): Finding => ({
 })
 
 export function install(history: History, planning: Planning, existing: readonly Manifest[]): Installed {
-  const { input, placeholders, substitutes } = planning
+  const { input, placeholders, substitutes, ignoresUnknownFields } = planning
   const options = { substitutes, assumedGroups: BUNDLED_GROUPS }
   const platform = existing.filter((manifest) => !isBuiltIn(manifest, 'Node'))
   const prepared = platform.length > 0 ? applyManifests(history, [...placeholders, ...platform], options) : undefined
   const manifests = prepared ? input.manifests : [...placeholders, ...input.manifests]
-  const result = applyManifests(prepared?.history ?? history, manifests, options)
+  const result = applyManifests(prepared?.history ?? history, manifests, { ...options, ignoresUnknownFields })
   const assumed = new Set(placeholders.map(titleOf))
   const isOwn = (manifest: Manifest): boolean => !assumed.has(titleOf(manifest))
   return {

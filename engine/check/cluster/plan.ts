@@ -19,6 +19,9 @@ export interface PlanOptions extends MissingObjectOptions {
   readonly environment: Environment
   /** Manifests that are applied later: the cluster is prepared for them too. */
   readonly later?: readonly Manifest[]
+  /** By default, whether `environment` describes the cluster. */
+  readonly isClosed?: boolean | undefined
+  readonly ignoresUnknownFields?: boolean | undefined
   readonly builtImages?: readonly BuiltImage[] | undefined
 }
 
@@ -28,7 +31,7 @@ function has({ server }: World, kind: string, namespace: string, name: string): 
 }
 
 /** CRDs alone say nothing about the Secrets, classes and namespaces that the cluster has. */
-const describesCluster = ({ config, existing }: Environment): boolean =>
+export const describesCluster = ({ config, existing }: Environment): boolean =>
   config.existing !== undefined &&
   (existing.length === 0 || existing.some(({ object }) => object.kind !== 'CustomResourceDefinition'))
 
@@ -58,7 +61,8 @@ export function planCluster(
   const planning: Planning = {
     input,
     known: shared.length > 0 ? inventoryOf([...own.manifests, ...shared]) : own,
-    isClosed: describesCluster(environment),
+    isClosed: options.isClosed ?? describesCluster(environment),
+    ignoresUnknownFields: options.ignoresUnknownFields,
     findings: [],
     assumptions: [],
     placeholders: [...shared],

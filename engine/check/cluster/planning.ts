@@ -14,6 +14,8 @@ export interface Planning {
   readonly known: Inventory
   /** The user has listed what the cluster already has, so anything else is missing. */
   readonly isClosed: boolean
+  /** The tool that deploys the input does not reject unknown fields. */
+  readonly ignoresUnknownFields?: boolean | undefined
   readonly findings: Finding[]
   readonly assumptions: Assumption[]
   /** Objects that stand in for those that the input lacks. */

@@ -50,6 +50,8 @@ export interface Config {
   readonly nodes?: readonly NodePool[]
   /** `cluster.existing`: files and folders. Undefined if missing objects are to be assumed. */
   readonly existing?: readonly string[]
+  /** `cluster.crds`: files, folders, URLs and templates of catalogs. */
+  readonly crds?: readonly string[]
   readonly images: readonly ImageRule[]
   readonly lints: Choice
   readonly scenarios: readonly ScenarioName[]

@@ -5,6 +5,7 @@ import type { Finding, Place } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { type FieldProblem, problemFindings, validate } from '../schema/problems.ts'
 import type { Config, SourceConfig } from './config.ts'
+import { isCatalog, isUrl } from './crds-schema.ts'
 import { configSchema } from './schema.ts'
 
 /** A Config as users write it. */
@@ -48,6 +49,7 @@ function toConfig(fields: Fields, directory: string): Config {
     variables: variables ?? {},
     ...(cluster?.nodes && { nodes: cluster.nodes }),
     ...(cluster?.existing && { existing: cluster.existing.map((path) => resolvePath(directory, path)) }),
+    ...(cluster?.crds && { crds: cluster.crds.map((one) => (isUrl(one) ? one : resolvePath(directory, one))) }),
     images: images ?? [],
     lints: lints ?? {},
     scenarios: scenarios ?? [],
@@ -63,9 +65,14 @@ function sourceReferences(source: SourceConfig, index: number): readonly Referen
   return [[source.chart, `sources[${index}].chart`], ...values]
 }
 
-const referencesOf = ({ sources = [], existing = [] }: Config): readonly Reference[] => [
+/** The part of a catalog's path that has no variable. Any other path is returned whole. */
+const folderOfTemplate = (path: string): string =>
+  isCatalog(path) ? resolvePath('.', path.slice(0, path.lastIndexOf('/', path.indexOf('{{')) + 1)) : path
+
+const referencesOf = ({ sources = [], existing = [], crds = [] }: Config): readonly Reference[] => [
   ...sources.flatMap(sourceReferences),
   ...existing.map((path, index): Reference => [path, `cluster.existing[${index}]`]),
+  ...crds.flatMap((one, index): Reference[] => (isUrl(one) ? [] : [[folderOfTemplate(one), `cluster.crds[${index}]`]])),
 ]
 
 const missingPath = ([path, field]: Reference, refusal: string | undefined): FieldProblem => ({

@@ -5,6 +5,7 @@ import { SCENARIO_NAMES } from '../scenarios/result.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { reject } from '../schema/problems.ts'
 import { looseString } from '../schema/scalars.ts'
+import { crdLocation } from './crds-schema.ts'
 import { imageRule } from './images-schema.ts'
 import { nodePools } from './nodes-schema.ts'
 import { filePath, source } from './sources-schema.ts'
@@ -44,6 +45,14 @@ const cluster = z.strictObject({
       description:
         'Files and folders with what the cluster already has: manifests, CRDs or `kubectl get -o yaml` output. Unless it holds only CRDs, missing objects are then no longer assumed to exist.',
       examples: [['platform/', 'dump.yaml']],
+    }),
+  crds: z
+    .array(crdLocation)
+    .nullish()
+    .meta({
+      description:
+        'Schemas for custom resources whose CRDs are not in the input: files, folders and URLs with CRDs, or the template of a JSON Schema catalog.',
+      examples: [['platform/crds/', 'schemas/{{.Group}}/{{.ResourceKind}}_{{.ResourceAPIVersion}}.json']],
     }),
 })
 

@@ -39,6 +39,8 @@ export interface ApplyOptions {
   readonly substitutes?: ReadonlyMap<Manifest, Substitute>
   /** API groups whose CRDs were assumed. The real cluster may serve more kinds and versions of them. */
   readonly assumedGroups?: readonly string[]
+  /** An unknown field is dropped with a warning, as with `--validate=warn`. */
+  readonly ignoresUnknownFields?: boolean | undefined
 }
 
 export interface ApplyResult {
@@ -80,7 +82,8 @@ function collectionPath({ group, version, plural, namespaced }: ServedKind, name
 /** Creates the object, or applies it on top of one that the cluster already has. */
 function write(session: Session, manifest: Manifest, served: ServedKind, isDryRun: boolean): HttpResponse {
   const path = collectionPath(served, namespaceOf(manifest))
-  const query = `?fieldValidation=Strict&fieldManager=kubefold-check${isDryRun ? '&dryRun=All' : ''}`
+  const validation = session.ignoresUnknownFields ? 'Warn' : 'Strict'
+  const query = `?fieldValidation=${validation}&fieldManager=kubefold-check${isDryRun ? '&dryRun=All' : ''}`
   const created = send(session, 'POST', path + query, manifest.object)
   if ((created.body as Status | undefined)?.reason !== 'AlreadyExists') return created
   return send(session, 'PATCH', `${path}/${encodeURIComponent(nameOf(manifest)!)}${query}&force=true`, manifest.object)
@@ -107,16 +110,19 @@ function skipUnknown(session: Session, manifest: Manifest): void {
 }
 
 /** Several files often declare the same Namespace, or repeat an object unchanged. kubectl accepts that. */
-function skipDuplicate(session: Session, manifest: Manifest, first: Manifest): void {
+export function duplicateFinding(manifest: Manifest, first: Manifest): Finding | undefined {
   const isRepeated = first.place.file !== manifest.place.file && jsonEquals(first.object, manifest.object)
-  if (isRepeated) return
-  session.findings.push(
-    findingAt(manifest, ['metadata', 'name'], kindOf(manifest) === 'Namespace' ? 'warning' : 'error', {
-      rule: 'duplicate-object',
-      message: `the object is already defined at ${placeText(first.place)}`,
-      fix: 'Rename or remove one of the two: the one that is applied last overwrites the other.',
-    }),
-  )
+  if (isRepeated) return undefined
+  return findingAt(manifest, ['metadata', 'name'], kindOf(manifest) === 'Namespace' ? 'warning' : 'error', {
+    rule: 'duplicate-object',
+    message: `the object is already defined at ${placeText(first.place)}`,
+    fix: 'Rename or remove one of the two: the one that is applied last overwrites the other.',
+  })
+}
+
+function skipDuplicate(session: Session, manifest: Manifest, first: Manifest): void {
+  const finding = duplicateFinding(manifest, first)
+  if (finding) session.findings.push(finding)
 }
 
 function applyOne(session: Session, original: Manifest): void {
@@ -138,7 +144,7 @@ function applyOne(session: Session, original: Manifest): void {
   }
   session.applied.push({ manifest, served, object: body as KubeObject })
   const warnings = [(validated ?? response).headers.Warning ?? []].flat()
-  session.findings.push(...warnings.map((text) => warningFinding(original, text)))
+  session.findings.push(...warnings.map((text) => warningFinding(original, served, text)))
 }
 
 /** Whether a missing namespace is an error is decided with the other references. */

@@ -1,0 +1,98 @@
+/** Validates custom resources against CRDs outside their application. Each CRD is installed once, in a cluster of its own. */
+import type { History } from '../../cluster/history.ts'
+import { memoize } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { isList, isMap, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
+import { NO_NODES, startCluster } from '../cluster/start.ts'
+import { applyManifests } from '../manifests/apply.ts'
+import { type Finding, placeText } from '../manifests/finding.ts'
+import { groupOf, isBuiltIn, kindOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+
+export const isDefinition = (manifest: Manifest): boolean => isBuiltIn(manifest, 'CustomResourceDefinition')
+
+export const versionOf = ({ object }: Manifest): string => String(object.apiVersion).split('/').at(-1)!
+
+/** `cert-manager.io/v1/Issuer` */
+export const typeKeyOf = (manifest: Manifest): string => `${String(manifest.object.apiVersion)}/${kindOf(manifest)}`
+
+export const definedKindOf = ({ object }: Manifest): string => String(jsonAtPath(object, 'spec', 'names', 'kind'))
+
+export const definedGroupOf = ({ object }: Manifest): string => String(jsonAtPath(object, 'spec', 'group'))
+
+export function servedVersionsOf({ object }: Manifest): readonly string[] {
+  const versions = jsonAtPath(object, 'spec', 'versions')
+  return (isList(versions) ? versions : [])
+    .filter((version) => jsonAtPath(version, 'served') === true)
+    .map((version) => String(jsonAtPath(version, 'name')))
+}
+
+/** CRDs by API group. */
+export type Definitions = ReadonlyMap<string, readonly Manifest[]>
+
+export const indexDefinitions = (manifests: readonly Manifest[]): Definitions =>
+  groupBy(manifests.filter(isDefinition), definedGroupOf)
+
+function sharedFolders(one: Manifest, other: Manifest): number {
+  const [left, right] = [one.place.file.split('/'), other.place.file.split('/')]
+  const differing = left.findIndex((name, index) => name !== right[index])
+  return differing < 0 ? left.length : differing
+}
+
+/** The CRDs of a resource's kind, from the nearest in the file tree to the farthest. */
+export const definitionsOf = (definitions: Definitions, resource: Manifest): readonly Manifest[] =>
+  (definitions.get(groupOf(resource)) ?? [])
+    .filter((one) => definedKindOf(one) === kindOf(resource))
+    .sort((one, other) => sharedFolders(other, resource) - sharedFolders(one, resource))
+
+/** Undefined if the API server rejects the CRD. A conversion webhook cannot be called, so an object is validated in its own version. */
+const clusterWith = memoize((definition: Manifest): History | undefined => {
+  const { spec } = definition.object
+  if (!isMap(spec)) return undefined
+  const { conversion: _, ...withoutConversion } = spec
+  const substitute = { object: { ...definition.object, spec: withoutConversion }, skipsValidation: true } as const
+  const { history, applied } = applyManifests(startCluster(NO_NODES, 1), [definition], {
+    substitutes: new Map([[definition, substitute]]),
+  })
+  return applied.length > 0 ? history : undefined
+})
+
+function findingsAgainst(
+  definition: Manifest,
+  resource: Manifest,
+  ignoresUnknownFields: boolean,
+): readonly Finding[] | undefined {
+  const cluster = clusterWith(definition)
+  const result = cluster && applyManifests(cluster, [resource], { ignoresUnknownFields })
+  if (!result || result.unvalidated.length > 0) return undefined
+  const source = `It was validated against the CRD at ${placeText(definition.place)}.`
+  return result.findings.map((finding) => ({ ...finding, because: [...(finding.because ?? []), source] }))
+}
+
+const isError = ({ severity }: Finding): boolean => severity === 'error'
+
+const hasSameSpec = (one: Manifest, other: Manifest): boolean => jsonEquals(one.object.spec!, other.object.spec!)
+
+/**
+ * The findings of the first valid CRD among `candidates`, or undefined if there is none. Which copy the cluster has is not known, so an
+ * error becomes a warning if another copy accepts the resource.
+ */
+export function definitionFindings(
+  candidates: readonly Manifest[],
+  resource: Manifest,
+  ignoresUnknownFields: boolean,
+): readonly Finding[] | undefined {
+  const tried: Manifest[] = []
+  let nearest: readonly Finding[] | undefined
+  for (const candidate of candidates) {
+    if (tried.some((one) => hasSameSpec(one, candidate))) continue
+    tried.push(candidate)
+    const findings = findingsAgainst(candidate, resource, ignoresUnknownFields)
+    if (findings && !findings.some(isError)) {
+      const accepted = `The CRD at ${placeText(candidate.place)} accepts it.`
+      return nearest?.map((one) => ({ ...one, severity: 'warning', because: [...one.because!, accepted] })) ?? findings
+    }
+    nearest ??= findings
+  }
+  return nearest
+}

@@ -1,0 +1,64 @@
+/** Where the schemas for the custom resources of each application come from. */
+import { groupBy } from '../../std/group-by.ts'
+import { BUNDLED_GROUPS } from '../cluster/bundled-crds.ts'
+import { groupOf, nameOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
+import type { Configured } from './configured.ts'
+import {
+  type Definitions,
+  definitionsOf,
+  indexDefinitions,
+  isDefinition,
+  servedVersionsOf,
+  versionOf,
+} from './definitions.ts'
+import type { BundledKind } from './schemas.ts'
+
+/** The schemas for one application, in the order in which they are tried. */
+export interface SchemaSources {
+  /** Those of `cluster.existing`, of the other applications, and of `cluster.crds`. */
+  readonly definitions: readonly Definitions[]
+  readonly catalog: Configured['catalog']
+  readonly bundled: () => readonly BundledKind[]
+}
+
+/** An application without an environment may use a CRD from anywhere in the input. */
+export function schemaSourceFinder(
+  applications: readonly Application[],
+  existing: readonly Manifest[],
+  configured: Configured,
+  bundled: SchemaSources['bundled'],
+): (application: Application) => SchemaSources {
+  const indexOf = (members: readonly Application[]): Definitions =>
+    indexDefinitions(members.flatMap(({ manifests }) => manifests))
+  const environments = groupBy(applications, ({ environment }) => environment ?? '')
+  const indexes = new Map([...environments].map(([name, members]) => [name, indexOf(name ? members : applications)]))
+  const [first, last] = [indexDefinitions(existing), indexDefinitions(configured.definitions)]
+  return ({ environment = '' }) => ({
+    definitions: [first, indexes.get(environment)!, last],
+    catalog: configured.catalog,
+    bundled,
+  })
+}
+
+/** The CRDs that serve the kind and version of a resource, the preferred one first. */
+export const candidatesFor = ({ definitions }: SchemaSources, resource: Manifest): readonly Manifest[] =>
+  definitions
+    .flatMap((index) => definitionsOf(index, resource))
+    .filter((definition) => servedVersionsOf(definition).includes(versionOf(resource)))
+
+/**
+ * What the cluster of an application starts with. Of all CRDs outside the application, it gets only those that the application uses and
+ * whose controllers kubefold models.
+ */
+export function objectsToInstall(
+  existing: readonly Manifest[],
+  manifests: readonly Manifest[],
+  sources: SchemaSources,
+): readonly Manifest[] {
+  const modelled = [...manifests, ...existing].filter((one) => BUNDLED_GROUPS.includes(groupOf(one)))
+  const own = new Set(manifests.filter(isDefinition).map(nameOf))
+  const needed = modelled.flatMap((one) => candidatesFor(sources, one)[0] ?? []).filter((one) => !own.has(nameOf(one)))
+  return [...new Map(needed.map((one) => [nameOf(one), one])).values(), ...existing.filter((one) => !isDefinition(one))]
+}

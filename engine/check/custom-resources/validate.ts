@@ -1,0 +1,81 @@
+/** Validates the custom resources whose CRD is not in their application's cluster: against a CRD, a catalog, or a bundled schema. */
+import { duplicateFinding } from '../manifests/apply.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { groupOf, kindOf, nameOf, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { definitionFindings, typeKeyOf, versionOf } from './definitions.ts'
+import { schemaFindings } from './schemas.ts'
+import { candidatesFor, type SchemaSources } from './sources.ts'
+import { unknownTypeFinding } from './unknown-type.ts'
+
+export interface Validated {
+  /** Accepted by a schema. */
+  readonly valid: readonly Manifest[]
+  /** Not covered by any schema. */
+  readonly unvalidated: readonly Manifest[]
+  readonly findings: readonly Finding[]
+  readonly assumptions: readonly Assumption[]
+}
+
+interface Result {
+  readonly isCovered: boolean
+  readonly findings: readonly Finding[]
+  readonly assumption?: Assumption
+}
+
+function validateOne(manifest: Manifest, sources: SchemaSources, ignoresUnknownFields: boolean): Result {
+  const defined = definitionFindings(candidatesFor(sources, manifest), manifest, ignoresUnknownFields)
+  if (defined) return { isCovered: true, findings: defined }
+  const listed = sources.catalog.get(typeKeyOf(manifest))
+  if (listed && 'schema' in listed)
+    return {
+      isCovered: true,
+      findings: schemaFindings(manifest, listed, { mayBeOutdated: false, ignoresUnknownFields }),
+    }
+  const gaps = listed ? [{ ...listed, place: manifest.place }] : []
+  const [group, version, kind] = [groupOf(manifest), versionOf(manifest), kindOf(manifest)]
+  const bundled = sources.bundled().find((one) => one.kind === kind && one.group === group && one.version === version)
+  if (!bundled)
+    return { isCovered: false, findings: [...gaps, ...[unknownTypeFinding(manifest, sources) ?? []].flat()] }
+  const message =
+    "These custom resources were validated against kubefold's schemas, and their operators were not simulated. For your operators' versions, add their CRDs to cluster.crds in kubefold.yaml."
+  return {
+    isCovered: true,
+    findings: [...gaps, ...schemaFindings(manifest, bundled, { mayBeOutdated: true, ignoresUnknownFields })],
+    assumption: { topic: 'custom-resources', subject: `${kind} (${group}/${version})`, message, place: manifest.place },
+  }
+}
+
+function firstOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] {
+  const seen = new Set<unknown>()
+  return items.filter((item) => !seen.has(keyOf(item)) && seen.add(keyOf(item)))
+}
+
+export function validateCustomResources(
+  manifests: readonly Manifest[],
+  sources: SchemaSources,
+  ignoresUnknownFields: boolean,
+): Validated {
+  const seen = new Map<string, Manifest>()
+  const results = manifests.map((manifest): Result & { readonly manifest?: Manifest } => {
+    const result = validateOne(manifest, sources, ignoresUnknownFields)
+    const identity = `${groupOf(manifest)} ${titleOf(manifest)}`
+    const first = result.isCovered && nameOf(manifest) !== undefined ? seen.get(identity) : undefined
+    if (first) return { isCovered: true, findings: [duplicateFinding(manifest, first) ?? []].flat() }
+    seen.set(identity, manifest)
+    return result.findings.some(({ severity }) => severity === 'error') ? result : { ...result, manifest }
+  })
+  const accepted = (isCovered: boolean): readonly Manifest[] =>
+    results.flatMap((one) => (one.isCovered === isCovered ? (one.manifest ?? []) : []))
+  const findings = results.flatMap((one) => one.findings)
+  return {
+    valid: accepted(true),
+    unvalidated: accepted(false),
+    findings: firstOfEach(findings, (finding) => (finding.gap ? finding.message : finding)),
+    assumptions: firstOfEach(
+      results.flatMap(({ assumption }) => assumption ?? []),
+      ({ subject }) => subject,
+    ),
+  }
+}
