@@ -1,5 +1,6 @@
 /** Points from a workload that is not ready to the field of its manifest that is responsible, and suggests a fix. */
 import type { ContainerStatus } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -19,6 +20,8 @@ export interface Failure {
   /** `0 of 3 replicas became available` */
   readonly summary: string
   readonly why: Why
+  /** The moment that `why` describes, if its Pods have been deleted since. */
+  readonly world?: World
 }
 
 const mentions = ({ because }: Why, pattern: RegExp): boolean => because.some((text) => pattern.test(text))

@@ -36,9 +36,9 @@ export function fallbacksFor(
   images: ImageSettings,
 ): readonly Fallback[] {
   const usingPlaceholders = new Set([...planning.usingPlaceholders].map(titleOf))
-  const fallbacks = failures.flatMap(({ manifest, why: { pods } }) =>
+  const fallbacks = failures.flatMap(({ manifest, why: { pods }, world: earlier }) =>
     [
-      ...untrustedImages(world, pods),
+      ...untrustedImages(earlier ?? world, pods),
       ...(usingPlaceholders.has(titleOf(manifest)) ? pods.flatMap(crashedOnPlaceholder) : []),
     ]
       .filter(({ image }) => classifyImage(image, images).is === 'modelled')

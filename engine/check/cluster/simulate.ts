@@ -12,7 +12,7 @@ import { dependenciesOf, dependentsOf } from './dependencies.ts'
 import type { Failure } from './diagnosis.ts'
 import type { Installed } from './install.ts'
 import type { Planning } from './planning.ts'
-import { observeRestarts, waitUntilReady } from './wait.ts'
+import { observeRestarts, type Waited, waitUntilReady } from './wait.ts'
 
 export type Readiness = 'ready' | 'not ready' | 'unjudged'
 
@@ -55,6 +55,22 @@ function lateFailures(start: World, ready: readonly Applied[], { images, timeout
   return { world, failures }
 }
 
+/** Explains a failed Job whose Pods are gone by the last moment at which it had them. */
+function withJobEvidence(failure: Failure, applied: Applied, evidence: Waited['jobEvidence']): Failure {
+  const { resource, key } = refOf(applied)
+  const world = resource === 'jobs.batch' && failure.why.pods.length === 0 ? evidence.get(key) : undefined
+  if (!world) return failure
+  const { because, pods } = explain(
+    world,
+    podsOf(world, applied.object).filter(({ status }) => status?.phase !== 'Succeeded'),
+  )
+  return {
+    ...failure,
+    world,
+    why: { ...failure.why, pods, because: [...new Set([...failure.why.because, ...because])] },
+  }
+}
+
 export function simulate(installed: Installed, planning: Planning, options: SimulateOptions): Simulated {
   const { applied, rejected, history } = installed
   const titles = (manifests: Iterable<Applied['manifest']>): ReadonlySet<string> => new Set([...manifests].map(titleOf))
@@ -62,13 +78,20 @@ export function simulate(installed: Installed, planning: Planning, options: Simu
   const [broken, unknown] = [titles([...rejected, ...planning.failing]), titles(planning.skipped)]
   const blocked = new Set([...broken, ...dependentsOf(dependencies, broken)])
   const awaited = applied.filter(({ manifest }) => !blocked.has(titleOf(manifest)) && !unknown.has(titleOf(manifest)))
-  const { world, readySince } = waitUntilReady(history.world, awaited.map(refOf), options.timeout, options.onProgress)
+  const { world, readySince, jobEvidence } = waitUntilReady(
+    history.world,
+    awaited.map(refOf),
+    options.timeout,
+    options.onProgress,
+  )
   const judged = new Map(awaited.map((one) => [one, judge(world, refOf(one).resource, refOf(one).key)]))
   const ready = awaited.filter((one) => judged.get(one)!.is === 'ready')
   const late = options.observes ? lateFailures(world, ready, options) : { world, failures: [] }
   const all = [...judged]
-    .flatMap(([{ manifest }, verdict]): readonly Failure[] =>
-      verdict.is === 'not ready' ? [{ manifest, summary: verdict.says, why: verdict.why() }] : [],
+    .flatMap(([one, verdict]): readonly Failure[] =>
+      verdict.is === 'not ready'
+        ? [withJobEvidence({ manifest: one.manifest, summary: verdict.says, why: verdict.why() }, one, jobEvidence)]
+        : [],
     )
     .concat(late.failures)
   const failed = titles(all.map(({ manifest }) => manifest))

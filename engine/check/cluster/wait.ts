@@ -7,7 +7,7 @@ import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { evictionMessageOf, explain, statusesOf } from '../manifests/pod-problems.ts'
-import { judge, type ObjectRef } from '../manifests/readiness.ts'
+import { judge, type ObjectRef, podsOf } from '../manifests/readiness.ts'
 
 const POLL_INTERVAL = seconds(1)
 
@@ -18,6 +18,18 @@ export interface Waited {
   readonly world: World
   /** Since when every object has been ready; undefined if some object is not. */
   readonly readySince: Millis | undefined
+  /** By the key of a Job, the last moment that shows why its Pods fail. A Job that gives up deletes the Pods that still run. */
+  readonly jobEvidence: ReadonlyMap<string, World>
+}
+
+/** 2 if a container of the Job has failed, 1 if it only has unfinished Pods, and 0 if it has none. */
+function evidenceRank(world: World, key: string): number {
+  const job = getObject(world.server.store, 'jobs.batch', key)
+  const pods = job ? podsOf(world, job).filter(({ status }) => status?.phase !== 'Succeeded') : []
+  const hasCrashed = (pod: Pod): boolean =>
+    !pod.metadata.deletionTimestamp &&
+    statusesOf(pod).some(({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.exitCode)
+  return pods.some(hasCrashed) ? 2 : Number(pods.some(({ metadata }) => !metadata.deletionTimestamp))
 }
 
 export function waitUntilReady(
@@ -30,16 +42,24 @@ export function waitUntilReady(
   let readySince: Millis | undefined
   let unready: ObjectRef | undefined
   let judgedRevision = -1
+  const jobs = objects.filter(({ resource }) => resource === 'jobs.batch')
+  const [jobEvidence, ranks] = [new Map<string, World>(), new Map<string, number>()]
   const isUnready = ({ resource, key }: ObjectRef): boolean => judge(world, resource, key).is === 'not ready'
   while (world.now - start.now < timeout && (readySince === undefined || world.now - readySince < STABLE_FOR)) {
     world = run(world, world.now + POLL_INTERVAL)
     onProgress?.(world.now - start.now)
     if (world.server.store.revision === judgedRevision) continue
     judgedRevision = world.server.store.revision
+    for (const { key } of jobs) {
+      const rank = evidenceRank(world, key)
+      if (rank < (ranks.get(key) ?? 1)) continue
+      ranks.set(key, rank)
+      jobEvidence.set(key, world)
+    }
     unready = unready && isUnready(unready) ? unready : objects.find(isUnready)
     readySince = unready ? undefined : (readySince ?? world.now)
   }
-  return { world, readySince }
+  return { world, readySince, jobEvidence }
 }
 
 function timeToFail({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Probe): Millis {
