@@ -1,6 +1,7 @@
 /** The `rollout` scenario: `kubectl rollout restart` of every Deployment, StatefulSet and DaemonSet. */
 import type { World } from '../../cluster/world.ts'
 import { maxUnavailable } from '../../controllers/deployment/deployment.ts'
+import { hookEvents } from '../sources/hooks.ts'
 import { isReplaced, judgeAvailability, stallProblem, type Trial } from './availability.ts'
 import { eligibleNodes, isExclusive, isReachableFrom, mountsOf } from './cluster-state.ts'
 import { intervene, isRecovered, runToCompletion, type Subject, startMonitor, type Track } from './monitor.ts'
@@ -14,6 +15,7 @@ import { desiredReplicas, isReadyReplica, nodeOf, objectOf, podsByWorkload, type
 function whyNotRolled(world: World, workload: Workload): string | undefined {
   const { paused, updateStrategy } = objectOf(world, workload).spec
   if (!['Deployment', 'StatefulSet', 'DaemonSet'].includes(workload.kind)) return 'has no rollouts'
+  if (hookEvents(workload.applied.manifest.object).length > 0) return 'a hook is recreated, not updated'
   if (paused) return 'paused'
   if (updateStrategy?.type === 'OnDelete') return 'updateStrategy is OnDelete'
   return updateStrategy?.rollingUpdate?.partition ? 'partitioned update' : undefined

@@ -7,6 +7,7 @@ import { getObject, listObjects } from '../../etcd/store.ts'
 import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { groupBy } from '../../std/group-by.ts'
 import type { Applied } from '../manifests/apply.ts'
+import { isDeletedAfterInstall } from '../sources/hooks.ts'
 
 const RESOURCES = [
   'deployments.apps',
@@ -75,7 +76,11 @@ function workloadOf(applied: Applied): Workload {
 }
 
 export function workloadsOf(applied: readonly Applied[]): readonly Workload[] {
-  const all = applied.filter(({ served }) => RESOURCES.includes(resourceNameOf(served))).map(workloadOf)
+  const all = applied
+    .filter(
+      ({ served, manifest }) => RESOURCES.includes(resourceNameOf(served)) && !isDeletedAfterInstall(manifest.object),
+    )
+    .map(workloadOf)
   return [...new Map(all.map((workload) => [workload.title, workload])).values()]
 }
 

@@ -11,6 +11,14 @@ export function hookEvents(object: JsonObject): readonly string[] {
 
 export const runsOnInstall = (events: readonly string[]): boolean => events.some((event) => INSTALL_EVENT.test(event))
 
+/** A hook that Helm or Argo CD deletes once the installation has succeeded. */
+export function isDeletedAfterInstall(object: JsonObject): boolean {
+  const policies = ['argocd.argoproj.io/hook-delete-policy', 'helm.sh/hook-delete-policy'].map((key) =>
+    jsonAtPath(object, 'metadata', 'annotations', key),
+  )
+  return hookEvents(object).length > 0 && /hook-?succeeded/i.test(policies.join())
+}
+
 /** Hooks are created, not applied, so they may use `generateName`. The index keeps the names apart. */
 export function withHookName(object: JsonObject, index: number): JsonObject {
   const prefix = jsonAtPath(object, 'metadata', 'generateName')
