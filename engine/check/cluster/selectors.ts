@@ -2,10 +2,12 @@
 
 import { splitGroupVersion } from '../../api/schema-table.ts'
 import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
-import { findingAt, kindOf, titleOf } from '../manifests/identity.ts'
+import { isMap, jsonAtPath } from '../../std/json-value.ts'
+import { builtInKindOf, findingAt, kindOf, nameOf, namespaceOf, titleOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { isMisspelling, similarName } from '../manifests/similar-name.ts'
+import { isCustomResource } from '../manifests/unknown-kind.ts'
 import type { MissingObjectOptions } from './missing-objects.ts'
 import { possibleCreator } from './operators.ts'
 import { assume, type Planning } from './planning.ts'
@@ -85,13 +87,24 @@ function reportMissingTarget(planning: Planning, manifest: Manifest, target: Mis
     planning.findings.push(findingAt(manifest, path, assumption ? 'warning' : 'error', problem))
 }
 
+/** Objects with a wrong kind or a removed apiVersion. Their own error explains why a Service or an autoscaler finds nothing. */
+const unservedIn = ({ input }: Planning, namespace: string): readonly Manifest[] =>
+  input.manifests.filter((one) => !builtInKindOf(one) && !isCustomResource(one) && namespaceOf(one) === namespace)
+
+function hasPodLabels({ object }: Manifest, selector: Labels): boolean {
+  const labels = jsonAtPath(jsonAtPath(object, 'spec', 'template') ?? object, 'metadata', 'labels')
+  return (
+    isMap(labels) && Object.entries(selector).every(([key, value]) => ADDED_LABEL.test(key) || labels[key] === value)
+  )
+}
+
 function planService(planning: Planning, service: Entry<Service>, options: MissingObjectOptions): void {
   const { manifest, namespace } = service
   const selector = selectorOf(service)
   const backends = backendsOf(planning, service)
   if (!selector || backends.some(runsAllTheTime)) return
   planning.skipped.add(manifest)
-  if (backends.length > 0) return
+  if (backends.length > 0 || unservedIn(planning, namespace).some((one) => hasPodLabels(one, selector))) return
   const isInNeighbour = options.neighbours && backendsOf({ known: options.neighbours }, service).length > 0
   const likely = isInNeighbour ? 'another application in the input has them' : otherSource(planning, namespace, options)
   const creator = options.peers?.creatorIn(namespace, 'pods')
@@ -130,6 +143,7 @@ function planAutoscaler(
   const names = candidates.flatMap((one) => (one.namespace === namespace ? one.name : []))
   const meant = similarName(name, names)
   planning.skipped.add(manifest)
+  if (unservedIn(planning, namespace).some((one) => nameOf(one) === name)) return
   reportMissingTarget(planning, manifest, {
     path: ['spec', 'scaleTargetRef', 'name'],
     assumption: source && `The workloads that these autoscalers scale were not simulated; ${source}.`,
