@@ -1,4 +1,4 @@
-/** Lets an image that the repository builds itself run as a stand-in, although no registry has its name. */
+/** Lets an image that the repository builds itself, or that Istio injects, run as a stand-in, although no registry has its name. */
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import { containersOf, type Inventory } from '../manifests/inventory.ts'
@@ -10,13 +10,15 @@ export function builtImageFallbacks(
   { builtImages: built = [], environment }: PlanOptions,
 ): readonly Fallback[] {
   const images: ImageSettings = { unknownImages: 'stand-in', rules: environment.config.images }
-  const fallbacks = (built.length > 0 ? workloads : []).flatMap((workload) =>
-    containersOf(workload).flatMap(({ container: { image = '' }, path }): readonly Fallback[] => {
+  const fallbacks = workloads.flatMap((workload) =>
+    containersOf(workload).flatMap(({ container, path }): readonly Fallback[] => {
+      const { image = '' } = container
+      const isInjected = image === 'auto' && container.name === 'istio-proxy'
       const tool = built.find(({ name }) => image === name || image.startsWith(`${name}:`))?.tool
       const hasRule = (): boolean => classifyImage(image, images).is === 'described'
-      if (!tool || hasRule()) return []
+      if (!(tool || isInjected) || hasRule()) return []
       const place = workload.manifest.placeOf([...path, 'image'].map(String))
-      const message = `is built by ${tool}, and runs as a stand-in`
+      const message = `is ${tool ? `built by ${tool}` : 'chosen by Istio'}, and runs as a stand-in`
       return [{ rule: { match: image }, assumption: { topic: 'images', subject: image, message, place } }]
     }),
   )

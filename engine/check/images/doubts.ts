@@ -118,6 +118,7 @@ const customServer: Doubt = ({ server, script, container, repository, output, pr
   if (server === '') return undefined
   const startsServer =
     !SHELL_COMMAND.test(script) ||
+    /\b(?:postgres|mongod|mariadbd|httpd(?:-foreground)?) -/.test(script) ||
     /entrypoint|\bexec\b|\.sh\b|-server\b|\bmysqld\b|\b(?:node|python3?|java)\b/.test(script)
   if (script !== '' && startsServer && !/^nginx -g daemon off;$/.test(script))
     return 'its command and arguments are not fully modelled'

@@ -1,5 +1,5 @@
 /** Compares the target ports of a Service with the ports of the Pods that it selects. */
-import type { Container, Pod, Service, ServicePort } from '../../api/types.generated.ts'
+import type { ConfigMap, Container, Pod, Service, ServicePort } from '../../api/types.generated.ts'
 import { machinesOf } from '../../cluster/network.ts'
 import type { World } from '../../cluster/world.ts'
 import { connect } from '../../node/network/trace.ts'
@@ -9,6 +9,7 @@ import { hasGuessedPorts } from './image-knowledge.ts'
 import { type IndexedScene, selectorOfService } from './indexed-scene.ts'
 import type { Context, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
+import { storedObjects } from './scene.ts'
 import { joinNames, kindAndName, quote, unique } from './wording.ts'
 
 const podsBehind = (service: Service, scene: IndexedScene): readonly Pod[] =>
@@ -44,6 +45,18 @@ function refusesConnections(world: World, { spec, status }: Pod, port: number): 
   return connect(machinesOf(world), from, status?.podIP ?? '', port).verdict.outcome === 'closed'
 }
 
+/** An Ingress controller opens further ports that its flags, a snippet or its TCP services name. The models follow none of them. */
+function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
+  const args = pod.spec.containers.flatMap(({ command = [], args = [] }) => [...command, ...args])
+  const names = args.flatMap((arg) => /^--(?:tcp-services-)?configmap=(?:.*\/)?(.*)/.exec(arg)?.[1] ?? [])
+  if (names.length === 0) return false
+  const maps = storedObjects<ConfigMap>(world, 'configmaps').filter(({ metadata }) => names.includes(metadata.name))
+  const declared = declaredPorts(pod).filter(({ name }) => name === 'metrics')
+  return JSON.stringify([args, declared, maps.map(({ data }) => data)])
+    .split(/\D+/)
+    .includes(String(port))
+}
+
 export function closedTargetPorts(service: Service, { scene }: Context): Result {
   const pods = podsBehind(service, scene).filter((pod) => isObservable(scene, pod))
   return (service.spec.ports ?? []).flatMap((servicePort) => {
@@ -52,7 +65,8 @@ export function closedTargetPorts(service: Service, { scene }: Context): Result 
     return pods.flatMap((pod) => {
       const port =
         typeof target === 'number' ? target : declaredPorts(pod).find(({ name }) => name === target)?.containerPort
-      if (port === undefined || !refusesConnections(scene.world, pod, port)) return []
+      if (port === undefined || !refusesConnections(scene.world, pod, port) || mayConfigurePort(scene.world, pod, port))
+        return []
       const owner = kindAndName(scene.entryOf(pod).object)
       return [
         { message: `it forwards to port ${port}, but no container of ${owner} listens on it`, value: `${target}` },

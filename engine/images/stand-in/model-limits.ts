@@ -35,6 +35,21 @@ function codeRunnerIn(argv: readonly string[], { executables = [] }: ImageConten
   return runners.map(({ path }) => baseName(path)).find((name) => words.includes(name))
 }
 
+/** Options that name a configuration which the model does not read. */
+const CONFIGURATION_OPTION =
+  /(?:^|[\s/])(?:nginx\b[^;&|]{0,200}? -[cp]|httpd(?:-foreground)?\b[^;&|]{0,200}? -[fd]) +["']?(\/[^\s"';]*)/
+
+/** A script that writes the configuration before it starts the server. */
+const CONFIGURATION_WRITE =
+  /(?:>|\b(?:cp|mv|ln|tee|sed -i)\b[^;&|\n]{0,200} ) *["']?(\/etc\/nginx|\/usr\/local\/apache2\/conf)\b/
+
+function unreadConfiguration(argv: readonly string[], { executables = [] }: ImageContent): string | undefined {
+  if (!executables.some(({ program }) => /^(?:nginx|httpd)\b/.test(program))) return undefined
+  const line = argv.join(' ')
+  const path = CONFIGURATION_OPTION.exec(line)?.[1]
+  return path && path !== '/etc/nginx/nginx.conf' ? path : CONFIGURATION_WRITE.exec(line)?.[1]
+}
+
 /** Why the container runs as a stand-in, as a clause; undefined if the model can run it. */
 export function modelLimitOf(container: Container, image: ImageContent): string | undefined {
   const [first = '', ...args] = commandLineOf(container, image)
@@ -43,7 +58,8 @@ export function modelLimitOf(container: Container, image: ImageContent): string 
   const runner = program === 'python' && isPythonApp(args, container) ? name : codeRunnerIn([name, ...args], image)
   if (runner) return `the code that ${runner} runs is not modelled`
   const configuration = container.volumeMounts?.find(({ mountPath }) => CONFIGURATION_PATHS[program]?.test(mountPath))
-  if (configuration) return `its configuration in ${configuration.mountPath} is not modelled`
+  const unread = configuration?.mountPath ?? unreadConfiguration([first, ...args], image)
+  if (unread) return `its configuration in ${unread} is not modelled`
   const hasOwnPort = args.some((arg) => PORT_OPTION.test(arg)) || container.env?.some((one) => one.name === 'PGPORT')
   const isDatabase = program === 'postgres' || program === 'mysql'
   return isDatabase && hasOwnPort ? 'a database on another port is not modelled' : undefined
