@@ -67,21 +67,55 @@ function blockerOf(scene: IndexedScene, world: World, deployment: Deployment): s
     .find(Boolean)
 }
 
-function restart(world: World, { metadata: { namespace, name } }: Deployment): World {
-  const patch = { spec: { template: { metadata: { annotations: { 'kubefold/restarted': 'true' } } } } }
+function restart(world: World, { metadata: { namespace, name } }: Deployment, spec = {}): World {
+  const patch = { spec: { template: { metadata: { annotations: { 'kubefold/restarted': 'true' } }, spec } } }
   return sendRequest(world, 'PATCH', `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`, patch)
+}
+
+/** The scheduler is free to put the new Pod on another node, so a rollout that succeeded on the same node proves nothing. */
+function restartElsewhere(world: World, deployment: Deployment): World {
+  const { nodeAffinity } = deployment.spec.template.spec?.affinity ?? {}
+  const terms = nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [{}]
+  const nodes = podsOwnedBy(world, deployment).flatMap(({ spec }) => spec.nodeName ?? [])
+  const elsewhere = nodes.map((node) => ({ key: 'metadata.name', operator: 'NotIn', values: [node] }))
+  const nodeSelectorTerms = terms.map((term) => ({ ...term, matchFields: [...(term.matchFields ?? []), ...elsewhere] }))
+  return restart(world, deployment, {
+    affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
+  })
+}
+
+function stuckElsewhere(scene: IndexedScene, deployments: readonly Deployment[]): ReadonlyMap<string, string> {
+  const isUnschedulable = ({ status }: Pod): boolean =>
+    status?.conditions?.some(({ type, status }) => type === 'PodScheduled' && status === 'False') ?? false
+  return findStuck(scene.world, scene.world.machines.size > 1 ? deployments : [], {
+    start: restartElsewhere,
+    timeLimit: minutes(2),
+    isDone: (world, deployment) =>
+      isRolledOut(current(world, deployment)) || podsOwnedBy(world, deployment).some(isUnschedulable),
+    blockerOf: (world, deployment) => /.*Multi-Attach.*/.exec(blockerOf(scene, world, deployment) ?? '')?.[0],
+  })
 }
 
 const stuckRollouts = memoize((scene: IndexedScene) => {
   const candidates = scene.entries.filter((entry) => mayGetStuck(scene, entry))
   const deployments = candidates.map(({ object }) => object as Deployment)
-  return findStuck(scene.world, deployments, {
+  const stuck = findStuck(scene.world, deployments, {
     start: restart,
     // After six minutes, a volume is detached by force.
     timeLimit: minutes(5),
     isDone: (world, deployment) => isRolledOut(current(world, deployment)),
     blockerOf: (world, deployment) => blockerOf(scene, world, deployment),
   })
+  const lucky = candidates.filter(
+    ({ object, pod }) => !stuck.has(object.metadata.uid) && hasExclusiveVolume(scene, pod!),
+  )
+  return new Map([
+    ...stuck,
+    ...stuckElsewhere(
+      scene,
+      lucky.map(({ object }) => object as Deployment),
+    ),
+  ])
 })
 
 export function rolloutBlocker(scene: IndexedScene, { metadata }: Deployment): Problem | undefined {
