@@ -22,6 +22,7 @@ import { withoutConfirmed } from './scenarios/confirmed-lints.ts'
 import type { ScenarioName } from './scenarios/result.ts'
 import { runScenarios } from './scenarios/run.ts'
 import type { Application } from './sources/application.ts'
+import { excusingBlankValues } from './sources/chart-defaults.ts'
 
 export interface ApplicationOptions {
   readonly environment: Environment
@@ -198,7 +199,7 @@ export function checkApplication(application: Application, options: ApplicationO
     ...(environment !== undefined && { environment }),
     ...(deployedBy && { deployedBy: titleOf(deployedBy) }),
     findings: [...application.findings, ...(limit ? [limit] : []), ...withoutRepeatedLints(outcome.findings)].map(
-      (one) => asWarning(one, application.defaultsOf),
+      (one) => asWarning(excusingBlankValues(application, one), application.defaultsOf),
     ),
     assumptions: [...application.assumptions, ...outcome.assumptions],
   }

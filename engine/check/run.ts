@@ -18,6 +18,7 @@ import type { Application } from './sources/application.ts'
 import { builtImages } from './sources/built-images.ts'
 import { loadManifests, loadSources, type SourceOptions, type Sources } from './sources/discover.ts'
 import type { FileTree } from './sources/file-tree.ts'
+import { NOT_EVALUATED } from './sources/other-tools.ts'
 import { isCheck } from './spec/check-file.ts'
 import type { CheckResult } from './spec/result.ts'
 import { runChecks } from './spec/run-checks.ts'
@@ -51,11 +52,15 @@ function requireInput(
   paths: readonly string[],
 ): void {
   const hasContent = applications.some((one) => one.manifests.length + one.findings.length > 0)
-  if (hasContent || checkFiles.length + findings.length > 0) return
+  const tools = findings.filter(({ rule }) => rule === NOT_EVALUATED)
+  if (hasContent || checkFiles.length + findings.length > tools.length) return
+  const commands = tools.map(({ message, fix }) => `\n  ${message}\n    ${fix}`)
   const reasons = skipped.slice(0, 5).map(({ file, reason }) => `\n  skipped ${file}: ${reason}`)
   const more = skipped.length > reasons.length ? `\n  and ${skipped.length - reasons.length} more` : ''
   const where = paths.map((path) => (path === '-' ? 'standard input' : path)).join(', ') || 'the sources of the Config'
-  files.reject(`nothing to check: found no Kubernetes objects in ${where}${reasons.join('')}${more}`)
+  files.reject(
+    `nothing to check: found no Kubernetes objects in ${where}${commands.join('')}${reasons.join('')}${more}`,
+  )
 }
 
 /** Without a simulation, the manifests beside a Check are validated like any others. */

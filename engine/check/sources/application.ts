@@ -22,6 +22,8 @@ export interface Application {
   readonly deployedBy?: Manifest | undefined
   /** A chart whose defaults led to it, although the real values of that chart are unknown. Its errors count as warnings. */
   readonly defaultsOf?: string | undefined
+  /** For a chart that was only discovered, the keys whose default value is blank, in lower case. */
+  readonly blankValues?: readonly string[] | undefined
   readonly builtImages?: readonly BuiltImage[]
 }
 

@@ -7,6 +7,7 @@ import { type Manifest, type ReadFile, readManifests } from '../manifests/manife
 import type { Skipped } from './application.ts'
 import { withObject } from './positions.ts'
 import { isCiphertext } from './sops.ts'
+import { readWithOrdinarySpaces } from './unusual-spaces.ts'
 import { maskPlaceholders, unmaskPlaceholders } from './variables.ts'
 
 export interface SourceFile {
@@ -28,6 +29,7 @@ const TOOL_GROUP = new RegExp(
     'kuttl.dev|chainsaw.kyverno.io|cli.kyverno.io|(.+.)?backstage.io|viaduct.ai|deploy.cloud.google.com',
     'controller-runtime.sigs.k8s.io|scorecard.operatorframework.io|clusterctl.cluster.x-k8s.io|meta.pkg.crossplane.io',
     'krew.googlecontainertools.github.com|k0sctl.k0sproject.io|(kbld|vendir|imgpkg|kapp).k14s.io|garden.io|score.dev',
+    'tanka.dev|kubeone.k8c.io|tilt.dev',
   ]
     .join('|')
     .replace(/\.(?!\+)/g, '\\.')})(/|$)`,
@@ -49,6 +51,7 @@ function toolReason(object: JsonObject): string | undefined {
     return 'encrypted with SOPS, including its name'
   if (apiVersion === 'v1' && kind === 'Config') return 'a kubeconfig file'
   if (kind === 'Template' && 'objects' in object) return 'an OpenShift template'
+  if (kind === 'IstioOperator' && !jsonAtPath(object, 'metadata', 'name')) return 'a profile for istioctl'
   const isLocal = jsonAtPath(object, 'metadata', 'annotations', 'config.kubernetes.io/local-config') === 'true'
   return isLocal || TOOL_GROUP.test(String(apiVersion)) ? `configuration of another tool (${apiVersion})` : undefined
 }
@@ -76,11 +79,27 @@ function resemblesManifest(text: string): boolean {
   return isBuiltInKind(kind) || (API_VERSION.test(apiVersion) && (kind ?? field('metadata')) !== undefined)
 }
 
+/** The data of a ConfigMap may well be a template, which does not make the manifest one. */
+function withoutBlockScalars(text: string): string {
+  let parentIndent = Number.POSITIVE_INFINITY
+  const isOutside = (line: string): boolean => {
+    const indent = line.search(/\S/)
+    if (indent < 0 || indent > parentIndent) return false
+    parentIndent = /[:-] [|>][-+\d]*\s*$/.test(line) ? indent : Number.POSITIVE_INFINITY
+    return true
+  }
+  return text.split('\n').filter(isOutside).join('\n')
+}
+
 const TEMPLATE_TAG = /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|%\{.*?\}/g
+
+/** A line that starts with a condition, a loop, an assignment or a comment of a Go or Jinja template. */
+const TEMPLATE_STATEMENT =
+  /^[ \t]*(?:\{\{-? *(?:(?:if|else|end|range|with|define|template|include)\b|\$\w+ *:?=|\/\*)|\{%)/m
 
 /** Whether the syntax errors of a file are caused by template tags, and not by a mistake. */
 function failsOnTemplateTags(text: string, path: string): boolean {
-  if (/^(\{\{|\{%|<%|%\{)/m.test(text)) return true
+  if (/^(\{\{|\{%|<%|%\{)/m.test(text) || TEMPLATE_STATEMENT.test(withoutBlockScalars(text))) return true
   const lines = text.split('\n').filter((line) => line.trim() === '' || line.replace(TEMPLATE_TAG, '').trim() !== '')
   const plain = lines.join('\n').replace(TEMPLATE_TAG, 'x')
   return plain !== text && !hasErrors(readManifests(plain, path).findings)
@@ -116,18 +135,10 @@ function readWithPlaceholders(text: string, path: string): ReadFile {
   return { manifests: manifests.map((one) => withObject(one, unmaskPlaceholders(one.object))), findings }
 }
 
-const PATCH_PATH = /(^|[/._-])patch(es)?([._-][^/]*|\/[^/]*)$/
-
-/** An object that is only valid as an argument of `kubectl patch`. */
-function isFragment({ object }: Manifest): boolean {
-  if (object.kind === 'Service') return !jsonAtPath(object, 'spec', 'ports') || !jsonAtPath(object, 'spec', 'selector')
-  return /^(Deployment|StatefulSet|DaemonSet)$/.test(String(object.kind)) && !jsonAtPath(object, 'spec', 'selector')
-}
-
 /** Reads a file. One that the user named (`isNamed`) is never skipped because of a syntax error. */
 export function classifyFile(path: string, text: string, isNamed: boolean): SourceFile {
   if (!isNamed && !TYPE_FIELD.test(text)) return skippedFile(path, text.trim() === '' ? 'empty' : NOT_KUBERNETES)
-  const read = readWithPlaceholders(text, path)
+  const read = readWithOrdinarySpaces(text, path, (content) => readWithPlaceholders(content, path))
   const reasons = read.manifests.map(({ object }) => toolReason(object))
   const manifests = read.manifests.filter((_, index) => reasons[index] === undefined)
   const findings = read.findings.filter(({ severity }) => severity !== 'note')
@@ -144,7 +155,6 @@ export function classifyFile(path: string, text: string, isNamed: boolean): Sour
     manifests.some(hasTemplatedField) ||
     (hasErrors(findings) && failsOnTemplateTags(text, path))
   if (!isNamed && !hasCheck && isTemplate()) return skippedFile(path, 'a template of another tool')
-  if (!isNamed && PATCH_PATH.test(path) && manifests.some(isFragment)) return skippedFile(path, 'a patch')
   const skipped = [...new Set(reasons)].flatMap((reason) => (reason ? [{ file: path, reason }] : []))
   return { path, text, manifests, findings, skipped, hasCheck }
 }

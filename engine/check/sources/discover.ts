@@ -3,15 +3,18 @@
 import { DEFAULT_CONFIG, type SourceConfig } from '../config/config.ts'
 import { followDeployments } from '../gitops/deployments.ts'
 import type { Finding } from '../manifests/finding.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import type { Application, Loaded, Skipped } from './application.ts'
 import type { SourceFile } from './classify.ts'
 import type { Context, SourceOptions } from './context.ts'
 import { type Draft, draftOf, finish, loadCharts, loadKustomizations } from './drafts.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
-import { find } from './find.ts'
+import { type Found, find } from './find.ts'
 import { groupFiles } from './grouping.ts'
 import { referenceFinder } from './kustomize-references.ts'
+import { toolGaps } from './other-tools.ts'
 import { clean, join } from './paths.ts'
+import { withoutPlaceholders } from './placeholders.ts'
 import { startOf } from './positions.ts'
 import { readFile, readLooseFiles } from './read-files.ts'
 import { withSharedConfigMaps } from './shared-config-maps.ts'
@@ -44,6 +47,14 @@ const byName = (a: Draft, b: Draft): number => (a.name < b.name ? -1 : Number(a.
 const headOf = (files: FileTree, { type, path }: Draft): string =>
   type === 'kustomize' ? kustomizationFile(files, path)! : isFolder(files, path) ? join(path, 'Chart.yaml') : path
 
+/** The manifests of a Check and of `cluster.existing` are used as they are written. */
+function withStandIns({ config, source, followsDeployers }: Context, { named, roots }: Found, draft: Draft): Draft {
+  const isNamed = (manifest: Manifest): boolean =>
+    source !== undefined ||
+    (draft.type === 'manifests' ? named.includes(manifest.place.file) : roots.includes(draft.path))
+  return followsDeployers ? withoutPlaceholders(draft, { rules: config.images, isNamed }) : draft
+}
+
 /** With `isOneSet`, all plain manifests form one application, however they are laid out. */
 function discover(context: Context, paths: readonly string[], isOneSet: boolean): Sources {
   const { files, referencesOf } = context
@@ -72,13 +83,20 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
   const plain = groups.map((group) =>
     draftOf(context, 'manifests', group.path, merged([...group.files, group]), group.name),
   )
-  const finished = finish(context, [...plain, ...built.filter((draft) => isLeft(headOf(files, draft)))].sort(byName))
+  const drafts = [...plain, ...built.filter((draft) => isLeft(headOf(files, draft)))].sort(byName)
+  const finished = finish(
+    context,
+    drafts.map((draft) => withStandIns(context, found, draft)),
+  )
   const checkFiles = read.filter(({ hasCheck }) => hasCheck)
   const unused = [...read, ...parts].flatMap(({ skipped }) => skipped).filter(({ file }) => isLeft(file))
   return {
     applications: [...finished.applications, ...deployments.applications],
     checkFiles: checkFiles.map(({ path, text }) => ({ path, text })),
-    findings: checkFiles.flatMap(({ findings }) => findings),
+    findings: [
+      ...checkFiles.flatMap(({ findings }) => findings),
+      ...toolGaps(found.toolInputs.filter(({ path }) => isLeft(path))),
+    ],
     skipped: [...unused, ...finished.skipped, ...deployments.skipped],
     fileCount: parts.reduce((sum, part) => sum + part.fileCount, read.filter(({ text }) => text !== '').length),
   }

@@ -1,5 +1,6 @@
 /** Loads charts and kustomizations as drafts, and finishes drafts as applications. */
 import type { Application, Loaded, Skipped, SourceType } from './application.ts'
+import { withDefaultsOnly } from './chart-defaults.ts'
 import { chartField, localDependencies } from './chart-files.ts'
 import type { Context } from './context.ts'
 import type { Found } from './find.ts'
@@ -18,12 +19,21 @@ export function draftOf(
   { source, options }: Context,
   type: SourceType,
   path: string,
-  loaded: Loaded,
+  loaded: Loaded & Pick<Application, 'blankValues'>,
   name = path,
 ): Draft {
-  const { manifests, findings, assumptions } = loaded
+  const { manifests, findings, assumptions, blankValues } = loaded
   const namespace = options.namespace ?? source?.namespace
-  return { name: source?.name ?? name, type, path, manifests, findings, assumptions, namespace }
+  return {
+    name: source?.name ?? name,
+    type,
+    path,
+    manifests,
+    findings,
+    assumptions,
+    namespace,
+    ...(blankValues && { blankValues }),
+  }
 }
 
 const NOTHING_PRODUCED: Readonly<Record<SourceType, string>> = {
@@ -72,11 +82,16 @@ export function loadCharts(context: Context, { charts, roots }: Found, used: Rea
   const isLibrary = (chart: string): boolean =>
     chartField(textOf(files, join(chart, 'Chart.yaml')), 'type') === 'library'
   const own = [...new Set(charts)].filter((chart) => roots.includes(chart) || !isIncluded(chart))
+  const release = releaseOf(context)
+  const hasOnlyDefaults = (chart: string): boolean =>
+    !context.source && !roots.includes(chart) && release.values.length + release.set.length === 0
   const loaded = own
     .filter((chart) => !isLibrary(chart))
-    .map((chart) => ({ chart, ...loadChart(files, chart, releaseOf(context)) }))
+    .map((chart) => ({ chart, ...loadChart(files, chart, release) }))
   return {
-    drafts: loaded.map((one) => draftOf(context, 'helm', one.chart, one)),
+    drafts: loaded.map((one) =>
+      draftOf(context, 'helm', one.chart, hasOnlyDefaults(one.chart) ? withDefaultsOnly(files, one.chart, one) : one),
+    ),
     skipped: own.filter(isLibrary).map((chart) => ({ file: join(chart, 'Chart.yaml'), reason: 'a library chart' })),
     fileCount: loaded.reduce((sum, { fileCount }) => sum + fileCount, 0),
   }

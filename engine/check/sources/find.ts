@@ -3,6 +3,7 @@ import { DEFAULT_CONFIG } from '../config/config.ts'
 import { type Context, STDIN_NAME } from './context.ts'
 import { matches, type Rules, rulesOf } from './exclusions.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
+import { toolInputAt } from './other-tools.ts'
 import { join, nameOf, parentOf } from './paths.ts'
 import { type Inventory, isChart, KUSTOMIZATION_FILES, kustomizationFile, walkFolder } from './walk.ts'
 
@@ -57,10 +58,12 @@ function addPath(context: Context, found: Found, path: string): void {
   if (!isFolder && matches(excludesOf({ ...context, config: DEFAULT_CONFIG }, '.'), realPath, false)) return
   const chart = !isFolder && /\.(tgz|tar\.gz)$/.test(path) ? path : owningChart(files, path)
   const owner = chart ?? (isFolder ? undefined : owningKustomization(context, path))
+  const input = isFolder ? undefined : toolInputAt(files, path)
   if (owner !== undefined) {
     found[chart === undefined ? 'kustomizations' : 'charts'].push(owner)
     found.roots.push(owner)
   } else if (isFolder) addFolder(context, found, path)
+  else if (input) found.toolInputs.push(input)
   else if (!found.visited.has(realPath)) {
     found.visited.add(realPath)
     found.named.push(path)
@@ -81,6 +84,7 @@ export function find(context: Context, paths: readonly string[]): Found {
     charts: [],
     kustomizations: [],
     files: [],
+    toolInputs: [],
     named: [],
     roots: [],
     visited: new Set(existingPaths(context, paths)),

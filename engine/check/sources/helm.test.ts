@@ -84,9 +84,11 @@ test('a remote dependency is inconclusive unless it is disabled', () => {
   expect(layoutOf(load(repository, { set: ['db.enabled=false'] }))).toEqual({ web: ['ConfigMap/c'] })
 })
 
-test('a required value is inconclusive without values, and an error with them', () => {
+test('a required value of a named chart is inconclusive without values, and an error with them', () => {
   const repository = chart(configMap('{{ required "name is required" .Values.name }} '))
-  expect(findingsOf(load(repository))[0]).toMatch(/^web\/templates\/a.yaml:3:\d+ inconclusive .*name is required/)
+  expect(findingsOf(load(repository, { paths: ['web'] }))[0]).toMatch(
+    /^web\/templates\/a.yaml:3:\d+ inconclusive .*name is required/,
+  )
   expect(load(repository).applications[0]!.findings[0]!.fix).toContain('--set')
   expect(findingsOf(load(repository, { set: ['other=1'] }))[0]).toMatch(/ error .*name is required/)
 })

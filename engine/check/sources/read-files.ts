@@ -5,10 +5,11 @@ import { type Context, STDIN_NAME } from './context.ts'
 import { isFolder } from './file-tree.ts'
 import type { Found } from './find.ts'
 import { RESOURCE_FIELDS, type Reference } from './kustomize-references.ts'
-import { nameOf, parentOf } from './paths.ts'
+import { patchDetector } from './patches.ts'
+import { isWithin, nameOf, parentOf } from './paths.ts'
 import { startOf } from './positions.ts'
 import { refusedPath } from './refused-paths.ts'
-import { decodeText } from './text.ts'
+import { decodeText, textOf } from './text.ts'
 import { MANIFEST_NAME } from './walk.ts'
 
 const MEBIBYTE = 1024 * 1024
@@ -37,6 +38,14 @@ export function readFile({ files, options, source }: Context, path: string, isNa
   return source && isNamed ? withoutChecks(file) : file
 }
 
+/** A Check among the tests of a repository is meant to run. */
+function readFixture(context: Context, path: string): SourceFile {
+  const { files } = context
+  const mayHaveCheck = (files.stat(path)?.size ?? 0) <= YAML_LIMIT && textOf(files, path).includes('kubefold/')
+  const file = mayHaveCheck ? readFile(context, path, false) : undefined
+  return file?.hasCheck ? file : skippedFile(path, 'test data')
+}
+
 /** Reads the files that are not part of a chart or a kustomization. Beside those, only Checks count. */
 export function readLooseFiles(
   context: Context,
@@ -52,12 +61,16 @@ export function readLooseFiles(
     kustomized.has(folder) ||
     usedFolders.has(folder) ||
     (/^patch/.test(nameOf(folder)) && kustomized.has(parentOf(folder)))
-  return found.files
+  const read = found.files
     .filter(({ path }) => !used.has(files.realPath(path)))
-    .map(({ path, chart }) => {
+    .map(({ path, chart, isFixture }) => {
+      if (isFixture) return readFixture(context, path)
       const file = readFile(context, path, false)
       if (file.hasCheck || file.manifests.length + file.findings.length === 0) return file
       if (chart !== undefined) return skippedFile(path, 'in the folder of a chart, but not one of its templates')
       return isBesideKustomization(parentOf(path)) ? skippedFile(path, 'not listed in any kustomization') : file
     })
+  const kustomizations = found.kustomizations.map(files.realPath)
+  const isPatch = patchDetector(read, (path) => kustomizations.some((folder) => isWithin(folder, files.realPath(path))))
+  return read.map((file) => (!file.hasCheck && isPatch(file) ? skippedFile(file.path, 'a patch') : file))
 }

@@ -19,7 +19,7 @@ export const UNRESOLVED = 'has no value, so a stand-in was used; set it under "v
 
 const PLACEHOLDER = /(?<!\$)\$(?:\{([A-Za-z_]\w*)(?:(:?[=-])([^{}]*)|[:/%#^,][^{}]*)?\}|([A-Z_][A-Z0-9_]+)\b)/g
 
-function typeAt(object: JsonObject, path: readonly string[]): Slot['type'] {
+export function typeAt(object: JsonObject, path: readonly string[]): Slot['type'] {
   const served = kindOfObject(String(object.apiVersion), String(object.kind))
   if (!served) return path[0] === 'metadata' ? { scalar: 'string' } : undefined
   let type: FieldType | undefined = { type: served.type }

@@ -1,7 +1,9 @@
 /** Walks a folder and lists the charts, the kustomizations and the YAML and JSON files in it. */
 import { gitignoreIn, gitignoresAbove, matches, type Rules } from './exclusions.ts'
 import { type FileTree, isFile, sortedNames } from './file-tree.ts'
+import { type ToolInput, toolInputAt } from './other-tools.ts'
 import { join } from './paths.ts'
+import { isTestData } from './test-data.ts'
 import { textOf } from './text.ts'
 
 export const KUSTOMIZATION_FILES: readonly string[] = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
@@ -10,12 +12,15 @@ export interface FoundFile {
   readonly path: string
   /** The chart whose folder holds the file, if one does. */
   readonly chart?: string | undefined
+  /** It lies in a folder of test data, below the folder that was named. */
+  readonly isFixture?: boolean | undefined
 }
 
 export interface Inventory {
   readonly charts: string[]
   readonly kustomizations: string[]
   readonly files: FoundFile[]
+  readonly toolInputs: ToolInput[]
   /** Real paths, so that a symbolic link neither repeats a file nor leads in a circle. */
   readonly visited: Set<string>
 }
@@ -44,32 +49,40 @@ interface Walk {
   readonly inventory: Inventory
   /** Symbolic links are followed last, so that a file is reported under its own path. */
   readonly links: (() => void)[]
+  /** Below a folder of test data, charts and kustomizations are only files to count. */
+  readonly isFixture?: boolean
 }
 
 function visitFolder(walk: Walk, folder: string, inherited: readonly Rules[], outerChart?: string): void {
-  const { files, excludes, inventory } = walk
+  const { files, excludes, inventory, isFixture } = walk
   const realFolder = files.realPath(folder)
   if (inventory.visited.has(realFolder)) return
   inventory.visited.add(realFolder)
   const gitignores = [...inherited, ...gitignoreIn(files, folder)]
   const isExcluded = (name: string, isFolder: boolean): boolean =>
     [gitignores, ...excludes.map((rules) => [rules])].some((rules) => matches(rules, join(realFolder, name), isFolder))
-  const chart = isChart(files, folder) ? folder : outerChart
+  const chart = !isFixture && isChart(files, folder) ? folder : outerChart
   if (chart === folder && !isExcluded('Chart.yaml', false)) inventory.charts.push(folder)
   const names = sortedNames(files, folder).filter((name) => !isHidden(name))
   const isKustomization = (name: string): boolean =>
     KUSTOMIZATION_FILES.includes(name) && !isExcluded(name, false) && isFile(files, join(folder, name))
-  if (chart !== folder && names.some(isKustomization)) inventory.kustomizations.push(folder)
+  if (!isFixture && chart !== folder && names.some(isKustomization)) inventory.kustomizations.push(folder)
   for (const name of names) {
     if (chart === folder && CHART_CONTENT.test(name)) continue
     const path = join(folder, name)
-    if (files.refusal?.(path) && !isExcluded(name, false) && !isExcluded(name, true)) inventory.files.push({ path })
-    if (KUSTOMIZATION_FILES.includes(name)) continue
+    if (!isFixture && files.refusal?.(path) && !isExcluded(name, false) && !isExcluded(name, true))
+      inventory.files.push({ path })
     const info = files.stat(path)
-    if (!info || info.isSpecial || !(info.isFolder || MANIFEST_NAME.test(name))) continue
+    if (!info || info.isSpecial || (!isFixture && !info.isFolder && KUSTOMIZATION_FILES.includes(name))) continue
+    const input = info.isFolder || isFixture ? undefined : toolInputAt(files, path)
+    if (!info.isFolder && !input && !MANIFEST_NAME.test(name)) continue
     if (isExcluded(name, info.isFolder) || isGoVendorFolder(files, path)) continue
-    const visit = (): void =>
-      info.isFolder ? visitFolder(walk, path, gitignores, chart) : addFile(files, inventory, { path, chart })
+    const visit = (): void => {
+      if (info.isFolder)
+        visitFolder({ ...walk, isFixture: isFixture || isTestData(files, path) }, path, gitignores, chart)
+      else if (input) inventory.toolInputs.push(input)
+      else addFile(files, inventory, { path, chart, isFixture })
+    }
     if (files.realPath(path) === join(realFolder, name)) visit()
     else if (!`${realFolder}/`.startsWith(`${files.realPath(path).replace(/\/$/, '')}/`)) walk.links.push(visit)
   }

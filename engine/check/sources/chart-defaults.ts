@@ -1,0 +1,102 @@
+/** A chart that was only discovered may have defaults that nobody deploys. If they are incomplete, it is a gap and not an error. */
+import { isMap, type JsonValue } from '../../std/json-value.ts'
+import { parseYaml } from '../../std/yaml.ts'
+import type { Finding, Gap, Place } from '../manifests/finding.ts'
+import { containersOf, inventoryOf } from '../manifests/inventory.ts'
+import { type Application, coverageGap, failed, type Loaded } from './application.ts'
+import { type FileTree, isFile, isFolder } from './file-tree.ts'
+import { join } from './paths.ts'
+import { textOf } from './text.ts'
+
+const GAP: Gap = {
+  reason: 'a chart needs values',
+  remedy: 'add --values FILE, or list it under "sources" in kubefold.yaml',
+}
+const FIX = 'Pass the values with --values FILE or --set KEY=VALUE, or list them under "sources" in kubefold.yaml.'
+
+const needsValues = (chart: string, place: Place, cause: string): Finding => ({
+  ...coverageGap('helm-render', place, `${chart} was not checked, because it needs values: ${cause}`, GAP),
+  fix: FIX,
+})
+
+/** The last key of a value, and whether the value is null or empty. */
+type Leaf = readonly [key: string, isBlank: boolean]
+
+const leavesOf = (value: JsonValue, key = ''): readonly Leaf[] =>
+  isMap(value)
+    ? Object.entries(value).flatMap(([name, item]) => leavesOf(item, name))
+    : [[key, value === null || value === '']]
+
+function valuesIn(files: FileTree, path: string): JsonValue {
+  const parsed = isFile(files, path) ? parseYaml(textOf(files, path), { allowsRepeated: true }) : undefined
+  return parsed?.ok ? (parsed.value as JsonValue) : {}
+}
+
+/** How a missing part shows in an image reference, and the keys that usually set it. */
+const IMAGE_PARTS: readonly (readonly [missing: RegExp, key: RegExp])[] = [
+  [/^(?:[^/:]*\/)?(?::|$)|^(?:%!s\()?<n/, /(?:repo|repository|image|imageName)$/i],
+  [/^\//, /(?:registry|repo|repository)$/i],
+  [/:$|:(?:%!s\()?<n/, /(?:tag|version)$/i],
+]
+
+/** If the defaults do set the part, a template has misspelt its key, which stays an error. */
+function incompleteImage(chart: string, { manifests }: Loaded, leaves: readonly Leaf[]): Finding | undefined {
+  const isUnset = (pattern: RegExp): boolean => {
+    const candidates = leaves.filter(([key]) => pattern.test(key))
+    return candidates.length === 0 || candidates.some(([, isBlank]) => isBlank)
+  }
+  for (const workload of inventoryOf(manifests).workloads)
+    for (const { container, path } of containersOf(workload)) {
+      const image = container.image ?? ''
+      if (!IMAGE_PARTS.some(([missing, key]) => missing.test(image) && isUnset(key))) continue
+      const cause = `its defaults give container "${container.name}" the image "${image}"`
+      return needsValues(chart, workload.manifest.placeOf([...path, 'image'].map(String)), cause)
+    }
+  return undefined
+}
+
+/** Whether rendering failed on a value that only another values file of the chart sets. */
+function isSetElsewhere(files: FileTree, chart: string, { message, because = [] }: Finding): boolean {
+  const text = [message, ...because].join('\n')
+  const keys = /<\$?\.Values\.([\w.]+)>/.exec(text)?.[1]?.split('.')
+  if (!keys || !/nil pointer|wrong type for value|invalid value/.test(text)) return false
+  const isSetIn = (path: string): boolean =>
+    keys.reduce<JsonValue | undefined>(
+      (value, key) => (isMap(value) && Object.hasOwn(value, key) ? value[key] : undefined),
+      valuesIn(files, path),
+    ) != null
+  const paths = [chart, join(chart, 'ci'), join(chart, 'values')]
+    .filter((folder) => isFolder(files, folder))
+    .flatMap((folder) => files.list(folder).map((name) => join(folder, name)))
+  return !isSetIn(join(chart, 'values.yaml')) && paths.some((path) => /\.ya?ml$/.test(path) && isSetIn(path))
+}
+
+/** Judges the result of rendering a discovered chart without any values. */
+export function withDefaultsOnly(
+  files: FileTree,
+  chart: string,
+  loaded: Loaded,
+): Loaded & Pick<Application, 'blankValues'> {
+  const leaves = leavesOf(valuesIn(files, join(chart, 'values.yaml')))
+  const incomplete = incompleteImage(chart, loaded, leaves)
+  if (incomplete) return failed([incomplete])
+  const findings = loaded.findings.map((finding) => {
+    const { message, place, because } = finding
+    const cause = finding.isInconclusive
+      ? /because it needs values: (.*)/s.exec(message)?.[1]
+      : finding.severity === 'error' && isSetElsewhere(files, chart, finding) && message.replace(/^.*?: /, '')
+    return cause ? { ...needsValues(chart, place, cause), ...(because && { because }) } : finding
+  })
+  return { ...loaded, findings, blankValues: leaves.flatMap(([key, isBlank]) => (isBlank ? key.toLowerCase() : [])) }
+}
+
+const EMPTY_FIELD = /(\w+)(?:\[\d+\])?: (?:Required value|Invalid value: "")/
+
+/** An object that is rejected because a field is empty, where the default of that name is blank, also only needs values. */
+export function excusingBlankValues({ path, blankValues }: Application, finding: Finding): Finding {
+  const isRejection = blankValues && finding.rule === 'invalid-manifest' && finding.severity === 'error'
+  const field = isRejection && EMPTY_FIELD.exec(finding.message)?.[1]?.toLowerCase().replace(/s$/, '')
+  if (!field || !blankValues.some((key) => (field === 'name' ? key === field : key.endsWith(field)))) return finding
+  const message = `not checked, because ${path} needs values: ${finding.message}`
+  return { ...finding, severity: 'note', message, gap: GAP, fix: FIX }
+}
