@@ -5,7 +5,7 @@ import { checkSources, loadEnvironment, type RunOptions } from '../engine/check/
 import type { FileTree } from '../engine/check/sources/file-tree.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
-import { type Input, openInput, valuesOf } from './check/access.ts'
+import { filesAfterFetch, type Input, openInput, valuesOf } from './check/access.ts'
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
 import { manifestFiles } from './check/each-files.ts'
 import { diskFiles, readStandardInput } from './check/files.ts'
@@ -26,6 +26,7 @@ import {
 import { mergingExecutor, onlyInputs, recordingInputs, requireInputs, withoutShardFiles } from './check/shards.ts'
 import { withTimeNotes } from './check/time-budget.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
+import { NETWORK_FLAGS } from './fetch/flags.ts'
 import { type FoundShard, shardLine } from './merge/shard-file.ts'
 import { flagWords, jobsOf, ONE_JOB, type Shard, shardOf, timeOf } from './parallel/flags.ts'
 import { type HelperData, help, helperData } from './parallel/helper.ts'
@@ -36,7 +37,7 @@ import { seedOf } from './world-flags.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
-  const unsupported = ['jobs', 'time', 'shard', 'stop-after'].find((flag) => args.text(flag) !== undefined)
+  const unsupported = ['jobs', 'time', 'shard', 'stop-after', 'fetch'].find((flag) => args.given.includes(flag))
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const { files, config } = await openInput(args, paths)
   const [runs, checks] = [runsOf(args), manifestFiles(files, args.positionals)]
@@ -64,7 +65,7 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
 /** The options of a run, and the files that it may read. */
 type Options = RunOptions & Input
 
-async function optionsOf(args: ParsedArgs): Promise<Options> {
+export async function optionsOf(args: ParsedArgs): Promise<Options> {
   const flags = {
     paths: args.positionals,
     exclude: args.list('exclude'),
@@ -84,11 +85,24 @@ async function optionsOf(args: ParsedArgs): Promise<Options> {
     allowsEmpty: args.isSet('allow-empty'),
     page: args.text('page')!,
   }
-  const { files, config } = await openInput(args)
-  if (args.positionals.length === 0 && config === DEFAULT_CONFIG)
-    throw new UsageError('name the files or folders to check, for example: kubefold check .')
+  const input = await openInput(args)
   const controllers = await controllersOf(args)
-  return { ...flags, files, config, controllers, stdin: helperData()?.stdin ?? readStandardInput(args.positionals) }
+  return { ...flags, ...input, controllers, stdin: helperData()?.stdin ?? readStandardInput(args.positionals) }
+}
+
+async function optionsToCheck(args: ParsedArgs): Promise<Options> {
+  const options = await optionsOf(args)
+  if (args.positionals.length === 0 && options.config === DEFAULT_CONFIG)
+    throw new UsageError('name the files or folders to check, for example: kubefold check .')
+  return options
+}
+
+async function withFetched(args: ParsedArgs, options: Options): Promise<Options> {
+  if (!args.isSet('fetch')) return options
+  const { fetchSources, summaryOf } = await import('./fetch/run.ts')
+  const { outcomes, failures } = await fetchSources(args, options)
+  if (outcomes.length > 0) console.error(summaryOf(outcomes))
+  return { ...options, files: filesAfterFetch(options, args, failures) }
 }
 
 function checkWithProgress(files: FileTree, options: RunOptions, poll?: () => void): Report {
@@ -134,9 +148,13 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
   requireNoControllers(args)
   if (args.positionals.includes('-') || readsPipe(args))
     throw new UsageError('--shard cannot read standard input or a pipe, because `kubefold merge` reads the files again')
+  if (args.isSet('fetch'))
+    throw new UsageError(
+      'all shards need the same sources. Run `kubefold fetch` once, and give its cache to each shard',
+    )
   if (args.list('report').length > 0)
     throw new UsageError('a shard writes no reports. Give --report to `kubefold merge`')
-  const options = await optionsOf(args)
+  const options = await optionsToCheck(args)
   const inputs = new Map<string, string>()
   const files = recordingInputs(withoutShardFiles(options.files), inputs)
   if (options.config.file) files.read(options.config.file)
@@ -144,7 +162,7 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
   const report = withPool(poolOptions(args, options), (pool) =>
     checkWithProgress(files, { ...options, executor: shardExecutor(pool, shard, result) }, pool.poll),
   )
-  const words = wordsOf(args, [...OUTPUT_FLAGS, 'jobs', 'shard'])
+  const words = wordsOf(args, [...OUTPUT_FLAGS, ...Object.keys(NETWORK_FLAGS), 'jobs', 'shard'])
   console.log(shardLine({ command: 'check', arguments: words, inputs: Object.fromEntries(inputs), shard, result }))
   // Only all shards together can tell whether the result is inconclusive.
   return exitCodeOf(report, { allowInconclusive: true })
@@ -202,7 +220,7 @@ async function run(args: ParsedArgs): Promise<number> {
   if (shard) return runShard(args, shard)
   // A wrong extension fails before the check.
   reportFilesOf(args)
-  const options = await optionsOf(args)
+  const options = await withFetched(args, await optionsToCheck(args))
   const report = withPool(poolOptions(args, options), (pool) =>
     checkWithProgress(options.files, { ...options, executor: pool }, pool.poll),
   )

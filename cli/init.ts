@@ -10,11 +10,13 @@ import { CONFIG_FILES, findConfig } from './check/find-config.ts'
 import { counted } from './check/report/wording.ts'
 import { writeOutput } from './check/write-output.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { cacheFolder } from './fetch/cache.ts'
+import { CACHE_FLAG } from './fetch/flags.ts'
+import { withCache } from './fetch/mount.ts'
 
-function surveyFolder(folder: string): Survey {
-  const survey = surveyApplications(
-    loadSources(gatedFiles(diskFiles, { paths: [folder] }), { paths: [folder] }).applications,
-  )
+function surveyFolder(folder: string, args: ParsedArgs): Survey {
+  const files = withCache(gatedFiles(diskFiles, { paths: [folder] }), cacheFolder(args.text('cache')))
+  const survey = surveyApplications(loadSources(files, { paths: [folder] }).applications)
   const fromFolder = (path: string): string => relative(folder, path).split(sep).join('/') || '.'
   return { ...survey, applications: survey.applications.map((one) => ({ ...one, path: fromFolder(one.path) })) }
 }
@@ -34,11 +36,11 @@ function run(args: ParsedArgs): number {
   const [folder = '.'] = args.positionals
   if (!diskFiles.stat(folder)?.isFolder) throw new UsageError(`"${folder}" is not a folder`)
   if (args.isSet('stdout')) {
-    console.log(configTemplate(surveyFolder(folder)).trimEnd())
+    console.log(configTemplate(surveyFolder(folder, args)).trimEnd())
     return EXIT.ok
   }
   const file = targetIn(folder, args.isSet('force'))
-  const survey = surveyFolder(folder)
+  const survey = surveyFolder(folder, args)
   writeOutput(file, configTemplate(survey))
   const found = [
     counted(survey.applications.length, 'application'),
@@ -60,6 +62,7 @@ export const init: Subcommand = {
   details: `The file lists the applications, the images that run as stand-ins, the inferred nodes and the objects that are assumed to exist.
 Its entries are commented out, so \`kubefold check\` gives the same result until you enable some.`,
   flags: {
+    cache: CACHE_FLAG,
     force: { help: 'Overwrite an existing kubefold.yaml.' },
     stdout: { help: 'Print the file instead of writing it.' },
   },

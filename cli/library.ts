@@ -6,12 +6,14 @@ import {
   loadWorld,
   type World,
 } from '../engine/index.ts'
-import { checkOn } from '../engine/library/check.ts'
+import { checkOn, type Disk } from '../engine/library/check.ts'
 import { clusterFactory, continueCluster } from '../engine/library/cluster.ts'
 import type { Listen } from '../engine/library/state.ts'
 import { diskFiles } from './check/files.ts'
 import { findConfig } from './check/find-config.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
+import { cacheFolder } from './fetch/cache.ts'
+import { withCache } from './fetch/mount.ts'
 
 /** The default cluster, saved by the build. Starting it would cost every test file a tenth of a second. */
 declare const USUAL_WORLD: string
@@ -32,8 +34,10 @@ export const cluster = clusterFactory(() => loadWorld(USUAL_WORLD) as World, lis
 
 export const clusterFrom: typeof clusterFromWorld = (world, options) => continueCluster(listen, world, options)
 
+const mountCache: NonNullable<Disk['mountCache']> = (files, folder) => withCache(files, cacheFolder(folder))
+
 export const check: typeof checkInMemory = (input, options) =>
-  checkOn(hasDisk ? { files: diskFiles, findConfig } : undefined, input, options)
+  checkOn(hasDisk ? { files: diskFiles, findConfig, mountCache } : undefined, input, options)
 
 loadInstalledDescriptions()
 

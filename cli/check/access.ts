@@ -1,15 +1,31 @@
 /** Opens the disk for one run of `kubefold check`: finds the Config, and puts the read gate in front of everything else. */
+import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 import type { Config } from '../../engine/check/config/config.ts'
 import type { FileTree } from '../../engine/check/sources/file-tree.ts'
 import { type Access, openGate } from '../../engine/check/sources/read-gate.ts'
 import { type ParsedArgs, UsageError } from '../command.ts'
+import { cacheFolder } from '../fetch/cache.ts'
+import { type Failures, withCache } from '../fetch/mount.ts'
 import { configLoader } from './config.ts'
 import { diskFiles } from './files.ts'
 import { findConfig } from './find-config.ts'
 
 export interface Input {
   readonly files: FileTree
+  /** `files` without the cache of remote sources. */
+  readonly localFiles: FileTree
   readonly config: Config
+}
+
+const FETCH_FAILURES = 'kubefold-fetch-failures'
+
+const mountCache = (files: FileTree, args: ParsedArgs): FileTree =>
+  withCache(files, cacheFolder(args.text('cache')), getEnvironmentData(FETCH_FAILURES) as Failures | undefined)
+
+/** The files after a fetch. Helper threads that start later see the same failures. */
+export function filesAfterFetch({ localFiles }: Input, args: ParsedArgs, failures: Failures): FileTree {
+  setEnvironmentData(FETCH_FAILURES, failures)
+  return mountCache(localFiles, args)
 }
 
 export const valuesOf = (args: ParsedArgs): readonly string[] =>
@@ -21,6 +37,17 @@ function allowedPaths(args: ParsedArgs): readonly string[] {
   return args.list('allow-path')
 }
 
+/** A pipe can be read only once, and `--fetch` loads the input several times. */
+function withRememberedPipes(files: FileTree): FileTree {
+  const pipes = new Map<string, Uint8Array>()
+  const read = (path: string): Uint8Array => {
+    const bytes = pipes.get(path) ?? files.read(path)
+    if (files.stat(path)?.isSpecial) pipes.set(path, bytes)
+    return bytes
+  }
+  return { ...files, read }
+}
+
 /** `others` are further paths to check, such as those of `--each`. */
 export async function openInput(args: ParsedArgs, others: readonly string[] = []): Promise<Input> {
   const namedConfig = args.text('config')
@@ -28,5 +55,6 @@ export async function openInput(args: ParsedArgs, others: readonly string[] = []
   const named = [...valuesOf(args), ...(namedConfig === undefined ? [] : [namedConfig])]
   const paths = [...args.positionals, ...others]
   const access: Access = { paths, configFile, named, allowed: allowedPaths(args) }
-  return openGate(diskFiles, access, await configLoader(configFile))
+  const { files, config } = openGate(withRememberedPipes(diskFiles), access, await configLoader(configFile))
+  return { files: mountCache(files, args), localFiles: files, config }
 }

@@ -6,6 +6,7 @@ import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
+import { CACHE_FLAG, NETWORK_FLAGS } from '../fetch/flags.ts'
 import { JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
 import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
@@ -36,6 +37,9 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     isRepeatable: true,
     help: 'Also let the sources read this file or folder. By default, they can read only their git work tree.',
   },
+  fetch: { help: 'First download remote charts, bases and URLs. Without it, only the cache is used.' },
+  cache: CACHE_FLAG,
+  ...NETWORK_FLAGS,
   values: { value: 'FILE', completion: 'file', isRepeatable: true, help: 'A values file for Helm charts.' },
   set: { value: 'KEY=VALUE', isRepeatable: true, help: 'A value for Helm charts, as for helm --set.' },
   namespace: { value: 'NAME', help: 'The namespace of Helm releases and of objects that specify none.' },

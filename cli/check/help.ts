@@ -12,6 +12,7 @@ nodes are inferred from the manifests. The report lists every such assumption; k
 
 Examples:
   kubefold check .                                    check everything in a repository
+  kubefold check . --fetch                            also download remote charts and bases (see kubefold fetch --help)
   kubefold check deploy/prod --scenarios all          also drain nodes, roll out, lose a node and a zone, and re-apply
   kubefold check charts/web --values prod.yaml        render a chart with values
   kubefold check checks/ --time 10m                   search for counterexamples on all cores for ten minutes

@@ -3,9 +3,11 @@
  * `kubefold merge` runs the checker on the same files and takes these results in place of computing them.
  */
 import type { Batch, Executor } from '../../engine/check/executor.ts'
+import { isRemotePath, REMOTE_ROOT, type RemoteSource, sourceText } from '../../engine/check/remote/source.ts'
 import type { FileTree } from '../../engine/check/sources/file-tree.ts'
 import { decodeText } from '../../engine/check/sources/text.ts'
 import { UsageError } from '../command.ts'
+import { keyOf, sha256 } from '../fetch/cache.ts'
 import { digestOf, fileDigest } from '../merge/inputs.ts'
 import { damaged, type FoundShard, SHARD_START } from '../merge/shard-file.ts'
 import { firstItem, type RecordedBatches } from '../parallel/shard-executor.ts'
@@ -52,7 +54,12 @@ export const withoutShardFiles = (files: FileTree): FileTree => ({
   },
 })
 
-/** Adds the digest of each file that is read to `inputs`. */
+const inputOf = (source: RemoteSource): string => `${REMOTE_ROOT}/${keyOf(source)}`
+
+const changedCache = (what: string): UsageError =>
+  new UsageError(`${what} is not in the cache as it was for the shards. Merge with the cache that they had.`)
+
+/** Adds the digest of each file that is read to `inputs`, and where each remote source was found. */
 export const recordingInputs = (files: FileTree, inputs: Map<string, string>): FileTree => ({
   ...files,
   read(path) {
@@ -60,11 +67,17 @@ export const recordingInputs = (files: FileTree, inputs: Map<string, string>): F
     inputs.set(path, digestOf(bytes))
     return bytes
   },
+  locate(source) {
+    const located = files.locate?.(source) ?? { state: 'not-fetched' }
+    inputs.set(inputOf(source), sha256(JSON.stringify(located)))
+    return located
+  },
 })
 
-/** Throws unless the files that the shards read are here, unchanged. */
+/** Throws unless the files that the shards read are here, unchanged. `onlyInputs` compares remote ones. */
 export function requireInputs({ inputs }: FoundShard): void {
   for (const [path, digest] of Object.entries(inputs)) {
+    if (isRemotePath(path)) continue
     const found = fileDigest(path)
     if (found !== digest) throw changedInput(`${path} ${found ? 'has changed since the shards read it' : 'is missing'}`)
   }
@@ -75,6 +88,14 @@ export const onlyInputs = (files: FileTree, { inputs }: FoundShard): FileTree =>
   ...files,
   read(path) {
     if (!Object.hasOwn(inputs, path)) throw changedInput(`the shards did not read ${path}`)
-    return files.read(path)
+    const bytes = files.read(path)
+    if (isRemotePath(path) && digestOf(bytes) !== inputs[path]) throw changedCache(path)
+    return bytes
+  },
+  locate(source) {
+    const located = files.locate?.(source) ?? { state: 'not-fetched' }
+    const recorded = inputs[inputOf(source)]
+    if (recorded && recorded !== sha256(JSON.stringify(located))) throw changedCache(sourceText(source))
+    return located
   },
 })

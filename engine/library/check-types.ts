@@ -55,6 +55,8 @@ export interface CheckOptions {
   readonly exclude?: readonly string[] | undefined
   /** Further files and folders that the sources may read. By default, they can read only their git work tree. */
   readonly allowPaths?: readonly string[] | undefined
+  /** The cache of `kubefold fetch`, for input on disk. By default, the one that the command uses. Nothing is downloaded. */
+  readonly cache?: string | undefined
   /** The playground page that links to counterexamples open. */
   readonly page?: string | undefined
 }

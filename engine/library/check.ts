@@ -36,6 +36,8 @@ import { MAX_NODES } from './start.ts'
 export interface Disk {
   readonly files: FileTree
   readonly findConfig: (paths: readonly string[]) => string | undefined
+  /** Adds the remote sources that `kubefold fetch` has downloaded. */
+  readonly mountCache?: (files: FileTree, folder: string | undefined) => FileTree
 }
 
 interface Source extends Disk {
@@ -64,6 +66,7 @@ const OPTIONS = {
   set: STRINGS,
   exclude: STRINGS,
   allowPaths: STRINGS,
+  cache: STRING,
   page: NAME,
 }
 
@@ -96,7 +99,7 @@ function sourceOf(input: CheckInput, disk: Disk | undefined): Source {
     if (isRecord(input) && !('kind' in input) && Object.keys(input).some((key) => /\.(ya?ml|json)$/.test(key)))
       fail('check: the input looks like a map of files. Pass it as check({ files }).')
     const stdin = manifestText('check', input, 'To check files on disk, use check({ paths: [...] }).')
-    return { files: disk?.files ?? memoryFiles({}), findConfig: () => undefined, paths: ['-'], stdin }
+    return { ...disk, files: disk?.files ?? memoryFiles({}), findConfig: () => undefined, paths: ['-'], stdin }
   }
   const misplaced = Object.keys(input).find((key) => Object.hasOwn(OPTIONS, key))
   if (misplaced) fail(`check: pass the option "${misplaced}" in the second argument: check(input, { ${misplaced} }).`)
@@ -152,7 +155,8 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
   } = options
   if (options.static && scenarios.length > 0)
     fail('check: the option "scenarios" needs the simulation, which "static" turns off. Remove one of the two.')
-  const { files, config } = openSource(source, options)
+  const { files: local, config } = openSource(source, options)
+  const files = source.mountCache?.(local, options.cache) ?? local
   const report = checkSources(files, {
     ...{ seed, runs, namespace, values, set, exclude, page, lints },
     environmentName: options.environment,

@@ -56,10 +56,16 @@ export const isRemotePath = (path: string): boolean => path.startsWith(`${REMOTE
 const withVersion = (address: string, version: string | undefined): string =>
   version ? `${address} (${version})` : address
 
+/** A query can hold a token. The user name of an SSH address is no secret. */
+const withoutSecrets = (address: string): string =>
+  address.replace(/^(?!ssh:\/\/[\w.-]+@)([\w+]+:\/\/)[^/]*@/, '$1').replace(/\?.*/s, '')
+
 /** `oci://ghcr.io/acme/charts/web (1.2.x)`, without the credentials that a URL may contain. */
 export function sourceText(source: RemoteSource): string {
-  const address = source.type === 'chart' ? `${source.repository.replace(/\/$/, '')}/${source.name}` : source.url
-  const shown = address.replace(/^(https?:\/\/)[^/]*@/, '$1')
+  const shown =
+    source.type === 'chart'
+      ? `${withoutSecrets(source.repository).replace(/\/$/, '')}/${source.name}`
+      : withoutSecrets(source.url)
   if (source.type === 'chart') return withVersion(shown, source.version)
   if (source.type === 'oci') return withVersion(shown, source.digest ?? source.semver ?? source.tag)
   return source.type === 'git' ? withVersion(shown, source.semver ?? source.ref) : shown

@@ -1,0 +1,50 @@
+/** `kubefold fetch`: downloads the remote sources of a repository into the cache. */
+import { CHECK_FLAGS } from './check/flags.ts'
+import { check, optionsOf } from './check.ts'
+import { EXIT, type ParsedArgs, parseFlags, type Subcommand } from './command.ts'
+import { CACHE_FLAG, NETWORK_FLAGS } from './fetch/flags.ts'
+import { flagWords } from './parallel/flags.ts'
+
+/** The flags of `check` that decide which sources are loaded. */
+const SOURCE_FLAGS = ['config', 'exclude', 'allow-path', 'values', 'set', 'namespace']
+
+async function run(args: ParsedArgs): Promise<number> {
+  const { fetchSources, outcomeLine, summaryOf } = await import('./fetch/run.ts')
+  const checkArgs = parseFlags(check, [...flagWords(fetchCommand, args), '--', ...args.positionals])
+  const { outcomes } = await fetchSources(checkArgs, await optionsOf(checkArgs))
+  for (const outcome of outcomes)
+    if (outcome.state !== 'stale') console['message' in outcome ? 'error' : 'log'](outcomeLine(outcome))
+  console.log(summaryOf(outcomes))
+  return outcomes.every((outcome) => 'version' in outcome) ? EXIT.ok : EXIT.failed
+}
+
+export const fetchCommand: Subcommand = {
+  name: 'fetch',
+  usage: '[PATH…] [flags]',
+  summary: 'Downloads the charts, OCI artifacts, git repositories and URLs that the manifests in PATH refer to.',
+  details: `Later runs of \`kubefold check\` find them in the cache, and use no network. \`kubefold check --fetch\` does both steps.
+Ranges, tags and branches are resolved again each time. Without a PATH, the sources of the Config are used, or else the
+current folder.
+
+Only HTTPS and SSH to public addresses are allowed, unless --allow-host or --mirror names the host. The logins of Helm,
+Docker and git are used, and so are HTTPS_PROXY and NO_PROXY.
+
+Examples:
+  kubefold fetch .
+  kubefold fetch . --cache .cache/kubefold --allow-host charts.corp.example
+  kubefold fetch . --mirror ghcr.io=registry.corp.example/ghcr
+
+Exit codes:
+  0  every source is in the cache
+  1  a source does not exist, or could not be fetched
+  2  the command line or the Config is wrong, or the cache cannot be written
+  3  internal error`,
+  flags: {
+    cache: CACHE_FLAG,
+    ...NETWORK_FLAGS,
+    ...Object.fromEntries(SOURCE_FLAGS.map((name) => [name, CHECK_FLAGS[name]!])),
+  },
+  maxPositionals: Number.POSITIVE_INFINITY,
+  completion: 'file',
+  run,
+}

@@ -1,0 +1,110 @@
+/**
+ * The cache of remote sources. Each source is one file, which is replaced atomically: a checksum, a line of JSON, and the contents
+ * of its files. Nothing is unpacked to the disk, so no name or link in an archive can reach it.
+ */
+import { createHash, randomUUID } from 'node:crypto'
+import { lstatSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { isAbsolute, join, resolve } from 'node:path'
+import type { RemoteSource } from '../../engine/check/remote/source.ts'
+
+/** By relative path: the contents of a file, or the target of a symbolic link. */
+export type Contents = ReadonlyMap<string, Uint8Array | string>
+
+export interface Copy {
+  /** What the source resolved to, for people: a version, a tag or a short commit. */
+  readonly version: string
+  /** A digest or a commit. While it stays the same, the contents are not downloaded again. */
+  readonly revision: string
+  /** The only file, if the source is not a folder. */
+  readonly file?: string | undefined
+  readonly contents: Contents
+}
+
+/** The server's last answer was that there is no such source. */
+export interface Absence {
+  readonly notFound: string
+}
+
+interface Header extends Omit<Copy, 'contents'> {
+  /** The size of each file, or the target of a link. */
+  readonly entries: readonly (readonly [string, number | string])[]
+}
+
+export const sha256 = (data: Uint8Array | string): string => createHash('sha256').update(data).digest('hex')
+
+function userCacheFolder(env: NodeJS.ProcessEnv): string {
+  if (env.XDG_CACHE_HOME && isAbsolute(env.XDG_CACHE_HOME)) return env.XDG_CACHE_HOME
+  if (process.platform === 'win32') return env.LOCALAPPDATA || join(homedir(), 'AppData', 'Local')
+  return join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache')
+}
+
+/** The folder of the entries. Another format gets another folder. */
+export const cacheFolder = (chosen?: string, env = process.env): string =>
+  resolve(chosen || env.KUBEFOLD_CACHE || join(userCacheFolder(env), 'kubefold'), 'sources-v1')
+
+function identityOf(source: RemoteSource): readonly (string | undefined)[] {
+  switch (source.type) {
+    case 'chart':
+      return [source.repository.replace(/\/$/, ''), source.name, source.version]
+    case 'oci':
+      return [source.url, source.digest, source.semver, source.semverFilter, source.tag, source.mediaType]
+    case 'git':
+      return [source.url, source.ref, source.semver]
+    case 'url':
+      return [source.url]
+  }
+}
+
+/** Mirrors are not part of the key, so an offline run needs no `--mirror`. */
+export const keyOf = (source: RemoteSource): string =>
+  sha256(JSON.stringify([source.type, ...identityOf(source).map((part) => part || '')]))
+
+const CHECKSUM_LENGTH = 64
+
+function decode(bytes: Buffer): Copy | Absence | undefined {
+  const body = bytes.subarray(CHECKSUM_LENGTH)
+  if (bytes.toString('latin1', 0, CHECKSUM_LENGTH) !== sha256(body)) return undefined
+  let offset = body.indexOf('\n') + 1
+  const header = JSON.parse(body.toString('utf8', 0, offset)) as Header | Absence
+  if ('notFound' in header) return { notFound: String(header.notFound) }
+  const { entries, version, revision, file } = header
+  const contents = new Map<string, Uint8Array | string>()
+  for (const [path, entry] of entries) {
+    contents.set(String(path), typeof entry === 'string' ? entry : body.subarray(offset, offset + entry))
+    if (typeof entry === 'number') offset += entry
+  }
+  return { version: String(version), revision: String(revision), file: file && String(file), contents }
+}
+
+/** Undefined if the entry is missing or damaged, so that it is fetched again. */
+export function readEntry(folder: string, key: string): Copy | Absence | undefined {
+  try {
+    const path = join(folder, key)
+    return lstatSync(path).isFile() ? decode(readFileSync(path)) : undefined
+  } catch {
+    return undefined
+  }
+}
+
+function encode(entry: Copy | Absence): Buffer {
+  if ('notFound' in entry) return Buffer.from(`${JSON.stringify(entry)}\n`)
+  const { contents, ...copy } = entry
+  const entries = [...contents].map(([path, data]) => [path, typeof data === 'string' ? data : data.length] as const)
+  const header = Buffer.from(`${JSON.stringify({ ...copy, entries } satisfies Header)}\n`)
+  return Buffer.concat([header, ...[...contents.values()].filter((data) => typeof data !== 'string')])
+}
+
+export function writeEntry(folder: string, key: string, entry: Copy | Absence): void {
+  const body = encode(entry)
+  const temporary = join(folder, `${key}.${randomUUID()}.tmp`)
+  // Private charts are for their owner only.
+  mkdirSync(folder, { recursive: true, mode: 0o700 })
+  try {
+    writeFileSync(temporary, sha256(body), { flag: 'wx' })
+    writeFileSync(temporary, body, { flag: 'a' })
+    renameSync(temporary, join(folder, key))
+  } finally {
+    rmSync(temporary, { force: true })
+  }
+}

@@ -1,0 +1,22 @@
+/** Why a source could not be fetched. The message is shown to the user, so it never contains credentials or the body of a response. */
+
+export class FetchFailure extends Error {
+  readonly state: 'not-found' | 'unavailable'
+  /** Another attempt may succeed. */
+  readonly isTransient: boolean
+
+  constructor(state: 'not-found' | 'unavailable', message: string, isTransient = false) {
+    super(message)
+    this.state = state
+    this.isTransient = isTransient
+  }
+}
+
+export const notFound = (message: string): FetchFailure => new FetchFailure('not-found', message)
+
+export const unavailable = (message: string): FetchFailure => new FetchFailure('unavailable', message)
+
+export const transient = (message: string): FetchFailure => new FetchFailure('unavailable', message, true)
+
+/** Without the user, the password and the query, which may be a signature. */
+export const shownUrl = (url: URL): string => `${url.protocol}//${url.host}${url.pathname}`

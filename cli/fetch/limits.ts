@@ -1,0 +1,39 @@
+/** The limits of `kubefold fetch`. docs/remote-sources.md lists them. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { FetchFailure, unavailable } from './failure.ts'
+
+export const MEBIBYTE = 1024 * 1024
+
+export const LIMITS = {
+  sources: 2000,
+  /** Sources that are named by other remote sources. */
+  depth: 16,
+  concurrency: 8,
+  attempts: 3,
+  redirects: 10,
+  tagPages: 200,
+  files: 100_000,
+  metadataBytes: 16 * MEBIBYTE,
+  downloadBytes: 128 * MEBIBYTE,
+  unpackedBytes: 512 * MEBIBYTE,
+  totalBytes: 4096 * MEBIBYTE,
+  idleMillis: 30_000,
+} as const
+
+export const tooLarge = (what: string, bytes: number): FetchFailure =>
+  unavailable(`${what} is larger than the limit of ${bytes / MEBIBYTE} MiB`)
+
+export function requireUnpackable(what: string, files: number, bytes: number): void {
+  if (files > LIMITS.files) throw unavailable(`${what} has more than ${LIMITS.files} files`)
+  if (bytes > LIMITS.unpackedBytes) throw tooLarge(`${what}, unpacked,`, LIMITS.unpackedBytes)
+}
+
+export async function withRetries<T>(delayMillis: number, attempt: () => Promise<T>): Promise<T> {
+  for (let count = 1; ; count++)
+    try {
+      return await attempt()
+    } catch (error) {
+      if (!(error instanceof FetchFailure && error.isTransient) || count === LIMITS.attempts) throw error
+      await sleep(delayMillis * count ** 2)
+    }
+}

@@ -1,0 +1,139 @@
+/** Downloads Helm charts and other artifacts from an OCI registry. Every digest is verified. */
+import { createHash } from 'node:crypto'
+import type { OciSource } from '../../engine/check/remote/source.ts'
+import { compileRe2 } from '../../engine/lang/regexp/re2.ts'
+import { unpack, unpackChart } from './archive.ts'
+import type { Copy } from './cache.ts'
+import { notFound, unavailable } from './failure.ts'
+import { bodyOf, jsonOf } from './http.ts'
+import { LIMITS } from './limits.ts'
+import { parseUrl } from './mirrors.ts'
+import { openRepository, type Repository } from './registry.ts'
+import type { Session } from './session.ts'
+import { isExactVersion, selectVersion } from './versions.ts'
+
+export const CHART_LAYER = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip'
+/** Helm before 3.7 pushed charts with this type. */
+const OLD_CHART_LAYER = 'application/tar+gzip'
+
+const MANIFEST_TYPES = [
+  'application/vnd.oci.image.manifest.v1+json',
+  'application/vnd.oci.image.index.v1+json',
+  'application/vnd.docker.distribution.manifest.v2+json',
+].join(', ')
+
+const DIGEST = /^(sha256:[\da-f]{64}|sha512:[\da-f]{128})$/
+const TAG = /^\w[\w.-]{0,127}$/
+
+interface Descriptor {
+  readonly mediaType?: string
+  readonly digest?: string
+}
+
+interface Manifest {
+  readonly layers: readonly (Descriptor | null)[]
+  readonly manifests: readonly (Descriptor | null)[]
+}
+
+function verified(bytes: Buffer, digest: string): Buffer {
+  const [algorithm, expected] = digest.split(':')
+  if (createHash(algorithm!).update(bytes).digest('hex') === expected) return bytes
+  throw unavailable(`the registry sent content that does not have the digest ${digest}`)
+}
+
+async function listTags(repository: Repository): Promise<readonly string[]> {
+  const pages: unknown[] = []
+  for (let next: string | URL | undefined = 'tags/list?n=1000'; next; ) {
+    if (pages.length === LIMITS.tagPages) throw unavailable(`the list of tags has more than ${LIMITS.tagPages} pages`)
+    const response = await repository.get(next, { maxBytes: LIMITS.metadataBytes / 8 })
+    const page = jsonOf<{ tags: unknown }>(bodyOf(response, `there is no repository ${repository.name}`))
+    if (!page) throw unavailable(`${repository.name} sent an invalid list of tags`)
+    pages.push(page.tags)
+    const link = /<([^<>]+)>; *rel="?next/.exec(String(response.headers.link))?.[1]
+    next = link && parseUrl(link, response.url)
+  }
+  return pages.flat().filter((tag) => typeof tag === 'string')
+}
+
+/** A tag cannot contain `+`, so Helm writes `_`. */
+const tagOf = (version: string): string => version.replaceAll('+', '_')
+
+async function tagInRange(session: Session, repository: Repository, range?: string, filter?: string): Promise<string> {
+  const pattern = compileRe2(filter ?? '')
+  if ('problem' in pattern) throw notFound(`semverFilter is invalid: ${pattern.problem}`)
+  const tags = await session.once(`tags ${repository.name}`, () => listTags(repository))
+  const versions = tags.filter((tag) => pattern.test(tag)).map((tag) => tag.replaceAll('_', '+'))
+  return tagOf(selectVersion(versions, range, repository.name))
+}
+
+async function layersOf(repository: Repository, reference: string, isNested = false): Promise<Manifest['layers']> {
+  const isDigest = DIGEST.test(reference)
+  if (!isDigest && !TAG.test(reference)) throw notFound(`"${reference}" is not a valid tag or digest`)
+  const response = await repository.get(`manifests/${reference}`, {
+    accept: MANIFEST_TYPES,
+    maxBytes: LIMITS.metadataBytes,
+  })
+  const body = bodyOf(response, `${repository.name} has no ${isDigest ? 'digest' : 'tag'} "${reference}"`)
+  const { layers, manifests } = jsonOf<Manifest>(isDigest ? verified(body, reference) : body) ?? {}
+  if (Array.isArray(layers)) return layers
+  const first = String(manifests?.[0]?.digest)
+  if (!isNested && DIGEST.test(first)) return layersOf(repository, first, true)
+  throw unavailable(`${repository.name} sent an invalid manifest`)
+}
+
+async function pull(
+  repository: Repository,
+  reference: string,
+  type: string | undefined,
+  cached: Copy | undefined,
+): Promise<Copy> {
+  const layers = await layersOf(repository, reference)
+  const ofType = (wanted: string): Descriptor | null | undefined => layers.find((one) => one?.mediaType === wanted)
+  // The provenance file of a signed chart can be the first layer.
+  const layer = type
+    ? (ofType(type) ?? (type === CHART_LAYER ? ofType(OLD_CHART_LAYER) : undefined))
+    : (ofType(CHART_LAYER) ?? layers[0])
+  if (!layer) throw notFound(`the artifact has no layer${type ? ` of type ${type}` : ''}`)
+  const revision = String(layer.digest)
+  if (!DIGEST.test(revision)) throw unavailable(`${repository.name} sent an invalid manifest`)
+  const version = DIGEST.test(reference)
+    ? reference.slice(0, 19)
+    : reference.replace(/(?<=^v?\d+\.\d+\.\d+[^_]*)_/, '+')
+  if (cached?.revision === revision && cached.version === version) return cached
+  const response = await repository.get(`blobs/${revision}`, { maxBytes: LIMITS.downloadBytes })
+  const archive = verified(bodyOf(response), revision)
+  const isChart = type === CHART_LAYER || layer.mediaType === CHART_LAYER
+  return { version, revision, contents: isChart ? unpackChart(archive) : unpack(archive) }
+}
+
+/** Splits `oci://HOST/PATH:TAG@DIGEST`. */
+function splitAddress(url: string): { address: string; tag: string | undefined; digest: string | undefined } {
+  const [, address = url, tag, digest] = /^(oci:\/\/[^/]+\/[^:@]+)(?::([^@]+))?(?:@(.+))?$/.exec(url) ?? []
+  return { address, tag, digest }
+}
+
+export async function fetchArtifact(session: Session, source: OciSource, cached: Copy | undefined): Promise<Copy> {
+  const { address, tag, digest } = splitAddress(source.url)
+  const repository = openRepository(session, address)
+  const [tagged, pinned] = (source.tag || tag || 'latest').split('@')
+  const reference =
+    source.digest ||
+    digest ||
+    (source.semver
+      ? await tagInRange(session, repository, source.semver, source.semverFilter)
+      : (pinned ?? tagOf(tagged!)))
+  return pull(repository, reference, source.mediaType, cached)
+}
+
+export async function fetchOciChart(
+  session: Session,
+  url: string,
+  version: string | undefined,
+  cached: Copy | undefined,
+): Promise<Copy> {
+  const { address, tag, digest } = splitAddress(url)
+  const repository = openRepository(session, address)
+  const [wanted, pinned = digest] = (version || tag || '').split('@')
+  const reference = pinned ?? (isExactVersion(wanted) ? tagOf(wanted!) : await tagInRange(session, repository, wanted))
+  return pull(repository, reference, CHART_LAYER, cached)
+}

@@ -1,0 +1,112 @@
+/**
+ * Sends authenticated requests to a repository of an OCI registry.
+ *
+ * Upstream: the OCI distribution specification, and Docker's token authentication
+ */
+import { authOfUrl } from './connect.ts'
+import { DOCKER_HUB, type RegistryLogin, registryHost, registryLogin } from './credentials.ts'
+import { shownUrl, unavailable } from './failure.ts'
+import { get, jsonOf, linkedUrl, type Request, type Response } from './http.ts'
+import { LIMITS } from './limits.ts'
+import { mirrored, parseUrl } from './mirrors.ts'
+import type { Session } from './session.ts'
+
+export interface Repository {
+  /** The host and the path, after mirrors. */
+  readonly name: string
+  /** `path` is relative to `/v2/NAME/`. */
+  readonly get: (path: string | URL, request: Request) => Promise<Response>
+}
+
+/** Public registries whose tokens come from another host. */
+const TOKEN_HOSTS: Session['tokenHosts'] = [
+  [DOCKER_HUB, 'auth.docker.io'],
+  ['registry.gitlab.com', 'gitlab.com'],
+]
+
+const isOwnRealm = ({ tokenHosts }: Session, api: URL, realm: URL): boolean =>
+  (realm.host === api.host && (realm.protocol === 'https:' || api.protocol === 'http:' || api.port !== '')) ||
+  [...TOKEN_HOSTS, ...tokenHosts].some(([registry, host]) => registry === api.host && host === realm.host)
+
+function parametersOf(challenge: string): ReadonlyMap<string, string> {
+  const pairs = [...challenge.matchAll(/\b(\w+)=(?:"([^"]*)"|([^\s,]*))/g)]
+  return new Map(pairs.map(([, name, quoted, bare]) => [name!.toLowerCase(), quoted ?? bare!]))
+}
+
+function requestToken(
+  session: Session,
+  realm: URL,
+  query: Record<string, string>,
+  login: RegistryLogin,
+): Promise<Response> {
+  const maxBytes = LIMITS.metadataBytes
+  if (login.identityToken) {
+    const grant = { grant_type: 'refresh_token', refresh_token: login.identityToken, client_id: 'kubefold' }
+    return get(session, realm, { maxBytes, form: new URLSearchParams({ ...query, ...grant }) })
+  }
+  const url = new URL(realm)
+  for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value)
+  return get(session, url, { maxBytes, login: { origin: url.origin, authorization: login.basic } })
+}
+
+interface Answer {
+  readonly authorization: string | undefined
+  /** What the user can do if the registry still refuses. */
+  readonly remedy: string
+}
+
+async function answerChallenge(
+  session: Session,
+  api: URL,
+  basic: string | undefined,
+  challenge: string,
+): Promise<Answer> {
+  const login: RegistryLogin = basic
+    ? { basic }
+    : await session.once(`login ${api.host}`, () => registryLogin(session.env, api.host))
+  const hasLogin = Boolean(login.basic || login.identityToken)
+  const usual = hasLogin
+    ? 'Your login was refused, or the repository does not exist'
+    : `Check the name, or run helm registry login ${api.host}`
+  if (!/^bearer\b/i.test(challenge)) return { authorization: login.basic, remedy: usual }
+  const parameters = parametersOf(challenge)
+  const realm = linkedUrl(session, parameters.get('realm') ?? '', api)
+  const [service, isOwn] = [parameters.get('service'), isOwnRealm(session, api, realm)]
+  const query = { ...(service && { service }), scope: `repository:${api.pathname.slice('/v2/'.length, -1)}:pull` }
+  let response = await requestToken(session, realm, query, isOwn ? login : {})
+  // An expired login must not hide a public chart.
+  if (response.status !== 200 && isOwn && hasLogin) response = await requestToken(session, realm, query, {})
+  const { token, access_token } = jsonOf<{ token: string; access_token: string }>(response.body) ?? {}
+  const withheld = `Your login was not sent to ${realm.host}. If it issues this registry's tokens, add --token-host ${api.host}=${realm.host}`
+  const bearer = token || access_token
+  return { authorization: bearer && `Bearer ${bearer}`, remedy: hasLogin && !isOwn ? withheld : usual }
+}
+
+const NAME = /^(\/[a-z0-9][\w.-]*)+$/i
+
+/** `address` is `oci://HOST/PATH`, without a tag. */
+export function openRepository(session: Session, address: string): Repository {
+  const named = parseUrl(address)
+  const url = named?.protocol === 'oci:' ? mirrored(session.mirrors, named) : undefined
+  const path = url?.pathname.replace(/\/+/g, '/').replace(/\/$/, '') ?? ''
+  const api = url && parseUrl(`${url.protocol === 'http:' ? 'http' : 'https'}://${registryHost(url.host)}/v2${path}/`)
+  if (!api || !NAME.test(path)) throw unavailable('the address is not of the form oci://HOST/REPOSITORY')
+  let answer: Answer | undefined
+  const send = (target: URL, request: Request): Promise<Response> =>
+    get(session, target, { ...request, login: { origin: api.origin, authorization: answer?.authorization } })
+  return {
+    name: api.host + path,
+    async get(relative, request) {
+      const target = new URL(relative, api)
+      let response = await send(target, request)
+      // A challenge from blob storage is not the registry's, and gets no answer.
+      if (response.status === 401 && response.url.origin === api.origin) {
+        answer = await answerChallenge(session, api, authOfUrl(url), response.headers['www-authenticate'] ?? '')
+        if (answer.authorization) response = await send(target, request)
+      }
+      if (response.status !== 401 && response.status !== 403) return response
+      const remedy = answer ? `. ${answer.remedy}` : ''
+      throw unavailable(`${shownUrl(response.url)} answered ${response.status}: access was denied${remedy}`)
+    },
+  }
+}

@@ -1,0 +1,66 @@
+/** Fetches what a run of `kubefold check` needs, and reports on standard error. The network code is loaded only with this module. */
+import type { Config } from '../../engine/check/config/config.ts'
+import { sourceText } from '../../engine/check/remote/source.ts'
+import { checkSources, type RunOptions } from '../../engine/check/run.ts'
+import { leavesWorkTree } from '../../engine/check/sources/read-gate.ts'
+import type { Input } from '../check/access.ts'
+import { diskFiles } from '../check/files.ts'
+import { printable, withoutWorkflowCommand } from '../check/report/printable.ts'
+import { counted } from '../check/report/wording.ts'
+import { type ParsedArgs, UsageError } from '../command.ts'
+import { startProgress } from '../progress.ts'
+import { cacheFolder } from './cache.ts'
+import { failuresOf, fetchAll, type Outcome } from './fetch-all.ts'
+import { networkOf } from './flags.ts'
+import type { Failures } from './mount.ts'
+
+export interface Fetched {
+  readonly outcomes: readonly Outcome[]
+  readonly failures: Failures
+}
+
+const safeLine = (text: string): string => withoutWorkflowCommand(printable(text))
+
+export function outcomeLine(outcome: Outcome): string {
+  const name = sourceText(outcome.source)
+  if (outcome.state === 'stale') return safeLine(`using the cached ${outcome.version} of ${name}: ${outcome.message}`)
+  if ('message' in outcome) return safeLine(`${outcome.state.replace('-', ' ')}: ${name}: ${outcome.message}`)
+  const resolution = name.endsWith(`(${outcome.version})`) ? '' : ` at ${outcome.version}`
+  return safeLine(`${outcome.state} ${name}${resolution}`)
+}
+
+export function summaryOf(outcomes: readonly Outcome[]): string {
+  const count = (...states: readonly Outcome['state'][]): number =>
+    outcomes.filter(({ state }) => states.includes(state)).length
+  const counts = {
+    downloaded: count('downloaded'),
+    'from the cache': count('cached', 'stale'),
+    'not found': count('not-found'),
+    unavailable: count('unavailable'),
+  }
+  const parts = Object.entries(counts).flatMap(([label, number]) => (number > 0 ? `${number} ${label}` : []))
+  return parts.length > 0 ? `${counted(outcomes.length, 'remote source')}: ${parts.join(', ')}.` : 'No remote sources.'
+}
+
+/** A catalog of schemas is asked for every kind, and need not have it. */
+function isCatalogMiss({ crds = [] }: Config, { source, state }: Outcome): boolean {
+  const isBelow = (entry: string): boolean =>
+    source.type === 'url' && entry.includes('{') && source.url.startsWith(entry.slice(0, entry.indexOf('{')))
+  return state === 'not-found' && crds.some(isBelow)
+}
+
+export async function fetchSources(args: ParsedArgs, options: RunOptions & Input): Promise<Fetched> {
+  const [cache, network, progress] = [cacheFolder(args.text('cache')), networkOf(args), startProgress()]
+  if (leavesWorkTree(diskFiles, cache))
+    throw new UsageError(`the cache ${cache} is behind a symbolic link that leaves its git work tree. Remove the link`)
+  // This executor computes nothing, so the checker only reads its input. An environment may be defined in a remote source.
+  const loading = { ...options, executor: { results: () => [] }, allowsEmpty: true, environmentName: undefined }
+  const all = await fetchAll({
+    ...{ cache, network, files: options.localFiles },
+    load: (files) => checkSources(files, loading),
+    onProgress: (text) => progress.update(() => safeLine(text)),
+  }).finally(progress.end)
+  const outcomes = all.filter((outcome) => !isCatalogMiss(options.config, outcome))
+  for (const outcome of outcomes) if (outcome.state === 'stale') console.error(outcomeLine(outcome))
+  return { outcomes, failures: failuresOf(all) }
+}

@@ -1,0 +1,26 @@
+/** Selects a version from a list, as Helm and Flux do. */
+import {
+  compareVersions,
+  parseConstraint,
+  parseSemver,
+  satisfies,
+  type Version,
+} from '../../engine/helm/chart/semver.ts'
+import { notFound } from './failure.ts'
+
+export const isExactVersion = (text = ''): boolean => /^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/.test(text)
+
+/** The same text, or else the highest version in the range. `owner` has the versions, such as `the repository`. */
+export function selectVersion(available: readonly string[], wanted: string | undefined, owner: string): string {
+  if (wanted && isExactVersion(wanted) && available.includes(wanted)) return wanted
+  const constraint = parseConstraint(wanted || '*')
+  if (!constraint) throw notFound(`"${wanted}" is not a version or a range of versions`)
+  const versions = available
+    .flatMap((text): Version | [] => parseSemver(text) ?? [])
+    .sort((a, b) => compareVersions(b, a))
+  const best = versions.find((version) => satisfies(constraint, version))
+  if (best) return best.original
+  const newest = versions.slice(0, 3).map(({ original }) => original)
+  const hint = newest.length > 0 ? ` (newest: ${newest.join(', ')})` : ''
+  throw notFound(`${owner} has no ${wanted ? `version that matches "${wanted}"` : 'stable version'}${hint}`)
+}
