@@ -21,7 +21,7 @@ export default defineConfig({
       'lessons/**/*.test.ts',
       'tests/**/*.test.ts',
     ],
-    exclude: ['tests/browser/**', 'tests/package/**', 'node_modules/**'],
+    exclude: ['tests/browser/**', 'tests/package/**', 'tests/remote/**', 'node_modules/**'],
     testTimeout: 180_000,
     hookTimeout: 180_000,
     maxWorkers: 2,

@@ -40,7 +40,7 @@ export async function fetchChart(session: Session, source: ChartSource, cached: 
   const login = helmLogin(session.env, repository)
   const entries = (await indexOf(session, repository, login))(source.name)
   if (!entries) throw notFound(`${shownUrl(repository)} has no chart "${source.name}"`)
-  const version = selectVersion([...entries.keys()], source.version, 'the chart')
+  const version = selectVersion([...entries.keys()], source.version, 'the chart', true)
   const { urls, digest } = entries.get(version)?.() ?? {}
   const link = Array.isArray(urls) ? urls[0] : undefined
   if (typeof link !== 'string') throw notFound(`the index has no URL for version ${version}`)

@@ -58,12 +58,17 @@ async function listTags(repository: Repository): Promise<readonly string[]> {
 /** A tag cannot contain `+`, so Helm writes `_`. */
 const tagOf = (version: string): string => version.replaceAll('+', '_')
 
-async function tagInRange(session: Session, repository: Repository, range?: string, filter?: string): Promise<string> {
-  const pattern = compileRe2(filter ?? '')
+async function tagInRange(
+  session: Session,
+  repository: Repository,
+  { semver, semverFilter }: Partial<OciSource>,
+  isChart = false,
+): Promise<string> {
+  const pattern = compileRe2(semverFilter ?? '')
   if ('problem' in pattern) throw notFound(`semverFilter is invalid: ${pattern.problem}`)
   const tags = await session.once(`tags ${repository.name}`, () => listTags(repository))
   const versions = tags.filter((tag) => pattern.test(tag)).map((tag) => tag.replaceAll('_', '+'))
-  return tagOf(selectVersion(versions, range, repository.name))
+  return tagOf(selectVersion(versions, semver, repository.name, isChart))
 }
 
 async function layersOf(repository: Repository, reference: string, isNested = false): Promise<Manifest['layers']> {
@@ -119,9 +124,7 @@ export async function fetchArtifact(session: Session, source: OciSource, cached:
   const reference =
     source.digest ||
     digest ||
-    (source.semver
-      ? await tagInRange(session, repository, source.semver, source.semverFilter)
-      : (pinned ?? tagOf(tagged!)))
+    (source.semver ? await tagInRange(session, repository, source) : (pinned ?? tagOf(tagged!)))
   return pull(repository, reference, source.mediaType, cached)
 }
 
@@ -134,6 +137,8 @@ export async function fetchOciChart(
   const { address, tag, digest } = splitAddress(url)
   const repository = openRepository(session, address)
   const [wanted, pinned = digest] = (version || tag || '').split('@')
-  const reference = pinned ?? (isExactVersion(wanted) ? tagOf(wanted!) : await tagInRange(session, repository, wanted))
+  const reference =
+    pinned ??
+    (isExactVersion(wanted) ? tagOf(wanted!) : await tagInRange(session, repository, { semver: wanted }, true))
   return pull(repository, reference, CHART_LAYER, cached)
 }

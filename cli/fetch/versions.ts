@@ -10,9 +10,17 @@ import { notFound } from './failure.ts'
 
 export const isExactVersion = (text = ''): boolean => /^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/.test(text)
 
-/** The same text, or else the highest version in the range. `owner` has the versions, such as `the repository`. */
-export function selectVersion(available: readonly string[], wanted: string | undefined, owner: string): string {
-  if (wanted && isExactVersion(wanted) && available.includes(wanted)) return wanted
+/**
+ * The same version, or else the highest in the range. For a chart, that also holds for a short version such as `1.2`.
+ * `owner` has the versions, such as `the repository`.
+ */
+export function selectVersion(
+  available: readonly string[],
+  wanted: string | undefined,
+  owner: string,
+  isChart = false,
+): string {
+  if (wanted && (isChart || isExactVersion(wanted)) && available.includes(wanted)) return wanted
   const constraint = parseConstraint(wanted || '*')
   if (!constraint) throw notFound(`"${wanted}" is not a version or a range of versions`)
   const versions = available
