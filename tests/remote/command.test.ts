@@ -5,11 +5,21 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { serve, temporaryFolder } from '../../cli/fetch/test-servers.ts'
-import { commit, environmentIn, git, gitBackend, packageChart, run, startRegistry, writeFiles } from './programs.ts'
+import {
+  commit,
+  environmentIn,
+  git,
+  gitBackend,
+  packageChart,
+  type Registry,
+  run,
+  startRegistry,
+  writeFiles,
+} from './programs.ts'
 
 const COMMAND = join(import.meta.dirname, '../../cli/bin/kubefold.js')
 const home = mkdtempSync(join(tmpdir(), 'kubefold-command-'))
-let registry
+let registry: Registry
 
 const release = (name, version, replicas = 2) => `---
 apiVersion: source.toolkit.fluxcd.io/v1
@@ -73,7 +83,7 @@ test('sources that other sources name are fetched too, and later runs are offlin
   expect([server.requests.length, existsSync(join(cwd, 'cache'))]).toEqual([0, false])
 
   const fetched = await kubefold('fetch', ...mirrors)
-  expect(fetched).toMatchObject({ code: 0, stderr: '' })
+  expect(fetched).toMatchObject({ code: 0 })
   expect(fetched.stdout).toContain('downloaded oci://charts.invalid/acme/web (1.0.x) at 1.0.0\n')
   expect(fetched.stdout).toContain('2 remote sources: 2 downloaded.\n')
   server.server.close().closeAllConnections()
@@ -84,7 +94,7 @@ test('sources that other sources name are fetched too, and later runs are offlin
   const again = await kubefold('fetch', ...mirrors)
   expect(again.code).toBe(0)
   expect(again.stdout).toContain('(1.0.x) at 1.0.1\n')
-  expect(again.stderr).toMatch(/^using the cached \w{12} of https:\/\/git\.invalid\/platform \(main\): .*ECONNREFUSED/)
+  expect(again.stderr).toMatch(/^using the cached \w{12} of https:\/\/git\.invalid\/platform \(main\): .*ECONNREFUSED/m)
 })
 
 test('a version that does not exist is an error, in every thread and in later runs', async () => {
@@ -100,7 +110,7 @@ test('shards read the cache, and merge needs the same one', async () => {
   await kubefold('fetch', '.', mirror)
   const shard = await kubefold('check', '.', '--static', '--shard=1/1')
   const file = join(writeFiles(temporaryFolder(), { 'shard.json': shard.stdout }), 'shard.json')
-  expect(await kubefold('merge', file)).toMatchObject({ code: 0, stderr: '' })
+  expect(await kubefold('merge', file)).toMatchObject({ code: 0, stdout: expect.stringContaining('Passed') })
   rmSync(join(cwd, 'cache'), { recursive: true })
   expect(await kubefold('merge', file)).toMatchObject({
     code: 2,

@@ -9,12 +9,12 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { basicAuth } from '../../cli/fetch/connect.ts'
 import { download } from '../../cli/fetch/download.ts'
 import { serve, temporaryFolder, testSession } from '../../cli/fetch/test-servers.ts'
-import { packageChart, run, startRegistry, writeFiles } from './programs.ts'
+import { packageChart, type Registry, run, startRegistry, writeFiles } from './programs.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'kubefold-helm-'))
 const [certFile, keyFile] = [join(home, 'cert.pem'), join(home, 'key.pem')]
 const VERSIONS = ['1.2.0', '1.10.0', '1.11.0+build.5', '2.0.0-rc.1']
-let registry
+let registry: Registry
 
 beforeAll(async () => {
   registry = await startRegistry(home, 'open')
