@@ -137,9 +137,12 @@ function withoutRepeated(parts: readonly Loaded[]): Pick<Loaded, 'manifests' | '
   return { manifests: all.filter((one) => !dropped.has(one)).map(({ manifest }) => manifest), findings }
 }
 
+const syncOptionsOf = (spec: Field): readonly string[] =>
+  itemsAt(spec, 'syncPolicy', 'syncOptions').map((one) => textAt(one))
+
 function createdNamespace(spec: Field, manifests: readonly Manifest[]): readonly Manifest[] {
   const name = textAt(spec, 'destination', 'namespace')
-  const isCreated = itemsAt(spec, 'syncPolicy', 'syncOptions').some((one) => textAt(one) === 'CreateNamespace=true')
+  const isCreated = syncOptionsOf(spec).includes('CreateNamespace=true')
   const isDeclared = manifests.some((one) => isBuiltIn(one, 'Namespace') && nameOf(one) === name)
   if (!isCreated || isDeclared || manifests.length === 0 || /^(|default|kube-system)$/.test(name)) return []
   const managed = at(spec, 'syncPolicy', 'managedNamespaceMetadata')
@@ -162,15 +165,16 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
   const [application, title] = [fieldOf(deployer), titleOf(deployer)]
   const spec = at(application, 'spec')
   const following: Following = { scope, title, assumptions: [] }
-  const hydrated = at(spec, 'sourceHydrator', 'drySource')
-  const sources = hydrated.value === undefined ? sourcesOf(application) : [hydrated]
+  const sources = sourcesOf(application)
   const parts =
     sources.length > 0
       ? sources.map((source) => loadSource(following, application, source))
       : [invalid(spec, title, 'spec has neither source nor sources', 'Add a source.')]
+  const { variables } = scope.context.config
   const preparation = {
     namespace: textAt(spec, 'destination', 'namespace') || undefined,
-    variables: scope.context.config.variables,
+    // Argo CD itself substitutes nothing.
+    variables: Object.keys(variables).length > 0 ? variables : undefined,
   }
   const prepared = parts.map((part) => prepare(part, preparation))
   const { manifests, findings } = withoutRepeated(prepared)

@@ -27,10 +27,11 @@ export const isArgoDeployer = (manifest: Manifest): boolean =>
 /** The `repoURL` of an Application that kubefold assumes. */
 export const THIS_REPOSITORY = '<this repository>'
 
-/** `sources` replaces `source`. */
+/** The source of the hydrator replaces `sources`, which replaces `source`. */
 export function sourcesOf(application: Field): readonly Field[] {
-  const several = itemsAt(application, 'spec', 'sources')
-  return several.length > 0 ? several : [at(application, 'spec', 'source')].filter(({ value }) => value !== undefined)
+  const spec = at(application, 'spec')
+  const choices = [[at(spec, 'sourceHydrator', 'drySource')], itemsAt(spec, 'sources'), [at(spec, 'source')]]
+  return choices.find(([first]) => first?.value !== undefined) ?? []
 }
 
 /** A path that a deployer expects in a repository. */
