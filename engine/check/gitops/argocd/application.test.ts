@@ -237,3 +237,14 @@ test('root Applications of the same name in one folder are environments', () => 
     ['ConfigMap/b'],
   ])
 })
+
+test('a chart that deploys itself has known values', () => {
+  const sources = load({
+    ...chart('system/argocd'),
+    'system/argocd/values-seed.yaml': '',
+    'system/argocd/templates/self.yaml': application('argocd', 'path: system/argocd'),
+  })
+  expect(sources.applications.map(({ name, environment, defaultsOf }) => [name, environment, defaultsOf])).toEqual([
+    ['Application argocd/argocd', 'in-cluster', undefined],
+  ])
+})

@@ -1,12 +1,14 @@
 /** Adds the rules of Argo CD to the search for entry points: app-of-apps charts, and root Applications that are alternatives. */
 import { groupBy } from '../../../std/group-by.ts'
-import { titleOf } from '../../manifests/identity.ts'
+import { kindOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
 import type { Context } from '../../sources/context.ts'
-import { parentOf } from '../../sources/paths.ts'
+import { join, nameOf, parentOf } from '../../sources/paths.ts'
 import { type Discovered, type EntryPoint, followEntryPoints, repositoryRoot } from '../entry-points.ts'
 import type { Followed } from '../follow.ts'
 import { hasInlineValues, installationsOf, isAppOfAppsChart } from './app-of-apps.ts'
-import { isArgoDeployer } from './repositories.ts'
+import { type Field, fieldOf, itemsAt, textAt } from './field.ts'
+import { isArgoDeployer, sourcesOf } from './repositories.ts'
 
 const uses = ({ files }: Context, { used }: EntryPoint, file: string): boolean => used.has(files.realPath(file))
 
@@ -19,6 +21,21 @@ function alternativeFiles(all: readonly Discovered[]): readonly Discovered[] {
     )
   const groups = groupBy(definitions, ({ source, title }) => `${parentOf(source.file)} ${title}`)
   return [...new Set([...groups.values()].flatMap((same) => (same.length > 1 ? same.map(({ source }) => source) : [])))]
+}
+
+/** Argo CD often manages the chart that installs it. The defaults of such a chart are deployed. */
+function followSelfManaged(context: Context, plain: readonly Discovered[], chart: Discovered): readonly EntryPoint[] {
+  const isChart = (source: Field): boolean =>
+    nameOf(join(textAt(source, 'path'), '.')) === nameOf(context.files.realPath(chart.path))
+  const mayDeployChart = (one: Manifest): boolean =>
+    kindOf(one) === 'ApplicationSet' || sourcesOf(fieldOf(one)).some(isChart)
+  if (!chart.manifests.filter(isArgoDeployer).some(mayDeployChart)) return []
+  const hasDefaults = ({ deployer, targets }: Followed): boolean =>
+    targets.some(({ path }) => path === chart.path) &&
+    sourcesOf(fieldOf(deployer)).every((source) =>
+      itemsAt(source, 'helm', 'valueFiles').every((one) => textAt(one) === 'values.yaml'),
+    )
+  return followEntryPoints(context, plain, [chart]).filter(({ followed }) => followed.some(hasDefaults))
 }
 
 /** One entry point for each environment that a chart has a values file for. */
@@ -73,6 +90,7 @@ export function followAllEntryPoints(context: Context, all: readonly Discovered[
           label: source.file.replace(/\.\w+$/, ''),
         })),
       )
+  for (const chart of charts) if (!isDeployed(chart)) add(followSelfManaged(context, plain, chart))
   for (const chart of charts) if (!isDeployed(chart)) add(followInstallations(context, plain, charts, chart))
   const paths = new Set(
     entries.flatMap(({ followed }) => followed.flatMap(({ targets }) => targets.map(({ path }) => path))),
