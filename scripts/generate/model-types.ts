@@ -71,7 +71,7 @@ function objectType(
     if (isRoot && ['apiVersion', 'kind', 'metadata', 'status'].includes(name)) return `${name}:a`
     // An embedded object, such as a claim template, does not have to repeat its type.
     if (isResource && ['apiVersion', 'kind'].includes(name)) return `${name}:s`
-    const replaced = corrected.find((token) => token.startsWith(`${name}:`))
+    const replaced = corrected.find((token) => token.replace('!', '').startsWith(`${name}:`))
     if (replaced) return replaced
     const mark = field.optional || corrected.includes(name) ? '' : '!'
     return `${name}${mark}:${expression(table, from, field.typeAnnotation!.typeAnnotation)}`

@@ -35,6 +35,8 @@ const CORRECTIONS: TypeTable['corrections'] = {
   'image.toolkit.fluxcd.io/v1/CrossNamespaceSourceReference': ['kind'],
   'image.toolkit.fluxcd.io/v1beta1/CrossNamespaceSourceReference': ['kind'],
   'image.toolkit.fluxcd.io/v1beta2/CrossNamespaceSourceReference': ['kind'],
+  // The Flux Operator adds its own kinds to this enum.
+  'notification.toolkit.fluxcd.io/v1/CrossNamespaceObjectReference': ['kind!:s'],
   'external-secrets.io/v1/SecretStoreSpec': ['refreshInterval:o'],
 }
 

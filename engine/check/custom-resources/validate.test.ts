@@ -200,6 +200,11 @@ describe('bundled schemas', () => {
     expect([lines, objects.map(({ verdict }) => verdict)]).toEqual([[], ['valid', 'valid']])
   })
 
+  test('accept the kinds that the Flux Operator adds to an Alert', () => {
+    const spec = { providerRef: { name: 'chat' }, eventSources: [{ kind: 'FluxInstance', name: '*' }] }
+    expect(checkOne(object('notification.toolkit.fluxcd.io/v1beta3', 'Alert', spec)).lines).toEqual([])
+  })
+
   test('warn about what a newer operator may allow', () => {
     expect(certificate({ dnsName: ['a'] }).lines).toEqual([
       expect.stringMatching(
