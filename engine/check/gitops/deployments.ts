@@ -13,6 +13,8 @@ export interface Deployments {
   readonly skipped: readonly Skipped[]
   /** The real paths of the files that the applications were made from. */
   readonly used: ReadonlySet<string>
+  /** The environment of each file in the folder of a Flux cluster. */
+  readonly environments: ReadonlyMap<string, string>
 }
 
 /** Entry points that define the same deployer are alternatives, such as one for staging and one for production. */
@@ -32,10 +34,13 @@ function partOf({ followed }: EntryPoint, environment: string, destination = IN_
   return isSplit ? `${environment} (${destination})` : environment
 }
 
+const hasKustomization = ({ followed }: EntryPoint): boolean =>
+  followed.some(({ deployer, cluster }) => !cluster && kindOf(deployer) === 'Kustomization')
+
 /** Undefined for releases that no entry point of a cluster leads to. */
 function environmentOf(entry: EntryPoint, destination: string | undefined, isAlternative: boolean): string | undefined {
   if (entry.environment !== undefined) return partOf(entry, entry.environment, destination)
-  const isFluxCluster = entry.followed.some(({ deployer, cluster }) => !cluster && kindOf(deployer) === 'Kustomization')
+  const isFluxCluster = hasKustomization(entry)
   if (destination !== undefined && destination !== IN_CLUSTER)
     return isAlternative && isFluxCluster ? `${entry.label} (${destination})` : destination
   return isFluxCluster || (isAlternative && destination) ? entry.label : destination
@@ -67,6 +72,13 @@ export function followDeployments(context: Context, discovered: readonly Discove
   return {
     applications: parts.map(({ application }) => application),
     skipped: parts.flatMap(({ skipped }) => skipped),
+    environments: new Map(
+      entries
+        .filter(hasKustomization)
+        .flatMap(({ label, sources, siblings = [] }) =>
+          [...sources, ...siblings].map(({ file }) => [file, label] as const),
+        ),
+    ),
     used: new Set(entries.flatMap(({ used }) => [...used])),
   }
 }

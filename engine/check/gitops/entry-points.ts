@@ -5,6 +5,7 @@ import type { Manifest } from '../manifests/manifest.ts'
 import type { Context } from '../sources/context.ts'
 import { type FileTree, isFolder } from '../sources/file-tree.ts'
 import { clean, join, parentOf, segmentsOf } from '../sources/paths.ts'
+import { clusterFolders } from './flux/cluster-folders.ts'
 import { type Followed, followEntryPoint } from './follow.ts'
 import { toolOf } from './tools.ts'
 
@@ -22,6 +23,8 @@ export interface EntryPoint {
   /** The name of its environment, if that comes from a values file. */
   readonly environment?: string
   readonly sources: readonly Discovered[]
+  /** The sources without deployers in the same folder. */
+  readonly siblings?: readonly Discovered[]
   readonly followed: readonly Followed[]
   /** The real paths of the files that its deployers read. */
   readonly used: ReadonlySet<string>
@@ -68,18 +71,18 @@ export function followEntryPoints(outer: Context, all: readonly Discovered[], ro
   )
   const discovered = (kind: string): readonly Manifest[] => byKind.get(kind) ?? []
   const isUsedBy = ({ used }: EntryPoint, { file }: Discovered): boolean => used.has(files.realPath(file))
-  const byLabel = groupBy(all, (one) => labelOf(files, one))
+  const clusters = clusterFolders(all)
+  const folderOf = (one: Discovered): string => clusters.get(one) ?? labelOf(files, one)
+  const byLabel = groupBy(all, folderOf)
   let entries: readonly EntryPoint[] = []
-  for (const [label, group] of [...groupBy(candidates, (one) => labelOf(files, one))].sort(
-    (a, b) => rankOf(a) - rankOf(b),
-  )) {
+  for (const [label, group] of [...groupBy(candidates, folderOf)].sort((a, b) => rankOf(a) - rankOf(b))) {
     const sources = group.filter((source) => !entries.some((entry) => isUsedBy(entry, source)))
     if (sources.length === 0) continue
     const { context, used } = recordingReads(outer)
     const siblings = (byLabel.get(label) ?? []).filter((source) => !group.includes(source))
     const manifests = [...siblings, ...sources].flatMap((source) => source.manifests)
     const followed = followEntryPoint(manifests, { context, discovered, root: repositoryRoot(files, label) })
-    const entry = { label, sources, followed, used: new Set(used) }
+    const entry = { label, sources, siblings, followed, used: new Set(used) }
     entries = [...entries.filter((other) => !other.sources.every((source) => isUsedBy(entry, source))), entry]
   }
   return entries

@@ -72,6 +72,7 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
     ...built.map((draft) => ({ path: draft.path, file: headOf(files, draft), manifests: draft.manifests })),
   ]
   const deployments = followDeployments(context, context.followsDeployers ? discovered : [])
+  const { environments } = deployments
   const isLeft = (file: string): boolean => !deployments.used.has(files.realPath(file))
   const isLeftPlain = (file: SourceFile): boolean => isPlain(file) && isLeft(file.path)
   const read = [...named, ...loose]
@@ -79,11 +80,22 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
     ? [{ name: paths[0]!, path: paths[0]!, files: read.filter(isLeftPlain), assumptions: [] }].filter(
         (one) => one.files.length > 0,
       )
-    : groupFiles(loose.filter(isLeftPlain), named.filter(isLeftPlain), found.roots)
+    : [undefined, ...new Set(environments.values())].flatMap((environment) => {
+        const isIn = (file: SourceFile): boolean => isLeftPlain(file) && environments.get(file.path) === environment
+        return groupFiles(loose.filter(isIn), named.filter(isIn), found.roots)
+      })
+  const inEnvironment = (draft: Draft, file = ''): Draft =>
+    environments.has(file) ? { ...draft, environment: environments.get(file) } : draft
   const plain = groups.map((group) =>
-    draftOf(context, 'manifests', group.path, merged([...group.files, group]), group.name),
+    inEnvironment(
+      draftOf(context, 'manifests', group.path, merged([...group.files, group]), group.name),
+      group.files[0]?.path,
+    ),
   )
-  const drafts = [...plain, ...built.filter((draft) => isLeft(headOf(files, draft)))].sort(byName)
+  const left = built
+    .filter((draft) => isLeft(headOf(files, draft)))
+    .map((draft) => inEnvironment(draft, headOf(files, draft)))
+  const drafts = [...plain, ...left].sort(byName)
   const finished = finish(
     context,
     drafts.map((draft) => withStandIns(context, found, draft)),

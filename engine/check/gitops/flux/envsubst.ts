@@ -2,7 +2,7 @@
  * Flux's variable substitution: `${NAME}` with most of Bash's string operators. `$NAME` is left alone, and `$$` stands for `$`.
  *
  * Upstream: github.com/fluxcd/pkg/envsubst
- * Left out: character classes in the patterns of `#` and `%`.
+ * Left out: `?` and character classes in the patterns of `#` and `%`.
  */
 import { NESTING_DEPTH } from '../../../std/budget.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'

@@ -154,6 +154,21 @@ describe('Kustomization', () => {
     expect([named('a').path, reported]).toEqual(['apps/live', []])
   })
 
+  test('the folders of a cluster are one environment, and a loose patch is not followed', () => {
+    const { applications, reported } = load({
+      'clusters/prod/apps/a.yaml': kustomization('a', 'path: app', 'dependsOn: [{name: b}]'),
+      'clusters/prod/infra/b.yaml': kustomization('b', 'path: app'),
+      'clusters/eu/one/a.yaml': kustomization('a', 'path: app'),
+      'clusters/eu/two/a.yaml': kustomization('a', 'path: app'),
+      'app/a.yaml': data('ConfigMap', 'a', ''),
+    })
+    expect(reported).toEqual([])
+    expect(new Set(applications.map(({ environment }) => environment))).toEqual(
+      new Set(['clusters/prod', 'clusters/eu/one', 'clusters/eu/two']),
+    )
+    expect(load({ 'patch.yaml': release('web', 'values: {a: b}') }).reported).toEqual([])
+  })
+
   test('a FluxInstance is an entry point', () => {
     const sync = 'sync: {kind: GitRepository, url: https://git.example/fleet, ref: refs/heads/main, path: live}'
     const { applications } = load({

@@ -1,19 +1,30 @@
 /** Flux as a GitOps tool. */
+import { weakCache } from '../../../std/cache.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
 import type { Deployer, GitOpsTool, Scope } from '../tool.ts'
 import { dependencyFindings, nextToFollow } from './dependencies.ts'
 import { followHelmRelease } from './helm-release.ts'
 import { followInstance } from './instance.ts'
 import { followKustomization } from './kustomization.ts'
-import { isFluxInstance, isHelmRelease, isKustomization } from './objects.ts'
+import { isFluxInstance, isHelmRelease, isInCluster, isKustomization, valueAt } from './objects.ts'
 
 /** Each step has a scope of its own, in which the choice is made once. */
-const chosen = new WeakMap<Scope, Deployer | undefined>()
+const chosen = weakCache<Scope, Deployer | undefined>()
+
+/** An object that names no source, and that no cluster applies, is a patch for another one. */
+const isFragment = (manifest: Manifest): boolean =>
+  !valueAt(manifest, 'spec', 'sourceRef') &&
+  !valueAt(manifest, 'spec', 'chartRef') &&
+  !valueAt(manifest, 'spec', 'chart', 'spec', 'sourceRef') &&
+  !isInCluster(manifest)
 
 export const FLUX: GitOpsTool = {
-  isDeployer: (manifest) => isKustomization(manifest) || isHelmRelease(manifest) || isFluxInstance(manifest),
+  isDeployer: (manifest) =>
+    isFluxInstance(manifest) || ((isKustomization(manifest) || isHelmRelease(manifest)) && !isFragment(manifest)),
   isWaiting: (deployer, scope, pending) => {
-    if (!chosen.has(scope)) chosen.set(scope, nextToFollow(scope, pending))
-    return chosen.get(scope) !== deployer
+    const next = chosen.get(scope) ?? nextToFollow(scope, pending)
+    chosen.set(scope, next)
+    return next !== deployer
   },
   follow: (deployer, scope) => {
     if (isFluxInstance(deployer)) return followInstance(deployer)

@@ -79,6 +79,8 @@ function lookUp(state: Substitution, path: readonly string[], name: string, hasD
   const { deployer, variables, notes, reported, manifest } = state
   const value = variables.values.get(name)
   if (value !== undefined || hasDefault) return value ?? ''
+  // Flux's own CRDs mention variables in their descriptions.
+  if (manifest.object.kind === 'CustomResourceDefinition' && path.at(-1) === 'description') return ''
   const isUnknown = variables.isOpen || variables.values.has(name)
   const isFirst = !reported.has(name)
   reported.add(name)

@@ -1,0 +1,20 @@
+/** Recognises a cluster whose Flux objects are spread over the folders below `clusters/NAME`. */
+import { groupBy } from '../../../std/group-by.ts'
+import type { Discovered } from '../entry-points.ts'
+import { isKustomization, keyOf } from './objects.ts'
+
+/** The folder of the cluster, for each plain file in it. Folders that repeat a Kustomization or are bootstrapped are clusters themselves. */
+export function clusterFolders(all: readonly Discovered[]): ReadonlyMap<Discovered, string> {
+  const folderOf = ({ file }: Discovered): string => /^(.*\/)?clusters\/[^/]+(?=\/)/.exec(file)?.[0] ?? ''
+  const isOneCluster = ([folder, sources]: readonly [string, readonly Discovered[]]): boolean => {
+    const keys = sources.flatMap(({ manifests }) => manifests.filter(isKustomization).map(keyOf))
+    const isNested = sources.some(({ file }) => /.\/flux-system\//.test(file.slice(folder.length)))
+    return folder !== '' && keys.length > 0 && new Set(keys).size === keys.length && !isNested
+  }
+  const clusters = [...groupBy(all, folderOf)].filter(isOneCluster)
+  return new Map(
+    clusters.flatMap(([folder, sources]) =>
+      sources.filter(({ path, file }) => path === file).map((source) => [source, folder] as const),
+    ),
+  )
+}
