@@ -22,6 +22,8 @@ export default defineConfig({
       'tests/**/*.test.ts',
     ],
     exclude: ['tests/browser/**', 'tests/package/**', 'tests/remote/**', 'node_modules/**'],
+    // Tests must not see what the developer has fetched.
+    env: { KUBEFOLD_CACHE: fileURLToPath(new URL('dist/empty-cache', import.meta.url)) },
     testTimeout: 180_000,
     hookTimeout: 180_000,
     maxWorkers: 2,

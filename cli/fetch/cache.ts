@@ -33,10 +33,19 @@ interface Header extends Omit<Copy, 'contents'> {
 
 export const sha256 = (data: Uint8Array | string): string => createHash('sha256').update(data).digest('hex')
 
+/** In a container, the user may have no home folder. */
+export function homeOf(env: NodeJS.ProcessEnv): string {
+  try {
+    return (process.platform !== 'win32' && env.HOME) || homedir()
+  } catch {
+    return '/'
+  }
+}
+
 function userCacheFolder(env: NodeJS.ProcessEnv): string {
   if (env.XDG_CACHE_HOME && isAbsolute(env.XDG_CACHE_HOME)) return env.XDG_CACHE_HOME
-  if (process.platform === 'win32') return env.LOCALAPPDATA || join(homedir(), 'AppData', 'Local')
-  return join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache')
+  if (process.platform === 'win32') return env.LOCALAPPDATA || join(homeOf(env), 'AppData', 'Local')
+  return join(homeOf(env), process.platform === 'darwin' ? 'Library/Caches' : '.cache')
 }
 
 /** The folder of the entries. Another format gets another folder. */

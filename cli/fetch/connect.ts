@@ -65,15 +65,22 @@ async function tunnel(proxy: URL, url: URL, signal: AbortSignal): Promise<Socket
   throw unavailable(`the proxy ${proxy.host} answered ${statusCode} for ${path}`)
 }
 
-export async function openSocket(network: Network, url: URL): Promise<Socket> {
+/** The proxy to which a plain HTTP request is sent whole. Many proxies open tunnels only to port 443. */
+export function forwardingProxy(env: NodeJS.ProcessEnv, url: URL): URL | undefined {
+  const proxy = url.protocol === 'http:' ? proxyFor(env, url) : undefined
+  return proxy?.protocol === 'http:' ? proxy : undefined
+}
+
+/** With `forwarder`, the socket leads to that proxy instead of through it. */
+export async function openSocket(network: Network, url: URL, forwarder?: URL): Promise<Socket> {
   const proxy = proxyFor(network.env, url)
   const addresses = await checkedAddresses(network, url, proxy !== undefined)
   const signal = AbortSignal.timeout(Math.min(network.timeoutMillis, LIMITS.idleMillis))
-  if (proxy) return tunnel(proxy, url, signal)
+  if (proxy && !forwarder) return tunnel(proxy, url, signal)
   const found = addresses.map((address) => ({ address, family: isIP(address) }))
   const lookup: LookupFunction = (_host, _options, done) => process.nextTick(done, null, found)
   const options = { autoSelectFamily: true, autoSelectFamilyAttemptTimeout: 2000, lookup }
-  const socket = connect({ host: hostOf(url), port: portOf(url), ...options })
+  const socket = connect({ host: hostOf(forwarder ?? url), port: portOf(forwarder ?? url), ...(!forwarder && options) })
   await once(socket, 'connect', { signal }).catch((error) => {
     socket.destroy()
     throw error

@@ -1,10 +1,11 @@
 /** Reads the user's logins from the files of Helm and Docker, and from Docker's credential helpers. */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
-import { homedir } from 'node:os'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { own } from '../../engine/std/own.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
+import { homeOf } from './cache.ts'
 import { authOfUrl, basicAuth } from './connect.ts'
 import { unavailable } from './failure.ts'
 import { jsonOf, type Login } from './http.ts'
@@ -12,8 +13,6 @@ import { LIMITS } from './limits.ts'
 import { parseUrl } from './mirrors.ts'
 
 type Env = NodeJS.ProcessEnv
-
-const homeOf = (env: Env): string => env.HOME || homedir()
 
 function helmFolder(env: Env): string {
   const usual = join(homeOf(env), process.platform === 'darwin' ? 'Library/Preferences' : '.config')
@@ -92,7 +91,7 @@ export const registryHost = (name: string): string =>
 /** A helper fails if it has no login for the server, and public charts need none. */
 function askHelper(env: Env, helper: string, server: string): Promise<RegistryLogin | undefined> {
   return new Promise((resolve) => {
-    const options = { env, timeout: LIMITS.idleMillis, cwd: homedir() }
+    const options = { env, timeout: LIMITS.idleMillis, cwd: tmpdir() }
     const child = execFile(`docker-credential-${helper}`, ['get'], options, (error, stdout) => {
       const { Username = '', Secret } = (!error && jsonOf<{ Username: string; Secret: string }>(stdout)) || {}
       if (!Secret) return resolve(undefined)

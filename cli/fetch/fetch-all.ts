@@ -49,7 +49,8 @@ function store(cache: string, key: string, entry: Copy | Absence): void {
   }
 }
 
-function exceededLimit({ bytes, outcomes }: Run, depth: number): string | undefined {
+function exceededLimit({ bytes, outcomes }: Run, source: RemoteSource, depth: number): string | undefined {
+  if (JSON.stringify(source).length > LIMITS.addressLength) return 'the address is too long'
   if (depth > LIMITS.depth) return `remote sources are nested more than ${LIMITS.depth} deep`
   if (outcomes.size >= LIMITS.sources) return `there are more than ${LIMITS.sources} remote sources`
   return bytes > LIMITS.totalBytes ? `the downloads exceed ${LIMITS.totalBytes / MEBIBYTE} MiB in all` : undefined
@@ -58,7 +59,7 @@ function exceededLimit({ bytes, outcomes }: Run, depth: number): string | undefi
 const sizeOf = ({ contents }: Copy): number => [...contents.values()].reduce((sum, data) => sum + data.length, 0)
 
 async function fetchOne(run: Run, source: RemoteSource, depth: number): Promise<Outcome> {
-  const [key, limit] = [keyOf(source), exceededLimit(run, depth)]
+  const [key, limit] = [keyOf(source), exceededLimit(run, source, depth)]
   if (limit) return { source, state: 'unavailable', message: limit }
   const entry = readEntry(run.cache, key)
   const cached = entry && 'contents' in entry ? entry : undefined

@@ -5,7 +5,7 @@ import { isIP, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ConnectionOptions, connect as connectTls } from 'node:tls'
 import { gunzipSync } from 'node:zlib'
-import { authOfUrl, type Network, openSocket } from './connect.ts'
+import { authOfUrl, forwardingProxy, type Network, openSocket } from './connect.ts'
 import { FetchFailure, notFound, shownUrl, transient, unavailable } from './failure.ts'
 import { hostOf, isAllowed, isLoopback, requireProtocol } from './guard.ts'
 import { LIMITS, tooLarge, withRetries } from './limits.ts'
@@ -67,7 +67,10 @@ function headersOf(url: URL, { accept = '*/*', form }: Request, login: Login | u
 
 async function exchange(network: Network, url: URL, options: Request, isPlain: boolean): Promise<Response> {
   const [host, login] = [hostOf(url), options.login?.origin === url.origin ? options.login : undefined]
-  const tcp = await openSocket(network, url)
+  const forwarder = forwardingProxy(network.env, url)
+  const proxyAuth = forwarder && authOfUrl(forwarder)
+  const path = (forwarder ? url.origin : '') + url.pathname + url.search
+  const tcp = await openSocket(network, url, forwarder)
   const tls = { ...login?.tls, socket: tcp, host, ...(!isIP(host) && { servername: host }) }
   const signal = AbortSignal.timeout(network.timeoutMillis)
   let isIdle = false
@@ -78,8 +81,8 @@ async function exchange(network: Network, url: URL, options: Request, isPlain: b
       socket.destroy()
     })
     const sent = request({
-      ...{ method: options.form ? 'POST' : 'GET', path: url.pathname + url.search, signal },
-      headers: headersOf(url, options, login),
+      ...{ method: options.form ? 'POST' : 'GET', path, signal },
+      headers: { ...headersOf(url, options, login), ...(proxyAuth && { 'proxy-authorization': proxyAuth }) },
       createConnection: () => socket,
     })
     // After the response has begun, errors also end its body.

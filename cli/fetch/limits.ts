@@ -8,6 +8,7 @@ export const LIMITS = {
   sources: 2000,
   /** Sources that are named by other remote sources. */
   depth: 16,
+  addressLength: 4096,
   concurrency: 8,
   attempts: 3,
   redirects: 10,

@@ -1,5 +1,4 @@
 /** The guard, mirrors, proxies and the HTTP client. Only the servers that a test starts on loopback are connected to. */
-import { connect } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { sourceText } from '../../engine/check/remote/source.ts'
@@ -152,21 +151,21 @@ describe('HTTP', () => {
       )
   })
 
-  test('a proxy gets its own credentials, and the server does not', async () => {
-    const [target, proxy] = [await serve((_, response) => response.end('there')), await serve(() => {})]
+  test('a proxy forwards plain HTTP, and opens a tunnel for HTTPS', async () => {
+    const proxy = await serve((_, response) => response.end('there'))
     const tunnels = []
-    proxy.server.on('connect', ({ url, headers }, socket) => {
-      tunnels.push([url, headers['proxy-authorization']])
-      socket.write('HTTP/1.1 200 OK\r\n\r\n')
-      socket
-        .on('error', () => {})
-        .pipe(connect(Number(new URL(target.url).port), '127.0.0.1'))
-        .pipe(socket)
+    proxy.server.on('connect', (request, socket) => {
+      tunnels.push(request)
+      socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n')
     })
-    const session = testSession({ allow: ['files.invalid'], env: { HTTP_PROXY: `http://jo:secret@${proxy.host}` } })
+    const address = `http://jo:secret@${proxy.host}`
+    const session = testSession({ allow: ['files.invalid'], env: { HTTP_PROXY: address, HTTPS_PROXY: address } })
     expect(await text(session, 'http://files.invalid/a')).toBe('there')
-    expect(tunnels).toEqual([['files.invalid:80', basicAuth('jo', 'secret')]])
-    expect(target.requests[0]!.headers).not.toHaveProperty('proxy-authorization')
+    await expect(text(session, 'https://files.invalid/a')).rejects.toThrow(`the proxy ${proxy.host} answered 407`)
+    expect([...proxy.requests, ...tunnels].map(({ url, headers }) => [url, headers['proxy-authorization']])).toEqual([
+      ['http://files.invalid/a', basicAuth('jo', 'secret')],
+      ['files.invalid:443', basicAuth('jo', 'secret')],
+    ])
   })
 
   test('a registry pages its tags, and its blob storage gets no token', async () => {

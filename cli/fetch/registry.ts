@@ -6,6 +6,7 @@
 import { authOfUrl } from './connect.ts'
 import { DOCKER_HUB, type RegistryLogin, registryHost, registryLogin } from './credentials.ts'
 import { shownUrl, unavailable } from './failure.ts'
+import { hostOf, isLoopback } from './guard.ts'
 import { get, jsonOf, linkedUrl, type Request, type Response } from './http.ts'
 import { LIMITS } from './limits.ts'
 import { mirrored, parseUrl } from './mirrors.ts'
@@ -25,7 +26,7 @@ const TOKEN_HOSTS: Session['tokenHosts'] = [
 ]
 
 const isOwnRealm = ({ tokenHosts }: Session, api: URL, realm: URL): boolean =>
-  (realm.host === api.host && (realm.protocol === 'https:' || api.protocol === 'http:' || api.port !== '')) ||
+  (realm.host === api.host && (['https:', api.protocol].includes(realm.protocol) || isLoopback(hostOf(api)))) ||
   [...TOKEN_HOSTS, ...tokenHosts].some(([registry, host]) => registry === api.host && host === realm.host)
 
 function parametersOf(challenge: string): ReadonlyMap<string, string> {

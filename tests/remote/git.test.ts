@@ -1,12 +1,14 @@
 /** Commits from real git, over HTTP on loopback and through a script in place of ssh. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { createServer } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { basicAuth } from '../../cli/fetch/connect.ts'
 import { download } from '../../cli/fetch/download.ts'
+import { get } from '../../cli/fetch/http.ts'
 import { serve, temporaryFolder, testSession } from '../../cli/fetch/test-servers.ts'
-import { commit, git, gitBackend, writeFiles } from './programs.ts'
+import { commit, createCertificate, git, gitBackend, writeFiles } from './programs.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'kubefold-git-test-'))
 const repository = join(root, 'base.git')
@@ -123,4 +125,22 @@ test('ssh is given the checked address, after its own configuration', async () =
   expect(readFileSync(join(folder, 'arguments'), 'utf8')).toContain(
     '-o HostName=127.0.0.1 -o HostKeyAlias=[real.invalid]:2222',
   )
+})
+
+test('git and a file use HTTPS through a proxy, which cannot see the requests', async () => {
+  const folder = temporaryFolder()
+  const { certFile, keyFile } = createCertificate(folder, 'git.invalid')
+  const tls = createServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, backend)
+  const [proxy, tunnels] = [await serve(() => {}), []]
+  proxy.server.on('connect', ({ url }, socket) => {
+    tunnels.push(url)
+    socket.write('HTTP/1.1 200 OK\r\n\r\n')
+    tls.emit('connection', socket)
+  })
+  const session = testSession({ env: { HTTPS_PROXY: proxy.url, GIT_SSL_CAINFO: certFile } })
+  expect(await nameIn(session, 'https://git.invalid/base.git')).toBe('four')
+  const login = { origin: 'https://git.invalid', tls: { ca: readFileSync(certFile) } }
+  const { body } = await get(session, new URL('https://git.invalid/base.git/HEAD'), { login, maxBytes: 100 })
+  expect(String(body)).toBe('ref: refs/heads/main\n')
+  expect([new Set(tunnels), proxy.requests]).toEqual([new Set(['git.invalid:443']), []])
 })

@@ -9,10 +9,10 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { basicAuth } from '../../cli/fetch/connect.ts'
 import { download } from '../../cli/fetch/download.ts'
 import { serve, temporaryFolder, testSession } from '../../cli/fetch/test-servers.ts'
-import { packageChart, type Registry, run, startRegistry, writeFiles } from './programs.ts'
+import { createCertificate, packageChart, type Registry, run, startRegistry, writeFiles } from './programs.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'kubefold-helm-'))
-const [certFile, keyFile] = [join(home, 'cert.pem'), join(home, 'key.pem')]
+const { certFile, keyFile } = createCertificate(home, 'charts.example.com')
 const VERSIONS = ['1.2.0', '1.10.0', '1.11.0+build.5', '2.0.0-rc.1']
 let registry: Registry
 
@@ -21,21 +21,6 @@ beforeAll(async () => {
   for (const version of VERSIONS)
     run(home, 'helm', 'push', packageChart(home, version), `oci://${registry.host}/acme`, '--plain-http')
   run(home, 'helm', 'repo', 'index', 'charts')
-  const subject = ['-subj', '/CN=charts.example.com', '-addext', 'subjectAltName=DNS:charts.example.com']
-  run(
-    home,
-    'openssl',
-    'req',
-    '-x509',
-    '-newkey',
-    'rsa:2048',
-    '-nodes',
-    '-keyout',
-    keyFile,
-    '-out',
-    certFile,
-    ...subject,
-  )
 })
 
 afterAll(() => {

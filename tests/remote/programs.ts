@@ -31,6 +31,14 @@ export function commit(folder: string, files: Readonly<Record<string, string>>):
   return git(folder, 'rev-parse', 'HEAD')
 }
 
+export function createCertificate(folder: string, host: string): { certFile: string; keyFile: string } {
+  const [certFile, keyFile] = [join(folder, 'cert.pem'), join(folder, 'key.pem')]
+  const subject = ['-subj', `/CN=${host}`, '-addext', `subjectAltName=DNS:${host}`]
+  const output = ['-nodes', '-keyout', keyFile, '-out', certFile]
+  run(folder, 'openssl', 'req', '-x509', '-newkey', 'rsa:2048', ...output, ...subject)
+  return { certFile, keyFile }
+}
+
 const DEPLOYMENT = `apiVersion: apps/v1
 kind: Deployment
 metadata:
