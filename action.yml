@@ -14,6 +14,12 @@ inputs:
   config:
     description: The Config file to use instead of the nearest kubefold.yaml.
     default: ''
+  fetch:
+    description: Whether to download remote charts, bases and URLs, as "kubefold check --fetch" does.
+    default: 'false'
+  fetch-cache:
+    description: Whether to keep the downloads in the cache of GitHub Actions, which pull requests from forks can read.
+    default: 'true'
   args:
     description: Further arguments for "kubefold check", such as "--strict". Quotes group words; nothing is expanded.
     default: ''
@@ -46,6 +52,15 @@ runs:
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/scripts/action/install.sh"
 
+    - name: Restore remote sources
+      id: restore
+      if: inputs.fetch == 'true' && inputs.fetch-cache == 'true'
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ runner.temp }}/kubefold-cache
+        key: kubefold-sources-${{ github.job }}-
+        restore-keys: kubefold-sources-${{ github.job }}-
+
     # This step records the exit code and succeeds, so that the report of a failed check is uploaded too.
     - name: Run kubefold check
       id: check
@@ -55,10 +70,20 @@ runs:
         INPUT_PATHS: ${{ inputs.paths }}
         INPUT_SCENARIOS: ${{ inputs.scenarios }}
         INPUT_CONFIG: ${{ inputs.config }}
+        INPUT_FETCH: ${{ inputs.fetch }}
+        INPUT_FETCH_CACHE: ${{ inputs.fetch-cache }}
         INPUT_ARGS: ${{ inputs.args }}
         INPUT_SARIF_FILE: ${{ inputs.sarif-file }}
         INPUT_UPLOAD_SARIF: ${{ inputs.upload-sarif }}
       run: bash "$GITHUB_ACTION_PATH/scripts/action/check.sh"
+
+    # The key ends with a digest of the contents, so an unchanged cache is not uploaded again.
+    - name: Save remote sources
+      if: steps.check.outputs.cache-digest != '' && !endsWith(steps.restore.outputs.cache-matched-key, steps.check.outputs.cache-digest)
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ runner.temp }}/kubefold-cache
+        key: kubefold-sources-${{ github.job }}-${{ steps.check.outputs.cache-digest }}
 
     - name: Upload the SARIF report
       if: inputs.upload-sarif == 'true' && steps.check.outputs.sarif-file != ''

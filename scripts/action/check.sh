@@ -50,6 +50,20 @@ case $INPUT_UPLOAD_SARIF in
   *) finish_with_error 2 'The input "upload-sarif" must be true or false.' ;;
 esac
 
+[[ $INPUT_FETCH =~ ^(true|false)?$ && $INPUT_FETCH_CACHE =~ ^(true|false)?$ ]] ||
+  finish_with_error 2 'The inputs "fetch" and "fetch-cache" must be true or false.'
+
+cache=''
+[[ $INPUT_FETCH != true ]] || command+=(--fetch)
+if [[ $INPUT_FETCH == true && $INPUT_FETCH_CACHE == true ]]; then
+  # Outside the workspace, where a pull request cannot put entries.
+  cache=$RUNNER_TEMP/kubefold-cache
+  command+=("--cache=$cache")
+  mkdir -p -- "$cache"
+  # Versions that are no longer used would otherwise stay for ever.
+  find "$cache" -type f -mtime +30 -delete
+fi
+
 command+=("--report=$reports/report.sarif,$reports/report.md,$reports/report.json")
 [[ -z $INPUT_SCENARIOS ]] || command+=("--scenarios=$INPUT_SCENARIOS")
 [[ -z $INPUT_CONFIG ]] || command+=("--config=$INPUT_CONFIG")
@@ -63,6 +77,10 @@ while IFS= read -r -d '' word; do add_path "$word"; done <"$reports/words"
 
 code=0
 "${command[@]}" || code=$?
+
+if [[ -n $cache && -n $(find "$cache" -type f) ]]; then
+  set_output cache-digest "$(find "$cache" -type f -exec cksum {} + | LC_ALL=C sort | cksum | tr ' ' -)"
+fi
 
 case $code in
   0 | 1 | 4) ;;

@@ -50,7 +50,7 @@ export function runBash(script: string, cwd: string, env: Strings = {}) {
 const mapValues = <T>(record: Readonly<Record<string, T>>, map: (value: T, key: string) => string): Strings =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]))
 
-/** The upload step, which is another action, is skipped. */
+/** Steps that are other actions are skipped. */
 export function runAction(workspace: string, inputs: Readonly<Record<string, unknown>>) {
   const temp = folderWith({ summary: '' })
   const context = new Map(
@@ -76,5 +76,5 @@ export function runAction(workspace: string, inputs: Readonly<Record<string, unk
       context.set(`steps.${id}.outputs.${name}`, value!)
   }
   const outputs = mapValues(ACTION.outputs, ({ value }) => expand(value))
-  return { status, log, outputs, summary: readFileSync(runnerEnv.GITHUB_STEP_SUMMARY, 'utf8') }
+  return { status, log, outputs, context, summary: readFileSync(runnerEnv.GITHUB_STEP_SUMMARY, 'utf8') }
 }
