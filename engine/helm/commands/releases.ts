@@ -80,10 +80,8 @@ export function nameAndChart({ args, flags, session }: HelmContext, defaultName?
   if (args.length > 2) return fail(`expected at most two arguments, unexpected arguments: ${args.slice(2).join(', ')}`)
   if (args.length === 2 && flags.on('generate-name')) return fail('cannot set --generate-name and also specify a name')
   if (args.length === 2) return [args[0]!, args[1]!]
-  if (!flags.on('generate-name'))
-    return defaultName === undefined
-      ? fail('must either provide a name or specify --generate-name')
-      : [defaultName, args[0]!]
+  if (defaultName !== undefined) return [defaultName, args[0]!]
+  if (!flags.on('generate-name')) return fail('must either provide a name or specify --generate-name')
   const base = args[0]!.replace(/\/+$/, '').split('/').at(-1)!.replace(/\..*$/, '') || 'chart'
   return [`${base}-${Math.floor(session.client.nowUnix / 1000)}`, args[0]!]
 }
