@@ -3,8 +3,11 @@
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
+import { type ChartSource, isRemotePath, type RemoteSource } from '../remote/source.ts'
 import { type FileTree, isFolder } from './file-tree.ts'
-import { join } from './paths.ts'
+import { type Address, addressesOf } from './kustomize-addresses.ts'
+import { isWithin, join } from './paths.ts'
+import { downloadOf } from './remote-parts.ts'
 import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
@@ -16,12 +19,14 @@ export interface Reference {
   /** The entry as it is written. */
   readonly entry: string
   readonly path: string
-  readonly state: 'present' | 'missing' | 'remote'
+  /** `remote` has no local copy and `fetched` has one. `outside` leads out of the download that holds the entry. */
+  readonly state: 'present' | 'missing' | 'remote' | 'fetched' | 'outside'
+  readonly source?: RemoteSource
 }
 
 export const RESOURCE_FIELDS: readonly string[] = ['resources', 'bases', 'components']
 
-const REMOTE = /^([a-z+]+:\/\/|git@|git::|(www\.)?(github\.com|gitlab\.com|bitbucket\.org)[/:])|\?(ref|version)=/
+const FOLDER_FIELDS: readonly string[] = [...RESOURCE_FIELDS, 'generators', 'transformers', 'validators']
 
 export function readKustomization(files: FileTree, folder: string): JsonObject {
   const file = kustomizationFile(files, folder)
@@ -54,26 +59,53 @@ function entriesOf(kustomization: JsonObject, field: string): readonly string[] 
     isMap(item) ? PATH_FIELDS[field]!.flatMap((key) => itemsOf(own(item, key))) : [item],
   )
   const texts = values.filter((value): value is string => typeof value === 'string' && !/\n|: /.test(value))
-  return field.endsWith('Generator') ? texts.map((text) => text.slice(text.indexOf('=') + 1)) : texts
+  return field.endsWith('Generator') ? texts.map((text) => text.replace(/^[^=:]*=/, '')) : texts
+}
+
+export const chartSourceOf = ({ name, repo, version }: JsonObject): ChartSource => ({
+  type: 'chart',
+  repository: String(repo),
+  name: String(name),
+  version: version ? String(version) : undefined,
+})
+
+type Target = Pick<Reference, 'path' | 'state' | 'source'>
+
+/** Tries the next reading of an address only if the server had no manifest for the first. */
+function remoteTarget(files: FileTree, path: string, [address, ...others]: readonly Address[]): Target {
+  if (!address) return { path, state: 'missing' }
+  const { source, inner } = address
+  const located = files.locate?.(source) ?? { state: 'not-fetched' }
+  const isWebPage = (): boolean => located.state !== 'present' || /^\s*</.test(textOf(files, located.path))
+  if (others.length > 0 && located.state !== 'not-fetched' && isWebPage()) return remoteTarget(files, path, others)
+  if (located.state !== 'present') return { path, state: 'remote', source }
+  const copy = join(located.path, `./${inner}`)
+  if (!isWithin(located.path, copy)) return { path, state: 'outside', source }
+  return { path: copy, state: files.stat(copy) ? 'fetched' : 'missing', source }
 }
 
 function ownReferences(files: FileTree, folder: string): readonly Reference[] {
   const file = kustomizationFile(files, folder)
   if (file === undefined) return []
   const kustomization = readKustomization(files, folder)
-  const reference = (field: string, entry: string, path: string, isRemote: boolean): Reference => {
-    const state = files.stat(path) ? 'present' : isRemote ? 'remote' : 'missing'
-    return { file, folder, field, entry, path, state }
+  const reference = (field: string, entry: string, path: string, addresses: readonly Address[]): Reference => {
+    const written = { file, folder, field, entry }
+    if (isRemotePath(folder) && !isWithin(downloadOf(folder), path))
+      return { ...written, path: folder, state: 'outside' }
+    return { ...written, ...(files.stat(path) ? { path, state: 'present' } : remoteTarget(files, path, addresses)) }
   }
   const chartHome = join(folder, String(jsonAtPath(kustomization, 'helmGlobals', 'chartHome') ?? 'charts'))
   const charts = itemsOf(kustomization.helmCharts)
     .filter(isMap)
-    .map(({ name, repo, version }) => {
+    .map((chart) => {
+      const { name, repo, version } = chart
       const path = join(chartHome, repo && version ? `${name}-${version}/${name}` : String(name))
-      return reference('helmCharts', String(name), path, Boolean(repo))
+      return reference('helmCharts', String(name), path, repo ? [{ source: chartSourceOf(chart), inner: '' }] : [])
     })
   const paths = Object.keys(PATH_FIELDS).flatMap((field) =>
-    entriesOf(kustomization, field).map((entry) => reference(field, entry, join(folder, entry), REMOTE.test(entry))),
+    entriesOf(kustomization, field).map((entry) =>
+      reference(field, entry, join(folder, entry), addressesOf(entry, FOLDER_FIELDS.includes(field))),
+    ),
   )
   return [...paths, ...charts]
 }

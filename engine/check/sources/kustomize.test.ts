@@ -67,10 +67,14 @@ test.each([
   ],
   [
     'a remote base',
-    overlay('- https://example.com/x?ref=v1'),
-    /^prod\/kustomization.yaml:3:3 inconclusive .* is remote/,
+    overlay('- https://example.com/acme/x?ref=v1'),
+    /^prod\/kustomization.yaml:3:3 inconclusive .* has not been fetched/,
   ],
-  ['a remote chart', overlay('helmCharts:\n- {name: db, repo: oci://example.com}'), /:4:3 inconclusive .* is remote/],
+  [
+    'a remote chart',
+    overlay('helmCharts:\n- {name: db, repo: oci://example.com}'),
+    /:4:3 inconclusive .* has not been fetched/,
+  ],
   [
     'a file that git ignores',
     overlay('secretGenerator:\n- {name: s, envs: [s.env]}', { 'prod/.gitignore': '*.env' }),

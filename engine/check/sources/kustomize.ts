@@ -7,14 +7,18 @@ import { emptyOutput, type Session } from '../../kubectl/session.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
+import { isRemotePath } from '../remote/source.ts'
 import { containingCrashes, failed, type Loaded, notChecked } from './application.ts'
 import { isGitIgnored } from './exclusions.ts'
 import { type FileTree, isFile } from './file-tree.ts'
+import { localCopies } from './kustomize-copies.ts'
 import { type KnownFiles, locatedResources } from './kustomize-positions.ts'
-import type { Reference } from './kustomize-references.ts'
+import { RESOURCE_FIELDS, type Reference } from './kustomize-references.ts'
 import { type OfflineClient, offlineClient } from './offline-client.ts'
+import { isWithin } from './paths.ts'
 import { placeOfTexts, startOf } from './positions.ts'
 import { refusedPath, unlessRefused } from './refused-paths.ts'
+import { downloadOf, missingPart, withLocalPlaces } from './remote-parts.ts'
 import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
@@ -26,15 +30,22 @@ const placeOfReference = (files: FileTree, { file, field, entry }: Reference): P
 const pipeFix = (folder: string, flags = ''): string =>
   `Build it with kustomize and check the output: kustomize build ${flags}${folder} | kubefold check -`
 
-function referenceFinding(files: FileTree, root: string, reference: Reference): Finding {
-  const { folder, field, entry, path, state } = reference
+function referenceFindings(files: FileTree, root: string, reference: Reference): readonly Finding[] {
+  const { field, entry, state, source } = reference
   const place = placeOfReference(files, reference)
-  const refusal = state === 'missing' && files.refusal?.(path)
-  if (refusal) return refusedPath(place, entry, refusal)
-  if (state === 'remote') {
-    const message = `${field}: "${entry}" is remote and kubefold does not use the network, so ${root} was not checked`
-    return notChecked(RULE, place, message, pipeFix(root, field === 'helmCharts' ? '--enable-helm ' : ''))
+  if (state === 'remote' && source) {
+    const fix = 'Add --fetch to download it.'
+    return missingPart(files, source, { place, rule: RULE, subject: `the kustomization ${root}`, fix })
   }
+  if (!source && state !== 'outside' && !isRemotePath(place.file)) return [missingPath(files, root, reference, place)]
+  const problem = state === 'outside' ? 'leads outside the remote source' : 'does not exist in the remote source'
+  const fix = 'Correct the path or the version of the remote source.'
+  return [{ severity: 'error', rule: RULE, place, message: `${field}: "${entry}" ${problem}`, fix }]
+}
+
+function missingPath(files: FileTree, root: string, { folder, field, entry, path }: Reference, place: Place): Finding {
+  const refusal = files.refusal?.(path)
+  if (refusal) return refusedPath(place, entry, refusal)
   if (isGitIgnored(files, folder, entry)) {
     const message = `${field}: "${entry}" does not exist and is ignored by git, so ${root} was not checked`
     return notChecked(RULE, place, message, `Create ${path} before the check. Dummy values are enough.`)
@@ -101,28 +112,49 @@ function buildFindings(
 
 const CHARTS = { command: 'helm', apiVersions: [], kubeVersion: '', isDebugged: false }
 
+/** The rest of a kustomization can be built without a remote part that only adds or changes resources. */
+const canBeLeftOut = ({ state, field, source }: Reference): boolean =>
+  state === 'remote' && (RESOURCE_FIELDS.includes(field) || source?.type === 'chart')
+
+/** The entry in the repository through which a downloaded file was reached. */
+function placeOfRemote(files: FileTree, references: readonly Reference[], remote: Place): Place {
+  const entries = references.filter(({ state }) => state === 'fetched')
+  const leadingTo = (file: string): Reference | undefined =>
+    entries.find(({ path }) => isWithin(path, file)) ?? entries.find(({ path }) => isWithin(downloadOf(path), file))
+  // References are listed depth first, so the nearest local one before an entry is the one that led to it.
+  const entry = references
+    .slice(0, references.indexOf(leadingTo(remote.file)!) + 1)
+    .findLast(({ file }) => !isRemotePath(file))
+  return entry ? placeOfReference(files, entry) : remote
+}
+
 export function loadKustomization(
   files: FileTree,
   root: string,
   references: readonly Reference[],
   known?: KnownFiles,
 ): Loaded {
-  const absent = references.filter(({ state }) => state !== 'present')
-  if (absent.length > 0) return failed(absent.map((one) => referenceFinding(files, root, one)))
+  const absent = references.filter(({ state }) => state !== 'present' && state !== 'fetched')
   const file = kustomizationFile(files, root) ?? root
-  return containingCrashes(file, () =>
-    unlessRefused(files, startOf(file), (watched) => build(watched, root, references, known)),
-  )
+  const built = absent.every(canBeLeftOut)
+    ? containingCrashes(file, () =>
+        unlessRefused(files, startOf(file), (watched) => build(watched, root, references, known)),
+      )
+    : failed([])
+  const findings = [...absent.flatMap((one) => referenceFindings(files, root, one)), ...built.findings]
+  return withLocalPlaces({ ...built, findings }, (place) => placeOfRemote(files, references, place))
 }
 
 function build(files: FileTree, root: string, references: readonly Reference[], known?: KnownFiles): Loaded {
-  const client = offlineClient(files, root)
+  const copies = localCopies(files, root, references)
+  const local = offlineClient(files, root)
+  const client = copies.clientIn(root) ?? local
   // A build reads no flags: they only describe the connection to a cluster.
   const session: Session = { client, commandPath: 'kustomize build', flags: NO_FLAGS, output: emptyOutput(), state: {} }
-  const strict = buildResources(session, '.', { charts: CHARTS })
+  const strict = buildResources(session, '.', { charts: CHARTS, copies })
   const leavesRoot = isKubectlError(strict) && messageOf(strict).includes('security; file')
-  const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, isFree: true }) : strict
-  if (isKubectlError(built)) return failed(buildFindings(files, client, root, references, messageOf(built)))
+  const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, copies, isFree: true }) : strict
+  if (isKubectlError(built)) return failed(buildFindings(files, local, root, references, messageOf(built)))
   const assumption: Assumption = {
     topic: 'input',
     subject: root,

@@ -2,6 +2,7 @@
 import { helm } from '../../helm/helm.ts'
 import type { Client, FileContent } from '../../kubectl/client.ts'
 import { drawForSeed } from '../../std/draw.ts'
+import { isRemotePath } from '../remote/source.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from './file-tree.ts'
 import { join, relative } from './paths.ts'
 import { decodeText } from './text.ts'
@@ -16,7 +17,8 @@ export interface OfflineClient extends Client {
 
 export function offlineClient(files: FileTree, folder: string): OfflineClient {
   const workingDirectory = files.realPath(folder)
-  const shownPath = (path: string): string => join(folder, relative(workingDirectory, path))
+  const shownPath = (path: string): string =>
+    isRemotePath(path) ? path : join(folder, relative(workingDirectory, path))
   const temporary = new Map<string, string>()
   const read = (path: string): FileContent | undefined => {
     if (!isFile(files, shownPath(path))) return temporary.get(path)

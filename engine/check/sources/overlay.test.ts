@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import '../../parts/index.ts'
+import '../../parts/extras.ts'
 import { placeText } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { memoryFiles } from './file-tree.ts'

@@ -11,6 +11,7 @@ import { loadKustomization } from './kustomize.ts'
 import { readKustomization, referenceFinder } from './kustomize-references.ts'
 import { join } from './paths.ts'
 import { withPlaces } from './positions.ts'
+import { withLocalPlaces } from './remote-parts.ts'
 import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
@@ -110,7 +111,7 @@ const RENDERED = '/<rendered>'
 
 export function loadOverlay(files: FileTree, overlay: Overlay): Loaded {
   const { base, fields, placeOf } = overlay
-  if (typeof base === 'string') return loadFolder(files, base, overlay)
+  if (typeof base === 'string') return withLocalPlaces(loadFolder(files, base, overlay), () => placeOf([]))
   const resources = base.map((_, index) => `${index}.yaml`)
   const known = new Map(resources.map((name, index) => [join(RENDERED, name), [base[index]!]]))
   const texts = [...known].map(([path, [manifest]]) => [path, formatYaml(manifest!.object)])

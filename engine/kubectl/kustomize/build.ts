@@ -21,7 +21,15 @@ import { absorb, appendNameHash } from './generators.ts'
 import type { ChartOptions } from './helm-charts.ts'
 import { readKustomization } from './kustomization.ts'
 import { type BuildBudget, enforceAddedValues, KUSTOMIZE_DEPTH, newBuildBudget, spendOnObjects } from './limits.ts'
-import { isWithin, type Loader, loadFile, MALFORMED, missingPathError, parseResources } from './loader.ts'
+import {
+  isWithin,
+  type Loader,
+  type LocalCopies,
+  loadFile,
+  MALFORMED,
+  missingPathError,
+  parseResources,
+} from './loader.ts'
 import { type MergeSchema, schemaFromOpenApi } from './merge-schema.ts'
 import { fixNameReferences } from './name-references.ts'
 import { type KindOrder, LEGACY_ORDER, sortResources } from './order.ts'
@@ -43,7 +51,7 @@ import {
   withConfigurations,
 } from './transformer-config.ts'
 import { validateUnmodified } from './validators.ts'
-import { expandVars } from './vars.ts'
+import { expandVars, withoutUnresolvedVars } from './vars.ts'
 
 /** The resources, vars and transformer configuration that a base passes to its overlay. */
 interface Accumulator {
@@ -82,7 +90,7 @@ function fetchResources({ session, directory }: BuildContext, address: string) {
 
 function readResources(ctx: BuildContext, path: string): readonly Resource[] | KubectlError {
   const { session, directory } = ctx
-  if (isHttpUrl(path)) return fetchResources(ctx, path)
+  if (isHttpUrl(path) && !ctx.copies?.pathOf(path)) return fetchResources(ctx, path)
   const absolute = absolutePath(session.client, joinPath(directory, path))
   const context = `accumulation err='accumulating resources from '${path}': `
   const content = loadFile(ctx, path)
@@ -142,12 +150,18 @@ function accumulateBase(ctx: BuildContext, path: string, all: Accumulator): Accu
   return duplicate ? kubectlError(`${context}recursed merging from path '${directory}': ${duplicate}`) : accumulated
 }
 
-const enterDirectory = (ctx: BuildContext, path: string): BuildContext => ({
-  ...ctx,
-  directory: absolutePath(ctx.client, joinPath(ctx.directory, path)),
-  visited: [...ctx.visited, ctx.directory],
-  way: joinPath(ctx.way, path),
-})
+function enterDirectory(ctx: BuildContext, entry: string): BuildContext {
+  const copy = ctx.copies?.pathOf(entry)
+  const path = copy ?? entry
+  const client = (copy && ctx.copies?.clientIn(copy)) || ctx.client
+  return {
+    ...ctx,
+    ...(copy && { client, session: { ...ctx.session, client } }),
+    directory: absolutePath(ctx.client, joinPath(ctx.directory, path)),
+    visited: copy ? ctx.visited.filter((one) => one === copy) : [...ctx.visited, ctx.directory],
+    way: joinPath(ctx.way, path),
+  }
+}
 
 const from = (resources: readonly Resource[], origin: JsonObject): readonly Resource[] =>
   resources.map((item) => ({ ...item, origin, revisions: [{ object: item.object, origin }] }))
@@ -170,10 +184,13 @@ function mergeAccumulators(all: Accumulator, child: Accumulator): Accumulator | 
 }
 
 function accumulateResource(ctx: BuildContext, all: Accumulator, path: string): Accumulator | KubectlError {
-  const isRemote = isRepository(path)
-  if (!isRemote && /^(git@|ssh:)/.test(path))
+  const copy = ctx.copies?.pathOf(path)
+  if (copy === null) return all
+  const isRemote = !copy && isRepository(path)
+  if (!copy && !isRemote && /^(git@|ssh:)/.test(path))
     return kubectlError(`accumulating resources from '${path}': git repositories over SSH are not modelled`)
-  if (isRemote || listFiles(ctx.session.client, joinPath(ctx.directory, path)) !== undefined) {
+  const { session, directory } = enterDirectory(ctx, path)
+  if (isRemote || listFiles(session.client, directory) !== undefined) {
     const child = isRemote ? accumulateRemote(ctx, path) : accumulateBase(ctx, path, all)
     return isKubectlError(child) ? child : mergeAccumulators(all, child)
   }
@@ -184,7 +201,7 @@ function accumulateResource(ctx: BuildContext, all: Accumulator, path: string): 
   return (
     duplicateFromFileError(ctx, all, found, path) ?? {
       ...all,
-      resources: [...all.resources, ...from(found, { path: joinPath(ctx.way, path) })],
+      resources: [...all.resources, ...from(found, { path: joinPath(ctx.way, copy ?? path) })],
     }
   )
 }
@@ -304,6 +321,8 @@ const MAX_QUOTED_LENGTH = 5000
 
 /** A component operates on the resources that its parent has accumulated. */
 function accumulateComponent(ctx: BuildContext, all: Accumulator, path: string): Accumulator | KubectlError {
+  // A missing component could change any of them.
+  if (ctx.copies?.pathOf(path) === null) return { ...all, resources: [] }
   const child = enterDirectory(ctx, path)
   if (child.visited.includes(child.directory))
     return kubectlError(`accumulating components: cycle detected: component '${child.directory}' includes itself`)
@@ -424,6 +443,8 @@ export interface BuildOptions {
   readonly isManaged?: boolean
   /** `--enable-helm` and the related flags */
   readonly charts?: ChartOptions
+  /** Used instead of the network. */
+  readonly copies?: LocalCopies
 }
 
 function orderOf({ sortOptions }: JsonObject): KindOrder | undefined | KubectlError {
@@ -511,11 +532,14 @@ function buildRoot(session: Session, path: string, options: BuildOptions): reado
     way: '',
     isFree: options.isFree ?? false,
     charts: options.charts,
+    copies: options.copies,
   }
   const schema = schemaFor(initial, kustomization)
   if (isKubectlError(schema)) return schema
   const accumulated = accumulateTarget(kustomization, { ...initial, schema }, EMPTY_ACCUMULATOR)
-  const resources = isKubectlError(accumulated) ? accumulated : resolveNames(session, accumulated)
+  if (isKubectlError(accumulated)) return accumulated
+  const known = options.copies?.isPartial && withoutUnresolvedVars(accumulated.resources, accumulated.variables)
+  const resources = resolveNames(session, { ...accumulated, ...known })
   if (isKubectlError(resources)) return resources
   spendOnObjects(initial.budget, resources)
   const order = orderOf(kustomization)

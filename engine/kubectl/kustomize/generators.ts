@@ -156,6 +156,7 @@ export function absorb(root: Loader, all: readonly Resource[], resource: Resourc
   if (base && changesBase)
     return all.map((candidate) => (candidate === base ? mergeGenerated(base, resource, behavior) : candidate))
   if (!base && !changesBase) return [...all, resource]
+  if (!base && root.copies?.isPartial) return all
   const context = `merging from generator &{${addressOf(root.client, kindOf(resource), name)} <nil>}: id resid.ResId{Gvk:resid.Gvk{Group:"", Version:"v1", Kind:"${kindOf(resource)}", isClusterScoped:false}, Name:"${name}", Namespace:"${namespace}"}`
   return kubectlError(
     base

@@ -72,8 +72,15 @@ function pullChartIfMissing(root: Loader, config: JsonObject, home: string): Kub
 }
 
 /** Combines the chart's values with `valuesInline` according to `valuesMerge`. */
-function valuesText(root: Loader, { valuesFile, valuesInline, valuesMerge, name }: JsonObject, home: string) {
-  const file = loadFile(root, text(valuesFile) || `${home}/${text(name)}/values.yaml`)
+function valuesText(
+  root: Loader,
+  { valuesFile, valuesInline, valuesMerge }: JsonObject,
+  chart: string,
+  isCopy: boolean,
+) {
+  const file = text(valuesFile)
+    ? loadFile(root, text(valuesFile))
+    : loadFile({ ...root, isFree: root.isFree || isCopy }, `${chart}/values.yaml`)
   if (!isMap(valuesInline)) return file
   if (valuesMerge === 'replace') return formatYaml(valuesInline)
   const read = isKubectlError(file) ? file : parseYaml(String(file))
@@ -112,16 +119,20 @@ function templateArguments({ charts }: Loader, config: JsonObject, chart: string
 export function inflateChart(root: Loader, config: JsonObject): GeneratorResult | KubectlError {
   const { client, directory } = root
   const home = chartHome(root, config)
+  const pulled = `${home}/${text(config.name)}`
+  const copy = config.repo && !listFiles(client, pulled) ? root.copies?.chartOf(config) : undefined
+  if (copy === null) return { generated: [], behavior: '' }
+  const chart = copy ?? pulled
   const version = runHelm(root, ['version', '--short'])
-  const error = isKubectlError(version) ? version : pullChartIfMissing(root, config, home)
-  const values = error ?? valuesText(root, config, home)
+  const error = isKubectlError(version) ? version : copy ? undefined : pullChartIfMissing(root, config, home)
+  const values = error ?? valuesText(root, config, chart, copy !== undefined)
   if (isKubectlError(values)) return values
   const path = `${tempDirectory(root)}/${text(config.name)}-kustomize-values.yaml`
   client.files.makeDirectory(tempDirectory(root))
   client.files.write(path, String(values))
   const more = isList(config.additionalValuesFiles) ? config.additionalValuesFiles : []
   const files = { ...config, additionalValuesFiles: more.map((file) => joinPath(directory, String(file))) }
-  const printed = runHelm(root, templateArguments(root, files, `${home}/${text(config.name)}`, path))
+  const printed = runHelm(root, templateArguments(root, files, chart, path))
   client.files.remove(path)
   client.files.remove(tempDirectory(root))
   const resources = isKubectlError(printed) ? printed : parseResources(printed, '')

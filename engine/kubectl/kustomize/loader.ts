@@ -17,6 +17,18 @@ import type { ChartOptions } from './helm-charts.ts'
 import type { MergeSchema } from './merge-schema.ts'
 import { newResource, type Resource } from './resource.ts'
 
+/** Copies of remote content that were downloaded before the build. Null stands for a part that has none, and is left out. */
+export interface LocalCopies {
+  /** Some part is left out, so a patch, a replacement or a var may have nothing to refer to. */
+  readonly isPartial: boolean
+  /** The absolute path for a URL or a git address; undefined for any other entry. */
+  readonly pathOf: (entry: string) => string | null | undefined
+  /** The folder of the chart for an entry of `helmCharts` that has a `repo`. */
+  readonly chartOf: (config: JsonObject) => string | null
+  /** For a path in a copy, a client that cannot read outside that copy. */
+  readonly clientIn: (path: string) => Client | undefined
+}
+
 export interface Loader {
   readonly client: Client
   readonly directory: string
@@ -26,6 +38,7 @@ export interface Loader {
   readonly charts?: ChartOptions | undefined
   /** The merge schema from the `openapi` field. */
   readonly schema?: MergeSchema | undefined
+  readonly copies?: LocalCopies | undefined
 }
 
 /** The error for a missing path, which names its first missing component. */
@@ -40,7 +53,9 @@ export function missingPathError(client: Client, path: string): string {
 export const isWithin = (path: string, directory: string): boolean =>
   path.startsWith(`${directory === '/' ? '' : directory}/`)
 
-export function loadFile({ client, directory, isFree }: Loader, path: string): FileContent | KubectlError {
+export function loadFile({ client, directory, isFree, copies }: Loader, path: string): FileContent | KubectlError {
+  const copy = copies?.pathOf(path)
+  if (copy) return readFile(copies?.clientIn(copy) ?? client, copy) ?? kubectlError(`'${path}' must resolve to a file`)
   const file = absolutePath(client, joinPath(directory, path))
   if (listFiles(client, file)) return kubectlError(`'${file}' must resolve to a file`)
   const content = readFile(client, file)

@@ -40,7 +40,7 @@ const applyAll =
     patch.target && parts.length > 1
       ? kubectlError(`${MULTIPLE_PATCHES_ERROR}${patch.source}`)
       : reduceUntilError(parts, all, (before, part) =>
-          applyResourcePatch(before, part, { ...patch, schema: root.schema }),
+          applyResourcePatch(before, part, { ...patch, schema: root.schema, mayLackTarget: root.copies?.isPartial }),
         )
 
 /** PatchTransformer: selects resources by `target`, or by the patch's own kind and name. */

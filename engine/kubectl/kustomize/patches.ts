@@ -165,7 +165,7 @@ function mergeByName(all: readonly Resource[], patch: JsonObject, spec: PatchSpe
     groupVersionOf(one).version === gvk.version &&
     hadIdentity(one, { name, namespace })
   const id = formatResId(gvk, { name, namespace })
-  return all.some(isTarget)
+  return spec.mayLackTarget || all.some(isTarget)
     ? updateSelected(all, isTarget, mergeInto(patch, spec), allowsIdChange(spec.options))
     : kubectlError(
         `${spec.source && `no resource matches strategic merge patch "${id}": `}no matches for Id ${id}; failed to find unique target for patch ${id}`,
@@ -178,6 +178,8 @@ export interface PatchSpec {
   readonly source: string
   readonly options?: PatchOptions
   readonly schema?: MergeSchema | undefined
+  /** The build lacks some of its resources, so a patch that matches none is no error. */
+  readonly mayLackTarget?: boolean | undefined
   /** The resource's previous ID is not recorded. */
   readonly skipsPreviousId?: true
 }

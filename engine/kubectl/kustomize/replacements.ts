@@ -11,7 +11,7 @@ import { goJsonOf } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { hasOwn, own } from '../../std/own.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
-import { isKubectlError, type KubectlError, kubectlError, reduceUntilError } from '../errors.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf, reduceUntilError } from '../errors.ts'
 import { matchesGvk } from './field-spec.ts'
 import { enforceObjectSize } from './limits.ts'
 import { type Loader, loadFile } from './loader.ts'
@@ -255,10 +255,24 @@ function readReplacement(root: Loader, replacement: JsonObject): readonly JsonOb
   return (isList(value) ? value : [value]).filter(isMap)
 }
 
+/** In a build that lacks some of its resources, the targets of a replacement without a source are unknown too. */
+function applyIfKnown(all: readonly Resource[], replacement: JsonObject): readonly Resource[] | KubectlError {
+  const { source, targets } = replacement
+  const value = isMap(source) ? sourceValue(all, source) : undefined
+  if (!isKubectlError(value) || !messageOf(value).startsWith('nothing selected') || !isList(targets))
+    return applyReplacement(all, replacement)
+  const selectors = targets
+    .filter(isMap)
+    .map(({ select }) => select)
+    .filter(isMap)
+  return all.filter((resource) => !selectors.some((selector) => isSelected(resource, selector)))
+}
+
 export function replacementTransformer(root: Loader, { replacements }: JsonObject) {
   const read = (isList(replacements) ? replacements.filter(isMap) : []).map((item) => readReplacement(root, item))
   const error = read.find(isKubectlError)
   if (error) return error
   const loaded = (read as readonly (readonly JsonObject[])[]).flat()
-  return (all: readonly Resource[]) => reduceUntilError(loaded, all, applyReplacement)
+  return (all: readonly Resource[]) =>
+    reduceUntilError(loaded, all, root.copies?.isPartial ? applyIfKnown : applyReplacement)
 }

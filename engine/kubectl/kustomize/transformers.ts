@@ -196,13 +196,13 @@ const formatGvk = ({ kind, version, group }: FieldSpec): string =>
   `${kind || '[noKind]'}.${version || '[noVer]'}.${group || '[noGrp]'}`
 
 const replicasTransformer: Transformer =
-  (_root, { replica, fieldSpecs }) =>
+  ({ copies }, { replica, fieldSpecs }) =>
   (all) => {
     const { name, count = 0 } = isMap(replica) ? replica : {}
     const specs = parseFieldSpecs(fieldSpecs)
     const isTarget = (item: Resource): boolean =>
       hadName(item, text(name)) && specs.some((spec) => matchesGvk(spec, item))
-    return all.some(isTarget)
+    return copies?.isPartial || all.some(isTarget)
       ? all.map((item) => (isTarget(item) ? updateFieldSpecs(item, specs, () => count, true) : item))
       : kubectlError(
           `resource with name ${text(name)} does not match a config with the following GVK [${specs.map(formatGvk).join(' ')}]`,

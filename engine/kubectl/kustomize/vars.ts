@@ -4,6 +4,7 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/accumulator/refvartransformer.go
  */
 import { type Limit, newBudget, spend } from '../../std/budget.ts'
+import { goJsonOf } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { type FieldSpec, updateFieldSpecs } from './field-spec.ts'
@@ -31,6 +32,23 @@ function resolveVars(
     values.set(String(name), value)
   }
   return values
+}
+
+/** For a build that lacks some of its resources: leaves out the vars that have no value, and the resources that use them. */
+export function withoutUnresolvedVars(
+  all: readonly Resource[],
+  variables: readonly JsonObject[],
+): { readonly resources: readonly Resource[]; readonly variables: readonly JsonObject[] } {
+  const resolvable = (among: readonly Resource[]): readonly JsonObject[] =>
+    variables.filter((variable) => !isKubectlError(resolveVars(among, [variable])))
+  const known = resolvable(all)
+  if (known.length === variables.length) return { resources: all, variables }
+  const unknown = variables.filter((variable) => !known.includes(variable)).map(({ name }) => `$(${name})`)
+  const usesUnknown = (text: string): boolean => unknown.some((reference) => text.includes(reference))
+  return withoutUnresolvedVars(
+    all.filter(({ object }) => !usesUnknown(goJsonOf(object))),
+    known,
+  )
 }
 
 const EXPANDED_VARS: Limit = { what: 'characters that kustomize vars add', max: 32_000_000 }

@@ -1,0 +1,24 @@
+/** Gives a kustomize build the local copies of its remote parts. */
+import type { Client } from '../../kubectl/client.ts'
+import type { LocalCopies } from '../../kubectl/kustomize/loader.ts'
+import { isRemotePath } from '../remote/source.ts'
+import type { FileTree } from './file-tree.ts'
+import { chartSourceOf, type Reference } from './kustomize-references.ts'
+import { offlineClient } from './offline-client.ts'
+import { confinedTo, copyOf, downloadOf } from './remote-parts.ts'
+
+export function localCopies(files: FileTree, root: string, references: readonly Reference[]): LocalCopies {
+  const remote = references.filter(({ source }) => source)
+  const charts = remote.filter(({ field, state }) => field === 'helmCharts' && state === 'fetched')
+  const clientIn = (path: string): Client =>
+    offlineClient(confinedTo(files, [downloadOf(path), ...charts.map((chart) => chart.path)]), root)
+  return {
+    isPartial: remote.some(({ state }) => state === 'remote'),
+    pathOf: (entry) => {
+      const found = remote.find((one) => one.entry === entry && one.source?.type !== 'chart')
+      return found && (found.state === 'fetched' ? found.path : null)
+    },
+    chartOf: (config) => copyOf(files, chartSourceOf(config)) ?? null,
+    clientIn: (path) => (isRemotePath(path) ? clientIn(path) : undefined),
+  }
+}

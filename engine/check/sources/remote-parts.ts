@@ -1,0 +1,42 @@
+/** What charts and kustomizations share in handling their remote parts: finding a copy, and keeping it within its folder. */
+import type { Finding, Place } from '../manifests/finding.ts'
+import { locateRemote } from '../remote/locate.ts'
+import { isRemotePath, type RemoteSource } from '../remote/source.ts'
+import type { Loaded } from './application.ts'
+import type { FileTree } from './file-tree.ts'
+import { isWithin } from './paths.ts'
+import { withPlaces } from './positions.ts'
+
+export function copyOf(files: FileTree, source: RemoteSource): string | undefined {
+  const located = files.locate?.(source)
+  return located?.state === 'present' ? located.path : undefined
+}
+
+/** The folder of the download that holds a path below REMOTE_ROOT. It is the first one with an `@` and a version in its name. */
+export const downloadOf = (path: string): string => /^[^@]*@[^/]*/.exec(path)?.[0] ?? path
+
+/** A tree in which only these folders exist. The list is read on each access, so it may grow. */
+export function confinedTo(files: FileTree, folders: readonly string[]): FileTree {
+  const isInside = (path: string): boolean => folders.some((folder) => isWithin(folder, files.realPath(path)))
+  return {
+    ...files,
+    stat: (path) => (isInside(path) ? files.stat(path) : undefined),
+    refusal: (path) => (isInside(path) ? files.refusal?.(path) : undefined),
+  }
+}
+
+/** Why a part has no local copy. Unlike a whole release, a part that was not fetched makes its source inconclusive. */
+export function missingPart(
+  files: FileTree,
+  source: RemoteSource,
+  about: Pick<Finding, 'place'> & { readonly rule: string; readonly subject: string; readonly fix: string },
+): readonly Finding[] {
+  const { place, rule, subject, fix } = about
+  const found = locateRemote(files, source, place, subject)
+  if (typeof found === 'string') return []
+  return [found.rule === 'not-fetched' ? { ...found, severity: 'warning', isInconclusive: true, rule, fix } : found]
+}
+
+/** Nobody can edit a downloaded file, so its places are replaced by a line of the repository. */
+export const withLocalPlaces = (loaded: Loaded, fallback: (remote: Place) => Place): Loaded =>
+  withPlaces(loaded, (place) => (isRemotePath(place.file) ? fallback(place) : place))
