@@ -10,7 +10,6 @@ import { BUILT_IN } from '../../lang/go-template/built-in.ts'
 import { type Functions, functions, withCosts } from '../../lang/go-template/call.ts'
 import {
   addDefinitions,
-  addTemplate,
   execute,
   executeDefinition,
   isTooDeep,
@@ -23,7 +22,7 @@ import type { Definition } from '../../lang/go-template/parser.ts'
 import { int, isMap, METHODS, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { encodeBase64, utf8Bytes } from '../../std/base64.ts'
 import { limitMessage, spend } from '../../std/budget.ts'
-import { memoizeByString } from '../../std/cache.ts'
+import { boundedCache, type Cache, memoizeByString, weakCache } from '../../std/cache.ts'
 import type { Draw } from '../../std/draw.ts'
 import { goQuote } from '../../std/go-text.ts'
 import type { Millis } from '../../std/time.ts'
@@ -182,6 +181,8 @@ interface Renderable {
   readonly text: string
   readonly folder: string
   readonly scope: Record<string, Value>
+  /** The files of its chart. */
+  readonly owner: Files
 }
 
 /** Collects the templates of a chart and its subcharts, each with its scope. */
@@ -206,8 +207,26 @@ function collectTemplates(
   scope.Subcharts = Object.fromEntries(subcharts)
   for (const [name, text] of Object.entries(chart.templates))
     if (!isLibrary(chart) || baseName(name).startsWith('_'))
-      into.set(`${path}/${name}`, { text, folder: `${path}/templates`, scope })
+      into.set(`${path}/${name}`, { text, folder: `${path}/templates`, scope, owner: chart.raw })
   return scope
+}
+
+interface Parsed {
+  readonly text: string
+  readonly definitions: readonly Definition[]
+}
+
+const parsedTemplates = weakCache<Files, Cache<string, Parsed>>()
+
+/** Every render has functions of the same names, so all releases of a chart share its parsed templates. */
+function parseOnce(set: TemplateSet, path: string, { text, owner }: Renderable): readonly Definition[] {
+  const byPath = parsedTemplates.get(owner) ?? boundedCache<string, Parsed>()
+  parsedTemplates.set(owner, byPath)
+  const known = byPath.get(path)
+  if (known?.text === text) return known.definitions
+  const definitions = parseFor(set, path, text)
+  byPath.set(path, { text, definitions })
+  return definitions
 }
 
 const depthOf = (path: string): number => path.split('/').length
@@ -268,7 +287,7 @@ export function render(chart: Chart, values: ValueMap, release: ReleaseOptions, 
   const paths = inParsingOrder(templates.keys())
   const set = emptySet(environment)
   for (const path of paths) {
-    const parseResult = orFault(() => addTemplate(set, path, templates.get(path)!.text))
+    const parseResult = orFault(() => addDefinitions(set, parseOnce(set, path, templates.get(path)!)))
     if (isFault(parseResult)) return fail(formatParseError(path, parseResult))
   }
   return executeTemplates(set, paths, templates)

@@ -9,6 +9,7 @@
 import { fail, isFault, recovering } from '../../lang/go-template/fault.ts'
 import { isList, isMap, toJson, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend } from '../../std/budget.ts'
+import { weakCache } from '../../std/cache.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'
 import { type JsonValue, jsonEquals } from '../../std/json-value.ts'
@@ -219,13 +220,18 @@ function check(value: Value, expected: unknown, outer: Context): readonly Schema
   return [...referenced, ...own, ...inner, ...checkCombinations(value, schema, context)]
 }
 
-function validate(values: ValueMap, { schema, metadata }: Chart): readonly SchemaError[] {
+/** By the files of the chart, so that its releases share one. */
+const parsedSchemas = weakCache<Chart['raw'], { readonly text: string; readonly root: Schema }>()
+
+function validate(values: ValueMap, { schema, metadata, raw }: Chart): readonly SchemaError[] {
   if (!schema?.trim()) return []
   const invalid = (cause: string): never =>
     fail(`${metadata.name}: values.schema.json is not a valid JSON Schema: ${cause}`)
-  const parsed = parseJson(schema)
+  const known = parsedSchemas.get(raw)
+  const parsed = known?.text === schema ? known : parseJson(schema)
   if ('problem' in parsed) return invalid(String(parsed.problem))
-  const root = JSON.parse(schema) as Schema
+  const root = known?.text === schema ? known.root : (JSON.parse(schema) as Schema)
+  parsedSchemas.set(raw, { text: schema, root })
   const errors = recovering(() => check(values, root, { place: '', root, checks: newBudget(SCHEMA_CHECKS), depth: 0 }))
   return isFault(errors) ? invalid(errors.fault) : errors
 }
