@@ -63,9 +63,18 @@ function jsonTable(line: string): ValueMap {
 
 const VERSION = /^v?(\d+)\.(\d+)/
 
-export function capabilitiesWith(version: string, apiVersions: readonly string[]): Value {
+/** `onMiss` is called with each API that a template asks for and that is not listed. */
+export function capabilitiesWith(
+  version: string,
+  apiVersions: readonly string[],
+  onMiss?: (name: string) => void,
+): Value {
   const [, Major = '', Minor = ''] = VERSION.exec(version) ?? []
-  const has = functions({ 'Has(string) bool': (name: string) => apiVersions.includes(name) })
+  const isListed = (name: string): boolean => {
+    if (!apiVersions.includes(name)) onMiss?.(name)
+    return apiVersions.includes(name)
+  }
+  const has = functions({ 'Has(string) bool': isListed })
   return {
     [TYPE]: '*common.Capabilities',
     KubeVersion: {

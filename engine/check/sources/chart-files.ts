@@ -1,19 +1,21 @@
-/** Reads the files of a chart, with its vendored and `file://` dependencies, and remembers where each came from. */
+/** Reads the files of a chart, with its vendored, `file://` and fetched dependencies, and remembers where each came from. */
 
 import { unpackChart } from '../../helm/archive.ts'
 import { type Dependency, parseHelmignore } from '../../helm/chart/chart.ts'
 import { BYTES_PER_CHART, BYTES_PER_ENTRY, CHART_BYTES } from '../../helm/chart/limits.ts'
 import { type Budget, newBudget, spend } from '../../std/budget.ts'
-import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'
-import { parseYaml, YAML_LIMIT } from '../../std/yaml.ts'
+import { YAML_LIMIT } from '../../std/yaml.ts'
+import { isRemotePath } from '../remote/source.ts'
+import { chartField, dependenciesOf, dependencySources } from './chart-dependencies.ts'
 import { type FileTree, isFolder, sortedNames } from './file-tree.ts'
 import { join } from './paths.ts'
+import { confinedTo, copyOf, downloadOf } from './remote-parts.ts'
 import { decodeText, textOf } from './text.ts'
 import { isChart } from './walk.ts'
 
 export interface ChartFile {
   readonly text: string
-  /** The file on disk; undefined for a member of an archive. */
+  /** The file on disk; undefined for a member of an archive or of a download. */
   readonly source?: string
 }
 
@@ -22,25 +24,16 @@ export type ChartFiles = ReadonlyMap<string, ChartFile>
 
 const ARCHIVE = /^charts\/[^/]+\.tgz$/
 
-export function chartField(text: string | undefined, field: string): unknown {
-  const parsed = parseYaml(text ?? '', { allowsRepeated: true })
-  return parsed.ok ? jsonAtPath(parsed.value, field) : undefined
-}
-
-function dependenciesOf(chart: ChartFiles): readonly Dependency[] {
-  const lists = ['Chart.yaml', 'requirements.yaml'].map((name) => chartField(chart.get(name)?.text, 'dependencies'))
-  return (lists.find(isList) ?? []).flatMap((item) => (isMap(item) ? (item as Dependency) : []))
-}
+export { chartField }
 
 const localPath = (folder: string, { repository }: Dependency): string | undefined =>
   String(repository).startsWith('file://') ? join(folder, String(repository).slice('file://'.length)) : undefined
 
 /** The folders of the `file://` dependencies of a chart. */
 export function localDependencies(files: FileTree, folder: string): readonly string[] {
-  const heads = ['Chart.yaml', 'requirements.yaml'].map(
-    (name) => [name, { text: textOf(files, join(folder, name)) }] as const,
+  return dependenciesOf((name) => textOf(files, join(folder, name))).flatMap(
+    (dependency) => localPath(folder, dependency) ?? [],
   )
-  return dependenciesOf(new Map(heads)).flatMap((dependency) => localPath(folder, dependency) ?? [])
 }
 
 export function readArchive(files: FileTree, path: string, size?: Budget): ChartFiles {
@@ -58,14 +51,28 @@ const subchartNames = (chart: ChartFiles): readonly unknown[] =>
     /^charts\/[^/]+\/Chart\.yaml$/.test(path) ? [chartField(text, 'name')] : [],
   )
 
+/** The names and folders of the dependencies that are not vendored. It asks for all remote ones, so that they download together. */
+function dependencyFolders(files: FileTree, folder: string, chart: ChartFiles): readonly (readonly [string, string])[] {
+  const textIn = (name: string): string | undefined => chart.get(name)?.text
+  const [vendored, sources] = [subchartNames(chart), dependencySources(textIn)]
+  return dependenciesOf(textIn).flatMap((dependency, index) => {
+    if (vendored.includes(dependency.name)) return []
+    const [local, source] = [localPath(folder, dependency), sources[index]]
+    const path = local !== undefined && isFolder(files, local) ? local : source && copyOf(files, source)
+    return path === undefined ? [] : [[dependency.name, path] as const]
+  })
+}
+
 /** Throws a template fault if an archive is damaged. `parents` holds the real paths of the folders that led here. */
 export function readChart(
-  files: FileTree,
+  tree: FileTree,
   folder: string,
   parents: readonly string[] = [],
   size: Budget = newBudget(CHART_BYTES),
 ): ChartFiles {
   spend(size, BYTES_PER_CHART)
+  const isRemote = isRemotePath(folder)
+  const files = isRemote ? confinedTo(tree, [downloadOf(folder)]) : tree
   const chart = new Map<string, ChartFile>()
   const isIgnored = parseHelmignore(textOf(files, join(folder, '.helmignore')))
   const visit = (inner: string, above: readonly string[]): void => {
@@ -78,19 +85,26 @@ export function readChart(
       if (!info || info.isSpecial || isIgnored(path, info.isFolder)) continue
       if (info.isFolder && chain.includes(files.realPath(source))) continue
       spend(size, BYTES_PER_ENTRY + (info.isFolder || info.size > YAML_LIMIT ? 0 : info.size))
-      if (inner === 'charts' && isChart(files, source)) addSubchart(chart, path, readChart(files, source, chain, size))
+      if (inner === 'charts' && isChart(files, source)) addSubchart(chart, path, readChart(tree, source, chain, size))
       else if (info.isFolder) visit(path, chain)
       else if (ARCHIVE.test(path)) addSubchart(chart, path.replace(/\.tgz$/, ''), readArchive(files, source, size))
-      else if (info.size <= YAML_LIMIT) chart.set(path, { text: decodeText(files.read(source)) ?? '', source })
+      else if (info.size <= YAML_LIMIT)
+        chart.set(path, { text: decodeText(files.read(source)) ?? '', ...(!isRemote && { source }) })
     }
   }
   visit('.', parents)
   const chain = [...parents, files.realPath(folder)]
-  for (const dependency of dependenciesOf(chart)) {
-    const path = localPath(folder, dependency)
-    if (path === undefined || !isFolder(files, path) || chain.includes(files.realPath(path))) continue
-    if (!subchartNames(chart).includes(dependency.name))
-      addSubchart(chart, `charts/${dependency.name}`, readChart(files, path, chain, size))
+  const added = new Set<string>()
+  for (const [name, path] of dependencyFolders(files, folder, chart)) {
+    if (
+      !isFolder(tree, path) ||
+      chain.includes(tree.realPath(path)) ||
+      added.size === added.add(`${name} ${path}`).size
+    )
+      continue
+    // Aliases may use several versions of one chart.
+    const inner = chart.has(`charts/${name}/Chart.yaml`) ? `${name}-${added.size}` : name
+    addSubchart(chart, `charts/${inner}`, readChart(tree, path, chain, size))
   }
   return chart
 }

@@ -1,4 +1,5 @@
 /** Loads charts and kustomizations as drafts, and finishes drafts as applications. */
+import { apiVersionsOf } from '../gitops/api-versions.ts'
 import type { Application, Loaded, Skipped, SourceType } from './application.ts'
 import { withDefaultsOnly } from './chart-defaults.ts'
 import { chartField, localDependencies } from './chart-files.ts'
@@ -58,13 +59,14 @@ export function finish(
   }
 }
 
-function releaseOf({ files, options, source }: Context): Release {
+function releaseOf({ files, options, source, existing }: Context): Release {
   const own = source && 'chart' in source ? source : undefined
   return {
     name: own?.release,
     namespace: options.namespace ?? source?.namespace,
     values: [...(own?.values ?? []), ...(options.values ?? [])].map((path) => clean(files.normalize(path))),
     set: [...(own?.set ?? []), ...(options.set ?? [])],
+    apiVersions: existing.flatMap(apiVersionsOf),
   }
 }
 

@@ -1,11 +1,15 @@
 /** Maps the paths and errors that Helm reports to the files of a chart. */
-import type { Chart, Dependency } from '../../helm/chart/chart.ts'
+import type { Chart } from '../../helm/chart/chart.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { notChecked } from './application.ts'
+import type { Absent } from './chart-cache.ts'
 import { type ChartFile, type ChartFiles, chartField } from './chart-files.ts'
+import type { FileTree } from './file-tree.ts'
 import { join } from './paths.ts'
 import { placeOfTexts, startOf } from './positions.ts'
+import { missingPart } from './remote-parts.ts'
+import { type GivenValue, placeOfMentioned, placeOfNearest, valuesNamedIn } from './value-positions.ts'
 
 const RULE = 'helm-render'
 
@@ -14,6 +18,10 @@ export interface Source {
   readonly files: ChartFiles
   /** Chart.yaml, or the archive. */
   readonly head: string
+  /** The values of the release, then those of the chart's own values.yaml if that can be edited. */
+  readonly given: () => readonly GivenValue[]
+  /** The line of the deployer that names the chart. */
+  readonly place?: Place | undefined
 }
 
 /** The outermost Chart.yaml or requirements.yaml on disk that lists a dependency. */
@@ -27,26 +35,33 @@ function declaringFile(files: ChartFiles, name: string): ChartFile | undefined {
     .find(declares)
 }
 
-export function missingDependency({ path, files, head }: Source, { name, repository = '' }: Dependency): Finding {
+export function missingDependency(tree: FileTree, { path, files, head }: Source, absent: Absent): readonly Finding[] {
+  const { name, repository = '' } = absent.dependency
   const owner = declaringFile(files, name)
   const place = placeOfTexts(owner?.source ?? head, owner?.text ?? '', ['dependencies:', name])
-  if (repository === '' || repository.startsWith('file://')) {
-    const message = `dependency "${name}" is not in ${repository || 'charts/'}`
-    return { severity: 'error', rule: RULE, place, message, fix: 'Correct its repository, or add the chart there.' }
+  const build = `helm dependency build ${owner?.source ? join(owner.source, '..') : path}`
+  if (absent.source) {
+    const fix = `Add --fetch, or run "${build}" and check again.`
+    const findings = missingPart(tree, absent.source, { place, rule: RULE, subject: `the chart ${path}`, fix })
+    if (findings.length > 0) return findings
+  } else if (repository !== '' && !repository.startsWith('file://')) {
+    const message = `dependency "${name}" was not checked, because only Helm's own configuration has the URL of "${repository}"`
+    const gap = { reason: 'a dependency names its repository by an alias', remedy: 'run helm dependency build' }
+    return [{ ...notChecked(RULE, place, message, `Write the URL instead, or run "${build}" and check again.`), gap }]
   }
-  const message = `dependency "${name}" (${repository}) is not in charts/ and kubefold does not use the network, so ${path} was not checked`
-  return notChecked(
-    RULE,
-    place,
-    message,
-    `Run "helm dependency build ${owner?.source ? join(owner.source, '..') : path}", then check again.`,
-  )
+  const message = `dependency "${name}" is not in ${repository || 'charts/'}`
+  return [{ severity: 'error', rule: RULE, place, message, fix: 'Correct its repository, or add the chart there.' }]
 }
+
+const REPORTED = /^[^/]+\/((?:charts\/[^/]+\/)*)(.*)$/
+
+/** The subcharts on the path under which Helm reports a file, which are also the keys of their values. */
+export const subchartsIn = (reported: string): readonly string[] =>
+  (REPORTED.exec(reported)?.[1] ?? '').split('/').filter((_, index) => index % 2 === 1)
 
 /** Finds a file by the path under which Helm reports it: `web/charts/ALIAS/templates/service.yaml`. */
 export function fileAt({ files }: Source, chart: Chart | undefined, reported: string): ChartFile | undefined {
-  const [, subcharts = '', inner = ''] = /^[^/]+\/((?:charts\/[^/]+\/)*)(.*)$/.exec(reported) ?? []
-  const names = subcharts.split('/').filter((_, index) => index % 2 === 1)
+  const [names, inner] = [subchartsIn(reported), REPORTED.exec(reported)?.[2] ?? '']
   const owner = names.reduce((above, name) => {
     const real = above?.metadata.dependencies?.find(({ alias }) => alias === name)?.name ?? name
     return above?.parts.find(({ metadata }) => metadata.name === real)
@@ -65,7 +80,48 @@ export function placeOfArchived({ files, head }: Source, reported: string): Plac
   return placeOfTexts(head, text, ['dependencies:', name])
 }
 
+function keysOfSubchart({ parts, metadata }: Chart, name: string): readonly string[] | undefined {
+  for (const part of parts) {
+    const aliases = (metadata.dependencies ?? []).filter((one) => one.name === part.metadata.name)
+    const keys = [...aliases.flatMap(({ alias }) => alias ?? []), part.metadata.name]
+    const inner = keys.includes(name) ? [] : keysOfSubchart(part, name)
+    if (inner) return [keys.includes(name) ? name : keys[0]!, ...inner]
+  }
+  return undefined
+}
+
+/** The most specific value that the first chart's schema errors name. */
+function placeOfViolation({ given }: Source, chart: Chart, fault: string): Place | undefined {
+  const [, name = '', errors = ''] = /\n(.*):\n((?: *- at .*\n?)*)/.exec(fault) ?? []
+  const prefix = name === chart.metadata.name ? [] : (keysOfSubchart(chart, name) ?? [])
+  const paths = [...errors.matchAll(/- at '(.*?)': (?:additional properties '(.*?)')?/g)].map(
+    ([, pointer, unknown]) => [...prefix, ...pointer!.split('/').slice(1), ...(unknown === undefined ? [] : [unknown])],
+  )
+  return placeOfNearest(given(), paths.toSorted((a, b) => b.length - a.length)[0] ?? [])
+}
+
+/** The value that a failing template was looking at, or that its message names. */
+function placeOfValueIn(
+  source: Source,
+  chart: Chart,
+  fault: string,
+  reported: string,
+  line: string,
+): Place | undefined {
+  const message = /^execution error at \(.*?\): ([\s\S]*)/.exec(fault)?.[1]
+  const isEditable = fileAt(source, chart, reported)?.source !== undefined
+  if (message === undefined && isEditable) return undefined
+  // The chart's own defaults are not at fault if a template demands more.
+  const values = source.given().filter(({ layer }) => !isEditable || layer.values !== chart.values)
+  const named = valuesNamedIn(`${fault}\n${line}`).map((path) => [...subchartsIn(reported), ...path])
+  const nearest = named.map((path) => placeOfNearest(values, path)).find(Boolean)
+  return nearest ?? placeOfMentioned(values, message ?? '') ?? source.place
+}
+
 function placeOfFault(source: Source, chart: Chart | undefined, fault: string): Place {
+  const isViolation = fault.startsWith("values don't meet")
+  const violated = chart && isViolation ? (placeOfViolation(source, chart, fault) ?? source.place) : undefined
+  if (violated) return violated
   const templates = [...fault.matchAll(/([\w.-]+\/(?:charts\/[^/\s]+\/)*templates\/[^\s:)"]+)(?::(\d+))?(?::(\d+))?/g)]
   const [, reported, line, column] = templates.findLast((match) => match[2]) ?? templates[0] ?? []
   const yamlLine = Number(/yaml: line (\d+)/.exec(fault)?.[1] ?? 1)
@@ -75,6 +131,8 @@ function placeOfFault(source: Source, chart: Chart | undefined, fault: string): 
     return startOf(given ?? values ?? source.head, yamlLine)
   }
   const file = fileAt(source, chart, reported)
+  const value = chart && placeOfValueIn(source, chart, fault, reported, file?.text.split('\n')[Number(line) - 1] ?? '')
+  if (value) return value
   if (!file?.source) return placeOfArchived(source, reported)
   const lastLine = file.text.trimEnd().split('\n').length
   return { file: file.source, line: Math.min(Number(line ?? yamlLine), lastLine), column: Number(column ?? 0) + 1 }

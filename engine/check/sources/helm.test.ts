@@ -78,7 +78,8 @@ test('a remote dependency is inconclusive unless it is disabled', () => {
     {
       isInconclusive: true,
       place: { file: 'web/Chart.yaml', line: 5 },
-      fix: 'Run "helm dependency build web", then check again.',
+      fix: 'Add --fetch, or run "helm dependency build web" and check again.',
+      gap: { remedy: 'add --fetch' },
     },
   ])
   expect(layoutOf(load(repository, { set: ['db.enabled=false'] }))).toEqual({ web: ['ConfigMap/c'] })

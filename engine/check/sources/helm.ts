@@ -1,25 +1,30 @@
 /** Renders a chart as `helm install` would on Kubernetes v1.36. */
 
 import { allServed } from '../../api/schema-table.ts'
-import { type Chart, loadChart as chartOf, crdFilesOf, type Dependency, readValues } from '../../helm/chart/chart.ts'
-import { mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
-import { missingDependencies, processDependencies } from '../../helm/chart/dependencies.ts'
+import { type Chart, crdFilesOf, readValues } from '../../helm/chart/chart.ts'
+import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
+import { processDependencies } from '../../helm/chart/dependencies.ts'
 import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
 import { capabilitiesWith, renderRelease } from '../../helm/render-release.ts'
 import { isFault, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
+import { lazy } from '../../std/cache.ts'
 import { drawForSeed } from '../../std/draw.ts'
-import type { Place } from '../manifests/finding.ts'
+import type { Finding, Place } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
-import { readArchive, readChart } from './chart-files.ts'
+import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
 import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source } from './helm-findings.ts'
+import { renderPartially } from './helm-partial.ts'
+import { renderedManifests } from './helm-positions.ts'
 import { RENDER_TIME } from './offline-client.ts'
 import { join } from './paths.ts'
-import { lazyManifest, placeInText, startOf, stepsOf } from './positions.ts'
+import { lazyManifest, startOf, stepsOf } from './positions.ts'
 import { unlessRefused } from './refused-paths.ts'
+import { withLocalPlaces } from './remote-parts.ts'
 import { decodeText } from './text.ts'
+import { givenValues, type ValuesLayer } from './value-positions.ts'
 
 export interface Release {
   /** Defaults to the name of the chart. */
@@ -38,19 +43,29 @@ export interface Release {
   readonly skipsSchemaValidation?: boolean | undefined
 }
 
-export interface ValuesLayer {
-  readonly values: ValueMap
-  /** The line that sets a value, given its path in `values`. */
-  readonly placeOf: (path: readonly string[]) => Place
+export type { ValuesLayer }
+
+function fileLayer(path: string, text: string, values: ValueMap): ValuesLayer {
+  const documents = lazy(() => readManifests(text, '').manifests)
+  const placeOf = (keys: readonly string[]): Place => {
+    const document = documents().findLast(({ object }) => stepsOf(object, keys).length === keys.length)
+    return document ? { ...document.placeOf(keys), file: path } : startOf(path)
+  }
+  return { values, placeOf }
 }
 
-function readGivenValues(files: FileTree, { values, set, layers = [] }: Release): ValueMap {
-  const read = (path: string): ValueMap => {
+function readLayers(files: FileTree, { values, layers = [] }: Release): readonly ValuesLayer[] {
+  const read = (path: string): ValuesLayer => {
     requireAllowed(files, path, 'the values file ')
     if (files.stat(path)?.isFolder !== false) files.reject(`there is no values file "${path}"`)
-    return readValues(decodeText(files.read(path)) ?? '', `failed to parse ${path}`)
+    const text = decodeText(files.read(path)) ?? ''
+    return fileLayer(path, text, readValues(text, `failed to parse ${path}`))
   }
-  const table = [...values.map(read), ...layers.map((layer) => layer.values)].reduce<ValueMap>(mergeMaps, {}) as Table
+  return [...values.map(read), ...layers]
+}
+
+function mergedValues(files: FileTree, layers: readonly ValuesLayer[], set: readonly string[]): ValueMap {
+  const table = deepCopy(layers.map((layer) => layer.values).reduce<ValueMap>(mergeMaps, {})) as Table
   for (const line of set) {
     const problem = orFaultOrLimit(() => parseInto(table, line, typedValue))
     if (isFault(problem)) files.reject(`--set "${line}" is invalid: ${problem.fault}. Write it as key=value`)
@@ -58,40 +73,15 @@ function readGivenValues(files: FileTree, { values, set, layers = [] }: Release)
   return table
 }
 
-/** Replaces each missing dependency with an empty chart, so that Helm's own rules decide whether it is enabled. */
-function withPlaceholders(chart: Chart, placeholders: Map<Chart['raw'], Dependency>): Chart {
-  const missing = (chart.metadata.dependencies ?? []).filter(({ name }) => missingDependencies(chart).includes(name))
-  const empty = missing.map((dependency) => {
-    const placeholder = chartOf({ 'Chart.yaml': `{name: ${JSON.stringify(dependency.name)}, version: 0.0.0}` })
-    placeholders.set(placeholder.raw, dependency)
-    return placeholder
-  })
-  const dependencies = chart.metadata.dependencies?.map((one) =>
-    missing.includes(one) ? { ...one, version: '*' } : one,
-  )
-  const parts = [...chart.parts.map((part) => withPlaceholders(part, placeholders)), ...empty]
-  return { ...chart, metadata: { ...chart.metadata, ...(dependencies && { dependencies }) }, parts }
-}
-
 const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.parts.flatMap(allCharts)]
 
-function servedVersions(): readonly string[] {
+const servedVersions = lazy((): readonly string[] => {
   const names = allServed().flatMap(({ group, version, kind }) => {
     const apiVersion = group ? `${group}/${version}` : version
     return [apiVersion, `${apiVersion}/${kind}`]
   })
   return [...new Set(names)]
-}
-
-function renderedManifests(source: Source, chart: Chart, reported: string, text: string): readonly Manifest[] {
-  return readManifests(text, reported).manifests.map(({ object }) =>
-    lazyManifest(object, (path, word) => {
-      const file = fileAt(source, chart, reported)
-      if (!file?.source) return placeOfArchived(source, reported)
-      return placeInText(file.source, file.text, object, stepsOf(object, path), word)
-    }),
-  )
-}
+})
 
 function definitionManifests(source: Source, chart: Chart, reported: string, text: string): Loaded {
   const file = fileAt(source, chart, reported)?.source
@@ -101,7 +91,7 @@ function definitionManifests(source: Source, chart: Chart, reported: string, tex
   return { manifests: file ? manifests : archived(), findings, assumptions: [] }
 }
 
-function render(source: Source, chart: Chart, values: ValueMap, release: Release): Loaded {
+function render(source: Source, chart: Chart, values: ValueMap, release: Release, missed: Set<string>): Loaded {
   const { name, namespace, apiVersions = [], skipsCrds, skipsSchemaValidation = false } = release
   const releaseName =
     name ??
@@ -116,7 +106,7 @@ function render(source: Source, chart: Chart, values: ValueMap, release: Release
     environment: {
       draw: drawForSeed(1),
       nowUnix: RENDER_TIME,
-      capabilities: capabilitiesWith('v1.36.0', [...servedVersions(), ...apiVersions]),
+      capabilities: capabilitiesWith('v1.36.0', [...servedVersions(), ...apiVersions], (api) => missed.add(api)),
       lookup: () => ({}),
     },
   })
@@ -146,34 +136,65 @@ export type LoadedChart = Loaded & {
 /** Loads a chart from a folder or a .tgz archive. */
 export function loadChart(files: FileTree, path: string, release: Release): LoadedChart {
   const head = isFolder(files, path) ? join(path, 'Chart.yaml') : path
-  return {
+  const loaded: LoadedChart = {
     fileCount: 1,
     ...unlessRefused(files, startOf(head), (watched) => readAndRender(watched, path, head, release)),
   }
+  return { ...loaded, ...withLocalPlaces(loaded, (remote) => release.place ?? remote) }
+}
+
+const hasValuesIn = ({ values, set, layers }: Release): boolean =>
+  values.length + set.length > 0 || layers !== undefined
+
+function renderWithDependencies(
+  files: FileTree,
+  source: Source,
+  { chart, absent }: ParsedChart,
+  values: ValueMap,
+  release: Release,
+): Omit<LoadedChart, 'fileCount'> {
+  const missed = new Set<string>()
+  const renderWith = (one: Chart, given: ValueMap, skipsSchema = false): Loaded =>
+    containingCrashes(source.head, () =>
+      render(source, one, given, skipsSchema ? { ...release, skipsSchemaValidation: true } : release, missed),
+    )
+  const findingsFor = (parts: Iterable<Absent>): readonly Finding[] =>
+    [...new Set(parts)].flatMap((one) => missingDependency(files, source, one))
+  const enabled = absent.size > 0 ? processDependencies(chart, values) : chart
+  const missing = findingsFor(allCharts(enabled).flatMap(({ raw }) => absent.get(raw) ?? []))
+  if (missing.some(({ severity }) => severity === 'error')) return failed(missing)
+  const isAbsent = ({ raw }: Chart): boolean => absent.has(raw)
+  const result =
+    missing.length > 0
+      ? renderPartially({ chart, enabled, values, isAbsent, render: renderWith })
+      : orFault(() => renderWith(chart, values))
+  const missedApiVersions = [...missed]
+  if (!isFault(result)) return { ...result, findings: [...missing, ...result.findings], missedApiVersions }
+  // A disabled dependency still provides named templates and default values, so its absence may be the cause.
+  const mayExplain = absent.size > 0 && /no template|nil pointer/.test(result.fault)
+  const fault = (): Finding => faultFinding(source, chart, hasValuesIn(release), result.fault)
+  return { ...failed(mayExplain ? findingsFor(absent.values()) : [...missing, fault()]), missedApiVersions }
 }
 
 function readAndRender(files: FileTree, path: string, head: string, release: Release): LoadedChart {
-  const hasValues = release.values.length + release.set.length > 0 || release.layers !== undefined
-  let source: Source = { path, files: new Map(), head }
+  let source: Source = { path, files: new Map(), head, given: () => [], place: release.place }
   let chart: Chart | undefined
-  const loaded = orFaultOrLimit((): Loaded => {
-    source = { path, head, files: head === path ? readArchive(files, path) : readChart(files, path) }
-    const values = readGivenValues(files, release)
-    const placeholders = new Map<Chart['raw'], Dependency>()
-    const texts = Object.fromEntries([...source.files].map(([name, { text }]) => [name, text]))
-    chart = withPlaceholders(chartOf(texts), placeholders)
-    const enabled = placeholders.size > 0 ? allCharts(processDependencies(chart, values)) : []
-    const missing = new Set(enabled.flatMap(({ raw }) => placeholders.get(raw) ?? []))
-    if (missing.size > 0) return failed([...missing].map((dependency) => missingDependency(source, dependency)))
-    const result = orFault(() => containingCrashes(head, () => render(source, chart!, values, release)))
-    if (!isFault(result)) return result
-    // A disabled dependency still provides named templates and default values, so its absence may be the cause.
-    const mayExplain = placeholders.size > 0 && /no template|nil pointer/.test(result.fault)
-    if (mayExplain) return failed([...placeholders.values()].map((dependency) => missingDependency(source, dependency)))
-    return failed([faultFinding(source, chart, hasValues, result.fault)])
+  const loaded = orFaultOrLimit(() => {
+    const read = cachedChart(files, path)
+    source = { ...source, files: read.files }
+    const layers = readLayers(files, release)
+    const values = mergedValues(files, layers, release.set)
+    chart = read.parsed().chart
+    const [defaults, file] = [chart.values, read.files.get('values.yaml')]
+    const own = file?.source ? [fileLayer(file.source, file.text, defaults)] : []
+    source = { ...source, given: lazy(() => givenValues([...own, ...layers], mergeMaps(defaults, values))) }
+    return renderWithDependencies(files, source, read.parsed(), values, release)
   })
   const fileCount = [...source.files].filter(
     ([name, file]) => file.source && /(^|\/)(templates|crds)\/|^(Chart|values)\.yaml$/.test(name),
   ).length
-  return { ...(isFault(loaded) ? failed([faultFinding(source, chart, hasValues, loaded.fault)]) : loaded), fileCount }
+  return {
+    ...(isFault(loaded) ? failed([faultFinding(source, chart, hasValuesIn(release), loaded.fault)]) : loaded),
+    fileCount,
+  }
 }

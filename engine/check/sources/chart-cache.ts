@@ -1,0 +1,101 @@
+/** Reads and parses a chart once, however many releases use it. */
+import { type Chart, loadChart as chartOf, type Dependency } from '../../helm/chart/chart.ts'
+import { missingDependencies } from '../../helm/chart/dependencies.ts'
+import { boundedCache, type Cache, weakCache } from '../../std/cache.ts'
+import type { ChartSource, Located, RemoteSource } from '../remote/source.ts'
+import { dependencySources } from './chart-dependencies.ts'
+import { type ChartFiles, readArchive, readChart } from './chart-files.ts'
+import { type FileTree, isFolder } from './file-tree.ts'
+import { textOf } from './text.ts'
+
+/** A dependency for which there is no chart. */
+export interface Absent {
+  readonly dependency: Dependency
+  readonly source: ChartSource | undefined
+}
+
+export interface ParsedChart {
+  readonly chart: Chart
+  /** By the files of the empty chart that stands in for each. */
+  readonly absent: ReadonlyMap<Chart['raw'], Absent>
+}
+
+export interface ReadChart {
+  readonly files: ChartFiles
+  /** Throws a template fault if the chart is invalid. */
+  readonly parsed: () => ParsedChart
+}
+
+/** Replaces each missing dependency with an empty chart, so that Helm's own rules decide whether it is enabled. */
+function withPlaceholders(chart: Chart, absent: Map<Chart['raw'], Absent>): Chart {
+  const declared = chart.metadata.dependencies ?? []
+  const names = missingDependencies(chart)
+  const missing = declared.filter(({ name }) => names.includes(name))
+  const sources = missing.length > 0 ? dependencySources((name) => chart.raw[name]) : []
+  const empty = [...new Set(names)].map((name) => {
+    const index = declared.findIndex((one) => one.name === name)
+    const placeholder = chartOf({ 'Chart.yaml': `{name: ${JSON.stringify(name)}, version: 0.0.0}` })
+    absent.set(placeholder.raw, { dependency: declared[index]!, source: sources[index] })
+    return placeholder
+  })
+  const dependencies = chart.metadata.dependencies?.map((one) =>
+    missing.includes(one) ? { ...one, version: '*' } : one,
+  )
+  const parts = [...chart.parts.map((part) => withPlaceholders(part, absent)), ...empty]
+  return { ...chart, metadata: { ...chart.metadata, ...(dependencies && { dependencies }) }, parts }
+}
+
+function parse(files: ChartFiles): ParsedChart {
+  const absent = new Map<Chart['raw'], Absent>()
+  const texts = Object.fromEntries([...files].map(([name, { text }]) => [name, text]))
+  return { chart: withPlaceholders(chartOf(texts), absent), absent }
+}
+
+interface Entry extends ReadChart {
+  /** Repeats the accesses that a caller may watch, and says whether they give the same answers. */
+  readonly isCurrent: (files: FileTree) => boolean
+}
+
+function readEntry(tree: FileTree, path: string): Entry {
+  const [asked, refused] = [new Map<RemoteSource, string>(), [] as string[]]
+  const answer = (files: FileTree, source: RemoteSource): Located => files.locate?.(source) ?? { state: 'not-fetched' }
+  const locate = (source: RemoteSource): Located => {
+    const located = answer(tree, source)
+    asked.set(source, JSON.stringify(located))
+    return located
+  }
+  const stat: FileTree['stat'] = (inner) => {
+    const info = tree.stat(inner)
+    if (!info && tree.refusal?.(inner)) refused.push(inner)
+    return info
+  }
+  const isArchive = !isFolder(tree, path)
+  const files = isArchive ? readArchive(tree, path) : readChart({ ...tree, locate, stat }, path)
+  const heads = [...files.values()].filter(({ source }) => source?.endsWith('Chart.yaml'))
+  const size = isArchive ? tree.stat(path)?.size : undefined
+  let parsed: ParsedChart | undefined
+  return {
+    files,
+    parsed: () => (parsed ??= parse(files)),
+    isCurrent: (now) =>
+      refused.length === 0 &&
+      (!isArchive || now.read(path).length === size) &&
+      heads.every(({ source, text }) => textOf(now, source!) === text) &&
+      [...asked].every(([source, located]) => JSON.stringify(answer(now, source)) === located),
+  }
+}
+
+const MAX_CHARTS = 64
+
+/** The trees that wrap one file system for one run all share its `realPath`. */
+const charts = weakCache<FileTree['realPath'], Cache<string, Entry>>()
+
+/** Reads a folder or a .tgz archive. Every call reads Chart.yaml through `files`, which is how a deployer marks a chart as used. */
+export function cachedChart(files: FileTree, path: string): ReadChart {
+  const byPath = charts.get(files.realPath) ?? boundedCache<string, Entry>(MAX_CHARTS)
+  charts.set(files.realPath, byPath)
+  const known = byPath.get(path)
+  const entry = known?.isCurrent(files) ? known : readEntry(files, path)
+  if (entry !== known) byPath.set(path, entry)
+  return entry
+}

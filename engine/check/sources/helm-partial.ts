@@ -1,0 +1,112 @@
+/** Renders what does not depend on the missing subcharts of a chart: on their named templates, or on their default values. */
+import type { Chart, Dependency } from '../../helm/chart/chart.ts'
+import { mergeMaps, valueAt } from '../../helm/chart/coalesce.ts'
+import { coalesceValues } from '../../helm/chart/dependencies.ts'
+import { type Fault, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { isMap, type Value, type ValueMap } from '../../lang/go-template/values.ts'
+import { goJsonOf } from '../../std/go-value.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { failed, type Loaded } from './application.ts'
+
+type IsAbsent = (chart: Chart) => boolean
+
+/** The paths in `.Values` that a template reads, as far as its text shows. */
+function valuesReadBy(text: string): readonly string[] {
+  const direct = [...text.matchAll(/\.Values\)?((?:\.\w+)*)((?: +"[^"\s.]+")*)/g)].map(([, dotted, indexed]) =>
+    `${dotted}${indexed!.replace(/ +"([^"]+)"/g, '.$1')}`.slice(1),
+  )
+  const scopes = [...text.matchAll(/(?:with|:=)\s+\$?\.Values\.([\w.]+)/g)].map(([, path]) => path!)
+  const relative = [...text.matchAll(/[\s({](?:\$\w+)?(\.[a-z][\w.]*)/g)].map(([, path]) => path!)
+  return [...direct, ...[...new Set(scopes)].flatMap((scope) => [...new Set(relative)].map((path) => scope + path))]
+}
+
+/** `import-values` in its short form copies to the top level. */
+const importedPrefixes = (dependency: Dependency | undefined): readonly string[] =>
+  (dependency?.['import-values'] ?? [])
+    .map((spec) => String(jsonAtPath(spec, 'parent') ?? '.'))
+    .map((parent) => (parent === '.' ? '' : `${parent}.`))
+
+/** The paths that templates read, and for which a missing subchart may have a default. */
+function suppliedPaths(chart: Chart, isAbsent: IsAbsent): readonly string[] {
+  const prefixes = chart.parts
+    .filter(isAbsent)
+    .flatMap(({ metadata: { name } }) => [
+      `${name}.`,
+      ...importedPrefixes(chart.metadata.dependencies?.find((one) => (one.alias || one.name) === name)),
+    ])
+  const read = prefixes.length > 0 ? Object.values(chart.templates).flatMap(valuesReadBy) : []
+  return [
+    ...read.filter((path) => path !== '' && prefixes.some((prefix) => path.startsWith(prefix))),
+    ...chart.parts.flatMap((part) => suppliedPaths(part, isAbsent).map((path) => `${part.metadata.name}.${path}`)),
+  ]
+}
+
+/** Gives each such path a value, unless it has one. */
+function withUnknowns(enabled: Chart, values: ValueMap, isAbsent: IsAbsent): ValueMap {
+  const known = coalesceValues(enabled, values)
+  const isOpen = (path: string): boolean => {
+    if (valueAt(known, path) !== undefined) return false
+    const parent = path.slice(0, Math.max(path.lastIndexOf('.'), 0))
+    return parent === '' || isMap(valueAt(known, parent)) || isOpen(parent)
+  }
+  return [...new Set(suppliedPaths(enabled, isAbsent))]
+    .filter(isOpen)
+    .sort()
+    .map((path) => path.split('.').reduceRight<Value>((inner, key) => ({ [key]: inner }), 'unknown') as ValueMap)
+    .reduce<ValueMap>(mergeMaps, values)
+}
+
+/** Empties a template, given the path under which Helm reports it. Other templates may still include it. */
+function withoutTemplate(chart: Chart, reported: string): Chart {
+  const [, subchart, rest = ''] = /^[^/]+\/(?:charts\/([^/]+)\/)?(.*)$/.exec(reported) ?? []
+  if (subchart === undefined) return { ...chart, templates: { ...chart.templates, [rest]: '' } }
+  const name = chart.metadata.dependencies?.find(({ alias }) => alias === subchart)?.name ?? subchart
+  const parts = chart.parts.map((part) =>
+    part.metadata.name === name ? withoutTemplate(part, `${name}/${rest}`) : part,
+  )
+  return { ...chart, parts }
+}
+
+/** Checksums of other templates differ when those do, which says nothing about this object. */
+const fingerprint = ({ object }: Manifest): string => goJsonOf(object).replace(/\b[\da-f]{64}\b/g, '')
+
+const MAX_FAILING_TEMPLATES = 50
+
+export interface PartialRelease {
+  readonly chart: Chart
+  /** The chart without its disabled subcharts. */
+  readonly enabled: Chart
+  readonly values: ValueMap
+  readonly isAbsent: IsAbsent
+  readonly render: (chart: Chart, values: ValueMap, skipsSchema: boolean) => Loaded
+}
+
+/**
+ * Renders the chart twice, with and without stand-ins for the unknown values, and keeps the objects that are the same. A template that
+ * fails for lack of a subchart is left out. Returns a fault that the subcharts would not have prevented.
+ */
+export function renderPartially({ chart, enabled, values, isAbsent, render }: PartialRelease): Loaded | Fault {
+  const unknown = withUnknowns(enabled, values, isAbsent)
+  let [current, skipsSchema, lacksTemplates] = [chart, false, false]
+  for (let round = 0; round < MAX_FAILING_TEMPLATES; round++) {
+    const plain = orFault(() => render(current, values, skipsSchema))
+    const other = unknown === values ? plain : orFault(() => render(current, unknown, true))
+    if (!isFault(plain) && !isFault(other)) {
+      const same = new Set(other.manifests.map(fingerprint))
+      return { ...plain, manifests: plain.manifests.filter((one) => same.has(fingerprint(one))) }
+    }
+    const fault = isFault(plain) ? plain : (other as Fault)
+    if (fault.fault.startsWith("values don't meet")) {
+      if (!/missing propert/.test(fault.fault)) return fault
+      skipsSchema = true
+      continue
+    }
+    lacksTemplates ||= /no template "|template "[^"]*" not defined|\.Subcharts/.test(fault.fault)
+    if (!lacksTemplates && isFault(plain) && isFault(other) && plain.fault === other.fault) return plain
+    const reported = /[\w.-]+\/(?:charts\/[^/\s]+\/)*templates\/[^\s:)"]+/.exec(fault.fault)?.[0]
+    if (reported === undefined || fault.fault.startsWith('parse error')) return fault
+    current = withoutTemplate(current, reported)
+  }
+  return failed([])
+}

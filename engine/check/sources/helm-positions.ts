@@ -1,0 +1,61 @@
+/** Maps a field of a rendered object to the line to edit: the value that it came from, or else its template. */
+import type { Chart } from '../../helm/chart/chart.ts'
+import { isList, isMap, type JsonObject } from '../../std/json-value.ts'
+import type { Place } from '../manifests/finding.ts'
+import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import { fileAt, placeOfArchived, type Source, subchartsIn } from './helm-findings.ts'
+import { follow, lazyManifest, placeInText, stepsOf } from './positions.ts'
+import {
+  type GivenValue,
+  placeOfNearestSource,
+  placeOfSource,
+  type RenderedField,
+  valuesNamedIn,
+} from './value-positions.ts'
+
+/** The values that the templates of a subchart can see, with paths as those templates write them. */
+function visibleTo(values: readonly GivenValue[], subcharts: readonly string[]): readonly GivenValue[] {
+  if (subcharts.length === 0) return values
+  return values.flatMap((given) => {
+    if (given.path[0] === 'global') return [given]
+    if (given.path.length <= subcharts.length || subcharts.some((name, index) => given.path[index] !== name)) return []
+    const placeOf = (path: readonly string[]): Place => given.layer.placeOf([...subcharts, ...path])
+    return [{ ...given, path: given.path.slice(subcharts.length), layer: { ...given.layer, placeOf } }]
+  })
+}
+
+/** `line` is the best match for the field in its template, and `next` is the line after it. */
+function placeBehind(
+  values: readonly GivenValue[],
+  field: RenderedField,
+  line: string,
+  next: string,
+): Place | undefined {
+  const last = field.steps.at(-1)
+  const isFound = typeof last === 'string' ? line.replace(/["']/g, '').includes(`${last}:`) : /^\s*-/.test(line)
+  if (!isFound) return placeOfSource(values, field)
+  const { value } = follow(field.object, field.steps)
+  const isBlock = (isMap(value) || isList(value)) && !field.word
+  if (isBlock && typeof last !== 'string') return undefined
+  const isFilledIn = line.includes('{{') || (/:\s*$/.test(line) && /^\s*\{\{/.test(next))
+  const named = valuesNamedIn(line)
+  return isFilledIn ? placeOfSource(values, field, named.length > 0 ? named : undefined) : undefined
+}
+
+function placeOfField(source: Source, chart: Chart, reported: string, field: RenderedField): Place {
+  const file = fileAt(source, chart, reported)
+  const values = visibleTo(source.given(), subchartsIn(reported))
+  if (!file?.source) return placeOfNearestSource(values, field) ?? placeOfArchived(source, reported)
+  const place = placeInText(file.source, file.text, field.object, field.steps, field.word)
+  if (field.steps.length === 0) return place
+  const [line = '', next = ''] = file.text.split('\n').slice(place.line - 1)
+  return placeBehind(values, field, line, next) ?? place
+}
+
+export function renderedManifests(source: Source, chart: Chart, reported: string, text: string): readonly Manifest[] {
+  const located = (object: JsonObject): Manifest =>
+    lazyManifest(object, (path, word) =>
+      placeOfField(source, chart, reported, { object, steps: stepsOf(object, path), word }),
+    )
+  return readManifests(text, reported).manifests.map(({ object }) => located(object))
+}
