@@ -6,6 +6,7 @@ import type { ChartSource, Located, RemoteSource } from '../remote/source.ts'
 import { dependencySources } from './chart-dependencies.ts'
 import { type ChartFiles, readArchive, readChart } from './chart-files.ts'
 import { type FileTree, isFolder } from './file-tree.ts'
+import { join } from './paths.ts'
 import { textOf } from './text.ts'
 
 /** A dependency for which there is no chart. */
@@ -73,6 +74,9 @@ function readEntry(tree: FileTree, path: string): Entry {
   const files = isArchive ? readArchive(tree, path) : readChart({ ...tree, locate, stat }, path)
   const heads = [...files.values()].filter(({ source }) => source?.endsWith('Chart.yaml'))
   const size = isArchive ? tree.stat(path)?.size : undefined
+  // A deployer may hide the default values.
+  const defaultsIn = (now: FileTree): string => (isArchive ? '' : textOf(now, join(path, 'values.yaml')))
+  const defaults = defaultsIn(tree)
   let parsed: ParsedChart | undefined
   return {
     files,
@@ -80,6 +84,7 @@ function readEntry(tree: FileTree, path: string): Entry {
     isCurrent: (now) =>
       refused.length === 0 &&
       (!isArchive || now.read(path).length === size) &&
+      defaultsIn(now) === defaults &&
       heads.every(({ source, text }) => textOf(now, source!) === text) &&
       [...asked].every(([source, located]) => JSON.stringify(answer(now, source)) === located),
   }
