@@ -3,6 +3,7 @@ import { type Limit, limitMessage } from '../../std/budget.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { containingCrashes, failed, notChecked } from '../sources/application.ts'
+import { withLocalPlaces } from '../sources/remote-parts.ts'
 import { apiVersionsOf } from './api-versions.ts'
 import { type Deployer, IN_CLUSTER, type Scope, type Target } from './tool.ts'
 import { toolOf } from './tools.ts'
@@ -48,7 +49,8 @@ function targetsOf(deployer: Deployer, scope: Scope): readonly Target[] {
     targets = toolOf(deployer)!.follow(deployer, scope)
     return failed([])
   })
-  return targets ?? [unchecked(deployer, crash)]
+  const inRepository = (target: Target): Target => ({ ...target, ...withLocalPlaces(target, () => deployer.place) })
+  return targets?.map(inRepository) ?? [unchecked(deployer, crash)]
 }
 
 function tooMany(deployer: Deployer): Target {
