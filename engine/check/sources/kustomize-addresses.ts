@@ -30,7 +30,11 @@ function repositoryAt(entry: string): Address | undefined {
   const [, repository, inner = ''] =
     REPOSITORY_ENDS.map((end) => end.exec(address.slice(host.length))).find(Boolean) ?? []
   if (!repository) return undefined
-  const parameter = (name: string): string | undefined => new RegExp(`(?:^|&)${name}=([^&]+)`).exec(query)?.[1]
+  const parameter = (name: string): string | undefined =>
+    query
+      .split('&')
+      .find((pair) => pair.startsWith(`${name}=`))
+      ?.slice(name.length + 1) || undefined
   const ref = (parameter('ref') ?? parameter('version'))?.replace(/%([2-7][\da-f])/gi, decodeURIComponent)
   const start = /:\/\/|@/.test(host) ? host.replace(/^([^/:]+@[^/:]+)\/$/, '$1:') : `https://${host.slice(0, -1)}/`
   return { source: { type: 'git', url: start + repository, ref }, inner }

@@ -26,9 +26,18 @@ export const lazyManifest = (object: Manifest['object'], placeOf: Manifest['plac
 export const withObject = (manifest: Manifest, object: Manifest['object']): Manifest =>
   object === manifest.object ? manifest : lazyManifest(object, manifest.placeOf)
 
+/** Keeps the properties that a GitOps tool has added to the manifest. */
+function relocated(manifest: Manifest, map: (place: Place) => Place): Manifest {
+  const moved = lazyManifest(manifest.object, (...field) => map(manifest.placeOf(...field)))
+  return Object.defineProperties(moved, {
+    ...Object.getOwnPropertyDescriptors(manifest),
+    ...Object.getOwnPropertyDescriptors(moved),
+  })
+}
+
 /** The same contents with every place mapped. It does not evaluate the positions of the manifests. */
 export const withPlaces = (loaded: Loaded, map: (place: Place) => Place): Loaded => ({
-  manifests: loaded.manifests.map(({ object, placeOf }) => lazyManifest(object, (...field) => map(placeOf(...field)))),
+  manifests: loaded.manifests.map((manifest) => relocated(manifest, map)),
   findings: loaded.findings.map((one) => ({ ...one, place: map(one.place) })),
   assumptions: loaded.assumptions.map((one) => (one.place ? { ...one, place: map(one.place) } : one)),
 })
