@@ -169,23 +169,23 @@ test('--report writes each format', async () => {
 })
 
 describe('lints', () => {
-  const CARELESS = deployment({ image: 'nginx', pod: 'hostPID: true' })
+  const CARELESS = deployment({ image: 'nginx', pod: 'securityContext: {seccompProfile: {type: Unconfined}}' })
 
   const lintsIn = async (files: Files, ...flags: readonly string[]) =>
     (await jsonOf(files, ...flags)).findings.map(({ lint }: { lint?: string }) => lint).sort()
 
   test('are turned on and off by flag, Config, Check and annotation', async () => {
-    expect(await lintsIn({ 'a.yaml': CARELESS })).toEqual(['host-namespace', 'latest-tag'])
-    expect(await lintsIn({}, '--lint', 'latest-tag=off')).toEqual(['host-namespace'])
+    expect(await lintsIn({ 'a.yaml': CARELESS })).toEqual(['latest-tag', 'unconfined-container'])
+    expect(await lintsIn({}, '--lint', 'latest-tag=off')).toEqual(['unconfined-container'])
     expect(await lintsIn({}, '--lint', 'all=off,images')).toEqual(['latest-tag', 'no-digest'])
     const annotated = CARELESS.replace(
       '{name: web}',
-      '{name: web, annotations: {ignore.kubefold/host-namespace: agent}}',
+      '{name: web, annotations: {ignore.kubefold/unconfined-container: agent}}',
     )
     expect(await lintsIn({ 'a.yaml': annotated })).toEqual(['latest-tag'])
     const inCheck = checkOf('always: ready', 'lints: {latest-tag: off}')
-    expect(await lintsIn({ 'a.yaml': inCheck + CARELESS })).toEqual(['host-namespace'])
-    expect(await lintsIn({ 'kubefold.yaml': config('lints: {host-namespace: off}') })).toEqual([])
+    expect(await lintsIn({ 'a.yaml': inCheck + CARELESS })).toEqual(['unconfined-container'])
+    expect(await lintsIn({ 'kubefold.yaml': config('lints: {unconfined-container: off}') })).toEqual([])
     expect(await lintsIn({ 'a.yaml': CARELESS })).toEqual(['latest-tag'])
   })
 
