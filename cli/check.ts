@@ -25,6 +25,7 @@ import {
 } from './check/report/index.ts'
 import { mergingExecutor, onlyInputs, recordingInputs, requireInputs, withoutShardFiles } from './check/shards.ts'
 import { withTimeNotes } from './check/time-budget.ts'
+import { baselineWriter } from './check/write-baseline.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { NETWORK_FLAGS } from './fetch/flags.ts'
 import { type FoundShard, shardLine } from './merge/shard-file.ts'
@@ -37,7 +38,9 @@ import { seedOf } from './world-flags.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
-  const unsupported = ['jobs', 'time', 'shard', 'stop-after', 'fetch'].find((flag) => args.given.includes(flag))
+  const unsupported = ['jobs', 'time', 'shard', 'stop-after', 'fetch', 'baseline', 'write-baseline'].find((flag) =>
+    args.given.includes(flag),
+  )
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const { files, config } = await openInput(args, paths)
   const [runs, checks] = [runsOf(args), manifestFiles(files, args.positionals)]
@@ -83,6 +86,9 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     isStatic: args.isSet('static'),
     forbidsAssumptions: args.isSet('no-assumptions'),
     allowsEmpty: args.isSet('allow-empty'),
+    requiresCoverage: args.isSet('require-coverage'),
+    baseline: args.text('baseline'),
+    writesBaseline: args.text('write-baseline') !== undefined,
     page: args.text('page')!,
   }
   const input = await openInput(args)
@@ -154,7 +160,9 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
     )
   if (args.list('report').length > 0)
     throw new UsageError('a shard writes no reports. Give --report to `kubefold merge`')
-  const options = await optionsToCheck(args)
+  if (args.text('write-baseline') !== undefined)
+    throw new UsageError('a shard sees only a part of the findings. Use --write-baseline without --shard')
+  const options = { ...(await optionsToCheck(args)), isShard: true }
   const inputs = new Map<string, string>()
   const files = recordingInputs(withoutShardFiles(options.files), inputs)
   if (options.config.file) files.read(options.config.file)
@@ -220,11 +228,12 @@ async function run(args: ParsedArgs): Promise<number> {
   if (shard) return runShard(args, shard)
   // A wrong extension fails before the check.
   reportFilesOf(args)
+  const writeBaseline = baselineWriter(args.text('write-baseline'))
   const options = await withFetched(args, await optionsToCheck(args))
   const report = withPool(poolOptions(args, options), (pool) =>
     checkWithProgress(options.files, { ...options, executor: pool }, pool.poll),
   )
-  return print(report, options, args, args)
+  return print(writeBaseline(report), options, args, args)
 }
 
 export const check: Subcommand = {

@@ -52,7 +52,7 @@ function withRememberedPipes(files: FileTree): FileTree {
 export async function openInput(args: ParsedArgs, others: readonly string[] = []): Promise<Input> {
   const namedConfig = args.text('config')
   const configFile = namedConfig ?? findConfig(args.positionals)
-  const named = [...valuesOf(args), ...(namedConfig === undefined ? [] : [namedConfig])]
+  const named = [...valuesOf(args), ...[namedConfig, args.text('baseline')].filter((file) => file !== undefined)]
   const paths = [...args.positionals, ...others]
   const access: Access = { paths, configFile, named, allowed: allowedPaths(args) }
   const { files, config } = openGate(withRememberedPipes(diskFiles), access, await configLoader(configFile))

@@ -55,6 +55,9 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   'list-lints': { help: 'List the lints. A star marks those that are on by default.' },
   strict: { help: 'Fail on warnings too.' },
   'no-assumptions': { help: 'Report every assumption as an error.' },
+  baseline: { value: 'FILE', completion: 'file', help: 'Accept the findings that this file lists.' },
+  'write-baseline': { value: 'FILE', completion: 'file', help: 'Accept all findings, and list them in this file.' },
+  'require-coverage': { help: 'The result is inconclusive if anything was left out.' },
   'allow-inconclusive': { help: 'Exit with 0 instead of 4 if the result is inconclusive.' },
   'allow-empty': { help: 'Pass instead of exiting with 2 if the paths contain no Kubernetes objects.' },
   runs: { value: 'N', help: 'The number of runs of each Check, instead of its spec.runs.' },
@@ -83,7 +86,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     completion: 'file',
     help: 'Also write reports, separated by commas: .sarif, .xml (JUnit), .md or .json.',
   },
-  verbose: { help: 'Print every warning, assumption and skipped file in full.' },
+  verbose: { help: 'Print every application, finding, assumption and skipped file in full.' },
 }
 
 const MAX_NODES = 5000

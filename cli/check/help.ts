@@ -33,12 +33,13 @@ kubefold searches for faults that violate it and shrinks the counterexample:
 Faults:
 ${columns(FAULT_KINDS.map((kind) => [kind, describeFault(kind)]))}
 
-To silence a lint for one object, annotate it with the reason:
+To accept a finding, annotate its object with the rule that the report shows in brackets, and the reason:
   ignore.kubefold/host-path: collects the node's logs
+For many findings, use ignore and severity in kubefold.yaml, or --write-baseline and --baseline.
 
 Exit codes:
   0  passed
   1  failed: an object was rejected or did not become ready, a scenario failed, or an expectation was violated
   2  the command line or the Config is wrong, a file cannot be read, or there is nothing to check
   3  internal error
-  4  inconclusive: nothing failed, but something could not be decided`
+  4  inconclusive: nothing failed, but something could not be decided, or nothing was judged`

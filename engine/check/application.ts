@@ -13,10 +13,12 @@ import type { Peers } from './environments.ts'
 import { ignoresUnknownFields } from './gitops/field-validation.ts'
 import { findLints } from './lints/find.ts'
 import type { Choice } from './lints/lints.ts'
+import type { Applied } from './manifests/apply.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
 import { findingAt, kindOf, titleOf } from './manifests/identity.ts'
 import { type Inventory, inventoryOf } from './manifests/inventory.ts'
 import type { Manifest } from './manifests/manifest.ts'
+import { podsOf } from './manifests/readiness.ts'
 import type { ApplicationResult, ObjectResult } from './report.ts'
 import { withoutConfirmed } from './scenarios/confirmed-lints.ts'
 import type { ScenarioName } from './scenarios/result.ts'
@@ -32,6 +34,8 @@ export interface ApplicationOptions {
   readonly isStatic?: boolean
   /** The first choice that mentions a lint decides. */
   readonly lints?: readonly Choice[]
+  /** Also report the lints that an annotation ignores, for a caller that counts them. */
+  readonly keepsIgnored?: boolean
   readonly scenarios?: readonly ScenarioName[]
   /** The objects of other applications that may share the cluster. */
   readonly neighbours?: Inventory | undefined
@@ -57,9 +61,17 @@ const objectResult = (manifest: Manifest, verdict: ObjectResult['verdict']): Obj
 const unvalidatedResult = (manifest: Manifest): ObjectResult =>
   Object.assign(objectResult(manifest, 'unjudged'), { isValidated: false } as const)
 
+/** A finished Job may have removed its Pods. */
+function simulatedResult(one: Applied, { world, verdicts }: Deployed): ObjectResult {
+  const result = objectResult(one.manifest, verdicts.get(one)!)
+  const isIdle = result.verdict === 'ready' && one.object.kind !== 'Job' && podsOf(world, one.object).length === 0
+  return isIdle ? Object.assign(result, { hasNoPods: true } as const) : result
+}
+
 /** Where the lints look before they report an object as missing. */
 const lintContext = (manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions) => ({
   manifests,
+  keepsIgnored: options.keepsIgnored === true,
   hasUnreadInput: options.isIncomplete === true,
   neighbours: [inventoryOf(options.environment.existing), ...(options.neighbours ? [options.neighbours] : [])],
 })
@@ -94,14 +106,14 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
     hasSpareCapacity: names.length > 0,
     onProgress: (elapsed) => onProgress?.(`waiting for Pods, ${elapsed / 1000} s of simulated time`),
   })
-  const { world, applied, verdicts, unvalidated } = deployed
+  const { world, applied, unvalidated } = deployed
   onProgress?.('running lints')
   const linted = findLints({ ...deployed, ...lintContext(manifests, options) }, lints)
   const scenarios = names.length > 0 ? runScenarios(deployed, names, onProgress) : undefined
   return {
     nodes: world.machines.size,
     readyAfter: deployed.readyAfter,
-    objects: applied.map((one) => objectResult(one.manifest, verdicts.get(one)!)),
+    objects: applied.map((one) => simulatedResult(one, deployed)),
     unvalidated,
     findings: [
       ...deployed.findings,

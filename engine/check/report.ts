@@ -2,9 +2,15 @@
 import type { Millis } from '../std/time.ts'
 import type { Assumption } from './manifests/assumption.ts'
 import type { Finding, Place } from './manifests/finding.ts'
-import type { ScenarioResult } from './scenarios/result.ts'
+import type { ScenarioName, ScenarioResult } from './scenarios/result.ts'
 import type { Skipped, SourceType } from './sources/application.ts'
 import type { CheckResult } from './spec/result.ts'
+
+/** A finding that the user has accepted. It is counted, and does not affect the exit code. */
+export interface AcceptedFinding extends Finding {
+  readonly acceptedBy: 'annotation' | 'ignore' | 'severity' | 'baseline'
+  readonly reason?: string
+}
 
 export interface ObjectResult {
   /** `Deployment default/web` */
@@ -14,6 +20,8 @@ export interface ObjectResult {
   readonly verdict: 'ready' | 'not ready' | 'unjudged' | 'valid'
   /** Present for a custom resource that no schema covered. */
   readonly isValidated?: false
+  /** It is ready, but no Pod ran for it: it is scaled to zero, or is not a workload. */
+  readonly hasNoPods?: true
 }
 
 export interface ApplicationResult {
@@ -30,6 +38,7 @@ export interface ApplicationResult {
   /** The objects that the API server accepted, and custom resources that were not validated. */
   readonly objects: readonly ObjectResult[]
   readonly findings: readonly Finding[]
+  readonly accepted?: readonly AcceptedFinding[]
   readonly assumptions: readonly Assumption[]
   readonly scenarios: readonly ScenarioResult[]
 }
@@ -48,5 +57,14 @@ export interface Report {
   readonly checks: readonly CheckResult[]
   /** Findings that belong to no application and no Check. */
   readonly findings: readonly Finding[]
+  readonly accepted?: readonly AcceptedFinding[]
   readonly skipped: readonly Skipped[]
+  /** The scenarios that were requested. */
+  readonly scenarios?: readonly ScenarioName[]
+  /** `--allow-empty` */
+  readonly allowsEmpty?: boolean
+  /** `--require-coverage` */
+  readonly requiresCoverage?: boolean
+  /** The text of the baseline that `--write-baseline` asked for. */
+  readonly baseline?: string
 }

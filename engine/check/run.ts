@@ -1,6 +1,8 @@
 /** Reads the input of `kubefold check` or of the library's `check`, checks its applications, and runs its Checks. */
 
 import type { Millis } from '../std/time.ts'
+import { acceptFindings } from './accept/accept.ts'
+import { loadBaseline } from './accept/baseline.ts'
 import { assumptionError, checkApplications } from './applications.ts'
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
@@ -15,6 +17,7 @@ import { readManifests } from './manifests/manifest.ts'
 import type { ApplicationResult, Report } from './report.ts'
 import type { ScenarioName } from './scenarios/result.ts'
 import type { Application } from './sources/application.ts'
+import { coverageGap } from './sources/application.ts'
 import { builtImages } from './sources/built-images.ts'
 import { loadManifests, loadSources, type SourceOptions, type Sources } from './sources/discover.ts'
 import type { FileTree } from './sources/file-tree.ts'
@@ -41,6 +44,14 @@ export interface RunOptions extends SourceOptions {
   readonly forbidsAssumptions: boolean
   /** Input without Kubernetes objects passes instead of being a usage error. */
   readonly allowsEmpty?: boolean
+  /** Any gap in the coverage makes the run inconclusive. */
+  readonly requiresCoverage?: boolean
+  /** The path of a baseline, whose findings are accepted. */
+  readonly baseline?: string | undefined
+  /** Accepts all findings, and returns them as a baseline. */
+  readonly writesBaseline?: boolean
+  /** The executor computes only a part of the results. */
+  readonly isShard?: boolean
   /** The page that the link to a counterexample opens. */
   readonly page: string
   readonly onProgress?: (text: string) => void
@@ -63,12 +74,14 @@ function requireInput(
   )
 }
 
+const STATIC_GAP = { reason: 'Checks need the simulation', remedy: 'run without --static' }
+
 /** Without a simulation, the manifests beside a Check are validated like any others. */
 function besideCheck({ path, text }: Sources['checkFiles'][number]): Application {
   const { manifests } = readManifests(text, path)
   const findings = manifests
     .filter(({ object }) => isCheck(object))
-    .map(({ place }): Finding => ({ severity: 'note', place, message: 'this Check was not run, because of --static' }))
+    .map(({ place }) => coverageGap('check-not-run', place, 'this Check was not run, because of --static', STATIC_GAP))
   const others = manifests.filter(({ object }) => !isCheck(object))
   return { name: path, type: 'manifests', path, manifests: others, findings, assumptions: [] }
 }
@@ -97,6 +110,8 @@ export function loadEnvironment(
 export function checkSources(files: FileTree, options: RunOptions): Report {
   const { config, seed, timeout, nodeCount, isStatic, onProgress = () => {} } = options
   const { environment, findings } = loadEnvironment(files, config, nodeCount)
+  const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
+  const scenarios = isStatic ? [] : (options.scenarios ?? config.scenarios)
   const sources = loadSources(files, { ...options, existing: environment.existing })
   if (!options.allowsEmpty) requireInput(files, sources, options.paths)
   const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
@@ -115,7 +130,8 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
     {
       ...{ environment, seed, timeout, isStatic, onProgress, schemasOf },
       lints: [options.lints, config.lints],
-      scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
+      scenarios,
+      keepsIgnored: true,
     },
     options.executor,
     (application) => only === undefined || application.environment === only,
@@ -124,7 +140,7 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
   const checks = isStatic || only !== undefined ? [] : runChecks(files, sources.checkFiles, flags)
   const assumptions = [...results, ...checks].flatMap((one) => ('assumptions' in one ? one.assumptions : []))
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
-  return {
+  const report: Report = {
     files: sources.fileCount,
     ...(config.file && { configFile: config.file }),
     ...(nodeCount && { nodes: nodeCount }),
@@ -137,5 +153,9 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
       ...new Map(forbidden.map((one) => [keyOf(one), one])).values(),
     ],
     skipped: sources.skipped,
+    scenarios,
+    allowsEmpty: options.allowsEmpty === true,
+    requiresCoverage: options.requiresCoverage === true,
   }
+  return acceptFindings(report, { files, options, applications, checkFiles: sources.checkFiles, baseline })
 }

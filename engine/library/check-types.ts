@@ -43,6 +43,12 @@ export interface CheckOptions {
   readonly noAssumptions?: boolean | undefined
   /** An inconclusive result has `exit` 0 instead of 4. */
   readonly allowInconclusive?: boolean | undefined
+  /** Anything that was left out makes the result inconclusive. */
+  readonly requireCoverage?: boolean | undefined
+  /** The path of a baseline, whose findings are accepted. */
+  readonly baseline?: string | undefined
+  /** Accepts all findings, and returns the text of a baseline in the report's field `baseline`. */
+  readonly writeBaseline?: boolean | undefined
   /** The namespace of Helm releases and of objects that specify none. */
   readonly namespace?: string | undefined
   /** Checks only what Flux or Argo CD deploys to this cluster. */

@@ -60,6 +60,9 @@ const OPTIONS = {
   strict: BOOLEAN,
   noAssumptions: BOOLEAN,
   allowInconclusive: BOOLEAN,
+  requireCoverage: BOOLEAN,
+  baseline: NAME,
+  writeBaseline: BOOLEAN,
   namespace: NAME,
   environment: NAME,
   values: STRINGS,
@@ -128,6 +131,7 @@ function openSource(
   const given = options.config === undefined ? undefined : load(files)
   const named = [
     ...(options.values ?? []),
+    ...(options.baseline === undefined ? [] : [options.baseline]),
     ...(given?.sources ?? []).flatMap((one) => ('chart' in one ? one.values : [])),
   ]
   const listed = [
@@ -169,6 +173,9 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     scenarios: options.scenarios === undefined ? undefined : scenarios,
     isStatic: options.static ?? false,
     forbidsAssumptions: options.noAssumptions ?? false,
+    requiresCoverage: options.requireCoverage ?? false,
+    baseline: options.baseline,
+    writesBaseline: options.writeBaseline ?? false,
   })
   return JSON.parse(stringifyJson(reportJson(report, exitCodeOf(report, { strict, allowInconclusive }))))
 }

@@ -58,5 +58,12 @@ export interface ConfigInput {
   readonly exclude?: readonly string[]
   readonly variables?: Readonly<Record<string, string | number | boolean>>
   readonly lints?: LintOptions
+  readonly ignore?: readonly {
+    readonly rule?: string
+    readonly object?: string
+    readonly path?: string
+    readonly reason: string
+  }[]
+  readonly severity?: Readonly<Record<string, 'error' | 'warning' | 'note' | 'off'>>
   readonly scenarios?: ScenarioOptions
 }

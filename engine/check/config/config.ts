@@ -1,6 +1,7 @@
 /** The contents of `kubefold.yaml`, with quantities and durations parsed. */
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import type { Choice } from '../lints/lints.ts'
+import type { Place, Severity } from '../manifests/finding.ts'
 import type { ScenarioName } from '../scenarios/result.ts'
 
 /** One application. Paths are relative to the working directory once the Config has been read. */
@@ -36,6 +37,22 @@ export interface NodePool {
   readonly resources: Readonly<Record<string, string>>
 }
 
+/** Accepts the findings that match all of its patterns. */
+export interface IgnoreEntry {
+  readonly rule?: string | undefined
+  readonly object?: string | undefined
+  /** In .gitignore syntax, relative to the folder of the Config. */
+  readonly path?: string | undefined
+  readonly reason: string
+  readonly place: Place
+}
+
+export interface SeveritySetting {
+  readonly rule: string
+  readonly severity: Severity | 'off'
+  readonly place: Place
+}
+
 export interface Config {
   /** The file that it was loaded from, if any. */
   readonly file?: string
@@ -54,6 +71,8 @@ export interface Config {
   readonly crds?: readonly string[]
   readonly images: readonly ImageRule[]
   readonly lints: Choice
+  readonly ignore?: readonly IgnoreEntry[]
+  readonly severity?: readonly SeveritySetting[]
   readonly scenarios: readonly ScenarioName[]
 }
 

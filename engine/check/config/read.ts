@@ -1,6 +1,7 @@
 /** Reads a Config from the text of `kubefold.yaml` or from a plain object. */
 import type { z } from 'zod'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
+import { lintNamed } from '../lints/lints.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { type FieldProblem, problemFindings, validate } from '../schema/problems.ts'
@@ -40,8 +41,25 @@ function resolveSource(directory: string, source: SourceConfig): SourceConfig {
   return { ...source, chart: resolve(source.chart), values: source.values.map(resolve) }
 }
 
-function toConfig(fields: Fields, directory: string): Config {
-  const { sources, exclude, variables, cluster, images, lints, scenarios } = fields
+type PlaceOf = (path: readonly string[]) => Place
+
+function acceptanceOf(
+  { ignore, severity, lints }: Fields,
+  placeOf: PlaceOf,
+): Pick<Config, 'ignore' | 'severity' | 'lints'> {
+  const settings = Object.entries(severity ?? {})
+  const enabled = settings.filter(([rule, level]) => level !== 'off' && lintNamed(rule)).map(([rule]) => [rule, true])
+  return {
+    lints: { ...Object.fromEntries(enabled), ...lints },
+    ...(ignore && { ignore: ignore.map((entry, index) => ({ ...entry, place: placeOf(['ignore', String(index)]) })) }),
+    ...(severity && {
+      severity: settings.map(([rule, level]) => ({ rule, severity: level, place: placeOf(['severity', rule]) })),
+    }),
+  }
+}
+
+function toConfig(fields: Fields, directory: string, placeOf: PlaceOf): Config {
+  const { sources, exclude, variables, cluster, images, scenarios } = fields
   return {
     ...(sources && { sources: sources.map((source) => resolveSource(directory, source)) }),
     exclude: exclude ?? [],
@@ -51,7 +69,7 @@ function toConfig(fields: Fields, directory: string): Config {
     ...(cluster?.existing && { existing: cluster.existing.map((path) => resolvePath(directory, path)) }),
     ...(cluster?.crds && { crds: cluster.crds.map((one) => (isUrl(one) ? one : resolvePath(directory, one))) }),
     images: images ?? [],
-    lints: lints ?? {},
+    ...acceptanceOf(fields, placeOf),
     scenarios: scenarios ?? [],
   }
 }
@@ -84,12 +102,12 @@ const missingPath = ([path, field]: Reference, refusal: string | undefined): Fie
 function readValue(
   value: unknown,
   file: string,
-  placeOf: (path: readonly string[]) => Place,
+  placeOf: PlaceOf,
   { exists = () => true, refusal }: ReadConfigOptions,
 ): ReadConfig {
   const result = validate(configSchema, value)
   if ('problems' in result) return { findings: problemFindings(result.problems, placeOf, { rule: RULE }) }
-  const config = toConfig(result.value, resolvePath('.', file.replace(/[^/]*$/, '')))
+  const config = toConfig(result.value, resolvePath('.', file.replace(/[^/]*$/, '')), placeOf)
   const missing = referencesOf(config).filter(([path]) => !exists(path))
   if (missing.length === 0) return { config }
   const problems = missing.map((reference) => missingPath(reference, refusal?.(reference[0])))

@@ -5,6 +5,7 @@ import { SCENARIO_NAMES } from '../scenarios/result.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { reject } from '../schema/problems.ts'
 import { looseString } from '../schema/scalars.ts'
+import { ignoreEntry, severities } from './accept-schema.ts'
 import { crdLocation } from './crds-schema.ts'
 import { imageRule } from './images-schema.ts'
 import { nodePools } from './nodes-schema.ts'
@@ -92,6 +93,17 @@ export const configSchema = z
     lints: lintChoice.nullish().meta({
       description: 'Turns lints on or off, by name, by group or with `all`.',
       examples: [{ 'latest-tag': 'off' }],
+    }),
+    ignore: z
+      .array(ignoreEntry)
+      .nullish()
+      .meta({
+        description: 'Findings to accept. An entry covers those that match all of its `rule`, `object` and `path`.',
+        examples: [[{ rule: 'latest-tag', path: 'dev/', reason: 'Follows the main branch.' }]],
+      }),
+    severity: severities.nullish().meta({
+      description: 'Changes the severity of a rule. A lint that is given one is turned on.',
+      examples: [{ 'latest-tag': 'error' }],
     }),
     scenarios: scenarios
       .nullish()

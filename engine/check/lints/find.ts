@@ -45,7 +45,8 @@ export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Fi
   const bySubject = groupBy(lints, ({ lint }) => lint.subject)
   const crashes = new Map<string, Finding>()
   const run = (named: NamedLint, entry: Entry, subject: Subject, context: Context): readonly Finding[] => {
-    if (isIgnored(entry.object, named) || (named.lint.onlyIn && scene.hasError(entry))) return []
+    const isOff = !input.keepsIgnored && isIgnored(entry.object, named)
+    if (isOff || (named.lint.onlyIn && scene.hasError(entry))) return []
     try {
       const check = named.lint.check as (subject: unknown, context: Context) => Result
       return problemsOf(check(subject.value, context)).map((problem) => warningOf(named, entry, subject, problem))

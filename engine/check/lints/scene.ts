@@ -25,6 +25,8 @@ export interface Scene {
   /** Objects that share the cluster: those of other applications and of `cluster.existing`. */
   readonly neighbours?: readonly Inventory[]
   readonly images?: ImageSettings
+  /** Annotations do not turn lints off, because the caller applies them. */
+  readonly keepsIgnored?: boolean
   /** What has been reported already. Objects with an error are not simulated further. */
   readonly findings?: readonly Finding[]
 }

@@ -25,6 +25,8 @@ export interface Finding {
   readonly rule?: string
   /** The checker could not decide. If nothing worse is found, the exit code is 4. */
   readonly isInconclusive?: true
+  /** For the finding of a scenario, the lints that predict it. What accepts one of them accepts this too. */
+  readonly predictedBy?: readonly string[]
   /** Something was not checked. */
   readonly gap?: Gap
   readonly place: Place

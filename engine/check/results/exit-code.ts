@@ -1,5 +1,6 @@
 /** The overall verdict of a Report, and the exit code of `kubefold check`. */
 import type { Report } from '../report.ts'
+import { coverageProblem } from './coverage.ts'
 import { allFindings, levelOf } from './findings.ts'
 
 export type Outcome = 'passed' | 'failed' | 'inconclusive'
@@ -13,11 +14,13 @@ export interface ExitOptions {
 
 export function outcomeOf(report: Report, { strict = false }: ExitOptions = {}): Outcome {
   const findings = allFindings(report)
-  const verdicts = report.checks.flatMap(({ expectations }) => expectations.map(({ verdict }) => verdict))
+  const verdicts = report.checks
+    .filter(({ isWaived }) => !isWaived)
+    .flatMap(({ expectations }) => expectations.map(({ verdict }) => verdict))
   const fails = findings.some((finding) => levelOf(finding) === 'error' || (strict && finding.severity === 'warning'))
   if (fails || verdicts.includes('broken')) return 'failed'
   const isOpen = findings.some(({ isInconclusive }) => isInconclusive) || verdicts.some((verdict) => verdict !== 'held')
-  return isOpen ? 'inconclusive' : 'passed'
+  return isOpen || coverageProblem(report) ? 'inconclusive' : 'passed'
 }
 
 export const EXIT_CODES = { passed: 0, failed: 1, inconclusive: 4 } as const

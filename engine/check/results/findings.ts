@@ -1,7 +1,10 @@
 /** The findings of a Report: gathered from its parts, classified, and without repetitions. */
+
+import { memoize } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import { type Finding, placeText, type Severity } from '../manifests/finding.ts'
-import type { Report } from '../report.ts'
+import type { AcceptedFinding, ApplicationResult, Report } from '../report.ts'
 
 export type Level = Severity | 'inconclusive'
 
@@ -15,7 +18,7 @@ export const bySeverity = (findings: readonly Finding[]): readonly Finding[] =>
   findings.toSorted((a, b) => LEVELS.indexOf(levelOf(a)) - LEVELS.indexOf(levelOf(b)))
 
 export const findingKey = (finding: Finding): string =>
-  [placeText(finding.place), levelOf(finding), finding.rule, finding.object, finding.message].join('\0')
+  [placeText(finding.place), levelOf(finding), finding.rule ?? finding.lint, finding.object, finding.message].join('\0')
 
 function distinctBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] {
   const first = new Map<string, Item>()
@@ -23,18 +26,56 @@ function distinctBy<Item>(items: readonly Item[], keyOf: (item: Item) => string)
   return [...first.values()]
 }
 
+/** Applications of several environments may have the same name. Those get their environment as a suffix. */
+export function uniqueNames(applications: readonly ApplicationResult[]): readonly string[] {
+  const byName = groupBy(applications, ({ name }) => name)
+  const counts = new Map<string, number>()
+  return applications.map(({ name, environment }) => {
+    const qualified = byName.get(name)!.length > 1 && environment !== undefined ? `${name} (${environment})` : name
+    const count = (counts.get(qualified) ?? 0) + 1
+    counts.set(qualified, count)
+    return count > 1 ? `${qualified} #${count}` : qualified
+  })
+}
+
 export interface ReportedFinding extends Finding {
   /** The first application in which it was found. */
   readonly application?: string
+  /** All environments in which it was found. */
+  readonly environments?: readonly string[]
+}
+
+function gathered<One extends Finding>(
+  report: Report,
+  pick: (part: Pick<Report, 'findings' | 'accepted'>) => readonly One[],
+): readonly (One & ReportedFinding)[] {
+  const names = uniqueNames(report.applications)
+  const sightings: readonly { finding: One; application?: string; environment?: string | undefined }[] = [
+    ...pick(report).map((finding) => ({ finding })),
+    ...report.applications.flatMap((one, index) =>
+      pick(one).map((finding) => ({ finding, application: names[index]!, environment: one.environment })),
+    ),
+    ...report.checks.flatMap(pick).map((finding) => ({ finding })),
+  ]
+  return [...groupBy(sightings, ({ finding }) => findingKey(finding)).values()].map((same) => {
+    const { finding, application } = same[0]!
+    const environments = [...new Set(same.flatMap(({ environment }) => environment ?? []))]
+    return {
+      ...finding,
+      ...(application !== undefined && { application }),
+      ...(environments.length > 0 && { environments }),
+    }
+  })
 }
 
 /** Each finding once, although overlays of one base, or a Check and its manifests, find the same. */
-export function allFindings({ findings, applications, checks }: Report): readonly ReportedFinding[] {
-  const ofApplications = applications.flatMap(({ name, findings }) =>
-    findings.map((finding) => ({ ...finding, application: name })),
-  )
-  return distinctBy([...findings, ...ofApplications, ...checks.flatMap((check) => check.findings)], findingKey)
-}
+export const allFindings = memoize((report: Report): readonly ReportedFinding[] =>
+  gathered(report, ({ findings }) => findings),
+)
+
+export const allAccepted = memoize((report: Report): readonly (AcceptedFinding & ReportedFinding)[] =>
+  gathered(report, ({ accepted = [] }) => accepted),
+)
 
 export const allAssumptions = ({ applications, checks }: Report): readonly Assumption[] =>
   distinctBy(

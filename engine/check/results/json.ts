@@ -1,11 +1,14 @@
 /** A Report as JSON. Programs rely on these fields: add to them, and never rename or remove one. */
 import type { Millis } from '../../std/time.ts'
+import { ruleNameOf } from '../accept/rules.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { ApplicationResult, Report } from '../report.ts'
 import type { WorkloadOutcome } from '../scenarios/result.ts'
 import type { CheckResult, Counterexample } from '../spec/result.ts'
+import { coverageOf, coverageProblem } from './coverage.ts'
+import { applicationOutcome, environmentsOf } from './environments.ts'
 import { outcomeAt } from './exit-code.ts'
-import { allFindings, levelOf, type ReportedFinding } from './findings.ts'
+import { allAccepted, allFindings, levelOf, type ReportedFinding, uniqueNames } from './findings.ts'
 
 const DEFAULT_NODES = 3
 
@@ -22,17 +25,28 @@ export const nodesOf = ({ applications, nodes = DEFAULT_NODES }: Report): number
   Math.max(0, ...applications.map((application) => application.nodes)) || nodes
 
 /** Programs that predate `fix` read the remedy from `because`. */
-function findingJson({ place, isInconclusive, ...finding }: ReportedFinding) {
+function findingJson<One extends ReportedFinding>(reported: One) {
+  const { place, isInconclusive, ...finding } = reported
   const because = finding.because?.length || !finding.fix ? finding.because : [finding.fix]
-  return { ...place, ...finding, ...(because && { because }), ...(isInconclusive && { inconclusive: true }) }
+  return {
+    ...place,
+    ...finding,
+    ruleName: ruleNameOf(reported),
+    ...(because && { because }),
+    ...(isInconclusive && { inconclusive: true }),
+  }
 }
 
-function applicationJson({ name, type, path, nodes, readyAfter, objects, findings }: ApplicationResult) {
+function applicationJson(application: ApplicationResult) {
+  const { name, type, path, environment, deployedBy, nodes, readyAfter, objects, findings } = application
   const count = (level: string): number => findings.filter((finding) => levelOf(finding) === level).length
   return {
     name,
     type,
     path,
+    environment: environment ?? null,
+    deployedBy: deployedBy ?? null,
+    outcome: applicationOutcome(application),
     nodes,
     readyAfterSeconds: inSeconds(readyAfter),
     objects: objects.length,
@@ -58,11 +72,12 @@ const counterexampleJson = ({ seed, at, steps, timeline, outage }: Counterexampl
   ...(outage && { outageSeconds: outage.duration / 1000, outageEnded: outage.hasEnded }),
 })
 
-const checkJson = ({ name, place, runs, expectations, counterexample }: CheckResult) => ({
+const checkJson = ({ name, place, runs, expectations, counterexample, isWaived }: CheckResult) => ({
   name,
   ...place,
   runs,
   expectations,
+  ...(isWaived && { accepted: true }),
   ...(counterexample && { counterexample: counterexampleJson(counterexample) }),
 })
 
@@ -71,8 +86,19 @@ const assumptionsJson = (
   owner: { readonly application?: string; readonly check?: string },
 ) => assumptions.map(({ place, ...assumption }) => ({ ...assumption, ...place, ...owner }))
 
+function environmentsJson(report: Report) {
+  return environmentsOf(report).flatMap(({ name, applications }) => {
+    if (name === undefined) return []
+    const outcomes = applications.map(applicationOutcome)
+    const worst = (['failed', 'inconclusive', 'passed'] as const).find((outcome) => outcomes.includes(outcome))
+    const coverage = coverageOf({ ...report, applications, checks: [], findings: [], accepted: [] })
+    return [{ name, outcome: worst ?? 'not checked', applications: applications.map((one) => one.name), coverage }]
+  })
+}
+
 export function reportJson(report: Report, exit: number) {
-  const { applications } = report
+  const names = uniqueNames(report.applications)
+  const applications = report.applications.map((one, index) => ({ ...one, name: names[index]! }))
   return {
     exit,
     outcome: outcomeAt(report, exit),
@@ -82,12 +108,15 @@ export function reportJson(report: Report, exit: number) {
     config: report.configFile ?? null,
     static: report.isStatic,
     readyAfterSeconds: inSeconds(readyAfterOf(report)),
+    coverage: { ...coverageOf(report), problem: coverageProblem(report) ?? null },
+    environments: environmentsJson({ ...report, applications }),
     applications: applications.map(applicationJson),
     objects: applications.flatMap(({ name, objects }) =>
       objects.map(({ object, place, verdict }) => ({ object, ...place, verdict, application: name })),
     ),
     checks: report.checks.map(checkJson),
     findings: allFindings(report).map(findingJson),
+    accepted: allAccepted(report).map(findingJson),
     assumptions: [
       ...applications.flatMap(({ name, assumptions }) => assumptionsJson(assumptions, { application: name })),
       ...report.checks.flatMap(({ name, assumptions }) => assumptionsJson(assumptions, { check: name })),
@@ -101,6 +130,7 @@ export function reportJson(report: Report, exit: number) {
       })),
     ),
     skipped: report.skipped,
+    ...(report.baseline !== undefined && { baseline: report.baseline }),
   }
 }
 

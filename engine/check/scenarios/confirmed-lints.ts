@@ -13,12 +13,25 @@ export interface ConfirmedLint {
 /** By the id of the cause, up to its colon. */
 const LINTS: Readonly<Record<string, string>> = {
   readiness: 'no-readiness-probe',
+  'single-replica': 'single-replica',
   budget: 'blocked-drain',
   'co-located': 'one-node',
   'exclusive-volume': 'stuck-rollout',
   quota: 'stuck-rollout',
   surge: 'stuck-rollout',
   'replicas-with-autoscaler': 'replicas-and-autoscaler',
+}
+
+/** Optional lints that describe the same cause, but do not give way to the scenario. */
+const RELATED_LINTS: Readonly<Record<string, string>> = {
+  'single-replica': 'single-min-replica',
+  'co-located': 'no-spreading',
+}
+
+export function lintsPredicting({ id, summary }: Cause): readonly string[] {
+  const kind = id.split(':')[0]!
+  if (summary === 'strategy Recreate') return ['recreate-strategy']
+  return [own(LINTS, kind), own(RELATED_LINTS, kind)].filter((lint) => lint !== undefined)
 }
 
 export function lintsConfirmedBy({ title }: Workload, { id, place, severity }: Cause): readonly ConfirmedLint[] {

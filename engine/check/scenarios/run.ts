@@ -4,7 +4,7 @@ import type { Deployed } from '../cluster/deploy.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type Excluded, establishBaseline } from './baseline.ts'
-import { type ConfirmedLint, lintsConfirmedBy } from './confirmed-lints.ts'
+import { type ConfirmedLint, lintsConfirmedBy, lintsPredicting } from './confirmed-lints.ts'
 import { drain } from './drain.ts'
 import { nodeLoss, zoneLoss } from './loss.ts'
 import { reApply } from './re-apply.ts'
@@ -73,7 +73,9 @@ function findingOf(sightings: readonly Sighting[]): Finding {
   const { severity, place, message, fix, notes = [] } = cause
   const others = [...new Set(sightings.map((one) => one.scenario))].filter((name) => name !== scenario)
   const because = [...timeline, ...notes, ...(others.length > 0 ? [`Also found by: ${others.join(', ')}.`] : [])]
-  return { severity, rule: `scenario/${scenario}`, place, object: workload.title, message, because, fix }
+  const predictedBy = lintsPredicting(cause)
+  const finding = { severity, rule: `scenario/${scenario}`, place, object: workload.title, message, because, fix }
+  return predictedBy.length > 0 ? { ...finding, predictedBy } : finding
 }
 
 const sightingsIn = (scenario: ScenarioName, run: ScenarioRun): readonly Sighting[] =>

@@ -3,6 +3,7 @@ import type { Shared } from '../../cluster/history.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
+import type { AcceptedFinding } from '../report.ts'
 
 /**
  * `not reached`: no run tested the expectation. `undecided`: the Check could not start, the search stopped at another error, or the
@@ -48,6 +49,9 @@ export interface CheckResult {
   readonly runs: number
   readonly expectations: readonly ExpectationResult[]
   readonly findings: readonly Finding[]
+  readonly accepted?: readonly AcceptedFinding[]
+  /** The user has accepted that it does not hold, so its verdicts do not affect the exit code. */
+  readonly isWaived?: true
   readonly assumptions: readonly Assumption[]
   /** The files whose manifests were linted with the Check's own choice of lints. */
   readonly linted: readonly string[]

@@ -147,7 +147,7 @@ export const checkSchema = z
     metadata: z
       .strictObject({
         name: text.meta({ description: 'The name of the Check in reports.', examples: ['web-survives'] }),
-        labels: field(strings, 'For other tools. kubefold does not read them.'),
+        labels: field(strings, 'kubefold reads only `ignore.kubefold/RULE`.'),
         annotations: field(strings, 'For other tools. kubefold does not read them.'),
       })
       .meta({ description: 'Identifies the Check.', examples: [{ name: 'web-survives' }] }),

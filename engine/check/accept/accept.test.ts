@@ -1,0 +1,195 @@
+import { describe, expect, test } from 'vitest'
+import '../../parts/index.ts'
+import { check } from '../../library/check.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { readManifests } from '../manifests/manifest.ts'
+import { baselineEntryOf } from './baseline-file.ts'
+import { annotationFinder, deployerFinder } from './ignores.ts'
+
+const web = (
+  name = 'web',
+  { image = 'acme/web:latest', annotations = '', replicas = 1, more = '' } = {},
+) => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}, annotations: {${annotations}}}
+spec:
+  replicas: ${replicas}
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec: {containers: [{name: main, image: "${image}"}${more}]}
+`
+const PINNED = { image: 'acme/web:1' }
+const run = (files, options = {}, paths = ['.']) => check({ files, paths }, { static: true, ...options })
+const rules = ({ findings }) => findings.map(({ ruleName, object }) => `${ruleName} ${object ?? ''}`.trim())
+
+describe('ignore', () => {
+  const files = (entry: string) => ({
+    'kubefold.yaml': `ignore:\n- {${entry}, reason: known}`,
+    'a/web.yaml': web(),
+    'b/db.yaml': web('db', { replicas: -1, ...PINNED }),
+  })
+  const [LINT, ERROR] = ['latest-tag Deployment default/web', 'invalid-manifest Deployment default/db']
+
+  test.each([
+    ['rule: invalid-manifest', [LINT]],
+    ['rule: "latest-*"', [ERROR]],
+    ['object: "Deployment */db"', [LINT]],
+    ['path: b/', [LINT]],
+    ['path: ./a/web.yaml', [ERROR]],
+    ['rule: latest-tag, path: b/', ['unused-ignore', LINT, ERROR]],
+  ])('%s', (entry, left) => expect(rules(run(files(entry)))).toEqual(left))
+
+  test('an accepted error is listed with its reason, and the run passes', () => {
+    const accepted = [{ rule: 'invalid-manifest', acceptedBy: 'ignore', reason: 'known' }]
+    expect(run(files('path: b/'))).toMatchObject({ exit: 0, accepted })
+  })
+
+  test('an entry is not unused because its folder or its rule was left out of the run', () => {
+    expect(rules(run(files('path: b/'), {}, ['a']))).toEqual([LINT])
+    expect(rules(run(files('rule: invalid-manifest'), { exclude: ['b'] }))).toEqual([LINT])
+    for (const rule of ['not-ready', 'scenario/drain', 'no-digest'])
+      expect(rules(run(files(`rule: ${rule}`)))).toEqual([LINT, ERROR])
+  })
+
+  test('a misspelt rule is reported at its line, also in a part of the repository', () => {
+    const [finding] = run(files('rule: latest-tags'), {}, ['a']).findings
+    expect(finding).toMatchObject({ file: 'kubefold.yaml', line: 2, fix: 'Did you mean "latest-tag"?' })
+  })
+
+  test.each([
+    ['{rule: latest-tag}', 'reason'],
+    ['{rule: latest-tag, reason: " "}', 'is empty'],
+    ['{reason: all}', 'would ignore every finding'],
+  ])('%s is refused', (entry, message) =>
+    expect(() => run({ 'kubefold.yaml': `ignore: [${entry}]`, 'a.yaml': web() })).toThrow(message),
+  )
+})
+
+test.each([
+  ['latest-tag: error', 1, ['error']],
+  ['latest-tag: note', 0, ['note']],
+  ['latest-tag: off', 0, []],
+  ['latest-tag: off, no-digest: error', 1, ['error']],
+  ['latest-tags: off', 0, ['warning', 'warning']],
+])('severity: {%s}', (setting, exit, severities) => {
+  const report = run({ 'kubefold.yaml': `severity: {${setting}}`, 'a.yaml': web() })
+  expect([report.exit, report.findings.map(({ severity }) => severity)]).toEqual([exit, severities])
+})
+
+describe('annotations', () => {
+  test.each(['single-replica', 'scenario-drain'])('ignore.kubefold/%s accepts the finding of a scenario', (rule) => {
+    const manifest = web('web', { ...PINNED, annotations: `ignore.kubefold/${rule}: cannot run twice` })
+    const accepted = [{ rule: 'scenario/drain', acceptedBy: 'annotation', reason: 'cannot run twice' }]
+    expect(check(manifest, { scenarios: ['drain'] })).toMatchObject({ exit: 0, findings: [], accepted })
+  })
+
+  test('one for a lint is counted, and reported once it is unused', () => {
+    const annotations = 'ignore.kubefold/latest-tag: follows main'
+    expect(run({ 'a.yaml': web('web', { annotations }) })).toMatchObject({ findings: [], accepted: [{}] })
+    expect(rules(run({ 'a.yaml': web('web', { annotations, ...PINNED }) }))).toEqual([
+      'unused-ignore Deployment default/web',
+    ])
+  })
+
+  test('one on a deployer covers what it deploys through further deployers', () => {
+    const read = (text: string) => readManifests(text, 'a.yaml').manifests[0]
+    const outer = read('kind: Kustomization\nmetadata: {name: apps, annotations: {ignore.kubefold/latest-tag: ours}}')
+    const inner = read('kind: HelmRelease\nmetadata: {name: web}')
+    const applications = [
+      { manifests: [inner, outer], deployedBy: outer },
+      { manifests: [read(web())], deployedBy: inner },
+    ]
+    const find = annotationFinder(applications[1].manifests, deployerFinder(applications)(applications[1]))
+    expect(find({ lint: 'latest-tag', object: 'Deployment default/web' })).toMatchObject([{ reason: 'ours' }])
+    expect(find({ lint: 'no-digest', object: 'Deployment default/web' })).toEqual([])
+  })
+})
+
+test('a Check that is accepted as broken keeps its verdict and does not fail the run', () => {
+  const spec = '{runs: 1, duration: 5s, expect: [{always: "pods.size() > 5"}]}'
+  const files = {
+    'kubefold.yaml': 'ignore: [{rule: check-broken, reason: known}]',
+    'a.yaml': `${web('web', PINNED)}---\napiVersion: kubefold/v1\nkind: Check\nmetadata: {name: c}\nspec: ${spec}`,
+  }
+  expect(check({ files })).toMatchObject({
+    exit: 0,
+    checks: [{ accepted: true, expectations: [{ verdict: 'broken' }] }],
+  })
+})
+
+describe('a baseline', () => {
+  const FILES = { 'a/web.yaml': web(), 'b/db.yaml': web('db', { replicas: -1, ...PINNED }) }
+  const written = run(FILES, { writeBaseline: true })
+  const again = (changes, paths?) =>
+    run({ ...FILES, 'base.json': written.baseline, ...changes }, { baseline: 'base.json' }, paths)
+
+  test('accepts the findings when it is written, and after their lines have moved', () => {
+    expect(written).toMatchObject({ exit: 0, findings: [], accepted: [{}, {}] })
+    const moved = { 'a/web.yaml': `# one\n# two\n${web()}` }
+    expect(again(moved)).toMatchObject({ exit: 0, findings: [], accepted: [{}, {}] })
+    expect(run({ ...FILES, ...moved }, { writeBaseline: true }).baseline).toBe(written.baseline)
+  })
+
+  test('does not hide a new finding of the same rule, in the same object or another', () => {
+    const changed = `${web('web', { more: ', {name: side, image: acme/side}' })}---\n${web('api')}`
+    expect(again({ 'a/web.yaml': changed }).findings.map(({ message }) => message.split(' uses')[0])).toEqual([
+      'container "side"',
+      'container "main"',
+    ])
+  })
+
+  test('reports an entry that is stale, unless only a part was checked', () => {
+    expect(again({ 'a/web.yaml': web('web', PINNED) }).findings).toMatchObject([{ rule: 'stale-baseline', line: 5 }])
+    expect(again({}, ['a']).findings).toEqual([])
+  })
+
+  test.each([
+    ['{', 'not valid JSON'],
+    ['{"kubefoldBaseline": 2}', 'format 2'],
+    ['{"kubefoldBaseline": 1, "paths": [], "findings": [{}]}', 'findings[0]'],
+  ])('%s is refused', (text, message) => expect(() => again({ 'base.json': text })).toThrow(message))
+
+  const entry = (fields: Partial<Finding>) =>
+    baselineEntryOf({ severity: 'error', place: { file: 'a', line: 1, column: 1 }, message: '', ...fields }, 'a')
+
+  test('survives new Pod names, times and counts', () => {
+    const unready = (message: string) => entry({ rule: 'not-ready', object: 'Deployment default/web', message })
+    expect(unready('Pod web-5d8f7c9b4d-x2k4p on node-1 failed 3 times in 15m0s')).toEqual(
+      unready('Pod web-7b6c8d5f9-q7w9z on node-2 failed 12 times in 2m0s'),
+    )
+  })
+
+  test.each([
+    { rule: 'invalid-manifest', object: 'Secret default/db', message: 'data.a: hunter2 is not base64' },
+    { rule: 'invalid-manifest', object: 'Pod default/db', message: 'spec.x: Invalid value: "hunter2": too long' },
+    { rule: 'helm-render', message: 'the password hunter2 is too short' },
+    { rule: 'not-ready', object: 'Pod default/db', message: 'cannot log in with hunter2' },
+  ])('holds no value of $message', (fields) => expect(JSON.stringify(entry(fields))).not.toContain('hunter2'))
+})
+
+describe('coverage', () => {
+  const WIDGET = 'apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: w}'
+  const SETTINGS = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}'
+
+  test('a run that judged nothing is inconclusive', () => {
+    const coverage = { objects: 1, objectsValidated: 0, leftOut: [{ unit: 'object', count: 1 }] }
+    expect(check(WIDGET)).toMatchObject({ exit: 4, coverage })
+  })
+
+  test('a gap beside judged objects passes, unless coverage is required', () => {
+    const exits = [false, true].map(
+      (requireCoverage) => check(`${WIDGET}\n---\n${SETTINGS}`, { static: true, requireCoverage }).exit,
+    )
+    expect(exits).toEqual([0, 4])
+  })
+
+  test('a run in which no requested scenario could run is inconclusive', () => {
+    expect(check(SETTINGS, { scenarios: ['drain'] })).toMatchObject({ exit: 4, coverage: { scenariosRun: 0 } })
+  })
+
+  test('a workload without Pods was not simulated', () => {
+    const manifests = `${web('web', PINNED)}---\n${web('idle', { ...PINNED, replicas: 0 })}`
+    expect(check(manifests).coverage).toMatchObject({ workloads: 2, workloadsSimulated: 1, leftOut: [], problem: null })
+  })
+})

@@ -1,0 +1,155 @@
+/** Applies the decisions of the user to a Report: annotations and `ignore` first, then `severity`, then the baseline. */
+import { groupBy } from '../../std/group-by.ts'
+import type { Config, IgnoreEntry } from '../config/config.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import type { AcceptedFinding, ApplicationResult, Report } from '../report.ts'
+import { gapOf } from '../results/coverage.ts'
+import { allFindings, findingKey, levelOf } from '../results/findings.ts'
+import type { RunOptions } from '../run.ts'
+import type { Application } from '../sources/application.ts'
+import type { Sources } from '../sources/discover.ts'
+import type { FileTree } from '../sources/file-tree.ts'
+import type { CheckResult } from '../spec/result.ts'
+import { acceptedKeys, entriesOf, type LoadedBaseline, staleEntries } from './baseline.ts'
+import { baselineText } from './baseline-file.ts'
+import { type Extent, extentOf } from './extent.ts'
+import {
+  annotationFinder,
+  annotationKey,
+  annotationsOf,
+  deployerFinder,
+  entryFinder,
+  unknownRule,
+  unusedAnnotation,
+  unusedEntry,
+} from './ignores.ts'
+import { CHECK_RULES, canonicalRule, isKnownRule, ruleNameOf, rulesCovering } from './rules.ts'
+
+export interface AcceptInput {
+  readonly files: FileTree
+  readonly options: RunOptions
+  readonly applications: readonly Application[]
+  readonly checkFiles: Sources['checkFiles']
+  readonly baseline: LoadedBaseline | undefined
+}
+
+type Decide = (finding: Finding) => Finding | AcceptedFinding
+
+interface Part {
+  readonly findings: readonly Finding[]
+  readonly accepted?: readonly AcceptedFinding[]
+}
+
+const isAccepted = (finding: Finding): finding is AcceptedFinding => 'acceptedBy' in finding
+
+function decided<One extends Part>(part: One, decide: Decide): One {
+  const all = part.findings.map(decide)
+  const accepted = [...(part.accepted ?? []), ...all.filter(isAccepted)]
+  return { ...part, findings: all.filter((one) => !isAccepted(one)), ...(accepted.length > 0 && { accepted }) }
+}
+
+/** `decideIn` gets an application, or nothing for Checks and other findings. */
+function decidedReport(report: Report, decideIn: (application?: ApplicationResult) => Decide): Report {
+  const decide = decideIn()
+  return {
+    ...decided(report, decide),
+    applications: report.applications.map((one) => decided(one, decideIn(one))),
+    checks: report.checks.map((check) => decided(check, decide)),
+  }
+}
+
+/** An inconclusive finding that is given a severity is no longer inconclusive, but remains a gap. */
+function withSeverity(finding: Finding, { severity = [] }: Config): Finding | AcceptedFinding {
+  const [setting] = rulesCovering(finding).flatMap((name) =>
+    severity.filter(({ rule }) => canonicalRule(rule) === name),
+  )
+  if (!setting) return finding
+  if (setting.severity === 'off') return { ...finding, acceptedBy: 'severity' }
+  const { isInconclusive: _, ...rest } = finding
+  const gap = gapOf(finding)
+  return { ...rest, severity: setting.severity, ...(gap && { gap }) }
+}
+
+/** The ignores that have matched a finding. */
+type Used = Set<IgnoreEntry | string>
+
+function withIgnores(report: Report, input: AcceptInput, used: Used): Report {
+  const { files, applications, checkFiles, options } = input
+  const [deployersOf, entriesFor] = [deployerFinder(applications), entryFinder(files, options.config)]
+  const everything = (): readonly Manifest[] => [
+    ...applications.flatMap(({ manifests }) => manifests),
+    ...checkFiles.flatMap(({ path, text }) => readManifests(text, path).manifests),
+  ]
+  const keyOf = (one: Pick<Application, 'environment' | 'name' | 'path'>): string =>
+    JSON.stringify([one.environment, one.name, one.path])
+  const sources = groupBy(applications, keyOf)
+  const results = groupBy(report.applications, keyOf)
+  return decidedReport(report, (result) => {
+    const application = result && sources.get(keyOf(result))?.[results.get(keyOf(result))!.indexOf(result)]
+    const deployers = application ? deployersOf(application) : []
+    const annotationsFor = annotationFinder(application?.manifests ?? everything(), deployers)
+    return (finding) => {
+      const [annotations, entries] = [annotationsFor(finding), entriesFor(finding, deployers)]
+      for (const one of [...annotations.map(annotationKey), ...entries]) used.add(one)
+      if (annotations[0]) return { ...finding, acceptedBy: 'annotation', reason: annotations[0].reason }
+      if (entries[0]) return { ...finding, acceptedBy: 'ignore', reason: entries[0].reason }
+      return withSeverity(finding, options.config)
+    }
+  })
+}
+
+function unusedIgnores(report: Report, input: AcceptInput, extent: Extent, used: Used): readonly Finding[] {
+  const { applications, options } = input
+  const { ignore = [], severity = [], directory } = options.config
+  const isWhole =
+    extent.covers(['.']) || (options.config.file !== undefined && extent.covers([extent.pathOf(directory)]))
+  const deployers = new Set(applications.flatMap(({ deployedBy }) => (deployedBy ? titleOf(deployedBy) : [])))
+  const annotations = isWhole ? applications.flatMap(({ manifests }) => manifests.flatMap(annotationsOf)) : []
+  const found = new Set(allFindings(report).map(ruleNameOf))
+  return [
+    ...ignore.flatMap((entry, index) => (used.has(entry) ? [] : unusedEntry(entry, index, extent, isWhole))),
+    ...severity
+      .filter(({ rule }) => !isKnownRule(rule) && !found.has(canonicalRule(rule)))
+      .map(({ rule, place }) => unknownRule(`severity.${rule}`, rule, place)),
+    ...annotations
+      .filter((one) => !used.has(annotationKey(one)) && !extent.pathOf(one.manifest.place.file).startsWith('<remote>'))
+      .flatMap((one) => unusedAnnotation(one, extent, deployers.has(titleOf(one.manifest)))),
+  ]
+}
+
+function withBaseline(report: Report, { options, baseline }: AcceptInput, extent: Extent): Report {
+  if (!baseline && !options.writesBaseline) return report
+  const entries = entriesOf(allFindings(report), extent)
+  const keys = options.writesBaseline ? new Set(entries.keys()) : acceptedKeys(baseline!, entries)
+  const decide: Decide = (finding) => (keys.has(findingKey(finding)) ? { ...finding, acceptedBy: 'baseline' } : finding)
+  const text = options.writesBaseline && baselineText({ paths: extent.paths, findings: [...entries.values()] })
+  return { ...decidedReport(report, () => decide), ...(text && { baseline: text }) }
+}
+
+const isObjection = (finding: Finding): boolean => ['error', 'inconclusive'].includes(levelOf(finding))
+
+/** The verdicts of a Check stop counting once the findings that report them are accepted or lowered. */
+function withWaiver(check: CheckResult, before: CheckResult): CheckResult {
+  const wasReported = before.findings.some((one) => isObjection(one) && CHECK_RULES.includes(ruleNameOf(one)))
+  return wasReported && !check.findings.some(isObjection) ? { ...check, isWaived: true } : check
+}
+
+export function acceptFindings(report: Report, input: AcceptInput): Report {
+  const { files, options, baseline } = input
+  const extent = extentOf(files, report, options)
+  const used: Used = new Set()
+  const ignored = withIgnores(report, input, used)
+  const result = withBaseline(ignored, input, extent)
+  const leftovers = [
+    ...unusedIgnores(report, input, extent, used),
+    ...(baseline && !options.writesBaseline ? staleEntries(baseline, allFindings(ignored), extent) : []),
+  ]
+  const own = decided<Part>({ findings: leftovers }, (finding) => withSeverity(finding, options.config))
+  return {
+    ...result,
+    findings: [...result.findings, ...own.findings],
+    checks: result.checks.map((check, index) => withWaiver(check, report.checks[index]!)),
+  }
+}

@@ -1,0 +1,86 @@
+/** The file of `--write-baseline` and `--baseline`: JSON with one sorted line for each accepted finding, and no line numbers. */
+import { sha256 } from '../../std/digests.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { isList, isMap, type JsonValue } from '../../std/json-value.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { ruleNameOf } from './rules.ts'
+import { stableMessage, stableTitle, withoutValues } from './stable-text.ts'
+
+export const BASELINE_FORMAT = 1
+
+export interface BaselineEntry {
+  /** Relative to the root of the repository. */
+  readonly file: string
+  readonly object?: string
+  readonly rule: string
+  /** For readers only. */
+  readonly message?: string
+  /** A short digest of the message, which tells the findings of one rule in one object apart. */
+  readonly id: string
+  /** How many such findings are accepted, if more than one. */
+  readonly count?: number
+}
+
+export interface Baseline {
+  /** What was checked when it was written, relative to the root of the repository. */
+  readonly paths: readonly string[]
+  readonly findings: readonly BaselineEntry[]
+}
+
+/** Messages that quote the input freely, such as those of parsers, templates and programs, are not stored. */
+export function baselineEntryOf(finding: Finding, file: string): BaselineEntry {
+  const [rule, message] = [ruleNameOf(finding), stableMessage(finding)]
+  const isSecret = finding.object?.startsWith('Secret ') === true
+  const isQuotable = finding.object !== undefined && !isSecret && (finding.lint || QUOTABLE_RULES.test(rule))
+  const identity = isSecret || rule === 'invalid-yaml' ? withoutValues(message) : message
+  return {
+    file,
+    ...(finding.object !== undefined && { object: stableTitle(finding.object) }),
+    rule,
+    ...(isQuotable && { message: withoutValues(message) }),
+    id: sha256(identity).slice(0, 8),
+  }
+}
+
+const QUOTABLE_RULES = /^(scenario-.*|invalid-manifest|missing-key|missing-object|no-endpoints|duplicate-object)$/
+
+export const entryKey = ({ file, object, rule, id }: BaselineEntry): string => [file, object, rule, id].join('\0')
+
+export function baselineText({ paths, findings }: Baseline): string {
+  const lines = [...groupBy(findings, entryKey)]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([, same]) => `\n    ${JSON.stringify({ ...same[0], ...(same.length > 1 && { count: same.length }) })}`)
+  const head = `{\n  "kubefoldBaseline": ${BASELINE_FORMAT},\n  "paths": ${JSON.stringify(paths)},`
+  return `${head}\n  "findings": [${lines.join(',')}\n  ]\n}\n`
+}
+
+function isEntry(entry: JsonValue): boolean {
+  if (!isMap(entry)) return false
+  const { file, rule, id, object = '', count = 1 } = entry
+  return (
+    [file, rule, id, object].every((one) => typeof one === 'string') && Number.isInteger(count) && Number(count) > 0
+  )
+}
+
+function parsed(text: string): JsonValue | undefined {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+/** The baseline, or why the text is not one. */
+export function readBaseline(text: string): Baseline | string {
+  const value = parsed(text)
+  if (value === undefined) return /^<{7} /m.test(text) ? 'it has an unresolved merge conflict' : 'it is not valid JSON'
+  if (!isMap(value) || typeof value.kubefoldBaseline !== 'number') return 'it has no field "kubefoldBaseline"'
+  const { kubefoldBaseline: format, paths, findings } = value
+  if (format !== BASELINE_FORMAT)
+    return `it has format ${format}, and this version of kubefold reads format ${BASELINE_FORMAT}`
+  if (!isList(paths) || paths.some((path) => typeof path !== 'string')) return '"paths" is not a list of strings'
+  if (!isList(findings)) return '"findings" is not a list'
+  const wrong = findings.findIndex((entry) => !isEntry(entry))
+  if (wrong < 0) return { paths, findings } as unknown as Baseline
+  return `findings[${wrong}] needs the strings "file", "rule" and "id", and its "count" must be a positive integer`
+}

@@ -1,0 +1,70 @@
+/** Matches the findings of a run with a baseline, and finds the entries that are no longer needed. */
+import type { Finding } from '../manifests/finding.ts'
+import { findingKey, levelOf } from '../results/findings.ts'
+import { type FileTree, isFile, requireAllowed } from '../sources/file-tree.ts'
+import { textOf } from '../sources/text.ts'
+import { type Baseline, type BaselineEntry, baselineEntryOf, entryKey, readBaseline } from './baseline-file.ts'
+import type { Extent } from './extent.ts'
+
+export interface LoadedBaseline extends Baseline {
+  readonly file: string
+  readonly text: string
+}
+
+export function loadBaseline(files: FileTree, path: string): LoadedBaseline {
+  const file = files.normalize(path)
+  requireAllowed(files, file, 'the baseline ')
+  const text = textOf(files, file)
+  const baseline = isFile(files, file) ? readBaseline(text) : 'there is no such file'
+  if (typeof baseline !== 'string') return { ...baseline, file, text }
+  return files.reject(`cannot read the baseline "${path}": ${baseline}. Write one with --write-baseline.`)
+}
+
+/** Each finding that can fail a run, once, with its entry. */
+export const entriesOf = (findings: readonly Finding[], extent: Extent): ReadonlyMap<string, BaselineEntry> =>
+  new Map(
+    findings
+      .filter((finding) => levelOf(finding) !== 'note')
+      .map((finding) => [findingKey(finding), baselineEntryOf(finding, extent.pathOf(finding.place.file))]),
+  )
+
+/** The keys of the accepted findings. An entry accepts only as many as it counts. */
+export function acceptedKeys(baseline: Baseline, entries: ReadonlyMap<string, BaselineEntry>): ReadonlySet<string> {
+  const left = new Map<string, number>()
+  for (const entry of baseline.findings)
+    left.set(entryKey(entry), (left.get(entryKey(entry)) ?? 0) + (entry.count ?? 1))
+  const accepted = new Set<string>()
+  for (const [key, entry] of entries) {
+    const count = left.get(entryKey(entry)) ?? 0
+    if (count > 0) accepted.add(key)
+    left.set(entryKey(entry), count - 1)
+  }
+  return accepted
+}
+
+/** A lint is not stale if a scenario's finding has only taken its place. */
+export function staleEntries(
+  baseline: LoadedBaseline,
+  findings: readonly Finding[],
+  extent: Extent,
+): readonly Finding[] {
+  if (!extent.covers(baseline.paths)) return []
+  const counts = new Map<string, number>()
+  for (const entry of entriesOf(findings, extent).values())
+    counts.set(entryKey(entry), (counts.get(entryKey(entry)) ?? 0) + 1)
+  const replaced = new Set(findings.flatMap(({ predictedBy = [] }) => predictedBy))
+  const stale = [...baseline.findings.entries()].filter(
+    ([, entry]) =>
+      (counts.get(entryKey(entry)) ?? 0) < (entry.count ?? 1) &&
+      !replaced.has(entry.rule) &&
+      extent.hasExamined(entry.rule, entry.object),
+  )
+  const lines = baseline.text.split('\n').flatMap((line, at) => (/"id"\s*:/.test(line) ? [at + 1] : []))
+  return stale.map(([index, entry]) => ({
+    severity: 'note',
+    rule: 'stale-baseline',
+    place: { file: baseline.file, line: lines[index] ?? 1, column: 1 },
+    message: `the accepted ${entry.rule} finding of ${entry.object ?? entry.file} ${counts.has(entryKey(entry)) ? 'occurs less often' : 'no longer occurs'}`,
+    fix: 'Remove the entry, or write the baseline again with --write-baseline.',
+  }))
+}

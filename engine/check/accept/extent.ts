@@ -1,0 +1,65 @@
+/** How much of the repository a run has examined. An ignore or a baseline entry is unused only if its finding could have appeared. */
+import { matchesWildcard } from '../../std/wildcard.ts'
+import { isEnabled, lintNamed } from '../lints/lints.ts'
+import { REMOTE_ROOT } from '../remote/source.ts'
+import type { Report } from '../report.ts'
+import { allFindings, levelOf } from '../results/findings.ts'
+import type { RunOptions } from '../run.ts'
+import type { FileTree } from '../sources/file-tree.ts'
+import { isWithin, join, nameOf, relative } from '../sources/paths.ts'
+import { workTreeOf } from '../sources/read-gate.ts'
+import { CHECK_RULES, SIMULATION_RULES } from './rules.ts'
+import { stableTitle } from './stable-text.ts'
+
+export interface Extent {
+  /** The checked paths, relative to the root: the git work tree, or else the folder of the Config. */
+  readonly paths: readonly string[]
+  /** The path of a file from the root. A fetched file has only its name, which outlasts a new version of its source. */
+  readonly pathOf: (file: string) => string
+  /** Whether these paths, relative to the root, were checked as a whole. */
+  readonly covers: (paths: readonly string[]) => boolean
+  /** Whether the rule ran. If an object is given, which may be a pattern, whether it ran on that object. */
+  readonly hasExamined: (rule: string, object: string | undefined) => boolean
+}
+
+function hasRun(rule: string, report: Report, options: RunOptions): boolean {
+  const { isStatic, config } = options
+  const named = lintNamed(rule)
+  const mode = isStatic ? 'static' : 'simulation'
+  if (named) return (named.lint.onlyIn ?? mode) === mode && isEnabled(named, [options.lints, config.lints])
+  if (rule.startsWith('scenario-')) return (report.scenarios ?? []).some((name) => rule === `scenario-${name}`)
+  if (CHECK_RULES.includes(rule)) return !isStatic && options.runs === undefined && options.stopAfter === undefined
+  if (rule === 'assumption') return options.forbidsAssumptions
+  return !(isStatic && SIMULATION_RULES.includes(rule))
+}
+
+/** Flags that select a part of the input or change it. */
+const isNarrowed = ({ exclude, values, set, namespace, paths, isShard, environmentName }: RunOptions): boolean =>
+  [exclude, values, set].some((list) => list?.length) ||
+  Boolean(namespace || isShard || environmentName) ||
+  paths.includes('-')
+
+export function extentOf(files: FileTree, report: Report, options: RunOptions): Extent {
+  const { config } = options
+  const given = options.paths.filter((path) => path !== '-')
+  const paths = (given.length > 0 ? given : [config.sources ? config.directory : '.']).map((path) =>
+    files.realPath(files.normalize(path)),
+  )
+  const root = workTreeOf(files, paths[0]!) ?? files.realPath(config.directory)
+  const findings = allFindings(report)
+  const isIncomplete = findings.some(
+    (one) => one.gap || one.isInconclusive || (levelOf(one) === 'error' && !one.object),
+  )
+  const seen = new Set(report.applications.flatMap(({ objects }) => objects.map(({ object }) => stableTitle(object))))
+  const wasSeen = (object: string): boolean =>
+    seen.has(object) || (object.includes('*') && [...seen].some((title) => matchesWildcard(title, object)))
+  return {
+    paths: paths.map((path) => relative(root, path) || '.').sort(),
+    pathOf: (file) =>
+      isWithin(REMOTE_ROOT, file) ? `<remote>/${nameOf(file)}` : relative(root, files.realPath(file)) || '.',
+    covers: (wanted) =>
+      !isNarrowed(options) && wanted.every((one) => paths.some((path) => isWithin(path, join(root, one)))),
+    hasExamined: (rule, object) =>
+      hasRun(rule, report, options) && (!isIncomplete || (object !== undefined && wasSeen(object))),
+  }
+}

@@ -1,0 +1,128 @@
+/** The entries of `ignore` in the Config and the `ignore.kubefold/RULE` annotations: which findings they cover, and which are unused. */
+import { groupBy } from '../../std/group-by.ts'
+import { isMap, jsonAtPath } from '../../std/json-value.ts'
+import { matchesWildcard } from '../../std/wildcard.ts'
+import type { Config, IgnoreEntry } from '../config/config.ts'
+import { IGNORE_PREFIX } from '../lints/ignore.ts'
+import { type Finding, type Place, placeText } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { didYouMean } from '../schema/did-you-mean.ts'
+import type { Application } from '../sources/application.ts'
+import { matches, rulesOf } from '../sources/exclusions.ts'
+import type { FileTree } from '../sources/file-tree.ts'
+import type { Extent } from './extent.ts'
+import { canonicalRule, isKnownRule, RULE_NAMES, rulesCovering } from './rules.ts'
+
+export interface Annotation {
+  readonly rule: string
+  readonly reason: string
+  readonly manifest: Manifest
+  readonly key: string
+}
+
+export function annotationsOf(manifest: Manifest): readonly Annotation[] {
+  const annotations = jsonAtPath(manifest.object, 'metadata', 'annotations')
+  return Object.entries(isMap(annotations) ? annotations : {}).flatMap(([key, reason]) =>
+    key.startsWith(IGNORE_PREFIX) && typeof reason === 'string' && reason.trim()
+      ? [{ rule: canonicalRule(key.slice(IGNORE_PREFIX.length)), reason, manifest, key }]
+      : [],
+  )
+}
+
+/** The application's deployer, the deployer of that one, and so on. */
+export function deployerFinder(applications: readonly Application[]): (one: Application) => readonly Manifest[] {
+  const parents = new Map(applications.flatMap((one) => one.manifests.map((manifest) => [manifest, one] as const)))
+  return (application) => {
+    const chain = new Set<Manifest>()
+    for (let next = application.deployedBy; next && !chain.has(next); next = parents.get(next)?.deployedBy)
+      chain.add(next)
+    return [...chain]
+  }
+}
+
+/** The manifest in whose text the place is. */
+const manifestAt = (manifests: readonly Manifest[], { file, line }: Place): Manifest | undefined =>
+  manifests
+    .filter(({ place }) => place.file === file && place.line <= line)
+    .sort((one, other) => other.place.line - one.place.line)[0]
+
+/** A scenario's finding names the workload, where the lint that predicts it may name a PodDisruptionBudget or an autoscaler. */
+export function annotationFinder(
+  manifests: readonly Manifest[],
+  deployers: readonly Manifest[],
+): (finding: Finding) => readonly Annotation[] {
+  const inherited = deployers.flatMap(annotationsOf)
+  const byTitle = groupBy(manifests.flatMap(annotationsOf), ({ manifest }) => titleOf(manifest))
+  return (finding) => {
+    if (byTitle.size + inherited.length === 0) return []
+    const culprit = finding.predictedBy && manifestAt(manifests, finding.place)
+    const own = byTitle.get(finding.object ?? '') ?? []
+    const rules = rulesCovering(finding)
+    return [
+      ...[...own, ...inherited].filter(({ rule }) => rules.includes(rule)),
+      ...(culprit ? annotationsOf(culprit).filter(({ rule }) => finding.predictedBy!.includes(rule)) : []),
+    ]
+  }
+}
+
+export const annotationPlace = ({ manifest, key }: Annotation): Place =>
+  manifest.placeOf(['metadata', 'annotations', key])
+
+/** The same for every copy of the annotation, such as those in the overlays of one base. */
+export const annotationKey = (annotation: Annotation): string =>
+  `${placeText(annotationPlace(annotation))} ${annotation.rule}`
+
+/** `object` and `path` match the finding's own, or those of a deployer of its application. */
+export function entryFinder(
+  files: FileTree,
+  { ignore = [], directory }: Config,
+): (finding: Finding, deployers: readonly Manifest[]) => readonly IgnoreEntry[] {
+  const patterns = new Map(
+    ignore.map((entry) => [entry, entry.path && rulesOf(files.realPath(directory), entry.path.replace(/^\.\//, '/'))]),
+  )
+  return (finding, deployers) =>
+    ignore.filter((entry) => {
+      const { rule, object } = entry
+      const pattern = patterns.get(entry)
+      const subjects = [finding, ...deployers.map((one) => ({ object: titleOf(one), place: one.place }))]
+      return (
+        (!rule || rulesCovering(finding).some((name) => matchesWildcard(name, canonicalRule(rule)))) &&
+        (!object || subjects.some((one) => one.object !== undefined && matchesWildcard(one.object, object))) &&
+        (!pattern || subjects.some(({ place }) => matches([pattern], files.realPath(place.file), false)))
+      )
+    })
+}
+
+const unused = (place: Place, message: string, fix: string): Finding => ({
+  severity: 'warning',
+  rule: 'unused-ignore',
+  place,
+  message,
+  fix,
+})
+
+export const unknownRule = (field: string, name: string, place: Place): Finding =>
+  unused(
+    place,
+    `${field} has no effect, because there is no rule "${name}"`,
+    didYouMean(name, RULE_NAMES) ?? 'Use the name that the report shows in brackets after a finding.',
+  )
+
+/** The finding about an entry that matched nothing, unless this run cannot tell. */
+export function unusedEntry(entry: IgnoreEntry, index: number, extent: Extent, isWhole: boolean): readonly Finding[] {
+  const { rule, object, place } = entry
+  const rules = rule ? RULE_NAMES.filter((name) => matchesWildcard(name, canonicalRule(rule))) : ['not-ready']
+  if (rules.length === 0) return [unknownRule(`ignore[${index}]`, rule!, place)]
+  if (!isWhole || !rules.every((name) => extent.hasExamined(name, object))) return []
+  const fix = 'Remove it, or correct it. An object is written as in the report, such as "Deployment shop/web".'
+  return [unused(place, `ignore[${index}] matches no finding`, fix)]
+}
+
+export function unusedAnnotation(annotation: Annotation, extent: Extent, isDeployer: boolean): readonly Finding[] {
+  const { rule, key, manifest } = annotation
+  const object = titleOf(manifest)
+  if (!isKnownRule(rule) || !extent.hasExamined(rule, isDeployer ? undefined : object)) return []
+  const finding = unused(annotationPlace(annotation), `annotation "${key}" matches no finding`, 'Remove it.')
+  return [{ ...finding, severity: 'note', object }]
+}

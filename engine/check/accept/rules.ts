@@ -1,0 +1,83 @@
+/** The names by which the Config, annotations and baselines refer to a kind of finding. */
+import { LINTS, lintNamed } from '../lints/lints.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { SCENARIO_NAMES } from '../scenarios/result.ts'
+
+/** The rules that need the simulation, apart from lints, scenarios and Checks. */
+export const SIMULATION_RULES: readonly string[] = ['no-endpoints', 'not-ready', 'too-large']
+
+export const CHECK_RULES: readonly string[] = [
+  'check',
+  'check-broken',
+  'check-inconclusive',
+  'check-not-started',
+  'check-step-failed',
+  'invalid-check',
+]
+
+const STATIC_RULES: readonly string[] = [
+  'api-warning',
+  'assumption',
+  'check-not-run',
+  'dependency-cycle',
+  'dropped-field',
+  'duplicate-key',
+  'duplicate-object',
+  'fetch-failed',
+  'flux-substitution',
+  'helm-render',
+  'ignored-content',
+  'internal-error',
+  'invalid-config',
+  'invalid-ignore-annotation',
+  'invalid-manifest',
+  'invalid-schema',
+  'invalid-values',
+  'invalid-yaml',
+  'kustomize-build',
+  'lint-failed',
+  'manifest',
+  'missing-chart',
+  'missing-dependency',
+  'missing-key',
+  'missing-object',
+  'missing-source',
+  'namespace-not-specified',
+  'not-an-object',
+  'not-fetched',
+  'not-followed',
+  'not-generated',
+  'not-rendered',
+  'path-not-allowed',
+  'path-not-found',
+  'source-not-found',
+  'stale-baseline',
+  'unknown-field',
+  'unknown-kind',
+  'unused-ignore',
+  'unused-values',
+  'values-not-known',
+]
+
+export const RULE_NAMES: readonly string[] = [
+  ...STATIC_RULES,
+  ...SIMULATION_RULES,
+  ...CHECK_RULES,
+  ...SCENARIO_NAMES.map((name) => `scenario-${name}`),
+  ...LINTS.map(({ name }) => name),
+]
+
+/** The current name of a lint. `scenario/drain` becomes `scenario-drain`, since the key of an annotation has only one slash. */
+export const canonicalRule = (name: string): string => lintNamed(name)?.name ?? name.replaceAll('/', '-')
+
+export const isKnownRule = (name: string): boolean => RULE_NAMES.includes(canonicalRule(name))
+
+/** The name that reports show. */
+export const ruleNameOf = ({ lint, rule, object }: Finding): string =>
+  canonicalRule(rule ?? lint ?? (object?.startsWith('Check ') ? 'check' : 'manifest'))
+
+/** Its own rule, then the lints that predict it. */
+export const rulesCovering = (finding: Finding): readonly string[] => [
+  ruleNameOf(finding),
+  ...(finding.predictedBy ?? []),
+]

@@ -1,0 +1,40 @@
+/** The text of a finding without the parts that change while the problem stays the same. */
+import type { Finding } from '../manifests/finding.ts'
+
+/** The suffixes of generated names: of Pods, ReplicaSets and the ConfigMaps of kustomize. */
+const SUFFIX = /-[b-df-hj-np-tv-xz24-9]{5,10}\b/g
+
+const VOLATILE: readonly (readonly [RegExp, string])[] = [
+  [/(?<![^\s"(])[^\s"(]*\/(?=[^\s/]+\.(ya?ml|json|tpl|txt)\b)/g, ''],
+  [/(?<=\.(ya?ml|json|tpl|txt))(:\d+)+/g, ''],
+  [/\b(line|column) \d+/g, '$1 N'],
+  [/\b(\d+(\.\d+)?(ms|[hms]))+\b/g, 'N'],
+  [SUFFIX, ''],
+]
+
+export const stableText = (text: string): string =>
+  VOLATILE.reduce((rest, [pattern, replacement]) => rest.replace(pattern, replacement), text)
+
+/** The title of an object without the hash that kustomize appends to the name of a generated one. */
+export const stableTitle = (title: string): string => title.replace(/-[bcdfghkmt24-9]{10}$/, '')
+
+/** What the simulation counts, such as replicas, restarts and the numbers of nodes, depends on the seed. */
+const isSimulated = ({ rule = '', lint }: Finding): boolean =>
+  /^(not-ready|no-endpoints|scenario\/|check\/)/.test(rule) || lint === 'one-node'
+
+export function stableMessage(finding: Finding): string {
+  const text = stableText(finding.message)
+  if (!isSimulated(finding)) return text
+  return text.replace(/\b(node|zone) "[^"]*"/g, '$1').replace(/"[^"]*"|\d+/g, (part) => (part[0] === '"' ? part : 'N'))
+}
+
+const NAME_FOLLOWS =
+  /\b(container|volume|field|key|port|variable|namespace|kind|Secret|ConfigMap|Service|ServiceAccount|Role|ClusterRole) $/
+
+/** Masks everything in quotes, except the names of containers, fields and objects. A value may have come from a Secret. */
+export const withoutValues = (text: string): string =>
+  text
+    .replace(/\b((?:Invalid|Unsupported|Duplicate) value|Not found): .*/s, '$1')
+    .replace(/"(?:[^"\\]|\\.)*"|`[^`]*`|(?<!\w)'[^']*'/g, (quoted, at: number, whole: string) =>
+      NAME_FOLLOWS.test(whole.slice(Math.max(0, at - 20), at)) ? quoted : '"…"',
+    )

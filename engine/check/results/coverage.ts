@@ -1,0 +1,152 @@
+/** What a run validated and simulated, and what it left out. */
+import { groupBy } from '../../std/group-by.ts'
+import type { Finding, Gap } from '../manifests/finding.ts'
+import type { ApplicationResult, ObjectResult, Report } from '../report.ts'
+import { allAccepted, allFindings, levelOf } from './findings.ts'
+
+export interface LeftOut extends Gap {
+  readonly count: number
+  /** What is counted, in the singular. */
+  readonly unit: 'source' | 'object' | 'workload' | 'scenario' | 'Check'
+  /** The user has accepted it, so `--require-coverage` allows it. */
+  readonly accepted?: true
+}
+
+export interface Coverage {
+  readonly objects: number
+  readonly objectsValidated: number
+  readonly workloads: number
+  /** The workloads for which Pods were simulated, or whose failure to create any was. */
+  readonly workloadsSimulated: number
+  readonly scenariosRun: number
+  readonly leftOut: readonly LeftOut[]
+}
+
+const WORKLOAD = /^(Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Job|Pod) /
+
+export const isWorkload = ({ object, isValidated }: ObjectResult): boolean =>
+  isValidated !== false && WORKLOAD.test(object)
+
+export const wasSimulated = (one: ObjectResult): boolean =>
+  isWorkload(one) && (one.verdict === 'not ready' || (one.verdict === 'ready' && !one.hasNoPods))
+
+const UNDECIDED: Gap = { reason: 'its readiness was not decided in time', remedy: 'raise --timeout' }
+const NO_SCHEMA: Gap = {
+  reason: 'there is no schema for the kind',
+  remedy: 'add its CRD to cluster.crds in kubefold.yaml',
+}
+const NO_PODS: Gap = {
+  reason: 'it is paused, suspended or needs what is not modelled',
+  remedy: '--verbose lists the assumptions',
+}
+const OPEN_CHECK: Gap = { reason: 'an expectation was not decided', remedy: 'follow the fix of its finding' }
+
+const remedyFrom = (fix = 'correct it'): string => fix.split('\n')[0]!.replace(/\.$/, '')
+
+/** An inconclusive finding is a gap, even if it does not describe one. Those of a Check are counted by its verdicts. */
+export function gapOf({ gap, isInconclusive, rule = 'manifest', fix }: Finding): Gap | undefined {
+  if (gap || !isInconclusive || rule.startsWith('check/')) return gap
+  if (rule === 'not-ready') return UNDECIDED
+  return { reason: `it could not be checked [${rule}]`, remedy: remedyFrom(fix) }
+}
+
+/** Reports count these instead of printing them. */
+export const isGapNote = (finding: Finding): boolean => finding.gap !== undefined && levelOf(finding) === 'note'
+
+type Item = Omit<LeftOut, 'count'>
+
+const UNBUILT_RULES = [
+  'invalid-yaml',
+  'helm-render',
+  'kustomize-build',
+  'source-not-found',
+  'path-not-found',
+  'missing-chart',
+]
+
+function findingItem(finding: Finding): readonly Item[] {
+  const { rule = '', severity } = finding
+  const isUnbuilt = severity === 'error' && UNBUILT_RULES.includes(rule)
+  const gap = gapOf(finding) ?? (isUnbuilt && { reason: 'it could not be read or built', remedy: 'correct its error' })
+  const unit = rule === 'not-ready' ? 'object' : rule === 'check-not-run' ? 'Check' : 'source'
+  return gap ? [{ reason: gap.reason, remedy: gap.remedy, unit }] : []
+}
+
+function scenarioItems({ scenarios, objects }: ApplicationResult): readonly Item[] {
+  const isRelevant = objects.some(({ object }) => /^(Deployment|StatefulSet|DaemonSet) /.test(object))
+  return scenarios.flatMap(({ skipped }): readonly Item[] => {
+    if (!skipped || !isRelevant) return []
+    const [reason = skipped, advice] = skipped.split('; ')
+    const remedy = /node|zone/.test(reason)
+      ? 'use --nodes, or cluster.nodes in kubefold.yaml'
+      : 'make the workloads ready'
+    return [{ reason, remedy: advice ?? remedy, unit: 'scenario' }]
+  })
+}
+
+function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly Item[] {
+  const open = report.checks.filter(({ expectations }) =>
+    expectations.some(({ verdict }) => verdict === 'not reached' || verdict === 'undecided'),
+  )
+  return [
+    ...allFindings(report).flatMap(findingItem),
+    ...objects.filter(({ isValidated }) => isValidated === false).map((): Item => ({ ...NO_SCHEMA, unit: 'object' })),
+    ...objects
+      .filter((one) => isWorkload(one) && one.verdict === 'unjudged')
+      .map((): Item => ({ ...NO_PODS, unit: 'workload' })),
+    ...report.applications.flatMap(scenarioItems),
+    ...open.map(({ isWaived }): Item => ({ ...OPEN_CHECK, unit: 'Check', ...(isWaived && { accepted: true }) })),
+    ...allAccepted(report)
+      .flatMap(findingItem)
+      .map((item): Item => ({ ...item, accepted: true })),
+  ]
+}
+
+/** If the remedies differ, such as commands that name a path, the first is an example. */
+function leftOutOf([first, ...others]: readonly Item[]): LeftOut {
+  const { remedy } = first!
+  const isShared = others.every((one) => one.remedy === remedy)
+  return { ...first!, remedy: isShared ? remedy : `for example: ${remedy}`, count: others.length + 1 }
+}
+
+export function coverageOf(report: Report): Coverage {
+  const objects = report.applications.flatMap((application) => application.objects)
+  const groups = groupBy(itemsOf(report, objects), ({ unit, reason, accepted }) => `${unit} ${accepted} ${reason}`)
+  return {
+    objects: objects.length,
+    objectsValidated: objects.filter(({ isValidated }) => isValidated !== false).length,
+    workloads: objects.filter(isWorkload).length,
+    workloadsSimulated: objects.filter(wasSimulated).length,
+    scenariosRun: report.applications.flatMap(({ scenarios }) => scenarios).filter(({ skipped }) => !skipped).length,
+    leftOut: [...groups.values()].map(leftOutOf).sort((a, b) => b.count - a.count),
+  }
+}
+
+/** Objects that only say what to deploy, and where. */
+const DELIVERY =
+  /^(HelmRelease|Kustomization|(Helm|OCI|Git)Repository|HelmChart|Bucket|Application|ApplicationSet|AppProject|Namespace) /
+
+/** A valid HelmRelease says nothing about a chart that was left out. */
+function hasJudged(report: Report, { leftOut }: Coverage): boolean {
+  const lacksSources = leftOut.some(({ unit }) => unit === 'source')
+  const counts = ({ object, isValidated }: Pick<ObjectResult, 'object' | 'isValidated'>): boolean =>
+    isValidated !== false && !(lacksSources && DELIVERY.test(object))
+  const isRejection = ({ object, rule }: Finding): boolean => object !== undefined && rule === 'invalid-manifest'
+  return (
+    report.checks.length > 0 ||
+    report.applications.some(({ objects }) => objects.some(counts)) ||
+    [...allFindings(report), ...allAccepted(report)].some(isRejection)
+  )
+}
+
+/** Why the run cannot pass, whatever its findings are. */
+export function coverageProblem(report: Report): string | undefined {
+  const coverage = coverageOf(report)
+  if (report.allowsEmpty && coverage.objects + coverage.leftOut.length + report.checks.length === 0) return undefined
+  if (!hasJudged(report, coverage)) return 'nothing that would be deployed was validated or simulated'
+  const isForChecks = report.checks.length > 0 && coverage.workloads === 0
+  if (report.scenarios?.length && coverage.scenariosRun === 0 && !isForChecks)
+    return 'none of the requested scenarios could run'
+  const hasGap = coverage.leftOut.some(({ accepted }) => !accepted)
+  return report.requiresCoverage && hasGap ? 'something was left out, and --require-coverage was given' : undefined
+}

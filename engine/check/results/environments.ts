@@ -1,0 +1,28 @@
+/** The applications of a Report, by environment and by outcome. */
+import { groupBy } from '../../std/group-by.ts'
+import type { ApplicationResult, Report } from '../report.ts'
+import { gapOf } from './coverage.ts'
+import { levelOf } from './findings.ts'
+
+export type ApplicationOutcome = 'passed' | 'failed' | 'inconclusive' | 'not checked'
+
+export function applicationOutcome({ findings, accepted = [], objects }: ApplicationResult): ApplicationOutcome {
+  const levels = findings.map(levelOf)
+  if (levels.includes('error')) return 'failed'
+  if (levels.includes('inconclusive')) return 'inconclusive'
+  if (objects.some(({ isValidated }) => isValidated !== false)) return 'passed'
+  const isLeftOut = [...findings, ...accepted].some((one) => gapOf(one) || (one.severity === 'error' && !one.object))
+  return isLeftOut || objects.length > 0 ? 'not checked' : 'passed'
+}
+
+export interface EnvironmentResult {
+  /** Undefined for the applications that belong to no environment. */
+  readonly name: string | undefined
+  readonly applications: readonly ApplicationResult[]
+}
+
+/** Sorted by name. The applications without an environment come last. */
+export const environmentsOf = ({ applications }: Report): readonly EnvironmentResult[] =>
+  [...groupBy(applications, ({ environment }) => (environment === undefined ? 'b' : `a${environment}`))]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([, same]) => ({ name: same[0]!.environment, applications: same }))
