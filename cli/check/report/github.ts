@@ -1,11 +1,16 @@
 /** Workflow commands that make GitHub Actions show findings next to the code. */
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import type { Report } from '../../../engine/check/report.ts'
-import { allFindings, bySeverity, levelOf } from '../../../engine/check/results/findings.ts'
+import { coverageOf, isGapNote } from '../../../engine/check/results/coverage.ts'
+import { outcomeOf } from '../../../engine/check/results/exit-code.ts'
+import { allFindings, bySeverity, levelOf, type ReportedFinding } from '../../../engine/check/results/findings.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { lineKey } from './causes.ts'
+import { leftOutText, problemText } from './coverage-wording.ts'
 import { portablePath } from './paths.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { ruleIdOf } from './rules.ts'
-import { messageOf } from './wording.ts'
+import { messageOf, shortList } from './wording.ts'
 
 const COMMANDS = { error: 'error', inconclusive: 'warning', warning: 'warning', note: 'notice' } as const
 
@@ -20,5 +25,39 @@ function annotation(finding: Finding): string {
   return `::${COMMANDS[levelOf(finding)]} ${properties}::${escapeData(messageOf(finding))}`
 }
 
-/** One line for each finding. Errors come first, because GitHub shows only the first annotations of a step. */
-export const annotations = (report: Report): readonly string[] => bySeverity(allFindings(report)).map(annotation)
+/** The same line, reached from several releases or environments, gets one annotation. */
+function lineAnnotation(same: readonly ReportedFinding[]): string {
+  const first = same[0]!
+  const environments = [...new Set(same.flatMap((one) => one.environments ?? []))]
+  const reach = [
+    ...(same.length > 1
+      ? [
+          `Also: ${shortList(
+            same
+              .slice(1)
+              .map(({ object, message }) =>
+                message === first.message ? (object ?? message) : `${object ?? ''}: ${message}`,
+              ),
+            400,
+          )}`,
+        ]
+      : []),
+    ...(environments.length > 0 ? [`Environments: ${environments.join(', ')}`] : []),
+  ]
+  return annotation({ ...first, because: [...(first.because ?? []), ...reach] })
+}
+
+const summaryAnnotation = (command: string, text: string): string =>
+  `::${command} title=kubefold coverage::${escapeData(printable(text))}`
+
+/** Errors come first, because GitHub shows only the first annotations of a step. What was left out is counted. */
+export function annotations(report: Report): readonly string[] {
+  const findings = bySeverity(allFindings(report).filter((finding) => !isGapNote(finding)))
+  const problem = outcomeOf(report) === 'inconclusive' ? problemText(report) : ''
+  const gaps = coverageOf(report).leftOut.map(leftOutText).join(' ')
+  return [
+    ...[...groupBy(findings, lineKey).values()].map(lineAnnotation),
+    ...(problem ? [summaryAnnotation('warning', problem)] : []),
+    ...(gaps ? [summaryAnnotation('notice', gaps)] : []),
+  ]
+}

@@ -1,9 +1,12 @@
 /** The report as JUnit XML: a test case for each object, each workload in a scenario, and each expectation. */
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/report.ts'
-import { levelOf } from '../../../engine/check/results/findings.ts'
+import { coverageOf, coverageProblem, isGapNote } from '../../../engine/check/results/coverage.ts'
+import { environmentsOf } from '../../../engine/check/results/environments.ts'
+import { levelOf, uniqueNames } from '../../../engine/check/results/findings.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
+import { acceptedText, leftOutText } from './coverage-wording.ts'
 import { printable, printableLines } from './printable.ts'
 import {
   assumptionText,
@@ -27,6 +30,7 @@ interface Suite {
   readonly name: string
   readonly cases: readonly TestCase[]
   readonly output?: string
+  readonly environment?: string | undefined
 }
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
@@ -50,8 +54,8 @@ function countsXml(cases: readonly TestCase[]): string {
   return `tests="${cases.length}" failures="${failures}" errors="0" skipped="${skipped}"`
 }
 
-const suiteXml = ({ name, cases, output }: Suite): readonly string[] => [
-  `  <testsuite name="${attribute(name)}" ${countsXml(cases)}>`,
+const suiteXml = ({ name, cases, output, environment }: Suite): readonly string[] => [
+  `  <testsuite name="${attribute(name)}"${environment === undefined ? '' : ` package="${attribute(environment)}"`} ${countsXml(cases)}>`,
   ...cases.map((testCase) => caseXml(testCase, name)),
   ...(output ? [`    ${outputXml(output)}`] : []),
   '  </testsuite>',
@@ -60,7 +64,7 @@ const suiteXml = ({ name, cases, output }: Suite): readonly string[] => [
 function caseOf(name: string, findings: readonly Finding[], strict: boolean): TestCase {
   const sectionOf = (finding: Finding): keyof TestCase => {
     if (levelOf(finding) === 'error' || (strict && finding.severity === 'warning')) return 'failure'
-    return finding.isInconclusive ? 'skipped' : 'output'
+    return finding.isInconclusive || isGapNote(finding) ? 'skipped' : 'output'
   }
   const sections = groupBy(findings, sectionOf)
   const text = (section: keyof TestCase): string | undefined =>
@@ -72,22 +76,25 @@ function caseOf(name: string, findings: readonly Finding[], strict: boolean): Te
 }
 
 const UNPROVEN: Readonly<Partial<Record<ObjectResult['verdict'], string>>> = {
-  'not ready': 'It did not become ready. The cause is reported for another object.',
+  'not ready': 'It did not become ready. The cause is reported for another object, or was accepted.',
   unjudged: 'Its readiness cannot be determined offline.',
 }
+
+const unprovenText = ({ verdict, isValidated }: ObjectResult): string | undefined =>
+  isValidated === false ? 'It was not validated, because there is no schema for its kind.' : UNPROVEN[verdict]
 
 /** A finding without an object, such as a syntax error, is named after its place. */
 function objectCases(objects: readonly ObjectResult[], findings: readonly Finding[], strict: boolean): TestCase[] {
   const bySubject = groupBy(findings, ({ object, place }) => object ?? placeText(place))
-  const verdicts = new Map(objects.map(({ object, verdict }) => [object, verdict]))
+  const verdicts = new Map(objects.map((one) => [one.object, unprovenText(one)]))
   return [...new Set([...verdicts.keys(), ...bySubject.keys()])].map((name) => {
     const testCase = caseOf(name, bySubject.get(name) ?? [], strict)
-    return { ...testCase, skipped: testCase.skipped ?? UNPROVEN[verdicts.get(name) ?? 'valid'] }
+    return { ...testCase, skipped: testCase.skipped ?? verdicts.get(name) }
   })
 }
 
 function applicationSuite(application: ApplicationResult, strict: boolean): Suite {
-  const { name, objects, findings, scenarios, assumptions } = application
+  const { name, environment, objects, findings, scenarios, assumptions } = application
   const unassigned = new Set(findings)
   const scenarioCases = scenarios.flatMap(({ scenario, skipped, workloads }): readonly TestCase[] => [
     ...(skipped ? [{ name: scenario, skipped }] : []),
@@ -100,7 +107,7 @@ function applicationSuite(application: ApplicationResult, strict: boolean): Suit
     }),
   ])
   const output = assumptions.map(assumptionText).join('\n')
-  return { name, cases: [...objectCases(objects, [...unassigned], strict), ...scenarioCases], output }
+  return { name, cases: [...objectCases(objects, [...unassigned], strict), ...scenarioCases], output, environment }
 }
 
 function expectationCase(expectation: ExpectationResult, failure: string | undefined): TestCase {
@@ -111,21 +118,37 @@ function expectationCase(expectation: ExpectationResult, failure: string | undef
 }
 
 /** The errors of a Check belong to its broken expectation. If there is none, they get a case of their own. */
-function checkSuite({ name, expectations, findings, assumptions }: CheckResult, strict: boolean): Suite {
+function checkSuite({ name, expectations, findings, assumptions, isWaived }: CheckResult, strict: boolean): Suite {
   const others = objectCases([], findings, strict)
-  const isBroken = expectations.some(({ verdict }) => verdict === 'broken')
+  const isBroken = !isWaived && expectations.some(({ verdict }) => verdict === 'broken')
   const own = isBroken ? others.find((testCase) => testCase.name === `Check ${name}`) : undefined
-  const cases = expectations.map((expectation) => expectationCase(expectation, own?.failure))
+  const cases = expectations.map((expectation) =>
+    isWaived && expectation.verdict === 'broken'
+      ? { name: expectationTitle(expectation), skipped: 'It is broken, and that was accepted.' }
+      : expectationCase(expectation, own?.failure),
+  )
   const output = assumptions.map(assumptionText).join('\n')
   return { name, cases: [...cases, ...others.filter((testCase) => testCase !== own)], output }
 }
 
+/** Only present if the coverage keeps the run from passing, or if findings were accepted. */
+function coverageSuite(report: Report): readonly Suite[] {
+  const [problem, accepted] = [coverageProblem(report), acceptedText(report)]
+  const output = [...coverageOf(report).leftOut.map(leftOutText), accepted].filter(Boolean).join('\n')
+  const cases = [{ name: 'coverage', skipped: problem && `Inconclusive: ${problem}` }]
+  return problem || accepted ? [{ name: 'coverage', cases, output }] : []
+}
+
 export function junit(report: Report, exit: number): string {
   const strict = failsOnWarnings(report, exit)
+  const names = uniqueNames(report.applications)
+  const named = report.applications.map((one, index) => ({ ...one, name: names[index]! }))
+  const applications = environmentsOf({ ...report, applications: named }).flatMap((one) => one.applications)
   const suites = [
     ...(report.findings.length > 0 ? [{ name: 'input', cases: objectCases([], report.findings, strict) }] : []),
-    ...report.applications.map((application) => applicationSuite(application, strict)),
+    ...applications.map((application) => applicationSuite(application, strict)),
     ...report.checks.map((check) => checkSuite(check, strict)),
+    ...coverageSuite(report),
   ]
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',

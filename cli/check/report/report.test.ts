@@ -164,6 +164,7 @@ describe('the text', () => {
   test('a plain check of workloads ends by offering scenarios', () => {
     expect(text(reportOf()).split('\n')).toEqual([
       'Checked 1 object from 1 file on 3 nodes: ready after 12s (simulated, seed 1).',
+      'Validated 1 object and simulated 1 workload.',
       'Passed.',
       expect.stringContaining('--scenarios all'),
     ])
@@ -180,7 +181,7 @@ describe('the text', () => {
     const other = application({ name: 'b', findings: [ERROR, { ...WARNING, object: 'Deployment b/web' }] })
     const output = text(report({ applications: [application({ findings: [ERROR, WARNING] }), other] }))
     expect(output.match(/Fix: .*/g)).toEqual(['Fix: Use 0 or more.', 'Fix: Pin a version.'])
-    expect(output).toContain('warning: Deployment b/web')
+    expect(output).toContain('Also web.yaml:5:3: Deployment b/web')
     expect(output).toContain('✗ b: ')
   })
 
@@ -245,6 +246,79 @@ describe('the text', () => {
   test('a reference to a Secret keeps its code frame', () => {
     const source = 'kind: Gateway\ncertificateRefs:\n- kind: Secret\n  name: tls'
     expect(text(reportOf(ERROR), { readSource: () => source })).toContain('4 |   name: tls')
+  })
+})
+
+describe('a whole repository', () => {
+  const GAP: Finding = {
+    severity: 'note',
+    rule: 'not-fetched',
+    place: at(1),
+    message: 'it needs a chart',
+    gap: { reason: 'a remote source has not been fetched', remedy: 'add --fetch' },
+  }
+  const repository = (findingsOf: (index: number) => readonly Finding[]): Report =>
+    report({
+      applications: ['production', 'staging'].flatMap((environment) =>
+        Array.from({ length: 100 }, (_item, index) =>
+          application({
+            name: `app-${index}`,
+            environment,
+            deployedBy: `HelmRelease shop/app-${index}`,
+            findings: findingsOf(index),
+            assumptions: [{ ...standIn(`acme/app-${index}`), message: `reason ${index}` }],
+            scenarios: [{ scenario: 'drain', workloads: [{ workload: WEB, staysAvailable: true, finishes: true, outage: 0 }] }],
+          }),
+        ),
+      ),
+    })
+  const PASSING = repository((index) => [
+    { ...WARNING, lint: `lint-${index % 30}`, place: at(index) },
+    { ...GAP, place: at(index) },
+  ])
+
+  test('a passing report has at most 60 lines, and counts the gaps', () => {
+    const output = text(PASSING)
+    expect(output.split('\n').length).toBeLessThanOrEqual(60)
+    expect(output).toMatch(/^✓ production: 100 applications passed.*\n✓ staging: 100 applications passed/m)
+    expect(output).toContain('Left out 100 sources: a remote source has not been fetched (add --fetch).')
+    for (const short of [output, markdown(PASSING, 0), sarif(PASSING, 0), annotations(PASSING).join()])
+      expect(short).not.toContain(GAP.message)
+    expect(text(PASSING, { verbose: true }).match(/it needs a chart/g)).toHaveLength(100)
+  })
+
+  test('a failing report fits on two screens, and shows a rare error among frequent ones', () => {
+    const failing = repository((index) => [
+      { ...ERROR, place: at(index), message: `field ${index}`, ...(index === 99 && { rule: 'missing-key' }) },
+    ])
+    expect(text(failing).split('\n').length).toBeLessThanOrEqual(100)
+    expect(text(failing)).toContain('field 99 [missing-key]')
+  })
+
+  test('one line that many releases reach is one finding', () => {
+    const failing = repository((index) => [{ ...ERROR, object: `${WEB}-${index}`, message: `"app-${index}" is wrong` }])
+    expect(text(failing).match(/: error: /g)).toHaveLength(1)
+    expect(text(failing)).toMatch(/100 findings in 100 applications .* of production, staging/)
+    expect(markdown(failing, 1).match(/\*\*error\*\*/g)).toHaveLength(1)
+    expect(annotations(failing)).toEqual([expect.stringContaining('Environments: production, staging')])
+  })
+
+  test('the formats for programs have environments and unique names', () => {
+    const { applications, environments } = reportJson(PASSING, 0)
+    expect(new Set(applications.map(({ name }) => name)).size).toBe(200)
+    expect(applications[0]).toMatchObject({ environment: 'production', deployedBy: 'HelmRelease shop/app-0' })
+    expect(environments[1].applications[0]).toBe('app-0 (staging)')
+    expect(junit(PASSING, 0)).toContain('<testsuite name="app-0 (staging)" package="staging"')
+    expect(JSON.parse(sarif(PASSING, 0)).runs[0].results[0].properties.environments).toEqual(['production', 'staging'])
+  })
+
+  test('a valid HelmRelease whose chart was left out is neither ready nor passed', () => {
+    const objects = [{ object: 'HelmRelease shop/web', place: at(1), verdict: 'ready' }] as const
+    const result = report({ applications: [application({ objects, findings: [GAP] })], allowsEmpty: true })
+    expect(exitCodeOf(result)).toBe(4)
+    expect(text(result)).not.toContain('ready')
+    for (const output of [text(result), markdown(result, 4), junit(result, 4), sarif(result, 4), annotations(result).join()])
+      expect(output).toContain('nothing that would be deployed was validated or simulated')
   })
 })
 
@@ -327,7 +401,7 @@ describe('user text stays text', () => {
 
   test('in GitHub annotations', () => {
     const [line, ...others] = annotations(result)
-    expect(others).toEqual([])
+    expect(others).toEqual([expect.stringMatching(/^::notice title=kubefold coverage::Left out 1 Check: [\w ().]+$/)])
     expect(line).toMatch(
       /^::error file=[^:,]*a b#1%2C\\n.yaml,line=1,col=1,title=kubefold invalid-manifest::.*5%25%0A.*$/,
     )

@@ -25,7 +25,7 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'invalid-check': 'A Check is invalid.',
   'invalid-destination': 'An Argo CD Application has no usable destination.',
   'invalid-generator': 'Argo CD rejects a generator of an ApplicationSet.',
-  'invalid-ignore-annotation': 'An ignore.kubefold annotation names no lint, or gives no reason.',
+  'invalid-ignore-annotation': 'An ignore.kubefold annotation names no rule, or gives no reason.',
   'invalid-manifest': 'The API server rejects a manifest.',
   'invalid-source': 'Argo CD rejects a source of an Application.',
   'invalid-template': 'The template of an ApplicationSet gives no valid Application.',
@@ -37,6 +37,8 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'no-endpoints': 'A Service has no endpoints.',
   'not-an-object': 'A document is not a Kubernetes object.',
   'path-not-allowed': 'A source refers to a file outside the repository, which is not read.',
+  'stale-baseline': 'A finding that the baseline accepts no longer occurs.',
+  'unused-ignore': 'An entry of ignore or severity, or an annotation, matches no finding.',
   'too-large': 'An application has too many Pods to simulate.',
   'not-ready': 'An object does not become ready.',
 }

@@ -4,7 +4,15 @@ import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Finding, Place } from '../../../engine/check/manifests/finding.ts'
 import type { Report } from '../../../engine/check/report.ts'
-import { allAssumptions, allFindings } from '../../../engine/check/results/findings.ts'
+import { coverageOf, isGapNote } from '../../../engine/check/results/coverage.ts'
+import { environmentsOf } from '../../../engine/check/results/environments.ts'
+import {
+  allAccepted,
+  allAssumptions,
+  allFindings,
+  type ReportedFinding,
+} from '../../../engine/check/results/findings.ts'
+import { leftOutText, problemText } from './coverage-wording.ts'
 import { portablePath } from './paths.ts'
 import { jsonText, printable } from './printable.ts'
 import { ruleIdOf, ruleOf } from './rules.ts'
@@ -55,33 +63,48 @@ function descriptor(id: string) {
   }
 }
 
-const result = (finding: Finding, ruleIndex: number, fingerprint: string) => ({
+const result = (finding: ReportedFinding, ruleIndex: number, fingerprint: string) => ({
   ruleId: ruleIdOf(finding),
   ruleIndex,
   level: finding.isInconclusive ? 'warning' : finding.severity,
   message: message(messageOf(finding)),
   locations: [location(finding.place)],
   partialFingerprints: { 'kubefold/v1': fingerprint },
-  ...(finding.isInconclusive && { properties: { inconclusive: true } }),
+  ...((finding.isInconclusive || finding.environments) && {
+    properties: { ...(finding.isInconclusive && { inconclusive: true }), environments: finding.environments },
+  }),
 })
+
+const coverageNotifications = (report: Report) => [
+  ...[problemText(report)].filter(Boolean).map((text) => ({ level: 'warning', message: message(text) })),
+  ...coverageOf(report).leftOut.map((gap) => ({ level: 'note', message: message(printable(leftOutText(gap))) })),
+]
 
 const invocation = (report: Report, exitCode: number) => ({
   executionSuccessful: true,
   exitCode,
-  toolExecutionNotifications: allAssumptions(report).map((assumption) => ({
-    level: 'note',
-    message: message(printable(assumptionText(assumption))),
-    locations: [location(assumption.place)],
-  })),
+  toolExecutionNotifications: [
+    ...coverageNotifications(report),
+    ...allAssumptions(report).map((assumption) => ({
+      level: 'note',
+      message: message(printable(assumptionText(assumption))),
+      locations: [location(assumption.place)],
+    })),
+  ],
 })
 
 export function sarif(report: Report, exit: number): string {
-  const findings = allFindings(report)
+  const findings = allFindings(report).filter((finding) => !isGapNote(finding))
   const ruleIds = [...new Set(findings.map(ruleIdOf))]
   const fingerprints = fingerprintsOf(findings)
   const run = {
     tool: { driver: { name: 'kubefold', rules: ruleIds.map(descriptor) } },
     invocations: [invocation(report, exit)],
+    properties: {
+      coverage: coverageOf(report),
+      environments: environmentsOf(report).flatMap(({ name }) => name ?? []),
+      accepted: allAccepted(report).length,
+    },
     columnKind: 'utf16CodeUnits',
     results: findings.map((finding, index) =>
       result(finding, ruleIds.indexOf(ruleIdOf(finding)), fingerprints[index]!),

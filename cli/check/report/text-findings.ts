@@ -1,5 +1,8 @@
 /** Findings for the terminal. Each is explained once, and repetitions are folded. */
+
+import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
+import { isGapNote } from '../../../engine/check/results/coverage.ts'
 import { bySeverity, findingKey, levelOf } from '../../../engine/check/results/findings.ts'
 import { codeFrame } from './code-frame.ts'
 import { printable, printableLines } from './printable.ts'
@@ -19,19 +22,19 @@ const MAX_REPEATS = 4
 const MAX_DETAILED_REPEATS = 2
 const INDENT = '    '
 
-const indented = (lines: readonly string[]): Block => lines.map((line) => INDENT + line)
+export const indented = (lines: readonly string[]): Block => lines.map((line) => INDENT + line)
 
-function headlineLines(finding: Finding, paint: Paint): Block {
-  const { place, object, message, lint } = finding
+export function headlineLines(finding: Finding, paint: Paint): Block {
+  const { place, object, message } = finding
   const [first = '', ...rest] = printableLines(message)
   const level = levelOf(finding)
   const title = paint('bold', `${object ? `${printable(object)}: ` : ''}${first}`)
-  const tag = lint ? paint('dim', ` [${finding.rule ?? lint}]`) : ''
+  const tag = paint('dim', ` [${ruleNameOf(finding)}]`)
   return [`${printable(placeText(place))}: ${paint(level, `${level}:`)} ${title}${tag}`, ...indented(rest)]
 }
 
-function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Block {
-  const { place, object, because = [], fix } = finding
+export function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Block {
+  const { place, object, because = [], gap, fix = gap?.remedy } = finding
   const frame = object?.startsWith('Secret ') ? [] : codeFrame(sourceLines(place.file), place, levelOf(finding), paint)
   const [first, ...rest] = fix ? printableLines(fix) : []
   const fixLines = first ? [`${paint('passed', 'Fix:')} ${first}`, ...rest] : []
@@ -39,8 +42,8 @@ function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Bloc
 }
 
 /** The other findings of a group, one line each. If a lint fires often, the place and the object say enough. */
-function repeats([first, ...others]: readonly Finding[], paint: Paint): Block {
-  const shown = others.length > MAX_REPEATS + 1 ? others.slice(0, MAX_REPEATS) : others
+export function repeats([first, ...others]: readonly Finding[], paint: Paint, max = MAX_REPEATS): Block {
+  const shown = others.length > max + 1 ? others.slice(0, max) : others
   const lines = shown.map(({ place, object, message }) => {
     const isObvious = message === first!.message || (first!.lint && others.length > MAX_DETAILED_REPEATS)
     const parts = [placeText(place), object, isObvious ? '' : message]
@@ -61,7 +64,8 @@ export function findingFormatter(style: FindingStyle): (findings: readonly Findi
   const shownFindings = new Set<string>()
   const shownGroups = new Set<string | undefined>()
   return (findings) => {
-    const distinct = [...new Map(bySeverity(findings).map((finding) => [findingKey(finding), finding])).values()]
+    const wanted = findings.filter((finding) => verbose || !isGapNote(finding))
+    const distinct = [...new Map(bySeverity(wanted).map((finding) => [findingKey(finding), finding])).values()]
     const fresh = distinct.filter((finding) => !shownFindings.has(findingKey(finding)))
     const groups = verbose ? fresh.map((finding) => [finding]) : foldedGroups(fresh)
     const known = verbose ? [] : groups.filter(([first]) => shownGroups.has(foldKey(first!)))

@@ -1,21 +1,35 @@
 /** The report for the terminal. */
-import type { Finding } from '../../../engine/check/manifests/finding.ts'
+import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { coverageOf } from '../../../engine/check/results/coverage.ts'
 import { exitCodeOf, outcomeAt } from '../../../engine/check/results/exit-code.ts'
-import { levelOf } from '../../../engine/check/results/findings.ts'
+import { allAccepted } from '../../../engine/check/results/findings.ts'
 import type { WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
+import { causesOf } from './causes.ts'
+import { acceptedText, coverageText, leftOutText, problemText, withOutcome } from './coverage-wording.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { lineReader, sourceReader } from './source-lines.ts'
 import { type Paint, painter, type Tone, wantsColor } from './style.ts'
+import { applicationBlocks, sign } from './text-applications.ts'
+import {
+  assumptionSummary,
+  capped,
+  causeBlocks,
+  DETAILS,
+  type Detail,
+  overviewBlock,
+  scenarioSummary,
+} from './text-compact.ts'
 import { type Block, type FindingStyle, findingFormatter } from './text-findings.ts'
 import {
-  applicationText,
   assumptionGroups,
+  counted,
   expectationLevel,
   expectationTitle,
   expectationVerdict,
+  headline,
   isDisrupted,
   outcomeText,
   SCENARIO_LEGEND,
@@ -30,7 +44,7 @@ export interface TextOptions {
   readonly readSource?: (file: string) => string | undefined
   /** By default, on if stdout is a terminal, unless NO_COLOR or FORCE_COLOR says otherwise. */
   readonly color?: boolean
-  /** Explains every warning in full, and lists every assumption and skipped file. */
+  /** Explains every finding in full, and lists every application, assumption and skipped file. */
   readonly verbose?: boolean
   /** The exit code, so that the summary reflects `--strict`. */
   readonly exit?: number
@@ -39,36 +53,11 @@ export interface TextOptions {
 const LIST_WIDTH = 110
 const MAX_SINGLE_LINES = 4
 const MAX_SUBJECTS = 30
-const SIGNS: Readonly<Partial<Record<Tone, string>>> = { passed: '✓', error: '✗', inconclusive: '?' }
-
-const sign = (tone: Tone, paint: Paint): string => paint(tone, SIGNS[tone]!)
-
-function worstOf(findings: readonly Finding[]): Tone {
-  const levels = findings.map(levelOf)
-  return levels.includes('error') ? 'error' : levels.includes('inconclusive') ? 'inconclusive' : 'passed'
-}
-
-function applicationHeading(application: ApplicationResult, paint: Paint): string {
-  const { name, type, findings } = application
-  const title = `${paint('bold', printable(name))}${type === 'manifests' ? '' : ` (${type})`}`
-  return `${sign(worstOf(findings), paint)} ${title}: ${applicationText(application)}`
-}
-
-type Format = ReturnType<typeof findingFormatter>
-
-/** Applications without findings come first, one line each; those that failed come last, next to the summary. */
-function applicationBlocks({ applications }: Report, format: Format, paint: Paint): readonly Block[] {
-  const [only] = applications
-  if (applications.length === 1 && only!.type === 'manifests') return format(only!.findings)
-  const rank = ({ findings }: ApplicationResult): number =>
-    ['passed', 'inconclusive', 'error'].indexOf(worstOf(findings))
-  const clean = applications.filter(({ findings }) => findings.length === 0)
-  const others = applications.filter(({ findings }) => findings.length > 0).sort((a, b) => rank(a) - rank(b))
-  return [
-    clean.map((application) => applicationHeading(application, paint)),
-    ...others.flatMap((application) => [[applicationHeading(application, paint)], ...format(application.findings)]),
-  ]
-}
+/** A report is shortened until it has at most this many lines. */
+const MAX_LINES = { passed: 60, inconclusive: 100, failed: 100 }
+/** An application with at most this many objects keeps the details of its failures, however long they are. */
+const SMALL_APPLICATION = 25
+const MAX_ASSUMPTION_BLOCK = 25
 
 type Cell = readonly [text: string, tone?: Tone]
 
@@ -82,12 +71,15 @@ function tableLines(rows: readonly (readonly Cell[])[], paint: Paint): Block {
 const outcomeCell = (outcome: WorkloadOutcome | undefined): Cell =>
   outcome ? [outcomeText(outcome), isDisrupted(outcome) ? 'error' : 'passed'] : ['-']
 
-function scenarioBlock({ name, scenarios }: ApplicationResult, isOnly: boolean, paint: Paint): Block {
+function scenarioBlock({ name, environment, scenarios }: ApplicationResult, isOnly: boolean, paint: Paint): Block {
   const { columns, rows, notes } = scenarioTable(scenarios)
   if (rows.length + notes.length === 0) return []
   const header = ['Workload', ...columns].map((text): Cell => [text, 'dim'])
   const body = rows.map(({ workload, cells }): readonly Cell[] => [[printable(workload)], ...cells.map(outcomeCell)])
-  const title = paint('bold', isOnly ? 'Scenarios' : `Scenarios for ${printable(name)}`)
+  const title = paint(
+    'bold',
+    isOnly ? 'Scenarios' : `Scenarios for ${printable(environment ? `${name} in ${environment}` : name)}`,
+  )
   const table = rows.length > 0 ? [`${title}: ${SCENARIO_LEGEND}`, ...tableLines([header, ...body], paint)] : [title]
   return [...table, ...notes.map((note) => `  ${printable(note)}`)]
 }
@@ -99,7 +91,7 @@ function expectationLine(expectation: ExpectationResult, paint: Paint): string {
 }
 
 const checkBlock = (check: CheckResult, paint: Paint): Block => [
-  paint('bold', `${printable(summarizeCheck(check))}.`),
+  paint('bold', `${printable(summarizeCheck(check))}${check.isWaived ? ' (accepted)' : ''}.`),
   ...check.expectations.map((expectation) => expectationLine(expectation, paint)),
   ...(check.outsideFiles
     ? [`  It read files outside the paths given: ${printable(check.outsideFiles.join(', '))}`]
@@ -159,18 +151,28 @@ const offersScenarios = ({ applications, isStatic }: Report): boolean =>
 
 /** In a long report, the errors have scrolled out of view. */
 function failedApplications({ applications }: Report, style: FindingStyle): Block {
-  const failed = applications.filter(({ findings }) => worstOf(findings) === 'error').map(({ name }) => name)
+  const failed = withOutcome(applications, 'failed').map(({ name }) => name)
   if (applications.length < 2 || failed.length === 0) return []
   const title = `${failed.length} of ${applications.length} applications failed`
   return [style.paint('bold', title), ...subjectLines(failed, style).map((line) => `  ${line}`)]
 }
 
-function summaryBlock(report: Report, exit: number, paint: Paint): Block {
+function acceptedBlock(report: Report, { verbose, paint }: FindingStyle): Block {
+  const lines = (verbose ? allAccepted(report) : []).map(
+    (one) => `  ${printable(`${placeText(one.place)}: ${headline(one)}: ${one.reason ?? one.acceptedBy}`)}`,
+  )
+  return lines.length > 0 ? [paint('bold', 'Accepted findings'), ...lines] : []
+}
+
+function summaryBlock(report: Report, exit: number, paint: Paint, maxGaps = Number.POSITIVE_INFINITY): Block {
+  const gaps = coverageOf(report).leftOut.map((gap) => printable(leftOutText(gap)))
   const outcome = outcomeAt(report, exit)
   const offer = 'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
   return [
     ...(report.configFile ? [paint('dim', `Configured by ${printable(report.configFile)}.`)] : []),
     scopeText(report),
+    ...[coverageText(report), ...capped(gaps, maxGaps, paint), acceptedText(report)].filter(Boolean),
+    ...(outcome === 'failed' ? [] : [problemText(report)].filter(Boolean)),
     paint(outcome === 'failed' ? 'error' : outcome, `${verdictText(report, exit)}.`),
     ...(offersScenarios(report) ? [paint('dim', offer)] : []),
   ]
@@ -196,19 +198,66 @@ const joined = (blocks: readonly Block[]): string =>
 export const findingsText = (findings: readonly Finding[], options: TextOptions = {}): string =>
   joined(findingFormatter(styleOf(options))(findings))
 
-export function reportText(report: Report, options: TextOptions = {}): string {
-  const { applications, checks } = report
-  const { exit = exitCodeOf(report) } = options
-  const style = styleOf(options)
+const scenarioBlocks = ({ applications }: Report, paint: Paint): readonly Block[] =>
+  applications.map((application) => scenarioBlock(application, applications.length === 1, paint))
+
+function detailedText(report: Report, exit: number, style: FindingStyle): string {
   const { paint } = style
   const format = findingFormatter(style)
   return joined([
     ...format(report.findings),
     ...applicationBlocks(report, format, paint),
-    ...applications.map((application) => scenarioBlock(application, applications.length === 1, paint)),
-    ...checks.flatMap((check) => [...format(check.findings), checkBlock(check, paint)]),
+    ...scenarioBlocks(report, paint),
+    ...report.checks.flatMap((check) => [...format(check.findings), checkBlock(check, paint)]),
     assumptionBlock(report, style),
+    acceptedBlock(report, style),
     failedApplications(report, style),
     [...skippedBlock(report, style), ...summaryBlock(report, exit, paint)],
   ])
+}
+
+/** Without room for their expectations, Checks get one line each, and those that held get one together. */
+function checkBlocks({ checks }: Report, { hasTables, lines }: Detail, paint: Paint): readonly Block[] {
+  if (hasTables) return checks.map((check) => checkBlock(check, paint))
+  const holds = ({ expectations, outsideFiles }: CheckResult): boolean =>
+    !outsideFiles && expectations.length > 0 && expectations.every(({ verdict }) => verdict === 'held')
+  const others = checks.filter((check) => !holds(check))
+  const held = checks.length - others.length
+  const summaries = others.flatMap((check) => checkBlock(check, paint).toSpliced(1, check.expectations.length))
+  return [
+    [
+      ...(held > 0 ? [`${sign('passed', paint)} ${counted(held, 'Check')} held`] : []),
+      ...capped(summaries, lines, paint),
+    ],
+  ]
+}
+
+/** Yields ever shorter reports. */
+function* compactTexts(report: Report, exit: number, style: FindingStyle): Generator<string> {
+  const { paint } = style
+  const [causes, assumed] = [causesOf(report), assumptionBlock(report, style)]
+  for (const detail of DETAILS)
+    yield joined([
+      ...causeBlocks(report, causes, detail, style),
+      ...(detail.hasTables ? scenarioBlocks(report, paint) : [scenarioSummary(report, paint)]),
+      ...checkBlocks(report, detail, paint),
+      detail.assumptions === 'full' && assumed.length <= MAX_ASSUMPTION_BLOCK
+        ? assumed
+        : assumptionSummary(report, detail, paint),
+      overviewBlock(report, detail, paint),
+      [...skippedBlock(report, style), ...summaryBlock(report, exit, paint, detail.lines)],
+    ])
+}
+
+export function reportText(report: Report, options: TextOptions = {}): string {
+  const { applications } = report
+  const { exit = exitCodeOf(report) } = options
+  const style = styleOf(options)
+  const outcome = outcomeAt(report, exit)
+  const fits = (text: string): boolean => text.split('\n').length <= MAX_LINES[outcome]
+  let text = style.verbose || applications.length < 2 ? detailedText(report, exit, style) : undefined
+  const isSmall = (applications[0]?.objects.length ?? 0) <= SMALL_APPLICATION && outcome !== 'passed'
+  if (text !== undefined && (style.verbose || isSmall || fits(text))) return text
+  for (text of compactTexts(report, exit, style)) if (fits(text)) break
+  return text!
 }

@@ -1,10 +1,13 @@
 /** The phrases that several output formats share. They are not yet escaped for any format. */
+
+import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import type { Assumption, AssumptionTopic } from '../../../engine/check/manifests/assumption.ts'
-import { type Finding, headline } from '../../../engine/check/manifests/finding.ts'
+import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { wasSimulated } from '../../../engine/check/results/coverage.ts'
+import { applicationOutcome } from '../../../engine/check/results/environments.ts'
 import { outcomeAt } from '../../../engine/check/results/exit-code.ts'
 import { allAssumptions, allFindings, type Level, levelOf } from '../../../engine/check/results/findings.ts'
-import { readyAfterOf } from '../../../engine/check/results/json.ts'
 import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import type { ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { formatDuration } from '../../../engine/std/duration.ts'
@@ -13,6 +16,17 @@ import type { Millis } from '../../../engine/std/time.ts'
 import { printableLines } from './printable.ts'
 
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+
+/** As many items as fit in about `width` characters, and at least one: `web, db and 12 more`. */
+export function shortList(items: readonly string[], width: number): string {
+  let length = 0
+  const shown = items.filter((item, index) => (length += item.length + 2) <= width || index === 0)
+  return `${shown.join(', ')}${shown.length < items.length ? ` and ${items.length - shown.length} more` : ''}`
+}
+
+/** `Deployment default/web: it has one replica [single-replica]` */
+export const headline = (finding: Finding): string =>
+  `${finding.object ? `${finding.object}: ` : ''}${finding.message} [${ruleNameOf(finding)}]`
 
 export const roundedTime = (time: Millis): string =>
   formatDuration(time < 1000 ? Math.round(time) : Math.round(time / 1000) * 1000)
@@ -59,23 +73,28 @@ export function verdictText(report: Report, exit: number): string {
 const isDeployError = (finding: Finding): boolean =>
   levelOf(finding) === 'error' && !finding.rule?.startsWith('scenario/')
 
-/** After an error the time would mislead, since it covers only the objects that were accepted. */
-function readinessText(applications: readonly ApplicationResult[], readyAfter: Millis | undefined): string | undefined {
+/** After an error the time would mislead, since it covers only the objects that were accepted. Without Pods, nothing became ready. */
+function readinessText(applications: readonly ApplicationResult[]): string | undefined {
   const objects = applications.flatMap((application) => application.objects)
   const unready = objects.filter(({ verdict }) => verdict === 'not ready').length
   if (unready > 0) return `${unready} not ready`
-  const isComplete = objects.length > 0 && !applications.some(({ findings }) => findings.some(isDeployError))
-  return isComplete && readyAfter !== undefined ? `ready after ${roundedTime(readyAfter)}` : undefined
+  const hasErrors = applications.some(({ findings, accepted = [] }) => [...findings, ...accepted].some(isDeployError))
+  const times = applications.filter((one) => one.objects.some(wasSimulated)).map(({ readyAfter }) => readyAfter)
+  if (hasErrors || times.length === 0 || times.includes(undefined)) return undefined
+  return `ready after ${roundedTime(Math.max(...(times as Millis[])))}`
 }
 
 /** `12 objects, 3 nodes, ready after 23s, 1 warning` */
 export function applicationText(application: ApplicationResult): string {
-  const { objects, nodes, readyAfter, findings } = application
+  const { objects, nodes, findings } = application
+  const isUnchecked = applicationOutcome(application) === 'not checked'
+  const counts = findingCounts(findings)
   return present([
-    (objects.length > 0 || findings.length === 0) && counted(objects.length, 'object'),
-    nodes > 0 && objects.length > 0 && counted(nodes, 'node'),
-    readinessText([application], readyAfter),
-    ...findingCounts(findings),
+    isUnchecked && 'not checked',
+    (objects.length > 0 || (counts.length === 0 && !isUnchecked)) && counted(objects.length, 'object'),
+    nodes > 0 && objects.some(wasSimulated) && counted(nodes, 'node'),
+    readinessText([application]),
+    ...counts,
   ]).join(', ')
 }
 
@@ -90,9 +109,9 @@ export function scopeText(report: Report): string {
   const where = applications.length > 1 ? ` in ${applications.length} applications` : ''
   const scope = `Checked ${what && `${what} from `}${counted(files, 'file')}${where}`
   if (isStatic) return `${scope}, without simulating (--static).`
-  if (objects.length + checks.length === 0) return `${scope}.`
+  if (checks.length === 0 && !objects.some(wasSimulated) && !readinessText(applications)) return `${scope}.`
   const nodes = applications.length === 1 && objects.length > 0 ? ` on ${counted(applications[0]!.nodes, 'node')}` : ''
-  const readiness = readinessText(applications, readyAfterOf(report))
+  const readiness = readinessText(applications)
   return `${scope}${nodes}${readiness ? `: ${readiness}` : ''} (simulated, seed ${seed}).`
 }
 

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="kubefold" tests="18" failures="1" errors="0" skipped="3">
   <testsuite name="overlays/prod" tests="13" failures="1" errors="0" skipped="0">
-    <testcase name="Deployment default/web" classname="overlays/prod"><failure message="Deployment default/web: spec.replicas: must be greater than or equal to 0">Deployment default/web: spec.replicas: must be greater than or equal to 0
+    <testcase name="Deployment default/web" classname="overlays/prod"><failure message="Deployment default/web: spec.replicas: must be greater than or equal to 0 [invalid-manifest]">Deployment default/web: spec.replicas: must be greater than or equal to 0 [invalid-manifest]
 The API server rejected it.
 Fix: Use 0 or more.
 at web.yaml:4:3</failure></testcase>

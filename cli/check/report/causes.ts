@@ -1,0 +1,83 @@
+/** Groups the findings of a whole report by their cause, so that one cause in many places is shown once. */
+import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
+import { stableMessage, stableText, withoutValues } from '../../../engine/check/accept/stable-text.ts'
+import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
+import type { Report } from '../../../engine/check/report.ts'
+import { isGapNote } from '../../../engine/check/results/coverage.ts'
+import { allFindings, bySeverity, findingKey, levelOf } from '../../../engine/check/results/findings.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted, foldKey, shortList } from './wording.ts'
+
+export interface Cause {
+  /** The first one is explained. */
+  readonly findings: readonly Finding[]
+  readonly applications: readonly string[]
+  readonly environments: readonly string[]
+}
+
+/** The same complaint, wherever it is. Two workloads that are not ready have one cause only if the evidence agrees too. */
+function complaintKey(finding: Finding): string {
+  const evidence = finding.rule?.startsWith('scenario/') ? [] : (finding.because ?? []).map(stableText)
+  const check = finding.object?.startsWith('Check ') ? finding.object : ''
+  return (
+    foldKey(finding) ?? [levelOf(finding), ruleNameOf(finding), check, stableMessage(finding), ...evidence].join('\0')
+  )
+}
+
+/** One line of a base or a template, which names other objects in each release. */
+export const lineKey = (finding: Finding): string =>
+  [levelOf(finding), ruleNameOf(finding), placeText(finding.place), withoutValues(stableMessage(finding))].join('\0')
+
+/** One object may have several problems at one place, such as two missing fields. They stay apart. */
+function mergedByLine(groups: readonly (readonly Finding[])[]): readonly (readonly Finding[])[] {
+  const merged: Finding[][] = []
+  const byLine = new Map<string, Finding[]>()
+  for (const group of groups) {
+    const [first] = group as [Finding]
+    const earlier = byLine.get(lineKey(first))
+    if (earlier && earlier[0]!.object !== first.object) earlier.push(...group)
+    else byLine.set(lineKey(first), merged[merged.push([...group]) - 1]!)
+  }
+  return merged
+}
+
+/** The most severe come first. Notes about gaps are left to the coverage. */
+export function causesOf(report: Report): readonly Cause[] {
+  const sightings = groupBy(
+    report.applications.flatMap((application) => application.findings.map((finding) => ({ finding, application }))),
+    ({ finding }) => findingKey(finding),
+  )
+  const findings = bySeverity(allFindings(report).filter((finding) => !isGapNote(finding)))
+  return mergedByLine([...groupBy(findings, complaintKey).values()]).map((group) => {
+    const owners = group.flatMap((one) => sightings.get(findingKey(one)) ?? []).map(({ application }) => application)
+    return {
+      findings: group,
+      applications: [...new Set(owners.map(({ name }) => name))],
+      environments: [...new Set(owners.flatMap(({ environment }) => environment ?? []))].sort(),
+    }
+  })
+}
+
+/** `12 findings in 3 applications (web, db, +1) of production, staging` */
+export function reachText({ findings, applications, environments }: Cause): string {
+  const count = findings.length > 1 ? `${findings.length} findings` : 'Found'
+  if (applications.length === 0) return findings.length > 1 ? count : ''
+  const names = shortList(applications, 60)
+  const where = applications.length > 1 ? `${counted(applications.length, 'application')} (${names})` : names
+  return `${count} in ${where}${environments.length > 1 ? ` of ${shortList(environments, 40)}` : ''}`
+}
+
+/** The heading under which a cause is shown, if the report has environments. */
+export function sectionOf({ environments }: Cause): string {
+  if (environments.length === 0) return 'Outside any environment'
+  return environments.length === 1 ? `Environment ${environments[0]}` : 'In several environments'
+}
+
+/** `latest-tag (12), one-node (3)` */
+export function ruleCounts(findings: readonly Finding[]): string {
+  const groups = [...groupBy(findings, ruleNameOf)].sort(([, a], [, b]) => b.length - a.length)
+  return shortList(
+    groups.map(([rule, same]) => `${rule} (${same.length})`),
+    150,
+  )
+}

@@ -1,0 +1,53 @@
+/** The phrases about coverage, accepted findings and environments that several formats share. They are not yet escaped. */
+import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { coverageOf, coverageProblem, type LeftOut } from '../../../engine/check/results/coverage.ts'
+import { type ApplicationOutcome, applicationOutcome } from '../../../engine/check/results/environments.ts'
+import { allAccepted } from '../../../engine/check/results/findings.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from './wording.ts'
+
+const share = (part: number, whole: number, noun: string): string =>
+  part === whole ? counted(whole, noun) : `${part} of ${counted(whole, noun)}`
+
+/** `Validated 40 of 52 objects and simulated 7 workloads.` Empty if there are no objects. */
+export function coverageText(report: Report): string {
+  const { objects, objectsValidated, workloads, workloadsSimulated } = coverageOf(report)
+  if (objects === 0) return ''
+  const validated = `Validated ${share(objectsValidated, objects, 'object')}`
+  if (workloadsSimulated === 0)
+    return `${validated}. No Pod ran${report.checks.length > 0 ? ' outside the Checks' : ''}.`
+  return `${validated} and simulated ${share(workloadsSimulated, workloads, 'workload')}.`
+}
+
+/** `Left out 3 sources: a remote source has not been fetched (add --fetch).` */
+export const leftOutText = ({ count, unit, reason, remedy, accepted }: LeftOut): string =>
+  `Left out ${counted(count, unit)}${accepted ? ', as accepted' : ''}: ${reason} (${remedy}).`
+
+export function problemText(report: Report): string {
+  const problem = coverageProblem(report)
+  return problem ? `This run cannot pass, because ${problem}.` : ''
+}
+
+const ACCEPTORS = { annotation: 'annotations', ignore: 'ignore', severity: 'severity', baseline: 'the baseline' }
+
+/** `Accepted 14 findings: 12 by the baseline, 2 by annotations.` */
+export function acceptedText(report: Report): string {
+  const accepted = allAccepted(report)
+  const parts = [...groupBy(accepted, ({ acceptedBy }) => ACCEPTORS[acceptedBy])]
+  const list = parts.map(([name, same]) => `${same.length} by ${name}`).join(', ')
+  return accepted.length > 0 ? `Accepted ${counted(accepted.length, 'finding')}: ${list}.` : ''
+}
+
+export const withOutcome = (
+  applications: readonly ApplicationResult[],
+  outcome: ApplicationOutcome,
+): readonly ApplicationResult[] => applications.filter((one) => applicationOutcome(one) === outcome)
+
+const OUTCOMES: readonly ApplicationOutcome[] = ['passed', 'failed', 'inconclusive', 'not checked']
+
+/** `63 applications passed, 2 failed, 12 not checked` */
+export const outcomeCounts = (applications: readonly ApplicationResult[]): string =>
+  OUTCOMES.map((outcome) => [withOutcome(applications, outcome).length, outcome] as const)
+    .filter(([count]) => count > 0)
+    .map(([count, outcome], index) => `${index === 0 ? counted(count, 'application') : count} ${outcome}`)
+    .join(', ')

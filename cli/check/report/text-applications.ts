@@ -1,0 +1,53 @@
+/** Applications in the detailed report: each with a heading and its findings, grouped by environment. */
+import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { applicationOutcome, environmentsOf } from '../../../engine/check/results/environments.ts'
+import { outcomeCounts } from './coverage-wording.ts'
+import { printable } from './printable.ts'
+import type { Paint, Tone } from './style.ts'
+import type { Block, findingFormatter } from './text-findings.ts'
+import { applicationText } from './wording.ts'
+
+const SIGNS: Readonly<Partial<Record<Tone, string>>> = { passed: '✓', error: '✗', inconclusive: '?' }
+
+export const sign = (tone: Tone, paint: Paint): string => paint(tone, SIGNS[tone]!)
+
+const TONES = {
+  passed: 'passed',
+  'not checked': 'inconclusive',
+  inconclusive: 'inconclusive',
+  failed: 'error',
+} as const
+
+export function applicationHeading(application: ApplicationResult, paint: Paint): string {
+  const { name, type, deployedBy } = application
+  const origin = [type !== 'manifests' && type, deployedBy !== name && deployedBy].filter(Boolean).join(', ')
+  const title = `${paint('bold', printable(name))}${origin && ` (${printable(origin)})`}`
+  return `${sign(TONES[applicationOutcome(application)], paint)} ${title}: ${applicationText(application)}`
+}
+
+type Format = ReturnType<typeof findingFormatter>
+
+/** Applications without findings come first, one line each; those that failed come last, next to the summary. */
+function blocksOf(applications: readonly ApplicationResult[], format: Format, paint: Paint): readonly Block[] {
+  const rank = (one: ApplicationResult): number => Object.keys(TONES).indexOf(applicationOutcome(one))
+  const clean = applications.filter(({ findings }) => findings.length === 0)
+  const others = applications.filter(({ findings }) => findings.length > 0).sort((a, b) => rank(a) - rank(b))
+  return [
+    clean.map((application) => applicationHeading(application, paint)),
+    ...others.flatMap((application) => [[applicationHeading(application, paint)], ...format(application.findings)]),
+  ]
+}
+
+export function applicationBlocks(report: Report, format: Format, paint: Paint): readonly Block[] {
+  const [only, second] = report.applications
+  if (only?.type === 'manifests' && !second && only.environment === undefined) return format(only.findings)
+  const environments = environmentsOf(report)
+  return environments.flatMap(({ name, applications }) => {
+    const title = name === undefined ? 'Outside any environment' : `Environment ${printable(name)}`
+    const hasTitle = name !== undefined || environments.length > 1
+    return [
+      hasTitle ? [`${paint('bold', title)}: ${outcomeCounts(applications)}`] : [],
+      ...blocksOf(applications, format, paint),
+    ]
+  })
+}

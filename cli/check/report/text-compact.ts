@@ -1,0 +1,206 @@
+/** The parts of the short report: causes instead of findings, and one line for the applications of an environment that passed. */
+import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
+import type { Report } from '../../../engine/check/report.ts'
+import { type EnvironmentResult, environmentsOf } from '../../../engine/check/results/environments.ts'
+import { allAssumptions, levelOf } from '../../../engine/check/results/findings.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { type Cause, reachText, ruleCounts, sectionOf } from './causes.ts'
+import { outcomeCounts, withOutcome } from './coverage-wording.ts'
+import { printable } from './printable.ts'
+import type { Paint } from './style.ts'
+import { applicationHeading, sign } from './text-applications.ts'
+import { type Block, explained, type FindingStyle, headlineLines, indented, repeats } from './text-findings.ts'
+import { assumptionGroups, counted, isDisrupted, shortList } from './wording.ts'
+
+/** How many causes are explained, and how many more get one line. The others are counted by rule. */
+type Allowance = readonly [explained: number, listed: number]
+
+export interface Detail {
+  readonly errors: Allowance
+  readonly warnings: Allowance
+  /** The most lines for other places of a cause, for its evidence, and for each list in the summary. */
+  readonly repeats: number
+  readonly evidence: number
+  readonly lines: number
+  readonly hasTables: boolean
+  readonly assumptions: 'full' | 'brief' | 'counted'
+}
+
+const ALL = Number.POSITIVE_INFINITY
+const FULL: Detail = {
+  errors: [ALL, 0],
+  warnings: [ALL, 0],
+  repeats: 4,
+  evidence: ALL,
+  lines: ALL,
+  hasTables: true,
+  assumptions: 'full',
+}
+const BRIEF: Detail = { ...FULL, warnings: [0, 12], assumptions: 'brief' }
+const TIGHT: Detail = { ...BRIEF, repeats: 2, evidence: 6, lines: 12, hasTables: false, assumptions: 'counted' }
+
+/** The report uses the first of these that fits. */
+export const DETAILS: readonly Detail[] = [
+  FULL,
+  { ...FULL, assumptions: 'brief' },
+  BRIEF,
+  { ...BRIEF, hasTables: false },
+  { ...TIGHT, lines: ALL, warnings: [0, 8] },
+  TIGHT,
+  { ...TIGHT, errors: [5, 25], warnings: [0, 5] },
+  { ...TIGHT, errors: [3, 20], warnings: [0, 3], lines: 8 },
+  { ...TIGHT, errors: [1, 12], warnings: [0, 0], lines: 5 },
+]
+
+const isObjection = ({ findings }: Cause): boolean => ['error', 'inconclusive'].includes(levelOf(findings[0]!))
+
+const MAX_HEADLINE = 400
+const MAX_HEADINGS = 8
+const MAX_ASSUMPTION_LINES = 8
+
+function explainedCause(cause: Cause, detail: Detail, style: FindingStyle, showsReach: boolean): Block {
+  const first = cause.findings[0]!
+  const { because = [] } = first
+  const hidden = because.length - detail.evidence
+  const evidence = hidden > 1 ? [...because.slice(0, detail.evidence), `… and ${hidden} more lines`] : because
+  const reach = showsReach || cause.findings.length > 1 ? reachText(cause) : ''
+  return [
+    ...explained({ ...first, because: evidence }, style),
+    ...indented(reach ? [style.paint('dim', `${printable(reach)}.`)] : []),
+    ...repeats(cause.findings, style.paint, detail.repeats),
+  ]
+}
+
+function listedCause({ findings }: Cause, paint: Paint): string {
+  const first = findings[0]!
+  const message = first.message.length > MAX_HEADLINE ? `${first.message.slice(0, MAX_HEADLINE)}…` : first.message
+  const [headline] = headlineLines({ ...first, message }, paint)
+  return findings.length > 1 ? `${headline}${paint('dim', ` (and ${findings.length - 1} more)`)}` : headline!
+}
+
+/** Each rule gets its turn before any gets a second one, so that a frequent problem does not hide a rare one. */
+function inTurns(causes: readonly Cause[]): readonly Cause[] {
+  const byRule = groupBy(causes, ({ findings }) => ruleNameOf(findings[0]!))
+  const turns = new Map([...byRule.values()].flatMap((same) => same.map((cause, turn) => [cause, turn] as const)))
+  const rank = (cause: Cause): number =>
+    (levelOf(cause.findings[0]!) === 'error' ? 0 : causes.length) + turns.get(cause)!
+  return causes.toSorted((a, b) => rank(a) - rank(b))
+}
+
+export function causeBlocks(
+  report: Report,
+  causes: readonly Cause[],
+  detail: Detail,
+  style: FindingStyle,
+): readonly Block[] {
+  const { paint } = style
+  const [explain, list] = [new Set<Cause>(), new Set<Cause>()]
+  const allot = (some: readonly Cause[], [toExplain, toList]: Allowance): void => {
+    for (const [index, cause] of some.entries())
+      if (index < toExplain + toList) (index < toExplain ? explain : list).add(cause)
+  }
+  allot(inTurns(causes.filter(isObjection)), detail.errors)
+  allot(
+    causes.filter((cause) => !isObjection(cause)),
+    detail.warnings,
+  )
+  const isShown = (cause: Cause): boolean => explain.has(cause) || list.has(cause)
+  const hasEnvironments = report.applications.some(({ environment }) => environment !== undefined)
+  const sections = [...groupBy(causes.filter(isShown), (cause) => (hasEnvironments ? sectionOf(cause) : ''))].sort(
+    ([, a], [, b]) => Number(a.some(isObjection)) - Number(b.some(isObjection)),
+  )
+  const hidden = causes.filter((cause) => !isShown(cause)).flatMap(({ findings }) => findings)
+  const rest = `Not shown (--verbose shows all): ${counted(hidden.length, 'finding')} of ${ruleCounts(hidden)}`
+  return [
+    ...sections.flatMap(([title, own]) => {
+      const [first = [], ...others] = [
+        ...own
+          .filter((one) => explain.has(one))
+          .map((one) => explainedCause(one, detail, style, report.applications.length > 1)),
+        own.filter((one) => list.has(one)).map((one) => listedCause(one, paint)),
+      ]
+      return [[...(title ? [paint('bold', printable(title))] : []), ...first], ...others]
+    }),
+    hidden.length > 0 ? [paint('dim', printable(rest))] : [],
+  ]
+}
+
+export function capped(lines: Block, max: number, paint: Paint): Block {
+  if (lines.length <= max + 1) return lines
+  return [...lines.slice(0, max), paint('dim', `… and ${lines.length - max} more (--verbose shows all)`)]
+}
+
+function environmentLine({ name, applications }: EnvironmentResult, isOnly: boolean, paint: Paint): string {
+  const [failed, open, passed] = (['failed', 'inconclusive', 'passed'] as const).map((one) =>
+    withOutcome(applications, one),
+  )
+  const tone = failed!.length > 0 ? 'error' : open!.length > 0 || passed!.length === 0 ? 'inconclusive' : 'passed'
+  const title = isOnly && name === undefined ? '' : `${paint('bold', printable(name ?? 'No environment'))}: `
+  const names =
+    passed!.length === applications.length
+      ? `: ${shortList(
+          passed!.map((one) => one.name),
+          80,
+        )}`
+      : ''
+  return `${sign(tone, paint)} ${title}${outcomeCounts(applications)}${printable(names)}`
+}
+
+/** One line for each environment, and below it the applications that did not pass. */
+export function overviewBlock(report: Report, { lines }: Detail, paint: Paint): Block {
+  if (report.applications.length < 2 && report.applications[0]?.environment === undefined) return []
+  const troubled = ({ applications }: EnvironmentResult) => [
+    ...withOutcome(applications, 'failed'),
+    ...withOutcome(applications, 'inconclusive'),
+  ]
+  const all = environmentsOf(report).toSorted((a, b) => Number(troubled(b).length > 0) - Number(troubled(a).length > 0))
+  const environments = all.length > 2 * lines + 1 ? all.slice(0, 2 * lines) : all
+  const hasRoom = all.flatMap(troubled).length <= Math.min(lines, MAX_HEADINGS)
+  const others = all.slice(environments.length)
+  const rest = `… and ${others.length} more environments: ${outcomeCounts(others.flatMap((one) => one.applications))}`
+  return [
+    ...environments.flatMap((environment) => {
+      const own = troubled(environment)
+      const names = printable(
+        shortList(
+          own.map(({ name }) => name),
+          110,
+        ),
+      )
+      const details = hasRoom || own.length === 0 ? own.map((one) => applicationHeading(one, paint)) : [names]
+      return [environmentLine(environment, all.length === 1, paint), ...details.map((line) => `  ${line}`)]
+    }),
+    ...(others.length > 0 ? [rest] : []),
+  ]
+}
+
+/** `Scenarios: drain disrupted 3 of 40 workloads; …` in place of a table for each application. */
+export function scenarioSummary({ applications }: Report, paint: Paint): Block {
+  const results = applications.flatMap(({ scenarios }) => scenarios)
+  const parts = [...groupBy(results, ({ scenario }) => scenario)].map(([scenario, same]) => {
+    if (same.every(({ skipped }) => skipped)) return `${scenario} did not run`
+    const tested = same
+      .flatMap(({ workloads }) => workloads)
+      .filter(({ staysAvailable, finishes }) => staysAvailable !== undefined || finishes !== undefined)
+    return `${scenario} disrupted ${tested.filter(isDisrupted).length} of ${counted(tested.length, 'workload')}`
+  })
+  return parts.length > 0 ? [`${paint('bold', 'Scenarios')}: ${parts.join('; ')}. --verbose shows the tables.`] : []
+}
+
+/** One line for each kind of assumption, or one for all. */
+export function assumptionSummary(report: Report, { assumptions }: Detail, paint: Paint): Block {
+  const groups = assumptionGroups(report)
+  if (allAssumptions(report).length === 0) return []
+  const title = `${paint('bold', 'Assumptions')}${paint('dim', ' (--verbose lists them; kubefold.yaml replaces them with facts)')}`
+  if (assumptions !== 'counted' && groups.length <= MAX_ASSUMPTION_LINES)
+    return [
+      title,
+      ...groups.map(
+        ({ topic, message, subjects }) => `  ${topic}: ${printable(`${shortList(subjects, 50)}: ${message}`)}`,
+      ),
+    ]
+  const counts = [...groupBy(groups, ({ topic }) => topic)].map(
+    ([topic, same]) => `${topic.toLowerCase()} (${same.flatMap(({ subjects }) => subjects).length})`,
+  )
+  return [`${title}: ${counts.join(', ')}`]
+}
