@@ -9,13 +9,13 @@ const COMMANDS: CommandTable = {
     'Deploy manifests to a simulated cluster and report what fails, and why.',
     async () => (await import('./check.ts')).check,
   ],
-  fetch: [
-    'Download the remote charts, bases and URLs that check needs into a cache.',
-    async () => (await import('./fetch.ts')).fetchCommand,
-  ],
   init: [
     'Write a kubefold.yaml that describes the applications in a folder.',
     async () => (await import('./init.ts')).init,
+  ],
+  fetch: [
+    'Download the remote charts, bases and URLs that check needs into a cache.',
+    async () => (await import('./fetch.ts')).fetchCommand,
   ],
   explore: [
     'Inject random faults and search for a violation of a cluster property.',
