@@ -1,10 +1,11 @@
 /** `kubefold fetch` and `kubefold check` as a user runs them, on a Flux repository whose sources are mirrored to loopback. */
 import { execFile } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { serve, temporaryFolder } from '../../cli/fetch/test-servers.ts'
+import { runAction, SOUND_APP } from '../ci/runner.ts'
 import {
   commit,
   environmentIn,
@@ -116,4 +117,24 @@ test('shards read the cache, and merge needs the same one', async () => {
     code: 2,
     stderr: expect.stringContaining('is not in the cache as it was'),
   })
+})
+
+test('the Action fetches into a cache outside the workspace, and names its contents', () => {
+  const { cwd, mirror } = project(release('web', '1.0.0', -1))
+  const { status, log, context } = runAction(cwd, { fetch: true, args: `--static ${mirror}`, 'sarif-file': '' })
+  expect([status, readdirSync(cwd)], log).toEqual([1, ['apps.yaml']])
+  expect(log).toContain('must be greater than or equal to 0')
+  expect(context.get('steps.check.outputs.cache-digest')).toMatch(/^\d+-\d+$/)
+})
+
+test("a remote base in a Check's manifests is fetched", async () => {
+  const server = await serve((_, response) => response.end(SOUND_APP))
+  const { cwd, kubefold } = project(`apiVersion: kubefold/v1
+kind: Check
+metadata: {name: web}
+spec: {manifests: [app], runs: 1, expect: [{eventually: ready}]}
+`)
+  writeFiles(cwd, { 'app/kustomization.yaml': 'resources: [https://files.invalid/web.yaml]\n' })
+  const result = await kubefold('check', 'apps.yaml', '--fetch', `--mirror=files.invalid=${server.url}`)
+  expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining('1 remote source: 1 downloaded.') })
 })
