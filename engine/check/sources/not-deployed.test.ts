@@ -108,11 +108,14 @@ describe('placeholders', () => {
     (image) => expect(errorsOf(withImage(image))).toEqual([expect.stringContaining('cannot pull')]),
   )
 
-  test.each(['__NAME__', 'a-<your name>', 'a-((NAME))'])('the name %s is an error only in a named file', (name) => {
-    const files = { 'a.yaml': configMap(JSON.stringify(name)) }
-    expect(validated(files, ['.'])).toMatchObject({ exit: 0, assumptions: [{ subject: name }] })
-    expect(errorsOf(files, ['a.yaml']).join()).toContain('metadata.name: Invalid value')
-  })
+  test.each(['__NAME__', 'a-<your name>', 'a-((NAME))', '...a name...'])(
+    'the name %s is an error only in a named file',
+    (name) => {
+      const files = { 'a.yaml': configMap(JSON.stringify(name)) }
+      expect(validated(files, ['.'])).toMatchObject({ exit: 0, assumptions: [{ subject: name }] })
+      expect(errorsOf(files, ['a.yaml']).join()).toContain('metadata.name: Invalid value')
+    },
+  )
 
   test('a mistake beside a placeholder is still found', () => {
     expect(errorsOf({ 'a.yaml': configMap('__NAME__', '{a: 1}') }, ['.']).join()).toContain('cannot unmarshal number')

@@ -17,7 +17,7 @@ import { hasString, mapStrings } from './strings.ts'
 import { typeAt } from './variables.ts'
 
 const MARK =
-  /__[A-Za-z][\w-]{0,60}__|<[A-Za-z][^<>\n]{0,80}>|\(\([\w.-]+\)\)|@[A-Z][A-Z_]+@|%%?[A-Z][A-Z_]+%%?|#\{[\w.]+\}#?|\b(?:(?:YOUR|MY|REPLACE|INSERT)[_-][A-Z_-]+|CHANGE_?ME|REPLACEME|PLACEHOLDER)\b/g
+  /__[A-Za-z][\w-]{0,60}__|<[A-Za-z][^<>\n]{0,80}>|\(\([\w.-]+\)\)|^\.\.\.[\w -]+\.\.\.$|@[A-Z][A-Z_]+@|%%?[A-Z][A-Z_]+%%?|#\{[\w.]+\}#?|\b(?:(?:YOUR|MY|REPLACE|INSERT)[_-][A-Z_-]+|CHANGE_?ME|REPLACEME|PLACEHOLDER)\b/g
 
 /** What Go templates print for a value that is not set. */
 const UNSET = /<(?:nil|no value)>/
