@@ -63,6 +63,9 @@ function tooMany(deployer: Deployer): Target {
 export const destinationOf = ({ destination }: Target, cluster: string | undefined): string | undefined =>
   destination === undefined || destination === IN_CLUSTER ? (cluster ?? destination) : destination
 
+const isIncomplete = ({ manifests, findings }: Target): boolean =>
+  findings.some(({ gap }) => gap !== undefined || manifests.length === 0)
+
 function reviewed(followed: Followed, scope: Scope): Followed {
   const [first, ...others] = followed.targets
   const findings = toolOf(followed.deployer)!.review?.(followed.deployer, scope) ?? []
@@ -102,7 +105,7 @@ export function followEntryPoint(manifests: readonly Manifest[], surroundings: S
     if (followed.length >= DEPLOYERS.max) return [...followed, { deployer, cluster, targets: [tooMany(deployer)] }]
     const targets = targetsOf(deployer, scope)
     followed.push({ deployer, cluster, targets })
-    if (targets.some((target) => target.manifests.length === 0 && target.findings.length > 0)) unread.push(deployer)
+    if (targets.some(isIncomplete)) unread.push(deployer)
     for (const target of targets) enqueue(target.manifests, destinationOf(target, cluster))
   }
   const isOutdated = ({ missedApiVersions = [] }: Target): boolean => missedApiVersions.some((api) => apis.has(api))

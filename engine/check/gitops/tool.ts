@@ -17,7 +17,7 @@ export interface Scope {
   readonly deployed: (kind: string) => readonly Manifest[]
   /** The objects of a kind anywhere in the input, as they are written. They may belong to other clusters. */
   readonly discovered: (kind: string) => readonly Manifest[]
-  /** The deployers that have been followed and whose objects are not known. */
+  /** The deployers that have been followed and whose objects are not all known. */
   readonly unread: readonly Deployer[]
   /** The custom APIs of the cluster, for Helm's `.Capabilities`: `cert-manager.io/v1`, `cert-manager.io/v1/Issuer`. */
   readonly apiVersions: readonly string[]

@@ -359,6 +359,17 @@ describe('HelmRelease', () => {
     expect(cluster(text).named('web').findings).toMatchObject([{ severity: 'note', rule: 'not-fetched', gap: {} }])
   })
 
+  test('a source that no kustomization lists is an error', () => {
+    const { reported } = load({
+      'clusters/prod/app.yaml': kustomization('app', 'path: app'),
+      'app/kustomization.yaml': 'resources: [web.yaml]',
+      'app/web.yaml':
+        release('web', `chart: {spec: {${SPEC}}}`) + source('HelmRepository', 'other', 'url: https://charts.example'),
+      'app/vendor.yaml': REPOSITORY,
+    })
+    expect(reported).toContain('app/web.yaml:6 error missing-source')
+  })
+
   test('a missing source is an error only if the cluster should have it', () => {
     const text = release('web', `chart: {spec: {${SPEC.replace('vendor', 'vendr')}}}`)
     expect(cluster(text + REPOSITORY).findings).toMatchObject([{ severity: 'error', fix: 'Did you mean "vendor"?' }])
