@@ -2,9 +2,7 @@ import { describe, expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { check } from '../../library/check.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { readManifests } from '../manifests/manifest.ts'
 import { baselineEntryOf } from './baseline-file.ts'
-import { annotationFinder, deployerFinder } from './ignores.ts'
 
 const web = (
   name = 'web',
@@ -92,17 +90,18 @@ describe('annotations', () => {
     ])
   })
 
-  test('one on a deployer covers what it deploys through further deployers', () => {
-    const read = (text: string) => readManifests(text, 'a.yaml').manifests[0]
-    const outer = read('kind: Kustomization\nmetadata: {name: apps, annotations: {ignore.kubefold/latest-tag: ours}}')
-    const inner = read('kind: HelmRelease\nmetadata: {name: web}')
-    const applications = [
-      { manifests: [inner, outer], deployedBy: outer },
-      { manifests: [read(web())], deployedBy: inner },
-    ]
-    const find = annotationFinder(applications[1].manifests, deployerFinder(applications)(applications[1]))
-    expect(find({ lint: 'latest-tag', object: 'Deployment default/web' })).toMatchObject([{ reason: 'ours' }])
-    expect(find({ lint: 'no-digest', object: 'Deployment default/web' })).toEqual([])
+  test.each(['Kustomization', 'HelmRelease', 'neither'])('one on %s of a release', (annotated) => {
+    const metadata = (kind: string) =>
+      `kind: ${kind}\nmetadata: {name: web, namespace: default, annotations: {${kind === annotated ? 'ignore.kubefold/latest-tag: ours' : ''}}}`
+    const sourceRef = 'sourceRef: {kind: GitRepository, name: flux-system}'
+    const { findings, accepted } = run({
+      'cluster/apps.yaml': `apiVersion: kustomize.toolkit.fluxcd.io/v1\n${metadata('Kustomization')}\nspec: {interval: 1m, prune: true, path: ./apps, ${sourceRef}}`,
+      'apps/web.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2\n${metadata('HelmRelease')}\nspec: {interval: 1m, chart: {spec: {chart: ./chart, ${sourceRef}}}}`,
+      'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0',
+      'chart/templates/web.yaml': web(),
+    })
+    const lint = [{ ruleName: 'latest-tag', environments: ['cluster'] }]
+    expect([findings, accepted]).toMatchObject(annotated === 'neither' ? [lint, []] : [[], lint])
   })
 })
 

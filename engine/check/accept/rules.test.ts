@@ -9,7 +9,7 @@ test('every rule that the checker names is listed in rules.ts, so that users can
   const names = sources.flatMap((file) =>
     [
       ...readFileSync(join(folder, file), 'utf8').matchAll(
-        /(?:\brule: |RULE = |(?:notChecked|coverageGap)\(\s*)'([a-z/-]+)'/g,
+        /(?:\brule: |RULE = |errorAt\(\s*[\w.]+,\s*|(?:notChecked|coverageGap)\(\s*)'([a-z/-]+)'/g,
       ),
     ].map(([, name]) => name),
   )
