@@ -69,6 +69,14 @@ test.each([
   expect(lines).toEqual([local, remote])
 })
 
+test('an equal value under an unrelated key is not blamed', () => {
+  const template = 'kind: Pod\nmetadata: {name: web}\nspec: {enableServiceLinks: false}'
+  const files = memoryFiles({ ...chartAt(REMOTE, template), 'prod.yaml': 'claim: web\nenv: {ENABLE_LOGIN: false}' })
+  const place = { file: 'release', line: 99, column: 1 }
+  const [pod] = loadChart(files, REMOTE, { ...RELEASE, values: ['prod.yaml'], place }).manifests
+  expect([pod!.placeOf(['metadata', 'name']), pod!.placeOf(['spec', 'enableServiceLinks'])]).toEqual([place, place])
+})
+
 test('a value that --set overrides is not blamed', () => {
   const [web] = render('web', VALUES, { set: ['replicaCount=4'] }).manifests
   expect(lineOf(web!.placeOf(['spec', 'replicas']))).toBe('web/templates/a.yaml:5')

@@ -79,6 +79,7 @@ interface Field {
   /** The name of the list item that it is, or that it is directly in. */
   readonly item: string | undefined
   readonly isItem: boolean
+  readonly objectName: string
   readonly context: ReadonlySet<string>
 }
 
@@ -86,12 +87,14 @@ function fieldAt(object: JsonObject, steps: readonly Step[]): Field {
   const nameOf = (step: Step | undefined): string | undefined =>
     typeof step === 'object' && step.name !== undefined ? String(step.name) : undefined
   const keys = steps.map((step) => (typeof step === 'string' ? step : (nameOf(step) ?? '')))
+  const objectName = String(jsonAtPath(object, 'metadata', 'name'))
   return {
+    objectName,
     value: follow(object, steps).value!,
     key: steps.findLast((step) => typeof step === 'string') ?? '',
     item: nameOf(steps.at(-1)) ?? nameOf(steps.at(-2)),
     isItem: typeof steps.at(-1) === 'object',
-    context: new Set([...keys, String(object.kind), String(jsonAtPath(object, 'metadata', 'name'))].flatMap(wordsOf)),
+    context: new Set([...keys, String(object.kind), objectName].flatMap(wordsOf)),
   }
 }
 
@@ -100,13 +103,21 @@ const keyOf = ({ path }: GivenValue): string => path.findLast((key) => !/^\d+$/.
 const sharesWord = (one: readonly string[], other: readonly string[]): boolean =>
   one.some((word) => other.includes(word))
 
+/** One key has all the words of the other, as `containerPort` and `port` do. */
+function isSameKey(one: string, other: string): boolean {
+  const [shorter, longer] = [wordsOf(one), wordsOf(other)].sort((a, b) => a.length - b.length)
+  return shorter!.length > 0 && shorter!.every((word) => longer!.includes(word))
+}
+
 /** Words that say nothing about where a field came from. */
 const COMMON: readonly string[] = ['spec', 'template', 'metadata']
 
-function scalarMatch(given: GivenValue, { value, key, item }: Field): number {
+function scalarMatch(given: GivenValue, { value, key, item, objectName }: Field): number {
   const [text, own] = [String(value), isScalar(given.value) ? String(given.value) : '']
-  const hasKey = sharesWord(wordsOf(keyOf(given)), wordsOf(key)) || keyOf(given) === item
-  const isDistinctive = text.length > 2 && !/^(true|false|null)$/.test(text)
+  const hasKey = isSameKey(keyOf(given), key) || keyOf(given) === item
+  // Many values repeat the name of the release.
+  const isDistinctive =
+    text === objectName ? /name/i.test(keyOf(given)) : text.length > 2 && !/^(true|false|null)$/.test(text)
   if (isScalar(given.value) && own === text) return hasKey ? 4 : isDistinctive || /^-\d/.test(text) ? 3 : 0
   if (key === 'name' && given.path.at(-1) === text) return 2
   // An image is put together from several values.
@@ -188,7 +199,9 @@ export function placeOfNearestSource(values: readonly GivenValue[], field: Rende
 export function placeOfMentioned(values: readonly GivenValue[], message: string): Place | undefined {
   const paths = [...message.matchAll(/\w+(?:\.\w+)+/g)].map(([path]) => path.replace(/^Values\./, '').split('.'))
   const byPath = paths.map((path) => placeOfNearest(values, path)).find(Boolean)
-  const quoted = [...message.matchAll(/["'`]([^"'`\s]+)["'`]|\w: ([\w.-]+)[,)]/g)].map((match) => match[1] ?? match[2]!)
+  const quoted = [...message.matchAll(/["'`]([^"'`\s]+)["'`]|\w:? ([\w.-]+)[,)]/g)].map(
+    (match) => match[1] ?? match[2]!,
+  )
   const context = new Set(wordsOf(message))
   const match = ({ path, value }: GivenValue): number =>
     isScalar(value) && quoted.includes(String(value)) ? 2 : Number(quoted.includes(path.at(-1)!))
