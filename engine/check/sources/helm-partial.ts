@@ -4,10 +4,12 @@ import { mergeMaps, valueAt } from '../../helm/chart/coalesce.ts'
 import { coalesceValues } from '../../helm/chart/dependencies.ts'
 import { type Fault, isFault, orFault } from '../../lang/go-template/fault.ts'
 import { isMap, type Value, type ValueMap } from '../../lang/go-template/values.ts'
-import { goJsonOf } from '../../std/go-value.ts'
-import { jsonAtPath } from '../../std/json-value.ts'
+import { isList, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { failed, type Loaded } from './application.ts'
+import { identityOf } from './links.ts'
+
+const UNKNOWN = 'kubefold-unknown'
 
 type IsAbsent = (chart: Chart) => boolean
 
@@ -53,7 +55,7 @@ function withUnknowns(enabled: Chart, values: ValueMap, isAbsent: IsAbsent): Val
   return [...new Set(suppliedPaths(enabled, isAbsent))]
     .filter(isOpen)
     .sort()
-    .map((path) => path.split('.').reduceRight<Value>((inner, key) => ({ [key]: inner }), 'unknown') as ValueMap)
+    .map((path) => path.split('.').reduceRight<Value>((inner, key) => ({ [key]: inner }), UNKNOWN) as ValueMap)
     .reduce<ValueMap>(mergeMaps, values)
 }
 
@@ -68,8 +70,22 @@ function withoutTemplate(chart: Chart, reported: string): Chart {
   return { ...chart, parts }
 }
 
-/** Checksums of other templates differ when those do, which says nothing about this object. */
-const fingerprint = ({ object }: Manifest): string => goJsonOf(object).replace(/\b[\da-f]{64}\b/g, '')
+/** Whether an unknown value left a blank. One that only decides a condition or has a `default` leaves a complete object. */
+function hasBlank(plain: JsonValue | undefined, filled: JsonValue | undefined): boolean {
+  if (plain === undefined || filled === undefined || plain === filled) return false
+  if (plain === null || plain === '') return true
+  if (typeof plain !== 'object') return String(filled).replaceAll(UNKNOWN, '') === String(plain)
+  return Object.entries(plain).some(([key, item]) =>
+    hasBlank(item, jsonAtPath(filled, isList(plain) ? Number(key) : key)),
+  )
+}
+
+function withoutBlanks(plain: Loaded, filled: Loaded): Loaded {
+  const others = new Map(filled.manifests.map(({ object }) => [identityOf(object), object]))
+  const isComplete = ({ object }: Manifest): boolean =>
+    others.has(identityOf(object)) && !hasBlank(object, others.get(identityOf(object)))
+  return { ...plain, manifests: plain.manifests.filter(isComplete) }
+}
 
 const MAX_FAILING_TEMPLATES = 50
 
@@ -83,7 +99,7 @@ export interface PartialRelease {
 }
 
 /**
- * Renders the chart twice, with and without stand-ins for the unknown values, and keeps the objects that are the same. A template that
+ * Renders the chart twice, with and without stand-ins for the unknown values, and keeps the objects in which they leave no blank. A template that
  * fails for lack of a subchart is left out. Returns a fault that the subcharts would not have prevented.
  */
 export function renderPartially({ chart, enabled, values, isAbsent, render }: PartialRelease): Loaded | Fault {
@@ -92,10 +108,7 @@ export function renderPartially({ chart, enabled, values, isAbsent, render }: Pa
   for (let round = 0; round < MAX_FAILING_TEMPLATES; round++) {
     const plain = orFault(() => render(current, values, skipsSchema))
     const other = unknown === values ? plain : orFault(() => render(current, unknown, true))
-    if (!isFault(plain) && !isFault(other)) {
-      const same = new Set(other.manifests.map(fingerprint))
-      return { ...plain, manifests: plain.manifests.filter((one) => same.has(fingerprint(one))) }
-    }
+    if (!isFault(plain) && !isFault(other)) return withoutBlanks(plain, other)
     const fault = isFault(plain) ? plain : (other as Fault)
     if (fault.fault.startsWith("values don't meet")) {
       if (!/missing propert/.test(fault.fault)) return fault

@@ -147,7 +147,10 @@ describe('a chart', () => {
     const { objects, findings } = load({
       'app/Chart.yaml': head('app', '1.0.0', DB),
       'app/values.yaml': 'db: {user: shop}',
-      'app/templates/own.yaml': configMap('own', '{a: {{ .Values.db.user }} }'),
+      'app/templates/own.yaml': configMap(
+        'own',
+        '{a: {{ .Values.db.user }}, b: {{ .Values.db.host | default "db" }} }',
+      ),
       'app/templates/helper.yaml': configMap('helper', '{a: {{ include "db.name" . }} }'),
       'app/templates/default.yaml': configMap('default', '{a: {{ .Values.db.port }} }'),
       'app/templates/nested.yaml': configMap('nested', '{a: {{ .Values.db.auth.name }} }'),
