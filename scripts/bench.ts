@@ -15,6 +15,7 @@ import { LONG_RUNS } from '../tests/bench/long-run-workloads.ts'
 import { CHECK_GOALS } from './bench-check.ts'
 import { GALLERY_GOAL } from './bench-gallery.ts'
 import { JOBS_GOAL } from './bench-jobs.ts'
+import { RELEASE_GOALS } from './bench-releases.ts'
 import { SERVE_GOALS } from './bench-serve.ts'
 import { build } from './build/main.ts'
 
@@ -41,6 +42,8 @@ Benchmarks the engine and compares the results with its goals:
   check      kubefold check on the same objects against kube-score
   growth     kubefold check on 1,995 objects against 490
   scenarios  kubefold check --scenarios all against a plain check, on 35 objects
+  releases   kubefold check on a Flux environment with 100 releases of one chart against one release
+  releases-memory  the peak resident memory of that run
   kivi       finding and shrinking a Kivi case against a plain check of its manifests, for the worst of the eight
   jobs       runs of kubefold explore in the same real time, with two jobs against one
 
@@ -379,6 +382,7 @@ const GOALS: readonly Goal[] = [
     measure: (_sizes, onProgress) => measureFirstLoad(onProgress, ({ requests }) => requests!),
   },
   ...CHECK_GOALS,
+  ...RELEASE_GOALS,
   GALLERY_GOAL,
   JOBS_GOAL,
   ...SERVE_GOALS,
