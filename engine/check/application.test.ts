@@ -157,3 +157,14 @@ test.each(['7', '[7]', '{a: 7}', 'null', '[null]', '"text"'])(
     expect(checkDocuments([...pods, ...others]).findings.length).toBeGreaterThanOrEqual(pods.length)
   },
 )
+
+test.each([
+  [
+    '{type: External, external: {metric: {name: queue}, target: {type: Value, value: 1}}}',
+    /^warning: .*HPAScaleToZero/,
+  ],
+  ['{type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: 1}}}', /^error: .*minReplicas/],
+])('scaling to zero with the metric %s', (metric, expected) => {
+  const scaler = autoscaler('web').replace('maxReplicas', `minReplicas: 0, metrics: [${metric}], maxReplicas`)
+  expect(text([deployment(), scaler], { isStatic: true })[0]).toMatch(expected)
+})

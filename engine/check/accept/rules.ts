@@ -43,6 +43,7 @@ const STATIC_RULES: readonly string[] = [
   'manifest',
   'missing-chart',
   'missing-dependency',
+  'feature-gate',
   'missing-key',
   'missing-object',
   'missing-source',

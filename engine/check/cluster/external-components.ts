@@ -2,7 +2,7 @@
  * Manifests that depend on a component or a setting of the real cluster: webhooks, another scheduler, the Service CIDR.
  * They are validated as written, and simulated without that dependency.
  */
-import type { Service } from '../../api/types.generated.ts'
+import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
 import { unsafeSysctlOf } from '../../node/kubelet/admission-predicates.ts'
 import { unmodelledSourceOf } from '../../node/kubelet/volume-source.ts'
 import { isList, isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/json-value.ts'
@@ -63,6 +63,20 @@ function planServiceAddress(planning: Planning, { manifest, object: { spec } }: 
   const message =
     "The cluster's Service CIDRs were assumed to allow this clusterIP or IP family. The simulation assigned an IPv4 address."
   note(planning, manifest, ['spec', isForeign ? 'clusterIP' : 'ipFamilies'], message)
+}
+
+/** With an Object or External metric, `minReplicas: 0` is valid on a cluster that has the feature gate. */
+function planScaleToZero(planning: Planning, { manifest, object: { spec } }: Entry<HorizontalPodAutoscaler>): void {
+  if (spec?.minReplicas !== 0 || !spec.metrics?.some(({ type }) => type === 'Object' || type === 'External')) return
+  const path = ['spec', 'minReplicas']
+  substitute(planning, manifest, (object) => withoutField(object, path), { skipsValidation: true })
+  planning.findings.push(
+    findingAt(manifest, path, 'warning', {
+      rule: 'feature-gate',
+      message: 'spec.minReplicas: 0 is rejected unless the cluster enables the feature gate HPAScaleToZero',
+      fix: 'Set it to at least 1. If your cluster enables the gate, ignore this rule in kubefold.yaml.',
+    }),
+  )
 }
 
 const DEFAULT_SCHEDULER = 'default-scheduler'
@@ -162,5 +176,6 @@ export function planExternalComponents(planning: Planning): void {
     for (const entry of known.all(kind)) disableWebhooks(planning, entry)
   for (const entry of known.all('CustomResourceDefinition')) disableConversion(planning, entry)
   for (const entry of known.all<Service>('Service')) planServiceAddress(planning, entry)
+  for (const entry of known.all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler')) planScaleToZero(planning, entry)
   for (const workload of input.workloads) planWorkload(planning, workload)
 }
