@@ -1,7 +1,7 @@
 /** Flux as a GitOps tool. */
-import { weakCache } from '../../../std/cache.ts'
+import { memoizeWithDependency } from '../../../std/cache.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
-import type { Deployer, GitOpsTool, Scope } from '../tool.ts'
+import type { GitOpsTool } from '../tool.ts'
 import { dependencyFindings, nextToFollow } from './dependencies.ts'
 import { followHelmRelease } from './helm-release.ts'
 import { followInstance } from './instance.ts'
@@ -9,7 +9,7 @@ import { followKustomization } from './kustomization.ts'
 import { isFluxInstance, isHelmRelease, isInCluster, isKustomization, valueAt } from './objects.ts'
 
 /** Each step has a scope of its own, in which the choice is made once. */
-const chosen = weakCache<Scope, Deployer | undefined>()
+const nextOfStep = memoizeWithDependency(nextToFollow)
 
 /** An object that names no source, and that no cluster applies, is a patch for another one. */
 const isFragment = (manifest: Manifest): boolean =>
@@ -21,11 +21,7 @@ const isFragment = (manifest: Manifest): boolean =>
 export const FLUX: GitOpsTool = {
   isDeployer: (manifest) =>
     isFluxInstance(manifest) || ((isKustomization(manifest) || isHelmRelease(manifest)) && !isFragment(manifest)),
-  isWaiting: (deployer, scope, pending) => {
-    const next = chosen.get(scope) ?? nextToFollow(scope, pending)
-    chosen.set(scope, next)
-    return next !== deployer
-  },
+  isWaiting: (deployer, scope, pending) => nextOfStep(scope, pending) !== deployer,
   follow: (deployer, scope) => {
     if (isFluxInstance(deployer)) return followInstance(deployer)
     return [isKustomization(deployer) ? followKustomization(deployer, scope) : followHelmRelease(deployer, scope)]
