@@ -17,6 +17,8 @@ export interface Cause {
 
 /** The same complaint, wherever it is. Two workloads that are not ready have one cause only if the evidence agrees too. */
 function complaintKey(finding: Finding): string {
+  // Sources that are left out for one reason have one remedy.
+  if (finding.isInconclusive && finding.gap) return [ruleNameOf(finding), finding.gap.reason].join('\0')
   const evidence = finding.rule?.startsWith('scenario/') ? [] : (finding.because ?? []).map(stableText)
   const check = finding.object?.startsWith('Check ') ? finding.object : ''
   return (

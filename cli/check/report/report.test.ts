@@ -267,7 +267,9 @@ describe('a whole repository', () => {
             deployedBy: `HelmRelease shop/app-${index}`,
             findings: findingsOf(index),
             assumptions: [{ ...standIn(`acme/app-${index}`), message: `reason ${index}` }],
-            scenarios: [{ scenario: 'drain', workloads: [{ workload: WEB, staysAvailable: true, finishes: true, outage: 0 }] }],
+            scenarios: [
+              { scenario: 'drain', workloads: [{ workload: WEB, staysAvailable: true, finishes: true, outage: 0 }] },
+            ],
           }),
         ),
       ),
@@ -317,7 +319,13 @@ describe('a whole repository', () => {
     const result = report({ applications: [application({ objects, findings: [GAP] })], allowsEmpty: true })
     expect(exitCodeOf(result)).toBe(4)
     expect(text(result)).not.toContain('ready')
-    for (const output of [text(result), markdown(result, 4), junit(result, 4), sarif(result, 4), annotations(result).join()])
+    for (const output of [
+      text(result),
+      markdown(result, 4),
+      junit(result, 4),
+      sarif(result, 4),
+      annotations(result).join(),
+    ])
       expect(output).toContain('nothing that would be deployed was validated or simulated')
   })
 })
