@@ -64,6 +64,8 @@ export function mirrored(mirrors: readonly Mirror[], url: URL): URL {
   const path = to.pathname.replace(/\/+$/, '')
   const suffix = path === '' || path.endsWith('.git') ? rest.replace(/^\.git/, '') : rest
   const target = new URL(`${protocol}//${to.host}${path}${suffix}${url.search}`)
+  // The repository chose the scheme, so it must not be able to make the mirror's login travel unencrypted.
+  if (!mirror.to.protocol && ['http:', 'git:'].includes(protocol)) return target
   target.username = to.username || (protocol === 'ssh:' && url.protocol === 'ssh:' ? url.username : '')
   target.password = to.password
   return target

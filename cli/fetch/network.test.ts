@@ -72,6 +72,9 @@ test.each([
   ['oci://a.example=oci://m.example', 'https://a.example/x', 'https://a.example/x'],
   ['git@a.example:x/y.git=https://m.example/y.git', 'ssh://git@a.example/x/y.git', 'https://m.example/y.git'],
   ['a.example=m.example a.example/x=n.example', 'https://a.example/x/y', 'https://n.example/y'],
+  ['a.example=jo:secret@m.example', 'https://a.example/x', 'https://jo:secret@m.example/x'],
+  ['a.example=jo:secret@m.example', 'http://a.example/x', 'http://m.example/x'],
+  ['a.example=http://jo:secret@m.example', 'https://a.example/x', 'http://jo:secret@m.example/x'],
 ])('--mirror %s turns %s into %s', (mirrors, from, to) => {
   expect(mirrored(parseMirrors(mirrors.split(' ')), new URL(from)).href).toBe(to)
 })
