@@ -1,5 +1,5 @@
 /** Follows the deployers of one entry point, and those that they deploy, until none is left. */
-import { type Limit, limitMessage } from '../../std/budget.ts'
+import { isLimitError, type Limit, limitMessage } from '../../std/budget.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { containingCrashes, failed, notChecked } from '../sources/application.ts'
@@ -43,10 +43,22 @@ const unchecked = (deployer: Deployer, loaded: ReturnType<typeof failed>): Targe
   skipped: [],
 })
 
+function withinLimits(deployer: Deployer, scope: Scope): readonly Target[] {
+  try {
+    return toolOf(deployer)!.follow(deployer, scope)
+  } catch (thrown) {
+    if (!isLimitError(thrown)) throw thrown
+    const message = `${titleOf(deployer)} was not checked, because ${thrown.message}`
+    const finding = notChecked('too-large', deployer.place, message, 'Split it into smaller ones.')
+    const gap = { reason: 'a Flux or Argo CD object exceeds a limit', remedy: 'split it' }
+    return [unchecked(deployer, failed([{ ...finding, gap }]))]
+  }
+}
+
 function targetsOf(deployer: Deployer, scope: Scope): readonly Target[] {
   let targets: readonly Target[] | undefined
   const crash = containingCrashes(deployer.place.file, () => {
-    targets = toolOf(deployer)!.follow(deployer, scope)
+    targets = withinLimits(deployer, scope)
     return failed([])
   })
   const inRepository = (target: Target): Target => ({ ...target, ...withLocalPlaces(target, () => deployer.place) })

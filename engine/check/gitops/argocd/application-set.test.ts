@@ -119,6 +119,18 @@ test('a wrong parameter is reported at its element', () => {
 })
 
 const many = list(Array.from({ length: 50 }, (_, index) => `{a: x${index}}`).join())
+const blank = list(Array(400).fill('{}').join())
+
+test.each([
+  [
+    '{{a}}',
+    `generators: [{matrix: {generators: [${blank}, {matrix: {generators: [${blank}, ${list('')}]}}]}}]`,
+    /inconclusive .*steps of the generators/,
+  ],
+  ['{{a}}'.repeat(20_000), `generators: [${list(`{a: ${'x'.repeat(40_000)}}`)}]`, /inconclusive .*characters rendered/],
+])('runaway expansion %# ends at a limit', (name, spec, finding) => {
+  expect(findingsOf(expand(name, spec))).toEqual([expect.stringMatching(finding)])
+})
 
 test.each([
   ['{{b}}', `generators: [${list('{a: x}')}]`, /:7:7 error .*invalid name "{{b}}"/],

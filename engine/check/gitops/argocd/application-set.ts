@@ -4,7 +4,7 @@
  * Upstream: github.com/argoproj/argo-cd/applicationset/controllers/template
  */
 import { mergePatch } from '../../../api/merge-patch.ts'
-import { enforce } from '../../../std/budget.ts'
+import { enforce, newBudget } from '../../../std/budget.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import { type Finding, type Place, placeText } from '../../manifests/finding.ts'
 import { nameOf, titleOf } from '../../manifests/identity.ts'
@@ -12,7 +12,7 @@ import type { Manifest } from '../../manifests/manifest.ts'
 import { lazyManifest } from '../../sources/positions.ts'
 import { type Deployer, IN_CLUSTER, type Scope, type Target } from '../tool.ts'
 import { at, errorAt, type Field, fieldOf, fieldOfString, isFinding, isSetAt, itemsAt, textAt } from './field.ts'
-import { GENERATED, generate, typesOf } from './generators.ts'
+import { GENERATED, GENERATOR_STEPS, generate, typesOf } from './generators.ts'
 import { type Generation, overridden, type Parameters } from './parameters.ts'
 import { rendererOf } from './templates.ts'
 
@@ -103,6 +103,7 @@ export function followApplicationSet(deployer: Deployer, scope: Scope): Target {
     title,
     isGoTemplate: isSetAt(spec, 'goTemplate'),
     render: rendererOf(spec, title),
+    budget: newBudget(GENERATOR_STEPS),
     findings: [],
     assumptions: [],
   }

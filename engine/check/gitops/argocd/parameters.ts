@@ -1,4 +1,5 @@
 /** What the generators of an ApplicationSet produce: one set of parameters for each Application. */
+import type { Budget } from '../../../std/budget.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
 import { own } from '../../../std/own.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -16,6 +17,8 @@ export interface Parameters {
 export interface Generation extends Following {
   readonly isGoTemplate: boolean
   readonly render: Renderer
+  /** Counts the work of all generators, also for combinations that yield nothing. */
+  readonly budget: Budget
   readonly findings: Finding[]
 }
 

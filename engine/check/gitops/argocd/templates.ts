@@ -14,7 +14,7 @@ import { addDefinitions, executeDefinition, parseFor, type TemplateSet } from '.
 import { isFault, orFault } from '../../../lang/go-template/fault.ts'
 import { newMeter } from '../../../lang/go-template/meter.ts'
 import type { Value } from '../../../lang/go-template/values.ts'
-import { type Limit, newBudget, spend } from '../../../std/budget.ts'
+import { enforce, type Limit, newBudget, spend } from '../../../std/budget.ts'
 import { memoizeByString } from '../../../std/cache.ts'
 import { drawForSeed } from '../../../std/draw.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
@@ -66,11 +66,16 @@ function goTemplates(spec: Field): (text: string, parameters: JsonObject) => str
 }
 
 /** An unknown parameter stays as it is written. */
-const substitute = (text: string, parameters: JsonObject): string =>
-  text.replace(/\{\{([^{}]*)\}\}/g, (whole, name: string) => {
+function substitute(text: string, parameters: JsonObject): string {
+  let added = 0
+  return text.replace(/\{\{([^{}]*)\}\}/g, (whole, name: string) => {
     const value = own(parameters, name.trim())
-    return typeof value === 'string' ? value : whole
+    if (typeof value !== 'string') return whole
+    added += value.length
+    enforce(OUTPUT, added)
+    return value
   })
+}
 
 /** Renders every string and key in a field. What cannot be rendered is added to `findings`. */
 export type Renderer = (field: Field, parameters: JsonObject, findings: Finding[]) => JsonValue

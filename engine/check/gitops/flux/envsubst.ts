@@ -4,7 +4,7 @@
  * Upstream: github.com/fluxcd/pkg/envsubst
  * Left out: `?` and character classes in the patterns of `#` and `%`.
  */
-import { NESTING_DEPTH } from '../../../std/budget.ts'
+import { type Budget, type Limit, NESTING_DEPTH, newBudget, spend } from '../../../std/budget.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
 
 /** The value of a variable. `standIn` replaces the whole expression, whatever its operator. */
@@ -13,6 +13,7 @@ export type Lookup = (name: string, hasDefault: boolean) => string | { readonly 
 interface Scanner {
   readonly text: string
   readonly lookup: Lookup
+  readonly budget: Budget
   at: number
   isBroken: boolean
 }
@@ -20,9 +21,10 @@ interface Scanner {
 const HEAD = /(#?)([\p{L}\p{Nd}_]+)(:[-=?+]|=|:|[,^]{1,2}|\/[/#%]?|##?|%%?|)/uy
 const DEFAULT_OPERATOR = /^(:[-=?+]|=)$/
 
-/** Longer values are not matched against patterns, which takes quadratic time. */
-const MAX_TRIMMED = 4096
-const MAX_RESULT = 4_194_304
+export const SUBSTITUTION: Limit = {
+  what: 'characters processed by the variables of one Flux Kustomization',
+  max: 32_000_000,
+}
 
 function take(scanner: Scanner, token: string): boolean {
   const isNext = scanner.text.startsWith(token, scanner.at)
@@ -36,7 +38,6 @@ function readText(scanner: Scanner, stops: string, escapes: readonly string[], d
   while (!scanner.isBroken && scanner.at < scanner.text.length && !stops.includes(scanner.text[scanner.at]!)) {
     const pair = escapes.find((one) => take(scanner, one))
     result += pair?.[1] ?? (take(scanner, '${') ? readExpression(scanner, depth + 1) : scanner.text[scanner.at++])
-    scanner.isBroken ||= result.length > MAX_RESULT
   }
   return result
 }
@@ -54,7 +55,6 @@ function readOperands(scanner: Scanner, operator: string, depth: number): readon
 }
 
 function trimmed(value: string, operator: string, pattern: string): string {
-  if (value.length > MAX_TRIMMED) return value
   const isPrefix = operator.startsWith('#')
   const lengths = Array.from({ length: value.length }, (_, index) => index + 1)
   const matches = (length: number): boolean =>
@@ -88,6 +88,12 @@ function evaluate(value: string, operator: string, operands: readonly string[]):
   return operator === ',' ? value.slice(0, 1).toLowerCase() + value.slice(1) : value
 }
 
+/** An upper bound for the length of the result. Trimming matches the pattern against every prefix or suffix. */
+function costOf({ length }: string, operator: string, [first = '', second = '']: readonly string[]): number {
+  if (/^[#%]/.test(operator)) return length * (length + first.length)
+  return length + (operator === '//' ? (length / Math.max(first.length, 1) + 1) * second.length : 0)
+}
+
 /** Reads what follows `${`. */
 function readExpression(scanner: Scanner, depth: number): string {
   HEAD.lastIndex = scanner.at
@@ -99,13 +105,13 @@ function readExpression(scanner: Scanner, depth: number): string {
   if (scanner.isBroken) return ''
   const value = scanner.lookup(name!, DEFAULT_OPERATOR.test(operator))
   if (typeof value !== 'string') return value.standIn
-  scanner.isBroken ||= operator === '//' && value.length * operands[1]!.length > MAX_RESULT
-  return length || scanner.isBroken ? String(value.length) : evaluate(value, operator, operands)
+  spend(scanner.budget, costOf(value, operator, operands))
+  return length ? String(value.length) : evaluate(value, operator, operands)
 }
 
 /** Undefined if an expression is malformed. */
-export function envsubst(text: string, lookup: Lookup): string | undefined {
-  const scanner: Scanner = { text, lookup, at: 0, isBroken: false }
+export function envsubst(text: string, lookup: Lookup, budget = newBudget(SUBSTITUTION)): string | undefined {
+  const scanner: Scanner = { text, lookup, budget, at: 0, isBroken: false }
   const result = readText(scanner, '', ['$$'], 0)
   return scanner.isBroken ? undefined : result
 }

@@ -376,3 +376,13 @@ describe('HelmRelease', () => {
     expect(load({ 'web.yaml': text }).findings).toMatchObject([{ severity: 'note', gap: {} }])
   })
 })
+
+test('the substitutions of a Kustomization share one limit', () => {
+  const { reported } = load({
+    ...app(`postBuild: {substitute: {A: ${'x'.repeat(100_000)}}}`),
+    'app/a.yaml': Array.from({ length: 20 }, (_, index) =>
+      data('ConfigMap', `m${index}`, `data: {a: "a\\n${'§{A}'.repeat(20)}"}`),
+    ).join(''),
+  })
+  expect(reported).toEqual([expect.stringMatching(/^clusters\/prod\/app.yaml:\d+ warning too-large$/)])
+})

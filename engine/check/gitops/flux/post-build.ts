@@ -4,6 +4,7 @@
  *
  * Upstream: github.com/fluxcd/pkg/kustomize
  */
+import { type Budget, newBudget } from '../../../std/budget.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../../std/yaml.ts'
 import type { Severity } from '../../manifests/finding.ts'
@@ -15,7 +16,7 @@ import { standInValue } from '../../sources/stand-in-values.ts'
 import { isSubstitutionDisabled, slotAt, UNRESOLVED } from '../../sources/variables.ts'
 import type { Deployer, Scope } from '../tool.ts'
 import { type Data, dataOf, findData, type Notes } from './data-objects.ts'
-import { envsubst } from './envsubst.ts'
+import { envsubst, SUBSTITUTION } from './envsubst.ts'
 import { isInCluster, isKustomization, mapAt, referencesAt, textAt } from './objects.ts'
 
 export interface Variables {
@@ -56,6 +57,7 @@ interface Substitution {
   readonly notes: Notes
   /** The variables that have been reported. */
   readonly reported: Set<string>
+  readonly budget: Budget
   readonly manifest: Manifest
   hasStandIns: boolean
 }
@@ -116,6 +118,7 @@ function substituteText(state: Substitution, text: string, path: readonly string
   const result = envsubst(
     text,
     (name, hasDefault) => lookUp(state, path, name, hasDefault) ?? { standIn: `\uE000${name}\uE001` },
+    state.budget,
   )
   if (result === undefined) {
     const fix =
@@ -151,11 +154,11 @@ export function substituted(
   variables: Variables,
   notes: Notes,
 ): readonly { readonly manifest: Manifest; readonly hasStandIns: boolean }[] {
-  const reported = new Set<string>()
+  const [reported, budget] = [new Set<string>(), newBudget(SUBSTITUTION)]
   return manifests.map((manifest) => {
     const { object } = manifest
     if (isSubstitutionDisabled(object) || !hasExpression(object)) return { manifest, hasStandIns: false }
-    const state: Substitution = { deployer, variables, notes, reported, manifest, hasStandIns: false }
+    const state: Substitution = { deployer, variables, notes, reported, budget, manifest, hasStandIns: false }
     const result = substituteIn(state, object, []) as JsonObject
     return { manifest: withObject(manifest, result), hasStandIns: state.hasStandIns }
   })
