@@ -6,18 +6,18 @@
  * Left out: `kubeVersion`.
  */
 import { readValues } from '../../../helm/chart/chart.ts'
-import { isTable, mergeMaps, type Table } from '../../../helm/chart/coalesce.ts'
+import { mergeMaps } from '../../../helm/chart/coalesce.ts'
 import { parseInto, typedValue, type ValueParser } from '../../../helm/chart/strvals.ts'
 import { fromJson } from '../../../helm/functions/formats.ts'
 import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
-import { isList, type Value, type ValueMap } from '../../../lang/go-template/values.ts'
+import type { ValueMap } from '../../../lang/go-template/values.ts'
 import { isMap } from '../../../std/json-value.ts'
-import { own } from '../../../std/own.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { failed } from '../../sources/application.ts'
 import type { FileTree } from '../../sources/file-tree.ts'
 import { type LoadedChart, loadChart, type ValuesLayer } from '../../sources/helm.ts'
 import { textOf } from '../../sources/text.ts'
+import { valuesSetBy } from '../set-values.ts'
 import {
   at,
   errorAt,
@@ -74,29 +74,9 @@ function parametersOf(source: Source, helm: Field): readonly (Parameter | Findin
   return [...plain, ...fromFiles]
 }
 
-const copyOf = (value: Value): Value =>
-  isList(value)
-    ? value.map(copyOf)
-    : isTable(value)
-      ? Object.fromEntries(Object.entries(value).map(([key, one]) => [key, copyOf(one)]))
-      : value
-
-/** The part of `whole` that has the keys of `shape`. Lists are taken whole. */
-const partOf = (whole: Value, shape: Value): Value =>
-  isTable(whole) && isTable(shape)
-    ? Object.fromEntries(Object.entries(shape).map(([key, one]) => [key, partOf(own(whole, key), one)]))
-    : whole
-
-/** A parameter such as `env[0].value` changes an item of the list that the earlier values have. */
 function parameterLayer(earlier: ValueMap, { entry, text, parse }: Parameter): ValuesLayer | Finding {
   const name = textAt(entry, 'name')
-  const values = orFaultOrLimit(() => {
-    const alone: Table = {}
-    parseInto(alone, `${name}=${text}`, parse)
-    const merged = copyOf(partOf(earlier, alone)) as Table
-    parseInto(merged, `${name}=${text}`, parse)
-    return merged
-  })
+  const values = orFaultOrLimit(() => valuesSetBy(earlier, (table) => parseInto(table, `${name}=${text}`, parse)))
   if (isFault(values))
     return errorAt(placeAt(entry, 'name'), RULE, `the Helm parameter "${name}" is invalid: ${values.fault}`)
   return { values, placeOf: () => placeAt(entry, 'value') }

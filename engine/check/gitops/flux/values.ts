@@ -4,11 +4,11 @@
  * Upstream: github.com/fluxcd/pkg/chartutil
  */
 import { readValues } from '../../../helm/chart/chart.ts'
-import { deepCopy, isTable, mergeMaps, type Table, valueOfKey } from '../../../helm/chart/coalesce.ts'
+import { mergeMaps, type Table } from '../../../helm/chart/coalesce.ts'
 import { parseInto, parseLiteralInto, typedValue } from '../../../helm/chart/strvals.ts'
 import { fromJson } from '../../../helm/functions/formats.ts'
 import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
-import type { Value, ValueMap } from '../../../lang/go-template/values.ts'
+import type { ValueMap } from '../../../lang/go-template/values.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import type { Place } from '../../manifests/finding.ts'
 import { findingAt, pathText } from '../../manifests/identity.ts'
@@ -22,6 +22,7 @@ import { isEncrypted, withoutEncryption } from '../../sources/sops.ts'
 import { standInValue } from '../../sources/stand-in-values.ts'
 import { textOf } from '../../sources/text.ts'
 import { slotAt } from '../../sources/variables.ts'
+import { valuesSetBy } from '../set-values.ts'
 import type { Scope } from '../tool.ts'
 import { dataOf, findData, isOptional, type Notes } from './data-objects.ts'
 import { type Applied, mapAt, type Reference, referencesAt, subjectOf, textAt, valueAt } from './objects.ts'
@@ -100,12 +101,6 @@ function documentLayer(scope: Scope, { reference, key, holder, text }: Entry, no
   return [{ values, placeOf: (path) => placeInHolder(scope, holder, key, text, path) }]
 }
 
-/** The part of `value` that has the keys of `shape`. */
-const restricted = (value: Value, shape: Value): Value =>
-  isTable(shape)
-    ? Object.fromEntries(Object.keys(shape).map((key) => [key, restricted(valueOfKey(value, key), shape[key])]))
-    : value
-
 function pathLayer(
   entry: Entry,
   target: string,
@@ -117,7 +112,7 @@ function pathLayer(
   const text =
     entry.text ?? String(standInValue(slotAt({}, ['values', ...target.split('.')]), key, (name) => name(key)))
   const isQuoted = /^(["'])[\s\S]*\1$/.test(text)
-  const setIn = (table: Table): Table => {
+  const setIn = (table: Table): void => {
     if (valueAt(from, ...path, 'literal') === true) parseLiteralInto(table, `${target}=${text}`)
     else
       parseInto(
@@ -125,11 +120,9 @@ function pathLayer(
         `${target}=${isQuoted ? text.replace(/^["']+|["']+$/g, '') : text}`,
         isQuoted ? String : typedValue,
       )
-    return table
   }
-  // An index in the path changes one item of a list that earlier values hold.
   const merged = earlier.map(({ values }) => values).reduce<ValueMap>(mergeMaps, {})
-  const values = orFaultOrLimit(() => restricted(setIn(deepCopy(merged) as Table), setIn({})) as ValueMap)
+  const values = orFaultOrLimit(() => valuesSetBy(merged, setIn))
   if (isFault(values)) return unusable(reference, values.fault, notes)
   return [{ values, placeOf: () => holder?.placeOf(['data', key]) ?? from.placeOf(path.map(String)) }]
 }
