@@ -302,6 +302,18 @@ describe('HelmRelease', () => {
     expect([first('web').object.data, reported]).toEqual([{ a: 'map', b: 'inline', c: 'path' }, []])
   })
 
+  test.each([
+    ['targetPath: c', 'first,hunter2'],
+    ['optional: false', 'a: *hunter2'],
+  ])('an unusable Secret is not quoted (%s)', (setting, value) => {
+    const { findings } = cluster(
+      release('web', LOCAL, SKIP, `valuesFrom: [{kind: Secret, name: s, valuesKey: k, ${setting}}]`) +
+        data('Secret', 's', `data: {k: ${btoa(value)}}`),
+    )
+    expect(findings).toMatchObject([{ severity: 'error', rule: 'invalid-values' }])
+    expect(JSON.stringify(findings)).not.toContain('hunter2')
+  })
+
   test('valuesFiles replace the defaults', () => {
     const { first } = cluster(release('web', LOCAL.replace('chart,', 'chart, valuesFiles: [chart/prod.yaml],'), SKIP))
     expect(first('web').object.data).toEqual({ a: 'file' })
@@ -385,4 +397,13 @@ test('the substitutions of a Kustomization share one limit', () => {
     ).join(''),
   })
   expect(reported).toEqual([expect.stringMatching(/^clusters\/prod\/app.yaml:\d+ warning too-large$/)])
+})
+
+test('a substitution that gives invalid YAML does not quote the value', () => {
+  const { findings } = load({
+    ...app('postBuild: {substitute: {A: "*hunter2"}}'),
+    'app/a.yaml': data('Secret', 's', 'stringData:\n  a: §{A}'),
+  })
+  expect(findings).toMatchObject([{ severity: 'error', rule: 'flux-substitution' }])
+  expect(JSON.stringify(findings)).not.toContain('hunter2')
 })

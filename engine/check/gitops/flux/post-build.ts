@@ -131,7 +131,8 @@ function substituteText(state: Substitution, text: string, path: readonly string
   if (result === text || !isUnquoted(text)) return result
   const parsed = parseYaml(`value: ${result}`)
   if (parsed.ok) return jsonAtPath(parsed.value, 'value') ?? null
-  const message = `the result of substituting "${text}" is not valid YAML: ${parsed.problem.says}`
+  // The text and the parser's message could show the value of a Secret.
+  const message = 'the result of substituting its variables is not valid YAML'
   report(state, path, 'error', message, 'Put quotation marks into the value of the variable.')
   return result
 }

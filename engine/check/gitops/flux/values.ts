@@ -87,16 +87,19 @@ function placeInHolder(
   return { file: place.file, line, column: Math.max((lines[line - 1] ?? '').search(/\S/), 0) + 1 }
 }
 
-function unusable({ from, path }: Reference, fault: string, notes: Notes): readonly ValuesLayer[] {
-  const message = `${pathText(path)}: Flux cannot use these values: ${fault}`
+/** A parser's message can quote its input, so it is not shown for a Secret. */
+function unusable(reference: Reference, fault: string, secretFault: string, notes: Notes): readonly ValuesLayer[] {
+  const { from, path, kind } = reference
+  const message = `${pathText(path)}: Flux cannot use these values: ${kind === 'Secret' ? secretFault : fault}`
   notes.findings.push(findingAt(from, path, 'error', { rule: 'invalid-values', message }))
   return []
 }
 
 function documentLayer(scope: Scope, { reference, key, holder, text }: Entry, notes: Notes): readonly ValuesLayer[] {
   if (!holder || text === undefined) return []
-  const read = orFaultOrLimit(() => readValues(text, `key "${key}" of ${subjectOf(reference)}`))
-  if (isFault(read)) return unusable(reference, read.fault, notes)
+  const subject = `key "${key}" of ${subjectOf(reference)}`
+  const read = orFaultOrLimit(() => readValues(text, subject))
+  if (isFault(read)) return unusable(reference, read.fault, `${subject} is not a valid YAML mapping`, notes)
   const values = isEncrypted(read as JsonObject) ? (withoutEncryption(read as JsonObject) as ValueMap) : read
   return [{ values, placeOf: (path) => placeInHolder(scope, holder, key, text, path) }]
 }
@@ -123,7 +126,8 @@ function pathLayer(
   }
   const merged = earlier.map(({ values }) => values).reduce<ValueMap>(mergeMaps, {})
   const values = orFaultOrLimit(() => valuesSetBy(merged, setIn))
-  if (isFault(values)) return unusable(reference, values.fault, notes)
+  const secretFault = `key "${key}" of ${subjectOf(reference)} and its targetPath are not valid for helm --set. Escape any commas in the value`
+  if (isFault(values)) return unusable(reference, values.fault, secretFault, notes)
   return [{ values, placeOf: () => holder?.placeOf(['data', key]) ?? from.placeOf(path.map(String)) }]
 }
 
