@@ -73,6 +73,7 @@ const lintContext = (manifests: readonly Manifest[], options: ApplicationOptions
   manifests,
   keepsIgnored: options.keepsIgnored === true,
   hasUnreadInput: options.isIncomplete === true,
+  unrenderedIn: options.neighbours === options.peers?.inventory ? options.peers?.unrenderedIn : undefined,
   neighbours: [inventoryOf(options.environment.existing), ...(options.neighbours ? [options.neighbours] : [])],
 })
 

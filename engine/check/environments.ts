@@ -15,6 +15,8 @@ import { nameOf } from './sources/paths.ts'
 export interface Peers {
   readonly inventory: Inventory
   readonly generated: readonly GeneratedObject[]
+  /** Whether something that was not rendered deploys to the namespace. */
+  readonly unrenderedIn: (namespace: string) => boolean
   /** Names something unmodelled or unrendered that may create objects of a resource in the namespace. */
   readonly creatorIn: (namespace: string, resource: string) => string | undefined
 }
@@ -44,7 +46,12 @@ function peersOf(applications: readonly Application[]): Peers {
     const custom = others.get(namespace)?.find((one) => mayCreate(one, resource))
     return custom && `the operator of ${titleOf(custom)}`
   }
-  return { inventory: inventoryOf(manifests), generated: generatedObjects(manifests), creatorIn }
+  return {
+    inventory: inventoryOf(manifests),
+    generated: generatedObjects(manifests),
+    creatorIn,
+    unrenderedIn: (namespace) => unrendered.has(namespace),
+  }
 }
 
 /**

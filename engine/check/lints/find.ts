@@ -1,13 +1,17 @@
 /** Runs the enabled lints on every subject, and turns their results into findings. */
+
+import type { KubeObject } from '../../api/object.ts'
 import { groupBy } from '../../std/group-by.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { titleOf } from '../manifests/identity.ts'
+import { builtInKindOf, nameOf, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import { annotationFindings, isIgnored } from './ignore.ts'
 import { indexScene } from './indexed-scene.ts'
 import type { Context, Problem, Result } from './lint.ts'
 import { type Choice, isEnabled, LINTS, type NamedLint } from './lints.ts'
 import type { Scene } from './scene.ts'
-import { type Entry, type Subject, subjectsOf } from './subjects.ts'
+import { type Subject, subjectsOf } from './subjects.ts'
+import { ownManifests } from './surroundings.ts'
 
 function problemsOf(result: Result): readonly Problem[] {
   if (!result) return []
@@ -16,24 +20,24 @@ function problemsOf(result: Result): readonly Problem[] {
   return [...new Map(result.map((problem) => [problem.message, problem])).values()]
 }
 
-function warningOf({ name, lint }: NamedLint, { applied }: Entry, subject: Subject, problem: Problem): Finding {
+function warningOf({ name, lint }: NamedLint, manifest: Manifest, subject: Subject, problem: Problem): Finding {
   return {
     severity: 'warning',
     lint: lint.formerName ?? name,
     ...(lint.formerName && { rule: name }),
-    place: applied.manifest.placeOf([...subject.path, ...lint.field.split('.')], problem.value),
-    object: titleOf(applied.manifest),
+    place: manifest.placeOf([...subject.path, ...(problem.path ?? lint.field.split('.'))], problem.value),
+    object: titleOf(manifest),
     message: problem.message,
     because: [...(problem.details ?? []), lint.why],
     fix: problem.fix ?? lint.fix,
   }
 }
 
-const crashNote = ({ name }: NamedLint, { applied }: Entry, error: unknown): Finding => ({
+const crashNote = ({ name }: NamedLint, manifest: Manifest, error: unknown): Finding => ({
   severity: 'note',
   rule: 'lint-failed',
-  place: applied.manifest.place,
-  object: titleOf(applied.manifest),
+  place: manifest.place,
+  object: titleOf(manifest),
   message: `the lint "${name}" failed with an internal error, so its results may be incomplete`,
   because: [error instanceof Error ? error.message : String(error)],
   fix: `This is a bug in kubefold. Please report it with this manifest. To skip the lint, pass --lint ${name}=off.`,
@@ -44,24 +48,38 @@ export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Fi
   const scene = indexScene(input)
   const bySubject = groupBy(lints, ({ lint }) => lint.subject)
   const crashes = new Map<string, Finding>()
-  const run = (named: NamedLint, entry: Entry, subject: Subject, context: Context): readonly Finding[] => {
-    const isOff = !input.keepsIgnored && isIgnored(entry.object, named)
-    if (isOff || (named.lint.onlyIn && scene.hasError(entry))) return []
+  const run = (named: NamedLint, manifest: Manifest, subject: Subject, context: Context): readonly Finding[] => {
+    const isOff = !input.keepsIgnored && isIgnored(context.object, named)
+    if (isOff) return []
     try {
       const check = named.lint.check as (subject: unknown, context: Context) => Result
-      return problemsOf(check(subject.value, context)).map((problem) => warningOf(named, entry, subject, problem))
+      return problemsOf(check(subject.value, context)).map((problem) => warningOf(named, manifest, subject, problem))
     } catch (error) {
-      if (!crashes.has(named.name)) crashes.set(named.name, crashNote(named, entry, error))
+      if (!crashes.has(named.name)) crashes.set(named.name, crashNote(named, manifest, error))
       return []
     }
   }
   const warnings = scene.entries.flatMap((entry) => {
     const context = { scene, object: entry.object, source: entry.applied.manifest.object, pod: entry.pod }
     return subjectsOf(entry).flatMap((subject) =>
-      (bySubject.get(subject.kind) ?? []).flatMap((named) => run(named, entry, subject, context)),
+      (bySubject.get(subject.kind) ?? [])
+        .filter(({ lint }) => !lint.onlyIn || !scene.hasError(entry))
+        .flatMap((named) => run(named, entry.applied.manifest, subject, context)),
     )
   })
-  return [...warnings, ...crashes.values()]
+  const custom = ownManifests(input)
+    .filter((one) => !builtInKindOf(one) && nameOf(one))
+    .flatMap((manifest) => {
+      const context = {
+        scene,
+        object: manifest.object as unknown as KubeObject,
+        source: manifest.object,
+        pod: undefined,
+      }
+      const subject = { kind: 'CustomResource', value: manifest, path: [] }
+      return (bySubject.get('CustomResource') ?? []).flatMap((named) => run(named, manifest, subject, context))
+    })
+  return [...warnings, ...custom, ...crashes.values()]
 }
 
 /** Earlier choices take precedence. */

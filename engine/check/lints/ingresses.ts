@@ -1,14 +1,13 @@
 /** Checks the backends, routes and certificates of Ingresses. */
-import type { Ingress, IngressBackend, Secret, Service } from '../../api/types.generated.ts'
+import type { Ingress, IngressBackend, Secret } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { memoize } from '../../std/cache.ts'
 import { matchesHostname, readCertificate } from '../../std/certificate.ts'
-import { isInNeighbour, knowsAllPods } from './indexed-scene.ts'
 import { addTo } from './label-index.ts'
 import type { Context, Problem, Result } from './lint.ts'
 import { storedObject, storedObjects } from './scene.ts'
-import { joinNames } from './wording.ts'
+import { lacksService, missingPort, serviceNamed } from './surroundings.ts'
 
 const pathsOf = ({ spec }: Ingress) =>
   (spec?.rules ?? []).flatMap(({ host = '*', http }) => (http?.paths ?? []).map((path) => ({ host, ...path })))
@@ -17,21 +16,15 @@ const pathsOf = ({ spec }: Ingress) =>
 const ANNOTATION_BACKEND = 'use-annotation'
 
 function backendProblems({ service: backend }: IngressBackend, { scene, object }: Context): readonly Problem[] {
-  const { namespace } = object.metadata
+  const { namespace = 'default' } = object.metadata
   if (!backend || backend.port?.name === ANNOTATION_BACKEND) return []
-  const service = storedObject<Service>(scene.world, 'services', namespace, backend.name)
-  if (!service) {
-    const isDeployedSeparately =
-      !knowsAllPods(scene, namespace) || isInNeighbour(scene, 'Service', namespace, backend.name)
-    const message = `backend Service "${backend.name}" is not in the manifests`
-    return isDeployedSeparately ? [] : [{ message, value: backend.name }]
-  }
-  const { ports = [], type } = service.spec
+  const subject = `backend Service "${backend.name}"`
+  if (lacksService(scene, namespace, backend.name))
+    return [{ message: `${subject} is not in the manifests`, value: backend.name }]
+  const service = serviceNamed(scene, namespace, backend.name)
   const wanted = backend.port?.name ?? backend.port?.number
-  if (type === 'ExternalName' || ports.some(({ name, port }) => name === wanted || port === wanted)) return []
-  const offered = ports.map(({ name, port }) => (name ? `${port} ("${name}")` : `${port}`))
-  const message = `backend Service "${backend.name}" has no port ${JSON.stringify(wanted)}`
-  return [{ message: offered.length > 0 ? `${message}, only ${joinNames(offered)}` : message, value: `${wanted}` }]
+  const problem = service && missingPort(service, wanted)
+  return problem ? [{ message: `${subject} ${problem}`, value: `${wanted}` }] : []
 }
 
 export const missingBackends = (ingress: Ingress, context: Context): Result =>

@@ -5,6 +5,7 @@ import { cronJobFailure } from './cronjobs.ts'
 import { balancingServicesOf } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
+import { PROBES, unservedProbePorts } from './probe-ports.ts'
 
 const runsToCompletion = ({ spec }: Pod): boolean => (spec.restartPolicy ?? 'Always') !== 'Always'
 
@@ -27,8 +28,6 @@ function noReadinessProbe(pod: Pod, { scene }: Context): Result {
 /** Init containers and the containers of Jobs are expected to exit. */
 const isLongRunning = (container: Container, pod: Pod): boolean =>
   !runsToCompletion(pod) && (pod.spec.containers.includes(container) || container.restartPolicy === 'Always')
-
-const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 
 const unknownProbePorts = (container: Container): Result =>
   PROBES.flatMap((probe) => {
@@ -92,6 +91,15 @@ export const LIFECYCLE: Lints = {
     field: 'name',
     onlyIn: 'static',
     check: unknownProbePorts,
+  },
+  'unserved-probe-port': {
+    subject: 'Container',
+    description:
+      "A probe uses a port number that differs from the container's port, and that nothing else in the Pod names.",
+    why: 'If nothing listens on that port, the probe always fails, so the Pod never becomes ready or keeps restarting.',
+    fix: 'Probe the port on which the application listens. If this is a separate health port, declare it in ports.',
+    field: 'name',
+    check: unservedProbePorts,
   },
   'prestop-exceeds-grace-period': {
     formerName: 'no-time-to-end',

@@ -20,6 +20,7 @@ import type {
 } from '../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
 import type { JsonObject } from '../../std/json-value.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import type { IndexedScene, Workload } from './indexed-scene.ts'
 
 /** The kinds of subject that a lint can inspect. `Role` and `RoleBinding` include their cluster-scoped variants. */
@@ -31,6 +32,8 @@ export interface Subjects {
   readonly Workload: Workload
   readonly ConfigMap: ConfigMap
   readonly CronJob: CronJob
+  /** A manifest of any kind that is not built in. It may not have been validated. */
+  readonly CustomResource: Manifest
   readonly Deployment: Deployment
   readonly HorizontalPodAutoscaler: HorizontalPodAutoscaler
   readonly Ingress: Ingress
@@ -59,6 +62,8 @@ export interface Problem {
   readonly message: string
   /** The key or value under the lint's `field` that the finding points at. */
   readonly value?: string | undefined
+  /** Replaces the lint's `field`. */
+  readonly path?: readonly string[]
   /** Evidence, one line each. */
   readonly details?: readonly string[]
   /** Replaces the lint's general fix. */

@@ -9,15 +9,17 @@ import { LIFECYCLE } from './lifecycle.ts'
 import type { Lint, Lints } from './lint.ts'
 import { NETWORK } from './network.ts'
 import { PERMISSIONS } from './permissions.ts'
+import { REFERENCES } from './references.ts'
 import { RESOURCES } from './resources.ts'
 import { SECURITY } from './security.ts'
+import { VOLUMES } from './volumes.ts'
 
 export const GROUPS: Readonly<Record<string, Lints>> = {
   availability: AVAILABILITY,
-  configuration: CONFIGURATION,
+  configuration: { ...CONFIGURATION, ...VOLUMES },
   images: IMAGES,
   lifecycle: LIFECYCLE,
-  network: NETWORK,
+  network: { ...NETWORK, ...REFERENCES },
   permissions: PERMISSIONS,
   resources: RESOURCES,
   security: { ...SECURITY, ...FILE_PERMISSIONS },

@@ -37,7 +37,7 @@ export function unknownPortNames(service: Service, { scene }: Context): Result {
 }
 
 /** Whether the simulation shows on which ports the Pod really listens. */
-const isObservable = (scene: IndexedScene, pod: Pod): boolean =>
+export const isObservable = (scene: IndexedScene, pod: Pod): boolean =>
   conditionOf(pod, 'Ready')?.status === 'True' && !hasGuessedPorts(scene, pod)
 
 function refusesConnections(world: World, { spec, status }: Pod, port: number): boolean {

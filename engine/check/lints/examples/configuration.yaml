@@ -107,3 +107,35 @@ metadata:
   # fix: namespace: shop
 spec:
   containers: [{name: web, image: 'nginx:1.27'}]
+### unknown-sub-path
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: web}
+data: {settings.yaml: 'debug: false'}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  volumes: [{name: config, configMap: {name: web}}]
+  containers:
+  - name: web
+    image: nginx:1.27
+    volumeMounts:
+    - name: config
+      mountPath: /etc/web/settings.yaml
+      subPath: settings.yml # fix: subPath: settings.yaml
+### unmounted-volume
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: web}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  volumes: [{name: config, configMap: {name: web}}]
+  containers:
+  - name: web
+    image: nginx:1.27
+    volumeMounts: [] # fix: volumeMounts: [{name: config, mountPath: /etc/web}]

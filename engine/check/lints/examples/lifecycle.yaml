@@ -94,3 +94,14 @@ spec:
     image: nginx:1.27
     ports: [{name: http, containerPort: 80}]
     readinessProbe: {httpGet: {port: web}} # fix: readinessProbe: {httpGet: {port: http}}
+### unserved-probe-port
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  containers:
+  - name: web
+    image: shop:1.0
+    ports: [{containerPort: 80}]
+    livenessProbe: {tcpSocket: {port: 80}}
+    readinessProbe: {httpGet: {port: 8080}} # fix: readinessProbe: {httpGet: {port: 80}}
