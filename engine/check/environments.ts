@@ -15,8 +15,8 @@ import { nameOf } from './sources/paths.ts'
 export interface Peers {
   readonly inventory: Inventory
   readonly generated: readonly GeneratedObject[]
-  /** Whether something that was not rendered deploys to the namespace. */
-  readonly unrenderedIn: (namespace: string) => boolean
+  /** The deployers that were not rendered and that deploy to the namespace. */
+  readonly unrenderedIn: (namespace: string) => readonly Manifest[]
   /** Names something unmodelled or unrendered that may create objects of a resource in the namespace. */
   readonly creatorIn: (namespace: string, resource: string) => string | undefined
 }
@@ -50,7 +50,7 @@ function peersOf(applications: readonly Application[]): Peers {
     inventory: inventoryOf(manifests),
     generated: generatedObjects(manifests),
     creatorIn,
-    unrenderedIn: (namespace) => unrendered.has(namespace),
+    unrenderedIn: (namespace) => unrendered.get(namespace) ?? [],
   }
 }
 

@@ -62,7 +62,7 @@ const fixed = (text: string): string => text.replace(/^( *)(?! ).*# fix: ?(.*)$/
 
 /** The findings in each mode in which the lint runs. */
 function findingsByMode({ name, lint }: NamedLint, text: string): readonly (readonly Finding[])[] {
-  const scene = { ...staticScene(text), unrenderedIn: () => false }
+  const scene = { ...staticScene(text), unrenderedIn: () => [] }
   expect(scene.findings?.filter(({ severity }) => severity === 'error')).toEqual([])
   const scenes = [lint.onlyIn !== 'simulation' && scene, lint.onlyIn !== 'static' && simulated(scene)]
   return scenes.flatMap((one) => (one ? [findLints(one, only(name))] : []))

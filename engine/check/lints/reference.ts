@@ -35,6 +35,8 @@ Some lints have a former name, which is accepted everywhere. In JSON output, the
 - Nothing follows from the behaviour of a stand-in image, from inferred nodes, or from objects that kubefold assumed to exist.
 - An object is not reported as missing if another application has it, if an operator may create it, or if a manifest of its namespace
   was rejected.
+- Addresses in variables and missing Gateways are only checked in a Flux or Argo CD environment. A Service is not reported as missing
+  there if a custom resource with a related name, or something that was not rendered, may create it in its namespace.
 - \`--static\` skips the lints that need running Pods, and adds a few whose problems a simulation reports as errors.
 `
 

@@ -51,7 +51,7 @@ function parentProblems(scene: Scene, route: Manifest, reference: JsonObject): r
     return [{ message, value: sectionName }]
   }
   const [elsewhere] = namesakes
-  const isKnown = scene.unrenderedIn?.(namespace) === false && byNamespace.has(namespace) && !scene.hasUnreadInput
+  const isKnown = scene.unrenderedIn?.(namespace).length === 0 && byNamespace.has(namespace) && !scene.hasUnreadInput
   if (gateways.length === 0 || !(isKnown || (elsewhere && scene.unrenderedIn))) return []
   const fix = elsewhere
     ? `Set namespace: ${namespaceOf(elsewhere)} in the reference.`

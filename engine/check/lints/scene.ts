@@ -24,8 +24,8 @@ export interface Scene {
   readonly hasUnreadInput?: boolean
   /** Objects that share the cluster: those of other applications and of `cluster.existing`. */
   readonly neighbours?: readonly Inventory[]
-  /** Only set for an application in an environment: whether something that was not rendered deploys to the namespace. */
-  readonly unrenderedIn?: ((namespace: string) => boolean) | undefined
+  /** Only set for an application in an environment: the deployers to a namespace that were not rendered. */
+  readonly unrenderedIn?: ((namespace: string) => readonly Manifest[]) | undefined
   readonly images?: ImageSettings
   /** Annotations do not turn lints off, because the caller applies them. */
   readonly keepsIgnored?: boolean

@@ -50,9 +50,16 @@ function mayCreateService(manifest: Manifest, service: string): boolean {
   return isRelated || JSON.stringify(manifest.object).includes(`"${service}"`)
 }
 
+/** A chart may create any Service, but hardly one that is named after a workload which its release does not mention. */
+function mayDeployService(scene: IndexedScene, deployer: Manifest, service: string): boolean {
+  const owner = scene.entries.find(({ pod, object }) => pod && service.startsWith(`${object.metadata.name}-`))
+  if (!owner || kindOf(deployer) !== 'HelmRelease' || service.includes(nameOf(deployer) ?? '')) return true
+  return JSON.stringify(deployer.object).includes(`${owner.object.metadata.name}`)
+}
+
 /** Whether the environment shows what a namespace holds. If it has no workloads there, those are deployed separately. */
 function knowsNamespace(scene: Scene, namespace: string): boolean {
-  if (scene.hasUnreadInput || namespace === 'kube-system' || scene.unrenderedIn?.(namespace) !== false) return false
+  if (scene.hasUnreadInput || namespace === 'kube-system') return false
   return surroundingsOf(scene).inventories.some(({ selected }) => selected(namespace, {}).length > 0)
 }
 
@@ -61,6 +68,7 @@ export function lacksService(scene: IndexedScene, namespace: string, name: strin
   if (serviceNamed(scene, namespace, name) || isInNeighbour(scene, 'Service', namespace, name)) return false
   if (!scene.unrenderedIn) return knowsAllPods(scene, namespace)
   const nearby = surroundingsOf(scene).byNamespace.get(namespace) ?? []
+  if (scene.unrenderedIn(namespace).some((one) => mayDeployService(scene, one, name))) return false
   return knowsNamespace(scene, namespace) && !nearby.some((one) => mayCreateService(one, name))
 }
 
