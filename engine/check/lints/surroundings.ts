@@ -46,7 +46,7 @@ function mayCreateService(manifest: Manifest, service: string): boolean {
   const [group, kind, name = ''] = [groupOf(manifest), kindOf(manifest), nameOf(manifest)]
   if (DEPLOYS.test(group) || DEPLOYS.test(`${group} ${kind}`) || SERVES_NOTHING.test(kind)) return false
   if (!mayCreate(manifest, 'services')) return false
-  const isRelated = service.includes(name) || name.includes(service) || service.includes(kind.toLowerCase())
+  const isRelated = service.includes(name) || name.includes(service) || service.startsWith(kind.toLowerCase())
   return isRelated || JSON.stringify(manifest.object).includes(`"${service}"`)
 }
 
