@@ -47,6 +47,7 @@ const STATIC_RULES: readonly string[] = [
   'missing-key',
   'missing-object',
   'missing-source',
+  'misspelt-value',
   'namespace-not-specified',
   'not-an-object',
   'not-evaluated',

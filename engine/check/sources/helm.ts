@@ -16,6 +16,7 @@ import { containingCrashes, failed, type Loaded } from './application.ts'
 import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
 import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source } from './helm-findings.ts'
+import { misspeltValues } from './helm-misspelt-values.ts'
 import { renderPartially } from './helm-partial.ts'
 import { renderedManifests } from './helm-positions.ts'
 import { RENDER_TIME } from './offline-client.ts'
@@ -188,7 +189,8 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
     const [defaults, file] = [chart.values, read.files.get('values.yaml')]
     const own = file?.source ? [fileLayer(file.source, file.text, defaults)] : []
     source = { ...source, given: lazy(() => givenValues([...own, ...layers], mergeMaps(defaults, values))) }
-    return renderWithDependencies(files, source, read.parsed(), values, release)
+    const rendered = renderWithDependencies(files, source, read.parsed(), values, release)
+    return { ...rendered, findings: [...rendered.findings, ...misspeltValues(read.parsed(), layers)] }
   })
   const fileCount = [...source.files].filter(
     ([name, file]) => file.source && /(^|\/)(templates|crds)\/|^(Chart|values)\.yaml$/.test(name),

@@ -1,0 +1,101 @@
+/** The keys that a chart knows at each level of its values: from its defaults, its schema and the paths that its templates read. */
+import type { Chart } from '../../helm/chart/chart.ts'
+import { toJson } from '../../lang/go-template/values.ts'
+import { memoize } from '../../std/cache.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { parseYaml } from '../../std/yaml.ts'
+import { valuesNamedIn } from './value-positions.ts'
+
+interface Schema {
+  readonly node: JsonObject
+  readonly root: JsonValue
+}
+
+/** What a chart says about one map or list in its values. */
+export interface Level {
+  readonly defaults: readonly (JsonValue | undefined)[]
+  readonly schemas: readonly Schema[]
+  /** The rest of each path that a template reads. */
+  readonly reads: readonly (readonly string[])[]
+  /** The charts whose `.Values` this is. */
+  readonly charts: readonly Chart[]
+}
+
+/** Ends a path over which a template ranges. */
+const ANY_KEY = '*'
+
+/** A schema and those that it includes or offers as alternatives. */
+function schemasOf(node: JsonValue | undefined, root: JsonValue, seen = new Set<JsonValue>()): readonly Schema[] {
+  if (!isMap(node) || seen.has(node)) return []
+  seen.add(node)
+  const pointer = String(node.$ref).startsWith('#') ? String(node.$ref).split('/').slice(1) : undefined
+  const parts = [node.allOf, node.anyOf, node.oneOf, node.then, node.else, pointer && jsonAtPath(root, ...pointer)]
+  return [{ node, root }, ...parts.flat().flatMap((part) => schemasOf(part, root, seen))]
+}
+
+function readsOf(text: string): readonly (readonly string[])[] {
+  const ranged = [...text.matchAll(/\brange\s[^}]{0,200}/g)].flatMap(([action]) => valuesNamedIn(action))
+  return [...valuesNamedIn(text), ...ranged.map((path) => [...path, ANY_KEY])]
+}
+
+const joined = (levels: readonly Level[]): Level => ({
+  defaults: levels.flatMap(({ defaults }) => defaults),
+  schemas: levels.flatMap(({ schemas }) => schemas),
+  reads: levels.flatMap(({ reads }) => reads),
+  charts: levels.flatMap(({ charts }) => charts),
+})
+
+/** The templates of a library chart read the values of the chart that includes them. */
+export const topLevel: (chart: Chart) => Level = memoize((chart: Chart): Level => {
+  const schema = parseYaml(chart.schema ?? '{}', { allowsRepeated: true })
+  const root = (schema.ok && schema.value) || {}
+  const reads = new Map(Object.values(chart.templates).flatMap((text) => readsOf(text).map((one) => [one.join(), one])))
+  return joined([
+    { defaults: [toJson(chart.values)], schemas: schemasOf(root, root), reads: [...reads.values()], charts: [chart] },
+    ...chart.parts.filter(({ metadata }) => metadata.type === 'library').map(topLevel),
+  ])
+})
+
+/** The subcharts of a level, with the key of their values. */
+const subchartsAt = ({ charts }: Level): readonly (readonly [string, Chart])[] =>
+  charts.flatMap(({ parts, metadata }) =>
+    parts.flatMap((part) => {
+      const { name } = part.metadata
+      const keys = (metadata.dependencies ?? []).filter((one) => one.name === name).map(({ alias }) => alias || name)
+      return (keys.length > 0 ? keys : [name]).map((key) => [key, part] as const)
+    }),
+  )
+
+const keysOf = (value: JsonValue | undefined): readonly string[] => (isMap(value) ? Object.keys(value) : [])
+
+export const keysAt = (level: Level): readonly string[] => [
+  ...level.defaults.flatMap(keysOf),
+  ...level.schemas.flatMap(({ node }) => keysOf(node.properties)),
+  ...level.reads.flatMap((path) => path.slice(0, 1)),
+  ...subchartsAt(level).map(([key]) => key),
+  ...(level.charts.length > 0 ? ['global', 'tags'] : []),
+]
+
+const schemasOfAnyKey = ({ additionalProperties, patternProperties }: JsonObject): readonly JsonValue[] =>
+  [additionalProperties, ...Object.values(isMap(patternProperties) ? patternProperties : {})].filter(isMap)
+
+/** Whether the user chooses the keys: a template ranges over them, or the schema describes any key. */
+export const hasChosenKeys = ({ reads, schemas }: Level): boolean =>
+  reads.some(([key]) => key === ANY_KEY) || schemas.some(({ node }) => schemasOfAnyKey(node).length > 0)
+
+/** The level at a key of a map, or at an index of a list. */
+export function levelBelow(level: Level, key: string | number): Level {
+  const isItem = typeof key === 'number'
+  const described = (node: JsonObject): readonly (JsonValue | undefined)[] =>
+    isItem ? [node.items] : [jsonAtPath(node, 'properties', key) ?? schemasOfAnyKey(node)].flat()
+  const own: Level = {
+    defaults: level.defaults.flatMap((one) => (isItem ? (isList(one) ? one : []) : [jsonAtPath(one, key)])),
+    schemas: level.schemas.flatMap(({ node, root }) => described(node).flatMap((one) => schemasOf(one, root))),
+    reads: level.reads.filter((path) => path[0] === key).map((path) => path.slice(1)),
+    charts: [],
+  }
+  const inSubcharts = subchartsAt(level).flatMap(([name, part]) =>
+    key === 'global' ? [levelBelow(topLevel(part), key)] : name === key ? [topLevel(part)] : [],
+  )
+  return joined([own, ...inSubcharts])
+}

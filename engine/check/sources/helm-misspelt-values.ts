@@ -1,0 +1,84 @@
+/** Finds given values that a chart ignores because their key is misspelt. */
+import type { Chart } from '../../helm/chart/chart.ts'
+import { editDistance } from '../../kubectl/suggest.ts'
+import { toJson } from '../../lang/go-template/values.ts'
+import { lazy, memoize } from '../../std/cache.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { type FieldPath, pathText } from '../manifests/identity.ts'
+import { isMisspelling } from '../manifests/similar-name.ts'
+import type { ParsedChart } from './chart-cache.ts'
+import { hasChosenKeys, keysAt, type Level, levelBelow, topLevel } from './helm-known-keys.ts'
+import type { ValuesLayer } from './value-positions.ts'
+
+const wordsIn = (text: string): readonly string[] => [...(text.match(/\w+/g) ?? []), ...(text.match(/[\w-]+/g) ?? [])]
+
+/** Values and files may hold templates for `tpl`. */
+const actionsIn = (text: string): readonly string[] => text.match(/\{\{[^{}]*\}\}/g) ?? []
+
+/** The words of the templates, and of the conditions in Chart.yaml. */
+const wordsOfChart: (chart: Chart) => ReadonlySet<string> = memoize((chart: Chart): ReadonlySet<string> => {
+  const embedded = [chart.raw['values.yaml'] ?? '', ...Object.values(chart.files)].flatMap(actionsIn)
+  const texts = [...Object.values(chart.templates), ...embedded, JSON.stringify(chart.metadata.dependencies ?? [])]
+  return new Set([...texts.flatMap(wordsIn), ...chart.parts.flatMap((part) => [...wordsOfChart(part)])])
+})
+
+/** Maps whose keys are data, whatever the defaults contain. */
+const FREE_FORM = /(labels|annotations|selector|env|envs|vars|variables|environment|data|args|headers|config)$/i
+
+const lettersOf = (text: string): string => [...text].sort().join('')
+
+/** One wrong letter, or two swapped ones. Two wrong letters make another word, as in `minReplicas` and `maxReplicas`. */
+const isNearMiss = (key: string, known: string): boolean =>
+  known.length > 3 &&
+  isMisspelling(key, known) &&
+  (editDistance(key.toLowerCase(), known.toLowerCase()) <= 1 || lettersOf(key) === lettersOf(known))
+
+interface Misspelling {
+  readonly path: FieldPath
+  readonly meant: string
+}
+
+function misspellingsAt(level: Level, values: JsonObject, path: FieldPath): readonly Misspelling[] {
+  if (hasChosenKeys(level)) return []
+  const known = new Set(keysAt(level))
+  // A key that stands beside the real one is meant for something else.
+  const unset = [...known].filter((key) => !Object.hasOwn(values, key))
+  return Object.keys(values).flatMap((key) => {
+    const meant = known.has(key) || values[key] === null ? undefined : unset.find((one) => isNearMiss(key, one))
+    return meant === undefined ? [] : [{ path: [...path, key], meant }]
+  })
+}
+
+function misspellingsIn(parsed: ParsedChart, level: Level, value: JsonValue, path: FieldPath): readonly Misspelling[] {
+  const isUnknown = level.charts.length > 0 && parsed.absent.has(level.charts[0]!.raw)
+  const isEmpty = level.schemas.length + level.reads.length === 0 && !level.defaults.some(Boolean)
+  if (isUnknown || isEmpty) return []
+  const below = (item: JsonValue | undefined, key: string | number): readonly Misspelling[] =>
+    isMap(item) || isList(item) ? misspellingsIn(parsed, levelBelow(level, key), item, [...path, key]) : []
+  if (isList(value)) return value.flatMap(below)
+  if (!isMap(value)) return []
+  const isFreeForm = level.charts.length === 0 && FREE_FORM.test(String(path.at(-1)))
+  return [
+    ...(isFreeForm ? [] : misspellingsAt(level, value, path)),
+    ...Object.entries(value).flatMap(([key, item]) => below(item, key)),
+  ]
+}
+
+export function misspeltValues(parsed: ParsedChart, layers: readonly ValuesLayer[]): readonly Finding[] {
+  const { chart } = parsed
+  const given = layers.map(({ values }) => toJson(values))
+  const embedded = lazy(() => new Set(actionsIn(JSON.stringify(given)).flatMap(wordsIn)))
+  const isRead = (key: string): boolean => wordsOfChart(chart).has(key) || embedded().has(key)
+  return layers.flatMap((layer, index) =>
+    misspellingsIn(parsed, topLevel(chart), given[index]!, [])
+      .filter(({ path }) => !isRead(String(path.at(-1))))
+      .map(({ path, meant }) => ({
+        severity: 'warning',
+        rule: 'misspelt-value',
+        place: layer.placeOf(path.map(String)),
+        message: `the chart ${chart.metadata.name} has no value "${pathText(path)}"`,
+        fix: `Did you mean "${meant}"?`,
+      })),
+  )
+}
