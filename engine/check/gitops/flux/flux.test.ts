@@ -217,6 +217,23 @@ describe('postBuild', () => {
     ])
   })
 
+  test('a quoted variable that becomes a number is an error, and its fix keeps the string', () => {
+    const withPort = (text) =>
+      load({
+        ...app(`postBuild: {substitute: {PORT: "80", quote: '"'}}`),
+        'app/a.yaml': configMap('a', `{port: "${text}"}`),
+      })
+    expect(withPort('§{PORT}').findings).toMatchObject([
+      {
+        severity: 'error',
+        message: expect.stringContaining('Flux drops the quotes'),
+        fix: expect.stringContaining('{quote}'),
+      },
+    ])
+    const fixed = withPort('§{quote}§{PORT}§{quote}')
+    expect([fixed.findings, fixed.first('app').object.data]).toEqual([[], { port: '80' }])
+  })
+
   test('nothing is substituted without variables, or with the annotation', () => {
     const disabled = script.replace(
       'name: a',

@@ -114,6 +114,16 @@ function standInFor(state: Substitution, path: readonly string[], text: string, 
 
 const isUnquoted = (text: string): boolean => !text.includes('\n') && !/^["'|>]/.test(formatYaml(text))
 
+/** kustomize writes a placeholder without its quotes, so quoting it in the file does not keep the result a string. */
+function typedResult(state: Substitution, path: readonly string[], value: JsonValue): JsonValue {
+  const isRetyped = typeof value === 'number' || typeof value === 'boolean'
+  if (!isRetyped || slotAt(state.manifest.object, path).type?.scalar !== 'string') return value
+  const message = `must be a string, but becomes a ${typeof value}, because Flux drops the quotes before it substitutes`
+  const fix = `Add the variable quote: '"' to spec.postBuild.substitute, and write \${quote} before and after the value.`
+  report(state, path, 'error', message, fix)
+  return String(value)
+}
+
 function substituteText(state: Substitution, text: string, path: readonly string[]): JsonValue {
   const result = envsubst(
     text,
@@ -130,7 +140,7 @@ function substituteText(state: Substitution, text: string, path: readonly string
   if (unknown) return standInFor(state, path, result, unknown[1]!)
   if (result === text || !isUnquoted(text)) return result
   const parsed = parseYaml(`value: ${result}`)
-  if (parsed.ok) return jsonAtPath(parsed.value, 'value') ?? null
+  if (parsed.ok) return typedResult(state, path, jsonAtPath(parsed.value, 'value') ?? null)
   // The text and the parser's message could show the value of a Secret.
   const message = 'the result of substituting its variables is not valid YAML'
   report(state, path, 'error', message, 'Put quotation marks into the value of the variable.')
