@@ -13,6 +13,8 @@ import { type GivenValue, placeOfMentioned, placeOfNearest, valuesNamedIn } from
 
 const RULE = 'helm-render'
 
+const DEPLOYER_FIX = 'Set or correct it in the values of the HelmRelease or Application that deploys the chart.'
+
 export interface Source {
   readonly path: string
   readonly files: ChartFiles
@@ -163,5 +165,6 @@ export function faultFinding(source: Source, chart: Chart | undefined, hasValues
       ...details,
     }
   const message = `Helm cannot render ${source.path}: ${cause}`
-  return { severity: 'error', rule: RULE, place, message, ...details, ...(needsValues && { fix }) }
+  const remedy = source.place ? DEPLOYER_FIX : fix
+  return { severity: 'error', rule: RULE, place, message, ...details, ...(needsValues && { fix: remedy }) }
 }

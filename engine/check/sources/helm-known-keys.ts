@@ -89,7 +89,9 @@ export function levelBelow(level: Level, key: string | number): Level {
   const described = (node: JsonObject): readonly (JsonValue | undefined)[] =>
     isItem ? [node.items] : [jsonAtPath(node, 'properties', key) ?? schemasOfAnyKey(node)].flat()
   const own: Level = {
-    defaults: level.defaults.flatMap((one) => (isItem ? (isList(one) ? one : []) : [jsonAtPath(one, key)])),
+    defaults: level.defaults.flatMap<JsonValue | undefined>((one) =>
+      isItem ? (isList(one) ? one : []) : [jsonAtPath(one, key)],
+    ),
     schemas: level.schemas.flatMap(({ node, root }) => described(node).flatMap((one) => schemasOf(one, root))),
     reads: level.reads.filter((path) => path[0] === key).map((path) => path.slice(1)),
     charts: [],

@@ -111,3 +111,30 @@ test('a second release of a chart reads only its Chart.yaml and values.yaml', ()
   const [second] = loadChart(watched, 'web', { ...RELEASE, name: 'second' }).manifests
   expect([second!.object.metadata, read]).toEqual([{ name: 'second' }, ['web/values.yaml', 'web/Chart.yaml']])
 })
+
+test.each([
+  ['env[1].value', 'release:4'],
+  ['resources.requests', 'release:1'],
+])('%s is traced to its value, although a line of the template resembles it', (field, line) => {
+  const template = `kind: Pod
+metadata: {name: web}
+spec:
+  containers:
+  - name: app
+    resources:
+      requests: {cpu: 10m, memory: {{ .Values.mem }}}
+    env:
+    - name: MODE
+      value: {{ .Values.mode }}
+    {{- toYaml .Values.extraEnv | nindent 4 }}`
+  const files = (folder) =>
+    memoryFiles({ ...chartAt(folder, template), release: 'mem: 1Gi\nextraEnv:\n- name: WORKERS\n  value: 4' })
+  for (const folder of ['web', REMOTE]) {
+    const [pod] = loadChart(files(folder), folder, { ...RELEASE, values: ['release'] }).manifests
+    expect(lineOf(pod!.placeOf(fieldPath(`spec.containers[0].${field}`)))).toBe(line)
+  }
+})
+
+test('a deployed release that fails is fixed in its own values', () => {
+  expect(render('web', `${VALUES}mode: odd`).findings[0]!.fix).toMatch(/values of the HelmRelease or Application/)
+})

@@ -1,12 +1,13 @@
 /** Maps a field of a rendered object to the line to edit: the value that it came from, or else its template. */
 import type { Chart } from '../../helm/chart/chart.ts'
-import { isList, isMap, type JsonObject } from '../../std/json-value.ts'
+import { isList, isMap, type JsonObject, jsonEquals } from '../../std/json-value.ts'
 import type { Place } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { fileAt, placeOfArchived, type Source, subchartsIn } from './helm-findings.ts'
 import { follow, lazyManifest, placeInText, stepsOf } from './positions.ts'
 import {
   type GivenValue,
+  placeInGivenItem,
   placeOfNearestSource,
   placeOfSource,
   type RenderedField,
@@ -42,9 +43,23 @@ function placeBehind(
   return isFilledIn ? placeOfSource(values, field, named.length > 0 ? named : undefined) : undefined
 }
 
+/** The API server rejects `requests` as a whole. If the release sets exactly one of its entries, that is the line to edit. */
+function placeOfQuantity(values: readonly GivenValue[], field: RenderedField): Place | undefined {
+  const { value } = follow(field.object, field.steps)
+  if (!/^(requests|limits)$/.test(String(field.steps.at(-1))) || !isMap(value) || field.word) return undefined
+  if (values.some((given) => jsonEquals(given.value, value))) return undefined
+  const places = Object.keys(value).flatMap(
+    (key) => placeOfSource(values, { ...field, steps: [...field.steps, key] }) ?? [],
+  )
+  return places.length === 1 ? places[0] : undefined
+}
+
 function placeOfField(source: Source, chart: Chart, reported: string, field: RenderedField): Place {
   const file = fileAt(source, chart, reported)
   const values = visibleTo(source.given(), subchartsIn(reported))
+  const ofRelease = values.filter(({ layer }) => layer.values !== chart.values)
+  const given = placeOfQuantity(ofRelease, field) ?? (field.word ? undefined : placeInGivenItem(ofRelease, field))
+  if (given) return given
   if (!file?.source) return placeOfNearestSource(values, field) ?? placeOfArchived(source, reported)
   const place = placeInText(file.source, file.text, field.object, field.steps, field.word)
   if (field.steps.length === 0) return place

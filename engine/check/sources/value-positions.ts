@@ -178,6 +178,22 @@ export function placeOfSource(
   return placeOfValue(exact ?? sourceOf(candidates, fieldAt(object, steps)))
 }
 
+/** The line of a field in a named list item that the values hold too, such as an entry of `extraEnv`. */
+export function placeInGivenItem(values: readonly GivenValue[], { object, steps }: RenderedField): Place | undefined {
+  const depth = steps.findLastIndex((step) => typeof step === 'object' && step.name !== undefined) + 1
+  if (depth === 0) return undefined
+  const { value: item, context } = fieldAt(object, steps.slice(0, depth))
+  const { path, value } = follow(item, steps.slice(depth))
+  const match = (given: GivenValue): number => {
+    if (jsonAtPath(given.value, 'name') !== jsonAtPath(item, 'name')) return 0
+    if (jsonEquals(given.value, item)) return 2
+    const isName = path.length === 0 || path[0] === 'name'
+    return Number(!isName && jsonEquals(follow(given.value, steps.slice(depth)).value, value))
+  }
+  const found = best(values, (given) => match(given) && match(given) + closeness(given, context))
+  return found?.layer.placeOf([...found.path, ...path])
+}
+
 const WORKLOAD = /^(Deployment|StatefulSet|DaemonSet|Job|CronJob)$/
 
 /** For a field whose template cannot be edited: the value behind it, behind its nearest ancestor, or else about its object. */
