@@ -137,7 +137,9 @@ function skippedBlock(report: Report, { verbose, paint }: FindingStyle): Block {
   const reasons = [...groupBy(skipped, ({ reason }) => reason)].sort(([, a], [, b]) => b.length - a.length)
   const commonest = reasons
     .slice(0, 3)
-    .map(([reason, same]) => (reasons.length > 1 ? `${reason} (${same.length})` : reason))
+    .map(([reason, same]) =>
+      reasons.length > 1 ? `${reason} (${new Set(same.map(({ file }) => file)).size})` : reason,
+    )
   const list = printable([...commonest, ...(reasons.length > 3 ? ['…'] : [])].join('; '))
   return [paint('dim', `${skippedText(report)}: ${list}. --verbose lists them.`)]
 }

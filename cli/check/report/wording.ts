@@ -209,6 +209,7 @@ export function foldKey(finding: Finding): string | undefined {
   const { lint, rule, message, because, fix } = finding
   const level = levelOf(finding)
   if (rule === 'assumption') return `${rule} ${because}`
+  if (rule === 'api-warning' && level === 'warning') return `${rule} ${message.replace(/^\S+: |"[^"]*"|\[\d+]/g, '')}`
   if (level === 'error' || level === 'inconclusive' || rule?.startsWith('scenario/')) return undefined
   return `${level} ${lint ?? `${rule} ${fix ?? message}`}`
 }
