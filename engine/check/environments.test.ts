@@ -149,3 +149,40 @@ describe('no error comes from', () => {
     expect([outcome, findings.filter(({ severity }) => severity === 'error')]).toEqual(['passed', []])
   })
 })
+
+describe('a Secret that an environment lacks', () => {
+  const secret = (name) => `{apiVersion: v1, kind: Secret, metadata: {name: ${name}}, stringData: {key: a}}`
+  const user = (name) => application(name, 'prod', usesKey('secret', name, 'key').replaceAll('web', `uses-${name}`))
+  const declared = ['mail-auth', 'b', 'c', 'd'].flatMap((name) => [
+    user(name),
+    application(`${name}-secret`, 'prod', secret(name)),
+  ])
+
+  test('is a warning if the environment declares its other Secrets', () => {
+    const { findings } = resultOf([user('mail-auth-token'), ...declared])
+    expect(findings).toEqual([
+      expect.stringMatching(/^warning: .*mail-auth-token is not in the input Did you mean "mail-auth"/),
+    ])
+  })
+
+  test.each([
+    ['it declares few', [user('token'), ...declared.slice(0, 2)]],
+    ['it belongs to a family', [user('signon-web'), user('signon-api'), user('signon-admin'), ...declared]],
+  ])('is only an assumption if %s', (_, applications) => {
+    expect(resultOf(applications)).toMatchObject({ findings: [], assumed: [expect.stringMatching(/^Secret /)] })
+  })
+})
+
+test.each([
+  ['', ['unlisted-file']],
+  ['# - extra.yaml', []],
+])('a manifest beside a deployed kustomization with the comment "%s"', (comment, rules) => {
+  const files = {
+    'clusters/prod/apps.yaml': `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: apps, namespace: flux-system},
+      spec: {interval: 1m, prune: true, path: ./apps, targetNamespace: default, sourceRef: {kind: GitRepository, name: flux-system}}}`,
+    'apps/kustomization.yaml': `resources:\n- listed.yaml\n${comment}`,
+    'apps/listed.yaml': configMap('listed'),
+    'apps/extra.yaml': configMap('extra'),
+  }
+  expect(check({ files }, { static: true }).findings.map(({ rule }) => rule)).toEqual(rules)
+})

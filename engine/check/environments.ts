@@ -2,6 +2,7 @@
 import { groupBy } from '../std/group-by.ts'
 import { type GeneratedObject, generatedObjects } from './cluster/generated-objects.ts'
 import { mayCreate } from './cluster/operators.ts'
+import { forgottenObjects } from './cluster/undeclared-objects.ts'
 import { toolOf } from './gitops/tools.ts'
 import { groupOf, namespaceOf, titleOf } from './manifests/identity.ts'
 import { type Inventory, inventoryOf } from './manifests/inventory.ts'
@@ -17,6 +18,8 @@ export interface Peers {
   readonly generated: readonly GeneratedObject[]
   /** The deployers that were not rendered and that deploy to the namespace. */
   readonly unrenderedIn: (namespace: string) => readonly Manifest[]
+  /** The objects that are needed and missing, although the environment declares most of their kind. */
+  readonly forgotten: ReadonlySet<string>
   /** Names something unmodelled or unrendered that may create objects of a resource in the namespace. */
   readonly creatorIn: (namespace: string, resource: string) => string | undefined
 }
@@ -46,12 +49,9 @@ function peersOf(applications: readonly Application[]): Peers {
     const custom = others.get(namespace)?.find((one) => mayCreate(one, resource))
     return custom && `the operator of ${titleOf(custom)}`
   }
-  return {
-    inventory: inventoryOf(manifests),
-    generated: generatedObjects(manifests),
-    creatorIn,
-    unrenderedIn: (namespace) => unrendered.get(namespace) ?? [],
-  }
+  const [inventory, generated] = [inventoryOf(manifests), generatedObjects(manifests)]
+  const unrenderedIn: Peers['unrenderedIn'] = (namespace) => unrendered.get(namespace) ?? []
+  return { inventory, generated, creatorIn, unrenderedIn, forgotten: forgottenObjects(inventory, generated) }
 }
 
 /**

@@ -40,6 +40,7 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'path-not-allowed': 'A source refers to a file outside the repository, which is not read.',
   'stale-baseline': 'A finding that the baseline accepts no longer occurs.',
   'unused-ignore': 'An entry of ignore or severity, or an annotation, matches no finding.',
+  'unlisted-file': 'A manifest lies beside a deployed kustomization that does not list it.',
   'too-large': 'An application has too many Pods to simulate.',
   'not-ready': 'An object does not become ready.',
 }

@@ -63,6 +63,7 @@ const STATIC_RULES: readonly string[] = [
   'unknown-kind',
   'unknown-value',
   'unset-variable',
+  'unlisted-file',
   'unused-ignore',
   'unused-values',
   'values-not-known',

@@ -2,6 +2,7 @@
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import type { Reference } from '../manifests/references.ts'
 
 export interface GeneratedObject {
   readonly kind: 'ConfigMap' | 'Secret'
@@ -58,6 +59,11 @@ export const generatedObjects = (manifests: readonly Manifest[]): readonly Gener
     if (!kind || typeof name !== 'string') return []
     return [{ kind, name, keys, from, namespace: isEverywhere ? undefined : namespaceOf(from) }]
   })
+
+export const isGeneratedAs =
+  ({ kind, namespace, name }: Reference) =>
+  (one: GeneratedObject): boolean =>
+    one.kind === kind && one.name === name && (one.namespace ?? namespace) === namespace
 
 /** Platforms write these ConfigMaps into namespaces, as the control plane writes `kube-root-ca.crt`. */
 export const PLATFORM_CONFIG_MAPS: ReadonlyMap<string, string> = new Map([

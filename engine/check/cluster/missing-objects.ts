@@ -11,10 +11,11 @@ import type { Entry, Inventory } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { type Reference, type ReferencedKind, referencesOf } from '../manifests/references.ts'
 import { similarName } from '../manifests/similar-name.ts'
-import { type GeneratedObject, generatedObjects, PLATFORM_CONFIG_MAPS } from './generated-objects.ts'
+import { type GeneratedObject, generatedObjects, isGeneratedAs, PLATFORM_CONFIG_MAPS } from './generated-objects.ts'
 import { possibleCreator } from './operators.ts'
 import { addPlaceholder, assume, type Planning, substitute } from './planning.ts'
 import { hasVolumesOfClass, standInClass } from './storage.ts'
+import { referenceKey } from './undeclared-objects.ts'
 
 export interface MissingObjectOptions {
   /** Other applications of the same repository, which may be deployed to the same cluster. */
@@ -34,8 +35,6 @@ const ALWAYS_PRESENT: Partial<Readonly<Record<ReferencedKind, readonly string[]>
   PriorityClass: ['system-cluster-critical', 'system-node-critical'],
   ServiceAccount: ['default'],
 }
-
-const subjectOf = ({ kind, namespace, name }: Reference): string => `${kind} ${namespace && `${namespace}/`}${name}`
 
 const placeholderData = (references: readonly Reference[], value: string): JsonObject =>
   Object.fromEntries(references.flatMap(({ keys = [] }) => keys.map(({ key }) => [key, value])))
@@ -96,6 +95,18 @@ function hintFor(
   )
 }
 
+/** An object whose name differs only in its last part, as after a rename. That alone is no sign of a mistake. */
+function relatedHint({ kind, namespace, name }: Reference, { peers }: Lookup): string | undefined {
+  const stemOf = (text: string): string => text.replace(/-[^-]*$/, '')
+  const related = [
+    ...(peers?.inventory.all(kind) ?? []),
+    ...(peers?.generated ?? []).filter((one) => one.kind === kind),
+  ]
+    .filter((one) => one.namespace === namespace)
+    .filter((one) => [one.name, stemOf(one.name)].some((other) => other === name || other === stemOf(name)))
+  return related.length === 1 ? `Did you mean "${related[0]!.name}"?` : undefined
+}
+
 const RESOURCES: Partial<Readonly<Record<ReferencedKind, string>>> = { ConfigMap: 'configmaps', Secret: 'secrets' }
 
 const EXISTS = 'These objects are not in the input and were assumed to exist in the cluster.'
@@ -121,16 +132,21 @@ function reportMissing(planning: Planning, references: readonly Reference[], opt
   const excuse = likely ?? (creator && `These objects are not in the input; ${creator} may create them.`)
   const hint = hintFor(planning, first, options)
   // An environment normally holds its own ConfigMaps and claims.
-  const isDoubtful = !likely || (options.peers !== undefined && first.kind === 'PersistentVolumeClaim')
+  const isUnusual = first.kind === 'PersistentVolumeClaim' || options.peers?.forgotten.has(referenceKey(first))
+  const isDoubtful = !likely || (options.peers !== undefined && isUnusual)
   const users = new Set(references.map(({ from }) => from))
   const others = [...users].filter((user) => user !== first.from).map(titleOf)
   const finding = {
     rule: 'missing-object',
-    message: `${pathText(first.path)}: ${subjectOf(first)} is not in the input${planning.isClosed ? ' or in cluster.existing' : ''}`,
+    message: `${pathText(first.path)}: ${referenceKey(first)} is not in the input${planning.isClosed ? ' or in cluster.existing' : ''}`,
     ...(others.length > 0 && { because: [`It is also needed by ${others.join(', ')}.`] }),
-    fix: hint ?? `Add the ${first.kind} to the manifests, or list it under cluster.existing in kubefold.yaml.`,
+    fix:
+      hint ??
+      (isDoubtful ? relatedHint(first, options) : undefined) ??
+      `Add the ${first.kind} to the manifests, or list it under cluster.existing in kubefold.yaml.`,
   }
-  if (excuse) assume(planning, first.from, first.path, { topic: 'objects', subject: subjectOf(first), message: excuse })
+  if (excuse)
+    assume(planning, first.from, first.path, { topic: 'objects', subject: referenceKey(first), message: excuse })
   if (isDoubtful || hint)
     planning.findings.push(findingAt(first.from, first.path, excuse ? 'warning' : 'error', finding))
   for (const { from, isSoft } of references) if (!excuse && !isSoft) planning.failing.add(from)
@@ -178,7 +194,7 @@ function reportMissingKeys(
       planning.findings.push(
         findingAt(reference.from, path, 'error', {
           rule: 'missing-key',
-          message: `${pathText(path)}: ${subjectOf(reference)} has no key "${key}", so the Pod cannot start`,
+          message: `${pathText(path)}: ${referenceKey(reference)} has no key "${key}", so the Pod cannot start`,
           because: [`Its keys (${placeText(source.place)}): ${present.join(', ') || 'none'}`],
           fix: meant ? `Did you mean "${meant}"?` : 'Add the key, or set optional: true on the reference.',
         }),
@@ -193,16 +209,14 @@ export function planMissingObjects(
   isInCluster: (reference: Reference) => boolean,
 ): void {
   const generated = [...generatedObjects(planning.known.manifests), ...(options.peers?.generated ?? [])]
-  for (const references of groupBy(referencesOf(planning.input), subjectOf).values()) {
+  for (const references of groupBy(referencesOf(planning.input), referenceKey).values()) {
     const reference = references[0]!
     const { kind, namespace, name } = reference
     const target = planning.known.find<DataObject>(kind, namespace, name)
     if (target && RESOURCES[kind]) checkKeys(planning, target, references)
     const isStaticClass = kind === 'StorageClass' && hasVolumesOfClass(planning.known, name)
     if (target || isStaticClass || ALWAYS_PRESENT[kind]?.includes(name) || isInCluster(reference)) continue
-    const made = generated.find(
-      (one) => one.kind === kind && one.name === name && (one.namespace ?? namespace) === namespace,
-    )
+    const made = generated.find(isGeneratedAs(reference))
     if (made?.keys) reportMissingKeys(planning, made.from, made.keys, references)
     if (made || options.peers?.inventory.find(kind, namespace, name)) addStandIn(planning, references, reference)
     else reportMissing(planning, references, { ...options, generated })

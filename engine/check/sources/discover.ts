@@ -2,6 +2,7 @@
 
 import { DEFAULT_CONFIG, type SourceConfig } from '../config/config.ts'
 import { followDeployments } from '../gitops/deployments.ts'
+import { unlistedFiles } from '../gitops/unlisted-files.ts'
 import type { Finding } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application, Loaded, Skipped } from './application.ts'
@@ -107,6 +108,7 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
     checkFiles: checkFiles.map(({ path, text }) => ({ path, text })),
     findings: [
       ...checkFiles.flatMap(({ findings }) => findings),
+      ...unlistedFiles(files, unused, deployments.used),
       ...toolGaps(found.toolInputs.filter(({ path }) => isLeft(path))),
     ],
     skipped: [...unused, ...finished.skipped, ...deployments.skipped],

@@ -12,6 +12,8 @@ import { refusedPath } from './refused-paths.ts'
 import { decodeText, textOf } from './text.ts'
 import { MANIFEST_NAME } from './walk.ts'
 
+export const NOT_LISTED = 'not listed in any kustomization'
+
 const MEBIBYTE = 1024 * 1024
 
 /** A symbolic link that may not be followed. It leaves the result open only if its name is that of a manifest. */
@@ -68,7 +70,7 @@ export function readLooseFiles(
       const file = readFile(context, path, false)
       if (file.hasCheck || file.manifests.length + file.findings.length === 0) return file
       if (chart !== undefined) return skippedFile(path, 'in the folder of a chart, but not one of its templates')
-      return isBesideKustomization(parentOf(path)) ? skippedFile(path, 'not listed in any kustomization') : file
+      return isBesideKustomization(parentOf(path)) ? skippedFile(path, NOT_LISTED) : file
     })
   const kustomizations = found.kustomizations.map(files.realPath)
   const isPatch = patchDetector(read, (path) => kustomizations.some((folder) => isWithin(folder, files.realPath(path))))

@@ -1,0 +1,33 @@
+/**
+ * Tells a forgotten object from one that is made outside the repository. An environment that declares nearly all of its Secrets has
+ * probably forgotten the one that it lacks. Objects that a job or another tool creates come in numbers, and often share a prefix.
+ */
+import { groupBy } from '../../std/group-by.ts'
+import type { Inventory } from '../manifests/inventory.ts'
+import { type Reference, referencesOf } from '../manifests/references.ts'
+import { type GeneratedObject, isGeneratedAs } from './generated-objects.ts'
+
+/** The cluster has its own ServiceAccount `default`, and its own `system-` PriorityClasses. */
+const isBuiltIn = ({ name }: Reference): boolean => name === 'default' || name.startsWith('system-')
+
+const FAMILY_SIZE = 3
+/** The number of declared objects, for each missing one, from which a missing one stands out. */
+const DECLARED_RATIO = 4
+
+export const referenceKey = ({ kind, namespace, name }: Reference): string =>
+  `${kind} ${namespace && `${namespace}/`}${name}`
+
+/** The keys of the objects that an environment needs and lacks, although it declares most objects of their kind. */
+export function forgottenObjects(inventory: Inventory, generated: readonly GeneratedObject[]): ReadonlySet<string> {
+  const needed = referencesOf(inventory).filter((one) => !one.isSoft && one.kind !== 'Namespace' && !isBuiltIn(one))
+  const isDeclared = (one: Reference): boolean =>
+    inventory.find(one.kind, one.namespace, one.name) !== undefined || generated.some(isGeneratedAs(one))
+  const forgotten = [...groupBy(needed, ({ kind }) => kind).values()].flatMap((references) => {
+    const objects = [...groupBy(references, referenceKey).values()].map(([first]) => first!)
+    const missing = objects.filter((one) => !isDeclared(one))
+    const families = [...groupBy(missing, ({ name }) => name.split('-')[0]!).values()]
+    const lone = families.filter((family) => family.length < FAMILY_SIZE).flat()
+    return objects.length - missing.length >= lone.length * DECLARED_RATIO ? lone : []
+  })
+  return new Set(forgotten.map(referenceKey))
+}
