@@ -73,7 +73,8 @@ export const keysAt = (level: Level): readonly string[] => [
   ...level.schemas.flatMap(({ node }) => keysOf(node.properties)),
   ...level.reads.flatMap((path) => path.slice(0, 1)),
   ...subchartsAt(level).map(([key]) => key),
-  ...(level.charts.length > 0 ? ['global', 'tags'] : []),
+  ...(level.charts.length > 0 ? ['global'] : []),
+  ...(level.charts.some(({ metadata }) => metadata.dependencies?.some(({ tags }) => tags?.length)) ? ['tags'] : []),
 ]
 
 const schemasOfAnyKey = ({ additionalProperties, patternProperties }: JsonObject): readonly JsonValue[] =>
