@@ -147,8 +147,8 @@ export const checkSchema = z
     metadata: z
       .strictObject({
         name: text.meta({ description: 'The name of the Check in reports.', examples: ['web-survives'] }),
-        labels: field(strings, 'kubefold reads only `ignore.kubefold/RULE`.'),
-        annotations: field(strings, 'For other tools. kubefold does not read them.'),
+        labels: field(strings, 'For other tools. kubefold does not read them.'),
+        annotations: field(strings, 'kubefold reads only `ignore.kubefold/RULE`.'),
       })
       .meta({ description: 'Identifies the Check.', examples: [{ name: 'web-survives' }] }),
     spec: spec.describe('The manifests, what happens to them, and what must hold.'),
