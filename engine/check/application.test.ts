@@ -168,3 +168,10 @@ test.each([
   const scaler = autoscaler('web').replace('maxReplicas', `minReplicas: 0, metrics: [${metric}], maxReplicas`)
   expect(text([deployment(), scaler], { isStatic: true })[0]).toMatch(expected)
 })
+
+test('an autoscaler from zero to one replica does not have a fixed size', () => {
+  const metric = '{type: External, external: {metric: {name: queue}, target: {type: Value, value: 1}}}'
+  const scaler = autoscaler('web').replace('maxReplicas: 3', `minReplicas: 0, maxReplicas: 1, metrics: [${metric}]`)
+  const lints = [{ 'fixed-size-autoscaler': true, all: false }]
+  expect(text([deployment(), scaler], { isStatic: true, lints })).toEqual([expect.stringContaining('HPAScaleToZero')])
+})

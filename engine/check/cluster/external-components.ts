@@ -69,7 +69,10 @@ function planServiceAddress(planning: Planning, { manifest, object: { spec } }: 
 function planScaleToZero(planning: Planning, { manifest, object: { spec } }: Entry<HorizontalPodAutoscaler>): void {
   if (spec?.minReplicas !== 0 || !spec.metrics?.some(({ type }) => type === 'Object' || type === 'External')) return
   const path = ['spec', 'minReplicas']
-  substitute(planning, manifest, (object) => withoutField(object, path), { skipsValidation: true })
+  // The range from 0 to 1 must stay a range, or it would be reported as a fixed size.
+  const range = { minReplicas: 1, ...(spec.maxReplicas === 1 && { maxReplicas: 2 }) }
+  const change = (object: JsonObject): JsonObject => ({ ...object, spec: { ...(object.spec as JsonObject), ...range } })
+  substitute(planning, manifest, change, { skipsValidation: true })
   planning.findings.push(
     findingAt(manifest, path, 'warning', {
       rule: 'feature-gate',

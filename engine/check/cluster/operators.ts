@@ -9,6 +9,7 @@ import { isCustomResource } from '../manifests/unknown-kind.ts'
 const CREATES_NOTHING = new Set([
   ...['AlertmanagerConfig', 'PodMonitor', 'PodMonitoring', 'Probe', 'PrometheusRule', 'ScrapeConfig', 'ServiceMonitor'],
   ...['BackendConfig', 'FrontendConfig', 'ManagedCertificate', 'ScaledObject', 'VerticalPodAutoscaler'],
+  ...['AppProject', 'ClusterWorkflowTemplate', 'WorkflowEventBinding', 'WorkflowTemplate'],
   ...['GRPCRoute', 'HTTPRoute', 'ReferenceGrant', 'TCPRoute', 'TLSRoute', 'UDPRoute'],
   ...['cilium.io', 'networking.istio.io', 'security.istio.io', 'snapshot.storage.k8s.io', 'traefik.io'],
 ])
