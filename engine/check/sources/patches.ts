@@ -41,6 +41,10 @@ const isBareWorkload = ({ object }: Manifest): boolean =>
     JSON.stringify(object.spec ?? {}, (_, value) => (typeof value === 'bigint' ? 0 : value)),
   )
 
+/** A HelmRelease with values, and with neither of the two things that every release needs. */
+const isReleasePatch = ({ object: { kind, spec } }: Manifest): boolean =>
+  kind === 'HelmRelease' && isMap(spec) && 'values' in spec && !spec.interval && !spec.chart && !spec.chartRef
+
 const keyOf = (object: JsonObject): string => `${object.kind} ${jsonAtPath(object, 'metadata', 'name')}`
 
 const isServicePatch = ({ object }: Manifest): boolean =>
@@ -61,6 +65,7 @@ export function patchDetector(
       manifests.some(({ object }) => !/\./.test(String(object.apiVersion)) && hasDirective(object))
     )
       return true
+    if (manifests.every(isReleasePatch)) return true
     if (PATCH_PATH.test(path)) return manifests.some((one) => isFragment(one) || isServicePatch(one))
     if (isBelowKustomization(path) && manifests.every(isFragment)) return true
     return manifests.every((one) => isBareWorkload(one) && complete.has(keyOf(one.object)))
