@@ -31,7 +31,7 @@ describe('a loop with short sleeps', () => {
     [
       'awk',
       script(
-        'while true; do awk \'BEGIN { for (i = 0; i < 200; i++) x = tolower(sprintf("%9999999s", i)) }\' 2>/dev/null; echo .; sleep 0.01; done',
+        'while true; do awk \'BEGIN { for (i = 0; i < 200; i++) x = tolower(sprintf("%9999999s", i)) }\'; echo .; sleep 0.01; done',
       ),
     ],
     [
