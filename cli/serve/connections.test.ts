@@ -162,7 +162,7 @@ describe('authorization and admission', () => {
       (await send(WATCH, { ...overWebSocket(protocols), Authorization: [] })).code
     expect(await code(`${token('admin')}, base64.binary.k8s.io`)).toBe(101)
     expect(await code(`${token('reader')}, x`)).toBe(403)
-    for (const protocols of [token('admin'), `${token('nobody')}, x`, `${token('admin')}, ${token('admin')}, x`])
+    for (const protocols of [token('admin'), `${token('unknown')}, x`, `${token('admin')}, ${token('admin')}, x`])
       expect(await code(protocols)).toBe(401)
   })
 })

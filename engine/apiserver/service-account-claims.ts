@@ -108,7 +108,7 @@ function payloadOf(token: string): Partial<Claims> | undefined {
   }
 }
 
-/** Undefined unless the token names a ServiceAccount. Whoever has the signing key may have left out optional claims. */
+/** Undefined unless the token names a ServiceAccount. A token that was signed outside the API server may omit optional claims. */
 export function unverifiedClaims(token: string): Claims | undefined {
   const payload = payloadOf(token)
   if (!payload) return undefined

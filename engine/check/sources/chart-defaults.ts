@@ -1,4 +1,4 @@
-/** A chart that was only discovered may have defaults that nobody deploys. If they are incomplete, it is a gap and not an error. */
+/** The defaults of a discovered chart may never be deployed. If they are incomplete, it is a gap and not an error. */
 import { isMap, type JsonValue } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Finding, Gap, Place } from '../manifests/finding.ts'

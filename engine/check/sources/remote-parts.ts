@@ -37,6 +37,6 @@ export function missingPart(
   return [found.rule === 'not-fetched' ? { ...found, severity: 'warning', isInconclusive: true, rule, fix } : found]
 }
 
-/** Nobody can edit a downloaded file, so its places are replaced by a line of the repository. */
+/** The user cannot edit a downloaded file, so its places are replaced by a line of the repository. */
 export const withLocalPlaces = (loaded: Loaded, fallback: (remote: Place) => Place): Loaded =>
   withPlaces(loaded, (place) => (isRemotePath(place.file) ? fallback(place) : place))

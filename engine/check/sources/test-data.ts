@@ -1,4 +1,4 @@
-/** Recognises the folders that hold the input of tests. Their manifests are often invalid on purpose, and nobody deploys them. */
+/** Recognises the folders that hold the input of tests. Their manifests are often invalid on purpose, and are not deployed. */
 import { type FileTree, isFolder } from './file-tree.ts'
 import { join, nameOf, parentOf } from './paths.ts'
 
