@@ -1,14 +1,15 @@
 /** The result of `kubefold check`, from which every output format is written. */
 import type { Millis } from '../std/time.ts'
+import type { BaseInfo, ChangeResult } from './changes/result.ts'
 import type { Assumption } from './manifests/assumption.ts'
 import type { Finding, Place } from './manifests/finding.ts'
 import type { ScenarioName, ScenarioResult } from './scenarios/result.ts'
 import type { Skipped, SourceType } from './sources/application.ts'
 import type { CheckResult } from './spec/result.ts'
 
-/** A finding that the user has accepted. It is counted, and does not affect the exit code. */
+/** A finding that the user has accepted, or that the base has too. It is counted, and does not affect the exit code. */
 export interface AcceptedFinding extends Finding {
-  readonly acceptedBy: 'annotation' | 'ignore' | 'severity' | 'baseline'
+  readonly acceptedBy: 'annotation' | 'ignore' | 'severity' | 'baseline' | 'base'
   readonly reason?: string
 }
 
@@ -41,6 +42,8 @@ export interface ApplicationResult {
   readonly accepted?: readonly AcceptedFinding[]
   readonly assumptions: readonly Assumption[]
   readonly scenarios: readonly ScenarioResult[]
+  /** Present with `--base`. */
+  readonly change?: ChangeResult
 }
 
 export interface Report {
@@ -50,6 +53,8 @@ export interface Report {
   readonly nodes?: number
   /** The `kubefold.yaml` that applied. */
   readonly configFile?: string
+  /** `--base` */
+  readonly base?: BaseInfo
   readonly seed: number
   readonly timeout: Millis
   readonly isStatic: boolean

@@ -20,9 +20,20 @@ export interface WorkloadOutcome {
   readonly cause?: string
 }
 
+/** The available replicas of a workload over time. A point is added when either number changes. */
+export interface ReplicaSeries {
+  readonly workload: string
+  /** `at` counts from the start of the change or scenario. The last point marks the end. */
+  readonly points: readonly { readonly at: Millis; readonly available: number; readonly desired: number }[]
+  /** When requests failed. */
+  readonly outages: readonly { readonly from: Millis; readonly until: Millis }[]
+}
+
 export interface ScenarioResult {
   readonly scenario: ScenarioName
   /** Why the scenario did not run. */
   readonly skipped?: string
   readonly workloads: readonly WorkloadOutcome[]
+  /** For each workload, the trial with its longest outage. */
+  readonly availability?: readonly ReplicaSeries[]
 }

@@ -1,4 +1,5 @@
 /** An application is a set of manifests that are deployed together. Each is checked in a cluster of its own. */
+import type { Delivery } from '../delivery/delivery.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Gap, Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -20,6 +21,8 @@ export interface Application {
   readonly environment?: string | undefined
   /** The Flux or Argo CD object that deploys it. */
   readonly deployedBy?: Manifest | undefined
+  /** How it is installed and upgraded. By default, with `kubectl apply`. */
+  readonly delivery?: Delivery | undefined
   /** A chart whose defaults led to it, although the real values of that chart are unknown. Its errors count as warnings. */
   readonly defaultsOf?: string | undefined
   /** For a chart that was only discovered, the keys whose default value is blank, in lower case. */

@@ -1,0 +1,93 @@
+/** What `--base` found out about the change of one application. It is plain data, and never holds the value of a Secret. */
+import type { Millis } from '../../std/time.ts'
+import type { ToolName } from '../delivery/delivery.ts'
+import type { Place } from '../manifests/finding.ts'
+import type { ReplicaSeries } from '../scenarios/result.ts'
+
+/** The revision that a change is compared with. */
+export interface BaseInfo {
+  readonly type: 'git' | 'folder' | 'dump'
+  /** As the user typed it. */
+  readonly name: string
+  /** The merge base with HEAD. */
+  readonly commit?: string
+}
+
+export interface FieldChange {
+  /** `spec.template.spec.containers[web].image` */
+  readonly path: string
+  /** One line of text. Absent if the field is added, or if the value is secret. */
+  readonly before?: string
+  /** Absent if the field is removed, or if the value is secret. */
+  readonly after?: string
+  readonly change: 'added' | 'removed' | 'changed'
+  readonly isSecret?: true
+}
+
+export interface ObjectChange {
+  /** `Deployment default/web` */
+  readonly object: string
+  /** `replace`: deleted and created again. `leave`: no longer in the input, but it stays in the cluster. */
+  readonly action: 'create' | 'update' | 'replace' | 'delete' | 'leave'
+  /** In the base for `delete` and `leave`. */
+  readonly place: Place
+  /** Empty unless the action is `update` or `replace`. */
+  readonly fields: readonly FieldChange[]
+  /** The API server or the tool refuses this change. */
+  readonly isRejected?: true
+  /** Why it is left behind or replaced. */
+  readonly reason?: string
+}
+
+export interface Restart {
+  readonly workload: string
+  readonly pods: number
+  /** `its Pod template changes` */
+  readonly reason: string
+}
+
+export interface Requests {
+  readonly milliCpu: number
+  readonly memoryBytes: number
+  readonly storageBytes: number
+}
+
+export interface ConnectionChange {
+  readonly change: 'opened' | 'closed'
+  /** `Deployment default/web`, `outside the cluster` */
+  readonly from: string
+  readonly to: string
+  /** `5432/TCP` */
+  readonly ports: readonly string[]
+  /** The object that decides it: `NetworkPolicy default/db`. */
+  readonly cause?: string
+}
+
+export interface PermissionChange {
+  readonly change: 'granted' | 'removed'
+  /** `ServiceAccount default/web` */
+  readonly subject: string
+  readonly verbs: readonly string[]
+  /** `secrets`, `deployments.apps/scale`, `configmaps "settings"`, `/metrics` */
+  readonly resource: string
+  /** Absent for the whole cluster. */
+  readonly namespace?: string
+}
+
+export interface ChangePlan {
+  readonly objects: readonly ObjectChange[]
+  readonly restarts: readonly Restart[]
+  readonly requests: { readonly before: Requests; readonly after: Requests }
+  readonly connections: readonly ConnectionChange[]
+  readonly permissions: readonly PermissionChange[]
+}
+
+export interface ChangeResult {
+  /** An `unchanged` application is not simulated, and has no plan. */
+  readonly status: 'added' | 'changed' | 'removed' | 'unchanged'
+  readonly tool: ToolName
+  readonly plan?: ChangePlan
+  /** Simulated time from the first write until the cluster was steady again. Absent if that never happened, or nothing was simulated. */
+  readonly duration?: Millis
+  readonly availability?: readonly ReplicaSeries[]
+}

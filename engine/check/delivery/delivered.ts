@@ -1,0 +1,49 @@
+/** What happened when the steps of a tool were performed. */
+import type { KubeObject } from '../../api/object.ts'
+import type { History } from '../../cluster/history.ts'
+import type { World } from '../../cluster/world.ts'
+import type { Millis } from '../../std/time.ts'
+import type { Applied } from '../manifests/apply.ts'
+import type { Finding } from '../manifests/finding.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+
+/** Lets a caller watch the cluster while the steps run. */
+export interface Observer {
+  /** Called with the world after each write. */
+  readonly onWrite: (world: World) => void
+  /** Runs the world until the time `until`, or until `isDone`. */
+  readonly advance: (world: World, until: Millis, isDone: (world: World) => boolean) => World
+}
+
+/** An object that the tool deleted. */
+export interface Deletion {
+  /** Of the old revision; of the new one if the object was created again. */
+  readonly manifest: Manifest
+  /** As it was stored. */
+  readonly object: KubeObject
+  readonly at: Millis
+  readonly isRecreated: boolean
+}
+
+/** Why the tool gave up. The finding has the place, the cause and the fix; the caller sets its rule and adds the timeline. */
+export interface DeliveryFailure {
+  readonly cause: 'immutable' | 'invalid' | 'conflict' | 'adoption' | 'hook' | 'timeout'
+  readonly manifest: Manifest
+  readonly finding: Finding
+}
+
+export interface Delivered {
+  readonly history: History
+  /** The objects that the API server accepted, hooks included. */
+  readonly applied: readonly Applied[]
+  /** Custom resources for which the cluster has no CRD. */
+  readonly unvalidated: readonly Manifest[]
+  readonly deletions: readonly Deletion[]
+  readonly leftBehind: readonly { readonly manifest: Manifest; readonly reason: string }[]
+  /** Empty if all steps succeeded. No step runs after one that failed. */
+  readonly failures: readonly DeliveryFailure[]
+  /** Warnings of the API server. */
+  readonly findings: readonly Finding[]
+  /** What the tool did, for timelines. */
+  readonly log: readonly { readonly at: Millis; readonly text: string }[]
+}

@@ -1,0 +1,75 @@
+/** How an application gets into a cluster. Each tool turns two revisions into steps, and `run-steps.ts` performs them. */
+import type { World } from '../../cluster/world.ts'
+import type { Millis } from '../../std/time.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Loaded } from '../sources/application.ts'
+
+export type ToolName = 'kubectl' | 'Helm' | 'Flux' | 'Argo CD'
+
+export type Operation = 'install' | 'upgrade' | 'rollback'
+
+/** How an object is written. */
+export interface WriteMethod {
+  /** `client-side` is the three-way merge of `kubectl apply`, and `replace` is a PUT. */
+  readonly type: 'client-side' | 'server-side' | 'replace'
+  readonly manager: string
+  /** Server-side apply takes over the fields of other managers. */
+  readonly forcesConflicts?: boolean
+  /** The object is deleted and created again: always, or if the API server rejects the change of an immutable field. */
+  readonly recreates?: 'always' | 'if-immutable'
+}
+
+/** The Helm release that must own an object that already exists. */
+export interface ReleaseOwner {
+  readonly name: string
+  readonly namespace: string
+}
+
+export type Step =
+  /** Fails unless each object is absent or belongs to the release. */
+  | { readonly type: 'adopt'; readonly manifests: readonly Manifest[]; readonly owner: ReleaseOwner }
+  /** Tries all objects, and fails afterwards if any was rejected. */
+  | {
+      readonly type: 'apply'
+      readonly manifests: readonly Manifest[]
+      readonly methodOf: (manifest: Manifest) => WriteMethod
+      /** The objects get the label and annotations of this release. */
+      readonly owner?: ReleaseOwner
+      /** Nothing is written unless a dry run accepts all objects. */
+      readonly isAtomic?: boolean
+      /** An object that exists is left as it is. */
+      readonly onlyCreates?: boolean
+    }
+  /** Creates the objects, and waits for each Job and Pod among them to succeed. */
+  | {
+      readonly type: 'hook'
+      /** `pre-upgrade`, `PreSync` */
+      readonly event: string
+      readonly manifests: readonly Manifest[]
+      readonly method: WriteMethod
+      /** Whether an object of an earlier run is deleted first. */
+      readonly deletesBefore: (manifest: Manifest) => boolean
+      /** Undefined if the tool waits without end. */
+      readonly timeout: Millis | undefined
+    }
+  /** Waits until the objects are ready. */
+  | { readonly type: 'wait'; readonly manifests: readonly Manifest[]; readonly timeout: Millis | undefined }
+  /** Deletes objects that the new revision lacks. With `isHook`, they are hooks that have succeeded. */
+  | { readonly type: 'delete'; readonly manifests: readonly Manifest[]; readonly isHook?: true }
+  /** Objects that the new revision lacks stay in the cluster. `reason` completes "It stays in the cluster, because". */
+  | { readonly type: 'keep'; readonly manifests: readonly Manifest[]; readonly reason: string }
+
+export interface Delivery {
+  readonly tool: ToolName
+  /** What performs an upgrade, for timelines and messages: `helm upgrade`, `the Argo CD sync`. */
+  readonly action: string
+  /**
+   * Everything that the tool would send, with the hooks of all events. A chart is rendered again: `lookup` reads `world`, and random
+   * functions draw new values. Absent if that is always the application's `manifests`.
+   */
+  readonly render?: (operation: Operation, world: World) => Loaded
+  /** `previous` is empty for an installation. */
+  readonly steps: (operation: Operation, previous: readonly Manifest[], next: readonly Manifest[]) => readonly Step[]
+  /** The steps when the application itself is removed from the repository. */
+  readonly removal: (previous: readonly Manifest[]) => readonly Step[]
+}
