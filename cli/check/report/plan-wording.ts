@@ -1,0 +1,103 @@
+/** The phrases about a change and its plan that several formats share. They are not yet escaped. */
+import type {
+  ChangePlan,
+  ChangeResult,
+  ConnectionChange,
+  FieldChange,
+  ObjectChange,
+  PermissionChange,
+  Requests,
+  Restart,
+} from '../../../engine/check/changes/result.ts'
+import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { quantityText } from '../../../engine/std/quantity.ts'
+import { counted, roundedTime } from './wording.ts'
+
+export type ChangedApplication = ApplicationResult & { readonly change: ChangeResult }
+
+/** The applications that `--base` found to be added, changed or removed. */
+export const changedApplications = ({ applications }: Report): readonly ChangedApplication[] =>
+  applications.filter((one): one is ChangedApplication => one.change !== undefined && one.change.status !== 'unchanged')
+
+const SHORT_COMMIT = 8
+
+/** `Compared with origin/main (1a2b3c4d): 1 application changed, 99 unchanged.` Empty without a base. */
+export function baseText({ base, applications }: Report): string {
+  if (!base) return ''
+  const counts = (['changed', 'added', 'removed', 'unchanged'] as const)
+    .map((status) => [applications.filter(({ change }) => change?.status === status).length, status] as const)
+    .filter(([count]) => count > 0)
+    .map(([count, status], index) => `${index === 0 ? counted(count, 'application') : count} ${status}`)
+  const commit = base.commit?.slice(0, SHORT_COMMIT)
+  const name = commit && !base.name.startsWith(commit) ? `${base.name} (${commit})` : base.name
+  return `Compared with ${name}${counts.length > 0 ? `: ${counts.join(', ')}` : ''}.`
+}
+
+const ACTIONS: Readonly<Record<ObjectChange['action'], string>> = {
+  create: 'to create',
+  update: 'to change',
+  replace: 'to replace',
+  delete: 'to delete',
+  leave: 'left behind',
+}
+
+/** `1 to create, 2 to change` */
+export function planCounts(objects: readonly ObjectChange[]): string {
+  const counts = Object.entries(ACTIONS).flatMap(([action, words]) => {
+    const count = objects.filter((one) => one.action === action).length
+    return count > 0 ? [`${count} ${words}`] : []
+  })
+  return counts.join(', ') || 'no object changes'
+}
+
+/** `web in staging (Helm)` */
+export const planTitle = ({ name, environment, change }: ChangedApplication): string =>
+  `${name}${environment ? ` in ${environment}` : ''} (${change.tool})`
+
+/** `Secret default/db (replaced, because …)` */
+export function objectChangeText({ object, action, isRejected, reason }: ObjectChange): string {
+  const state = action === 'replace' ? 'deleted and created again' : action === 'leave' ? 'left behind' : ''
+  const notes = [isRejected && 'rejected', [state, reason].filter(Boolean).join(', because ')].filter(Boolean)
+  return notes.length > 0 ? `${object} (${notes.join('; ')})` : object
+}
+
+/** `spec.replicas: 2 → 3` */
+export function fieldText({ path, before, after, isSecret }: FieldChange): string {
+  if (isSecret) return `${path}: (secret value)`
+  return `${path}: ${[before, after].filter((value) => value !== undefined).join(' → ')}`
+}
+
+export const restartText = ({ workload, pods, reason }: Restart): string =>
+  `Restarts ${counted(pods, 'Pod')} of ${workload}, because ${reason}`
+
+const cpuText = (milliCpu: number): string => quantityText({ amount: milliCpu, exponent: -3, format: 'DecimalSI' })
+
+const bytesText = (bytes: number): string =>
+  quantityText({ amount: bytes, exponent: 0, format: bytes % 1024 === 0 && bytes % 1e6 ? 'BinarySI' : 'DecimalSI' })
+
+const RESOURCES: readonly (readonly [keyof Requests, string, (amount: number) => string])[] = [
+  ['milliCpu', 'CPU', cpuText],
+  ['memoryBytes', 'memory', bytesText],
+  ['storageBytes', 'storage', bytesText],
+]
+
+/** `Requests: CPU 200m → 300m (+100m)`. Empty if nothing changes. */
+export function requestsText({ before, after }: ChangePlan['requests']): string {
+  const parts = RESOURCES.filter(([key]) => before[key] !== after[key]).map(([key, name, text]) => {
+    const difference = `${after[key] > before[key] ? '+' : '-'}${text(Math.abs(after[key] - before[key]))}`
+    return `${name} ${text(before[key])} → ${text(after[key])} (${difference})`
+  })
+  return parts.length > 0 ? `Requests: ${parts.join(', ')}` : ''
+}
+
+export const connectionText = ({ change, from, to, ports, cause }: ConnectionChange): string =>
+  `${change === 'opened' ? 'Opens' : 'Closes'} ${from} → ${to}${ports.length > 0 ? ` on ${ports.join(', ')}` : ''}${cause ? ` (${cause})` : ''}`
+
+export function permissionText({ change, subject, verbs, resource, namespace }: PermissionChange): string {
+  const scope = namespace === undefined ? 'in the whole cluster' : `in namespace ${namespace}`
+  return `${change === 'granted' ? 'Grants' : 'Removes from'} ${subject}: ${verbs.join(', ')} on ${resource} ${scope}`
+}
+
+/** Empty if the cluster did not become steady, or had nothing to wait for. */
+export const durationText = ({ duration, plan }: ChangeResult): string =>
+  duration === undefined || !plan?.restarts.length ? '' : `Steady again after ${roundedTime(duration)} (simulated)`
