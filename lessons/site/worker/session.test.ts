@@ -18,6 +18,7 @@ import {
   redo,
   type Session,
   seek,
+  setSpeed,
   stepOnce,
   undo,
 } from './session.ts'
@@ -59,6 +60,16 @@ describe('a session', () => {
     expect(hashOf(play(7))).toBe(hashOf(once))
     expect(hashOf(play(1000))).toBe(hashOf(once))
     expect(hashWorld(openShared(sharedFrom(once.history), INITIAL_WORLD).world)).toBe(hashOf(once))
+  })
+
+  it('pauses in the state that a share link replays, wherever the time slice ended', () => {
+    const started = enter(begin(), ['kubectl apply -f web.yaml'])
+    for (let facts = 1; facts < 60; facts += 3) {
+      let count = 0
+      const sliced = advance(started, started.history.world.now + 9000, () => count++ >= facts)
+      const paused = setSpeed(sliced, 0)
+      expect(hashWorld(openShared(sharedFrom(paused.history), INITIAL_WORLD).world)).toBe(hashOf(paused))
+    }
   })
 
   it('holds pasted lines until a remote command has ended', () => {

@@ -166,7 +166,19 @@ export function stepOnce(session: Session): Session {
   return { ...stepped, stepped: formatFact(fact), settling: undefined }
 }
 
-export const setSpeed = (session: Session, speed: number): Session => ({ ...session, speed, settling: undefined })
+/** A time slice may end between two facts of one instant, whereas a share link replays whole instants. */
+function finishInstant(session: Session): Session {
+  const { now } = session.history.world
+  let next = session
+  while ((nextDue(next.history.world.agenda) ?? Number.POSITIVE_INFINITY) <= now) next = advanceOne(next, now)
+  return next
+}
+
+export const setSpeed = (session: Session, speed: number): Session => ({
+  ...(speed === 0 && session.speed > 0 ? finishInstant(session) : session),
+  speed,
+  settling: undefined,
+})
 
 /** Views a past instant, or the present if `at` is undefined or not in the past. */
 export function seek(session: Session, at: Millis | undefined): Session {
