@@ -4,6 +4,7 @@ import type { Millis } from '../std/time.ts'
 import { acceptFindings } from './accept/accept.ts'
 import { loadBaseline } from './accept/baseline.ts'
 import { assumptionError, checkApplications } from './applications.ts'
+import type { Base } from './changes/base.ts'
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
 import { bundledKinds } from './custom-resources/bundled.ts'
@@ -28,6 +29,8 @@ import { runChecks } from './spec/run-checks.ts'
 
 export interface RunOptions extends SourceOptions {
   readonly config: Config
+  /** `--base` */
+  readonly base?: Base | undefined
   readonly controllers?: Environment['controllers']
   readonly seed: number
   readonly timeout: Millis

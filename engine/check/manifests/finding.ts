@@ -7,6 +7,8 @@ export interface Place {
   /** 1-based. */
   readonly line: number
   readonly column: number
+  /** Only for a place in the base of `--base`, whose `file` may be `REF:path`: the path of that file in the new revision. */
+  readonly pathInChange?: string
 }
 
 /** Why part of the input was left out. Reports count the gaps that have the same reason. */

@@ -1,0 +1,47 @@
+/** The old revision that `--base` compares the input with. `../base/` opens it. */
+import type { Config } from '../config/config.ts'
+import type { Place } from '../manifests/finding.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
+import type { FileTree } from '../sources/file-tree.ts'
+import { withPlaces } from '../sources/positions.ts'
+import type { BaseInfo } from './result.ts'
+
+/** A git commit or a folder. Either answers at the paths of the new revision, so an application has the same name on both sides. */
+export interface SourceBase {
+  readonly info: BaseInfo
+  /** A path that the change adds is an empty folder here. */
+  readonly files: FileTree
+  readonly config: Config
+  readonly paths: readonly string[]
+  /** The files of `--values` that the base has. */
+  readonly values: readonly string[]
+  /** The name under which a file of the base is reported: `main:app/web.yaml`, `old/web.yaml`. */
+  readonly nameOf: (path: string) => string
+}
+
+/** The output of `kubectl get`. */
+export interface DumpBase {
+  readonly info: BaseInfo
+  readonly dump: readonly Manifest[]
+}
+
+export type Base = SourceBase | DumpBase
+
+export const placeInBase = ({ nameOf }: SourceBase, place: Place): Place => ({
+  ...place,
+  file: nameOf(place.file),
+  pathInChange: place.file,
+})
+
+/** An application that was loaded from the base, with places that say so. */
+export function inBase(base: SourceBase, application: Application): Application {
+  const mark = (place: Place): Place => placeInBase(base, place)
+  const { delivery } = application
+  const render = delivery?.render
+  return {
+    ...application,
+    ...withPlaces(application, mark),
+    ...(render && { delivery: { ...delivery, render: (...release) => withPlaces(render(...release), mark) } }),
+  }
+}
