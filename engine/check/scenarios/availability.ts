@@ -1,7 +1,7 @@
 /** Turns the outages that a monitor recorded into a verdict and root causes. */
 import { isDeleting } from '../../api/object.ts'
 import { dependenciesOf, probeKillCause, readinessCause, shutdownCause } from './container-causes.ts'
-import { type Monitor, type Outage, TICK, type Track } from './monitor.ts'
+import { type Monitor, type Outage, seriesOf, TICK, type Track } from './monitor.ts'
 import { abridged, durationText, outageEntries, timelineOf } from './timeline.ts'
 import { type Baseline, type Cause, type Observation, type Problem, placeIn } from './trial.ts'
 
@@ -70,6 +70,7 @@ export function judgeAvailability(
     workload: track.workload,
     staysAvailable: outages.length === 0,
     outage: outages.reduce((sum, outage) => sum + lengthOf(monitor, outage), 0),
+    series: seriesOf(monitor, track, outages),
     problems: [...problems.values()],
     ...(outages.some(({ until }) => until === undefined) && { isOutageOngoing: true }),
     ...(isCausedByDependency && { note: `not ready without ${needs.join(', ')}` }),

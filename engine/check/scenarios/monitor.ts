@@ -14,8 +14,9 @@ import { collectionOf, type Store } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
+import type { ReplicaSeries } from './result.ts'
 import { accepts, type Backend, backendsOf, isNodeUp, type Route } from './routes.ts'
-import { desiredReplicas, isReadyReplica, nodeOf, podsByWorkload, type Workload } from './workload.ts'
+import { desiredReplicas, isReadyReplica, isStored, nodeOf, podsByWorkload, type Workload } from './workload.ts'
 
 /** The resolution of all measurements. */
 export const TICK: Millis = 100
@@ -58,6 +59,8 @@ export interface Track extends Subject {
   readonly uids: Set<string>
   readonly entries: Entry[]
   readonly outages: Outage[]
+  /** `at` counts from the start of the monitor. */
+  readonly points: ReplicaSeries['points'][number][]
   /** When a Pod was last created or removed. */
   progressAt: Millis
 }
@@ -74,19 +77,32 @@ export interface Monitor {
   readonly ingressQueue: SliceQueue
   /** The collection of Pods at the last observation. */
   seenPods: unknown
+  /** Called after each observation. */
+  onObserve?: (world: World) => void
 }
 
 const podsIn = (world: World): unknown => collectionOf(storeOf(world), 'pods').objects
 
 const slicesIn = (store: Store): unknown => collectionOf(store, 'endpointslices.discovery.k8s.io').objects
 
+function recordPoint(world: World, track: Track, at: Millis): void {
+  const { points, workload } = track
+  const available = liveReplicas(world, track).length
+  const desired = isStored(world, workload) ? desiredReplicas(world, workload) : 0
+  const last = points.at(-1)
+  if (last?.available === available && last.desired === desired) return
+  if (last?.at === at && points.length > 1) points.pop()
+  points.push({ at, available, desired })
+}
+
 export function startMonitor(world: World, subjects: readonly Subject[]): Monitor {
   const byWorkload = podsByWorkload(world)
   const tracks = subjects.map((subject): Track => {
     const pods = byWorkload.get(subject.workload.title) ?? []
     const uids = new Set(pods.map(({ metadata }) => metadata.uid))
-    return { ...subject, initialPods: pods, pods, uids, entries: [], outages: [], progressAt: world.now }
+    return { ...subject, initialPods: pods, pods, uids, entries: [], outages: [], points: [], progressAt: world.now }
   })
+  for (const track of tracks) recordPoint(world, track, 0)
   const proxyQueue = [{ due: world.now, store: storeOf(world) }]
   const ingressQueue = subjects.some(({ routes }) => routes.some(({ ingress }) => ingress)) ? [...proxyQueue] : []
   return { world, startedAt: world.now, tracks, proxyQueue, ingressQueue, seenPods: podsIn(world) }
@@ -197,7 +213,25 @@ function observe(monitor: Monitor): void {
     for (const track of tracks) updatePods(world, track, byWorkload.get(track.workload.title) ?? [])
     monitor.seenPods = podsIn(world)
   }
-  for (const track of tracks) if (isAffected(world, track)) recordSymptoms(track, symptomsOf(monitor, track), world.now)
+  for (const track of tracks.filter((one) => isAffected(world, one))) {
+    recordSymptoms(track, symptomsOf(monitor, track), world.now)
+    recordPoint(world, track, world.now - monitor.startedAt)
+  }
+  monitor.onObserve?.(world)
+}
+
+/** The replicas of a workload until now. `outages` are those that count as such. */
+export function seriesOf(
+  { world, startedAt }: Monitor,
+  { workload, points }: Track,
+  outages: readonly Pick<Outage, 'from' | 'until'>[],
+): ReplicaSeries {
+  const [last, end] = [points.at(-1)!, world.now - startedAt]
+  return {
+    workload: workload.title,
+    points: last.at < end ? [...points, { ...last, at: end }] : [...points],
+    outages: outages.map(({ from, until = world.now }) => ({ from: from - startedAt, until: until - startedAt })),
+  }
 }
 
 /** Continues from a world in which the scenario has just done something. */

@@ -8,7 +8,7 @@ import { type ConfirmedLint, lintsConfirmedBy, lintsPredicting } from './confirm
 import { drain } from './drain.ts'
 import { nodeLoss, zoneLoss } from './loss.ts'
 import { reApply } from './re-apply.ts'
-import type { ScenarioName, ScenarioResult, WorkloadOutcome } from './result.ts'
+import type { ReplicaSeries, ScenarioName, ScenarioResult, WorkloadOutcome } from './result.ts'
 import { rollout } from './rollout.ts'
 import type { Baseline, Observation, Problem, Progress, ScenarioRun } from './trial.ts'
 import { autoscalerOf, type Workload, workloadsOf } from './workload.ts'
@@ -48,6 +48,17 @@ function outcomeOf(workload: Workload, observations: readonly Observation[], exc
   }
 }
 
+/** The trial with the longest outage, or else the one in which the fewest replicas were left. */
+function worstSeries(observations: readonly Observation[]): readonly ReplicaSeries[] {
+  const fewest = ({ points }: ReplicaSeries): number =>
+    points.reduce((least, { available }) => Math.min(least, available), Number.POSITIVE_INFINITY)
+  return observations
+    .flatMap(({ series, outage }) => (series ? { series, outage } : []))
+    .sort((one, other) => other.outage - one.outage || fewest(one.series) - fewest(other.series))
+    .slice(0, 1)
+    .map(({ series }) => series)
+}
+
 function resultOf(
   scenario: ScenarioName,
   run: ScenarioRun,
@@ -58,7 +69,7 @@ function resultOf(
   const byWorkload = groupBy(run, ({ workload }) => workload.title)
   const reasons = new Map(excluded.map(({ workload, reason }) => [workload.title, reason]))
   const outcomes = workloads.map((one) => outcomeOf(one, byWorkload.get(one.title) ?? [], reasons.get(one.title)))
-  return { scenario, workloads: outcomes }
+  return { scenario, workloads: outcomes, availability: [...byWorkload.values()].flatMap(worstSeries) }
 }
 
 interface Sighting extends Problem {

@@ -5,6 +5,7 @@ import type { Millis } from '../../std/time.ts'
 import type { Deployed } from '../cluster/deploy.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import type { Subject } from './monitor.ts'
+import type { ReplicaSeries } from './result.ts'
 import type { Workload } from './workload.ts'
 
 /** The steady state from which every trial starts. */
@@ -44,6 +45,7 @@ export interface Observation {
   readonly finishes: boolean | undefined
   readonly outage: Millis
   readonly isOutageOngoing?: true
+  readonly series?: ReplicaSeries
   readonly problems: readonly Problem[]
   /** Explains in the table a result that is no finding. */
   readonly note?: string

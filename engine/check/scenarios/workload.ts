@@ -84,6 +84,9 @@ export function workloadsOf(applied: readonly Applied[]): readonly Workload[] {
   return [...new Map(all.map((workload) => [workload.title, workload])).values()]
 }
 
+export const isStored = (world: World, { resource, key }: Workload): boolean =>
+  getObject(storeOf(world), resource, key) !== undefined
+
 /** The workload as it is stored now. */
 export const objectOf = (world: World, { resource, key, applied }: Workload): WorkloadObject =>
   (getObject(storeOf(world), resource, key) ?? applied.object) as WorkloadObject
