@@ -14,7 +14,11 @@ export function durationText(duration: Millis): string {
 }
 
 /** `trigger` is what the scenario did at the start. */
-export function timelineOf({ startedAt }: Monitor, trigger: string, entries: readonly Entry[]): readonly string[] {
+export function timelineOf(
+  { startedAt }: Pick<Monitor, 'startedAt'>,
+  trigger: string,
+  entries: readonly Entry[],
+): readonly string[] {
   const all = [{ at: startedAt, text: trigger }, ...entries].sort((one, other) => one.at - other.at)
   const times = all.map(({ at }) => `+${durationText(at - startedAt)}`)
   const width = Math.max(...times.map(({ length }) => length))

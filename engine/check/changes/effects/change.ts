@@ -1,0 +1,113 @@
+/** A transition with the lookups that all findings about its effects need. */
+import { isDeleting, type KubeObject, keyFor } from '../../../api/object.ts'
+import { resourceNameOf } from '../../../api/schema-table.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
+import { getObject } from '../../../etcd/store.ts'
+import type { Millis } from '../../../std/time.ts'
+import { builtInKindOf, groupOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { timelineOf } from '../../scenarios/timeline.ts'
+import type { Transition } from '../transition.ts'
+
+export interface Removal {
+  readonly at: Millis
+  readonly isRecreated: boolean
+}
+
+export interface Change extends Transition {
+  readonly old: Inventory
+  /** If the tool gave up, only what it had applied by then. */
+  readonly next: Inventory
+  readonly others: Inventory
+  readonly isApplicationRemoved: boolean
+  /** Undefined if this object of the old revision survives. */
+  readonly removalOf: (manifest: Manifest) => Removal | undefined
+  /** The tool prunes the object, unless the application that now declares it is reconciled first. */
+  readonly isHandedOver: (manifest: Manifest) => boolean
+  readonly inNewRevision: (manifest: Manifest) => Manifest | undefined
+  readonly inOtherApplication: (manifest: Manifest) => Manifest | undefined
+}
+
+export const idOf = (manifest: Manifest): string => `${groupOf(manifest)} ${titleOf(manifest)}`
+
+/** Undefined for a custom resource. */
+export function storedIn(world: World, manifest: Manifest): KubeObject | undefined {
+  const served = builtInKindOf(manifest)
+  const key = keyFor(served?.namespaced ? namespaceOf(manifest) : undefined, nameOf(manifest) ?? '')
+  return served && getObject(storeOf(world), resourceNameOf(served), key)
+}
+
+function lookupIn(manifests: readonly Manifest[]): (manifest: Manifest) => Manifest | undefined {
+  const byId = new Map(manifests.map((manifest) => [idOf(manifest), manifest]))
+  return (manifest) => byId.get(idOf(manifest))
+}
+
+/** The simulated cluster does not store a custom resource without its CRD, so only the steps show that the tool deletes it. */
+function plannedDeletions({ before, after, delivery, delivered }: Transition): readonly Manifest[] {
+  if (delivered.failures.length > 0) return []
+  const steps =
+    after.manifests.length === 0
+      ? delivery.removal(before.manifests)
+      : delivery.steps('upgrade', before.manifests, after.manifests)
+  return steps.flatMap((step) => (step.type === 'delete' && !step.isHook ? step.manifests : []))
+}
+
+function removalLookup(transition: Transition): Change['removalOf'] {
+  const { before, after, delivered } = transition
+  const deletions = new Map(delivered.deletions.map((deletion) => [idOf(deletion.manifest), deletion]))
+  const planned = lookupIn(plannedDeletions(transition))
+  const atStart = (isRecreated: boolean): Removal => ({ at: before.world.now, isRecreated })
+  return (manifest) => {
+    const deletion = deletions.get(idOf(manifest))
+    if (!builtInKindOf(manifest)) return deletion ?? (planned(manifest) && atStart(false))
+    const [was, is] = [storedIn(before.world, manifest), storedIn(after.world, manifest)]
+    if (!was || deletion) return was && deletion
+    // A hook is deleted before it is created again, which the tool does not count as a deletion.
+    if (is && is.metadata.uid !== was.metadata.uid) return atStart(true)
+    return is && isDeleting(is) && !isDeleting(was) ? atStart(false) : undefined
+  }
+}
+
+export function changeOf(transition: Transition): Change {
+  const { before, after, delivered, delivery, neighbours } = transition
+  const [inNewRevision, inOtherApplication] = [lookupIn(after.manifests), lookupIn(neighbours)]
+  const applied = lookupIn(delivered.applied.map(({ manifest }) => manifest))
+  const removalOf = removalLookup(transition)
+  const isHandedOver = (manifest: Manifest): boolean =>
+    delivery.tool !== 'Helm' && !inNewRevision(manifest) && Boolean(inOtherApplication(manifest) && removalOf(manifest))
+  return {
+    ...transition,
+    old: inventoryOf(before.manifests.filter((manifest) => storedIn(before.world, manifest))),
+    next: inventoryOf(delivered.failures.length > 0 ? after.manifests.filter(applied) : after.manifests),
+    others: inventoryOf(neighbours),
+    isApplicationRemoved: after.manifests.length === 0,
+    removalOf: (manifest) => (isHandedOver(manifest) ? undefined : removalOf(manifest)),
+    isHandedOver,
+    inNewRevision,
+    inOtherApplication,
+  }
+}
+
+export interface Moment {
+  readonly at: Millis
+  readonly text: string
+}
+
+export function removalMoment({ delivery }: Change, manifest: Manifest, { at, isRecreated }: Removal): Moment {
+  return { at, text: `${delivery.tool} deletes ${titleOf(manifest)}${isRecreated ? ' and creates it again' : ''}` }
+}
+
+/** The time is that of the tool's first log entry about the object. */
+export function writeMoment({ before, delivered }: Change, manifest: Manifest, text: string): Moment {
+  const title = titleOf(manifest)
+  const entry = delivered.log.find((one) => `${one.text} `.includes(`${title} `))
+  return { at: entry?.at ?? before.world.now, text }
+}
+
+/** The moments in order of time, and then the state at the end of the change. */
+export function timeline(change: Change, moments: readonly Moment[], outcome: string): readonly string[] {
+  const { before, after, delivery } = change
+  const end = { at: after.world.now, text: outcome }
+  return timelineOf({ startedAt: before.world.now }, `${delivery.action} starts`, [...moments, end])
+}

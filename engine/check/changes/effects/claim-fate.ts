@@ -1,0 +1,101 @@
+/** What a change does to PersistentVolumeClaims of the old revision, and to the data on their volumes. */
+import { keyFor } from '../../../api/object.ts'
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../api/types.generated.ts'
+import { storeOf } from '../../../cluster/world.ts'
+import { getObject } from '../../../etcd/store.ts'
+import { joinNames, quote } from '../../lints/wording.ts'
+import type { Entry, Inventory, Workload } from '../../manifests/inventory.ts'
+import { type Change, type Moment, removalMoment } from './change.ts'
+import { statefulSpecOf, templateNamesOf } from './mounts.ts'
+
+export type ClaimSpec = NonNullable<PersistentVolumeClaim['spec']>
+
+export interface Fate {
+  /** Absent if the claims stay in the cluster. */
+  readonly deletion?: Moment
+  /** The claims are deleted, and their volumes are not known to be retained. */
+  readonly isLost: boolean
+  /** A sentence about the data, without its full stop. */
+  readonly text: string
+}
+
+/** `PersistentVolumeClaim "data"`, `PersistentVolumeClaims "data-db-0" and "data-db-1"` */
+export const claimsText = (claims: readonly string[]): string =>
+  `PersistentVolumeClaim${claims.length > 1 ? 's' : ''} ${joinNames(claims.map(quote))}`
+
+export const templateSpecOf = (workload: Workload, name: string): ClaimSpec | undefined =>
+  statefulSpecOf(workload).volumeClaimTemplates?.[templateNamesOf(workload).indexOf(name)]?.spec
+
+/** The PersistentVolume of the input that a claim names, or that names the claim. */
+export function declaredVolume(
+  inventories: readonly Inventory[],
+  { namespace, name }: Pick<Entry, 'namespace' | 'name'>,
+  volumeName: string | undefined,
+): Entry<PersistentVolume> | undefined {
+  const isMeant = ({ object: { metadata, spec } }: Entry<PersistentVolume>): boolean =>
+    metadata.name === volumeName || (spec?.claimRef?.name === name && spec.claimRef.namespace === namespace)
+  return inventories.flatMap((inventory) => inventory.all<PersistentVolume>('PersistentVolume')).find(isMeant)
+}
+
+export const boundVolumeName = (change: Change, side: 'before' | 'after', claim: Pick<Entry, 'namespace' | 'name'>) =>
+  getObject(storeOf(change[side].world), 'persistentvolumeclaims', keyFor(claim.namespace, claim.name))?.spec
+    ?.volumeName
+
+const isDefaultClass = ({ object }: Entry<StorageClass>): boolean =>
+  object.metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true'
+
+/** Undefined if the input has neither the volume nor the StorageClass. A volume keeps the policy that its class had at first. */
+function reclaimPolicy(change: Change, claim: Pick<Entry, 'namespace' | 'name'>, spec: ClaimSpec): string | undefined {
+  const { old, next, others } = change
+  const volume = declaredVolume([next, old, others], claim, spec.volumeName ?? boundVolumeName(change, 'before', claim))
+  if (volume) return volume.object.spec?.persistentVolumeReclaimPolicy ?? 'Retain'
+  if (spec.volumeName || spec.storageClassName === '') return 'Retain'
+  const classes = [old, others].flatMap((inventory) => inventory.all<StorageClass>('StorageClass'))
+  const used = classes.find((one) => (spec.storageClassName ? one.name === spec.storageClassName : isDefaultClass(one)))
+  return used && (used.object.reclaimPolicy ?? 'Delete')
+}
+
+export const KEPT: Fate = { isLost: false, text: 'The old data stays in the cluster, unused' }
+
+/** The fate of a claim that is deleted at `deletion`. */
+export function deletedFate(
+  change: Change,
+  claim: Pick<Entry, 'namespace' | 'name'>,
+  spec: ClaimSpec | undefined,
+  deletion: Moment,
+): Fate {
+  const policy = reclaimPolicy(change, claim, spec ?? {})
+  if (policy === 'Retain')
+    return { deletion, isLost: false, text: 'The old data stays on a released volume, whose reclaim policy is Retain' }
+  const text = policy
+    ? `The data is lost, because the reclaim policy is ${policy}`
+    : 'The data is lost, unless the StorageClass has the reclaim policy Retain'
+  return { deletion, isLost: true, text }
+}
+
+function namespaceDeletion(change: Change, namespace: string): Moment | undefined {
+  const declared = change.old.find('Namespace', '', namespace)
+  const removal = declared && change.removalOf(declared.manifest)
+  return removal && removalMoment(change, declared.manifest, removal)
+}
+
+/** The fate of a claim that is an object of its own. */
+export function fateOfClaim(change: Change, namespace: string, name: string): Fate {
+  const claim = change.old.find<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name)
+  const removal = claim && change.removalOf(claim.manifest)
+  const deletion = removal ? removalMoment(change, claim.manifest, removal) : namespaceDeletion(change, namespace)
+  return deletion ? deletedFate(change, { namespace, name }, claim?.object.spec, deletion) : KEPT
+}
+
+/** The fate of the claims that a StatefulSet has made from a template. */
+export function fateOfTemplate(change: Change, workload: Workload, template: string): Fate {
+  const { manifest, namespace, name } = workload
+  const removal = change.removalOf(manifest)
+  const isOwner = statefulSpecOf(workload).persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete'
+  const owned = removal && isOwner ? removalMoment(change, manifest, removal) : undefined
+  const deletion = owned
+    ? { ...owned, text: `${owned.text}; its claims follow, because whenDeleted is Delete` }
+    : namespaceDeletion(change, namespace)
+  const first = { namespace, name: `${template}-${name}-0` }
+  return deletion ? deletedFate(change, first, templateSpecOf(workload, template), deletion) : KEPT
+}

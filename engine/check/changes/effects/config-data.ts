@@ -1,0 +1,91 @@
+/** The ConfigMaps and Secrets whose data a change alters, and the keys of them that a workload reads. */
+import type { Container, Volume } from '../../../api/types.generated.ts'
+import { base64OfText } from '../../../std/base64.ts'
+import { isMap, jsonAtPath } from '../../../std/json-value.ts'
+import { type FieldPath, kindOf } from '../../manifests/identity.ts'
+import { containersOf, type Entry, type Workload } from '../../manifests/inventory.ts'
+import { type Change, storedIn } from './change.ts'
+
+export interface ChangedData {
+  /** In the new revision. */
+  readonly entry: Entry
+  /** The keys that are added, removed or changed. */
+  readonly keys: readonly string[]
+}
+
+const DATA_FIELDS = ['data', 'binaryData', 'stringData']
+
+/** The values by key, as the API server stores them. */
+export const dataOf = (object: unknown): ReadonlyMap<string, string> =>
+  new Map(
+    DATA_FIELDS.flatMap((field) => {
+      const values = jsonAtPath(object, field)
+      const stored = (value: unknown): string => (field === 'stringData' ? base64OfText(String(value)) : String(value))
+      return Object.entries(isMap(values) ? values : {}).map(([key, value]) => [key, stored(value ?? '')] as const)
+    }),
+  )
+
+export function fieldOfKey({ manifest }: Entry, key: string): FieldPath {
+  const field = DATA_FIELDS.findLast((one) => jsonAtPath(manifest.object, one, key) !== undefined)
+  return field ? [field, key] : ['metadata', 'name']
+}
+
+export function changedData({ old, next, before, after }: Change): readonly ChangedData[] {
+  return [...next.all('ConfigMap'), ...next.all('Secret')].flatMap((entry) => {
+    const { manifest, namespace, name } = entry
+    const stored = storedIn(after.world, manifest)
+    if (!stored || !old.find(kindOf(manifest), namespace, name)) return []
+    const [was, is] = [dataOf(storedIn(before.world, manifest)), dataOf(stored)]
+    const keys = [...new Set([...is.keys(), ...was.keys()])].filter((key) => was.get(key) !== is.get(key))
+    return keys.length > 0 ? [{ entry, keys }] : []
+  })
+}
+
+export interface Use {
+  readonly type: 'env' | 'envFrom' | 'subPath' | 'file'
+  readonly container: Container
+  readonly keys: readonly string[]
+}
+
+type DataVolume = NonNullable<Volume['configMap']> & { readonly secretName?: string }
+
+/** The files of a volume that come from the object, as pairs of key and path. */
+function filesIn(volume: Volume | undefined, { entry, keys }: ChangedData): readonly (readonly [string, string])[] {
+  const field = kindOf(entry.manifest) === 'Secret' ? 'secret' : 'configMap'
+  return [volume, ...(volume?.projected?.sources ?? [])].flatMap((holder) => {
+    const source: DataVolume | undefined = holder?.[field]
+    if (!source || (source.secretName ?? source.name) !== entry.name) return []
+    if (!source.items?.length) return keys.map((key) => [key, key] as const)
+    return source.items.filter(({ key }) => keys.includes(key)).map(({ key, path }) => [key, path] as const)
+  })
+}
+
+function containerUses({ spec }: Workload, container: Container, changed: ChangedData): readonly Use[] {
+  const { env = [], envFrom = [], volumeMounts = [] } = container
+  const { entry, keys } = changed
+  const isSecret = kindOf(entry.manifest) === 'Secret'
+  const named = env.flatMap(({ valueFrom }) => {
+    const source = isSecret ? valueFrom?.secretKeyRef : valueFrom?.configMapKeyRef
+    return source?.name === entry.name && keys.includes(source.key) ? source.key : []
+  })
+  const imported = envFrom
+    .filter(({ secretRef, configMapRef }) => (isSecret ? secretRef : configMapRef)?.name === entry.name)
+    .flatMap(({ prefix = '' }) => keys.filter((key) => !env.some(({ name }) => name === prefix + key)))
+  const mounted = volumeMounts.map(({ name, subPath, subPathExpr }): Use => {
+    const files = filesIn(
+      spec.volumes?.find((volume) => volume.name === name),
+      changed,
+    )
+    const visible = files.filter(([, path]) => !subPath || `${path}/`.startsWith(`${subPath}/`))
+    return { type: subPath || subPathExpr ? 'subPath' : 'file', container, keys: visible.map(([key]) => key) }
+  })
+  return [{ type: 'env', container, keys: named }, { type: 'envFrom', container, keys: imported }, ...mounted]
+}
+
+/** How the containers of a workload read the changed keys. */
+export const usesOf = (workload: Workload, changed: ChangedData): readonly Use[] =>
+  workload.namespace === changed.entry.namespace
+    ? containersOf(workload)
+        .flatMap(({ container }) => containerUses(workload, container, changed))
+        .filter(({ keys }) => keys.length > 0)
+    : []

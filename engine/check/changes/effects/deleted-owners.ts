@@ -1,0 +1,156 @@
+/** Deleted objects that take others with them: namespaces, CRDs, and custom resources that own claims. */
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
+import { joinNames } from '../../lints/wording.ts'
+import type { Finding, Severity } from '../../manifests/finding.ts'
+import { builtInKindOf, findingAt, groupOf, isBuiltIn, kindOf, nameOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { type Change, idOf, type Removal, removalMoment, timeline } from './change.ts'
+import { claimsText } from './claim-fate.ts'
+import { claimsFromTemplate, templateNamesOf } from './mounts.ts'
+import { protectionAdvice, recreationFix } from './protection.ts'
+
+interface Loss {
+  readonly severity: Severity
+  /** What goes with the object. */
+  readonly contents: string
+  readonly outcome: string
+}
+
+interface DataOwner {
+  readonly group: string
+  readonly kind: string
+  /** Whether the operator leaves the claims when the resource is deleted. */
+  readonly keepsClaims?: (object: JsonObject) => boolean
+  /** Fields that fill a new resource from a backup or from another instance. */
+  readonly sources?: readonly (readonly string[])[]
+}
+
+/** Custom resources whose operators make them the owners of their claims. */
+const DATA_OWNERS: readonly DataOwner[] = [
+  {
+    group: 'postgresql.cnpg.io',
+    kind: 'Cluster',
+    sources: [
+      ['bootstrap', 'recovery'],
+      ['bootstrap', 'pg_basebackup'],
+      ['bootstrap', 'initdb', 'import'],
+    ],
+  },
+  { group: 'postgres-operator.crunchydata.com', kind: 'PostgresCluster', sources: [['dataSource']] },
+  { group: 'rabbitmq.com', kind: 'RabbitmqCluster' },
+  {
+    group: 'elasticsearch.k8s.elastic.co',
+    kind: 'Elasticsearch',
+    keepsClaims: (object) => jsonAtPath(object, 'spec', 'volumeClaimDeletePolicy') === 'DeleteOnScaledownOnly',
+  },
+]
+
+const dataOwnerOf = (manifest: Manifest): DataOwner | undefined =>
+  DATA_OWNERS.find(
+    ({ group, kind, keepsClaims }) =>
+      group === groupOf(manifest) && kind === kindOf(manifest) && !keepsClaims?.(manifest.object),
+  )
+
+/** The objects that the environment declares after the change. */
+const remaining = ({ after, neighbours }: Change): readonly Manifest[] => [...after.manifests, ...neighbours]
+
+const titlesOf = (manifests: readonly Manifest[]): string => joinNames(manifests.map(titleOf))
+
+function namespaceLoss(change: Change, namespace: string): Loss {
+  const isInside = (manifest: Manifest): boolean =>
+    builtInKindOf(manifest)?.namespaced !== false && jsonAtPath(manifest.object, 'metadata', 'namespace') === namespace
+  const claims = [change.old, change.others].flatMap((inventory) => [
+    ...inventory.all('PersistentVolumeClaim').flatMap((claim) => (claim.namespace === namespace ? claim.name : [])),
+    ...inventory.workloads
+      .filter((workload) => workload.namespace === namespace)
+      .flatMap((workload) => templateNamesOf(workload).flatMap((template) => claimsFromTemplate(workload, template))),
+  ])
+  const owners = change.before.manifests.filter((manifest) => isInside(manifest) && dataOwnerOf(manifest))
+  const data = [...(claims.length > 0 ? [claimsText([...new Set(claims)])] : []), ...owners.map(titleOf)]
+  const contents = `every object in it${data.length > 0 ? `, including the data of ${joinNames(data)}` : ''}`
+  const needed = remaining(change).filter(isInside)
+  if (needed.length > 0)
+    return {
+      severity: 'error',
+      contents,
+      outcome: `the namespace is deleted with ${titlesOf(needed)}, which the change keeps`,
+    }
+  return { severity: data.length > 0 ? 'warning' : 'note', contents, outcome: 'the namespace and its objects are gone' }
+}
+
+function definitionLoss(change: Change, definition: Manifest): Loss {
+  const [group, kind] = [
+    jsonAtPath(definition.object, 'spec', 'group'),
+    jsonAtPath(definition.object, 'spec', 'names', 'kind'),
+  ]
+  const needed = remaining(change).filter((manifest) => groupOf(manifest) === group && kindOf(manifest) === kind)
+  const isStillDeclared = change.inNewRevision(definition) ?? change.inOtherApplication(definition)
+  return {
+    severity: needed.length > 0 || isStillDeclared ? 'error' : 'warning',
+    contents: `every ${String(kind)} in the cluster`,
+    outcome: `the API server has deleted ${needed.length > 0 ? `${titlesOf(needed)}, which the change keeps` : `all objects of ${nameOf(definition)}`}`,
+  }
+}
+
+function ownedDataLoss(change: Change, manifest: Manifest, { sources = [] }: DataOwner): Loss {
+  const known = new Set(change.before.manifests.map(idOf))
+  const successor =
+    change.inNewRevision(manifest) ??
+    change.inOtherApplication(manifest) ??
+    change.after.manifests.find((one) => dataOwnerOf(one) === dataOwnerOf(manifest) && !known.has(idOf(one)))
+  const startsEmpty = successor && sources.every((path) => jsonAtPath(successor.object, 'spec', ...path) === undefined)
+  return {
+    severity: startsEmpty ? 'error' : 'warning',
+    contents: 'the PersistentVolumeClaims that hold its data',
+    outcome: startsEmpty ? `${titleOf(successor)} starts without the data` : 'the claims are deleted with their owner',
+  }
+}
+
+function lossOf(change: Change, manifest: Manifest): Loss | undefined {
+  if (isBuiltIn(manifest, 'Namespace')) return namespaceLoss(change, nameOf(manifest) ?? '')
+  if (isBuiltIn(manifest, 'CustomResourceDefinition')) return definitionLoss(change, manifest)
+  const owner = dataOwnerOf(manifest)
+  return owner && ownedDataLoss(change, manifest, owner)
+}
+
+/** Why an object that is still declared is deleted. */
+function causeOf(change: Change, manifest: Manifest, { isRecreated }: Removal): string {
+  if (isRecreated) return ' It is created again, empty'
+  if (change.inNewRevision(manifest)) return ' It has moved to crds/, which is not part of a release'
+  return change.inOtherApplication(manifest) ? ' Helm deletes it although another application now declares it' : ''
+}
+
+function ownerFindings(change: Change, manifest: Manifest): readonly Finding[] {
+  const removal = change.removalOf(manifest)
+  const loss = removal && lossOf(change, manifest)
+  if (!loss) return []
+  const cause = causeOf(change, manifest, removal)
+  return [
+    findingAt(change.inNewRevision(manifest) ?? manifest, ['metadata', 'name'], loss.severity, {
+      rule: 'data-loss',
+      message: `${change.delivery.action} deletes it, and with it ${loss.contents}${cause && `.${cause}`}`,
+      because: timeline(change, [removalMoment(change, manifest, removal)], loss.outcome),
+      fix: removal.isRecreated ? recreationFix(change) : `To keep it, ${protectionAdvice(change)}.`,
+    }),
+  ]
+}
+
+const HOLDS_DATA = ['CustomResourceDefinition', 'Namespace', 'PersistentVolume', 'PersistentVolumeClaim']
+
+function handOverFindings(change: Change, manifest: Manifest): readonly Finding[] {
+  const holdsData = HOLDS_DATA.some((kind) => isBuiltIn(manifest, kind)) || dataOwnerOf(manifest)
+  if (!holdsData || !change.isHandedOver(manifest)) return []
+  return [
+    findingAt(manifest, ['metadata', 'name'], 'note', {
+      rule: 'data-loss',
+      message: `it moves to another application. ${change.delivery.tool} deletes it if the old application is pruned before the new one is applied`,
+      fix: `To make the order irrelevant, ${protectionAdvice(change)}.`,
+    }),
+  ]
+}
+
+export const deletedOwners = (change: Change): readonly Finding[] =>
+  change.before.manifests.flatMap((manifest) => [
+    ...ownerFindings(change, manifest),
+    ...handOverFindings(change, manifest),
+  ])

@@ -1,0 +1,159 @@
+/** Claims, volumes and StatefulSets that a change deletes. */
+import { keyFor } from '../../../api/object.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types.generated.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { findingAt, titleOf } from '../../manifests/identity.ts'
+import type { Entry, Workload } from '../../manifests/inventory.ts'
+import { type Change, removalMoment, timeline, writeMoment } from './change.ts'
+import { boundVolumeName, claimsText, deletedFate, fateOfClaim, fateOfTemplate, templateSpecOf } from './claim-fate.ts'
+import { claimsFromTemplate, mountsClaim, statefulSpecOf, successorOf, templateNamesOf } from './mounts.ts'
+import { protectionAdvice, recreationFix } from './protection.ts'
+
+const NAME = ['metadata', 'name']
+
+/** The workloads that used the claim go with it, as when a component is turned off. */
+function isRemovedWithItsUsers(change: Change, { namespace, name }: Entry<unknown>): boolean {
+  const uses = (workload: Workload): boolean => mountsClaim(workload, namespace, name)
+  if ([...change.next.workloads, ...change.others.workloads].some(uses)) return false
+  const users = change.old.workloads.filter(uses)
+  return change.isApplicationRemoved || (users.length > 0 && users.every((user) => !successorOf(change, user)))
+}
+
+function claimFindings(change: Change, claim: Entry<PersistentVolumeClaim>): readonly Finding[] {
+  const { manifest, namespace, name } = claim
+  const removal = change.removalOf(manifest)
+  if (!removal) return []
+  const fate = fateOfClaim(change, namespace, name)
+  const isMoved = change.inOtherApplication(manifest) !== undefined
+  const isError = fate.isLost && (isMoved || !isRemovedWithItsUsers(change, claim))
+  const how = removal.isRecreated
+    ? ' and creates it again'
+    : isMoved
+      ? ', although another application now declares it'
+      : ''
+  const user = [...change.next.workloads, ...change.others.workloads].find((one) => mountsClaim(one, namespace, name))
+  const outcome = user
+    ? `${titleOf(user.manifest)} still mounts the claim, which delays the deletion until its Pods stop`
+    : 'the claim is gone as soon as no Pod mounts it'
+  return [
+    findingAt(change.inNewRevision(manifest) ?? manifest, NAME, isError ? 'error' : 'warning', {
+      rule: 'data-loss',
+      message: `${change.delivery.action} deletes the claim${how}. ${fate.text}`,
+      because: timeline(change, [removalMoment(change, manifest, removal)], outcome),
+      fix: removal.isRecreated ? recreationFix(change) : `To keep the claim, ${protectionAdvice(change)}.`,
+    }),
+  ]
+}
+
+function volumeFindings(change: Change, { manifest, object, name }: Entry<PersistentVolume>): readonly Finding[] {
+  const removal = change.removalOf(manifest)
+  if (!removal) return []
+  const isLost = object.spec?.persistentVolumeReclaimPolicy === 'Delete'
+  const claim = [change.next, change.others]
+    .flatMap((inventory) => inventory.all<PersistentVolumeClaim>('PersistentVolumeClaim'))
+    .find((one) => (boundVolumeName(change, 'before', one) ?? one.object.spec?.volumeName) === name)
+  if (!isLost && !claim) return []
+  const data = isLost
+    ? 'The data is lost, because the reclaim policy is Delete'
+    : 'The data stays on the storage, because the reclaim policy is Retain'
+  const outcome = claim ? 'the volume is Terminating for as long as its claim exists' : 'the volume is gone'
+  const isError = isLost && !change.isApplicationRemoved
+  return [
+    findingAt(change.inNewRevision(manifest) ?? manifest, NAME, isError ? 'error' : 'warning', {
+      rule: 'data-loss',
+      message: `${change.delivery.action} deletes the volume${claim ? ` of ${titleOf(claim.manifest)}` : ''}. ${data}`,
+      because: timeline(change, [removalMoment(change, manifest, removal)], outcome),
+      fix: removal.isRecreated ? recreationFix(change) : `To keep the volume, ${protectionAdvice(change)}.`,
+    }),
+  ]
+}
+
+const RETENTION = ['spec', 'persistentVolumeClaimRetentionPolicy']
+
+function statefulSetFindings(change: Change, workload: Workload, isReported: IsReported): readonly Finding[] {
+  const { manifest, namespace } = workload
+  const removal = change.removalOf(manifest)
+  const templates = templateNamesOf(workload).filter((template) =>
+    claimsFromTemplate(workload, template).some((claim) => !isReported(namespace, claim)),
+  )
+  if (!removal || templates.length === 0) return []
+  const claims = templates.flatMap((template) => claimsFromTemplate(workload, template))
+  const fates = templates.map((template) => fateOfTemplate(change, workload, template))
+  const fate = fates.find(({ isLost }) => isLost) ?? fates[0]!
+  const users = [...change.next.workloads, ...change.others.workloads]
+  const isStillUsed = users.some((one) => claims.some((claim) => mountsClaim(one, namespace, claim)))
+  if (isStillUsed && !fate.deletion) return []
+  const what = fate.deletion
+    ? `and with it ${claimsText(claims)}`
+    : `which leaves ${claimsText(claims)} without a workload`
+  const place = change.inNewRevision(manifest) ?? manifest
+  const isError = fate.isLost && (isStillUsed || successorOf(change, workload) !== undefined)
+  return [
+    findingAt(place, fate.deletion ? [...RETENTION, 'whenDeleted'] : NAME, isError ? 'error' : 'warning', {
+      rule: 'data-loss',
+      message: `${change.delivery.action} deletes the StatefulSet, ${what}. ${fate.text}`,
+      because: timeline(
+        change,
+        [fate.deletion ?? removalMoment(change, manifest, removal)],
+        fate.deletion ? 'the claims are gone' : 'no Pod mounts the claims',
+      ),
+      fix: fate.deletion
+        ? 'To keep the claims, set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain and deploy that before this change.'
+        : 'Keep the StatefulSet, or back up the data and delete the claims afterwards.',
+    }),
+  ]
+}
+
+function scaleDownFindings(change: Change, from: Workload): readonly Finding[] {
+  const to = change.inNewRevision(from.manifest) && !change.removalOf(from.manifest) && successorOf(change, from)
+  const spec = to ? statefulSpecOf(to) : {}
+  if (!to || spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete') return []
+  // Without the field, the number of replicas is left to an autoscaler.
+  if (spec.replicas === undefined && to.maxReplicas > to.replicas) return []
+  const dropped = (template: string): readonly string[] => {
+    const kept = new Set(claimsFromTemplate(to, template))
+    return claimsFromTemplate(from, template).filter((claim) => !kept.has(claim))
+  }
+  const templates = templateNamesOf(from)
+  const claims = templates.flatMap(dropped)
+  if (claims.length === 0) return []
+  const scaled = writeMoment(
+    change,
+    to.manifest,
+    `${titleOf(to.manifest)} goes from ${from.replicas} to ${to.replicas} replicas`,
+  )
+  const fate = deletedFate(
+    change,
+    { namespace: to.namespace, name: claims[0]! },
+    templateSpecOf(from, templates[0]!),
+    scaled,
+  )
+  return [
+    findingAt(to.manifest, ['spec', 'replicas'], 'warning', {
+      rule: 'data-loss',
+      message: `scaling down deletes ${claimsText(claims)}, because whenScaled is Delete. ${fate.text}`,
+      because: timeline(change, [scaled], 'the claims of the removed Pods are gone'),
+      fix: 'Move the data off these replicas first, or set persistentVolumeClaimRetentionPolicy.whenScaled to Retain.',
+    }),
+  ]
+}
+
+type IsReported = (namespace: string, claim: string) => boolean
+
+/** `reported` has the keys of claims that another finding accounts for. So does the finding of a deleted namespace for its claims. */
+export function deletedStorage(change: Change, reported: ReadonlySet<string>): readonly Finding[] {
+  const { old, removalOf } = change
+  const namespaces = new Set(old.all('Namespace').flatMap(({ manifest, name }) => (removalOf(manifest) ? name : [])))
+  const isReported: IsReported = (namespace, claim) =>
+    namespaces.has(namespace) || reported.has(keyFor(namespace, claim))
+  return [
+    ...old
+      .all<PersistentVolumeClaim>('PersistentVolumeClaim')
+      .flatMap((claim) => (isReported(claim.namespace, claim.name) ? [] : claimFindings(change, claim))),
+    ...old.all<PersistentVolume>('PersistentVolume').flatMap((volume) => volumeFindings(change, volume)),
+    ...old.workloads.flatMap((workload) => [
+      ...statefulSetFindings(change, workload, isReported),
+      ...scaleDownFindings(change, workload),
+    ]),
+  ]
+}

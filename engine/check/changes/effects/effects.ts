@@ -1,0 +1,29 @@
+/** What a change does although it is applied without an error: lost data, regenerated passwords and stale configuration. */
+import type { Finding } from '../../manifests/finding.ts'
+import type { Transition } from '../transition.ts'
+import { changeOf } from './change.ts'
+import { changedData } from './config-data.ts'
+import { deletedOwners } from './deleted-owners.ts'
+import { deletedStorage } from './deleted-storage.ts'
+import { regeneratedSecrets, regenerationFindings } from './regenerated-secrets.ts'
+import { staleConfig } from './stale-config.ts'
+import { switchedStorage } from './switched-storage.ts'
+
+export function effectFindings(transition: Transition): readonly Finding[] {
+  if (transition.before.manifests.length === 0) return []
+  const change = changeOf(transition)
+  const switched = switchedStorage(change)
+  const regenerated = regeneratedSecrets(change)
+  // A checksum is not the fix for a value that should not have changed.
+  const edited = changedData(change).map(({ entry, keys }) => ({
+    entry,
+    keys: keys.filter((key) => !regenerated.some((one) => one.entry === entry && one.keys.includes(key))),
+  }))
+  return [
+    ...deletedOwners(change),
+    ...switched.map(({ finding }) => finding),
+    ...deletedStorage(change, new Set(switched.flatMap(({ claims }) => claims))),
+    ...regenerated.flatMap((secret) => regenerationFindings(change, secret)),
+    ...staleConfig(change, edited),
+  ]
+}

@@ -1,0 +1,83 @@
+/** Values of Secrets that a chart generates anew on an upgrade. A value is generated if a second rendering gives another one. */
+import { textOfBase64 } from '../../../std/base64.ts'
+import { lazy } from '../../../std/cache.ts'
+import { joinNames, quote } from '../../lints/wording.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { findingAt, titleOf } from '../../manifests/identity.ts'
+import type { Entry } from '../../manifests/inventory.ts'
+import { type Change, idOf, storedIn, timeline, writeMoment } from './change.ts'
+import { type ChangedData, dataOf, fieldOfKey, usesOf } from './config-data.ts'
+import { mountsOf } from './mounts.ts'
+
+/** The Secret that held these keys before: the same one, or one that the new revision no longer has. */
+function predecessorOf({ old, inNewRevision }: Change, { namespace, name, object }: Entry): Entry | undefined {
+  const keys = dataOf(object)
+  const isReplaced = (one: Entry): boolean =>
+    one.namespace === namespace &&
+    !inNewRevision(one.manifest) &&
+    [...dataOf(one.object).keys()].some((key) => keys.has(key))
+  return old.find('Secret', namespace, name) ?? old.all('Secret').find(isReplaced)
+}
+
+export function regeneratedSecrets(change: Change): readonly ChangedData[] {
+  const { before, after, delivery, next } = change
+  const { render } = delivery
+  if (!render) return []
+  const again = lazy(() => {
+    const { manifests } = render('upgrade', { ...before.world, now: after.world.now + 1 })
+    return new Map(manifests.map((manifest) => [idOf(manifest), dataOf(manifest.object)]))
+  })
+  return next.all('Secret').flatMap((entry) => {
+    const predecessor = predecessorOf(change, entry)
+    if (!predecessor) return []
+    const was = dataOf(storedIn(before.world, predecessor.manifest))
+    const keys = [...dataOf(storedIn(after.world, entry.manifest))]
+      .filter(([key, value]) => was.has(key) && was.get(key) !== value)
+      .filter(([key, value]) => (again().get(idOf(entry.manifest))?.get(key) ?? value) !== value)
+      .map(([key]) => key)
+    return keys.length > 0 ? [{ entry, keys }] : []
+  })
+}
+
+/** A salted hash of the same password, or the time of rendering, differs every time and does no harm. */
+const isHarmless = (text: string): boolean => /\$2[aby]\$\d\d\$|^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(text)
+
+const LOOKUP = 'Read the existing Secret with lookup and generate a value only if there is none'
+const SUPPLY = 'the value in the values of the chart, or use a Secret that the chart does not manage'
+
+function consequenceOf({ next, others }: Change, changed: ChangedData): string {
+  const users = [...next.workloads, ...others.workloads].filter((workload) => usesOf(workload, changed).length > 0)
+  const stateful = users.find((workload) => mountsOf(workload).some(({ claims }) => claims.length > 0))
+  if (stateful)
+    return `${titleOf(stateful.manifest)} reads the new value, but its volume has data from the time of the old one`
+  return users.length > 0
+    ? `new Pods of ${joinNames(users.map(({ manifest }) => titleOf(manifest)))} read the new value; whatever has the old one no longer matches`
+    : 'whatever has the old value no longer matches'
+}
+
+export function regenerationFindings(change: Change, { entry, keys: all }: ChangedData): readonly Finding[] {
+  const values = dataOf(entry.manifest.object)
+  const textOf = (key: string): string => textOfBase64(values.get(key) ?? '')
+  const hasCertificate = all.some((key) => textOf(key).includes('-----BEGIN CERTIFICATE'))
+  const secrets = all.filter((key) => !isHarmless(textOf(key)))
+  const passwords = secrets.filter((key) => !(hasCertificate && textOf(key).includes('-----BEGIN ')))
+  const keys = passwords.length > 0 ? passwords : secrets
+  if (keys.length === 0) return []
+  const { tool, action } = change.delivery
+  const named = `${keys.length > 1 ? 'keys' : 'key'} ${joinNames(keys.map(quote))}`
+  const written = writeMoment(change, entry.manifest, `${titleOf(entry.manifest)} gets a new value for ${named}`)
+  const isPassword = passwords.length > 0
+  return [
+    findingAt(entry.manifest, fieldOfKey(entry, keys[0]!), isPassword ? 'warning' : 'note', {
+      rule: 'secret-regenerated',
+      message: isPassword
+        ? `${action} replaces ${named} with a newly generated value, and the old one is lost`
+        : `${action} replaces the certificate in ${named} with a newly generated one`,
+      because: timeline(change, [written], consequenceOf(change, { entry, keys })),
+      fix:
+        tool === 'Argo CD'
+          ? `Set ${SUPPLY}. Argo CD renders without a cluster, so lookup finds nothing.`
+          : `${LOOKUP}. Or set ${SUPPLY}.`,
+    }),
+  ]
+}

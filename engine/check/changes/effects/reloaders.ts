@@ -1,0 +1,60 @@
+/**
+ * Controllers and sidecars that make a workload pick up a changed ConfigMap or Secret.
+ *
+ * Upstream: stakater/Reloader (ShouldReload), wave-k8s/wave.
+ * Left out: annotation names that Reloader's flags change, and its namespace and label selectors.
+ */
+import { compileRe2 } from '../../../lang/regexp/re2.ts'
+import { jsonAtPath } from '../../../std/json-value.ts'
+import { kindOf } from '../../manifests/identity.ts'
+import { containersOf, type Entry, type Workload } from '../../manifests/inventory.ts'
+import type { Change } from './change.ts'
+
+const DOMAIN = 'reloader.stakater.com'
+
+const RELOADED_KINDS = ['DaemonSet', 'Deployment', 'StatefulSet']
+
+function annotationOf(holder: unknown, key: string): string | undefined {
+  const value = jsonAtPath(holder, 'metadata', 'annotations', key)
+  return typeof value === 'string' ? value : undefined
+}
+
+const listOf = (value = ''): readonly string[] => value.split(',').map((item) => item.trim())
+
+/** As Go's strconv.ParseBool. */
+const isTrue = (value = ''): boolean => /^(1|t|T|true|True|TRUE)$/.test(value)
+
+function matchesName(pattern: string, name: string): boolean {
+  const compiled = compileRe2(`^${pattern}$`)
+  return 'test' in compiled && compiled.test(name)
+}
+
+const reloadsAll = ({ next, others }: Change): boolean =>
+  [...next.workloads, ...others.workloads]
+    .flatMap(containersOf)
+    .some(({ container }) => container.args?.some((argument) => /^--auto-reload-all(=true)?$/.test(argument)))
+
+function isRestartedByReloader(change: Change, { object }: Workload, data: Entry): boolean {
+  const type = kindOf(data.manifest).toLowerCase()
+  if (annotationOf(data.object, `${DOMAIN}/ignore`) === 'true') return false
+  if (listOf(annotationOf(object, `${type}s.exclude.${DOMAIN}/reload`)).includes(data.name)) return false
+  const keys = [`${type}.${DOMAIN}/reload`, `${DOMAIN}/search`, `${DOMAIN}/auto`, `${type}.${DOMAIN}/auto`]
+  // The annotations of the Pod template count only if the workload has none of its own.
+  const holder = keys.some((key) => annotationOf(object, key) !== undefined)
+    ? object
+    : jsonAtPath(object, 'spec', 'template')
+  const [names, search, auto, typedAuto] = keys.map((key) => annotationOf(holder, key))
+  if (listOf(names).some((pattern) => matchesName(pattern, data.name))) return true
+  if (search === 'true' && annotationOf(data.object, `${DOMAIN}/match`) === 'true') return true
+  return isTrue(auto) || isTrue(typedAuto) || (!auto && !typedAuto && reloadsAll(change))
+}
+
+/** Whether a controller restarts the workload when the ConfigMap or Secret `data`, which it uses, changes. */
+export const isRestartedOnChange = (change: Change, workload: Workload, data: Entry): boolean =>
+  RELOADED_KINDS.includes(kindOf(workload.manifest)) &&
+  (isRestartedByReloader(change, workload, data) ||
+    annotationOf(workload.object, 'wave.pusher.com/update-on-config-change') === 'true')
+
+/** Such as configmap-reload, prometheus-config-reloader and k8s-sidecar. They signal the program when a mounted file changes. */
+export const hasReloadingSidecar = (workload: Workload): boolean =>
+  containersOf(workload).some(({ container: { name, image } }) => /reload|k8s-sidecar/.test(`${name} ${image}`))

@@ -1,0 +1,102 @@
+/** Running Pods that do not pick up a changed ConfigMap or Secret. */
+import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
+import type { ToolName } from '../../delivery/delivery.ts'
+import { joinNames, quote, unique } from '../../lints/wording.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { findingAt, kindOf, titleOf } from '../../manifests/identity.ts'
+import type { Workload } from '../../manifests/inventory.ts'
+import { type Change, storedIn, timeline, writeMoment } from './change.ts'
+import { type ChangedData, fieldOfKey, type Use, usesOf } from './config-data.ts'
+import { hasReloadingSidecar, isRestartedOnChange } from './reloaders.ts'
+
+const isLongRunning = ({ manifest, spec, replicas }: Workload): boolean =>
+  !kindOf(manifest).endsWith('Job') && (spec.restartPolicy ?? 'Always') === 'Always' && replicas > 0
+
+/** The user has chosen to replace the Pods by hand. */
+const isUpdatedByHand = ({ object }: Workload): boolean =>
+  jsonAtPath(object, 'spec', 'updateStrategy', 'type') === 'OnDelete' || jsonAtPath(object, 'spec', 'paused') === true
+
+const ROLLING_KINDS = ['DaemonSet', 'Deployment', 'StatefulSet']
+
+const rollsOut = (workload: Workload): boolean =>
+  ROLLING_KINDS.includes(kindOf(workload.manifest)) && !isUpdatedByHand(workload)
+
+const hasSameTemplate = (one: unknown, other: unknown): boolean =>
+  jsonEquals(jsonAtPath(one, 'spec', 'template'), jsonAtPath(other, 'spec', 'template'))
+
+/** Whether Pods that ran before the change still run after it. */
+function keepsPods(change: Change, workload: Workload): boolean {
+  const { manifest, namespace, name } = workload
+  const earlier = change.old.find(kindOf(manifest), namespace, name)
+  if (!earlier || change.removalOf(manifest) || jsonAtPath(earlier.object, 'spec', 'replicas') === 0) return false
+  const [was, is] = [storedIn(change.before.world, manifest), storedIn(change.after.world, manifest)]
+  return !rollsOut(workload) || hasSameTemplate(was, is)
+}
+
+const HOW: Readonly<Record<Use['type'], string>> = {
+  env: 'environment variables are set only when a container starts',
+  envFrom: 'environment variables (envFrom) are set only when a container starts',
+  subPath: 'a file that is mounted with subPath is never updated',
+  file: 'the kubelet does not watch an immutable object',
+}
+
+const RELOADER = 'annotate the workload with reloader.stakater.com/auto: "true" if the cluster runs Reloader'
+
+const GENERATOR =
+  "Generate it with kustomize's configMapGenerator or secretGenerator, whose name suffix changes with the data"
+
+const FIXES: Readonly<Record<ToolName, string>> = {
+  Helm: 'Add a checksum of the data to the annotations of the Pod template (include ... | sha256sum)',
+  kubectl: GENERATOR,
+  Flux: GENERATOR,
+  'Argo CD': 'Put a checksum of the data in an annotation of the Pod template, or in the name of the object',
+}
+
+function fixFor({ delivery }: Change, workload: Workload, isNeighbour: boolean): string {
+  if (!rollsOut(workload)) return 'Delete the Pods after the change, so that new ones read the new data.'
+  const restart = `Run "kubectl rollout restart ${kindOf(workload.manifest).toLowerCase()}/${workload.name} -n ${workload.namespace}" after the change`
+  return `${isNeighbour ? restart : FIXES[delivery.tool]}, or ${RELOADER}.`
+}
+
+function staleFindings(
+  change: Change,
+  changed: ChangedData,
+  workload: Workload,
+  isNeighbour: boolean,
+): readonly Finding[] {
+  const { entry } = changed
+  const uses = usesOf(workload, changed)
+  if (uses.length === 0 || isRestartedOnChange(change, workload, entry)) return []
+  const isImmutable = jsonAtPath(storedIn(change.before.world, entry.manifest), 'immutable') === true
+  const frozen = uses.filter(({ type }) => type !== 'file' || isImmutable)
+  const [first] = frozen
+  if (!first && hasReloadingSidecar(workload)) return []
+  const keys = unique((first ? frozen : uses).flatMap((use) => use.keys))
+  const named = `${keys.length > 1 ? 'keys' : 'key'} ${joinNames(keys.map(quote))}`
+  const title = titleOf(workload.manifest)
+  const message = first
+    ? `the running Pods of ${title} do not pick up the change of ${named}: they are not replaced, and ${HOW[first.type]}`
+    : `the Pods of ${title} are not replaced. The kubelet updates the mounted file of ${named}, but the program may not reload it`
+  const container = (first ?? uses[0]!).container.name
+  const written = writeMoment(change, entry.manifest, `${titleOf(entry.manifest)} is updated`)
+  const outcome = `container "${container}" of ${title} has not restarted${first ? ', and has the old data' : ''}`
+  return [
+    findingAt(entry.manifest, fieldOfKey(entry, keys[0]!), first && !isUpdatedByHand(workload) ? 'warning' : 'note', {
+      rule: 'stale-config',
+      message,
+      because: timeline(change, [written], outcome),
+      fix: fixFor(change, workload, isNeighbour),
+    }),
+  ]
+}
+
+export function staleConfig(change: Change, changed: readonly ChangedData[]): readonly Finding[] {
+  // After a failure, Pods keep their old data because the change was not applied whole.
+  if (changed.length === 0 || change.delivered.failures.length > 0) return []
+  const own = change.next.workloads.filter((workload) => isLongRunning(workload) && keepsPods(change, workload))
+  const others = change.others.workloads.filter((one) => isLongRunning(one) && !change.inNewRevision(one.manifest))
+  return changed.flatMap((data) => [
+    ...own.flatMap((workload) => staleFindings(change, data, workload, false)),
+    ...others.flatMap((workload) => staleFindings(change, data, workload, true)),
+  ])
+}
