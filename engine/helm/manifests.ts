@@ -107,7 +107,7 @@ const EVENT_ALIASES: Readonly<Record<string, string>> = { 'test-success': 'test'
 const HOOK_EVENTS =
   /^(pre-install|post-install|pre-delete|post-delete|pre-upgrade|post-upgrade|pre-rollback|post-rollback|test)$/
 
-const splitAnnotation = (value: unknown): readonly string[] =>
+export const splitAnnotation = (value: unknown): readonly string[] =>
   typeof value === 'string' ? value.split(',').map((word) => word.trim().toLowerCase()) : []
 
 function hookOf(manifest: Manifest): Hook | undefined {

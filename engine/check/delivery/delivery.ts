@@ -2,7 +2,7 @@
 import type { World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import type { Loaded } from '../sources/application.ts'
+import type { Application, Loaded } from '../sources/application.ts'
 
 export type ToolName = 'kubectl' | 'Helm' | 'Flux' | 'Argo CD'
 
@@ -23,6 +23,22 @@ export interface WriteMethod {
 export interface ReleaseOwner {
   readonly name: string
   readonly namespace: string
+}
+
+export interface HelmRelease extends ReleaseOwner {
+  /** False if the name is only that of the chart, because the input gives none. */
+  readonly isNamed: boolean
+  readonly storageNamespace: string
+  readonly chartName: string
+  readonly contentsOf: (manifests: readonly Manifest[]) => Contents
+}
+
+/** The objects of one revision of a chart, by how Helm treats them. */
+export interface Contents {
+  readonly objects: readonly Manifest[]
+  readonly hooks: readonly Manifest[]
+  /** From `crds/`. They are not part of the release. */
+  readonly definitions: readonly Manifest[]
 }
 
 export type Step =
@@ -72,4 +88,7 @@ export interface Delivery {
   readonly steps: (operation: Operation, previous: readonly Manifest[], next: readonly Manifest[]) => readonly Step[]
   /** The steps when the application itself is removed from the repository. */
   readonly removal: (previous: readonly Manifest[]) => readonly Step[]
+  /** The delivery for an upgrade or a rollback from `deployed`, if that depends on how `deployed` was installed. */
+  readonly after?: (deployed: Application) => Delivery
+  readonly release?: HelmRelease
 }

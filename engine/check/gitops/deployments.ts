@@ -64,6 +64,7 @@ export function followDeployments(context: Context, discovered: readonly Discove
           environment,
           deployedBy: deployer,
           defaultsOf: target.defaultsOf,
+          delivery: target.delivery,
         }
         return { application, skipped }
       }),

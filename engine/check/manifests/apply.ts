@@ -62,7 +62,7 @@ interface Session extends ApplyOptions {
   readonly seen: Map<string, Manifest>
 }
 
-const ADMINISTRATOR = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
+export const ADMINISTRATOR = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
 
 function send(session: Session, method: 'POST' | 'PATCH', path: string, body: unknown): HttpResponse {
   const type = method === 'POST' ? 'application/json' : 'application/apply-patch+yaml'
@@ -74,7 +74,7 @@ function send(session: Session, method: 'POST' | 'PATCH', path: string, body: un
   return response
 }
 
-function collectionPath({ group, version, plural, namespaced }: ServedKind, namespace: string): string {
+export function collectionPath({ group, version, plural, namespaced }: ServedKind, namespace: string): string {
   const root = group ? `/apis/${group}/${version}` : `/api/${version}`
   return `${root}${namespaced ? `/namespaces/${encodeURIComponent(namespace)}` : ''}/${plural}`
 }

@@ -97,10 +97,7 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
     .filter((draft) => isLeft(headOf(files, draft)))
     .map((draft) => inEnvironment(draft, headOf(files, draft)))
   const drafts = [...plain, ...left].sort(byName)
-  const finished = finish(
-    context,
-    drafts.map((draft) => withStandIns(context, found, draft)),
-  )
+  const finished = finish(context, drafts, (draft) => withStandIns(context, found, draft))
   const checkFiles = read.filter(({ hasCheck }) => hasCheck)
   const unused = [...read, ...parts].flatMap(({ skipped }) => skipped).filter(({ file }) => isLeft(file))
   return {

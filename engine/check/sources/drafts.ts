@@ -1,11 +1,12 @@
 /** Loads charts and kustomizations as drafts, and finishes drafts as applications. */
+import { HELM_COMMAND, helmDelivery } from '../delivery/helm.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
 import type { Application, Loaded, Skipped, SourceType } from './application.ts'
 import { withDefaultsOnly } from './chart-defaults.ts'
 import { chartField, localDependencies } from './chart-files.ts'
 import type { Context } from './context.ts'
 import type { Found } from './find.ts'
-import { loadChart, type Release } from './helm.ts'
+import { type LoadedChart, loadChart, type Release } from './helm.ts'
 import { loadKustomization } from './kustomize.ts'
 import { readKustomization } from './kustomize-references.ts'
 import { clean, join } from './paths.ts'
@@ -14,16 +15,16 @@ import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
 /** An application before `prepare`, with the namespace that the user chose for it. */
-export type Draft = Application & { readonly namespace: string | undefined }
+export type Draft = Application & { readonly namespace: string | undefined } & Pick<LoadedChart, 'rendered'>
 
 export function draftOf(
   { source, options }: Context,
   type: SourceType,
   path: string,
-  loaded: Loaded & Pick<Application, 'blankValues'>,
+  loaded: Loaded & Pick<Draft, 'blankValues' | 'rendered'>,
   name = path,
 ): Draft {
-  const { manifests, findings, assumptions, blankValues } = loaded
+  const { manifests, findings, assumptions, blankValues, rendered } = loaded
   const namespace = options.namespace ?? source?.namespace
   return {
     name: source?.name ?? name,
@@ -34,6 +35,7 @@ export function draftOf(
     assumptions,
     namespace,
     ...(blankValues && { blankValues }),
+    ...(rendered && { rendered }),
   }
 }
 
@@ -46,11 +48,17 @@ const NOTHING_PRODUCED: Readonly<Record<SourceType, string>> = {
 export function finish(
   { config }: Context,
   drafts: readonly Draft[],
+  withStandIns: (draft: Draft) => Draft,
 ): { applications: readonly Application[]; skipped: readonly Skipped[] } {
-  const prepared = drafts.map(({ namespace, ...draft }) => {
-    const { skipped, ...loaded } = prepare(draft, { namespace, variables: config.variables })
+  const prepared = drafts.map((original) => {
+    const { namespace, rendered, ...draft } = original
+    const prepareDraft = (loaded: Loaded, keepsAllHooks: boolean): ReturnType<typeof prepare> =>
+      prepare(withStandIns({ ...original, ...loaded }), { namespace, variables: config.variables, keepsAllHooks })
+    const { skipped, ...loaded } = prepareDraft(draft, false)
+    const delivery =
+      rendered && helmDelivery({ rendered, prepare: (one) => prepareDraft(one, true), client: HELM_COMMAND })
     const isEmpty = loaded.manifests.length + loaded.findings.length === 0
-    if (!isEmpty) return { applications: [{ ...draft, ...loaded }], skipped }
+    if (!isEmpty) return { applications: [{ ...draft, ...loaded, ...(delivery && { delivery }) }], skipped }
     return { applications: [], skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }] }
   })
   return {

@@ -4,14 +4,18 @@ import { allServed } from '../../api/schema-table.ts'
 import { type Chart, crdFilesOf, readValues } from '../../helm/chart/chart.ts'
 import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { processDependencies } from '../../helm/chart/dependencies.ts'
+import type { RenderEnvironment } from '../../helm/chart/render.ts'
 import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
 import { capabilitiesWith, renderRelease } from '../../helm/render-release.ts'
 import { isFault, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { lazy } from '../../std/cache.ts'
 import { drawForSeed } from '../../std/draw.ts'
+import { hours, seconds } from '../../std/time.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
+import { kindOf, nameOf } from '../manifests/identity.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import { isRemotePath } from '../remote/source.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
@@ -19,6 +23,14 @@ import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source }
 import { misspeltValues } from './helm-misspelt-values.ts'
 import { renderPartially } from './helm-partial.ts'
 import { renderedManifests } from './helm-positions.ts'
+import {
+  FIRST_REVISION,
+  type Observed,
+  ownVersionsOf,
+  type RenderedRelease,
+  type Revision,
+  withNextVersion,
+} from './helm-revision.ts'
 import { RENDER_TIME } from './offline-client.ts'
 import { join } from './paths.ts'
 import { lazyManifest, startOf, stepsOf } from './positions.ts'
@@ -74,6 +86,9 @@ function mergedValues(files: FileTree, layers: readonly ValuesLayer[], set: read
   return table
 }
 
+/** Long enough for a date and a time of day to differ. */
+const RENDER_INTERVAL = hours(25) + seconds(61)
+
 const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.parts.flatMap(allCharts)]
 
 const servedVersions = lazy((): readonly string[] => {
@@ -92,24 +107,52 @@ function definitionManifests(source: Source, chart: Chart, reported: string, tex
   return { manifests: file ? manifests : archived(), findings, assumptions: [] }
 }
 
-function render(source: Source, chart: Chart, values: ValueMap, release: Release, missed: Set<string>): Loaded {
-  const { name, namespace, apiVersions = [], skipsCrds, skipsSchemaValidation = false } = release
-  const releaseName =
-    name ??
-    chart.metadata.name
-      .toLowerCase()
-      .replace(/[^a-z0-9]+/g, '-')
-      .slice(0, 53)
+const releaseNameOf = ({ name }: Release, chart: Chart): string =>
+  name ??
+  chart.metadata.name
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .slice(0, 53)
+
+/** One render of a release, and what it finds out besides the manifests. */
+interface Rendering {
+  readonly revision: Revision
+  readonly observed: Observed
+  readonly missedApiVersions: Set<string>
+  readonly definitions: Set<string>
+}
+
+const startRendering = (revision: Revision): Rendering => ({
+  revision,
+  observed: { inputs: new Set(), lookups: [] },
+  missedApiVersions: new Set(),
+  definitions: new Set(),
+})
+
+function environmentOf({ apiVersions = [] }: Release, rendering: Rendering): RenderEnvironment {
+  const { revision, observed, missedApiVersions } = rendering
+  return {
+    draw: drawForSeed(revision.seed),
+    nowUnix: RENDER_TIME + (revision.seed - 1) * RENDER_INTERVAL,
+    capabilities: capabilitiesWith('v1.36.0', [...servedVersions(), ...apiVersions], (api) =>
+      missedApiVersions.add(api),
+    ),
+    lookup: (...query) => {
+      observed.lookups.push(query)
+      return revision.lookup?.(...query) ?? {}
+    },
+    onRead: (input) => observed.inputs.add(input),
+  }
+}
+
+function render(source: Source, chart: Chart, values: ValueMap, release: Release, rendering: Rendering): Loaded {
+  const { namespace = 'default', skipsCrds, skipsSchemaValidation = false } = release
+  const { name = releaseNameOf(release, chart), number } = rendering.revision
   const result = renderRelease(chart, {
-    release: { name: releaseName, namespace: namespace ?? 'default', revision: 1, isUpgrade: false },
+    release: { name, namespace, revision: number, isUpgrade: number > 1 },
     values,
     skipsSchemaValidation,
-    environment: {
-      draw: drawForSeed(1),
-      nowUnix: RENDER_TIME,
-      capabilities: capabilitiesWith('v1.36.0', [...servedVersions(), ...apiVersions], (api) => missed.add(api)),
-      lookup: () => ({}),
-    },
+    environment: environmentOf(release, rendering),
   })
   const definitions = (skipsCrds ? [] : crdFilesOf(result.chart)).map(([path, text]) =>
     definitionManifests(source, chart, path, text),
@@ -121,6 +164,7 @@ function render(source: Source, chart: Chart, values: ValueMap, release: Release
       .flatMap(({ path, manifest }) => renderedManifests(source, chart, path, manifest))
   const regular = result.manifests.flatMap(({ path, text }) => renderedManifests(source, chart, path, text))
   const crds = definitions.flatMap(({ manifests }) => manifests)
+  for (const one of crds) rendering.definitions.add(`${kindOf(one)} ${nameOf(one)}`)
   return {
     manifests: [...crds, ...hooks(true), ...regular, ...hooks(false)],
     findings: definitions.flatMap(({ findings }) => findings),
@@ -132,6 +176,8 @@ export type LoadedChart = Loaded & {
   readonly fileCount: number
   /** Custom APIs that the templates asked `.Capabilities` for and did not find. */
   readonly missedApiVersions?: readonly string[]
+  /** Absent if the chart could not be rendered. */
+  readonly rendered?: RenderedRelease
 }
 
 /** Loads a chart from a folder or a .tgz archive. */
@@ -141,7 +187,10 @@ export function loadChart(files: FileTree, path: string, release: Release): Load
     fileCount: 1,
     ...unlessRefused(files, startOf(head), (watched) => readAndRender(watched, path, head, release)),
   }
-  return { ...loaded, ...withLocalPlaces(loaded, (remote) => release.place ?? remote) }
+  const located = (one: Loaded): Loaded => withLocalPlaces(one, (remote) => release.place ?? remote)
+  const [first, { rendered }] = [located(loaded), loaded]
+  const render = (revision: Revision): Loaded => located(rendered!.render(revision))
+  return { ...loaded, ...first, ...(rendered && { rendered: { ...rendered, first, render } }) }
 }
 
 const hasValuesIn = ({ values, set, layers }: Release): boolean =>
@@ -152,12 +201,11 @@ function renderWithDependencies(
   source: Source,
   { chart, absent }: ParsedChart,
   values: ValueMap,
-  release: Release,
-): Omit<LoadedChart, 'fileCount'> {
-  const missed = new Set<string>()
+  [release, rendering]: readonly [Release, Rendering],
+): Loaded {
   const renderWith = (one: Chart, given: ValueMap, skipsSchema = false): Loaded =>
     containingCrashes(source.head, () =>
-      render(source, one, given, skipsSchema ? { ...release, skipsSchemaValidation: true } : release, missed),
+      render(source, one, given, skipsSchema ? { ...release, skipsSchemaValidation: true } : release, rendering),
     )
   const findingsFor = (parts: Iterable<Absent>): readonly Finding[] =>
     [...new Set(parts)].flatMap((one) => missingDependency(files, source, one))
@@ -169,12 +217,48 @@ function renderWithDependencies(
     missing.length > 0
       ? renderPartially({ chart, enabled, values, isAbsent, render: renderWith })
       : orFault(() => renderWith(chart, values))
-  const missedApiVersions = [...missed]
-  if (!isFault(result)) return { ...result, findings: [...missing, ...result.findings], missedApiVersions }
+  if (!isFault(result)) return { ...result, findings: [...missing, ...result.findings] }
   // A disabled dependency still provides named templates and default values, so its absence may be the cause.
   const mayExplain = absent.size > 0 && /no template|nil pointer/.test(result.fault)
   const fault = (): Finding => faultFinding(source, chart, hasValuesIn(release), result.fault)
-  return { ...failed(mayExplain ? findingsFor(absent.values()) : [...missing, fault()]), missedApiVersions }
+  return failed(mayExplain ? findingsFor(absent.values()) : [...missing, fault()])
+}
+
+function renderFirst(
+  files: FileTree,
+  source: Source,
+  parsed: ParsedChart,
+  values: ValueMap,
+  release: Release,
+): Omit<LoadedChart, 'fileCount'> {
+  const { chart } = parsed
+  const rendering = startRendering(FIRST_REVISION)
+  const first = renderWithDependencies(files, source, parsed, values, [release, rendering])
+  const missedApiVersions = [...rendering.missedApiVersions]
+  if (first.manifests.length === 0) return { ...first, missedApiVersions }
+  const heads = [...source.files].filter(
+    ([name, file]) => name.endsWith('Chart.yaml') && file.source && !isRemotePath(file.source),
+  )
+  const isOwn = ({ raw }: Chart): boolean => heads.some(([, { text }]) => text === raw['Chart.yaml'])
+  const renderAgain = (revision: Revision): Loaded => {
+    const next = revision.isNextVersion ? { ...parsed, chart: withNextVersion(chart, isOwn) } : parsed
+    const again = orFaultOrLimit(() =>
+      renderWithDependencies(files, source, next, values, [release, startRendering(revision)]),
+    )
+    return isFault(again) ? failed([faultFinding(source, chart, true, again.fault)]) : again
+  }
+  const rendered: RenderedRelease = {
+    name: releaseNameOf(release, chart),
+    isNamed: release.name !== undefined,
+    namespace: release.namespace ?? 'default',
+    chartName: chart.metadata.name,
+    ownVersions: ownVersionsOf(chart, isOwn),
+    definitions: rendering.definitions,
+    observed: rendering.observed,
+    first,
+    render: renderAgain,
+  }
+  return { ...first, missedApiVersions, rendered }
 }
 
 function readAndRender(files: FileTree, path: string, head: string, release: Release): LoadedChart {
@@ -189,7 +273,7 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
     const [defaults, file] = [chart.values, read.files.get('values.yaml')]
     const own = file?.source ? [fileLayer(file.source, file.text, defaults)] : []
     source = { ...source, given: lazy(() => givenValues([...own, ...layers], mergeMaps(defaults, values))) }
-    const rendered = renderWithDependencies(files, source, read.parsed(), values, release)
+    const rendered = renderFirst(files, source, read.parsed(), values, release)
     return { ...rendered, findings: [...rendered.findings, ...misspeltValues(read.parsed(), layers)] }
   })
   const fileCount = [...source.files].filter(

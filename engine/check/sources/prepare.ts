@@ -16,6 +16,8 @@ export interface Preparation {
   readonly namespace: string | undefined
   /** Undefined leaves placeholders as they are. */
   readonly variables: Variables | undefined
+  /** The hooks of every event are kept. By default, only those of an installation are. */
+  readonly keepsAllHooks?: boolean
 }
 
 /** Collects what the steps report, once for each subject. */
@@ -49,6 +51,9 @@ function undump(manifests: readonly Manifest[], { skipped }: Notes): readonly Ma
     return []
   })
 }
+
+const named = (manifest: Manifest, index: number): Manifest =>
+  hookEvents(manifest.object).length > 0 ? withObject(manifest, withHookName(manifest.object, index)) : manifest
 
 /** A hook may repeat an object of the release, or of another hook. The release's own definition is the one that lasts. */
 function selectHooks(manifests: readonly Manifest[], { skipped }: Notes): readonly Manifest[] {
@@ -97,7 +102,7 @@ const ENCRYPTED = 'is encrypted with SOPS; its keys were kept and its values rep
 
 export function prepare(
   loaded: Loaded,
-  { namespace, variables }: Preparation,
+  { namespace, variables, keepsAllHooks }: Preparation,
 ): Loaded & { readonly skipped: readonly Skipped[] } {
   const notes: Notes = { assumptions: new Map(), skipped: [] }
   const inNamespace = namespaceSetter(loaded.manifests, namespace)
@@ -112,7 +117,7 @@ export function prepare(
     )
   })
   return {
-    manifests: selectHooks(resolved, notes),
+    manifests: keepsAllHooks ? resolved.map(named) : selectHooks(resolved, notes),
     findings: loaded.findings,
     assumptions: [...loaded.assumptions, ...notes.assumptions.values()],
     skipped: notes.skipped,

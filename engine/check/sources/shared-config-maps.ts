@@ -3,8 +3,10 @@
  * copied into the applications that need it, unless it belongs to an alternative version of them.
  */
 import { groupBy } from '../../std/group-by.ts'
+import type { Delivery } from '../delivery/delivery.ts'
 import type { Assumption } from '../manifests/assumption.ts'
-import type { Application } from './application.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application, Loaded } from './application.ts'
 import { identityOf, needsOf } from './links.ts'
 import { segmentsOf, sharedDepth } from './paths.ts'
 
@@ -16,6 +18,27 @@ function similarity(one: Application, other: Application): number {
 
 const closeness = (one: Application, other: Application): number =>
   sharedDepth(segmentsOf(one.path), segmentsOf(other.path))
+
+/** The copies are not part of a Helm release, and exist before its hooks run. */
+function withCopies(delivery: Delivery, copies: readonly Manifest[]): Delivery {
+  const { render, steps, removal, after } = delivery
+  const keys = new Set(copies.map(({ object }) => identityOf(object)))
+  const isCopy = ({ object }: Manifest): boolean => keys.has(identityOf(object))
+  const own = (manifests: readonly Manifest[]): readonly Manifest[] => manifests.filter((one) => !isCopy(one))
+  const added = (loaded: Loaded): Loaded =>
+    loaded.manifests.length > 0 ? { ...loaded, manifests: [...copies, ...loaded.manifests] } : loaded
+  const method = { type: 'server-side', manager: 'kubectl', forcesConflicts: true } as const
+  return {
+    ...delivery,
+    ...(render && { render: (operation, world) => added(render(operation, world)) }),
+    ...(after && { after: (deployed) => withCopies(after(deployed), copies) }),
+    steps: (operation, previous, next) => [
+      { type: 'apply', manifests: next.filter(isCopy), methodOf: () => method },
+      ...steps(operation, own(previous), own(next)),
+    ],
+    removal: (previous) => removal(own(previous)),
+  }
+}
 
 export function withSharedConfigMaps(applications: readonly Application[]): readonly Application[] {
   if (applications.length < 2) return applications
@@ -49,7 +72,13 @@ export function withSharedConfigMaps(applications: readonly Application[]): read
         place: manifest.place,
       }),
     )
-    const manifests = [...borrowed.map(({ manifest }) => manifest), ...application.manifests]
-    return { ...application, manifests, assumptions: [...application.assumptions, ...assumptions] }
+    const copies = borrowed.map(({ manifest }) => manifest)
+    const { delivery } = application
+    return {
+      ...application,
+      manifests: [...copies, ...application.manifests],
+      assumptions: [...application.assumptions, ...assumptions],
+      ...(delivery && copies.length > 0 && { delivery: withCopies(delivery, copies) }),
+    }
   })
 }

@@ -40,6 +40,9 @@ import { type Chart, type Files, isLibrary, metadataValue } from './chart.ts'
 import { valueOfKey } from './coalesce.ts'
 import { globPattern } from './glob.ts'
 
+/** What may differ between two renders of a chart with the same values, besides `lookup`. */
+export type RenderInput = 'random' | 'clock' | 'operation' | 'revision'
+
 /** The environment that templates can observe. */
 export interface RenderEnvironment {
   readonly draw: Draw
@@ -49,6 +52,7 @@ export interface RenderEnvironment {
   readonly lookup: (apiVersion: string, kind: string, namespace: string, name: string) => Value
   /** In lint mode, `required` and `fail` do not raise errors. */
   readonly isLint?: boolean
+  readonly onRead?: (input: RenderInput) => void
 }
 
 export interface ReleaseOptions {
@@ -125,7 +129,7 @@ function createTemplateSet(others: Functions): TemplateSet {
   return set
 }
 
-function emptySet({ draw, nowUnix, lookup, isLint = false }: RenderEnvironment): TemplateSet {
+function emptySet({ draw, nowUnix, lookup, isLint = false, onRead }: RenderEnvironment): TemplateSet {
   const required = (message: string, value: Value): Value =>
     value === null || value === '' ? (isLint ? '' : failWithWarning(message)) : value
   const own = functions({
@@ -134,7 +138,16 @@ function emptySet({ draw, nowUnix, lookup, isLint = false }: RenderEnvironment):
     'fail(string) string': (message: string) => (isLint ? '' : failWithWarning(message)),
     'getHostByName(string) string': () => '',
   })
-  return createTemplateSet({ ...PURE_FUNCTIONS, ...dateFunctions(nowUnix), ...randomFunctions(draw, nowUnix), ...own })
+  const readClock = (): Millis => {
+    onRead?.('clock')
+    return nowUnix
+  }
+  const observedDraw: Draw = (...purpose) => {
+    onRead?.('random')
+    return draw(...purpose)
+  }
+  const varying = { ...dateFunctions(readClock), ...randomFunctions(observedDraw, nowUnix) }
+  return createTemplateSet({ ...PURE_FUNCTIONS, ...varying, ...own })
 }
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
@@ -268,20 +281,28 @@ function formatExecError(fault: Fault): string {
   return steps.join('').trim()
 }
 
+function releaseValue({ name, namespace, revision, isUpgrade }: ReleaseOptions, { onRead }: RenderEnvironment): Value {
+  const fields: ValueMap = {
+    Name: name,
+    Namespace: namespace,
+    IsUpgrade: isUpgrade,
+    IsInstall: !isUpgrade,
+    Revision: int(revision),
+    Service: 'Helm',
+  }
+  if (!onRead) return fields
+  return new Proxy(fields, {
+    get: (target, key) => {
+      if (key === 'IsUpgrade' || key === 'IsInstall') onRead('operation')
+      if (key === 'Revision') onRead('revision')
+      return Reflect.get(target, key)
+    },
+  })
+}
+
 /** Returns the rendered text by template path, such as `web/templates/service.yaml`. */
 export function render(chart: Chart, values: ValueMap, release: ReleaseOptions, environment: RenderEnvironment): Files {
-  const { name, namespace, revision, isUpgrade } = release
-  const shared: ValueMap = {
-    Release: {
-      Name: name,
-      Namespace: namespace,
-      IsUpgrade: isUpgrade,
-      IsInstall: !isUpgrade,
-      Revision: int(revision),
-      Service: 'Helm',
-    },
-    Capabilities: environment.capabilities,
-  }
+  const shared: ValueMap = { Release: releaseValue(release, environment), Capabilities: environment.capabilities }
   const templates = new Map<string, Renderable>()
   collectTemplates(chart, values, chart.metadata.name, shared, templates)
   const paths = inParsingOrder(templates.keys())

@@ -181,9 +181,9 @@ function roundDuration(span: Millis): string {
 const secondsIn = (value: Value): number =>
   typeof value === 'bigint' ? Number(value) : typeof value === 'string' && /^-?\d+$/.test(value) ? Number(value) : 0
 
-export function dateFunctions(now: Millis): Functions {
+export function dateFunctions(now: () => Millis): Functions {
   const instantOf = (value: Value): Millis =>
-    isTime(value) ? value[INSTANT] : isInteger(value) ? Number(value) * 1000 : now
+    isTime(value) ? value[INSTANT] : isInteger(value) ? Number(value) * 1000 : now()
   const formatDate = (layout: string, value: Value): string => formatTime(layout, instantOf(value))
   const dateModify = (by: string, value: Value): Value => {
     const span = parseDuration(by)
@@ -196,12 +196,12 @@ export function dateFunctions(now: Millis): Functions {
   const toDate = (layout: string, text: string): Value =>
     timeValue(parseTime(layout, text) ?? parseUnix('0001-01-01T00:00:00Z')!)
   const spanOf = (value: Value): Millis => {
-    if (isTime(value)) return now - value[INSTANT]
+    if (isTime(value)) return now() - value[INSTANT]
     const span = typeof value === 'string' ? parseDuration(value) : Number(typeof value === 'bigint' ? value : 0) / 1e6
     return typeof span === 'number' ? span : 0
   }
   return functions({
-    'now() any': () => timeValue(now),
+    'now() any': () => timeValue(now()),
     'date(string, any) string': formatDate,
     'dateInZone(string, any, string) string': formatDate,
     'date_in_zone(string, any, string) string': formatDate,
@@ -217,7 +217,7 @@ export function dateFunctions(now: Millis): Functions {
         ? fail(`parsing time "${text}" as "${layout}": cannot parse "${text}" as "${layout}"`)
         : toDate(layout, text),
     'unixEpoch(any) string': (value: Value) => String(Math.floor(instantOf(value) / 1000)),
-    'ago(any) string': (value: Value) => formatDuration(Math.round((now - instantOf(value)) / 1000) * 1000),
+    'ago(any) string': (value: Value) => formatDuration(Math.round((now() - instantOf(value)) / 1000) * 1000),
     'duration(any) string': (value: Value) => formatDuration(secondsIn(value) * 1000),
     'durationRound(any) string': (value: Value) => roundDuration(spanOf(value)),
   })

@@ -48,7 +48,7 @@ function goTemplates(spec: Field): (text: string, parameters: JsonObject) => str
   const missingKey = (['error', 'zero'] as const).find((one) => option?.value === `missingkey=${one}`) ?? 'invalid'
   const all = withHelmCosts({
     ...PURE_FUNCTIONS,
-    ...dateFunctions(RENDER_TIME),
+    ...dateFunctions(() => RENDER_TIME),
     ...randomFunctions(drawForSeed(1), RENDER_TIME),
     ...comparingFunctions(meter.steps),
     ...functions({ 'normalize(string) string': normalized, 'slugify(...any) string': slugify }),

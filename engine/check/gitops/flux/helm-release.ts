@@ -1,11 +1,13 @@
 /**
- * Follows a HelmRelease to the objects of its first installation.
+ * Follows a HelmRelease to the objects of its chart.
  *
  * Upstream: github.com/fluxcd/helm-controller
- * Left out: upgrades, remediation, tests, `serviceAccountName`, and the labels that name the HelmRelease.
+ * Left out: remediation, tests, `serviceAccountName`, and the labels that name the HelmRelease.
  */
 import { sha256 } from '../../../std/digests.ts'
 import { formatYaml } from '../../../std/yaml.ts'
+import { helmDelivery } from '../../delivery/helm.ts'
+import { helmController } from '../../delivery/helm-controller.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -33,14 +35,24 @@ function releaseNameOf(deployer: Deployer): string {
   return name.length > MAX_RELEASE_NAME ? `${name.slice(0, 40)}-${sha256(name).slice(0, 12)}` : name
 }
 
+/** Hooks that repeat an object of the release, or another hook. A kustomization holds each object only once. */
+function repeatedHooks(manifests: readonly Manifest[]): ReadonlySet<Manifest> {
+  const isHook = ({ object }: Manifest): boolean => hookEvents(object).length > 0
+  const seen = new Set(manifests.filter((one) => !isHook(one)).map(titleOf))
+  return new Set(manifests.filter((one) => isHook(one) && seen.size === seen.add(titleOf(one)).size))
+}
+
 function postRendered(files: FileTree, deployer: Deployer, loaded: Loaded, index: number): Loaded {
   const base = ['spec', 'postRenderers', index, 'kustomize']
   const settings = patchSettings(deployer, base)
   if (settings.length === 0 || loaded.manifests.length === 0) return loaded
   const patchesCrds = settings.some(({ value }) => formatYaml(value).includes('CustomResourceDefinition'))
   const skipsHooks = textAt(deployer, 'spec', 'postRenderStrategy') === 'nohooks'
+  const repeated = repeatedHooks(loaded.manifests)
   const isKept = (one: Manifest): boolean =>
-    (kindOf(one) === 'CustomResourceDefinition' && !patchesCrds) || (skipsHooks && hookEvents(one.object).length > 0)
+    repeated.has(one) ||
+    (kindOf(one) === 'CustomResourceDefinition' && !patchesCrds) ||
+    (skipsHooks && hookEvents(one.object).length > 0)
   const patched = loaded.manifests.filter((one) => !isKept(one))
   const built = loadOverlay(
     files,
@@ -51,6 +63,25 @@ function postRendered(files: FileTree, deployer: Deployer, loaded: Loaded, index
     findings: [...loaded.findings, ...built.findings],
     assumptions: loaded.assumptions,
   }
+}
+
+const releaseNamespaceOf = (deployer: Deployer): string =>
+  textAt(deployer, 'spec', 'targetNamespace') ?? namespaceOf(deployer)
+
+function prepared(
+  files: FileTree,
+  deployer: Deployer,
+  rendered: Loaded,
+  keepsAllHooks: boolean,
+): ReturnType<typeof prepare> {
+  const preparation = { namespace: undefined, variables: undefined, keepsAllHooks }
+  const { skipped, ...selected } = prepare(rendered, preparation)
+  const patched = listAt(deployer, 'spec', 'postRenderers').reduce<Loaded>(
+    (loaded, _, index) => postRendered(files, deployer, loaded, index),
+    selected,
+  )
+  const result = prepare(patched, { ...preparation, namespace: releaseNamespaceOf(deployer) })
+  return { ...result, manifests: result.manifests.map((one) => withCommonMetadata(deployer, one)), skipped }
 }
 
 /** A chart that fails without all of its values may well render with them. */
@@ -73,11 +104,10 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
   const { layers, areKnown } = valuesOf(deployer, scope, notes)
   const lacksValues = notes.findings.some(({ severity, rule }) => severity === 'error' && rule !== 'missing-source')
   if (!chart || lacksValues) return targetOf(deployer, notes, { type: 'helm' })
-  const namespace = textAt(deployer, 'spec', 'targetNamespace') ?? namespaceOf(deployer)
   const install = (field: string): unknown => valueAt(deployer, 'spec', 'install', field)
   const rendered = loadChart(chart.files, chart.path, {
     name: releaseNameOf(deployer),
-    namespace,
+    namespace: releaseNamespaceOf(deployer),
     values: [],
     set: [],
     layers: [...chart.layers, ...layers],
@@ -91,19 +121,25 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
   const wanted = rendered.manifests.filter(
     ({ object }) => install('disableHooks') !== true || hookEvents(object).length === 0,
   )
-  const { skipped, ...installed } = prepare(
+  const { files } = scope.context
+  const { manifests, findings, assumptions, skipped } = prepared(
+    files,
+    deployer,
     { ...rendered, manifests: wanted },
-    { namespace: undefined, variables: undefined },
+    false,
   )
-  const patched = listAt(deployer, 'spec', 'postRenderers').reduce<Loaded>(
-    (loaded, _, index) => postRendered(scope.context.files, deployer, loaded, index),
-    installed,
-  )
-  const { manifests, findings, assumptions } = prepare(patched, { namespace, variables: undefined })
+  const delivery =
+    rendered.rendered &&
+    helmDelivery({
+      rendered: rendered.rendered,
+      prepare: (loaded) => prepared(files, deployer, loaded, true),
+      client: helmController(deployer),
+    })
   return targetOf(deployer, notes, {
     type: 'helm',
     ...(!isRemotePath(chart.path) && { path: chart.path }),
-    manifests: manifests.map((one) => withCommonMetadata(deployer, one)),
+    manifests,
+    delivery,
     findings: areKnown || manifests.length > 0 ? findings : findings.map((one) => asGap(deployer, one)),
     assumptions,
     skipped,

@@ -1,0 +1,103 @@
+/**
+ * How Flux runs Helm for a HelmRelease.
+ *
+ * Upstream: github.com/fluxcd/helm-controller/internal/action
+ */
+import { parseDuration } from '../../std/duration.ts'
+import type { Millis } from '../../std/time.ts'
+import { listAt, textAt, valueAt } from '../gitops/flux/objects.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import { kindOf, namespaceOf, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Operation, WriteMethod } from './delivery.ts'
+import { DEFAULT_TIMEOUT, type HelmClient } from './helm.ts'
+import type { ActionOptions } from './helm-steps.ts'
+
+type Action = Operation | 'uninstall'
+
+const MANAGER = 'helm-controller'
+
+function timeoutOf(deployer: Manifest, action: Action): Millis {
+  const text = textAt(deployer, 'spec', action, 'timeout') ?? textAt(deployer, 'spec', 'timeout')
+  const timeout = text === undefined ? undefined : parseDuration(text)
+  return typeof timeout === 'number' && timeout > 0 ? timeout : DEFAULT_TIMEOUT
+}
+
+/** By default, an upgrade and a rollback apply as the installation did. */
+function isServerSide(deployer: Manifest, action: Action): boolean {
+  const mode = textAt(deployer, 'spec', action, 'serverSideApply') ?? 'auto'
+  return mode === 'auto' ? valueAt(deployer, 'spec', 'install', 'serverSideApply') !== false : mode === 'enabled'
+}
+
+/** Server-side apply does not fail on an existing CRD, so with it even the policy `Create` updates. */
+function definitionsPolicy(deployer: Manifest, action: Action): ActionOptions['definitions'] {
+  const policy = textAt(deployer, 'spec', action, 'crds')
+  if (policy === 'Skip' || action === 'rollback') return 'skip'
+  return policy === 'CreateReplace' || (action === 'upgrade' && isServerSide(deployer, action)) ? 'update' : 'create'
+}
+
+function optionsFor(deployer: Manifest, action: Action): ActionOptions {
+  const isSet = (field: string): boolean => valueAt(deployer, 'spec', action, field) === true
+  const hookMethod: WriteMethod = {
+    type: isServerSide(deployer, action) ? 'server-side' : 'client-side',
+    manager: MANAGER,
+  }
+  // `force` replaces with PUT, which changes no immutable field either. Server-side apply ignores it.
+  const method: WriteMethod =
+    hookMethod.type === 'server-side'
+      ? { ...hookMethod, forcesConflicts: true }
+      : { ...hookMethod, ...(isSet('force') && { type: 'replace' }) }
+  return {
+    methodOf: () => method,
+    hookMethod,
+    timeout: timeoutOf(deployer, action),
+    runsHooks: !isSet('disableHooks'),
+    waitsFor: (manifest) => !isSet('disableWait') && !(kindOf(manifest) === 'Job' && isSet('disableWaitForJobs')),
+    takesOwnership: !isSet('disableTakeOwnership'),
+    definitions: definitionsPolicy(deployer, action),
+  }
+}
+
+/** A field below `spec`, the values with which it changes nothing, and what happens instead. */
+const NOT_MODELLED: readonly (readonly [field: string, neutral: readonly unknown[], instead: string])[] = [
+  ['upgrade.preserveValues', [false], 'only the new values were used'],
+  ['upgrade.remediation.retries', [0], 'a failed upgrade is neither retried nor remediated'],
+  ['upgrade.remediation.remediateLastFailure', [false], 'a failed upgrade is neither retried nor remediated'],
+  ['upgrade.strategy.name', ['RemediateOnFailure'], 'a failed upgrade is neither retried nor remediated'],
+  ['upgrade.cleanupOnFail', [false], 'a failed upgrade leaves its new objects in place'],
+  ['upgrade.disableOpenAPIValidation', [false], 'unknown fields are still rejected'],
+  ['uninstall.deletionPropagation', ['background'], 'objects are deleted in the background'],
+  ['test.enable', [false], 'the tests of the chart were not run'],
+  ['waitStrategy.name', ['poller'], 'readiness was judged as by the default strategy'],
+  ['serviceAccountName', [''], 'the upgrade ran with all permissions'],
+]
+
+function assumptionsOf(deployer: Manifest): readonly Assumption[] {
+  const isSet = ([field, neutral]: (typeof NOT_MODELLED)[number]): boolean =>
+    ![undefined, null, ...neutral].includes(valueAt(deployer, 'spec', ...field.split('.')))
+  const expressions = listAt(deployer, 'spec', 'healthCheckExprs').length > 0
+  return [
+    ...NOT_MODELLED.filter(isSet),
+    ...(expressions ? [['healthCheckExprs', [], 'custom resources were not waited for'] as const] : []),
+  ].map(([field, , instead]) => ({
+    topic: 'behavior',
+    subject: titleOf(deployer),
+    message: `sets ${field}, which is not modelled: ${instead}`,
+    get place() {
+      return deployer.placeOf(['spec', ...field.split('.')])
+    },
+  }))
+}
+
+export const helmController = (deployer: Manifest): HelmClient => ({
+  tool: 'Flux',
+  action: "Flux's Helm upgrade",
+  optionsFor: (operation) => optionsFor(deployer, operation),
+  uninstall:
+    valueAt(deployer, 'spec', 'suspend') === true
+      ? { reason: `Flux does not uninstall the suspended ${titleOf(deployer)}` }
+      : optionsFor(deployer, 'uninstall'),
+  storageNamespace: textAt(deployer, 'spec', 'storageNamespace') ?? namespaceOf(deployer),
+  reinstallsOtherChart: textAt(deployer, 'spec', 'upgrade', 'chartNameChangeStrategy') !== 'InPlaceUpdate',
+  assumptions: assumptionsOf(deployer),
+})

@@ -1,0 +1,89 @@
+/** Renders a chart for an operation on a cluster, unless the result must be that of its first render. */
+import { joinGroupVersion } from '../../api/schema-table.ts'
+import { kindsIn } from '../../apiserver/resources.ts'
+import { readerFor } from '../../cluster/api-endpoint.ts'
+import type { World } from '../../cluster/world.ts'
+import { fromJson } from '../../helm/functions/formats.ts'
+import { isList, isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
+import { ADMINISTRATOR, collectionPath } from '../manifests/apply.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { kindOf, nameOf } from '../manifests/identity.ts'
+import type { Loaded } from '../sources/application.ts'
+import type { LookupArguments, RenderedRelease, Revision } from '../sources/helm-revision.ts'
+
+/** Undefined if the cluster has no such object, or does not serve the kind. */
+export type Reader = (...query: LookupArguments) => JsonObject | undefined
+
+export function readerOf(world: World, isHidden: (object: JsonObject) => boolean = () => false): Reader {
+  return (apiVersion, kind, namespace, name) => {
+    const served = kindsIn(world.server.store).find(
+      (one) => one.kind === kind && joinGroupVersion(one.group, one.version) === apiVersion,
+    )
+    if (!served) return undefined
+    const collection = collectionPath({ ...served, namespaced: served.namespaced && namespace !== '' }, namespace)
+    const response = readerFor(world, ADMINISTRATOR)(name ? `${collection}/${encodeURIComponent(name)}` : collection)
+    const body = response?.code === 200 && isMap(response.body) ? response.body : undefined
+    if (!body || isHidden(body)) return undefined
+    if (name || !isList(body.items)) return body
+    const items = body.items.filter((item) => isMap(item) && !isHidden(item)) as readonly JsonObject[]
+    return { ...body, items: items.map((item) => ({ apiVersion, kind, ...item })) }
+  }
+}
+
+function isLikeFirst(
+  { name, observed: { inputs, lookups } }: RenderedRelease,
+  revision: Revision,
+  read: Reader,
+): boolean {
+  return (
+    (revision.name ?? name) === name &&
+    !revision.isNextVersion &&
+    (revision.number === 1 || !(inputs.has('operation') || inputs.has('revision'))) &&
+    (revision.seed === 1 || !(inputs.has('random') || inputs.has('clock'))) &&
+    lookups.every((query) => read(...query) === undefined)
+  )
+}
+
+const isFailure = ({ rule, severity, isInconclusive, gap }: Finding): boolean =>
+  rule === 'helm-render' && !gap && (severity === 'error' || isInconclusive === true)
+
+/** An object that the simulated cluster lacks may exist in the real one, so a failure without it is in doubt. */
+function asRejection(failure: Finding, absent: LookupArguments | undefined): Finding {
+  const { place, because = [] } = failure
+  const cause = failure.message.replace(/^.*?(?:: |because it needs values: )/, '')
+  const doubt = absent ? [`lookup found no ${absent[1]} "${absent[3]}". The result may differ if it exists.`] : []
+  return {
+    severity: absent ? 'warning' : 'error',
+    rule: 'upgrade-rejected',
+    place,
+    message: `the chart can be installed, but Helm cannot render it for an upgrade: ${cause}`,
+    because: [...because, ...doubt],
+    fix: 'Set the values that the chart requires for an upgrade, or do what its message asks for before you upgrade.',
+  }
+}
+
+/** The findings are only those that the first render did not have. There are no manifests if an error is among them. */
+export function renderRevision(release: RenderedRelease, revision: Revision, read: Reader): Loaded {
+  const first = { manifests: release.first.manifests, findings: [], assumptions: [] }
+  if (isLikeFirst(release, revision, read)) return first
+  const absent: LookupArguments[] = []
+  const { manifests, findings } = release.render({
+    ...revision,
+    lookup: (...query) => {
+      const found = read(...query)
+      if (!found) absent.push(query)
+      return fromJson(found ?? {})
+    },
+  })
+  const failure = manifests.length === 0 ? findings.find(isFailure) : undefined
+  if (!failure) return { ...first, manifests }
+  // The installation stands for a release that exists, whatever the simulated cluster lacks.
+  if (revision.number === 1) return first
+  const isOwn = ([, kind, , name]: LookupArguments): boolean =>
+    first.manifests.some((one) => kindOf(one) === kind && nameOf(one) === name)
+  const unknown = absent.find((query) => !isOwn(query))
+  return { ...first, ...(!unknown && { manifests: [] }), findings: [asRejection(failure, unknown)] }
+}
+
+export const releaseNameIn = (object: JsonObject): unknown =>
+  jsonAtPath(object, 'metadata', 'annotations', 'meta.helm.sh/release-name')

@@ -1,0 +1,131 @@
+/**
+ * The steps of Helm's install, upgrade, rollback and uninstall.
+ *
+ * Upstream: helm.sh/helm/v4/pkg/action (install.go, upgrade.go, rollback.go, uninstall.go, hooks.go)
+ * Left out: `helm test`, and the Secrets in which Helm stores a release.
+ */
+import { toInt } from '../../helm/functions/numbers.ts'
+import { hasKeepPolicy } from '../../helm/kube-client.ts'
+import { splitAnnotation } from '../../helm/manifests.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
+import type { Millis } from '../../std/time.ts'
+import { groupOf, kindOf, nameOf, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Contents, Operation, ReleaseOwner, Step, WriteMethod } from './delivery.ts'
+
+/** The flags of one Helm command. */
+export interface ActionOptions {
+  readonly methodOf: (manifest: Manifest) => WriteMethod
+  readonly hookMethod: WriteMethod
+  readonly timeout: Millis
+  readonly runsHooks: boolean
+  readonly waitsFor: (manifest: Manifest) => boolean
+  readonly takesOwnership: boolean
+  /** What happens to the objects of `crds/`. */
+  readonly definitions: 'skip' | 'create' | 'update'
+}
+
+const annotationOf = ({ object }: Manifest, name: string): unknown =>
+  jsonAtPath(object, 'metadata', 'annotations', `helm.sh/${name}`)
+
+export const helmEventsOf = (manifest: Manifest): readonly string[] => splitAnnotation(annotationOf(manifest, 'hook'))
+
+export const objectKey = (manifest: Manifest): string => `${groupOf(manifest)} ${titleOf(manifest)}`
+
+export function without(manifests: readonly Manifest[], others: readonly Manifest[]): readonly Manifest[] {
+  const keys = new Set(others.map(objectKey))
+  return manifests.filter((one) => !keys.has(objectKey(one)))
+}
+
+const weightOf = (hook: Manifest): number => toInt(String(annotationOf(hook, 'hook-weight') ?? ''))
+
+/** The sort is stable, so the install order of the kinds decides only between hooks of the same weight and name. */
+function byWeightAndName(a: Manifest, b: Manifest): number {
+  const [left = '', right = ''] = [nameOf(a), nameOf(b)]
+  return weightOf(a) - weightOf(b) || (left < right ? -1 : Number(left > right))
+}
+
+const BEFORE_CREATION = 'before-hook-creation'
+
+function hasDeletePolicy(hook: Manifest, policy: string): boolean {
+  const policies = splitAnnotation(annotationOf(hook, 'hook-delete-policy') ?? BEFORE_CREATION)
+  return kindOf(hook) !== 'CustomResourceDefinition' && policies.includes(policy)
+}
+
+/** Hooks run one at a time. None is deleted until all hooks of the event have succeeded. */
+function hookSteps(event: string, { hooks }: Contents, options: ActionOptions): readonly Step[] {
+  if (!options.runsHooks) return []
+  const { hookMethod: method, timeout } = options
+  const running = hooks.filter((hook) => helmEventsOf(hook).includes(event)).toSorted(byWeightAndName)
+  const deletesBefore = (hook: Manifest): boolean => hasDeletePolicy(hook, BEFORE_CREATION)
+  const succeeded = running.filter((hook) => hasDeletePolicy(hook, 'hook-succeeded')).toReversed()
+  return [
+    ...running.map((hook): Step => ({ type: 'hook', event, manifests: [hook], method, deletesBefore, timeout })),
+    { type: 'delete', manifests: succeeded, isHook: true },
+  ]
+}
+
+const HAS_KEEP_POLICY = 'it has the annotation helm.sh/resource-policy: keep'
+
+export const isKept = ({ object }: Manifest): boolean => hasKeepPolicy(object)
+
+const deletionSteps = (removed: readonly Manifest[]): readonly Step[] => [
+  { type: 'delete', manifests: removed.filter((one) => !isKept(one)) },
+  { type: 'keep', manifests: removed.filter(isKept), reason: HAS_KEEP_POLICY },
+]
+
+/** A hook that Helm has not deleted, and that is no longer in the chart, is forgotten. */
+function forgottenSteps(previous: Contents, next: Contents): readonly Step[] {
+  const all = [...next.definitions, ...next.hooks, ...next.objects]
+  const remaining = previous.hooks.filter(
+    (hook) =>
+      helmEventsOf(hook).some((event) => event.endsWith('-install')) && !hasDeletePolicy(hook, 'hook-succeeded'),
+  )
+  return [
+    { type: 'keep', manifests: without(previous.definitions, all), reason: 'Helm never deletes the objects of crds/' },
+    {
+      type: 'keep',
+      manifests: without(remaining, [...all, ...previous.objects]),
+      reason: 'it is a hook, and hooks are not part of the release',
+    },
+  ]
+}
+
+export const NO_CONTENTS: Contents = { objects: [], hooks: [], definitions: [] }
+
+const nonEmpty = (steps: readonly Step[]): readonly Step[] => steps.filter(({ manifests }) => manifests.length > 0)
+
+export function releaseSteps(
+  operation: Operation,
+  owner: ReleaseOwner,
+  [previous, next]: readonly [Contents, Contents],
+  options: ActionOptions,
+): readonly Step[] {
+  const { methodOf, timeout, definitions } = options
+  const checksOwner = !options.takesOwnership && operation !== 'rollback'
+  return nonEmpty([
+    {
+      type: 'apply',
+      manifests: definitions === 'skip' ? [] : next.definitions,
+      methodOf,
+      onlyCreates: definitions === 'create',
+    },
+    { type: 'adopt', manifests: checksOwner ? without(next.objects, previous.objects) : [], owner },
+    ...hookSteps(`pre-${operation}`, next, options),
+    { type: 'apply', manifests: next.objects, methodOf, owner },
+    ...deletionSteps(without(previous.objects, next.objects)),
+    ...forgottenSteps(previous, next),
+    { type: 'wait', manifests: next.objects.filter(options.waitsFor), timeout },
+    ...hookSteps(`post-${operation}`, next, options),
+  ])
+}
+
+/** `next` is what is installed afterwards, which is therefore not left behind. */
+export const uninstallSteps = (previous: Contents, next: Contents, options: ActionOptions): readonly Step[] =>
+  nonEmpty([
+    ...hookSteps('pre-delete', previous, options),
+    { type: 'delete', manifests: previous.objects.filter((one) => !isKept(one)).toReversed() },
+    { type: 'keep', manifests: without(previous.objects.filter(isKept), next.objects), reason: HAS_KEEP_POLICY },
+    ...forgottenSteps(previous, next),
+    ...hookSteps('post-delete', previous, options),
+  ])

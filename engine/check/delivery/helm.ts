@@ -1,0 +1,178 @@
+/** Delivers a chart as a Helm release: with the `helm` command by default, or as another client of Helm's library does. */
+import type { World } from '../../cluster/world.ts'
+import { hasKeepPolicy, MANAGER } from '../../helm/kube-client.ts'
+import { memoize } from '../../std/cache.ts'
+import type { JsonObject } from '../../std/json-value.ts'
+import { minutes } from '../../std/time.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import { kindOf, nameOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application, Loaded } from '../sources/application.ts'
+import { FIRST_REVISION, type RenderedRelease, type Revision } from '../sources/helm-revision.ts'
+import { hookEvents, runsOnInstall } from '../sources/hooks.ts'
+import type { Contents, Delivery, HelmRelease, Operation, Step, ToolName, WriteMethod } from './delivery.ts'
+import { readerOf, releaseNameIn, renderRevision } from './helm-render.ts'
+import { type ActionOptions, helmEventsOf, NO_CONTENTS, releaseSteps, uninstallSteps, without } from './helm-steps.ts'
+
+/** A program that runs Helm's actions. */
+export interface HelmClient {
+  readonly tool: ToolName
+  readonly action: string
+  readonly optionsFor: (operation: Operation) => ActionOptions
+  /** How a release is uninstalled when it is removed or replaced, or else why it stays. */
+  readonly uninstall: ActionOptions | { readonly reason: string }
+  readonly storageNamespace?: string
+  /** A release whose chart has another name is uninstalled and installed again. */
+  readonly reinstallsOtherChart?: boolean
+  /** The settings of an upgrade that are not modelled. */
+  readonly assumptions?: readonly Assumption[]
+}
+
+export const DEFAULT_TIMEOUT = minutes(5)
+
+const APPLY: WriteMethod = { type: 'server-side', manager: MANAGER }
+
+/** A Job with Argo CD's hook annotation shows that Argo CD deploys the chart, and Argo CD creates it anew each time. */
+const isArgoJob = (manifest: Manifest): boolean =>
+  /^(Job|Pod)$/.test(kindOf(manifest)) && hookEvents(manifest.object).length > 0
+
+export const HELM_COMMAND: HelmClient = {
+  tool: 'Helm',
+  action: 'helm upgrade',
+  optionsFor: (operation) => ({
+    methodOf: (manifest) => (isArgoJob(manifest) ? { ...APPLY, recreates: 'always' } : APPLY),
+    hookMethod: APPLY,
+    timeout: DEFAULT_TIMEOUT,
+    runsHooks: true,
+    waitsFor: () => false,
+    takesOwnership: false,
+    definitions: operation === 'install' ? 'create' : 'skip',
+  }),
+  uninstall: { reason: 'its Helm release is only removed by "helm uninstall"' },
+}
+
+export interface ChartDelivery {
+  readonly rendered: RenderedRelease
+  /** Does to a render what was done to the application's manifests, and keeps the hooks of all events. */
+  readonly prepare: (loaded: Loaded) => Loaded
+  readonly client: HelmClient
+}
+
+function contentsOf({ definitions }: RenderedRelease, manifests: readonly Manifest[]): Contents {
+  const isHook = (one: Manifest): boolean => helmEventsOf(one).length > 0
+  const isDefinition = (one: Manifest): boolean => definitions.has(`${kindOf(one)} ${nameOf(one)}`)
+  const isDeployed = ({ object }: Manifest): boolean =>
+    hookEvents(object).length === 0 || runsOnInstall(hookEvents(object))
+  const templated = manifests.filter((one) => !isDefinition(one))
+  return {
+    definitions: manifests.filter(isDefinition),
+    hooks: templated.filter(isHook),
+    objects: templated.filter((one) => !isHook(one) && isDeployed(one)),
+  }
+}
+
+/** What was deployed before: the same release, another release, or objects that Helm did not install. */
+interface Predecessor {
+  readonly isSameRelease: boolean
+  readonly contentsOf: (previous: readonly Manifest[]) => Contents
+}
+
+/** The input may not name the release. Then it keeps the name that it has, even if the chart is renamed. */
+function nameAfter({ name, isNamed }: RenderedRelease, before: Application): string {
+  if (isNamed) return name
+  const old = before.delivery?.release
+  if (old) return old.isNamed ? name : old.name
+  const names = new Set(before.manifests.flatMap(({ object }) => releaseNameIn(object) ?? []))
+  return names.size === 1 ? String([...names][0]) : name
+}
+
+function predecessorOf(release: HelmRelease, { reinstallsOtherChart }: HelmClient, before: Application): Predecessor {
+  const old = before.delivery?.release
+  if (old) {
+    const fields = [
+      'name',
+      'namespace',
+      'storageNamespace',
+      ...(reinstallsOtherChart ? ['chartName' as const] : []),
+    ] as const
+    return { isSameRelease: fields.every((field) => old[field] === release[field]), contentsOf: old.contentsOf }
+  }
+  const isOwned = ({ object }: Manifest): boolean => releaseNameIn(object) === release.name
+  return {
+    isSameRelease: before.manifests.some(isOwned),
+    contentsOf: (previous) => ({ ...NO_CONTENTS, objects: previous.filter(isOwned) }),
+  }
+}
+
+function stepsAfter(
+  release: HelmRelease,
+  client: HelmClient,
+  { isSameRelease, contentsOf }: Predecessor,
+): Delivery['steps'] {
+  const owner = { name: release.name, namespace: release.namespace }
+  const { uninstall } = client
+  return (requested, previous, manifests) => {
+    const [old, next] = [contentsOf(previous), release.contentsOf(manifests)]
+    const operation = isSameRelease ? requested : 'install'
+    const steps = releaseSteps(
+      operation,
+      owner,
+      [isSameRelease ? old : NO_CONTENTS, next],
+      client.optionsFor(operation),
+    )
+    const keep = (left: readonly Manifest[], reason: string): readonly Step[] =>
+      left.length > 0 ? [{ type: 'keep', manifests: left, reason }] : []
+    const foreign = without(previous, [...old.objects, ...old.hooks, ...old.definitions, ...manifests])
+    const others = keep(foreign, `it is not part of the Helm release "${release.name}"`)
+    if (isSameRelease) return [...steps, ...others]
+    if ('reason' in uninstall) return [...steps, ...keep(without(old.objects, manifests), uninstall.reason), ...others]
+    return [...uninstallSteps(old, next, uninstall), ...steps, ...others]
+  }
+}
+
+function deliveryAfter(chart: ChartDelivery, before: Application | undefined): Delivery {
+  const { rendered, client } = chart
+  const { tool, action, uninstall } = client
+  const name = before ? nameAfter(rendered, before) : rendered.name
+  const prepared = memoize((manifests: readonly Manifest[]) =>
+    chart.prepare({ manifests, findings: [], assumptions: [] }),
+  )
+  const renderAs = (revision: Revision, world: World, isHidden?: (object: JsonObject) => boolean): Loaded => {
+    const { manifests, findings } = renderRevision(rendered, { ...revision, name }, readerOf(world, isHidden))
+    const assumptions = revision.seed === 1 ? [] : (client.assumptions ?? [])
+    const result = prepared(manifests)
+    return { manifests: result.manifests, findings: [...findings, ...result.findings], assumptions }
+  }
+  const release: HelmRelease = {
+    name,
+    isNamed: rendered.isNamed,
+    namespace: rendered.namespace,
+    storageNamespace: client.storageNamespace ?? rendered.namespace,
+    chartName: rendered.chartName,
+    contentsOf: (manifests) => contentsOf(rendered, manifests),
+  }
+  const predecessor = before ? predecessorOf(release, client, before) : { isSameRelease: true, ...release }
+  const isUninstalled = (object: JsonObject): boolean =>
+    !('reason' in uninstall) && releaseNameIn(object) !== undefined && !hasKeepPolicy(object)
+  return {
+    tool,
+    action,
+    release,
+    render: (operation, world) => {
+      // A rollback sends the stored manifests of the earlier revision.
+      if (operation !== 'upgrade')
+        return renderAs(FIRST_REVISION, world, operation === 'rollback' ? () => true : undefined)
+      return predecessor.isSameRelease
+        ? renderAs({ number: 2, seed: 2 }, world)
+        : renderAs({ number: 1, seed: 2 }, world, isUninstalled)
+    },
+    steps: stepsAfter(release, client, predecessor),
+    removal: (previous) =>
+      'reason' in uninstall
+        ? [{ type: 'keep', manifests: release.contentsOf(previous).objects, reason: uninstall.reason }]
+        : uninstallSteps(release.contentsOf(previous), NO_CONTENTS, uninstall),
+    after: (application) => deliveryAfter(chart, application),
+  }
+}
+
+export const helmDelivery = (chart: ChartDelivery): Delivery => deliveryAfter(chart, undefined)

@@ -1,0 +1,68 @@
+/** What differs between two renders of one chart with the same values, and which of it a render has observed. */
+import type { Chart } from '../../helm/chart/chart.ts'
+import type { RenderEnvironment, RenderInput } from '../../helm/chart/render.ts'
+import type { Loaded } from './application.ts'
+
+export type LookupArguments = Parameters<RenderEnvironment['lookup']>
+
+export interface Revision {
+  /** `.Release.Revision`. Every revision after the first is an upgrade. */
+  readonly number: number
+  /** Renders with different seeds draw different random values, and run on different days. The first render has the seed 1. */
+  readonly seed: number
+  readonly lookup?: RenderEnvironment['lookup']
+  /** Replaces the name of the release. */
+  readonly name?: string
+  /** `version` and `appVersion` of the charts that the user can edit are raised. */
+  readonly isNextVersion?: boolean
+}
+
+export const FIRST_REVISION: Revision = { number: 1, seed: 1 }
+
+export interface Observed {
+  readonly inputs: Set<RenderInput>
+  readonly lookups: LookupArguments[]
+}
+
+/** A release whose chart has been rendered once, for its installation. */
+export interface RenderedRelease {
+  readonly name: string
+  /** False if the name is only that of the chart, because the input gives none. */
+  readonly isNamed: boolean
+  readonly namespace: string
+  readonly chartName: string
+  /** Each `version` and `appVersion` of the charts that the user can edit. Empty for a downloaded or packaged chart. */
+  readonly ownVersions: readonly string[]
+  /** The kind and name of each object in a `crds/` folder. */
+  readonly definitions: ReadonlySet<string>
+  readonly observed: Observed
+  readonly first: Loaded
+  readonly render: (revision: Revision) => Loaded
+}
+
+export const ownVersionsOf = (chart: Chart, isOwn: (chart: Chart) => boolean): readonly string[] =>
+  isOwn(chart)
+    ? [
+        ...[chart.metadata.version, chart.metadata.appVersion].flatMap((version) => (version ? String(version) : [])),
+        ...chart.parts.flatMap((part) => ownVersionsOf(part, isOwn)),
+      ]
+    : []
+
+/** Raises the last number before any suffix: `v1.2.3-rc.1` becomes `v1.2.4-rc.1`. A word such as `latest` stays. */
+const raised = (version: string): string =>
+  String(version).replace(/^(\D*(?:\d+\.)*)(\d{1,15})/, (_, start: string, last: string) => start + (Number(last) + 1))
+
+export function withNextVersion(chart: Chart, isOwn: (chart: Chart) => boolean): Chart {
+  if (!isOwn(chart)) return chart
+  const { version, appVersion, dependencies } = chart.metadata
+  const own = chart.parts.filter(isOwn).map(({ metadata }) => metadata.name)
+  const metadata = {
+    ...chart.metadata,
+    version: raised(version),
+    ...(appVersion && { appVersion: raised(appVersion) }),
+    ...(dependencies && {
+      dependencies: dependencies.map((one) => (own.includes(one.name) ? { ...one, version: '>=0.0.0-0' } : one)),
+    }),
+  }
+  return { ...chart, metadata, parts: chart.parts.map((part) => withNextVersion(part, isOwn)) }
+}
