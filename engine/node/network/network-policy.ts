@@ -34,7 +34,9 @@ export interface PolicyDecision {
 export const selectsPod = ({ spec }: NetworkPolicy, { metadata }: Pod): boolean =>
   matchesSelector(spec.podSelector ?? {}, metadata.labels)
 
-const isInCidr = (address: string, range: string): boolean => contains(parseCidr(range), parseIpv4(address) ?? 0)
+/** All addresses are IPv4, so an IPv6 range contains none. */
+const isInCidr = (address: string, range: string): boolean =>
+  parseIpv4(range.split('/')[0]!) !== undefined && contains(parseCidr(range), parseIpv4(address) ?? 0)
 
 /** Without a namespaceSelector, only Pods in the policy's namespace match. With both selectors, both must match. */
 function matchesPeerSelectors(
