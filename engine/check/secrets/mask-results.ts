@@ -1,0 +1,29 @@
+/** Masks the values of Secrets in results: once before they leave a thread or a shard, and once in the whole report. */
+import { own } from '../../std/own.ts'
+import type { Executor } from '../executor.ts'
+import type { Secrets } from './secrets.ts'
+
+/** Fields that identify something, or that programs compare. `shared` must still replay its counterexample. */
+const VERBATIM: ReadonlySet<string> = new Set(
+  `place file configFile linted outsideFiles base name environment deployedBy object workload rule lint predictedBy severity verdict
+  type topic status tool action acceptedBy scenario shared`.split(/\s+/),
+)
+
+/** Shares every part that does not change, and reads no `place`, which may be costly to compute. */
+export function maskResult<Result>(result: Result, secrets: Secrets): Result {
+  if (typeof result === 'string') return secrets.mask(result) as Result
+  if (typeof result !== 'object' || result === null) return result
+  const changed = Object.keys(result).flatMap((key) => {
+    if (VERBATIM.has(key)) return []
+    const value = own(result as Record<string, unknown>, key)
+    const masked = maskResult(value, secrets)
+    return Object.is(masked, value) ? [] : [[key, masked] as const]
+  })
+  if (changed.length === 0) return result
+  return Object.assign(Array.isArray(result) ? [...result] : { ...result }, Object.fromEntries(changed)) as Result
+}
+
+export const maskingExecutor = (executor: Executor, secrets: Secrets): Executor => ({
+  ...executor,
+  results: (batch) => executor.results({ ...batch, compute: (index) => maskResult(batch.compute(index), secrets) }),
+})
