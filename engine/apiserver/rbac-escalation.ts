@@ -27,7 +27,7 @@ import { objectOf, type RequestContext, type Stage } from './request-context.ts'
 import { forbidden, notFound } from './status-errors.ts'
 
 /** One verb on one resource or path. */
-interface Permission {
+export interface Permission {
   readonly verb: string
   readonly group: string
   /** With its subresource. */
@@ -60,7 +60,9 @@ const onResources = ({
 const onPaths = ({ nonResourceURLs = [], verbs }: PolicyRule): readonly Permission[] =>
   nonResourceURLs.flatMap((path) => verbs.map((verb) => ({ verb, group: '', resource: '', path })))
 
-const isHeld = (
+export const permissionsOf = (rule: PolicyRule): readonly Permission[] => [...onResources(rule), ...onPaths(rule)]
+
+export const isHeld = (
   held: readonly PolicyRule[],
   user: RequestContext['request']['user'],
   permission: Permission,
@@ -107,9 +109,7 @@ function summary(missing: readonly Permission[]): string {
 function confirmNoEscalation({ request, store }: RequestContext, rules: readonly PolicyRule[]): string | undefined {
   const { user, namespace = '' } = request
   const held = grantsFor(store, user, namespace).flatMap((grant) => grant.rules)
-  const missing = rules
-    .flatMap((rule) => [...onResources(rule), ...onPaths(rule)])
-    .filter((permission) => !isHeld(held, user, permission))
+  const missing = rules.flatMap(permissionsOf).filter((permission) => !isHeld(held, user, permission))
   if (missing.length === 0) return undefined
   const who = `user ${goQuote(user.name)} (groups=${quoted(user.groups)})`
   return `${who} is attempting to grant RBAC permissions not currently held:\n${summary(missing)}`

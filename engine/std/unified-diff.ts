@@ -84,12 +84,12 @@ function matchingBlocks(a: Lines, b: Lines): readonly Block[] {
   return blocks
 }
 
-interface Change extends Range {
+export interface Change extends Range {
   readonly equal: boolean
 }
 
 /** Covers both texts with alternating equal and changed ranges. */
-function changesOf(a: Lines, b: Lines): readonly Change[] {
+export function changesOf(a: Lines, b: Lines): readonly Change[] {
   const changes: Change[] = []
   let [i, j] = [0, 0]
   const push = (aHigh: number, bHigh: number, equal: boolean): void => {

@@ -14,7 +14,7 @@ export interface BaseInfo {
 }
 
 export interface FieldChange {
-  /** `spec.template.spec.containers[web].image` */
+  /** `spec.template.spec.containers[web].image`, `data[app.conf] line 12`, `spec.template.spec.containers[web].env (order)` */
   readonly path: string
   /** One line of text. Absent if the field is added, or if the value is secret. */
   readonly before?: string
@@ -22,17 +22,23 @@ export interface FieldChange {
   readonly after?: string
   readonly change: 'added' | 'removed' | 'changed'
   readonly isSecret?: true
+  /** A label that only carries the version of the chart or the application. These come last, and a report may fold them. */
+  readonly isVersionLabel?: true
 }
 
 export interface ObjectChange {
   /** `Deployment default/web` */
   readonly object: string
-  /** `replace`: deleted and created again. `leave`: no longer in the input, but it stays in the cluster. */
+  /** `replace`: deleted and created again. `leave`: removed or changed in the input, but it stays in the cluster as it is. */
   readonly action: 'create' | 'update' | 'replace' | 'delete' | 'leave'
   /** In the base for `delete` and `leave`. */
   readonly place: Place
   /** Empty unless the action is `update` or `replace`. */
   readonly fields: readonly FieldChange[]
+  /** How many more fields change. */
+  readonly omittedFields?: number
+  /** For a hook, when it runs: `pre-upgrade`. A hook that only runs again is not listed. */
+  readonly hook?: string
   /** The API server or the tool refuses this change. */
   readonly isRejected?: true
   /** Why it is left behind or replaced. */

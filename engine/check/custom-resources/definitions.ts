@@ -1,5 +1,8 @@
 /** Validates custom resources against CRDs outside their application. Each CRD is installed once, in a cluster of its own. */
+import type { ServedKind } from '../../api/schema.ts'
+import { kindsIn } from '../../apiserver/resources.ts'
 import type { History } from '../../cluster/history.ts'
+import type { World } from '../../cluster/world.ts'
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isList, isMap, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
@@ -56,6 +59,18 @@ const clusterWith = memoize((definition: Manifest): History | undefined => {
   })
   return applied.length > 0 ? history : undefined
 })
+
+const kindIn = ({ server }: World, resource: Manifest): ServedKind | undefined =>
+  kindsIn(server.store).find(({ group, version, kind }) => `${group}/${version}/${kind}` === typeKeyOf(resource))
+
+/** The kind of a custom resource, as the cluster or else a CRD among `manifests` defines it. */
+export function definedKind(resource: Manifest, world: World, manifests: readonly Manifest[]): ServedKind | undefined {
+  const served = kindIn(world, resource)
+  if (served) return served
+  const [definition] = definitionsOf(indexDefinitions(manifests), resource)
+  const cluster = definition && clusterWith(definition)
+  return cluster && kindIn(cluster.world, resource)
+}
 
 function findingsAgainst(
   definition: Manifest,

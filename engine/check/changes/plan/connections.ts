@@ -1,0 +1,218 @@
+/** The connections that NetworkPolicies allow on one side of a change only. The policy engine of the nodes decides each. */
+import type { NetworkPolicy, PolicyType } from '../../../api/types.generated.ts'
+import { allowingRuleIndex, evaluatePolicies, type NewConnection } from '../../../node/network/network-policy.ts'
+import type { Packet } from '../../../node/network/packet.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { stringifyJson } from '../../../std/int64.ts'
+import type { ConnectionChange } from '../result.ts'
+import { DNS, type Endpoint, endpointsOf, outsideEndpoints, type Port, portOf, STRANGER } from './endpoints.ts'
+import { objectTitle, type State } from './revision.ts'
+
+/** An endpoint before and after the change. A workload may exist on one side only. */
+interface End {
+  readonly title: string
+  readonly sides: readonly (Endpoint | undefined)[]
+  readonly isChanged: boolean
+  readonly isOwn: boolean
+  /** The policies that isolate it, on either side. */
+  readonly isolating: Readonly<Record<PolicyType, readonly NetworkPolicy[]>>
+}
+
+const isolating = (endpoint: Endpoint | undefined, type: PolicyType): readonly NetworkPolicy[] =>
+  endpoint?.member?.policies.filter(({ spec }) => spec.policyTypes?.includes(type)) ?? []
+
+const stateText = (endpoint: Endpoint | undefined): string => {
+  const { pod, namespaceLabels, policies = [] } = endpoint?.member ?? {}
+  const ports = pod?.spec.containers.map((container) => container.ports)
+  return stringifyJson([
+    pod?.metadata.labels,
+    ports,
+    endpoint?.ports,
+    namespaceLabels,
+    policies.map(({ spec }) => spec),
+  ])
+}
+
+const endOf = (title: string, sides: End['sides']): End => ({
+  title,
+  sides,
+  isChanged: stateText(sides[0]) !== stateText(sides[1]),
+  isOwn: sides.some((side) => side?.isOwn),
+  isolating: {
+    Ingress: sides.flatMap((side) => isolating(side, 'Ingress')),
+    Egress: sides.flatMap((side) => isolating(side, 'Egress')),
+  },
+})
+
+const OTHER_PORTS: Port = { ...portOf(64_999), text: 'all other ports' }
+
+const distinct = (ports: readonly Port[]): readonly Port[] => [
+  ...new Map(ports.map((port) => [port.text, port])).values(),
+]
+
+/** For a target that declares no ports: those that the policies name, and one that stands for the rest. */
+function portsOfPolicies(from: End, to: End): readonly Port[] {
+  const rules = [
+    ...from.isolating.Egress.flatMap(({ spec }) => spec.egress ?? []),
+    ...to.isolating.Ingress.flatMap(({ spec }) => spec.ingress ?? []),
+  ]
+  const named = rules.flatMap(({ ports = [] }) =>
+    ports.flatMap(({ port, endPort, protocol = 'TCP' }) => {
+      if (typeof port !== 'number') return []
+      return [endPort ? { number: endPort, protocol, text: `${port}-${endPort}/${protocol}` } : portOf(port, protocol)]
+    }),
+  )
+  return distinct([...named, OTHER_PORTS])
+}
+
+const connectionOf = (from: Endpoint, to: Endpoint, { number, protocol }: Port): NewConnection => ({
+  packet: {
+    protocol: protocol.toLowerCase(),
+    source: from.address,
+    destination: to.address,
+    destinationPort: number,
+  } as Packet,
+  source: from.member,
+  target: to.member,
+})
+
+const isAllowed = (from: Endpoint | undefined, to: Endpoint | undefined, port: Port): boolean =>
+  from !== undefined && to !== undefined && evaluatePolicies(connectionOf(from, to, port)).allowed
+
+const DIRECTIONS: readonly PolicyType[] = ['Egress', 'Ingress']
+
+/** The policy that allows the connection on the side where it is open, or else the one that isolates an end on the other side. */
+function causeOf(from: End, to: End, port: Port, open: number): string | undefined {
+  const policiesAt = (side: number, type: PolicyType) => isolating((type === 'Egress' ? from : to).sides[side], type)
+  const allowingAt = (side: number, type: PolicyType): NetworkPolicy | undefined => {
+    const [source, target] = [from.sides[side], to.sides[side]]
+    const connection = source && target && connectionOf(source, target, port)
+    return connection && policiesAt(side, type).find((policy) => allowingRuleIndex(policy, type, connection) >= 0)
+  }
+  const blocked = DIRECTIONS.filter((type) => policiesAt(1 - open, type).length > 0 && !allowingAt(1 - open, type))
+  const [policy] = [...blocked, ...DIRECTIONS].flatMap(
+    (type) => allowingAt(open, type) ?? policiesAt(1 - open, type)[0] ?? [],
+  )
+  return policy && objectTitle(policy)
+}
+
+/** A workload that is added or removed would have a connection to everything. Only those count that a policy allows by a selector. */
+function isSingledOut(from: Endpoint | undefined, to: Endpoint | undefined, port: Port, stranger: Endpoint): boolean {
+  if (!from || !to) return false
+  return (
+    !isAllowed(stranger, to, port) || (to.member !== undefined && to.title !== DNS && !isAllowed(from, stranger, port))
+  )
+}
+
+function changesBetween(from: End, to: End, stranger: Endpoint): readonly ConnectionChange[] {
+  if (
+    from === to ||
+    !(from.isChanged || to.isChanged) ||
+    from.isolating.Egress.length + to.isolating.Ingress.length === 0
+  )
+    return []
+  const declared = distinct(to.sides.flatMap((side) => side?.ports ?? []))
+  const ports = declared.length > 0 ? declared : portsOfPolicies(from, to)
+  const isLasting = [...from.sides, ...to.sides].every(Boolean)
+  const isOpen = (side: number, port: Port): boolean => isAllowed(from.sides[side], to.sides[side], port)
+  const listens = (side: number, { text }: Port): boolean =>
+    to.sides[side]?.ports.some((port) => port.text === text) || !to.sides[side]?.ports.length
+  const isReplaced = (port: Port, side: number): boolean =>
+    !listens(1 - side, port) && !ports.some((other) => listens(1 - side, other) && isOpen(1 - side, other))
+  return (
+    [
+      ['opened', 1],
+      ['closed', 0],
+    ] as const
+  ).flatMap(([change, side]) => {
+    const changed = ports.filter(
+      (port) =>
+        listens(side, port) &&
+        isOpen(side, port) &&
+        (!isOpen(1 - side, port) || isReplaced(port, side)) &&
+        (isLasting || isSingledOut(from.sides[side], to.sides[side], port, stranger)),
+    )
+    if (changed.length === 0) return []
+    const isEverything = changed.includes(OTHER_PORTS) && changed.length === ports.length
+    const texts = isEverything
+      ? ['all ports']
+      : changed.filter((port) => port === OTHER_PORTS || !changed.includes(OTHER_PORTS)).map(({ text }) => text)
+    const cause = causeOf(from, to, changed[0]!, side)
+    return [{ change, from: from.title, to: to.title, ports: texts, ...(cause && { cause }) }]
+  })
+}
+
+const outsideEnds = (...peers: Parameters<typeof outsideEndpoints>): readonly End[] =>
+  outsideEndpoints(...peers).map((endpoint) => endOf(endpoint.title, [endpoint, endpoint]))
+
+/** A range is listed only if it differs from any other address. */
+function withoutRepeats([
+  anywhere = [],
+  ...ranges
+]: readonly (readonly ConnectionChange[])[]): readonly ConnectionChange[] {
+  const effectOf = ({ change, ports }: ConnectionChange): string => `${change} ${ports}`
+  return [...anywhere, ...ranges.flat().filter((one) => !anywhere.some((other) => effectOf(other) === effectOf(one)))]
+}
+
+function outsideChanges(end: End, stranger: Endpoint): readonly ConnectionChange[] {
+  const targets = outsideEnds(
+    end.isolating.Egress.flatMap(({ spec }) => (spec.egress ?? []).flatMap(({ to = [] }) => to)),
+  )
+  const sources = outsideEnds(
+    end.isolating.Ingress.flatMap(({ spec }) => (spec.ingress ?? []).flatMap(({ from = [] }) => from)),
+  )
+  const incoming = withoutRepeats(sources.map((source) => changesBetween(source, end, stranger)))
+  return [
+    ...withoutRepeats(targets.map((target) => changesBetween(end, target, stranger))),
+    ...incoming.filter(({ from }) => from !== sources[0]!.title || end.sides.some((side) => side?.isExposed)),
+  ]
+}
+
+/** A workload without ports is taken to be a client, unless a policy admits something to it. */
+const isServer = ({ sides, isolating }: End): boolean =>
+  sides.some((side) => side?.ports.length) || isolating.Ingress.some(({ spec }) => spec.ingress?.length)
+
+const MAX_NAMED = 8
+
+/** Where many workloads gain or lose the same connection, the first are named and the others counted. */
+function folded(
+  changes: readonly ConnectionChange[],
+  end: 'from' | 'to',
+  isKept: (title: string) => boolean,
+): readonly ConnectionChange[] {
+  const groups = groupBy(
+    changes,
+    (one) => `${one.change} ${one[end === 'from' ? 'to' : 'from']} ${end === 'from' ? one.ports : ''} ${one.cause}`,
+  )
+  return [...groups.values()].flatMap((group) => {
+    const rest = new Set(group.filter((one) => !isKept(one[end])).slice(MAX_NAMED))
+    if (rest.size < 2) return group
+    const ports = [...new Set([...rest].flatMap((one) => one.ports))]
+    const summary = {
+      ...group[0]!,
+      [end]: `${rest.size} other workloads`,
+      ports: ports.length > MAX_NAMED ? [] : ports,
+    }
+    return [...group.filter((one) => !rest.has(one)), summary]
+  })
+}
+
+export function policyChanges(before: State, after: State): readonly ConnectionChange[] {
+  if (before.all('NetworkPolicy').length + after.all('NetworkPolicy').length === 0) return []
+  const [old, next] = [endpointsOf(before), endpointsOf(after)]
+  const all = [...new Set([...next.keys(), ...old.keys()])].map((title) =>
+    endOf(title, [old.get(title), next.get(title)]),
+  )
+  const ends = [...all.filter(({ isOwn }) => isOwn), ...all.filter(({ isOwn }) => !isOwn)]
+  const stranger = next.get(STRANGER)!
+  const targets = ends.filter(isServer)
+  const changes = ends.flatMap((from) => [
+    ...(from.title === DNS ? [] : targets.flatMap((to) => changesBetween(from, to, stranger))),
+    ...(from.isChanged ? outsideChanges(from, stranger) : []),
+  ])
+  const neighbours = new Set(
+    ends.filter(({ isOwn, title }) => !isOwn && title !== DNS && title !== STRANGER).map(({ title }) => title),
+  )
+  const isKept = (title: string): boolean => !neighbours.has(title)
+  return folded(folded(changes, 'from', isKept), 'to', isKept)
+}

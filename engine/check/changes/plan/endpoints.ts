@@ -1,0 +1,128 @@
+/** The ends of the connections that NetworkPolicies decide on, and the ports that are worth trying. */
+import { type Labels, matchesSelector } from '../../../api/selector.ts'
+import type { Namespace, NetworkPolicy, NetworkPolicyPeer, Pod, Service } from '../../../api/types.generated.ts'
+import { type PodWithPolicies, selectsPod } from '../../../node/network/network-policy.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { contains, formatIpv4, lastOf, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
+import { titleOf } from '../../manifests/identity.ts'
+import { inventoryOf } from '../../manifests/inventory.ts'
+import { isExposed, OUTSIDE } from './exposure.ts'
+import type { State } from './revision.ts'
+
+export interface Port {
+  readonly number: number
+  readonly protocol: string
+  /** `5432/TCP`, `8000-9000/TCP` */
+  readonly text: string
+}
+
+export interface Endpoint {
+  readonly title: string
+  readonly address: string
+  /** Undefined outside the cluster. */
+  readonly member: PodWithPolicies | undefined
+  /** Empty if the manifests do not tell. */
+  readonly ports: readonly Port[]
+  readonly isOwn?: boolean
+  /** A Service brings connections from outside the cluster. */
+  readonly isExposed?: boolean
+}
+
+export const portOf = (number: number, protocol = 'TCP'): Port => ({ number, protocol, text: `${number}/${protocol}` })
+
+export const DNS = 'the cluster DNS'
+
+/** Stands for the Pods that no selector names. */
+export const STRANGER = 'Pods in other namespaces'
+
+const POD_ADDRESS = '10.244.0.1'
+
+const DNS_PORTS = [
+  { name: 'dns', containerPort: 53, protocol: 'UDP' },
+  { name: 'dns-tcp', containerPort: 53, protocol: 'TCP' },
+]
+
+interface Template {
+  readonly title: string
+  readonly namespace: string
+  readonly labels: Labels
+  readonly spec: object
+  readonly isOwn?: boolean
+}
+
+const IN_EVERY_CLUSTER: readonly Template[] = [
+  {
+    title: DNS,
+    namespace: 'kube-system',
+    labels: { 'k8s-app': 'kube-dns' },
+    spec: { containers: [{ ports: DNS_PORTS }] },
+  },
+  { title: STRANGER, namespace: '(other)', labels: {}, spec: {} },
+]
+
+function portsOf({ spec }: Pod, services: readonly Service[]): readonly Port[] {
+  const declared = spec.containers.flatMap(({ ports = [] }) =>
+    ports.map((one) => portOf(one.containerPort, one.protocol)),
+  )
+  const targeted = services.flatMap(({ spec }) =>
+    (spec.ports ?? []).flatMap(({ targetPort, protocol }) =>
+      typeof targetPort === 'number' ? [portOf(targetPort, protocol)] : [],
+    ),
+  )
+  return [...declared, ...targeted]
+}
+
+/** By title. Policies do not apply to Pods in the network of their node. */
+export function endpointsOf(state: State): ReadonlyMap<string, Endpoint> {
+  const own = new Set(state.own)
+  const policies = groupBy(
+    state.all<NetworkPolicy>('NetworkPolicy').filter(({ spec }) => spec),
+    ({ metadata }) => metadata.namespace!,
+  )
+  const services = groupBy(
+    state.all<Service>('Service').filter(({ spec }) => spec?.selector),
+    ({ metadata }) => metadata.namespace!,
+  )
+  const namespaces = new Map(state.all<Namespace>('Namespace').map(({ metadata }) => [metadata.name, metadata.labels]))
+  const workloads = inventoryOf(state.manifests)
+    .workloads.filter(({ spec }) => !spec.hostNetwork)
+    .map((workload) => ({ ...workload, title: titleOf(workload.manifest), isOwn: own.has(workload.manifest) }))
+  const endpoints = [...workloads, ...IN_EVERY_CLUSTER].map(
+    ({ title, namespace, labels, spec, isOwn = false }): Endpoint => {
+      const pod = { metadata: { name: title, namespace, labels }, spec: { containers: [], ...spec } } as unknown as Pod
+      const selecting = (services.get(namespace) ?? []).filter((one) =>
+        matchesSelector({ matchLabels: one.spec.selector! }, labels),
+      )
+      const member = {
+        pod,
+        namespaceLabels: { ...namespaces.get(namespace), 'kubernetes.io/metadata.name': namespace },
+        policies: (policies.get(namespace) ?? []).filter((policy) => selectsPod(policy, pod)),
+      }
+      return {
+        title,
+        address: POD_ADDRESS,
+        member,
+        ports: portsOf(pod, selecting),
+        isOwn,
+        isExposed: selecting.some(isExposed),
+      }
+    },
+  )
+  return new Map(endpoints.map((endpoint) => [endpoint.title, endpoint]))
+}
+
+const isRange = (text: string): boolean =>
+  /^[\d.]+\/(?:[1-9]|[12]\d|3[0-2])$/.test(text) && parseIpv4(text.split('/')[0]!) !== undefined
+
+const PUBLIC_ADDRESSES = ['198.51.100.77', '192.0.2.77', '203.0.113.77']
+
+/** Any public address, and then each range that the peers name. */
+export function outsideEndpoints(peers: readonly NetworkPolicyPeer[]): readonly Endpoint[] {
+  const named = peers.flatMap(({ ipBlock }) => (ipBlock ? [ipBlock.cidr, ...(ipBlock.except ?? [])] : []))
+  const ranges = [...new Set(named)].filter(isRange).map(parseCidr)
+  const anywhere = PUBLIC_ADDRESSES.find((address) => !ranges.some((range) => contains(range, parseIpv4(address)!)))
+  return [
+    { title: OUTSIDE, address: anywhere ?? PUBLIC_ADDRESSES[0]!, member: undefined, ports: [] },
+    ...ranges.map((range) => ({ title: range.text, address: formatIpv4(lastOf(range)), member: undefined, ports: [] })),
+  ]
+}

@@ -1,0 +1,116 @@
+/** The changed fields of an object, each as one short line without secrets. */
+import type { ServedKind } from '../../../api/schema.ts'
+import { stringifyJson } from '../../../std/int64.ts'
+import { type JsonObject, type JsonValue, withoutKey } from '../../../std/json-value.ts'
+import { builtInKindOf, kindOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { MASK, mapCredentials, maskCredentials } from '../../secrets/credentials.ts'
+import type { Secrets } from '../../secrets/secrets.ts'
+import { mapStrings } from '../../sources/strings.ts'
+import type { FieldChange } from '../result.ts'
+import { comparableOf } from './defaulted.ts'
+import { changedPositions, type Difference, differencesOf, type Position } from './differences.ts'
+
+/** Starts a string that is compared, but never shown. */
+const HIDDEN = '\0hidden\0'
+
+const MAX_WIDTH = 120
+const CONTEXT_WIDTH = 30
+
+const UNORDERED_KIND = /^(?:(?:Cluster)?Role(?:Binding)?|NetworkPolicy)$/
+const UNORDERED_FIELD =
+  /(?:^|\.)(?:accessModes|required|enum|matchExpressions|finalizers|spec\.versions|imagePullSecrets)$/
+
+/** Any change of a Pod template, even of an order, gives new Pods. */
+const orderOf =
+  (kind: string): Position['isOrdered'] =>
+  (path, isKeyed) =>
+    /^spec\.(?:jobTemplate\.spec\.)?template\./.test(path) ||
+    !(isKeyed || UNORDERED_KIND.test(kind) || UNORDERED_FIELD.test(path))
+
+/** In a selector or a claim template, such a label is no detail: it makes the upgrade fail. */
+const VERSION_LABEL =
+  /^(?:spec\.jobTemplate\.)?(?:spec\.template\.)?metadata\.labels(?:\.chart|\[(?:helm\.sh\/chart|app\.kubernetes\.io\/version)\])$/
+
+const maskedLines = (text: string, secrets: Secrets): readonly string[] =>
+  maskCredentials(secrets.mask(text).split('\n'))
+
+function shownText(value: JsonValue | undefined, secrets: Secrets): string | undefined {
+  if (value === undefined) return undefined
+  const masked = mapStrings(value, (text) => (text.startsWith(HIDDEN) ? MASK : maskedLines(text, secrets).join('\n')))
+  return typeof masked === 'string' && /^\S(?:.*\S)?$/.test(masked) && !masked.startsWith('\ufeff')
+    ? masked
+    : secrets.mask(stringifyJson(masked))
+}
+
+/** Long values are cut to the part where they begin to differ. */
+function shortened(text: string, other = ''): string {
+  if (text.length <= MAX_WIDTH && other.length <= MAX_WIDTH) return text
+  let common = 0
+  while (common < text.length && text[common] === other[common]) common++
+  const start = common > CONTEXT_WIDTH ? common - CONTEXT_WIDTH : 0
+  return `${start > 0 ? '…' : ''}${text.slice(start, start + MAX_WIDTH)}${text.length > start + MAX_WIDTH ? '…' : ''}`
+}
+
+function fieldChange(path: string, before: string | undefined, after: string | undefined): FieldChange {
+  const change = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed'
+  if (before === MASK || after === MASK || (before === after && before?.includes(MASK)))
+    return { path, change, isSecret: true }
+  return {
+    path,
+    change,
+    ...(before !== undefined && { before: shortened(before, after) }),
+    ...(after !== undefined && { after: shortened(after, before) }),
+    ...(VERSION_LABEL.test(path) && { isVersionLabel: true }),
+  }
+}
+
+function lineChanges(path: string, before: string, after: string, secrets: Secrets): readonly FieldChange[] {
+  const [old, next] = [maskedLines(before, secrets), maskedLines(after, secrets)]
+  return changedPositions(before.split('\n'), after.split('\n')).map(([from, to]) => {
+    const lines = [old[from ?? -1], next[to ?? -1]]
+    const isSpacing = lines[0]?.trim() === lines[1]?.trim() && !lines[0]?.includes(MASK)
+    const [one, other] = lines.map((line) =>
+      line === undefined ? line : isSpacing || !line.trim() ? stringifyJson(line) : line.trim(),
+    )
+    return fieldChange(`${path} line ${(to ?? from)! + 1}`, one, other)
+  })
+}
+
+const isVisibleText = (value: JsonValue | undefined): value is string =>
+  typeof value === 'string' && !value.startsWith(HIDDEN)
+
+function describe({ path: fullPath, before, after, isOrder }: Difference, secrets: Secrets): readonly FieldChange[] {
+  const path = secrets.mask(fullPath.replace(/\0hidden\0[^\]]*/g, MASK))
+  if (isVisibleText(before) && isVisibleText(after) && `${before}${after}`.includes('\n'))
+    return lineChanges(path, before, after, secrets)
+  const [old, next] = [shownText(before, secrets), shownText(after, secrets)]
+  const isOfOtherType = old === next && typeof before !== typeof after
+  if (isOfOtherType && old !== MASK) return [fieldChange(path, stringifyJson(before), stringifyJson(after))]
+  return [fieldChange(isOrder ? `${path} (order)` : path, old, next)]
+}
+
+/** @param customKindOf The kind that the CRD of a custom resource defines. */
+export function changedFields(
+  before: Manifest,
+  after: Manifest,
+  customKindOf: (manifest: Manifest) => ServedKind | undefined,
+  secrets: Secrets,
+): readonly FieldChange[] {
+  const kind = kindOf(after)
+  const isCustom = builtInKindOf(after) === undefined
+  const [old, next] = [before, after].map((manifest) =>
+    comparableOf(manifest, isCustom ? customKindOf(manifest) : undefined),
+  )
+  const hidden = (fields: JsonObject): JsonObject =>
+    kind === 'CustomResourceDefinition'
+      ? fields
+      : withoutKey(
+          mapCredentials({ ...fields, kind }, isCustom, (text) => HIDDEN + text),
+          'kind',
+        )
+  const root = { path: '', shape: next!.shape, isOrdered: orderOf(kind) }
+  const differences = differencesOf(hidden(old!.fields), hidden(next!.fields), root)
+  const fields = differences.flatMap((difference) => describe(difference, secrets))
+  return [...fields.filter((one) => !one.isVersionLabel), ...fields.filter((one) => one.isVersionLabel)]
+}

@@ -1,0 +1,126 @@
+/** The objects that a change creates, updates, replaces, deletes or leaves behind. */
+import type { ServedKind } from '../../../api/schema.ts'
+import { jsonEquals } from '../../../std/json-value.ts'
+import { definedKind } from '../../custom-resources/definitions.ts'
+import type { Step } from '../../delivery/delivery.ts'
+import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Secrets } from '../../secrets/secrets.ts'
+import type { FieldChange, ObjectChange } from '../result.ts'
+import type { Transition } from '../transition.ts'
+import { changedFields } from './fields.ts'
+import { byKey, type Hook, keyOf, type Revision } from './revision.ts'
+
+/** A change with the manifests that it is about. */
+export interface Planned extends ObjectChange {
+  readonly manifest: Manifest
+}
+
+export interface Comparison {
+  readonly transition: Transition
+  readonly before: Revision
+  readonly after: Revision
+  /** All steps of the tool, including those that it did not reach. */
+  readonly steps: readonly Step[]
+  readonly secrets: Secrets
+}
+
+const planned = (manifest: Manifest, action: ObjectChange['action'], details: Partial<ObjectChange> = {}): Planned => ({
+  manifest,
+  object: titleOf(manifest),
+  action,
+  place: manifest.place,
+  fields: [],
+  ...details,
+})
+
+function fieldsOf(old: Manifest, next: Manifest, { transition, secrets }: Comparison): readonly FieldChange[] {
+  if (jsonEquals(old.object, next.object)) return []
+  const { before, after, neighbours } = transition
+  const customKindOf = (manifest: Manifest): ServedKind | undefined => {
+    const side = manifest === old ? before : after
+    return definedKind(manifest, side.world, [...side.manifests, ...neighbours])
+  }
+  return changedFields(old, next, customKindOf, secrets)
+}
+
+function writtenObjects(comparison: Comparison): readonly Planned[] {
+  const { transition, before, after } = comparison
+  const recreated = byKey(transition.delivered.deletions.flatMap((one) => (one.isRecreated ? [one.manifest] : [])))
+  const refused = byKey(transition.delivered.failures.map(({ manifest }) => manifest))
+  return [...after.objects].flatMap(([key, next]) => {
+    const old = before.objects.get(key)
+    if (!old) return [planned(next, 'create')]
+    const fields = fieldsOf(old, next, comparison)
+    if (recreated.has(key)) return [planned(next, 'replace', { fields })]
+    if (fields.length === 0)
+      return refused.has(key) && !jsonEquals(old.object, next.object) ? [planned(next, 'update')] : []
+    const reason = `${transition.delivery.action} does not update it`
+    return [after.createdOnly.has(key) ? planned(next, 'leave', { reason }) : planned(next, 'update', { fields })]
+  })
+}
+
+/** An object that the tool leaves to another application has only moved. */
+function removedObjects({ transition, before, after, steps }: Comparison): readonly Planned[] {
+  const { delivered, delivery, neighbours } = transition
+  const removed = [...before.objects].filter(([key]) => !after.objects.has(key))
+  if (removed.length === 0) return []
+  const kept = steps.flatMap((step) =>
+    step.type === 'keep' ? step.manifests.map((manifest) => ({ ...step, manifest })) : [],
+  )
+  const reasons = new Map([...kept, ...delivered.leftBehind].map(({ manifest, reason }) => [keyOf(manifest), reason]))
+  const deleted = byKey([
+    ...delivered.deletions.map(({ manifest }) => manifest),
+    ...steps.flatMap((step) =>
+      step.type === 'delete' ? step.manifests.filter((one) => !reasons.has(keyOf(one))) : [],
+    ),
+  ])
+  const moved = byKey(neighbours)
+  return removed.flatMap(([key, old]) => {
+    if (deleted.has(key)) return [planned(old, 'delete')]
+    return moved.has(key)
+      ? []
+      : [planned(old, 'leave', { reason: reasons.get(key) ?? `${delivery.action} does not delete it` })]
+  })
+}
+
+/** The name of a hook often ends in a revision number, a version or a random suffix. */
+const hookFamily = ({ manifest, event }: Hook): string =>
+  `${event} ${kindOf(manifest)} ${namespaceOf(manifest)}/${nameOf(manifest)?.replace(/(?:-v?\d[\w.]*)+$|-[a-z0-9]+$/, '')}`
+
+/** A hook that only runs again, perhaps with new version labels, is no change. */
+function changedHooks(comparison: Comparison): readonly Planned[] {
+  const { transition, before, after } = comparison
+  const refused = byKey(transition.delivered.failures.map(({ manifest }) => manifest))
+  const names = byKey(after.hooks.map(({ manifest }) => manifest))
+  const unpaired = new Set(before.hooks)
+  const running = after.hooks.flatMap((hook) => {
+    const { manifest, event } = hook
+    const old =
+      before.hooks.find((one) => keyOf(one.manifest) === keyOf(manifest)) ??
+      [...unpaired].find((one) => !names.has(keyOf(one.manifest)) && hookFamily(one) === hookFamily(hook))
+    if (!old) return [planned(manifest, 'create', { hook: event })]
+    unpaired.delete(old)
+    const fields = fieldsOf(old.manifest, manifest, comparison)
+    const isShown = refused.has(keyOf(manifest)) || fields.some(({ isVersionLabel }) => !isVersionLabel)
+    return isShown ? [planned(manifest, 'update', { fields, hook: event })] : []
+  })
+  const dropped =
+    transition.after.manifests.length === 0
+      ? []
+      : [...unpaired].filter(({ manifest }) => !after.objects.has(keyOf(manifest)))
+  return [
+    ...running,
+    ...dropped.map(({ manifest, event }) =>
+      planned(manifest, 'delete', { hook: event, reason: 'the hook no longer runs' }),
+    ),
+  ]
+}
+
+export function plannedObjects(comparison: Comparison): readonly Planned[] {
+  const { failures } = comparison.transition.delivered
+  const refused = byKey(failures.filter(({ cause }) => cause !== 'timeout').map(({ manifest }) => manifest))
+  return [...writtenObjects(comparison), ...changedHooks(comparison), ...removedObjects(comparison)].map((one) =>
+    refused.has(keyOf(one.manifest)) ? { ...one, isRejected: true } : one,
+  )
+}

@@ -1,0 +1,130 @@
+/** The permissions that a change grants to each subject or removes from it, through all of its bindings and their roles. */
+import { matchesSelector } from '../../../api/selector.ts'
+import type { ClusterRole } from '../../../api/types.generated.ts'
+import { bootstrapPolicy } from '../../../apiserver/bootstrap/rbac-policy.ts'
+import { groupsOf } from '../../../apiserver/implicit-groups.ts'
+import type { BindingObject, PolicyRule, RoleObject, Subject } from '../../../apiserver/rbac.ts'
+import { isHeld, type Permission, permissionsOf } from '../../../apiserver/rbac-escalation.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import type { PermissionChange } from '../result.ts'
+import { objectTitle, type State } from './revision.ts'
+
+interface Grant {
+  readonly subject: string
+  /** The groups through which the subject has more permissions. */
+  readonly groups: readonly string[]
+  readonly namespace: string | undefined
+  readonly rules: readonly PolicyRule[]
+}
+
+const withBuiltIn = <T extends RoleObject | BindingObject>(
+  state: State,
+  ...kinds: readonly string[]
+): ReadonlyMap<string, T> =>
+  new Map(
+    kinds
+      .flatMap((kind) => [
+        ...(bootstrapPolicy.filter((one) => one.kind === kind) as unknown as T[]),
+        ...state.all<T>(kind),
+      ])
+      .map((object) => [objectTitle(object), object]),
+  )
+
+/** Aggregated roles may select each other. */
+function rulesOf(role: RoleObject, clusterRoles: readonly RoleObject[]): readonly PolicyRule[] {
+  const reached = new Set([role as ClusterRole])
+  for (const { aggregationRule } of reached)
+    for (const selector of aggregationRule?.clusterRoleSelectors ?? [])
+      for (const other of clusterRoles)
+        if (matchesSelector(selector, other.metadata.labels)) reached.add(other as ClusterRole)
+  return [...reached].flatMap(({ aggregationRule, rules }) => (aggregationRule ? [] : (rules ?? [])))
+}
+
+function identityOf({ kind, name, namespace }: Subject, binding: BindingObject): Pick<Grant, 'subject' | 'groups'> {
+  const account = `${namespace || binding.metadata.namespace}/${name}`
+  const user = kind === 'ServiceAccount' ? `system:serviceaccount:${account.replace('/', ':')}` : name
+  const groups = kind === 'Group' ? [] : groupsOf({ name: user, groups: [] }).map((group) => `Group ${group}`)
+  return { subject: `${kind} ${kind === 'ServiceAccount' ? account : name}`, groups }
+}
+
+/** A cluster binds these to people outside the input, and a ClusterRole extends them with a label. */
+const USER_FACING_ROLES = ['view', 'edit', 'admin']
+
+function grantsOf(state: State): ReadonlyMap<string, readonly Grant[]> {
+  const roles = withBuiltIn<RoleObject>(state, 'ClusterRole', 'Role')
+  const clusterRoles = [...roles.values()].filter(({ kind }) => kind === 'ClusterRole')
+  const rulesNamed = (title: string): readonly PolicyRule[] => {
+    const role = roles.get(title)
+    return role
+      ? rulesOf(role, clusterRoles)
+      : [{ verbs: ['unknown verbs'], nonResourceURLs: [`the resources of ${title}`] }]
+  }
+  const bound = [...withBuiltIn<BindingObject>(state, 'ClusterRoleBinding', 'RoleBinding').values()].flatMap(
+    (binding) => {
+      const {
+        roleRef,
+        subjects = [],
+        metadata: { namespace },
+      } = binding
+      const rules = rulesNamed(`${roleRef?.kind} ${roleRef?.kind === 'Role' ? `${namespace}/` : ''}${roleRef?.name}`)
+      return subjects.map((subject) => ({ ...identityOf(subject, binding), namespace, rules }))
+    },
+  )
+  const extended = USER_FACING_ROLES.map((name) => ({
+    subject: `anyone with ClusterRole ${name}`,
+    groups: [],
+    namespace: undefined,
+    rules: rulesNamed(`ClusterRole ${name}`),
+  }))
+  return groupBy<Grant>([...bound, ...extended], ({ subject }) => subject)
+}
+
+function resourceText({ group, resource, name, path }: Permission): string {
+  const [plural, ...below] = resource.split('/')
+  return path ?? [`${plural}${group && `.${group}`}`, ...below].join('/') + (name === undefined ? '' : ` "${name}"`)
+}
+
+const ANY_USER = { name: '', groups: [] }
+
+/** A RoleBinding grants nothing on URLs. */
+const isEffective = ({ path }: Permission, namespace: string | undefined): boolean =>
+  namespace === undefined || path === undefined || !/^[/*]/.test(path)
+
+/** The permissions of one subject's `grants` that `others` do not give it. */
+function beyond(
+  grants: readonly Grant[],
+  others: ReturnType<typeof grantsOf>,
+  change: PermissionChange['change'],
+): readonly PermissionChange[] {
+  const { subject, groups } = grants[0]!
+  const held = [subject, ...groups].flatMap((one) => others.get(one) ?? [])
+  const missing = grants.flatMap(({ namespace, rules }) => {
+    const heldRules = new Set(
+      held.flatMap((grant) => (grant.namespace === undefined || grant.namespace === namespace ? grant.rules : [])),
+    )
+    const [changed, known] = [rules.filter((rule) => !heldRules.has(rule)), [...heldRules]]
+    return changed
+      .flatMap(permissionsOf)
+      .filter((permission) => isEffective(permission, namespace) && !isHeld(known, ANY_USER, permission))
+      .map((permission) => ({ namespace, verb: permission.verb, resource: resourceText(permission) }))
+  })
+  return [...groupBy(missing, ({ namespace, resource }) => `${namespace} ${resource}`).values()].map((permissions) => {
+    const { namespace, resource } = permissions[0]!
+    const verbs = [...new Set(permissions.map(({ verb }) => verb))]
+    return {
+      change,
+      subject,
+      verbs: verbs.includes('*') ? ['*'] : verbs,
+      resource,
+      ...(namespace !== undefined && { namespace }),
+    }
+  })
+}
+
+export function permissionChanges(before: State, after: State): readonly PermissionChange[] {
+  const [old, next] = [grantsOf(before), grantsOf(after)]
+  return [
+    ...[...next.values()].flatMap((grants) => beyond(grants, old, 'granted')),
+    ...[...old.values()].flatMap((grants) => beyond(grants, next, 'removed')),
+  ]
+}

@@ -1,0 +1,76 @@
+/** The plan of a change. It compares what the two revisions ask for, so it is complete even if the tool gave up half-way. */
+import { jsonEquals } from '../../../std/json-value.ts'
+import type { Step } from '../../delivery/delivery.ts'
+import { kindOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { type Secrets, secretsOf } from '../../secrets/secrets.ts'
+import type { ChangePlan, ObjectChange } from '../result.ts'
+import type { Transition } from '../transition.ts'
+import { policyChanges } from './connections.ts'
+import { exposureChanges } from './exposure.ts'
+import { type Planned, plannedObjects } from './objects.ts'
+import { permissionChanges } from './permissions.ts'
+import { requestsOf } from './requests.ts'
+import { restartsOf } from './restarts.ts'
+import { byKey, keyOf, type Revision, revisionOf, stateOf } from './revision.ts'
+
+const MAX_FIELDS = 50
+const MAX_SCHEMA_FIELDS = 5
+
+const isInSchema = ({ path }: { readonly path: string }): boolean => path.includes('.schema.openAPIV3Schema')
+
+/** Of the schema of a CRD, a few fields are enough. Those that it loses matter most, and descriptions least. */
+function published({ manifest, ...change }: Planned): ObjectChange {
+  const schema = kindOf(manifest) === 'CustomResourceDefinition' ? change.fields.filter(isInSchema) : []
+  const telling = schema.filter(({ path }) => !/\.description(?: line \d+)?$/.test(path))
+  const ranked = [
+    ...telling.filter((one) => one.change !== 'added'),
+    ...telling.filter((one) => one.change === 'added'),
+  ]
+  const shown = new Set(ranked.length > 0 ? ranked.slice(0, MAX_SCHEMA_FIELDS) : schema.slice(0, 1))
+  const fields = change.fields
+    .filter((one) => schema.length === 0 || !isInSchema(one) || shown.has(one))
+    .slice(0, MAX_FIELDS)
+  const omittedFields = change.fields.length - fields.length
+  return omittedFields > 0 ? { ...change, fields, omittedFields } : change
+}
+
+function stepsOf({ before, after, delivery }: Transition): readonly Step[] {
+  if (after.manifests.length === 0) return delivery.removal(before.manifests)
+  return delivery.steps(before.manifests.length === 0 ? 'install' : 'upgrade', before.manifests, after.manifests)
+}
+
+const hookManifests = ({ hooks }: Revision): readonly Manifest[] => hooks.map(({ manifest }) => manifest)
+
+function changesAccess(before: readonly Manifest[], after: readonly Manifest[]): boolean {
+  const [old, next] = [before, after].map((manifests) =>
+    manifests.filter((one) => /^(?:Cluster)?Role(?:Binding)?$/.test(kindOf(one))).map(({ object }) => object),
+  )
+  return !jsonEquals(old, next)
+}
+
+/** @param known The Secrets of the whole input. Values of a HelmRelease may go into the Secret of another application. */
+export function planOf(transition: Transition, known?: Secrets): ChangePlan {
+  const { before, after, delivery, neighbours } = transition
+  const secrets = secretsOf([...before.manifests, ...after.manifests, ...(known ? [] : neighbours)], known)
+  const steps = stepsOf(transition)
+  const old = revisionOf(before.manifests, delivery.steps('upgrade', before.manifests, before.manifests))
+  const next = revisionOf(after.manifests, steps)
+  const objects = plannedObjects({ transition, before: old, after: next, steps, secrets })
+  const staying = objects.flatMap(({ action, manifest }) =>
+    action === 'leave' ? (old.objects.get(keyOf(manifest)) ?? []) : [],
+  )
+  const from = stateOf([...old.objects.values()], [...neighbours, ...hookManifests(old)], before.world)
+  const to = stateOf(
+    [...byKey([...next.objects.values(), ...staying]).values()],
+    [...neighbours, ...hookManifests(next)],
+    after.world,
+  )
+  return {
+    objects: objects.map(published),
+    restarts: restartsOf(objects, from, to),
+    requests: { before: requestsOf(from), after: requestsOf(to, from) },
+    connections: [...exposureChanges(from, to), ...policyChanges(from, to)],
+    permissions: changesAccess(before.manifests, after.manifests) ? permissionChanges(from, to) : [],
+  }
+}

@@ -1,0 +1,100 @@
+/** The CPU, memory and storage that an application requests while it is steady. Jobs come and go, so they do not count. */
+import type {
+  LimitRange,
+  PersistentVolumeClaim,
+  PersistentVolumeClaimSpec,
+  Pod,
+  StatefulSet,
+} from '../../../api/types.generated.ts'
+import { withDefaults } from '../../../apiserver/admission/limit-ranger.ts'
+import { podRequests } from '../../../scheduler/pod-requests.ts'
+import { jsonAtPath } from '../../../std/json-value.ts'
+import { parseQuantity, valueOfQuantity } from '../../../std/quantity.ts'
+import { storedObject } from '../../lints/scene.ts'
+import { isBuiltIn } from '../../manifests/identity.ts'
+import { inventoryOf, type Workload } from '../../manifests/inventory.ts'
+import type { Requests } from '../result.ts'
+import { storedFormOf } from './defaulted.ts'
+import type { State } from './revision.ts'
+
+/** A DaemonSet that was not simulated counts one Pod for each node, or one if there are no nodes. */
+export function podCountOf({ object, namespace, name, replicas }: Workload, { world }: State): number {
+  if (object.kind !== 'DaemonSet') return replicas
+  const desired = jsonAtPath(
+    storedObject(world, 'daemonsets.apps', namespace, name),
+    'status',
+    'desiredNumberScheduled',
+  )
+  return world.machines.size === 0 ? 1 : typeof desired === 'number' ? desired : world.machines.size
+}
+
+export const steadyWorkloadsOf = ({ own }: State): readonly Workload[] =>
+  inventoryOf(own).workloads.filter(({ object }) => object.kind !== 'Job' && object.kind !== 'CronJob')
+
+/** Requests default to limits, and then to the values of LimitRanges. */
+function admittedPod({ manifest, spec, namespace }: Workload, state: State): Pod {
+  const object = { apiVersion: 'v1', kind: 'Pod', metadata: { namespace }, spec } as unknown as typeof manifest.object
+  const ranges = state.all<LimitRange>('LimitRange').filter(({ metadata }) => metadata.namespace === namespace)
+  return ranges.reduce(withDefaults, storedFormOf({ ...manifest, object }) as Pod)
+}
+
+function bytesOf(spec: PersistentVolumeClaimSpec | undefined): number {
+  const quantity = parseQuantity(spec?.resources?.requests?.storage ?? '')
+  return quantity ? valueOfQuantity(quantity) : 0
+}
+
+const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0)
+
+/** The claims that one template of a StatefulSet gives. */
+interface ClaimGroup {
+  readonly count: number
+  readonly bytes: number
+  readonly policy: StatefulSet['spec']['persistentVolumeClaimRetentionPolicy']
+}
+
+const claimGroupsOf = (state: State): ReadonlyMap<string, ClaimGroup> =>
+  new Map(
+    steadyWorkloadsOf(state).flatMap(({ object, namespace, name, replicas: count }) => {
+      const { volumeClaimTemplates = [], persistentVolumeClaimRetentionPolicy: policy } = (object as StatefulSet).spec
+      return volumeClaimTemplates.map(
+        ({ metadata, spec }) =>
+          [`${namespace}/${name} ${metadata?.name}`, { count, bytes: bytesOf(spec), policy }] as const,
+      )
+    }),
+  )
+
+/** By default, the claims of a StatefulSet outlive the Pods that it removes. */
+function retainedBytes(earlier: State, groups: ReadonlyMap<string, ClaimGroup>): number {
+  const retained = [...claimGroupsOf(earlier)].map(([key, { count, bytes, policy }]) => {
+    const now = groups.get(key)
+    const isDeleted = (now ? now.policy?.whenScaled : policy?.whenDeleted) === 'Delete'
+    return isDeleted ? 0 : Math.max(0, count - (now?.count ?? 0)) * bytes
+  })
+  return sum(retained)
+}
+
+/** @param earlier The state that this one follows. */
+export function requestsOf(state: State, earlier?: State): Requests {
+  const pods = steadyWorkloadsOf(state).map((workload) => {
+    const { cpu = 0, memory = 0 } = podRequests(admittedPod(workload, state)).requests
+    const storage = sum(
+      (workload.spec.volumes ?? []).map(({ ephemeral }) => bytesOf(ephemeral?.volumeClaimTemplate?.spec)),
+    )
+    const count = podCountOf(workload, state)
+    return { cpu: cpu * count, memory: memory * count, storage: storage * count }
+  })
+  const claims = state.own
+    .filter((one) => isBuiltIn(one, 'PersistentVolumeClaim'))
+    .map(storedFormOf) as PersistentVolumeClaim[]
+  const groups = claimGroupsOf(state)
+  return {
+    milliCpu: sum(pods.map(({ cpu }) => cpu)),
+    memoryBytes: sum(pods.map(({ memory }) => memory)),
+    storageBytes: sum([
+      ...pods.map(({ storage }) => storage),
+      ...claims.map(({ spec }) => bytesOf(spec)),
+      ...[...groups.values()].map(({ count, bytes }) => count * bytes),
+      earlier ? retainedBytes(earlier, groups) : 0,
+    ]),
+  }
+}
