@@ -25,7 +25,7 @@ const ancestorsOf = (realPath: string): readonly string[] =>
     .concat('/')
 
 /** Real paths start with a slash on every platform, but Windows opens `/C:/work` as `C:/work`. */
-const openable = (realPath: string): string => realPath.replace(/^\/(?=[A-Za-z]:)/, '')
+export const openable = (realPath: string): string => realPath.replace(/^\/(?=[A-Za-z]:)/, '')
 
 export const workTreeOf = (files: FileTree, realPath: string): string | undefined =>
   ancestorsOf(realPath).find((folder) => files.stat(join(openable(folder), '.git')))
@@ -125,6 +125,10 @@ export function gatedFiles(disk: FileTree, access: Access): FileTree {
   }
 }
 
+/** Without paths, the Config's sources are checked, or else the working directory. */
+export const checkedPaths = (disk: FileTree, { paths, configFile }: Access): readonly string[] =>
+  paths.length > 0 ? paths : [configFile === undefined ? '.' : parentOf(disk.normalize(configFile))]
+
 /** Reads the Config through the gate, and returns it with the gate for the run. */
 export function openGate(
   disk: FileTree,
@@ -132,8 +136,7 @@ export function openGate(
   loadConfig: (files: FileTree) => Config,
 ): { readonly files: FileTree; readonly config: Config } {
   const { paths, configFile } = access
-  // Without paths, the Config's sources are checked, or else the working directory.
-  const implied = paths.length === 0 && configFile !== undefined ? [parentOf(disk.normalize(configFile))] : paths
+  const implied = configFile === undefined ? paths : checkedPaths(disk, access)
   const files = gatedFiles(disk, { ...access, paths: implied })
   const config = loadConfig(files)
   const checksHere = paths.length === 0 && !config.sources

@@ -1,0 +1,64 @@
+/** The subcharts that `helm dependency build` has put in the work tree. The base gets those of the versions that it asks for. */
+import { chartField, dependenciesOf, dependencySources } from '../../engine/check/sources/chart-dependencies.ts'
+import { type FileTree, isFolder } from '../../engine/check/sources/file-tree.ts'
+import { isWithin, join, nameOf, parentOf } from '../../engine/check/sources/paths.ts'
+import { openable } from '../../engine/check/sources/read-gate.ts'
+import { textOf } from '../../engine/check/sources/text.ts'
+import { isChart } from '../../engine/check/sources/walk.ts'
+import { parseConstraint, parseSemver, satisfies } from '../../engine/helm/chart/semver.ts'
+import type { CommitTree } from './commit-tree.ts'
+
+/** `NAME-VERSION` of an archive or an unpacked chart. */
+function releaseOf(files: FileTree, path: string): string {
+  if (!isFolder(files, path)) return nameOf(path).replace(/\.tgz$/, '')
+  const text = textOf(files, join(path, 'Chart.yaml'))
+  return `${chartField(text, 'name')}-${chartField(text, 'version')}`
+}
+
+const versionIn = (release: string, name: string): ReturnType<typeof parseSemver> =>
+  release.startsWith(`${name}-`) ? parseSemver(release.slice(name.length + 1)) : undefined
+
+/** The names in the `charts` folder of a chart of the base. */
+function subchartNames(base: CommitTree, disk: FileTree, folder: string): readonly string[] {
+  const namesIn = (files: FileTree): readonly string[] => (isFolder(files, folder) ? files.list(folder) : [])
+  const committed = namesIn(base).filter((name) => !base.isIgnored(join(folder, name)))
+  const textIn = (name: string): string => textOf(base, join(parentOf(folder), name))
+  const sources = dependencySources(textIn)
+  const built = dependenciesOf(textIn).flatMap(({ name, version, repository }, index) => {
+    const isVendored = committed.some((one) => versionIn(releaseOf(base, join(folder, one)), name))
+    const range = parseConstraint(String(sources[index]?.version ?? version ?? '*'))
+    // The archive of a `file://` dependency was made from the work tree.
+    if (isVendored || !range || String(repository).startsWith('file://')) return []
+    return namesIn(disk).filter((one) => {
+      const path = join(folder, one)
+      const found = disk.realPath(path) === base.realPath(path) ? versionIn(releaseOf(disk, path), name) : undefined
+      return found !== undefined && satisfies(range, found) && (one.endsWith('.tgz') || base.isIgnored(path))
+    })
+  })
+  return [...new Set([...committed, ...built])]
+}
+
+export function withBuiltDependencies(base: CommitTree, disk: FileTree, root: string): FileTree {
+  const known = new Map<string, readonly string[] | undefined>()
+  /** Undefined unless the path is the `charts` folder of a chart. */
+  const namesAt = (path: string): readonly string[] | undefined => {
+    if (nameOf(path) !== 'charts' || !isWithin(root, base.realPath(path))) return undefined
+    const folder = openable(base.realPath(path))
+    const isOfChart = (): boolean => isChart(base, parentOf(folder)) && !base.isIgnored(parentOf(folder))
+    if (!known.has(folder)) known.set(folder, isOfChart() ? subchartNames(base, disk, folder) : undefined)
+    return known.get(folder)
+  }
+  const isBuilt = (path: string): boolean =>
+    path.endsWith('.tgz') && !base.stat(path) && namesAt(parentOf(path))?.includes(nameOf(path)) === true
+  const onDisk = (path: string): string => openable(base.realPath(path))
+  return {
+    ...base,
+    stat: (path) =>
+      namesAt(path)?.length ? { isFolder: true, size: 0 } : isBuilt(path) ? disk.stat(onDisk(path)) : base.stat(path),
+    list: (path) => {
+      const names = namesAt(path) ?? base.list(path)
+      return !names.includes('charts') && namesAt(join(path, 'charts'))?.length ? [...names, 'charts'] : names
+    },
+    read: (path) => (isBuilt(path) ? disk.read(onDisk(path)) : base.read(path)),
+  }
+}

@@ -1,0 +1,53 @@
+/** How a work tree differs from the commit that it was checked out from. The base gets the same treatment, so that it is comparable. */
+import { type FileTree, isFile } from '../../engine/check/sources/file-tree.ts'
+import { join, parentOf } from '../../engine/check/sources/paths.ts'
+import { openable } from '../../engine/check/sources/read-gate.ts'
+import { lazy } from '../../engine/std/cache.ts'
+import { recordsOf, runGit } from './git.ts'
+import type { Entry } from './objects.ts'
+
+/** Its paths are relative to the work tree. */
+export interface Checkout {
+  /** Untracked files and folders that git ignores. */
+  readonly ignored: readonly string[]
+  /** The files and folders that a sparse checkout leaves out. */
+  readonly leftOut: ReadonlySet<string>
+  /** The contents that a checkout of this blob would have. */
+  readonly contentsOf: (entry: Entry, blob: Uint8Array) => Uint8Array
+}
+
+const FILTERED = /^(version https:\/\/git-lfs\.|\0GITCRYPT)/
+
+const asText = (bytes: Uint8Array): string =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1')
+
+const splitAtTab = (record: string): readonly [string, string] => [
+  record.slice(record.indexOf('\t') + 1),
+  record.slice(0, record.indexOf('\t')),
+]
+
+export function checkoutOf(disk: FileTree, root: string): Checkout {
+  const list = (...flags: readonly string[]): readonly string[] => recordsOf(runGit(root, ['ls-files', '-z', ...flags]))
+  const onDisk = (path: string): string => join(openable(root), path)
+  const index = new Map(list('--stage', '-t').map(splitAtTab))
+  const lineEndings = lazy(() => new Map(list('--eol').map(splitAtTab)))
+  const leftOut = new Set<string>()
+  const leaveOut = (path: string): void => {
+    if (leftOut.has(path) || disk.stat(onDisk(path))) return
+    leftOut.add(path)
+    leaveOut(parentOf(path))
+  }
+  for (const [path, state] of index) if (state.startsWith('S ')) leaveOut(path)
+  const contentsOf = ({ path, id }: Entry, blob: Uint8Array): Uint8Array => {
+    const file = onDisk(path)
+    if (!isFile(disk, file) || disk.realPath(file) !== join(root, path)) return blob
+    const [text, current] = [asText(blob), disk.read(file)]
+    // A filter is a program that the repository chooses, so only its earlier result is used.
+    if (FILTERED.test(text)) return index.get(path)?.includes(id) ? current : blob
+    const isConverted =
+      current.includes(13) && !text.includes('\r') && /^i\/lf +w\/crlf/.test(lineEndings().get(path) ?? '')
+    return isConverted ? Buffer.from(text.replaceAll('\n', '\r\n'), 'latin1') : blob
+  }
+  const ignored = list('--others', '--ignored', '--exclude-standard', '--directory')
+  return { ignored: ignored.map((path) => path.replace(/\/$/, '')), leftOut, contentsOf }
+}

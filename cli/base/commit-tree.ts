@@ -1,0 +1,134 @@
+/** A file tree that shows a commit in place of its work tree. Everything outside the work tree is read from the disk. */
+import { type FileInfo, type FileTree, isFolder } from '../../engine/check/sources/file-tree.ts'
+import { isWithin, join, nameOf, parentOf, segmentsOf } from '../../engine/check/sources/paths.ts'
+import { isInGitFolder, openable } from '../../engine/check/sources/read-gate.ts'
+import { lazy } from '../../engine/std/cache.ts'
+import { UsageError } from '../command.ts'
+import { checkoutOf } from './checkout.ts'
+import { commandLine } from './git.ts'
+import { commitOf, type WorkTree } from './merge-base.ts'
+import { type Entry, readCommit } from './objects.ts'
+
+type Node =
+  | { readonly type: 'folder'; readonly names: Set<string>; readonly load?: () => void }
+  | { readonly type: 'file' | 'link'; readonly read: () => Uint8Array; readonly size: number }
+  /** Git does not track it, so both revisions have the work tree's copy. */
+  | { readonly type: 'untracked' }
+
+/** By real path. */
+type Nodes = Map<string, Node>
+
+/** As many as Linux follows in one path. */
+const MAX_LINKS = 40
+
+function add(nodes: Nodes, path: string, node: Node): void {
+  if (nodes.has(path)) return
+  if (!nodes.has(parentOf(path))) add(nodes, parentOf(path), { type: 'folder', names: new Set() })
+  const parent = nodes.get(parentOf(path))
+  if (parent?.type !== 'folder') return
+  parent.names.add(nameOf(path))
+  nodes.set(path, node)
+}
+
+/** A submodule that is not checked out is an empty folder in both revisions. */
+function addSubmodule(nodes: Nodes, disk: FileTree, root: string, { id, path }: Entry): void {
+  if (disk.realPath(openable(root)) !== root || !disk.stat(join(openable(root), '.git'))) return
+  if (!commitOf(root, id))
+    throw new UsageError(
+      `--base: the submodule ${path} lacks commit ${id.slice(0, 12)}, which the base uses. Run:${commandLine(root, false, ['fetch', 'origin', id])}`,
+    )
+  addCommit(nodes, disk, { root, isHere: false }, id)
+}
+
+const isOrdinary = (path: string): boolean => !isInGitFolder(path) && !/(^|\/)\.{0,2}(\/|$)/.test(path)
+
+function addCommit(nodes: Nodes, disk: FileTree, tree: WorkTree, commit: string): void {
+  const [{ entries, read }, checkout] = [readCommit(tree, commit), checkoutOf(disk, tree.root)]
+  const isLeftOut = (path: string): boolean => path !== '.' && (checkout.leftOut.has(path) || isLeftOut(parentOf(path)))
+  for (const entry of entries) {
+    if (!isOrdinary(entry.path) || (checkout.leftOut.size > 0 && isLeftOut(entry.path))) continue
+    const { type, size = 0 } = entry
+    const path = join(tree.root, entry.path)
+    const contents = (): Uint8Array => (type === 'link' ? read(entry) : checkout.contentsOf(entry, read(entry)))
+    if (type !== 'submodule') add(nodes, path, { type, size, read: contents })
+    else
+      add(nodes, path, { type: 'folder', names: new Set(), load: once(() => addSubmodule(nodes, disk, path, entry)) })
+  }
+  const addIgnored = (path: string): void => {
+    if (nodes.get(path)?.type === 'folder' && isFolder(disk, openable(path)))
+      for (const name of disk.list(openable(path))) addIgnored(join(path, name))
+    else if (nodes.has(parentOf(path))) add(nodes, path, { type: 'untracked' })
+  }
+  for (const path of checkout.ignored) addIgnored(join(tree.root, path))
+}
+
+const once = (action: () => void): (() => void) => lazy(() => [action()])
+
+interface Location {
+  readonly realPath: string
+  /** Absent if the base has nothing there. */
+  readonly node?: Node | undefined
+}
+
+const ON_DISK: Node = { type: 'untracked' }
+
+function locator(nodes: Nodes, disk: FileTree, root: string): (path: string) => Location {
+  const known = new Map<string, Location>()
+  const here = disk.realPath('.')
+  const step = ({ realPath, node: parent }: Location, name: string, links: number): Location => {
+    if (name === '..') return locate(parentOf(realPath), links)
+    const path = join(realPath, `./${name}`)
+    if (!isWithin(root, realPath) || parent?.type === 'untracked') {
+      const target = disk.realPath(openable(path))
+      if (target !== path && isWithin(root, target) && links < MAX_LINKS) return locate(target, links + 1)
+      return { realPath: target, node: target === root ? nodes.get(root) : ON_DISK }
+    }
+    if (parent?.type === 'folder') parent.load?.()
+    const node = name === '.git' ? ON_DISK : nodes.get(path)
+    if (node?.type === 'untracked') return step({ realPath, node }, name, links)
+    if (node?.type !== 'link') return { realPath: path, node }
+    if (links >= MAX_LINKS) return { realPath: path }
+    const target = Buffer.from(node.read()).toString()
+    return locate(target.startsWith('/') ? target : `${realPath}/${target}`, links + 1)
+  }
+  const locate = (path: string, links: number): Location => {
+    const slash = path.lastIndexOf('/')
+    const name = path.slice(slash + 1)
+    if (segmentsOf(path).length === 0) return { realPath: '/', node: root === '/' ? nodes.get(root) : ON_DISK }
+    if (name === '' || name === '.') return locate(path.slice(0, slash), links)
+    return known.get(path) ?? known.set(path, step(locate(path.slice(0, slash), links), name, links)).get(path)!
+  }
+  return (path) => locate(path.startsWith('/') ? path : /^[A-Za-z]:/.test(path) ? `/${path}` : `${here}/${path}`, 0)
+}
+
+export interface CommitTree extends FileTree {
+  /** Whether this is the work tree's copy of something that git ignores. */
+  readonly isIgnored: (path: string) => boolean
+}
+
+export function commitTree(disk: FileTree, tree: WorkTree, commit: string): CommitTree {
+  const nodes: Nodes = new Map([[tree.root, { type: 'folder', names: new Set() }]])
+  addCommit(nodes, disk, tree, commit)
+  const locate = locator(nodes, disk, tree.root)
+  const missing = (path: string): never => disk.reject(`there is no file or folder "${path}" in the base`)
+  // A pipe has no real path that could be opened.
+  const diskPath = (path: string): string => (disk.stat(path)?.isSpecial ? path : openable(locate(path).realPath))
+  const stat = (path: string): FileInfo | undefined => {
+    const { node } = locate(path)
+    if (node?.type === 'untracked') return disk.stat(diskPath(path))
+    return node && { isFolder: node.type === 'folder', size: node.type === 'folder' ? 0 : node.size }
+  }
+  const list = (path: string): readonly string[] => {
+    const { node } = locate(path)
+    if (node?.type !== 'folder') return node?.type === 'untracked' ? disk.list(diskPath(path)) : missing(path)
+    node.load?.()
+    return [...node.names]
+  }
+  const read = (path: string): Uint8Array => {
+    const { node } = locate(path)
+    return node?.type === 'file' ? node.read() : node?.type === 'untracked' ? disk.read(diskPath(path)) : missing(path)
+  }
+  const realPath = (path: string): string => locate(path).realPath
+  const isIgnored = (path: string): boolean => locate(path).node === ON_DISK && isWithin(tree.root, realPath(path))
+  return { ...disk, stat, list, read, realPath, isIgnored }
+}

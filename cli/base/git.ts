@@ -1,0 +1,70 @@
+/** Runs git's read-only commands in the checked repository, without any program or download that its settings ask for. */
+import { spawnSync } from 'node:child_process'
+import { devNull } from 'node:os'
+import { dirname } from 'node:path'
+import { openable } from '../../engine/check/sources/read-gate.ts'
+import { singleQuoted } from '../../engine/shell/format.ts'
+import { UsageError } from '../command.ts'
+
+/** The output, or the reason that git gave for failing. */
+export type GitResult = { readonly output: Buffer } | { readonly failure: string }
+
+const MAX_OUTPUT = 1024 ** 3
+
+/** Variables that select another repository, as they do in a hook. */
+const DROPPED = /^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|PREFIX|NAMESPACE|SHALLOW_FILE|\w*OBJECT_DIR\w*|TRACE\w*)$/
+
+const environment = (): NodeJS.ProcessEnv => ({
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !DROPPED.test(name))),
+  // A partial clone would download the objects that it lacks. Older versions of git know only the second variable.
+  GIT_NO_LAZY_FETCH: '1',
+  GIT_ALLOW_PROTOCOL: '',
+  GIT_NO_REPLACE_OBJECTS: '1',
+  GIT_OPTIONAL_LOCKS: '0',
+  LC_ALL: 'C',
+})
+
+export const shellWord = (text: string): string => (/^[\w@+:./-]+$/.test(text) ? text : singleQuoted(text))
+
+/** `root` is the real path of a work tree. */
+export function tryGit(root: string, args: readonly string[], input = ''): GitResult {
+  const settings = ['core.fsmonitor=', `core.hooksPath=${devNull}`, 'safe.bareRepository=explicit']
+  const { error, status, stdout, stderr } = spawnSync(
+    'git',
+    ['-C', openable(root), ...settings.flatMap((setting) => ['-c', setting]), ...args],
+    // Windows looks for a program in the working directory first, where the repository could have put one.
+    { cwd: dirname(process.execPath), env: environment(), input, maxBuffer: MAX_OUTPUT, windowsHide: true },
+  )
+  if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT')
+    throw new UsageError('--base with a git ref needs git, which is not on the PATH. Install it, or name a folder')
+  if (status === 0) return { output: stdout }
+  const reason = /^(?:fatal|error): (.*)/m.exec(String(stderr))?.[1] ?? error?.message ?? 'it gave no reason'
+  if (/dubious ownership|unsafe repository/.test(reason))
+    throw new UsageError(
+      `--base: git refuses to read ${openable(root)}, because another user owns it. If you trust it, run:\n  git config --global --add safe.directory ${shellWord(openable(root))}`,
+    )
+  return { failure: reason }
+}
+
+export function runGit(root: string, args: readonly string[], input = ''): Buffer {
+  const result = tryGit(root, args, input)
+  if ('output' in result) return result.output
+  throw new UsageError(`--base: \`git ${args[0]}\` failed in ${openable(root)}: ${result.failure}`)
+}
+
+/** The trimmed output, or undefined if the command fails. */
+export function gitAnswer(root: string, args: readonly string[]): string | undefined {
+  const result = tryGit(root, args)
+  return 'output' in result ? String(result.output).trim() : undefined
+}
+
+export const recordsOf = (output: Buffer, separator = '\0'): readonly string[] =>
+  String(output)
+    .split(separator)
+    .filter((record) => record !== '')
+
+/** A command for the user, on a line of its own. It works in the current working directory. */
+export function commandLine(root: string, isHere: boolean, args: readonly string[]): string {
+  const words = ['git', ...(isHere ? [] : ['-C', openable(root)]), ...args]
+  return `\n  ${words.map(shellWord).join(' ')}`
+}

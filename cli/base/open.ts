@@ -1,0 +1,33 @@
+/** Opens the revision that `--base` names. */
+import { type BaseRequest, type LocatedBase, locateBase } from '../../engine/check/base/locate.ts'
+import { baseConfigFile, type Current, sourceBase } from '../../engine/check/base/revision.ts'
+import type { Base } from '../../engine/check/changes/base.ts'
+import type { Config } from '../../engine/check/config/config.ts'
+import type { FileTree } from '../../engine/check/sources/file-tree.ts'
+import { configLoader } from '../check/config.ts'
+import { printable } from '../check/report/printable.ts'
+import { UsageError } from '../command.ts'
+import { repositoryOf } from './repository.ts'
+
+export const findBase = (request: BaseRequest): LocatedBase =>
+  locateBase({ ...request, repository: repositoryOf(request.disk, request.access.paths) })
+
+/** A change must be able to repair the Config, so one that is not valid in the base is no error. */
+async function validConfig(files: FileTree, file: string, name: string): Promise<Config | undefined> {
+  const load = await configLoader(file)
+  try {
+    return load(files)
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    console.error(printable(`kubefold: warning: ${name} is not a valid Config, so the base is loaded with the new one`))
+    return undefined
+  }
+}
+
+/** `namedConfig` is the file of `--config`. */
+export async function loadBase(base: LocatedBase, current: Current, namedConfig: string | undefined): Promise<Base> {
+  if ('dump' in base) return base
+  const file = baseConfigFile(base.files, current.paths, namedConfig)
+  const config = file === undefined ? undefined : await validConfig(base.files, file, base.nameOf(file))
+  return sourceBase(base, current, config)
+}

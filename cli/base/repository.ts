@@ -1,0 +1,52 @@
+/** The git repository of the checked paths, as `--base` uses it. */
+import type { Repository, Revision } from '../../engine/check/base/locate.ts'
+import type { FileTree } from '../../engine/check/sources/file-tree.ts'
+import { workTreeOf } from '../../engine/check/sources/read-gate.ts'
+import { UsageError } from '../command.ts'
+import { withBuiltDependencies } from './built-dependencies.ts'
+import { commitTree } from './commit-tree.ts'
+import { gitAnswer } from './git.ts'
+import { mergeBaseOf } from './merge-base.ts'
+
+function rootOf(disk: FileTree, paths: readonly string[], name: string): string {
+  const roots = paths.map((path) => workTreeOf(disk, disk.realPath(path)))
+  const outside = paths[roots.indexOf(undefined)]
+  if (outside !== undefined)
+    throw new UsageError(
+      `--base: there is no file or folder "${name}", and it cannot be a git ref, because "${outside}" is not in a git repository`,
+    )
+  const other = paths[roots.findIndex((root) => root !== roots[0])]
+  if (other === undefined) return roots[0]!
+  throw new UsageError(`--base: "${paths[0]}" and "${other}" are in different git repositories. Check them separately`)
+}
+
+function open(disk: FileTree, paths: readonly string[], name: string): Revision {
+  const root = rootOf(disk, paths, name)
+  const tree = { root, isHere: workTreeOf(disk, disk.realPath('.')) === root }
+  const commit = mergeBaseOf(tree, name)
+  const files = commitTree(disk, tree, commit)
+  const ignored = paths.find((path) => files.isIgnored(path))
+  if (ignored !== undefined)
+    throw new UsageError(
+      `--base: git ignores "${ignored}", so ${name} has no old revision of it. Generate the old revision into another folder, and give that to --base`,
+    )
+  return { commit, root, files: withBuiltDependencies(files, disk, root) }
+}
+
+/** Without a usable git, a name can only be a path. */
+function refNamed(disk: FileTree, paths: readonly string[], name: string): string | undefined {
+  const root = workTreeOf(disk, disk.realPath(paths[0]!))
+  if (root === undefined || /^[-./]|^refs\/|[:\\]|\/$/.test(name)) return undefined
+  try {
+    return gitAnswer(root, ['rev-parse', '--verify', '--quiet', '--symbolic-full-name', name]) || undefined
+  } catch (error) {
+    if (error instanceof UsageError) return undefined
+    throw error
+  }
+}
+
+/** `paths` is not empty. */
+export const repositoryOf = (disk: FileTree, paths: readonly string[]): Repository => ({
+  refNamed: (name) => refNamed(disk, paths, name),
+  open: (name) => open(disk, paths, name),
+})

@@ -1,0 +1,38 @@
+/** Small changes to what a file tree shows. */
+import type { Base } from '../changes/base.ts'
+import { isRemotePath } from '../remote/source.ts'
+import type { FileTree } from '../sources/file-tree.ts'
+
+/** A path that only one revision has is an empty folder in the other, so that both can be asked for it. */
+export function withEmptyFolders(files: FileTree, paths: readonly string[]): FileTree {
+  if (paths.length === 0) return files
+  const empty = new Set(paths.map(files.realPath))
+  const isEmpty = (path: string): boolean => !files.stat(path) && empty.has(files.realPath(path))
+  return {
+    ...files,
+    stat: (path) => (isEmpty(path) ? { isFolder: true, size: 0 } : files.stat(path)),
+    list: (path) => (isEmpty(path) ? [] : files.list(path)),
+  }
+}
+
+export function withoutPath(files: FileTree, hidden: string): FileTree {
+  const realPath = files.realPath(hidden)
+  return { ...files, stat: (path) => (files.realPath(path) === realPath ? undefined : files.stat(path)) }
+}
+
+/** The base finds its remote sources in the cache that is mounted in `files`. */
+export function withRemoteSources(base: Base | undefined, files: FileTree): Base | undefined {
+  if (!base || 'dump' in base || !files.locate) return base
+  const treeOf = (path: string): FileTree => (isRemotePath(path) ? files : base.files)
+  const both: FileTree = {
+    ...base.files,
+    locate: files.locate,
+    stat: (path) => treeOf(path).stat(path),
+    list: (path) => treeOf(path).list(path),
+    read: (path) => treeOf(path).read(path),
+    realPath: (path) => treeOf(path).realPath(path),
+    refusal: (path) => treeOf(path).refusal?.(path),
+    gitRemotes: (root) => treeOf(root).gitRemotes?.(root) ?? [],
+  }
+  return { ...base, files: both }
+}
