@@ -23,7 +23,15 @@ import {
   sourceReader,
   writeReports,
 } from './check/report/index.ts'
-import { mergingExecutor, onlyInputs, recordingInputs, requireInputs, withoutShardFiles } from './check/shards.ts'
+import {
+  mergingExecutor,
+  onlyInputs,
+  recordingBase,
+  recordingInputs,
+  requireInputs,
+  sameBase,
+  withoutShardFiles,
+} from './check/shards.ts'
 import { withTimeNotes } from './check/time-budget.ts'
 import { baselineWriter } from './check/write-baseline.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
@@ -38,8 +46,8 @@ import { seedOf } from './world-flags.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
-  const unsupported = ['jobs', 'time', 'shard', 'stop-after', 'fetch', 'baseline', 'write-baseline'].find((flag) =>
-    args.given.includes(flag),
+  const unsupported = ['base', 'jobs', 'time', 'shard', 'stop-after', 'fetch', 'baseline', 'write-baseline'].find(
+    (flag) => args.given.includes(flag),
   )
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const { files, config } = await openInput(args, paths)
@@ -91,9 +99,10 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     writesBaseline: args.text('write-baseline') !== undefined,
     page: args.text('page')!,
   }
-  const input = await openInput(args)
+  const stdin = helperData()?.stdin ?? readStandardInput([...args.positionals, args.text('base') ?? ''])
+  const input = await openInput(args, [], stdin)
   const controllers = await controllersOf(args)
-  return { ...flags, ...input, controllers, stdin: helperData()?.stdin ?? readStandardInput(args.positionals) }
+  return { ...flags, ...input, controllers, stdin }
 }
 
 async function optionsToCheck(args: ParsedArgs): Promise<Options> {
@@ -132,7 +141,7 @@ const wordsOf = (args: ParsedArgs, omitted?: readonly string[]): readonly string
 
 /** A pipe, such as `<(helm template .)`, can be read only once, so other threads and machines cannot read it. */
 const readsPipe = (args: ParsedArgs): boolean =>
-  [...args.positionals, ...valuesOf(args), args.text('config')].some(
+  [...args.positionals, ...valuesOf(args), args.text('config'), args.text('base')].some(
     (path) => path !== undefined && diskFiles.stat(path)?.isSpecial,
   )
 
@@ -152,7 +161,7 @@ const OUTPUT_FLAGS = ['json', 'report', 'verbose']
 
 async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
   requireNoControllers(args)
-  if (args.positionals.includes('-') || readsPipe(args))
+  if ([...args.positionals, args.text('base')].includes('-') || readsPipe(args))
     throw new UsageError('--shard cannot read standard input or a pipe, because `kubefold merge` reads the files again')
   if (args.isSet('fetch'))
     throw new UsageError(
@@ -162,8 +171,8 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
     throw new UsageError('a shard writes no reports. Give --report to `kubefold merge`')
   if (args.text('write-baseline') !== undefined)
     throw new UsageError('a shard sees only a part of the findings. Use --write-baseline without --shard')
-  const options = { ...(await optionsToCheck(args)), isShard: true }
-  const inputs = new Map<string, string>()
+  const [opened, inputs] = [await optionsToCheck(args), new Map<string, string>()]
+  const options = { ...opened, base: recordingBase(opened.base, inputs), isShard: true }
   const files = recordingInputs(withoutShardFiles(options.files), inputs)
   if (options.config.file) files.read(options.config.file)
   const result: RecordedBatches = {}
@@ -182,7 +191,11 @@ function print(checked: Report, options: Options, args: ParsedArgs, output: Pars
   const report = time === undefined ? checked : withTimeNotes(checked, time, options.runs!)
   const exit = exitCodeOf(report, exitOptionsOf(args))
   const isJson = output.isSet('json')
-  const style = { exit, verbose: output.isSet('verbose'), readSource: sourceReader(options.stdin, options.files) }
+  const style = {
+    exit,
+    verbose: output.isSet('verbose'),
+    readSource: sourceReader(options.stdin, options.files, options.base),
+  }
   console.log(isJson ? reportJsonText(report, exit) : reportText(report, style))
   if (process.env.GITHUB_ACTIONS === 'true' && !isJson) console.log(annotations(report).join('\n'))
   writeReports(reportFilesOf(output), report, exit)
@@ -200,9 +213,10 @@ export async function mergeCheck(shards: readonly FoundShard[], output: ParsedAr
   requireNoControllers(args)
   const options = await optionsOf(args)
   const executor = mergingExecutor(shards as readonly FoundShard<RecordedBatches>[], timeOf(args) !== undefined)
+  const base = sameBase(options.base, shards[0]!)
   const files = onlyInputs(withoutShardFiles(options.files), shards[0]!)
   if (options.config.file) files.read(options.config.file)
-  return print(checkWithProgress(files, { ...options, executor }), options, args, output)
+  return print(checkWithProgress(files, { ...options, base, executor }), options, args, output)
 }
 
 async function runAsHelper(args: ParsedArgs, data: HelperData): Promise<number> {
@@ -228,6 +242,10 @@ async function run(args: ParsedArgs): Promise<number> {
   if (shard) return runShard(args, shard)
   // A wrong extension fails before the check.
   reportFilesOf(args)
+  if (args.text('base') !== undefined && args.text('write-baseline') !== undefined)
+    throw new UsageError(
+      '--base checks only what changed, so the baseline would be incomplete. Use --write-baseline without --base',
+    )
   const writeBaseline = baselineWriter(args.text('write-baseline'))
   const options = await withFetched(args, await optionsToCheck(args))
   const report = withPool(poolOptions(args, options), (pool) =>

@@ -6,7 +6,7 @@ import { CACHE_FLAG, NETWORK_FLAGS } from './fetch/flags.ts'
 import { flagWords } from './parallel/flags.ts'
 
 /** The flags of `check` that decide which sources are loaded. */
-const SOURCE_FLAGS = ['config', 'exclude', 'allow-path', 'values', 'set', 'namespace']
+const SOURCE_FLAGS = ['base', 'config', 'exclude', 'allow-path', 'values', 'set', 'namespace']
 
 async function run(args: ParsedArgs): Promise<number> {
   const { fetchSources, outcomeLine, summaryOf } = await import('./fetch/run.ts')
@@ -31,6 +31,7 @@ Docker and git are used, and so are HTTPS_PROXY and NO_PROXY.
 
 Examples:
   kubefold fetch .
+  kubefold fetch . --base origin/main
   kubefold fetch . --cache .cache/kubefold --allow-host charts.corp.example
   kubefold fetch . --mirror ghcr.io=registry.corp.example/ghcr
 

@@ -9,6 +9,7 @@ import {
 import { checkOn, type Disk } from '../engine/library/check.ts'
 import { clusterFactory, continueCluster } from '../engine/library/cluster.ts'
 import type { Listen } from '../engine/library/state.ts'
+import { repositoryOf } from './base/repository.ts'
 import { diskFiles } from './check/files.ts'
 import { findConfig } from './check/find-config.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
@@ -37,7 +38,7 @@ export const clusterFrom: typeof clusterFromWorld = (world, options) => continue
 const mountCache: NonNullable<Disk['mountCache']> = (files, folder) => withCache(files, cacheFolder(folder))
 
 export const check: typeof checkInMemory = (input, options) =>
-  checkOn(hasDisk ? { files: diskFiles, findConfig, mountCache } : undefined, input, options)
+  checkOn(hasDisk ? { files: diskFiles, findConfig, mountCache, repositoryOf } : undefined, input, options)
 
 loadInstalledDescriptions()
 

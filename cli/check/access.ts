@@ -1,8 +1,11 @@
 /** Opens the disk for one run of `kubefold check`: finds the Config, and puts the read gate in front of everything else. */
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
+import { besideBase } from '../../engine/check/base/locate.ts'
+import type { Base } from '../../engine/check/changes/base.ts'
 import type { Config } from '../../engine/check/config/config.ts'
 import type { FileTree } from '../../engine/check/sources/file-tree.ts'
-import { type Access, openGate } from '../../engine/check/sources/read-gate.ts'
+import { type Access, checkedPaths, openGate } from '../../engine/check/sources/read-gate.ts'
+import { findBase, loadBase } from '../base/open.ts'
 import { type ParsedArgs, UsageError } from '../command.ts'
 import { cacheFolder } from '../fetch/cache.ts'
 import { type Failures, withCache } from '../fetch/mount.ts'
@@ -15,6 +18,8 @@ export interface Input {
   /** `files` without the cache of remote sources. */
   readonly localFiles: FileTree
   readonly config: Config
+  /** Without the cache of remote sources. */
+  readonly base?: Base | undefined
 }
 
 const FETCH_FAILURES = 'kubefold-fetch-failures'
@@ -49,12 +54,17 @@ function withRememberedPipes(files: FileTree): FileTree {
 }
 
 /** `others` are further paths to check, such as those of `--each`. */
-export async function openInput(args: ParsedArgs, others: readonly string[] = []): Promise<Input> {
+export async function openInput(args: ParsedArgs, others: readonly string[] = [], stdin?: Uint8Array): Promise<Input> {
   const namedConfig = args.text('config')
   const configFile = namedConfig ?? findConfig(args.positionals)
   const named = [...valuesOf(args), ...[namedConfig, args.text('baseline')].filter((file) => file !== undefined)]
   const paths = [...args.positionals, ...others]
   const access: Access = { paths, configFile, named, allowed: allowedPaths(args) }
-  const { files, config } = openGate(withRememberedPipes(diskFiles), access, await configLoader(configFile))
-  return { files: mountCache(files, args), localFiles: files, config }
+  const [name, disk] = [args.text('base'), withRememberedPipes(diskFiles)]
+  const checked = checkedPaths(disk, access)
+  const found = name === undefined ? undefined : findBase({ name, disk, stdin, access: { ...access, paths: checked } })
+  const visible = found ? besideBase(disk, found, checked) : disk
+  const { files, config } = openGate(visible, access, await configLoader(configFile))
+  const base = found && (await loadBase(found, { files, config, paths, values: valuesOf(args) }, namedConfig))
+  return { files: mountCache(files, args), localFiles: files, config, base }
 }

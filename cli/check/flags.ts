@@ -11,6 +11,11 @@ import { JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
 import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
+  base: {
+    value: 'REF',
+    completion: 'file',
+    help: 'Check the change from this git ref, folder or `kubectl get -o yaml` dump, and print its plan.',
+  },
   scenarios: {
     value: 'NAMES',
     isList: true,

@@ -2,6 +2,7 @@
  * Shards of `kubefold check`. A shard computes every n-th application and every n-th run of each Check, and records the results.
  * `kubefold merge` runs the checker on the same files and takes these results in place of computing them.
  */
+import type { Base } from '../../engine/check/changes/base.ts'
 import type { Batch, Executor } from '../../engine/check/executor.ts'
 import { isRemotePath, REMOTE_ROOT, type RemoteSource, sourceText } from '../../engine/check/remote/source.ts'
 import type { FileTree } from '../../engine/check/sources/file-tree.ts'
@@ -54,6 +55,9 @@ export const withoutShardFiles = (files: FileTree): FileTree => ({
   },
 })
 
+/** The input that identifies the base, and the start of the inputs that are its files. */
+const BASE = '<base>'
+
 const inputOf = (source: RemoteSource): string => `${REMOTE_ROOT}/${keyOf(source)}`
 
 const changedCache = (what: string): UsageError =>
@@ -77,7 +81,7 @@ export const recordingInputs = (files: FileTree, inputs: Map<string, string>): F
 /** Throws unless the files that the shards read are here, unchanged. `onlyInputs` compares remote ones. */
 export function requireInputs({ inputs }: FoundShard): void {
   for (const [path, digest] of Object.entries(inputs)) {
-    if (isRemotePath(path)) continue
+    if (isRemotePath(path) || path.startsWith(BASE)) continue
     const found = fileDigest(path)
     if (found !== digest) throw changedInput(`${path} ${found ? 'has changed since the shards read it' : 'is missing'}`)
   }
@@ -99,3 +103,27 @@ export const onlyInputs = (files: FileTree, { inputs }: FoundShard): FileTree =>
     return located
   },
 })
+
+/** Passes the digest of the base, and of each file that is read from it, to `note`. */
+function watchedBase(base: Base, note: (input: string, digest: string) => void): Base {
+  const objects = 'dump' in base ? base.dump.map(({ object }) => object) : []
+  note(BASE, sha256(JSON.stringify([base.info, objects])))
+  if ('dump' in base) return base
+  const read = (path: string): Uint8Array => {
+    const bytes = base.files.read(path)
+    note(`${BASE}/${path}`, digestOf(bytes))
+    return bytes
+  }
+  if (base.config.file) read(base.config.file)
+  return { ...base, files: { ...base.files, read } }
+}
+
+export const recordingBase = (base: Base | undefined, inputs: Map<string, string>): Base | undefined =>
+  base && watchedBase(base, (input, digest) => inputs.set(input, digest))
+
+/** Refuses a base that differs from the one that the shards read. */
+export const sameBase = (base: Base | undefined, { inputs }: FoundShard): Base | undefined =>
+  base &&
+  watchedBase(base, (input, digest) => {
+    if (inputs[input] !== digest) throw changedInput(`the base ${base.info.name} has changed since the shards read it`)
+  })

@@ -17,6 +17,11 @@ export type CheckInput = CheckFiles | Manifests
 
 /** The flags of `kubefold check`. */
 export interface CheckOptions {
+  /**
+   * Checks the change from this revision: a git ref, or the path of a folder, a file or a `kubectl get -o yaml` dump. For input in
+   * memory, a path among its `files`.
+   */
+  readonly base?: string | undefined
   /** A Config as an object or as YAML text. By default, the `kubefold.yaml` nearest to `paths`. */
   readonly config?: ConfigInput | string | undefined
   /** Results of `defineController`, which a Check may name in its field `controllers`. */

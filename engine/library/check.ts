@@ -1,11 +1,14 @@
 /** `check`: what `kubefold check --json` does, as a function. */
 
+import { besideBase, type LocatedBase, locateBase, type Repository } from '../check/base/locate.ts'
+import { baseConfigFile, type Current, sourceBase } from '../check/base/revision.ts'
+import type { Base } from '../check/changes/base.ts'
 import { type Config, DEFAULT_CONFIG } from '../check/config/config.ts'
 import { exitCodeOf } from '../check/results/exit-code.ts'
 import { reportJson } from '../check/results/json.ts'
 import { checkSources } from '../check/run.ts'
 import { type FileTree, isFile, memoryFiles, requireAllowed } from '../check/sources/file-tree.ts'
-import { openGate } from '../check/sources/read-gate.ts'
+import { type Access, checkedPaths, openGate } from '../check/sources/read-gate.ts'
 import { textOf } from '../check/sources/text.ts'
 import { MAX_RUNS } from '../check/spec/check-file.ts'
 import { DEFAULT_PAGE } from '../check/spec/link.ts'
@@ -38,6 +41,7 @@ export interface Disk {
   readonly findConfig: (paths: readonly string[]) => string | undefined
   /** Adds the remote sources that `kubefold fetch` has downloaded. */
   readonly mountCache?: (files: FileTree, folder: string | undefined) => FileTree
+  readonly repositoryOf?: (files: FileTree, paths: readonly string[]) => Repository
 }
 
 interface Source extends Disk {
@@ -48,6 +52,7 @@ interface Source extends Disk {
 }
 
 const OPTIONS = {
+  base: NAME,
   config: either(OBJECT, STRING),
   controllers: ARRAY,
   scenarios: either(STRING, ARRAY),
@@ -120,15 +125,10 @@ function loadConfig(files: FileTree, given: CheckOptions['config'], file: string
   return { ...configOf('check', textOf(files, file), files.normalize(file), checks), file }
 }
 
-function openSource(
-  { files, findConfig, paths, isInMemory }: Source,
-  options: CheckOptions,
-): ReturnType<typeof openGate> {
+function accessOf({ files, findConfig, paths }: Source, options: CheckOptions): Access {
   const configFile = options.config === undefined ? findConfig(paths) : undefined
-  const load = (tree: FileTree): Config => loadConfig(tree, options.config, configFile)
-  if (isInMemory) return { files, config: load(files) }
   // The caller wrote a Config that is given as an option, so the paths in it count as named.
-  const given = options.config === undefined ? undefined : load(files)
+  const given = options.config === undefined ? undefined : loadConfig(files, options.config, undefined)
   const named = [
     ...(options.values ?? []),
     ...(options.baseline === undefined ? [] : [options.baseline]),
@@ -139,7 +139,30 @@ function openSource(
     ...(given?.existing ?? []),
   ]
   const checked = paths.length === 0 && given && !given.sources ? ['.'] : paths
-  return openGate(files, { paths: [...checked, ...listed], named, configFile, allowed: options.allowPaths }, load)
+  return { paths: [...checked, ...listed], named, configFile, allowed: options.allowPaths }
+}
+
+function findBase({ files: disk, paths, isInMemory, repositoryOf }: Source, access: Access, name: string): LocatedBase {
+  const checked = checkedPaths(disk, { ...access, paths })
+  const allowed = [...(access.allowed ?? []), ...access.paths.filter((path) => !paths.includes(path))]
+  const repository = repositoryOf?.(disk, checked)
+  return locateBase({ name, disk, isInMemory, repository, access: { ...access, allowed, paths: checked } })
+}
+
+function loadBase(base: LocatedBase, current: Current, options: CheckOptions): Base {
+  if ('dump' in base) return base
+  const file = options.config === undefined ? baseConfigFile(base.files, current.paths) : undefined
+  return sourceBase(base, current, file === undefined ? undefined : loadConfig(base.files, undefined, file))
+}
+
+function openSource(source: Source, options: CheckOptions): ReturnType<typeof openGate> & { readonly base?: Base } {
+  const [{ files: disk, paths }, access] = [source, accessOf(source, options)]
+  const load = (tree: FileTree): Config => loadConfig(tree, options.config, access.configFile)
+  const found = options.base === undefined ? undefined : findBase(source, access, options.base)
+  const files = found ? besideBase(disk, found, checkedPaths(disk, { ...access, paths })) : disk
+  const opened = source.isInMemory ? { files, config: load(files) } : openGate(files, access, load)
+  if (!found) return opened
+  return { ...opened, base: loadBase(found, { ...opened, paths, values: options.values ?? [] }, options) }
 }
 
 export function checkOn(disk: Disk | undefined, input: CheckInput, options: CheckOptions = {}): CheckReport {
@@ -159,10 +182,12 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
   } = options
   if (options.static && scenarios.length > 0)
     fail('check: the option "scenarios" needs the simulation, which "static" turns off. Remove one of the two.')
-  const { files: local, config } = openSource(source, options)
+  if (options.base !== undefined && options.writeBaseline)
+    fail('check: with the option "base", "writeBaseline" would see only what changed. Remove one of the two.')
+  const { files: local, config, base } = openSource(source, options)
   const files = source.mountCache?.(local, options.cache) ?? local
   const report = checkSources(files, {
-    ...{ seed, runs, namespace, values, set, exclude, page, lints },
+    ...{ seed, runs, namespace, values, set, exclude, page, lints, base },
     environmentName: options.environment,
     paths: source.paths,
     stdin: source.stdin,

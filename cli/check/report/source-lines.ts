@@ -1,4 +1,5 @@
 /** The source text that code frames show. */
+import type { Base, SourceBase } from '../../../engine/check/changes/base.ts'
 import { STDIN_NAME } from '../../../engine/check/sources/discover.ts'
 import { type FileTree, isFile } from '../../../engine/check/sources/file-tree.ts'
 import { decodeText } from '../../../engine/check/sources/text.ts'
@@ -16,8 +17,10 @@ function readText(files: FileTree, file: string): string | undefined {
 }
 
 export const sourceReader =
-  (stdin: string | Uint8Array = '', files: FileTree = diskFiles): ReadSource =>
+  (stdin: string | Uint8Array = '', files: FileTree = diskFiles, base?: Base): ReadSource =>
   (file) => {
+    const path = base && 'files' in base ? base.pathOf(file) : undefined
+    if (path !== undefined) return readText((base as SourceBase).files, path)
     if (file !== STDIN_NAME) return readText(files, file)
     return typeof stdin === 'string' ? stdin : decodeText(stdin)
   }
