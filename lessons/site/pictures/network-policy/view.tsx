@@ -3,8 +3,7 @@ import { useState } from 'preact/hooks'
 import { Choice } from '../Choice.tsx'
 import { Banner, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { Scroll } from '../Scroll.tsx'
-import { TextTable } from '../TextTable.tsx'
+import { Scroll, Table } from '../shared/table.ts'
 import type { Cell, Peer, Reachability, Side } from './data.ts'
 import { type PolicyStrings, STRINGS } from './strings.ts'
 import '../verdict-grid.css'
@@ -205,7 +204,7 @@ function Text(props: ViewProps<Reachability>) {
   return (
     <>
       <Notices {...props} />
-      <TextTable label={strings.title} columns={strings.columns} rows={rows} />
+      <Table label={strings.title} columns={strings.columns} rows={rows} />
     </>
   )
 }

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks'
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { TextTable } from '../TextTable.tsx'
+import { Table } from '../shared/table.ts'
 import type { Amounts, Measure, NodeLoad, NodeResources, Share } from './data.ts'
 import { type ResourceStrings, STRINGS } from './strings.ts'
 import './node-resources.css'
@@ -163,7 +163,7 @@ function Text(props: ViewProps<NodeResources>) {
   return (
     <>
       <Pending {...props} />
-      <TextTable label={strings.title} columns={strings.columns} rows={rows} />
+      <Table label={strings.title} columns={strings.columns} rows={rows} />
     </>
   )
 }

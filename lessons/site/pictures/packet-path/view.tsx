@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { Choice } from '../Choice.tsx'
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { TextTable } from '../TextTable.tsx'
+import { Table } from '../shared/table.ts'
 import type { PacketPath } from './data.ts'
 import { changesOf, StepDetail } from './StepDetail.tsx'
 import type { Header, Step } from './steps.ts'
@@ -242,7 +242,7 @@ function Text({ data, language }: ViewProps<PacketPath>) {
   return (
     <>
       <Verdict data={data} strings={strings} />
-      {rows.length > 0 && <TextTable label={strings.packet} columns={strings.columns} rows={rows} />}
+      {rows.length > 0 && <Table label={strings.packet} columns={strings.columns} rows={rows} />}
     </>
   )
 }

@@ -3,8 +3,7 @@ import { useState } from 'preact/hooks'
 import { Choice } from '../Choice.tsx'
 import { Arrow, Banner, ObjectCard } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { Scroll } from '../Scroll.tsx'
-import { TextTable } from '../TextTable.tsx'
+import { Scroll, Table } from '../shared/table.ts'
 import type { Grant, Permissions, WhoCan } from './data.ts'
 import { type RbacStrings, STRINGS } from './strings.ts'
 import '../verdict-grid.css'
@@ -183,7 +182,7 @@ function Text(props: ViewProps<WhoCan>) {
   return (
     <>
       <Dangling {...props} />
-      <TextTable label={strings.title} columns={strings.columns} rows={rows} />
+      <Table label={strings.title} columns={strings.columns} rows={rows} />
       <Note {...props} />
     </>
   )

@@ -1,9 +1,11 @@
 /** The rollout chart: old and new Pods stacked between the Deployment's limits, and failing requests below. */
 import type { Language } from '../../page/strings.ts'
-import { CountAxis, Cursor, Legend, pointerHandlers, type Span, stepArea, stepLine, Table } from '../chart.tsx'
-import { durationText, timeTicks } from '../format.ts'
+import { Cursor, pointerHandlers } from '../chart.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import { Stepper, useLatestStep } from '../Stepper.tsx'
+import { CountAxis, Legend, type Span, stepArea, stepLine } from '../shared/chart.ts'
+import { durationText, timeTicks } from '../shared/format.ts'
+import { Table } from '../shared/table.ts'
 import type { RolloutData, RolloutState } from './data.ts'
 import { percent, ROLLOUT_STRINGS, totalOf } from './strings.ts'
 import './rollout.css'

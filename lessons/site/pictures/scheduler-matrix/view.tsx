@@ -1,8 +1,7 @@
 /** The scheduler matrix: a column for each node, and a row for each Filter and Score plugin. */
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { Scroll } from '../Scroll.tsx'
-import { TextTable } from '../TextTable.tsx'
+import { Scroll, Table } from '../shared/table.ts'
 import type { SchedulerMatrix } from './data.ts'
 import { type SchedulerStrings, STRINGS } from './strings.ts'
 import './scheduler-matrix.css'
@@ -204,7 +203,7 @@ function Text({ data, language }: ViewProps<SchedulerMatrix>) {
   return (
     <>
       <Result data={data} strings={strings} />
-      <TextTable label={strings.matrix} columns={strings.columns} rows={rows} />
+      <Table label={strings.matrix} columns={strings.columns} rows={rows} />
     </>
   )
 }

@@ -1,10 +1,11 @@
 /** The causal timeline: one lane per component. Every arrow starts or ends at the API server. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Language } from '../../page/strings.ts'
-import { Legend, Table } from '../chart.tsx'
-import { durationText } from '../format.ts'
 import type { PictureView, ViewProps } from '../picture.ts'
 import { Sentence, Stepper } from '../Stepper.tsx'
+import { Legend } from '../shared/chart.ts'
+import { durationText } from '../shared/format.ts'
+import { Table } from '../shared/table.ts'
 import type { TimelineData } from './data.ts'
 import { API_HEIGHT, chainOf, heightOf, isSameActor, isWatched, type Lane, lanesOf, shortKind } from './layout.ts'
 import type { Actor, Step } from './step.ts'

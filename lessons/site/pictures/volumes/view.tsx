@@ -1,7 +1,7 @@
 /** Volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. */
 import { Arrow, ObjectCard, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { TextTable } from '../TextTable.tsx'
+import { Table } from '../shared/table.ts'
 import type { Backing, Chain, Claim, Consumer, InlineVolume, Volumes } from './data.ts'
 import { STRINGS, type VolumeStrings } from './strings.ts'
 import './volumes.css'
@@ -161,7 +161,7 @@ function Text({ data, language }: ViewProps<Volumes>) {
       join(volume.type, inlinePlace(volume, strings), volume.location),
     ]),
   ]
-  return <TextTable label={strings.title} columns={['Pod', 'PVC', 'PV', strings.storage]} rows={rows} />
+  return <Table label={strings.title} columns={['Pod', 'PVC', 'PV', strings.storage]} rows={rows} />
 }
 
 export const view: PictureView<Volumes> = {
