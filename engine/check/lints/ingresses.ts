@@ -1,23 +1,17 @@
 /** Checks the backends, routes and certificates of Ingresses. */
-import type { Ingress, IngressBackend, Secret } from '../../api/types.generated.ts'
+import type { Ingress, Secret } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { memoize } from '../../std/cache.ts'
 import { matchesHostname, readCertificate } from '../../std/certificate.ts'
+import { ingressBackendsOf, ingressPathsOf, type ServiceBackend } from '../manifests/routes.ts'
 import { addTo } from './label-index.ts'
 import type { Context, Problem, Result } from './lint.ts'
 import { storedObject, storedObjects } from './scene.ts'
 import { lacksService, missingPort, serviceNamed } from './surroundings.ts'
 
-const pathsOf = ({ spec }: Ingress) =>
-  (spec?.rules ?? []).flatMap(({ host = '*', http }) => (http?.paths ?? []).map((path) => ({ host, ...path })))
-
-/** The AWS Load Balancer Controller takes such a backend from an annotation. */
-const ANNOTATION_BACKEND = 'use-annotation'
-
-function backendProblems({ service: backend }: IngressBackend, { scene, object }: Context): readonly Problem[] {
+function backendProblems(backend: ServiceBackend, { scene, object }: Context): readonly Problem[] {
   const { namespace = 'default' } = object.metadata
-  if (!backend || backend.port?.name === ANNOTATION_BACKEND) return []
   const subject = `backend Service "${backend.name}"`
   if (lacksService(scene, namespace, backend.name))
     return [{ message: `${subject} is not in the manifests`, value: backend.name }]
@@ -28,9 +22,7 @@ function backendProblems({ service: backend }: IngressBackend, { scene, object }
 }
 
 export const missingBackends = (ingress: Ingress, context: Context): Result =>
-  [ingress.spec?.defaultBackend ?? {}, ...pathsOf(ingress).map(({ backend }) => backend)].flatMap((backend) =>
-    backendProblems(backend, context),
-  )
+  ingressBackendsOf(ingress).flatMap((backend) => backendProblems(backend, context))
 
 /** Canary Ingresses, and those that are chosen by further conditions, repeat a route on purpose. */
 const sharesRoutes = ({ metadata }: Ingress): boolean =>
@@ -39,7 +31,7 @@ const sharesRoutes = ({ metadata }: Ingress): boolean =>
 function routesOf(ingress: Ingress) {
   const controller = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class']
   // Without a host, each Ingress may have a load balancer of its own.
-  return (sharesRoutes(ingress) ? [] : pathsOf(ingress))
+  return (sharesRoutes(ingress) ? [] : ingressPathsOf(ingress))
     .filter(({ host }) => host !== '*')
     .map(({ host, path = '/', pathType }) => ({
       host,

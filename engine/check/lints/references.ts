@@ -1,9 +1,10 @@
 /** Lints about references to Services and Gateways: from routes, ServiceMonitors and environment variables. */
 import { type LabelSelector, matchesSelector } from '../../api/selector.ts'
 import type { Service } from '../../api/types.generated.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'
 import { groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import { GATEWAY_API, mapsAt, type RouteParent, routeBackendsOf, routeParentsOf } from '../manifests/routes.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { unknownAddresses } from './addresses.ts'
 import type { Context, Lints, Problem, Result } from './lint.ts'
@@ -11,22 +12,8 @@ import type { Scene } from './scene.ts'
 import { lacksService, missingPort, serviceHint, serviceNamed, surroundingsOf } from './surroundings.ts'
 import { joinNames, quote, unique } from './wording.ts'
 
-const GATEWAY_API = 'gateway.networking.k8s.io'
-
-const isRoute = (manifest: Manifest): boolean => groupOf(manifest) === GATEWAY_API && kindOf(manifest).endsWith('Route')
-
-/** These objects may not have been validated. */
-function mapsAt(value: JsonValue, ...path: readonly string[]): readonly JsonObject[] {
-  const list = jsonAtPath(value, ...path)
-  return isList(list) ? list.filter(isMap) : []
-}
-
 function missingBackends(route: Manifest, { scene }: Context): Result {
-  const rules = isRoute(route) ? mapsAt(route.object, 'spec', 'rules') : []
-  const backends = rules.flatMap((rule) => mapsAt(rule, 'backendRefs'))
-  return backends.flatMap(({ group, kind, name, namespace: declared, port, weight }): readonly Problem[] => {
-    if (group || (kind ?? 'Service') !== 'Service' || typeof name !== 'string' || weight === 0) return []
-    const namespace = String(declared ?? namespaceOf(route))
+  return routeBackendsOf(route).flatMap(({ namespace, name, port }): readonly Problem[] => {
     const subject = `backend Service ${namespace}/${name}`
     if (lacksService(scene, namespace, name))
       return [{ message: `${subject} is not in the manifests`, value: name, fix: serviceHint(scene, namespace, name) }]
@@ -36,10 +23,7 @@ function missingBackends(route: Manifest, { scene }: Context): Result {
   })
 }
 
-function parentProblems(scene: Scene, route: Manifest, reference: JsonObject): readonly Problem[] {
-  const { group, kind, name, sectionName } = reference
-  if ((group ?? GATEWAY_API) !== GATEWAY_API || (kind ?? 'Gateway') !== 'Gateway' || typeof name !== 'string') return []
-  const namespace = String(reference.namespace ?? namespaceOf(route))
+function parentProblems(scene: Scene, { namespace, name, sectionName }: RouteParent): readonly Problem[] {
   const { byKind, byNamespace } = surroundingsOf(scene)
   const gateways = (byKind.get('Gateway') ?? []).filter((one) => groupOf(one) === GATEWAY_API)
   const namesakes = gateways.filter((one) => nameOf(one) === name)
@@ -63,7 +47,7 @@ function parentProblems(scene: Scene, route: Manifest, reference: JsonObject): r
 }
 
 const missingParents = (route: Manifest, { scene }: Context): Result =>
-  (isRoute(route) ? mapsAt(route.object, 'spec', 'parentRefs') : []).flatMap((one) => parentProblems(scene, route, one))
+  routeParentsOf(route).flatMap((one) => parentProblems(scene, one))
 
 function unknownMonitorPorts(monitor: Manifest, { scene }: Context): Result {
   if (kindOf(monitor) !== 'ServiceMonitor' || groupOf(monitor) !== 'monitoring.coreos.com') return undefined
