@@ -1,6 +1,7 @@
 /** The result of `kubefold check`, from which every output format is written. */
 import type { Millis } from '../std/time.ts'
 import type { BaseInfo, ChangeResult } from './changes/result.ts'
+import type { ApplicationGraph } from './graph/result.ts'
 import type { Assumption } from './manifests/assumption.ts'
 import type { Finding, Place } from './manifests/finding.ts'
 import type { ScenarioName, ScenarioResult } from './scenarios/result.ts'
@@ -44,6 +45,8 @@ export interface ApplicationResult {
   readonly scenarios: readonly ScenarioResult[]
   /** Present with `--base`. */
   readonly change?: ChangeResult
+  /** Present if `buildsGraphs` was set. */
+  readonly graph?: ApplicationGraph
 }
 
 export interface Report {

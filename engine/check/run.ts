@@ -12,6 +12,7 @@ import { loadConfigured } from './custom-resources/configured.ts'
 import { schemaSourceFinder } from './custom-resources/sources.ts'
 import { selectEnvironment } from './environments.ts'
 import type { Executor } from './executor.ts'
+import { withGraphs } from './graph/graph.ts'
 import type { Choice } from './lints/lints.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
 import { readManifests } from './manifests/manifest.ts'
@@ -55,6 +56,8 @@ export interface RunOptions extends SourceOptions {
   readonly writesBaseline?: boolean
   /** The executor computes only a part of the results. */
   readonly isShard?: boolean
+  /** Each application gets its `graph`. */
+  readonly buildsGraphs?: boolean
   /** The page that the link to a counterexample opens. */
   readonly page: string
   readonly onProgress?: (text: string) => void
@@ -160,5 +163,6 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
     allowsEmpty: options.allowsEmpty === true,
     requiresCoverage: options.requiresCoverage === true,
   }
-  return acceptFindings(report, { files, options, applications, checkFiles: sources.checkFiles, baseline })
+  const accepted = acceptFindings(report, { files, options, applications, checkFiles: sources.checkFiles, baseline })
+  return options.buildsGraphs ? withGraphs(accepted, applications, environment.existing) : accepted
 }

@@ -4,6 +4,7 @@ import type { ConfigMap, Secret } from '../../api/types.generated.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isMap, type JsonObject } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
 import type { Peers } from '../environments.ts'
 import { placeText } from '../manifests/finding.ts'
 import { findingAt, pathText, titleOf } from '../manifests/identity.ts'
@@ -35,6 +36,9 @@ const ALWAYS_PRESENT: Partial<Readonly<Record<ReferencedKind, readonly string[]>
   PriorityClass: ['system-cluster-critical', 'system-node-critical'],
   ServiceAccount: ['default'],
 }
+
+export const isAlwaysPresent = ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
+  own<readonly string[]>(ALWAYS_PRESENT, kind)?.includes(name) === true
 
 const placeholderData = (references: readonly Reference[], value: string): JsonObject =>
   Object.fromEntries(references.flatMap(({ keys = [] }) => keys.map(({ key }) => [key, value])))
@@ -215,7 +219,7 @@ export function planMissingObjects(
     const target = planning.known.find<DataObject>(kind, namespace, name)
     if (target && RESOURCES[kind]) checkKeys(planning, target, references)
     const isStaticClass = kind === 'StorageClass' && hasVolumesOfClass(planning.known, name)
-    if (target || isStaticClass || ALWAYS_PRESENT[kind]?.includes(name) || isInCluster(reference)) continue
+    if (target || isStaticClass || isAlwaysPresent(reference) || isInCluster(reference)) continue
     const made = generated.find(isGeneratedAs(reference))
     if (made?.keys) reportMissingKeys(planning, made.from, made.keys, references)
     if (made || options.peers?.inventory.find(kind, namespace, name)) addStandIn(planning, references, reference)

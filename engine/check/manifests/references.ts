@@ -31,6 +31,8 @@ interface Target {
   readonly keys?: readonly { readonly key: string; readonly path: FieldPath }[]
   /** Pods start without it. */
   readonly isSoft?: true
+  /** The reference says `optional: true`. */
+  readonly isOptional?: true
 }
 
 export interface Reference extends Target {
@@ -57,11 +59,13 @@ interface DataSource {
 }
 
 function dataTarget(kind: ReferencedKind, source: DataSource | undefined, path: FieldPath): readonly Target[] {
-  if (!source || source.optional) return []
+  if (!source) return []
   const nameField = source.secretName === undefined ? 'name' : 'secretName'
   const items = (source.items ?? []).map(({ key }, index) => ({ key, path: [...path, 'items', index, 'key'] }))
   const keys = source.key ? [{ key: source.key, path: [...path, 'key'] }] : items
-  return [{ kind, name: source[nameField], path: [...path, nameField], keys }]
+  return [
+    { kind, name: source[nameField], path: [...path, nameField], keys, ...(source.optional && { isOptional: true }) },
+  ]
 }
 
 const containerTargets = ({ env = [], envFrom = [] }: Container, path: FieldPath): readonly Target[] => [
@@ -198,7 +202,8 @@ const tokenTargets = ({ type, metadata }: Secret): readonly Target[] =>
       ]
     : []
 
-export const referencesOf = (inventory: Inventory): readonly Reference[] => [
+/** Includes optional references. */
+export const allReferencesOf = (inventory: Inventory): readonly Reference[] => [
   ...inventory.manifests.flatMap(namespaceReference),
   ...inventory.workloads.flatMap((workload) => resolved(workload, workloadTargets(workload))),
   ...inventory.all<Ingress>('Ingress').flatMap((entry) => resolved(entry, ingressTargets(entry.object))),
@@ -207,3 +212,6 @@ export const referencesOf = (inventory: Inventory): readonly Reference[] => [
     resolved(owner, [{ kind: 'StorageClass', name: className, path: [...path, 'spec', 'storageClassName'] }]),
   ),
 ]
+
+export const referencesOf = (inventory: Inventory): readonly Reference[] =>
+  allReferencesOf(inventory).filter(({ isOptional }) => !isOptional)

@@ -1,0 +1,34 @@
+/** The objects of one application and the references between them, as plain data. */
+import type { ObjectChange } from '../changes/result.ts'
+import type { Level } from '../results/findings.ts'
+import type { Relation } from './links.ts'
+
+/**
+ * `declared`: in the application. `elsewhere`: in another application or in `cluster.existing`. `generated`: an operator creates it.
+ * `missing`: not in the input. `optional`: the same, but every reference to it is optional. `removed`: only in the base.
+ */
+export type Presence = 'declared' | 'elsewhere' | 'generated' | 'missing' | 'optional' | 'removed'
+
+export interface GraphNode {
+  /** `Deployment default/web`, as in findings and plans. */
+  readonly object: string
+  readonly kind: string
+  readonly presence: Presence
+  readonly isWorkload?: true
+  /** Of its most severe finding. */
+  readonly level?: Level
+  /** What the change does to it. */
+  readonly action?: ObjectChange['action']
+}
+
+export interface GraphEdge {
+  /** The `object` of a node. */
+  readonly from: string
+  readonly to: string
+  readonly relation: Relation
+}
+
+export interface ApplicationGraph {
+  readonly nodes: readonly GraphNode[]
+  readonly edges: readonly GraphEdge[]
+}
