@@ -1,6 +1,6 @@
 /** The lines of a file around a finding, without the values of Secrets. */
 
-import type { Place } from '../../../engine/check/manifests/finding.ts'
+import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import { weakCache } from '../../../engine/std/cache.ts'
 import { printable } from './printable.ts'
 import type { Paint, Tone } from './style.ts'
@@ -60,30 +60,45 @@ function clipped(line: string, offset: number): string {
   return `${offset > 0 && shown ? '…' : ''}${printable(shown)}${line.length > offset + MAX_WIDTH ? '…' : ''}`.trimEnd()
 }
 
-/** Carets under the key or value that starts at `column`. */
-function marker(line: string, column: number, offset: number): readonly [indent: string, carets: string] {
+/** Where the key or value that starts at `column` is in the clipped line. */
+function markOf(line: string, column: number, offset: number): Excerpt['mark'] {
   const token = /^(?:"[^"]*"|'[^']*'|[^\s,{}[\]]+?(?=:?(?:[\s,{}[\]]|$)))/.exec(line.slice(column, offset + MAX_WIDTH))
-  const indent = printable(line.slice(offset, column)).length + (offset > 0 ? 1 : 0)
-  return [' '.repeat(indent), '^'.repeat(printable(token?.[0] ?? '^').length)]
+  const start = printable(line.slice(offset, column)).length + (offset > 0 ? 1 : 0)
+  return [start, start + printable(token?.[0] ?? '^').length]
 }
 
-/** Empty if the line is missing or minified, or if its document holds a Secret. */
-export function codeFrame(lines: readonly string[], place: Place, tone: Tone, paint: Paint): readonly string[] {
-  const index = place.line - 1
+export interface Excerpt {
+  /** Blank lines are left out. */
+  readonly lines: readonly { readonly number: number; readonly text: string }[]
+  /** The number of the finding's line, and the range of its text that the finding is about. */
+  readonly line: number
+  readonly mark: readonly [start: number, end: number]
+}
+
+type SourceLines = (file: string) => readonly string[]
+
+/** Undefined if the line is missing or minified, or if its document holds a Secret. */
+export function excerptOf({ place, object }: Finding, sourceLines: SourceLines): Excerpt | undefined {
+  if (object?.startsWith('Secret ')) return undefined
+  const [lines, index] = [sourceLines(place.file), place.line - 1]
   const target = lines[index] ?? ''
-  if (target.length > MINIFIED_LENGTH || !target.trim() || isSeparator(target)) return []
+  if (target.length > MINIFIED_LENGTH || !target.trim() || isSeparator(target)) return undefined
   const { start, end, hasSecret } = documentAt(lines, index)
-  if (hasSecret) return []
+  if (hasSecret) return undefined
   const [first, last] = [Math.max(start, index - LINES_BEFORE), Math.min(end - 1, index + LINES_AFTER)]
   const column = Math.min(Math.max(place.column - 1, target.search(/\S/)), masked(lines, index).length)
   const offset = column < MAX_WIDTH - 20 ? 0 : column - MAX_WIDTH / 2
-  const gutter = (label: number | string): string =>
-    paint('dim', `${String(label).padStart(Math.max(3, String(last + 1).length))} |`)
-  const [indent, carets] = marker(masked(lines, index), column, offset)
-  return lines.slice(first, last + 1).flatMap((line, position) => {
+  const shown = lines.slice(first, last + 1).flatMap((line, position) => {
     const current = first + position
-    const row = `${gutter(current + 1)} ${clipped(masked(lines, current), offset)}`
-    if (current === index) return [row, `${gutter('')} ${indent}${paint(tone, carets)}`]
-    return line.trim() ? [row] : []
+    return line.trim() ? [{ number: current + 1, text: clipped(masked(lines, current), offset) }] : []
   })
+  return { lines: shown, line: place.line, mark: markOf(masked(lines, index), column, offset) }
+}
+
+/** The excerpt with a gutter, and with carets under the mark. */
+export function codeFrame({ lines, line, mark: [start, end] }: Excerpt, tone: Tone, paint: Paint): readonly string[] {
+  const width = Math.max(3, String(lines.at(-1)!.number).length)
+  const gutter = (label: number | string): string => paint('dim', `${String(label).padStart(width)} |`)
+  const carets = `${gutter('')} ${' '.repeat(start)}${paint(tone, '^'.repeat(end - start))}`
+  return lines.flatMap(({ number, text }) => [`${gutter(number)} ${text}`, ...(number === line ? [carets] : [])])
 }

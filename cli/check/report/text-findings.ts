@@ -4,7 +4,7 @@ import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import { isGapNote } from '../../../engine/check/results/coverage.ts'
 import { bySeverity, findingKey, levelOf } from '../../../engine/check/results/findings.ts'
-import { codeFrame } from './code-frame.ts'
+import { codeFrame, excerptOf } from './code-frame.ts'
 import { printable, printableLines } from './printable.ts'
 import type { Paint } from './style.ts'
 import { counted, foldedGroups, foldKey } from './wording.ts'
@@ -34,8 +34,9 @@ export function headlineLines(finding: Finding, paint: Paint): Block {
 }
 
 export function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Block {
-  const { place, object, because = [], gap, fix = gap?.remedy } = finding
-  const frame = object?.startsWith('Secret ') ? [] : codeFrame(sourceLines(place.file), place, levelOf(finding), paint)
+  const { because = [], gap, fix = gap?.remedy } = finding
+  const excerpt = excerptOf(finding, sourceLines)
+  const frame = excerpt ? codeFrame(excerpt, levelOf(finding), paint) : []
   const [first, ...rest] = fix ? printableLines(fix) : []
   const fixLines = first ? [`${paint('passed', 'Fix:')} ${first}`, ...rest] : []
   return [...headlineLines(finding, paint), ...indented([...frame, ...because.flatMap(printableLines), ...fixLines])]
