@@ -16,6 +16,7 @@ import {
   annotations,
   type ExitOptions,
   exitCodeOf,
+  needsGraphs,
   type ReportFile,
   reportFiles,
   reportJsonText,
@@ -186,7 +187,7 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
 }
 
 /** `output` has the output flags, and `args` all others. */
-function print(checked: Report, options: Options, args: ParsedArgs, output: ParsedArgs): number {
+async function print(checked: Report, options: Options, args: ParsedArgs, output: ParsedArgs): Promise<number> {
   const time = args.text('time')
   const report = time === undefined ? checked : withTimeNotes(checked, time, options.runs!)
   const exit = exitCodeOf(report, exitOptionsOf(args))
@@ -198,7 +199,7 @@ function print(checked: Report, options: Options, args: ParsedArgs, output: Pars
   }
   console.log(isJson ? reportJsonText(report, exit) : reportText(report, style))
   if (process.env.GITHUB_ACTIONS === 'true' && !isJson) console.log(annotations(report).join('\n'))
-  writeReports(reportFilesOf(output), report, exit)
+  await writeReports(reportFilesOf(output), report, exit, { readSource: style.readSource, page: options.page })
   return exit
 }
 
@@ -207,7 +208,7 @@ const reportFilesOf = (args: ParsedArgs): readonly ReportFile[] =>
 
 /** `kubefold merge` for shards of this command. */
 export async function mergeCheck(shards: readonly FoundShard[], output: ParsedArgs): Promise<number> {
-  reportFilesOf(output)
+  const buildsGraphs = needsGraphs(reportFilesOf(output))
   requireInputs(shards[0]!)
   const args = parseFlags(check, shards[0]!.arguments)
   requireNoControllers(args)
@@ -216,7 +217,7 @@ export async function mergeCheck(shards: readonly FoundShard[], output: ParsedAr
   const base = sameBase(options.base, shards[0]!)
   const files = onlyInputs(withoutShardFiles(options.files), shards[0]!)
   if (options.config.file) files.read(options.config.file)
-  return print(checkWithProgress(files, { ...options, base, executor }), options, args, output)
+  return print(checkWithProgress(files, { ...options, base, executor, buildsGraphs }), options, args, output)
 }
 
 async function runAsHelper(args: ParsedArgs, data: HelperData): Promise<number> {
@@ -241,7 +242,7 @@ async function run(args: ParsedArgs): Promise<number> {
   if (data) return runAsHelper(args, data)
   if (shard) return runShard(args, shard)
   // A wrong extension fails before the check.
-  reportFilesOf(args)
+  const buildsGraphs = needsGraphs(reportFilesOf(args))
   if (args.text('base') !== undefined && args.text('write-baseline') !== undefined)
     throw new UsageError(
       '--base checks only what changed, so the baseline would be incomplete. Use --write-baseline without --base',
@@ -249,7 +250,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const writeBaseline = baselineWriter(args.text('write-baseline'))
   const options = await withFetched(args, await optionsToCheck(args))
   const report = withPool(poolOptions(args, options), (pool) =>
-    checkWithProgress(options.files, { ...options, executor: pool }, pool.poll),
+    checkWithProgress(options.files, { ...options, executor: pool, buildsGraphs }, pool.poll),
   )
   return print(writeBaseline(report), options, args, args)
 }

@@ -51,7 +51,7 @@ The exit code is that of the whole search. It is 2 if a shard is missing, given 
       isRepeatable: true,
       isList: true,
       completion: 'file',
-      help: 'For check: also write reports, separated by commas: .sarif, .xml (JUnit), .md or .json.',
+      help: 'For check: also write reports, separated by commas: .sarif, .xml (JUnit), .md, .html or .json.',
     },
     verbose: { help: 'For check: print every warning, assumption and skipped file in full.' },
   },

@@ -89,7 +89,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     isRepeatable: true,
     isList: true,
     completion: 'file',
-    help: 'Also write reports, separated by commas: .sarif, .xml (JUnit), .md or .json.',
+    help: 'Also write reports, separated by commas: .sarif, .xml (JUnit), .md, .html or .json.',
   },
   verbose: { help: 'Print every application, finding, assumption and skipped file in full.' },
 }

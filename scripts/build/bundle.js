@@ -2,13 +2,22 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { reportStyles, SHARED_PICTURES } from './report-styles.js'
 import { fromRoot, update } from './targets.js'
 
 /** @import { BuildOptions, OutputFile, Plugin } from 'esbuild' */
 /** @import { Target } from './targets.js' */
 
 const DESCRIPTIONS = 'dist/descriptions.json'
-const BUNDLE_SOURCES = ['cli', 'engine', 'scripts/build', 'package.json', 'package-lock.json', DESCRIPTIONS]
+const BUNDLE_SOURCES = [
+  'cli',
+  'engine',
+  SHARED_PICTURES,
+  'scripts/build',
+  'package.json',
+  'package-lock.json',
+  DESCRIPTIONS,
+]
 
 /** @type {BuildOptions} */
 const COMMON = { absWorkingDir: fromRoot(), bundle: true, format: 'esm', target: 'node20', logLevel: 'silent' }
@@ -77,6 +86,19 @@ const embedDescriptions = {
   },
 }
 
+/**
+ * Replaces the code that reads the style sheets of the HTML report with their text.
+ * @type {Plugin}
+ */
+const embedReportStyles = {
+  name: 'embed-report-styles',
+  setup(build) {
+    build.onLoad({ filter: /scripts[\\/]build[\\/]report-styles\.js$/ }, () => ({
+      contents: `export const reportStyles = () => ${JSON.stringify(reportStyles())}`,
+    }))
+  },
+}
+
 /** The command, and the server that the library loads for `listen`. They share their chunks. */
 const ENTRY_POINTS = { main: 'cli/main.ts', 'cluster-server': 'cli/serve/cluster-server.ts' }
 
@@ -103,7 +125,12 @@ export const command = {
   async build() {
     const { build } = await import('esbuild')
     const outdir = fromRoot('dist/cli')
-    const options = { entryPoints: ENTRY_POINTS, outdir, splitting: true, plugins: [embedDescriptions] }
+    const options = {
+      entryPoints: ENTRY_POINTS,
+      outdir,
+      splitting: true,
+      plugins: [embedDescriptions, embedReportStyles],
+    }
     const { outputFiles = [] } = await build({ ...FOR_NODE, ...MINIFIED, ...options, write: false })
     replaceChunks(outdir, outputFiles)
   },

@@ -78,12 +78,17 @@ async function open(browser: Browser, serving: Serving, path: string, options: P
   return { page, complaints: errors, context }
 }
 
-export function launchBrowser(): Promise<Browser> {
-  if (!existsSync(SITE)) throw new Error('dist/site is missing: run npm run build')
+export function launchChromium(): Promise<Browser> {
   const executablePath = BROWSERS.find((path) => path !== '' && existsSync(path))
   if (!executablePath) throw new Error('no Chromium found: install it, or set CHROMIUM to its path')
   mkdirSync(SCREENSHOT_DIR, { recursive: true })
   return chromium.launch({ executablePath, headless: true, args: ARGS })
+}
+
+/** For tests that open the built site. */
+export function launchBrowser(): Promise<Browser> {
+  if (!existsSync(SITE)) throw new Error('dist/site is missing: run npm run build')
+  return launchChromium()
 }
 
 export async function startSite(): Promise<Site> {

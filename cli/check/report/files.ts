@@ -7,15 +7,26 @@ import { junit } from './junit.ts'
 import { markdown } from './markdown.ts'
 import { jsonText } from './printable.ts'
 import { sarif } from './sarif.ts'
+import type { ReadSource } from './source-lines.ts'
 
-type Format = (report: Report, exit: number) => string
+export interface ReportContext {
+  readonly readSource: ReadSource
+  /** The address of the playground, in which links replay counterexamples. */
+  readonly page: string
+}
 
-export const reportJsonText: Format = (report, exit) => jsonText(reportJson(report, exit))
+type Format = (report: Report, exit: number, context: ReportContext) => string | Promise<string>
+
+/** Loaded on demand, so that other runs do not pay for its libraries. */
+const html: Format = async (...input) => (await import('./html/page.ts')).html(...input)
+
+export const reportJsonText = (report: Report, exit: number): string => jsonText(reportJson(report, exit))
 
 const FORMATS: Readonly<Record<string, Format>> = {
   '.sarif': sarif,
   '.xml': junit,
   '.md': markdown,
+  '.html': html,
   '.json': (report, exit) => `${reportJsonText(report, exit)}\n`,
 }
 
@@ -27,13 +38,20 @@ export interface ReportFile {
 function reportFile(path: string): ReportFile {
   const format = Object.entries(FORMATS).find(([extension]) => path.toLowerCase().endsWith(extension))?.[1]
   if (format) return { path, format }
-  throw new UsageError(`--report: "${path}" has no known format. Use .sarif, .xml (JUnit), .md or .json.`)
+  throw new UsageError(`--report: "${path}" has no known format. Use .sarif, .xml (JUnit), .md, .html or .json.`)
 }
 
 /** Parses `out.sarif,junit.xml`. Call it before checking, so that a wrong extension fails at once. */
 export const reportFiles = (paths: string | undefined): readonly ReportFile[] =>
   (paths?.split(',') ?? []).map(reportFile)
 
-export function writeReports(files: readonly ReportFile[], report: Report, exit: number): void {
-  for (const { path, format } of files) writeOutput(path, format(report, exit), '--report: ')
+export const needsGraphs = (files: readonly ReportFile[]): boolean => files.some(({ format }) => format === html)
+
+export async function writeReports(
+  files: readonly ReportFile[],
+  report: Report,
+  exit: number,
+  context: ReportContext,
+): Promise<void> {
+  for (const { path, format } of files) writeOutput(path, await format(report, exit, context), '--report: ')
 }

@@ -456,12 +456,13 @@ describe('SARIF', () => {
   })
 })
 
-test('--report selects formats by extension, and creates folders', () => {
+test('--report selects formats by extension, and creates folders', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'kubefold-report-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const paths = ['a.xml', 'new/b.md'].map((name) => join(folder, name))
-  writeReports(reportFiles(paths.join(',')), FULL, 1)
-  expect(paths.map((path) => readFileSync(path, 'utf8').slice(0, 4))).toEqual(['<?xm', '### '])
+  const paths = ['a.xml', 'new/b.md', 'c.HTML'].map((name) => join(folder, name))
+  const context = { readSource: () => undefined, page: '' }
+  await writeReports(reportFiles(paths.join(',')), FULL, 1, context)
+  expect(paths.map((path) => readFileSync(path, 'utf8').slice(0, 4))).toEqual(['<?xm', '### ', '<!do'])
   expect(() => reportFiles('a.pdf')).toThrow('"a.pdf" has no known format')
-  expect(() => writeReports(reportFiles(join(folder, 'a.xml/c.md')), FULL, 1)).toThrow('cannot write')
+  await expect(writeReports(reportFiles(join(folder, 'a.xml/c.md')), FULL, 1, context)).rejects.toThrow('cannot write')
 })

@@ -1,0 +1,96 @@
+/** Each application with its graph and its objects, grouped by environment. */
+import type { ComponentChildren } from 'preact'
+import type { GraphNode } from '../../../../engine/check/graph/result.ts'
+import type { ApplicationResult, ObjectResult, Report } from '../../../../engine/check/report.ts'
+import {
+  type ApplicationOutcome,
+  applicationOutcome,
+  environmentsOf,
+} from '../../../../engine/check/results/environments.ts'
+import { groupBy } from '../../../../engine/std/group-by.ts'
+import type { Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
+import { outcomeCounts } from '../coverage-wording.ts'
+import { applicationText, counted } from '../wording.ts'
+import { badge, el, folded, panel, placeOf, type Section, table } from './elements.ts'
+import type { FindingLinks } from './findings.ts'
+import { graphFigure, marksOf } from './graph.ts'
+
+const MAX_OPEN = 3
+
+/** In the order in which applications are listed. */
+export const OUTCOME_TONES: Readonly<Record<ApplicationOutcome, Tone>> = {
+  failed: 'bad',
+  inconclusive: 'warning',
+  'not checked': 'neutral',
+  passed: 'good',
+}
+
+const isUnchanged = ({ change }: ApplicationResult): boolean => change?.status === 'unchanged'
+
+function stateOf(result: ObjectResult | undefined): ComponentChildren {
+  if (result?.isValidated === false) return badge('neutral', 'not validated')
+  const isPlain =
+    result === undefined || result.hasNoPods || result.verdict === 'valid' || result.verdict === 'unjudged'
+  return !isPlain && badge(result.verdict === 'ready' ? 'good' : 'bad', result.verdict)
+}
+
+function objectTable({ name, objects, findings, graph }: ApplicationResult, links: FindingLinks): ComponentChildren {
+  const results = new Map(objects.map((one) => [one.object, one]))
+  const [edges, found] = [
+    groupBy(graph?.edges ?? [], ({ from }) => from),
+    groupBy(findings, ({ object = '' }) => object),
+  ]
+  const nodes = graph?.nodes ?? objects.map(({ object }): GraphNode => ({ object, kind: '', presence: 'declared' }))
+  const rows = nodes.map((node) => {
+    const result = results.get(node.object)
+    const references = [...groupBy(edges.get(node.object) ?? [], ({ relation }) => relation)]
+    return [
+      [el('div', node.object), result && placeOf(result.place)],
+      [stateOf(result), marksOf(node).map((mark) => [' ', badge(...mark)])],
+      references.map(([relation, same]) => el('div', `${relation} ${same.map(({ to }) => to).join(', ')}`)),
+      links(found.get(node.object) ?? []),
+    ]
+  })
+  const columns = ['Object', 'Status', 'References', 'Findings']
+  return (
+    rows.length > 0 && folded(`Table of ${counted(rows.length, 'object')}`, table(`Objects of ${name}`, columns, rows))
+  )
+}
+
+function applicationPanel(application: ApplicationResult, isOpen: boolean, links: FindingLinks): ComponentChildren {
+  const { name, type, deployedBy, findings, graph } = application
+  const outcome = applicationOutcome(application)
+  const isSkipped = isUnchanged(application) && outcome !== 'failed'
+  const tone = isSkipped ? 'neutral' : OUTCOME_TONES[outcome]
+  const found = links(findings)
+  return panel(
+    {
+      ...{ tone, isOpen },
+      title: [badge(tone, isSkipped ? 'unchanged' : outcome), ' ', el('b', name)],
+      aside: [type, deployedBy !== name && deployedBy, !isSkipped && applicationText(application)]
+        .filter(Boolean)
+        .join(' · '),
+    },
+    found.length > 0 && el('p', 'Findings: ', found),
+    graph && graphFigure(name, graph),
+    objectTable(application, links),
+  )
+}
+
+const rankOf = (application: ApplicationResult): number =>
+  Object.keys(OUTCOME_TONES).indexOf(applicationOutcome(application)) + (isUnchanged(application) ? 10 : 0)
+
+export function applicationsSection(report: Report, links: FindingLinks): Section {
+  const environments = environmentsOf(report)
+  const changed = report.applications.filter((one) => !isUnchanged(one))
+  const isOpen = (one: ApplicationResult): boolean => changed.length <= MAX_OPEN && !isUnchanged(one)
+  const content = environments.map(({ name, applications }) => [
+    (name !== undefined || environments.length > 1) &&
+      el('h3', name === undefined ? 'Outside any environment' : `Environment ${name}`),
+    applications.length > 1 && el('p.aside', `${outcomeCounts(applications)}.`),
+    applications
+      .toSorted((one, other) => rankOf(one) - rankOf(other))
+      .map((one) => applicationPanel(one, isOpen(one), links)),
+  ])
+  return { title: 'Applications', count: report.applications.length, content }
+}

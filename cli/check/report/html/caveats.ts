@@ -1,0 +1,50 @@
+/** What the verdict rests on, folded: assumptions, accepted findings and skipped files. */
+import { ruleNameOf } from '../../../../engine/check/accept/rules.ts'
+import type { Report } from '../../../../engine/check/report.ts'
+import { allAccepted, allAssumptions } from '../../../../engine/check/results/findings.ts'
+import { groupBy } from '../../../../engine/std/group-by.ts'
+import { acceptedText } from '../coverage-wording.ts'
+import { assumptionGroups, skippedText } from '../wording.ts'
+import { el, list, panel, placeOf, type Section, table } from './elements.ts'
+import { findingTitle, levelBadge } from './findings.ts'
+
+export function assumptionsSection(report: Report): Section {
+  const topics = [...groupBy(assumptionGroups(report), ({ topic }) => topic)].map(([topic, groups]) =>
+    panel(
+      { isOpen: false, title: [el('b', topic), ` (${groups.flatMap(({ subjects }) => subjects).length})`] },
+      groups.map(({ message, subjects }) => [
+        el('p', message.charAt(0).toUpperCase() + message.slice(1)),
+        el('div.subjects', list(subjects.map((subject) => el('code', subject)))),
+      ]),
+    ),
+  )
+  const hint = el(
+    'p.aside',
+    'To replace them with facts, run ',
+    el('code', 'kubefold init'),
+    ' and edit kubefold.yaml.',
+  )
+  return { title: 'Assumptions', count: allAssumptions(report).length, content: [hint, topics] }
+}
+
+export function acceptedSection(report: Report): Section {
+  const rows = allAccepted(report).map((one) => [
+    [el('div', levelBadge(one), ' ', findingTitle(one)), placeOf(one.place)],
+    el('code', ruleNameOf(one)),
+    one.reason ? `${one.acceptedBy}: ${one.reason}` : one.acceptedBy,
+  ])
+  const content = panel(
+    { isOpen: false, title: acceptedText(report) },
+    table('Accepted findings', ['Finding', 'Rule', 'Accepted by'], rows),
+  )
+  return { title: 'Accepted', count: rows.length, content }
+}
+
+export function skippedSection(report: Report): Section {
+  const rows = report.skipped.map(({ file, reason }) => [el('code', file), reason])
+  const content = panel(
+    { isOpen: false, title: `${skippedText(report)}.` },
+    table('Skipped files', ['File', 'Reason'], rows),
+  )
+  return { title: 'Skipped', count: new Set(report.skipped.map(({ file }) => file)).size, content }
+}

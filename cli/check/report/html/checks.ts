@@ -1,0 +1,49 @@
+/** Each Check with the verdicts of its expectations. Its counterexample is part of its finding. */
+import type { ComponentChildren } from 'preact'
+import type { Report } from '../../../../engine/check/report.ts'
+import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../../engine/check/spec/result.ts'
+import type { Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
+import { expectationLevel, expectationTitle, expectationVerdict } from '../wording.ts'
+import { badge, el, LEVEL_TONES, list, panel, placeOf, type Section } from './elements.ts'
+import type { FindingLinks } from './findings.ts'
+
+const MAX_OPEN = 5
+
+function toneOf(expectation: ExpectationResult): Tone {
+  const level = expectationLevel(expectation)
+  return level === 'passed' ? 'good' : LEVEL_TONES[level]
+}
+
+const expectationItem = (expectation: ExpectationResult): ComponentChildren => [
+  el(
+    'p',
+    badge(toneOf(expectation), expectationVerdict(expectation)),
+    ' ',
+    expectationTitle(expectation).replace(/\s*\n\s*/g, ' '),
+  ),
+  [expectation.because, expectation.reason].map((text) => text && el('p.aside', text.replace(/\s*\n\s*/g, ' '))),
+]
+
+function checkPanel(check: CheckResult, isFew: boolean, links: FindingLinks): ComponentChildren {
+  const { place, expectations, findings, isWaived, outsideFiles } = check
+  const tones = expectations.map(toneOf)
+  const tone = (['bad', 'warning', 'good'] as const).find((one) => tones.includes(one)) ?? 'bad'
+  const found = links(findings)
+  return panel(
+    {
+      tone: isWaived ? 'neutral' : tone,
+      isOpen: isFew || (tone !== 'good' && !isWaived),
+      title: el('b', `${summarizeCheck(check)}${isWaived ? ' (accepted)' : ''}`),
+      aside: placeOf(place),
+    },
+    list(expectations.map(expectationItem)),
+    found.length > 0 && el('p', check.counterexample ? 'Counterexample and other findings: ' : 'Findings: ', found),
+    outsideFiles && el('p.aside', `It read files outside the paths given: ${outsideFiles.join(', ')}`),
+  )
+}
+
+export const checksSection = ({ checks }: Report, links: FindingLinks): Section => ({
+  title: 'Checks',
+  count: checks.length,
+  content: checks.map((check) => checkPanel(check, checks.length <= MAX_OPEN, links)),
+})

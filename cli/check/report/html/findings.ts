@@ -1,0 +1,126 @@
+/** The findings, one panel for each cause, with the source lines, the timeline and the fix. */
+import type { ComponentChildren } from 'preact'
+import { ruleNameOf } from '../../../../engine/check/accept/rules.ts'
+import type { Finding } from '../../../../engine/check/manifests/finding.ts'
+import { findingKey, levelOf } from '../../../../engine/check/results/findings.ts'
+import { groupBy } from '../../../../engine/std/group-by.ts'
+import { type Cause, reachText } from '../causes.ts'
+import { type Excerpt, excerptOf } from '../code-frame.ts'
+import { counted } from '../wording.ts'
+import { badge, el, folded, LEVEL_TONES, link, list, panel, placeOf, type Section } from './elements.ts'
+
+export interface FindingContext {
+  readonly sourceLines: (file: string) => readonly string[]
+  /** The links that replay counterexamples. No other text becomes a link. */
+  readonly replayLinks: readonly string[]
+}
+
+const MAX_OPEN = 12
+/** Further findings of one cause get a line each. */
+const MAX_EXPLAINED = 10
+
+function sourceBlock({ lines, line, mark: [start, end] }: Excerpt): ComponentChildren {
+  const rows = lines.map(({ number, text }) =>
+    el(
+      number === line ? 'div.row.is-target' : 'div.row',
+      el('span.number', number),
+      number === line
+        ? el('code', text.slice(0, start), el('mark', text.slice(start, end)), text.slice(end))
+        : el('code', text),
+    ),
+  )
+  return el('div.source', rows)
+}
+
+/** `+1.5s  text` in a scenario or a change, and `> 1.5s  actor  text` in a Check. */
+const TIMELINE_LINE = /^(?:([> ]) +(?=\d)|(?=\+\d))(\S+) {2,}(.*)/
+
+function timelineRow(line: string): ComponentChildren {
+  const [, marker, time, rest] = TIMELINE_LINE.exec(line)!
+  const gap = marker ? rest!.indexOf('  ') : -1
+  const text = gap < 0 ? rest : [el('b', rest!.slice(0, gap)), ' ', rest!.slice(gap).trimStart()]
+  return el(marker === '>' ? 'li.is-violation' : 'li', el('span.time', time), el('span', text))
+}
+
+function detailLine(line: string, { replayLinks }: FindingContext): ComponentChildren {
+  const address = replayLinks.find((one) => line.endsWith(`: ${one}`))
+  return el('p.detail', address ? link(address, line.slice(0, -address.length - 2)) : line)
+}
+
+function detailBlocks(details: readonly string[], context: FindingContext): ComponentChildren {
+  const runs: string[][] = []
+  for (const line of details.flatMap((detail) => detail.split(/\r?\n/))) {
+    const last = runs.at(-1)
+    if (last && TIMELINE_LINE.test(last[0]!) && TIMELINE_LINE.test(line)) last.push(line)
+    else runs.push([line])
+  }
+  return runs.map((run) =>
+    TIMELINE_LINE.test(run[0]!) ? el('ol.timeline', run.map(timelineRow)) : detailLine(run[0]!, context),
+  )
+}
+
+function explanation(finding: Finding, context: FindingContext): ComponentChildren {
+  const { message, because = [], gap, fix = gap?.remedy } = finding
+  const excerpt = excerptOf(finding, context.sourceLines)
+  const [first, ...rest] = fix?.split(/\r?\n/) ?? []
+  return [
+    excerpt && sourceBlock(excerpt),
+    detailBlocks([...message.split(/\r?\n/).slice(1), ...because], context),
+    first && el('div.fix', el('p', el('b', 'Fix: '), first), ...rest.map((line) => el('p.detail', line))),
+  ]
+}
+
+export const findingTitle = ({ object, message }: Finding): ComponentChildren => [
+  object && el('b', `${object}: `),
+  message.split(/\r?\n/, 1)[0],
+]
+
+export const levelBadge = (finding: Finding): ComponentChildren =>
+  badge(LEVEL_TONES[levelOf(finding)], levelOf(finding))
+
+function repeats([first, ...others]: readonly Finding[], context: FindingContext): ComponentChildren {
+  const item = (one: Finding, index: number): ComponentChildren => [
+    el('p', findingTitle(one), ' ', placeOf(one.place)),
+    index < MAX_EXPLAINED && explanation(one.fix === first!.fix ? { ...one, fix: '' } : one, context),
+  ]
+  return others.length > 0 && folded(`${counted(others.length, 'more finding')} of this kind`, list(others.map(item)))
+}
+
+const anchorOf = (index: number): string => `finding-${index + 1}`
+
+function causePanel(cause: Cause, index: number, showsReach: boolean, context: FindingContext): ComponentChildren {
+  const first = cause.findings[0]!
+  const level = levelOf(first)
+  const count = cause.findings.length > 1 ? `${cause.findings.length} findings` : ''
+  const reach = showsReach ? reachText(cause) : count
+  return panel(
+    {
+      id: anchorOf(index),
+      tone: LEVEL_TONES[level],
+      isOpen: index < MAX_OPEN && level !== 'note',
+      title: [levelBadge(first), ' ', findingTitle(first)],
+      aside: [placeOf(first.place), ' · ', el('code', ruleNameOf(first)), reach && ` · ${reach}`],
+    },
+    explanation(first, context),
+    repeats(cause.findings, context),
+  )
+}
+
+export const findingsSection = (causes: readonly Cause[], showsReach: boolean, context: FindingContext): Section => ({
+  title: 'Findings',
+  count: causes.reduce((sum, { findings }) => sum + findings.length, 0),
+  content: causes.map((cause, index) => causePanel(cause, index, showsReach, context)),
+})
+
+/** Links to the panels of some findings, by the names of their rules. */
+export type FindingLinks = (findings: readonly Finding[]) => readonly ComponentChildren[]
+
+export function findingLinks(causes: readonly Cause[]): FindingLinks {
+  const anchors = new Map(
+    causes.flatMap(({ findings }, index) => findings.map((one) => [findingKey(one), anchorOf(index)] as const)),
+  )
+  return (findings) =>
+    [...groupBy(findings, (one) => anchors.get(findingKey(one)) ?? '')]
+      .filter(([anchor]) => anchor !== '')
+      .map(([anchor, [first]], index) => [index > 0 && ', ', link(`#${anchor}`, ruleNameOf(first!))])
+}

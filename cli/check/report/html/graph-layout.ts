@@ -1,0 +1,159 @@
+/**
+ * Places the objects of an application in columns, in the direction of a request. Each workload gets a band with the objects around it.
+ * An object that several workloads share is in the band of the first.
+ */
+import type { ApplicationGraph, GraphEdge, GraphNode } from '../../../../engine/check/graph/result.ts'
+import { groupBy } from '../../../../engine/std/group-by.ts'
+
+export interface Card {
+  readonly node: GraphNode
+  /** The name as it is drawn. */
+  readonly label: string
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+export interface GraphLayout {
+  readonly width: number
+  readonly height: number
+  readonly cards: readonly Card[]
+  readonly wires: readonly (GraphEdge & { readonly path: string })[]
+  /** How many objects did not fit. */
+  readonly omitted: number
+}
+
+const COLUMNS = { gateway: 0, route: 1, service: 2, workload: 3, dependency: 4 } as const
+const MAX_CARDS = 200
+/** In pixels. The names have a fixed-width font. */
+const [CHARACTER, PADDING, LINE, CARD_HEIGHT, CARD_GAP, BAND_GAP, COLUMN_GAP] = [7.3, 20, 17, 46, 6, 10, 56]
+const [MIN_CHARACTERS, MAX_CHARACTERS] = [25, 31]
+
+type Neighbours = (node: GraphNode) => readonly GraphNode[]
+
+function neighboursIn({ nodes, edges }: ApplicationGraph): Neighbours {
+  const byName = new Map(nodes.map((node) => [node.object, node]))
+  const ends = groupBy(
+    edges.flatMap(({ from, to }) => [[from, to] as const, [to, from] as const]),
+    ([name]) => name,
+  )
+  return ({ object }) => ends.get(object)?.map(([, other]) => byName.get(other)!) ?? []
+}
+
+function columnFinder({ edges }: ApplicationGraph, neighbours: Neighbours): (node: GraphNode) => number {
+  const [outgoing, incoming] = [groupBy(edges, ({ from }) => from), groupBy(edges, ({ to }) => to)]
+  return (node) => {
+    const { object, kind, isWorkload } = node
+    if (isWorkload || incoming.get(object)?.some(({ relation }) => relation === 'scales')) return COLUMNS.workload
+    if (kind === 'Gateway') return COLUMNS.gateway
+    if (kind === 'Ingress' || kind.endsWith('Route')) return COLUMNS.route
+    if (kind === 'Service' || outgoing.get(object)?.some(({ relation }) => relation !== 'uses')) return COLUMNS.service
+    const isCertificate = incoming.has(object) && neighbours(node).every((one) => one.kind === 'Ingress')
+    return isCertificate ? COLUMNS.service : COLUMNS.dependency
+  }
+}
+
+const urgencyOf = ({ level, action }: GraphNode): number => (level === 'error' ? 2 : action ? 1 : 0)
+
+/** The objects that can be reached from `start` without passing another workload or an earlier band. */
+function bandFrom(start: GraphNode, neighbours: Neighbours, placed: Set<GraphNode>): readonly GraphNode[] {
+  const band = [start]
+  placed.add(start)
+  for (const node of band)
+    for (const next of neighbours(node)) {
+      const belongsToOther = node !== start && neighbours(next).some(({ isWorkload }) => isWorkload)
+      if (placed.has(next) || next.isWorkload || belongsToOther) continue
+      placed.add(next)
+      band.push(next)
+    }
+  return band
+}
+
+/** Workloads that share objects follow each other. */
+function inConnectedOrder(nodes: readonly GraphNode[], neighbours: Neighbours): readonly GraphNode[] {
+  const [seen, stack] = [new Set<GraphNode>(), nodes.toReversed()]
+  for (let node = stack.pop(); node; node = stack.pop()) {
+    if (seen.has(node)) continue
+    seen.add(node)
+    for (const next of neighbours(node).toReversed()) if (!seen.has(next)) stack.push(next)
+  }
+  return [...seen]
+}
+
+function bandsOf({ nodes }: ApplicationGraph, neighbours: Neighbours): readonly (readonly GraphNode[])[] {
+  const drawn = nodes.filter((node) => node.isWorkload || node.kind === 'Service' || neighbours(node).length > 0)
+  const ordered = inConnectedOrder(drawn, neighbours)
+  const placed = new Set<GraphNode>()
+  return [...ordered.filter(({ isWorkload }) => isWorkload), ...ordered].flatMap((start) =>
+    placed.has(start) ? [] : [bandFrom(start, neighbours, placed)],
+  )
+}
+
+/** Of a large application, the bands with errors and changes are kept first. */
+function bandsThatFit(bands: readonly (readonly GraphNode[])[]): readonly (readonly GraphNode[])[] {
+  const urgency = (band: readonly GraphNode[]): number => band.reduce((most, one) => Math.max(most, urgencyOf(one)), 0)
+  const kept = new Set<GraphNode>()
+  for (const band of bands.toSorted((one, other) => urgency(other) - urgency(one)))
+    if (kept.size === 0 || kept.size + band.length <= MAX_CARDS)
+      for (const node of band.slice(0, MAX_CARDS)) kept.add(node)
+  return bands.map((band) => band.filter((node) => kept.has(node))).filter((band) => band.length > 0)
+}
+
+/** The namespace is left out if all objects have the same one. A name takes two lines at most. */
+function labelFinder(nodes: readonly GraphNode[]): (node: GraphNode) => string {
+  const nameOf = ({ object, kind }: GraphNode): string => object.slice(kind.length + 1)
+  const namespaces = new Set(nodes.flatMap((node) => /^[^/]*\//.exec(nameOf(node))?.[0] ?? []))
+  return (node) => {
+    const name = namespaces.size > 1 ? nameOf(node) : nameOf(node).replace(/^[^/]*\//, '')
+    return name.length > 2 * MAX_CHARACTERS
+      ? `${name.slice(0, MAX_CHARACTERS - 1)}…${name.slice(-MAX_CHARACTERS)}`
+      : name
+  }
+}
+
+function wirePath(from: Card, to: Card): string {
+  const [fromY, toY] = [from.y + from.height / 2, to.y + to.height / 2]
+  const [fromX, toX] = [to.x >= from.x ? from.x + from.width : from.x, to.x > from.x ? to.x : to.x + to.width]
+  const bend = to.x === from.x ? fromX + COLUMN_GAP / 2 : (fromX + toX) / 2
+  return `M${fromX} ${fromY}C${bend} ${fromY} ${bend} ${toY} ${toX} ${toY}`
+}
+
+export function layoutOf(graph: ApplicationGraph): GraphLayout {
+  const neighbours = neighboursIn(graph)
+  const [columnOf, all] = [columnFinder(graph, neighbours), bandsOf(graph, neighbours)]
+  const bands = bandsThatFit(all)
+  const labelOf = labelFinder(bands.flat())
+  const heightOf = (node: GraphNode): number => CARD_HEIGHT + (labelOf(node).length > MAX_CHARACTERS ? LINE : 0)
+  const columns = new Map<string, { readonly x: number; readonly width: number }>()
+  let [right, top] = [0, 0]
+  for (const [column, members] of [...groupBy(bands.flat(), (node) => String(columnOf(node)))].sort(
+    ([a], [b]) => +a - +b,
+  )) {
+    const longest = Math.max(MIN_CHARACTERS, ...members.map((node) => labelOf(node).length))
+    const width = Math.ceil(Math.min(longest, MAX_CHARACTERS) * CHARACTER + PADDING)
+    columns.set(column, { x: right, width })
+    right += width + COLUMN_GAP
+  }
+  const cards = new Map<string, Card>()
+  const stackHeight = (stack: readonly GraphNode[]): number =>
+    stack.reduce((sum, one) => sum + heightOf(one) + CARD_GAP, 0)
+  for (const band of bands) {
+    const stacks = groupBy(band, (node) => String(columnOf(node)))
+    const height = Math.max(...[...stacks.values()].map(stackHeight))
+    for (const [column, stack] of stacks) {
+      let y = top + Math.round((height - stackHeight(stack)) / 2)
+      for (const node of stack) {
+        cards.set(node.object, { node, label: labelOf(node), ...columns.get(column)!, y, height: heightOf(node) })
+        y += heightOf(node) + CARD_GAP
+      }
+    }
+    top += height + BAND_GAP
+  }
+  const wires = graph.edges.flatMap((edge) => {
+    const [from, to] = [cards.get(edge.from), cards.get(edge.to)]
+    return from && to ? [{ ...edge, path: wirePath(from, to) }] : []
+  })
+  const omitted = all.flat().length - cards.size
+  return { width: right - COLUMN_GAP / 2, height: top - BAND_GAP, cards: [...cards.values()], wires, omitted }
+}

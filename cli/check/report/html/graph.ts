@@ -1,0 +1,79 @@
+/** Draws the graph of an application. The table of its objects is the text form. */
+import { type ComponentChildren, h } from 'preact'
+import type { ApplicationGraph, GraphNode, Presence } from '../../../../engine/check/graph/result.ts'
+import { Legend } from '../../../../lessons/site/pictures/shared/chart.ts'
+import { ObjectCard, type Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
+import { Scroll } from '../../../../lessons/site/pictures/shared/table.ts'
+import { counted } from '../wording.ts'
+import { el, LEVEL_TONES } from './elements.ts'
+import { type Card, type GraphLayout, layoutOf } from './graph-layout.ts'
+import { ACTIONS } from './plan.ts'
+
+const PRESENCES: Readonly<Record<Presence, readonly [Tone, string] | undefined>> = {
+  declared: undefined,
+  removed: undefined,
+  elsewhere: ['neutral', 'defined elsewhere'],
+  generated: ['neutral', 'from an operator'],
+  optional: ['neutral', 'optional'],
+  missing: ['warning', 'not in the input'],
+}
+
+/** What is special about an object, with the most important first. */
+export function marksOf({ level, action, presence }: GraphNode): readonly (readonly [Tone, string])[] {
+  const finding = level && ([LEVEL_TONES[level], level] as const)
+  const others = [action && ACTIONS[action], PRESENCES[presence]]
+  return (level === 'error' ? [finding, ...others] : [...others, finding]).filter((mark) => mark !== undefined)
+}
+
+function card({ node, label, ...box }: Card): ComponentChildren {
+  const [tone, status] = marksOf(node)[0] ?? ['neutral', '']
+  const content = h(ObjectCard, { kind: node.kind, name: label, tone, status, isMissing: node.presence !== 'declared' })
+  return h('g', null, h('title', null, node.object), h('foreignObject', box, content))
+}
+
+const wire = ({ relation, path }: GraphLayout['wires'][number]): ComponentChildren =>
+  h('path', { class: `wire ${WIRE_CLASSES[relation]}`, d: path })
+
+const WIRE_CLASSES = {
+  'attaches to': 'traffic-line',
+  'routes to': 'traffic-line',
+  selects: 'traffic-line',
+  uses: 'uses-line',
+  scales: 'policy-line',
+  'applies to': 'policy-line',
+} as const
+
+const LEGEND = [
+  ['traffic-line', 'Sends requests to'],
+  ['uses-line', 'Uses'],
+  ['policy-line', 'Scales or applies to'],
+] as const
+
+/** The arrowhead of all wires. A page needs it once. */
+export const arrowDefinition = (): ComponentChildren =>
+  h(
+    'svg',
+    { class: 'definitions', 'aria-hidden': true },
+    h(
+      'marker',
+      { id: 'arrow', refX: 7, refY: 4, markerWidth: 8, markerHeight: 8, markerUnits: 'userSpaceOnUse', orient: 'auto' },
+      h('path', { d: 'M0 0.5L7 4L0 7.5Z' }),
+    ),
+  )
+
+export function graphFigure(name: string, graph: ApplicationGraph): ComponentChildren {
+  const { width, height, cards, wires, omitted } = layoutOf(graph)
+  if (cards.length === 0) return undefined
+  const description = `${counted(cards.length, 'object')} with ${counted(wires.length, 'reference')}, which the table of objects lists`
+  const entries = LEGEND.filter(([style]) => wires.some(({ relation }) => WIRE_CLASSES[relation] === style))
+  return el(
+    'figure.graph',
+    entries.length > 0 && h(Legend, { entries }),
+    h(
+      Scroll,
+      { label: `Graph of ${name}` },
+      h('svg', { width, height, role: 'img', 'aria-label': description }, wires.map(wire), cards.map(card)),
+    ),
+    omitted > 0 && el('p.aside', `The graph leaves out ${counted(omitted, 'object')}. The table lists all.`),
+  )
+}

@@ -1,0 +1,98 @@
+/** The report as one HTML page that has no script and loads nothing. */
+import { createHash } from 'node:crypto'
+import { type ComponentChildren, h } from 'preact'
+import { renderToString } from 'preact-render-to-string'
+import type { Report } from '../../../../engine/check/report.ts'
+import { coverageOf } from '../../../../engine/check/results/coverage.ts'
+import { outcomeAt } from '../../../../engine/check/results/exit-code.ts'
+import { replayLink } from '../../../../engine/check/spec/link.ts'
+import manifest from '../../../../package.json' with { type: 'json' }
+import { reportStyles } from '../../../../scripts/build/report-styles.js'
+import { causesOf } from '../causes.ts'
+import { acceptedText, coverageText, leftOutText, problemText } from '../coverage-wording.ts'
+import type { ReportContext } from '../files.ts'
+import { baseText } from '../plan-wording.ts'
+import { printable } from '../printable.ts'
+import { lineReader } from '../source-lines.ts'
+import { scopeText, verdictText } from '../wording.ts'
+import { applicationsSection, OUTCOME_TONES } from './applications.ts'
+import { acceptedSection, assumptionsSection, skippedSection } from './caveats.ts'
+import { checksSection } from './checks.ts'
+import { el, link, list, type Section } from './elements.ts'
+import { findingLinks, findingsSection } from './findings.ts'
+import { arrowDefinition } from './graph.ts'
+import { planSection } from './plan.ts'
+import { scenariosSection } from './scenarios.ts'
+
+function sectionsOf(report: Report, { readSource, page }: ReportContext): readonly Section[] {
+  const causes = causesOf(report)
+  const links = findingLinks(causes)
+  const replayLinks = report.checks
+    .flatMap(({ shared }) => (shared ? [replayLink(shared, page)] : []))
+    .filter((address) => /^https?:\/\//.test(address))
+  return [
+    findingsSection(causes, report.applications.length > 1, { sourceLines: lineReader(readSource), replayLinks }),
+    planSection(report),
+    checksSection(report, links),
+    scenariosSection(report),
+    applicationsSection(report, links),
+    assumptionsSection(report),
+    acceptedSection(report),
+    skippedSection(report),
+  ].filter(({ count }) => count > 0)
+}
+
+function summary(report: Report, exit: number): ComponentChildren {
+  const lines = [
+    baseText(report),
+    scopeText(report),
+    [coverageText(report), acceptedText(report), problemText(report)].filter(Boolean).join(' '),
+  ]
+  return el(
+    `header.verdict.tone-${OUTCOME_TONES[outcomeAt(report, exit)]}`,
+    el('p.product', 'kubefold check'),
+    el('h1', verdictText(report, exit)),
+    lines.map((line) => line && el('p', line)),
+    list(coverageOf(report).leftOut.map(leftOutText)),
+  )
+}
+
+function body(report: Report, exit: number, context: ReportContext): string {
+  const sections = sectionsOf(report, context)
+  const configured = report.configFile ? ` Configured by ${report.configFile}.` : ''
+  const page = el(
+    'body.picture',
+    summary(report, exit),
+    el(
+      'nav',
+      sections.map(({ title, count }) => link(`#${title.toLowerCase()}`, `${title} `, el('b', count))),
+    ),
+    el(
+      'main',
+      arrowDefinition(),
+      sections.map(({ title, content }) => h('section', { id: title.toLowerCase() }, el('h2', title), content)),
+    ),
+    el('footer', `Written by kubefold ${manifest.version}. Exit code ${exit}.${configured}`),
+  )
+  // The markup has no control characters of its own, so these can only come from the input.
+  return printable(renderToString(page))
+}
+
+export function html(report: Report, exit: number, context: ReportContext): string {
+  const styles = reportStyles()
+  const digest = createHash('sha256').update(styles).digest('base64')
+  const policy = `default-src 'none'; style-src 'sha256-${digest}'; base-uri 'none'; form-action 'none'`
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="referrer" content="no-referrer">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+${renderToString(el('title', `kubefold check: ${verdictText(report, exit)}`))}
+<style>${styles}</style>
+</head>
+${body(report, exit, context)}
+</html>
+`
+}

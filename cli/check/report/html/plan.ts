@@ -1,0 +1,77 @@
+/** The plan of each application that `--base` found to be changed. */
+import type { ComponentChildren } from 'preact'
+import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/changes/result.ts'
+import type { Report } from '../../../../engine/check/report.ts'
+import type { Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
+import {
+  type ChangedApplication,
+  changedApplications,
+  connectionText,
+  durationText,
+  objectChangeText,
+  permissionText,
+  planCounts,
+  planTitle,
+  requestsText,
+  restartText,
+} from '../plan-wording.ts'
+import { badge, el, folded, list, panel, placeOf, type Section } from './elements.ts'
+import { replicaCharts } from './replica-chart.ts'
+
+const MAX_OPEN = 5
+const MAX_ITEMS = 20
+
+export const ACTIONS: Readonly<Record<ObjectChange['action'], readonly [Tone, string]>> = {
+  delete: ['bad', 'delete'],
+  replace: ['bad', 'replace'],
+  leave: ['warning', 'left behind'],
+  update: ['changed', 'change'],
+  create: ['good', 'create'],
+}
+
+function cappedList(items: readonly ComponentChildren[]): ComponentChildren {
+  const rest = items.slice(MAX_ITEMS)
+  return [list(items.slice(0, MAX_ITEMS)), rest.length > 0 && folded(`${rest.length} more`, list(rest))]
+}
+
+function fieldRow({ path, before, after, change, isSecret }: FieldChange): ComponentChildren {
+  const values = [before !== undefined && el('del', `− ${before}`), after !== undefined && el('ins', `+ ${after}`)]
+  return [el('code.path', path), el('span.values', isSecret ? el('i', `secret value ${change}`) : values)]
+}
+
+const objectItem = (change: ObjectChange): ComponentChildren => [
+  el('p', badge(...ACTIONS[change.action]), ' ', el('b', objectChangeText(change)), ' ', placeOf(change.place)),
+  change.fields.length > 0 && el('div.fields', cappedList(change.fields.map(fieldRow))),
+]
+
+const rankOf = ({ action, isRejected }: ObjectChange): number =>
+  isRejected ? -1 : Object.keys(ACTIONS).indexOf(action)
+
+const part = (title: string, items: readonly ComponentChildren[]): ComponentChildren =>
+  items.length > 0 && [el('h3', title), cappedList(items)]
+
+const planParts = ({ objects, restarts, requests, connections, permissions }: ChangePlan): ComponentChildren => [
+  part('Objects', objects.toSorted((one, other) => rankOf(one) - rankOf(other)).map(objectItem)),
+  part('Workloads', [requestsText(requests), ...restarts.map(restartText)].filter(Boolean)),
+  part('Connections', connections.map(connectionText)),
+  part('Permissions', permissions.map(permissionText)),
+]
+
+function planPanel(application: ChangedApplication, index: number): ComponentChildren {
+  const { status, plan, availability } = application.change
+  return panel(
+    {
+      tone: 'changed',
+      isOpen: index < MAX_OPEN,
+      title: [badge('changed', status), ' ', el('b', planTitle(application))],
+      aside: [plan && planCounts(plan.objects), durationText(application.change)].filter(Boolean).join(' · '),
+    },
+    plan ? planParts(plan) : el('p.aside', 'There is no plan for this application.'),
+    replicaCharts('Replicas during the change', availability),
+  )
+}
+
+export function planSection(report: Report): Section {
+  const changed = changedApplications(report)
+  return { title: 'Plan', count: changed.length, content: changed.map(planPanel) }
+}

@@ -1,0 +1,115 @@
+/** The available replicas of workloads over time, with their outages shaded. */
+import { type ComponentChildren, h } from 'preact'
+import type { ReplicaSeries } from '../../../../engine/check/scenarios/result.ts'
+import { durationText } from '../../../../engine/check/scenarios/timeline.ts'
+import type { Millis } from '../../../../engine/std/time.ts'
+import { CountAxis, Legend, stepArea, stepLine } from '../../../../lessons/site/pictures/shared/chart.ts'
+import { timeTicks } from '../../../../lessons/site/pictures/shared/format.ts'
+import { counted, shortList } from '../wording.ts'
+import { el, folded, table } from './elements.ts'
+
+const [WIDTH, LEFT, RIGHT, TOP, BOTTOM] = [340, 32, 320, 10, 92]
+/** An outage of a few milliseconds must remain visible. */
+const MIN_OUTAGE_WIDTH = 2
+const MAX_CHARTS = 24
+
+const outageOf = ({ outages }: ReplicaSeries): Millis => outages.reduce((sum, { from, until }) => sum + until - from, 0)
+
+const isEventful = ({ points, outages }: ReplicaSeries): boolean =>
+  outages.length > 0 || points.some(({ available, desired }) => available !== desired || desired !== points[0]!.desired)
+
+function summaryOf(series: ReplicaSeries): string {
+  const { points, outages } = series
+  const lowest = points.reduce((one, other) => (other.available < one.available ? other : one))
+  const last = points.at(-1)!
+  const failures = outages.length > 0 ? `Requests fail for ${durationText(outageOf(series))}.` : 'No outage.'
+  return `${failures} Available: ${lowest.available} of ${lowest.desired} at the lowest, ${last.available} of ${last.desired} at the end.`
+}
+
+function drawing(series: ReplicaSeries): ComponentChildren {
+  const { workload, points, outages } = series
+  const end = Math.max(points.at(-1)!.at, ...outages.map(({ until }) => until), 1000)
+  const max = points.reduce((most, { available, desired }) => Math.max(most, available, desired), 1)
+  const x = (at: Millis): number => Math.round(LEFT + (Math.max(at, 0) / end) * (RIGHT - LEFT))
+  const y = (count: number): number => Math.round(BOTTOM - (count / max) * (BOTTOM - TOP))
+  const spans = points.map((point, index) => ({ ...point, from: x(point.at), to: x(points[index + 1]?.at ?? end) }))
+  const shaded = outages.map(({ from, until }) => ({
+    from: x(from),
+    to: Math.max(x(until), x(from) + MIN_OUTAGE_WIDTH),
+  }))
+  const available = (span: (typeof spans)[number]): number => y(span.available)
+  return h(
+    'svg',
+    { viewBox: `0 0 ${WIDTH} ${BOTTOM + 20}`, role: 'img', 'aria-label': `${workload}. ${summaryOf(series)}` },
+    h(CountAxis, { from: LEFT, to: RIGHT, max, y }),
+    h('path', { class: 'available-area', d: stepArea(spans, () => BOTTOM, available) }),
+    h('path', {
+      class: 'outage',
+      d: stepArea(
+        shaded,
+        () => BOTTOM,
+        () => TOP,
+      ),
+    }),
+    h('path', { class: 'available-line', d: stepLine(spans, available) }),
+    h('path', { class: 'limit-line', d: stepLine(spans, ({ desired }) => y(desired)) }),
+    timeTicks(0, end, RIGHT - LEFT).map((at) =>
+      h('text', { x: x(at), y: BOTTOM + 15, 'text-anchor': 'middle' }, at === 0 ? '0' : durationText(at)),
+    ),
+  )
+}
+
+function chart(series: ReplicaSeries): ComponentChildren {
+  const { workload, points, outages } = series
+  const rows = points.map(({ at, available, desired }) => [durationText(at), available, desired])
+  const failures = outages.map(({ from, until }) => `from ${durationText(from)} to ${durationText(until)}`)
+  return el(
+    'figure.chart',
+    el('figcaption', el('code', workload)),
+    drawing(series),
+    el(outages.length > 0 ? 'p.chart-note.has-outage' : 'p.chart-note', summaryOf(series)),
+    folded(
+      'Values',
+      table(`Replicas of ${workload}`, ['Time', 'Available', 'Desired'], rows),
+      failures.length > 0 && el('p.chart-note', `Requests fail ${failures.join(', ')}.`),
+    ),
+  )
+}
+
+const LEGEND = [
+  ['available-line', 'Available replicas'],
+  ['limit-line', 'Desired replicas'],
+  ['outage', 'Requests fail'],
+] as const
+
+const namesOf = (series: readonly ReplicaSeries[]): string =>
+  shortList(
+    series.map(({ workload }) => workload),
+    200,
+  )
+
+/** The longest outages come first. A workload whose numbers never change gets a sentence instead of a chart. */
+export function replicaCharts(title: string, availability: readonly ReplicaSeries[] = []): ComponentChildren {
+  const all = availability.filter(({ points }) => points.length > 0)
+  const eventful = all.filter(isEventful).sort((one, other) => outageOf(other) - outageOf(one))
+  const [steady, hidden] = [all.filter((one) => !isEventful(one)), eventful.slice(MAX_CHARTS)]
+  return (
+    all.length > 0 && [
+      el('h3', title),
+      eventful.length > 0 && [
+        h(Legend, { entries: LEGEND }),
+        el('div.charts', eventful.slice(0, MAX_CHARTS).map(chart)),
+      ],
+      hidden.length > 0 &&
+        folded(
+          counted(hidden.length, 'more workload'),
+          table(
+            title,
+            ['Workload', 'Result'],
+            hidden.map((one) => [one.workload, summaryOf(one)]),
+          ),
+        ),
+      steady.length > 0 && el('p.aside', `All replicas stay available: ${namesOf(steady)}.`),
+    ]
+  )
+}

@@ -1,0 +1,43 @@
+/** The outcome of each scenario for each workload, and its replicas over time. */
+import type { ComponentChildren } from 'preact'
+import type { ApplicationResult, Report } from '../../../../engine/check/report.ts'
+import type { WorkloadOutcome } from '../../../../engine/check/scenarios/result.ts'
+import { counted, isDisrupted, outcomeText, SCENARIO_LEGEND, scenarioTable } from '../wording.ts'
+import { badge, el, list, panel, type Section, table } from './elements.ts'
+import { replicaCharts } from './replica-chart.ts'
+
+const MAX_OPEN = 2
+
+const outcomeCell = (outcome: WorkloadOutcome | undefined): ComponentChildren =>
+  outcome && outcomeText(outcome) !== '-' ? badge(isDisrupted(outcome) ? 'bad' : 'good', outcomeText(outcome)) : '-'
+
+const disruptionsOf = ({ scenarios }: ApplicationResult): number =>
+  scenarios.flatMap(({ workloads }) => workloads).filter(isDisrupted).length
+
+function scenarioPanel(application: ApplicationResult, index: number): ComponentChildren {
+  const { name, environment, scenarios } = application
+  const { columns, rows, notes } = scenarioTable(scenarios)
+  const disruptions = disruptionsOf(application)
+  const tone = disruptions > 0 ? 'bad' : rows.length > 0 ? 'good' : 'neutral'
+  const result = disruptions > 0 ? counted(disruptions, 'disruption') : rows.length > 0 ? 'no disruption' : 'skipped'
+  const body = rows.map(({ workload, cells }) => [workload, ...cells.map(outcomeCell)])
+  return panel(
+    {
+      tone,
+      isOpen: index < MAX_OPEN,
+      title: [badge(tone, result), ' ', el('b', environment ? `${name} in ${environment}` : name)],
+    },
+    rows.length > 0 && el('p.aside', `Each cell: ${SCENARIO_LEGEND}`),
+    table(`Scenarios for ${name}`, ['Workload', ...columns], body),
+    list(notes),
+    scenarios.map(({ scenario, availability }) => replicaCharts(`Replicas during ${scenario}`, availability)),
+  )
+}
+
+export function scenariosSection({ applications }: Report): Section {
+  const tested = applications
+    .filter(({ scenarios }) => scenarios.some(({ skipped, workloads }) => skipped || workloads.length > 0))
+    .sort((one, other) => disruptionsOf(other) - disruptionsOf(one))
+  const names = new Set(tested.flatMap(({ scenarios }) => scenarios.map(({ scenario }) => scenario)))
+  return { title: 'Scenarios', count: names.size, content: tested.map(scenarioPanel) }
+}

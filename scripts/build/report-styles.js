@@ -1,0 +1,19 @@
+// The style sheet of the HTML report. The bundle replaces this module with its result. Plain JavaScript, like the bundler that loads it.
+import { readFileSync } from 'node:fs'
+import { fromRoot } from './targets.js'
+
+/** What the report shares with the pictures of the course. */
+export const SHARED_PICTURES = 'lessons/site/pictures/shared'
+
+const FILES = [
+  ...['palette', 'object-card', 'chart', 'table'].map((name) => `${SHARED_PICTURES}/${name}.css`),
+  'cli/check/report/html/page.css',
+]
+
+/** The course chooses its theme with a script. The report has none, and follows the system. */
+export const reportStyles = () =>
+  FILES.map((file) => readFileSync(fromRoot(file), 'utf8'))
+    .join('')
+    .replace(/:root\[data-theme="light"\] (\{[^}]*\})/, '@media print, (prefers-color-scheme: light) { :root $1 }')
+    .replace(/\/\*.*?\*\//gs, '')
+    .replace(/\s+/g, ' ')
