@@ -77,16 +77,21 @@ const MANAGED_BY = 'app.kubernetes.io/managed-by'
 const RELEASE_NAME = 'meta.helm.sh/release-name'
 const RELEASE_NAMESPACE = 'meta.helm.sh/release-namespace'
 
-export function withOwnershipMetadata(item: ResourceInfo, { name, namespace }: Owner): ResourceInfo {
-  const labels = { ...((jsonAtPath(item.object, 'metadata', 'labels') ?? {}) as JsonObject), [MANAGED_BY]: 'Helm' }
+export function withOwner(object: JsonObject, { name, namespace }: Owner): JsonObject {
+  const labels = { ...((jsonAtPath(object, 'metadata', 'labels') ?? {}) as JsonObject), [MANAGED_BY]: 'Helm' }
   const annotations = {
-    ...((jsonAtPath(item.object, 'metadata', 'annotations') ?? {}) as JsonObject),
+    ...((jsonAtPath(object, 'metadata', 'annotations') ?? {}) as JsonObject),
     [RELEASE_NAME]: name,
     [RELEASE_NAMESPACE]: namespace,
   }
-  const metadata = { ...((item.object.metadata ?? {}) as JsonObject), labels, annotations }
-  return { ...item, object: { ...item.object, metadata } }
+  const metadata = { ...((object.metadata ?? {}) as JsonObject), labels, annotations }
+  return { ...object, metadata }
 }
+
+export const withOwnershipMetadata = (item: ResourceInfo, owner: Owner): ResourceInfo => ({
+  ...item,
+  object: withOwner(item.object, owner),
+})
 
 function requireValue(
   object: JsonObject,
@@ -103,17 +108,19 @@ function requireValue(
     : `${label} validation error: key ${goQuote(key)} must equal ${goQuote(desired)}: current value is ${goQuote(String(value))}`
 }
 
+/** Empty if the object belongs to the release. */
+export const ownershipErrors = (live: JsonObject, owner: Owner): readonly string[] =>
+  [
+    requireValue(live, 'labels', MANAGED_BY, 'Helm'),
+    requireValue(live, 'annotations', RELEASE_NAME, owner.name),
+    requireValue(live, 'annotations', RELEASE_NAMESPACE, owner.namespace),
+  ].filter((error) => error !== undefined)
+
 /** Fails if an existing object does not belong to the release. */
 export function checkOwnership(ctx: HelmContext, items: readonly ResourceInfo[], owner: Owner): void {
   for (const item of items) {
     const live = getLive(ctx, item)
-    const errors =
-      live &&
-      [
-        requireValue(live, 'labels', MANAGED_BY, 'Helm'),
-        requireValue(live, 'annotations', RELEASE_NAME, owner.name),
-        requireValue(live, 'annotations', RELEASE_NAMESPACE, owner.namespace),
-      ].filter(Boolean)
+    const errors = live && ownershipErrors(live, owner)
     if (errors && errors.length > 0)
       fail(
         `${item.resource.kind} ${goQuote(item.name)} in namespace ${goQuote(item.namespace)} exists and cannot be imported into the current release: invalid ownership metadata; ${errors.join('; ')}`,

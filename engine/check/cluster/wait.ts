@@ -23,7 +23,7 @@ export interface Waited {
 }
 
 /** 2 if a container of the Job has failed, 1 if it only has unfinished Pods, and 0 if it has none. */
-function evidenceRank(world: World, key: string): number {
+export function evidenceRank(world: World, key: string): number {
   const job = getObject(world.server.store, 'jobs.batch', key)
   const pods = job ? podsOf(world, job).filter(({ status }) => status?.phase !== 'Succeeded') : []
   const hasCrashed = (pod: Pod): boolean =>

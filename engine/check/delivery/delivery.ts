@@ -10,13 +10,18 @@ export type Operation = 'install' | 'upgrade' | 'rollback'
 
 /** How an object is written. */
 export interface WriteMethod {
-  /** `client-side` is the three-way merge of `kubectl apply`, and `replace` is a PUT. */
-  readonly type: 'client-side' | 'server-side' | 'replace'
+  /**
+   * `client-side` is the three-way merge of `kubectl apply`, or with an owner that of Helm 3, which starts from the previous manifest.
+   * `replace` is a PUT, and `create` fails if the object exists.
+   */
+  readonly type: 'client-side' | 'server-side' | 'replace' | 'create'
   readonly manager: string
   /** Server-side apply takes over the fields of other managers. */
   readonly forcesConflicts?: boolean
   /** The object is deleted and created again: always, or if the API server rejects the change of an immutable field. */
   readonly recreates?: 'always' | 'if-immutable'
+  /** Fields that keep their live values. `*` stands for each item of a list. */
+  readonly preserves?: readonly (readonly string[])[]
 }
 
 /** The Helm release that must own an object that already exists. */
@@ -49,6 +54,8 @@ export type Step =
       readonly type: 'apply'
       readonly manifests: readonly Manifest[]
       readonly methodOf: (manifest: Manifest) => WriteMethod
+      /** The old revision. It tells a change by the user from a difference that only the simulation has. */
+      readonly previous?: readonly Manifest[]
       /** The objects get the label and annotations of this release. */
       readonly owner?: ReleaseOwner
       /** Nothing is written unless a dry run accepts all objects. */
@@ -62,7 +69,7 @@ export type Step =
       /** `pre-upgrade`, `PreSync` */
       readonly event: string
       readonly manifests: readonly Manifest[]
-      readonly method: WriteMethod
+      readonly method: WriteMethod | ((manifest: Manifest) => WriteMethod)
       /** Whether an object of an earlier run is deleted first. */
       readonly deletesBefore: (manifest: Manifest) => boolean
       /** Undefined if the tool waits without end. */

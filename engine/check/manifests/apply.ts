@@ -11,9 +11,9 @@ import { advanceHistory, type History, recordAction } from '../../cluster/histor
 import { getObject } from '../../etcd/store.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import { type JsonObject, jsonEquals } from '../../std/json-value.ts'
-import { seconds } from '../../std/time.ts'
+import { type Millis, seconds } from '../../std/time.ts'
 import { type Finding, placeText } from './finding.ts'
-import { builtInKindOf, findingAt, groupOf, kindOf, nameOf, namespaceOf, titleOf } from './identity.ts'
+import { builtInKindOf, findingAt, kindOf, nameOf, namespaceOf, objectIdOf, titleOf } from './identity.ts'
 import type { Manifest } from './manifest.ts'
 import { rejectionFindings, warningFinding } from './rejection.ts'
 import { isCustomResource, unknownKindFinding } from './unknown-kind.ts'
@@ -52,7 +52,7 @@ export interface ApplyResult {
   readonly findings: readonly Finding[]
 }
 
-interface Session extends ApplyOptions {
+export interface Session extends ApplyOptions {
   history: History
   readonly applied: Applied[]
   readonly rejected: Manifest[]
@@ -64,10 +64,29 @@ interface Session extends ApplyOptions {
 
 export const ADMINISTRATOR = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
 
-function send(session: Session, method: 'POST' | 'PATCH', path: string, body: unknown): HttpResponse {
-  const type = method === 'POST' ? 'application/json' : 'application/apply-patch+yaml'
+/** The field manager of what the checker writes on its own behalf. */
+export const CHECKER = 'kubefold-check'
+
+export const newSession = (history: History, options: ApplyOptions): Session => ({
+  ...options,
+  history,
+  applied: [],
+  rejected: [],
+  unvalidated: [],
+  findings: [],
+  seen: new Map(),
+})
+
+/** Sends a request as a recorded fact. */
+export function send(
+  session: Session,
+  method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE',
+  path: string,
+  body?: unknown,
+  type: string = method === 'PATCH' ? 'application/apply-patch+yaml' : 'application/json',
+): HttpResponse {
   const headers = { 'content-type': type, 'user-agent': 'kubefold-check' }
-  const request = { method, path, headers, body: stringifyJson(body) }
+  const request = { method, path, headers, body: body === undefined ? '' : stringifyJson(body) }
   const fact: HttpFact = { type: 'http/arrived', request, user: ADMINISTRATOR }
   const [world, response] = answerHttp(session.history.world, fact)
   if (world !== session.history.world) session.history = recordAction(session.history, fact, world)
@@ -79,22 +98,26 @@ export function collectionPath({ group, version, plural, namespaced }: ServedKin
   return `${root}${namespaced ? `/namespaces/${encodeURIComponent(namespace)}` : ''}/${plural}`
 }
 
+export function writeQuery({ ignoresUnknownFields }: Session, manager: string, isDryRun: boolean): string {
+  const validation = ignoresUnknownFields ? 'Warn' : 'Strict'
+  return `?fieldValidation=${validation}&fieldManager=${manager}${isDryRun ? '&dryRun=All' : ''}`
+}
+
 /** Creates the object, or applies it on top of one that the cluster already has. */
 function write(session: Session, manifest: Manifest, served: ServedKind, isDryRun: boolean): HttpResponse {
   const path = collectionPath(served, namespaceOf(manifest))
-  const validation = session.ignoresUnknownFields ? 'Warn' : 'Strict'
-  const query = `?fieldValidation=${validation}&fieldManager=kubefold-check${isDryRun ? '&dryRun=All' : ''}`
+  const query = writeQuery(session, CHECKER, isDryRun)
   const created = send(session, 'POST', path + query, manifest.object)
   if ((created.body as Status | undefined)?.reason !== 'AlreadyExists') return created
   return send(session, 'PATCH', `${path}/${encodeURIComponent(nameOf(manifest)!)}${query}&force=true`, manifest.object)
 }
 
-const isRejection = ({ code }: HttpResponse): boolean => code >= 400
+export const isRejection = ({ code }: HttpResponse): boolean => code >= 400
 
 const customKinds = ({ history }: Session): readonly ServedKind[] =>
   kindsIn(history.world.server.store).filter(({ custom }) => custom !== undefined)
 
-function servedKindOf(session: Session, manifest: Manifest): ServedKind | undefined {
+export function servedKindOf(session: Session, manifest: Manifest): ServedKind | undefined {
   const { apiVersion, kind } = manifest.object
   const isMeant = (one: ServedKind): boolean =>
     one.kind === kind && joinGroupVersion(one.group, one.version) === apiVersion
@@ -125,13 +148,25 @@ function skipDuplicate(session: Session, manifest: Manifest, first: Manifest): v
   if (finding) session.findings.push(finding)
 }
 
-function applyOne(session: Session, original: Manifest): void {
-  const served = servedKindOf(session, original)
-  if (!served) return skipUnknown(session, original)
-  const identity = `${groupOf(original)} ${titleOf(original)}`
-  const first = nameOf(original) === undefined ? undefined : session.seen.get(identity)
-  if (first) return skipDuplicate(session, original, first)
-  session.seen.set(identity, original)
+/** Undefined, after recording why, for a manifest of an unknown kind and for one that repeats an object. */
+export function kindToWrite(session: Session, manifest: Manifest): ServedKind | undefined {
+  const served = servedKindOf(session, manifest)
+  if (!served) return void skipUnknown(session, manifest)
+  const first = nameOf(manifest) === undefined ? undefined : session.seen.get(objectIdOf(manifest))
+  if (first) return void skipDuplicate(session, manifest, first)
+  session.seen.set(objectIdOf(manifest), manifest)
+  return served
+}
+
+export const warningsIn = ({ headers }: HttpResponse, manifest: Manifest, served: ServedKind): readonly Finding[] =>
+  [headers.Warning ?? []].flat().map((text) => warningFinding(manifest, served, text))
+
+export function applyOne(
+  session: Session,
+  original: Manifest,
+  served: ServedKind | undefined = kindToWrite(session, original),
+): void {
+  if (!served) return
   const substitute = session.substitutes?.get(original)
   const manifest = substitute ? { ...original, object: substitute.object } : original
   const validated = substitute && !substitute.skipsValidation ? write(session, original, served, true) : undefined
@@ -143,12 +178,11 @@ function applyOne(session: Session, original: Manifest): void {
     return
   }
   session.applied.push({ manifest, served, object: body as KubeObject })
-  const warnings = [(validated ?? response).headers.Warning ?? []].flat()
-  session.findings.push(...warnings.map((text) => warningFinding(original, served, text)))
+  session.findings.push(...warningsIn(validated ?? response, original, served))
 }
 
 /** Whether a missing namespace is an error is decided with the other references. */
-function createMissingNamespaces(session: Session, manifests: readonly Manifest[]): void {
+export function createMissingNamespaces(session: Session, manifests: readonly Manifest[]): void {
   const namespaced = manifests.filter((manifest) => builtInKindOf(manifest)?.namespaced ?? true)
   for (const name of new Set(namespaced.map(namespaceOf)))
     if (!getObject(session.history.world.server.store, 'namespaces', name))
@@ -159,7 +193,7 @@ function createMissingNamespaces(session: Session, manifests: readonly Manifest[
 const PREPARATION = ['CustomResourceDefinition', 'LimitRange', 'ResourceQuota']
 
 /** Time for a new namespace to get its ServiceAccount, a quota its status, and a CRD its API. */
-const PREPARATION_TIME = seconds(5)
+export const PREPARATION_TIME: Millis = seconds(5)
 
 /** Kinds that admission or the kubelet looks up, in the order in which they are applied. */
 const EARLY = ['PriorityClass', 'RuntimeClass', 'IngressClass', 'StorageClass', 'ServiceAccount', 'Secret', 'ConfigMap']
@@ -167,8 +201,12 @@ const EARLY = ['PriorityClass', 'RuntimeClass', 'IngressClass', 'StorageClass', 
 const rankOf = (manifest: Manifest): number =>
   EARLY.includes(kindOf(manifest)) ? EARLY.indexOf(kindOf(manifest)) : EARLY.length
 
-const phaseOf = (manifest: Manifest): number =>
+/** 0 for namespaces, 1 for the other objects that need preparation, and 2 for the rest. */
+export const phaseOf = (manifest: Manifest): number =>
   builtInKindOf(manifest)?.kind === 'Namespace' ? 0 : PREPARATION.includes(kindOf(manifest)) ? 1 : 2
+
+export const inApplyOrder = (manifests: readonly Manifest[]): readonly Manifest[] =>
+  manifests.toSorted((one, other) => rankOf(one) - rankOf(other))
 
 /** Applies namespaces first, then what other objects depend on, then the rest in the order of the input. */
 export function applyManifests(
@@ -176,21 +214,13 @@ export function applyManifests(
   manifests: readonly Manifest[],
   options: ApplyOptions = {},
 ): ApplyResult {
-  const session: Session = {
-    ...options,
-    history,
-    applied: [],
-    rejected: [],
-    unvalidated: [],
-    findings: [],
-    seen: new Map(),
-  }
+  const session = newSession(history, options)
   const inPhase = (phase: number): Manifest[] => manifests.filter((manifest) => phaseOf(manifest) === phase)
   for (const manifest of inPhase(0)) applyOne(session, manifest)
   createMissingNamespaces(session, manifests)
   for (const manifest of inPhase(1)) applyOne(session, manifest)
   session.history = advanceHistory(session.history, session.history.world.now + PREPARATION_TIME)
-  for (const manifest of inPhase(2).sort((one, other) => rankOf(one) - rankOf(other))) applyOne(session, manifest)
+  for (const manifest of inApplyOrder(inPhase(2))) applyOne(session, manifest)
   const { applied, rejected, unvalidated, findings } = session
   return { history: session.history, applied, rejected, unvalidated, findings }
 }

@@ -38,6 +38,9 @@ export function titleOf(manifest: Manifest): string {
   return `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}`
 }
 
+/** The same for all manifests of one object, whatever their API version. */
+export const objectIdOf = (manifest: Manifest): string => `${groupOf(manifest)} ${titleOf(manifest)}`
+
 /** `spec.containers[0].image` */
 export const pathText = (path: FieldPath): string =>
   path.map((step, index) => (typeof step === 'number' ? `[${step}]` : index === 0 ? step : `.${step}`)).join('')

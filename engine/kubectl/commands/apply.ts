@@ -87,14 +87,14 @@ export function describeTarget({ resource, name, namespace }: Target): string {
 
 const MERGE_PATCH = 'application/merge-patch+json'
 
-/** Computes the three-way patch from the live object to the desired one. */
-export function applyPatchFor(
-  target: Target,
-  live: JsonObject,
-  desired: JsonObject = withAppliedConfiguration(target.object),
-): { readonly patch: JsonObject; readonly contentType: string } {
-  const last = lastAppliedOf(live) ?? {}
-  const type = kindOfObject(String(target.object.apiVersion), target.resource.kind)?.type
+interface Patch {
+  readonly patch: JsonObject
+  readonly contentType: string
+}
+
+/** The patch from the live object to the desired one. It removes the fields that only `last` has. */
+export function threeWayPatch(last: JsonObject, desired: JsonObject, live: JsonObject): Patch {
+  const type = kindOfObject(String(desired.apiVersion), String(desired.kind))?.type
   return type
     ? {
         patch: createThreeWayMergePatch(last, desired, live, type),
@@ -103,6 +103,12 @@ export function applyPatchFor(
     : { patch: createThreeWayJsonMergePatch(last, desired, live), contentType: MERGE_PATCH }
 }
 
+export const applyPatchFor = (
+  target: Target,
+  live: JsonObject,
+  desired: JsonObject = withAppliedConfiguration(target.object),
+): Patch => threeWayPatch(lastAppliedOf(live) ?? {}, desired, live)
+
 interface ApplyOptions {
   readonly invocation: Invocation
   readonly dryRun: DryRun
@@ -110,7 +116,7 @@ interface ApplyOptions {
 }
 
 /** Drops null fields on create, so that the result is the same as after a second apply. */
-function withoutNulls(value: JsonValue): JsonValue {
+export function withoutNulls(value: JsonValue): JsonValue {
   if (isList(value)) return value.map(withoutNulls)
   if (!isMap(value)) return value
   const entries = Object.entries(value).filter(([, inner]) => inner !== null)

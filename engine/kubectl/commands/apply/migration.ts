@@ -23,7 +23,7 @@ interface Migration {
   readonly query: Readonly<Record<string, string>>
 }
 
-const entriesOf = (object: JsonObject): readonly JsonObject[] => {
+export const entriesOf = (object: JsonObject): readonly JsonObject[] => {
   const entries = jsonAtPath(object, 'metadata', 'managedFields')
   return isList(entries) ? entries.filter(isMap) : []
 }
@@ -44,7 +44,7 @@ const union = (a: JsonValue | undefined, b: JsonValue | undefined): JsonValue =>
     : (a ?? b ?? null)
 
 /** Transfers all fields owned by `old` to `manager`. */
-function transferOwnership(
+export function transferOwnership(
   entries: readonly JsonObject[],
   old: JsonValue | undefined,
   manager: string,

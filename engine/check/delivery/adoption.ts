@@ -1,0 +1,30 @@
+/**
+ * Helm's rule that a release may only take over objects that are marked as its own.
+ *
+ * Upstream: helm.sh/helm/v4/pkg/action/validate.go
+ */
+import { ownershipErrors } from '../../helm/kube-client.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
+import { objectIdOf } from '../manifests/identity.ts'
+import type { DeliveryFailure } from './delivered.ts'
+import type { ReleaseOwner } from './delivery.ts'
+import { failureAt } from './refusals.ts'
+import { getLive, type Item, type Run } from './run.ts'
+
+/** That an object outside the input exists, and how it is labelled, is an assumption. Such an object only gives a warning. */
+export function checkAdoption(run: Run, item: Item, owner: ReleaseOwner): readonly DeliveryFailure[] {
+  const { manifest } = item
+  const live = getLive(run, item)
+  const errors = live ? ownershipErrors(live, owner) : []
+  if (errors.length === 0) return []
+  const other = jsonAtPath(live, 'metadata', 'annotations', 'meta.helm.sh/release-name')
+  const failure = failureAt('adoption', manifest, ['metadata', 'name'], {
+    message: `the object exists and ${other ? `belongs to the release "${other}"` : 'belongs to no release'}, so Helm refuses to adopt it`,
+    because: [`invalid ownership metadata; ${errors.join('; ')}`],
+    fix: `Rename the object, or upgrade with --take-ownership. Or first give the existing one the label app.kubernetes.io/managed-by=Helm and the annotations meta.helm.sh/release-name=${owner.name} and meta.helm.sh/release-namespace=${owner.namespace}.`,
+  })
+  if (!run.options.planning?.placeholders.some((one) => objectIdOf(one) === objectIdOf(manifest))) return [failure]
+  const because = ['The old revision uses this object without defining it, so it was assumed to exist.']
+  run.session.findings.push({ ...failure.finding, severity: 'warning', because })
+  return []
+}

@@ -1,0 +1,149 @@
+/** Explains why the API server refused a tool's write: the field, the cause, and a fix that suits the tool. */
+import type { Status } from '../../api/status.ts'
+import type { HttpResponse } from '../../apiserver/http/message.ts'
+import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { isRejection } from '../manifests/apply.ts'
+import { type FieldPath, findingAt, kindOf, pathText } from '../manifests/identity.ts'
+import { fieldPath, type Manifest } from '../manifests/manifest.ts'
+import { rejectionFindings } from '../manifests/rejection.ts'
+import type { DeliveryFailure } from './delivered.ts'
+import type { ToolName } from './delivery.ts'
+import { differingPaths, startsWith } from './differences.ts'
+import { isTooLarge, statusOf, tryCreating, type Write } from './requests.ts'
+import type { Run } from './run.ts'
+import { RECREATE } from './tools.ts'
+
+export function failureAt(
+  cause: DeliveryFailure['cause'],
+  manifest: Manifest,
+  path: FieldPath,
+  details: { readonly message: string; readonly fix: string; readonly because?: readonly string[] },
+): DeliveryFailure {
+  return { cause, manifest, finding: findingAt(manifest, path, 'error', { rule: 'upgrade-rejected', ...details }) }
+}
+
+const IMMUTABLE = /immutable|(?:may|can) ?not (?:be )?change|updates to .* are forbidden|can not be less than/
+
+type Cause = NonNullable<NonNullable<Status['details']>['causes']>[number]
+
+/** Without the rejected value, which can be a whole Pod template and hold secrets. */
+const reasonOf = ({ message = '' }: Cause): string =>
+  message.split('\n')[0]!.replace(/^Invalid value: (?:.*[}\]"]|\S+): |^Forbidden: /, '')
+
+const immutableCauses = (response: HttpResponse): readonly Cause[] =>
+  response.code === 422 ? (statusOf(response).details?.causes ?? []).filter((one) => IMMUTABLE.test(reasonOf(one))) : []
+
+export const isImmutableError = (response: HttpResponse): boolean => immutableCauses(response).length > 0
+
+/** Where the API server names the whole spec: the fields in it that may change, or that the cluster fills in. */
+const NOT_THE_CAUSE: ReadonlyMap<string, RegExp> = new Map([
+  [
+    'StatefulSet',
+    /^spec\.(?:replicas|ordinals|template|updateStrategy|revisionHistoryLimit|persistentVolumeClaimRetentionPolicy|minReadySeconds)/,
+  ],
+  ['PersistentVolumeClaim', /^spec\.volumeAttributesClassName/],
+  [
+    'Pod',
+    /^spec\.(?:nodeName|tolerations|activeDeadlineSeconds|\w*[cC]ontainers\[\d+\]\.image$)|volumeMounts|^spec\.volumes/,
+  ],
+  ['Job', /(?:controller-uid|job-name)$/],
+])
+
+/** Values are shown only for fields that hold no secrets. */
+const IS_PUBLIC =
+  /[lL]abels\.|\.(?:image|storage|\w+(?:Name|Policy|Mode)|name|kind|clusterIP)$|accessModes|^type$|^provisioner$/
+
+function differenceText(path: FieldPath, old: JsonValue | undefined, now: JsonValue | undefined): string {
+  const isLabel = /^(?:labels|matchLabels)$/.test(String(path.at(-2)))
+  const field = isLabel ? `the label "${path.at(-1)}" in ${pathText(path.slice(0, -1))}` : pathText(path)
+  if (old === undefined || now === undefined) return `${field} is ${old === undefined ? 'added' : 'removed'}`
+  const isShown =
+    typeof old !== 'object' && IS_PUBLIC.test(pathText(path)) && !/^(?:string|binary)?data$/i.test(String(path[0]))
+  return `${field} changes${isShown ? ` from ${JSON.stringify(old)} to ${JSON.stringify(now)}` : ''}`
+}
+
+/** The old and the new object with their defaults, so that only real changes differ. */
+function versionsOf(run: Run, write: Write, live: JsonObject): readonly [JsonObject, JsonObject] {
+  const defaulted = (object: JsonObject): JsonObject => {
+    const response = tryCreating(run, write, object, 'kubefold-dry-run')
+    return isRejection(response) ? object : (response.body as JsonObject)
+  }
+  const { previous, manifest } = write
+  return [previous && kindOf(manifest) !== 'Service' ? defaulted(previous.object) : live, defaulted(manifest.object)]
+}
+
+function immutableFix(tool: ToolName, kind: string, path: FieldPath): string {
+  const text = pathText(path)
+  if (kind === 'PersistentVolumeClaim' || kind === 'PersistentVolume')
+    return `Keep the old value, or create a ${kind} with another name and copy the data to it.`
+  if (kind === 'Job') return `Give the Job a new name when it changes, or ${RECREATE[tool]}.`
+  const keep = /(?:chart|version)$/i.test(text)
+    ? 'Use only labels there that stay the same in every version'
+    : 'Keep the old value'
+  if (kind !== 'StatefulSet' || path[1] === 'selector') return `${keep}, or ${RECREATE[tool]}.`
+  const first = text.endsWith('.storage') ? 'Keep the old value and resize the claims themselves' : keep
+  return `${first}, or first run "kubectl delete statefulset --cascade=orphan" on it, which keeps its Pods and claims.`
+}
+
+const MAX_DIFFERENCES = 3
+
+function immutableFailure(run: Run, write: Write, live: JsonObject, causes: readonly Cause[]): DeliveryFailure {
+  const { manifest } = write
+  const [old, now] = versionsOf(run, write, live)
+  const fields = causes.map(({ field = '' }) => fieldPath(field))
+  const paths = differingPaths(old, now)
+    .filter((path) => fields.some((field) => startsWith(path, field)))
+    .filter((path) => !NOT_THE_CAUSE.get(kindOf(manifest))?.test(pathText(path)))
+  const texts = paths.map((path) => differenceText(path, jsonAtPath(old, ...path), jsonAtPath(now, ...path)))
+  const [path = fields[0]!] = paths
+  const answers = causes.map((cause) => `${cause.field}: ${reasonOf(cause)}`)
+  const field = pathText(path.slice(0, Math.max(fields[0]!.length, 2)))
+  return failureAt('immutable', manifest, path, {
+    message: texts[0] ? `${field} is immutable, and ${texts[0].replace(`${field} `, 'it ')}` : answers[0]!,
+    because: [
+      ...texts.slice(1, 1 + MAX_DIFFERENCES).map((text) => `Also, ${text}.`),
+      ...(texts[0] ? [`The API server answers: ${answers[0]}`] : []),
+    ],
+    fix: immutableFix(run.tool, kindOf(manifest), path),
+  })
+}
+
+function conflictFailure({ manifest }: Write, { details, message = '' }: Status): DeliveryFailure {
+  const [{ field = '', message: conflict = message } = {}] = details?.causes ?? []
+  return failureAt('conflict', manifest, fieldPath(field), {
+    message: `${field.replace(/^\./, '')} is managed by someone else, so server-side apply fails: ${conflict}`,
+    fix: 'Remove the field from the manifest, or upgrade with --force-conflicts.',
+  })
+}
+
+export function refusalFailures(
+  run: Run,
+  write: Write,
+  live: JsonObject | undefined,
+  response: HttpResponse,
+): readonly DeliveryFailure[] {
+  const { manifest, served } = write
+  const status = statusOf(response)
+  const invalid = (one: Status): readonly DeliveryFailure[] =>
+    rejectionFindings(manifest, served, one).map((finding) => ({ cause: 'invalid', manifest, finding }))
+  if (live && isImmutableError(response)) return [immutableFailure(run, write, live, immutableCauses(response))]
+  if (status.reason === 'Conflict') return [conflictFailure(write, status)]
+  if (status.reason === 'AlreadyExists')
+    return [
+      failureAt('hook', manifest, ['metadata', 'annotations', 'helm.sh/hook-delete-policy'], {
+        message: 'the hook cannot be created, because the object of its last run still exists',
+        fix: 'Add before-hook-creation to its delete policy.',
+      }),
+    ]
+  // Creating the object gives the same words as a check without a base, and names the field more precisely than a patch.
+  const created = tryCreating(run, write, run.session.substitutes?.get(manifest)?.object ?? manifest.object)
+  if (isRejection(created) && ['Invalid', 'BadRequest'].includes(statusOf(created).reason ?? ''))
+    return invalid(statusOf(created))
+  if (!isTooLarge(response)) return invalid(status)
+  return [
+    failureAt('invalid', manifest, ['metadata'], {
+      message: 'the object is too large for the 256 KiB annotation in which client-side apply stores a copy of it',
+      fix: 'Add the sync option ServerSideApply=true.',
+    }),
+  ]
+}

@@ -1,0 +1,143 @@
+/** Writes one object as a tool does. A rejection that only the simulation causes does not count. */
+import type { KubeObject } from '../../api/object.ts'
+import type { Job } from '../../api/types.generated.ts'
+import type { HttpResponse } from '../../apiserver/http/message.ts'
+import { type JsonObject, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
+import { compareQuantities, parseQuantity } from '../../std/quantity.ts'
+import { isRejection, warningsIn } from '../manifests/apply.ts'
+import { type FieldPath, findingAt, isBuiltIn, nameOf, titleOf } from '../manifests/identity.ts'
+import { conditionOf } from '../manifests/pod-problems.ts'
+import type { DeliveryFailure } from './delivered.ts'
+import { differingPaths } from './differences.ts'
+import { failureAt, isImmutableError, refusalFailures } from './refusals.ts'
+import { sendWrite, type Write } from './requests.ts'
+import { announceWrite, deleteAndWait, getLive, type Item, note, type Run, storedIn, worldOf } from './run.ts'
+import { toolOfManager } from './tools.ts'
+
+const STORAGE: FieldPath = ['spec', 'resources', 'requests', 'storage']
+
+/** Only a bound claim can grow, and without nodes no claim is bound. */
+function onlyGrows(run: Run, { manifest, previous }: Write): boolean {
+  if (!previous || !isBuiltIn(manifest, 'PersistentVolumeClaim') || worldOf(run).machines.size > 0) return false
+  const [old, now] = [previous, manifest].map(({ object }) => parseQuantity(String(jsonAtPath(object, ...STORAGE))))
+  const isMutable = ([field]: FieldPath): boolean => field === 'resources' || field === 'volumeAttributesClassName'
+  const changes = differingPaths(previous.object.spec, manifest.object.spec)
+  return old !== undefined && now !== undefined && compareQuantities(now, old) >= 0 && changes.every(isMutable)
+}
+
+/** Whether the new revision changes a field in which the substitute differs from the manifest. */
+const changesSubstituted = ({ manifest: { object }, previous }: Write, substitute: JsonObject): boolean =>
+  previous !== undefined &&
+  differingPaths(object, substitute).some(
+    (path) => !jsonEquals(jsonAtPath(previous.object, ...path), jsonAtPath(object, ...path)),
+  )
+
+const isUnchanged = ({ manifest, previous }: Write): boolean =>
+  previous !== undefined && jsonEquals(previous.object, manifest.object)
+
+interface Attempt {
+  readonly response: HttpResponse
+  /** The answer to the manifest as it is written. */
+  readonly validated: HttpResponse
+}
+
+function attempt(run: Run, write: Write, live: JsonObject | undefined, isDryRun: boolean): Attempt {
+  const { manifest, method } = write
+  const substitute = run.session.substitutes?.get(manifest)
+  const validated = substitute && !substitute.skipsValidation && sendWrite(run, write, manifest.object, live, true)
+  if (validated && isRejection(validated)) {
+    const isReal = !isImmutableError(validated) || changesSubstituted(write, substitute.object)
+    if (isReal) return { response: validated, validated }
+  }
+  const answer = sendWrite(run, write, substitute?.object ?? manifest.object, live, isDryRun)
+  const isArtefact =
+    isImmutableError(answer) && method.type !== 'replace' && (isUnchanged(write) || onlyGrows(run, write))
+  const response = isArtefact ? { code: 200, headers: {}, body: live! } : answer
+  return { response, validated: validated || response }
+}
+
+/** The simulation keeps a finished Job that a real cluster deletes after its `ttlSecondsAfterFinished`. */
+function hasExpired(run: Run, { manifest, previous = manifest }: Write, live: JsonObject): boolean {
+  if (!isBuiltIn(manifest, 'Job') || jsonAtPath(previous.object, 'spec', 'ttlSecondsAfterFinished') === undefined)
+    return false
+  const isFinished = ['Complete', 'Failed'].some((type) => conditionOf(live as unknown as Job, type)?.status === 'True')
+  return isFinished || worldOf(run).machines.size === 0
+}
+
+/** Empty if the object is gone. */
+export function deleteToRecreate(run: Run, item: Item, isReported: boolean): readonly DeliveryFailure[] {
+  const { manifest } = item
+  const object = storedIn(worldOf(run), item)
+  if (!object) return []
+  if (isReported) {
+    run.deletions.push({ manifest, object, at: worldOf(run).now, isRecreated: true })
+    note(run, `${run.tool} deletes ${titleOf(manifest)} to create it again`)
+  }
+  if (deleteAndWait(run, item)) return []
+  const finalizers = storedIn(worldOf(run), item)?.metadata.finalizers ?? []
+  return [
+    failureAt('timeout', manifest, ['metadata', 'name'], {
+      message: `${run.tool} deletes the object to create it again, but it stays Terminating`,
+      because: finalizers.length > 0 ? [`Its finalizers: ${finalizers.join(', ')}`] : [],
+      fix: 'Give the new object another name, or keep the tool from recreating this one.',
+    }),
+  ]
+}
+
+const GENERATED_NAME: FieldPath = ['metadata', 'generateName']
+
+/** Apply needs a name. With kubectl that is only a warning, because the user may run `kubectl create` on this file. */
+function checkName(run: Run, { manifest, method }: Write, isDryRun: boolean): readonly DeliveryFailure[] {
+  const isApplied = method.type === 'client-side' || method.type === 'server-side'
+  if (!isApplied || nameOf(manifest) !== undefined || !jsonAtPath(manifest.object, ...GENERATED_NAME)) return []
+  const message = `${run.tool} cannot apply an object that has generateName and no name`
+  if (run.tool !== 'kubectl')
+    return [failureAt('invalid', manifest, GENERATED_NAME, { message, fix: 'Set metadata.name.' })]
+  const fix = 'Set metadata.name, or use "kubectl create" for this object, as the simulation did.'
+  if (!isDryRun)
+    run.session.findings.push(findingAt(manifest, GENERATED_NAME, 'note', { rule: 'api-warning', message, fix }))
+  return []
+}
+
+function record(
+  run: Run,
+  { manifest, served }: Write,
+  live: JsonObject | undefined,
+  { response, validated }: Attempt,
+): void {
+  const { session } = run
+  const substitute = session.substitutes?.get(manifest)
+  const object = response.body as unknown as KubeObject
+  session.applied.push({ manifest: substitute ? { ...manifest, object: substitute.object } : manifest, served, object })
+  session.findings.push(...warningsIn(validated, manifest, served))
+  if (jsonAtPath(live, 'metadata', 'resourceVersion') === object.metadata.resourceVersion) return
+  note(run, `${run.tool} ${live ? 'updates' : 'creates'} ${titleOf(manifest)}`)
+  announceWrite(run)
+}
+
+/** Empty if the API server accepted the object. */
+export function writeObject(run: Run, write: Write, isDryRun = false): readonly DeliveryFailure[] {
+  const { manifest, method } = write
+  run.tool = toolOfManager(method.manager)
+  const unnamed = checkName(run, write, isDryRun)
+  if (unnamed.length > 0) return unnamed
+  const live = getLive(run, write)
+  const recreate = (isReported: boolean): readonly DeliveryFailure[] => {
+    if (isDryRun) return []
+    const stuck = deleteToRecreate(run, write, isReported)
+    return stuck.length > 0 ? stuck : writeObject(run, write)
+  }
+  if (live && isDryRun && isUnchanged(write)) return []
+  if (live && hasExpired(run, write, live)) return recreate(false)
+  if (live && method.recreates === 'always') return recreate(true)
+  const isLarge = isBuiltIn(manifest, 'CustomResourceDefinition')
+  const kept = live && isLarge && isUnchanged(write) && { code: 200, headers: {}, body: live }
+  const result = kept ? { response: kept, validated: kept } : attempt(run, write, live, isDryRun)
+  if (!isRejection(result.response)) {
+    if (!isDryRun) record(run, write, live, result)
+    return []
+  }
+  // kubectl and Flux take every invalid update for the change of an immutable field.
+  if (live && method.recreates && result.response.code === 422) return recreate(true)
+  return refusalFailures(run, write, live, result.response)
+}
