@@ -112,7 +112,7 @@ export function releaseSteps(
     },
     { type: 'adopt', manifests: checksOwner ? without(next.objects, previous.objects) : [], owner },
     ...hookSteps(`pre-${operation}`, next, options),
-    { type: 'apply', manifests: next.objects, methodOf, owner },
+    { type: 'apply', manifests: next.objects, methodOf, owner, previous: previous.objects },
     ...deletionSteps(without(previous.objects, next.objects)),
     ...forgottenSteps(previous, next),
     { type: 'wait', manifests: next.objects.filter(options.waitsFor), timeout },
