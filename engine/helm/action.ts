@@ -104,7 +104,8 @@ const waitUntilReady: Step = (ctx, action) => {
   return checkReady(ctx, action, statuses) ? 'done' : action
 }
 
-const byWeight = (a: Hook, b: Hook): number => (a.weight ?? 0) - (b.weight ?? 0) || (a.name < b.name ? -1 : 1)
+const byWeight = (a: Hook, b: Hook): number =>
+  (a.weight ?? 0) - (b.weight ?? 0) || (a.name < b.name ? -1 : Number(a.name > b.name))
 
 const hooksFor = ({ hooks = [] }: Release, event: string): readonly Hook[] =>
   hooks.filter(({ events }) => events.includes(event)).toSorted(byWeight)
@@ -150,8 +151,13 @@ function endHook(
 ): ActionState {
   const updated = withRun(release, hook, { completed_at: currentTimestamp(ctx), phase })
   updateRelease(ctx, updated)
-  if (hasDeletePolicy(hook, phase === 'Succeeded' ? 'hook-succeeded' : 'hook-failed')) deleteHook(ctx, release, hook)
+  if (phase === 'Failed' && hasDeletePolicy(hook, 'hook-failed')) deleteHook(ctx, release, hook)
   return { ...action, isMade: false, hooks: action.hooks + 1, since: nowOf(ctx) }
+}
+
+/** A hook stays until all hooks of its event have ended, because a later one may need it. */
+function deleteSucceeded(ctx: HelmContext, release: Release, hooks: readonly Hook[]): void {
+  for (const hook of hooks) if (hasDeletePolicy(hook, 'hook-succeeded')) deleteHook(ctx, release, hook)
 }
 
 const hookStep =
@@ -159,8 +165,12 @@ const hookStep =
   (ctx, action) => {
     if (ctx.flags.names.includes('no-hooks')) return 'done'
     const release = releaseFor(ctx, action)
-    const hook = hooksFor(release, event)[action.hooks]
-    if (!hook) return 'done'
+    const hooks = hooksFor(release, event)
+    const hook = hooks[action.hooks]
+    if (!hook) {
+      deleteSucceeded(ctx, release, hooks.toReversed())
+      return 'done'
+    }
     if (!action.isMade) return startHook(ctx, action, release, hook)
     const statuses = hookResources(ctx, release, hook).map((item) => ({
       item,
@@ -169,6 +179,7 @@ const hookStep =
     const settled = orFault(() => checkReady(ctx, action, statuses))
     if (!isFault(settled)) return settled ? endHook(ctx, action, release, hook, 'Succeeded') : action
     endHook(ctx, action, release, hook, 'Failed')
+    deleteSucceeded(ctx, release, hooks.slice(0, action.hooks))
     return fail(failure + settled.fault, settled)
   }
 

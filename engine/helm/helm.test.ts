@@ -25,3 +25,16 @@ test('renders complete charts like Helm', () => {
     expect([line, ...lines((out + err).trimEnd())]).toEqual([line, ...lines(expected.trimEnd())])
   }
 })
+
+test('a hook with the policy hook-succeeded stays until the later hooks of its event have run', () => {
+  const hook = (weight) =>
+    `annotations: {helm.sh/hook: pre-install, helm.sh/hook-weight: "${weight}", helm.sh/hook-delete-policy: hook-succeeded}`
+  const chart = {
+    'a/Chart.yaml': '{apiVersion: v2, name: a, version: 1.0.0}',
+    'a/templates/account.yaml': `{apiVersion: v1, kind: ServiceAccount, metadata: {name: setup, ${hook(1)}}}`,
+    'a/templates/pod.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: setup, ${hook(2)}}, spec: {serviceAccountName: setup, restartPolicy: Never, containers: [{name: a, image: "busybox:1.37", command: ["true"]}]}}`,
+  }
+  const { run } = cluster({ nodes: 1, files: chart })
+  expect(run('helm install a ./a').out).toContain('STATUS: deployed')
+  expect(run('kubectl get serviceaccount setup').err).toContain('NotFound')
+})
