@@ -1,5 +1,6 @@
 /** Checks one application: validates it, simulates it, lints it and runs the scenarios. */
 import type { Millis } from '../std/time.ts'
+import { nextVersionFindings } from './changes/next-version.ts'
 import { builtImageFallbacks } from './cluster/built-images.ts'
 import { type Deployed, deploy } from './cluster/deploy.ts'
 import type { Environment } from './cluster/environment.ts'
@@ -136,7 +137,7 @@ function validateOrSimulate(
   const { environment } = options
   const schemas = options.schemasOf?.(application)
   const isLenient = ignoresUnknownFields(deployedBy)
-  const { unvalidated, ...outcome } = (isStatic ? validate : simulate)(manifests, {
+  const { unvalidated, ...installed } = (isStatic ? validate : simulate)(manifests, {
     ...options,
     ...(schemas && {
       environment: { ...environment, existing: objectsToInstall(environment.existing, manifests, schemas) },
@@ -144,6 +145,8 @@ function validateOrSimulate(
     isClosed: describesCluster(environment),
     ignoresUnknownFields: isLenient,
   })
+  const later = nextVersionFindings(application, installed.findings, options)
+  const outcome = { ...installed, findings: [...installed.findings, ...later] }
   if (!schemas) return { ...outcome, objects: [...outcome.objects, ...unvalidated.map(unvalidatedResult)] }
   const custom = validateCustomResources(unvalidated, schemas, isLenient)
   return {

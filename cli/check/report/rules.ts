@@ -38,6 +38,7 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'missing-object': 'A manifest refers to an object that is not in the input.',
   'no-endpoints': 'A Service has no endpoints.',
   'not-an-object': 'A document is not a Kubernetes object.',
+  'not-upgradable': 'A chart installs, but cannot be upgraded to its own next version.',
   'path-not-allowed': 'A source refers to a file outside the repository, which is not read.',
   'secret-regenerated': 'An upgrade replaces a generated value of a Secret.',
   'stale-config': 'Running Pods do not pick up a changed ConfigMap or Secret.',

@@ -56,6 +56,7 @@ const STATIC_RULES: readonly string[] = [
   'not-followed',
   'not-generated',
   'not-rendered',
+  'not-upgradable',
   'path-not-allowed',
   'path-not-found',
   'secret-regenerated',

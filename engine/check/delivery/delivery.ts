@@ -1,5 +1,6 @@
 /** How an application gets into a cluster. Each tool turns two revisions into steps, and `run-steps.ts` performs them. */
 import type { World } from '../../cluster/world.ts'
+import type { RenderInput } from '../../helm/chart/render.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application, Loaded } from '../sources/application.ts'
@@ -35,7 +36,16 @@ export interface HelmRelease extends ReleaseOwner {
   readonly isNamed: boolean
   readonly storageNamespace: string
   readonly chartName: string
+  /** Each `version` and `appVersion` of the charts that the user can edit. */
+  readonly ownVersions: readonly string[]
+  /** What the templates read in the first render. */
+  readonly inputs: ReadonlySet<RenderInput>
+  readonly hookEvents: () => readonly string[]
   readonly contentsOf: (manifests: readonly Manifest[]) => Contents
+  /** The application's manifests, with the hooks of all events. */
+  readonly renderFirst: () => Loaded
+  /** Renders an upgrade with `ownVersions` raised. `world` is called only if a template uses `lookup`. */
+  readonly renderNextVersion: (world: () => World) => Loaded
 }
 
 /** The objects of one revision of a chart, by how Helm treats them. */

@@ -1,5 +1,4 @@
 /** Delivers a chart as a Helm release: with the `helm` command by default, or as another client of Helm's library does. */
-import type { World } from '../../cluster/world.ts'
 import { hasKeepPolicy, MANAGER } from '../../helm/kube-client.ts'
 import { memoize } from '../../std/cache.ts'
 import type { JsonObject } from '../../std/json-value.ts'
@@ -11,7 +10,7 @@ import type { Application, Loaded } from '../sources/application.ts'
 import { FIRST_REVISION, type RenderedRelease, type Revision } from '../sources/helm-revision.ts'
 import { hookEvents, runsOnInstall } from '../sources/hooks.ts'
 import type { Contents, Delivery, HelmRelease, Operation, Step, ToolName, WriteMethod } from './delivery.ts'
-import { readerOf, releaseNameIn, renderRevision } from './helm-render.ts'
+import { type Reader, readerOf, releaseNameIn, renderRevision } from './helm-render.ts'
 import { type ActionOptions, helmEventsOf, NO_CONTENTS, releaseSteps, uninstallSteps, without } from './helm-steps.ts'
 
 /** A program that runs Helm's actions. */
@@ -29,6 +28,8 @@ export interface HelmClient {
 }
 
 export const DEFAULT_TIMEOUT = minutes(5)
+
+const UPGRADE: Revision = { number: 2, seed: 2 }
 
 const APPLY: WriteMethod = { type: 'server-side', manager: MANAGER }
 
@@ -137,8 +138,8 @@ function deliveryAfter(chart: ChartDelivery, before: Application | undefined): D
   const prepared = memoize((manifests: readonly Manifest[]) =>
     chart.prepare({ manifests, findings: [], assumptions: [] }),
   )
-  const renderAs = (revision: Revision, world: World, isHidden?: (object: JsonObject) => boolean): Loaded => {
-    const { manifests, findings } = renderRevision(rendered, { ...revision, name }, readerOf(world, isHidden))
+  const renderAs = (revision: Revision, read: Reader): Loaded => {
+    const { manifests, findings } = renderRevision(rendered, { ...revision, name }, read)
     const assumptions = revision.seed === 1 ? [] : (client.assumptions ?? [])
     const result = prepared(manifests)
     return { manifests: result.manifests, findings: [...findings, ...result.findings], assumptions }
@@ -149,7 +150,13 @@ function deliveryAfter(chart: ChartDelivery, before: Application | undefined): D
     namespace: rendered.namespace,
     storageNamespace: client.storageNamespace ?? rendered.namespace,
     chartName: rendered.chartName,
+    ownVersions: rendered.ownVersions,
+    inputs: rendered.observed.inputs,
+    hookEvents: () => rendered.first.manifests.flatMap(helmEventsOf),
     contentsOf: (manifests) => contentsOf(rendered, manifests),
+    renderFirst: () => renderAs(FIRST_REVISION, () => undefined),
+    renderNextVersion: (world) =>
+      renderAs({ ...UPGRADE, isNextVersion: true }, (...query) => readerOf(world())(...query)),
   }
   const predecessor = before ? predecessorOf(release, client, before) : { isSameRelease: true, ...release }
   const isUninstalled = (object: JsonObject): boolean =>
@@ -160,11 +167,11 @@ function deliveryAfter(chart: ChartDelivery, before: Application | undefined): D
     release,
     render: (operation, world) => {
       // A rollback sends the stored manifests of the earlier revision.
-      if (operation !== 'upgrade')
-        return renderAs(FIRST_REVISION, world, operation === 'rollback' ? () => true : undefined)
+      if (operation === 'rollback') return release.renderFirst()
+      if (operation === 'install') return renderAs(FIRST_REVISION, readerOf(world))
       return predecessor.isSameRelease
-        ? renderAs({ number: 2, seed: 2 }, world)
-        : renderAs({ number: 1, seed: 2 }, world, isUninstalled)
+        ? renderAs(UPGRADE, readerOf(world))
+        : renderAs({ ...UPGRADE, number: 1 }, readerOf(world, isUninstalled))
     },
     steps: stepsAfter(release, client, predecessor),
     removal: (previous) =>

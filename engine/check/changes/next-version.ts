@@ -1,0 +1,202 @@
+/**
+ * Finds what will fail a later upgrade of a chart although it installs: an invalid hook, and an immutable field that follows the chart's
+ * version. Only templates that the user can edit are judged, and the chart is rendered again only if the first render leaves a doubt.
+ */
+import { lazy } from '../../std/cache.ts'
+import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
+import type { Environment } from '../cluster/environment.ts'
+import { install } from '../cluster/install.ts'
+import { planCluster } from '../cluster/plan.ts'
+import { NO_NODES, startCluster } from '../cluster/start.ts'
+import type { Delivery, HelmRelease } from '../delivery/delivery.ts'
+import { helmEventsOf, objectKey } from '../delivery/helm-steps.ts'
+import { applyManifests } from '../manifests/apply.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { builtInKindOf, type FieldPath, findingAt, kindOf, pathText, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { isRemotePath } from '../remote/source.ts'
+import type { Application } from '../sources/application.ts'
+
+interface Options {
+  readonly environment: Environment
+  readonly seed: number
+}
+
+const RULE = 'not-upgradable'
+
+const SELECTOR = ['spec', 'selector']
+const DATA = [['data'], ['binaryData'], ['stringData']]
+
+/** Where to look. The API server decides whether the change is allowed. */
+const IMMUTABLE: Readonly<Record<string, readonly (readonly string[])[]>> = {
+  Deployment: [SELECTOR],
+  DaemonSet: [SELECTOR],
+  ReplicaSet: [SELECTOR],
+  StatefulSet: [SELECTOR, ['spec', 'volumeClaimTemplates'], ['spec', 'serviceName']],
+  Job: [SELECTOR, ['spec', 'template']],
+  PersistentVolumeClaim: [['spec']],
+  RoleBinding: [['roleRef']],
+  ClusterRoleBinding: [['roleRef']],
+  ConfigMap: DATA,
+  Secret: DATA,
+}
+
+function immutableFieldsOf(manifest: Manifest): readonly (readonly string[])[] {
+  const { object } = manifest
+  const fields = (builtInKindOf(manifest) && own(IMMUTABLE, kindOf(manifest))) ?? []
+  // A Job with a TTL is gone by the time of the next upgrade.
+  const isMutable =
+    fields === DATA ? object.immutable !== true : jsonAtPath(object, 'spec', 'ttlSecondsAfterFinished') != null
+  return isMutable || helmEventsOf(manifest).length > 0 ? [] : fields
+}
+
+/** A Job or immutable data may hold a checksum or an encoding of the version. Anywhere else, the version would show. */
+function mayChange(manifest: Manifest, { ownVersions, inputs }: HelmRelease): boolean {
+  const fields = immutableFieldsOf(manifest)
+  if (fields.length === 0) return false
+  if (fields === DATA || kindOf(manifest) === 'Job' || inputs.has('revision') || inputs.has('clock')) return true
+  const withoutPunctuation = (text: string): string => text.replace(/^v|[.+_-]/g, '')
+  const text = withoutPunctuation(JSON.stringify(fields.map((path) => jsonAtPath(manifest.object, ...path))))
+  return ownVersions.some((version) => text.includes(withoutPunctuation(version)))
+}
+
+const isEditable = ({ place: { file } }: Manifest): boolean => /(^|\/)templates\//.test(file) && !isRemotePath(file)
+
+function firstDifference(
+  one: JsonValue | undefined,
+  other: JsonValue | undefined,
+  path: FieldPath,
+): FieldPath | undefined {
+  if (jsonEquals(one ?? null, other ?? null)) return undefined
+  const keys = isList(one) && isList(other) ? [...one.keys()] : isMap(one) && isMap(other) ? Object.keys(one) : []
+  const inner = keys
+    .values()
+    .map((key) => firstDifference(jsonAtPath(one, key), jsonAtPath(other, key), [...path, key]))
+  return inner.find(Boolean) ?? path
+}
+
+function fixFor(manifest: Manifest, path: FieldPath): string {
+  if (kindOf(manifest) === 'Job')
+    return 'Make the Job a hook (helm.sh/hook: post-install,post-upgrade), or add {{ .Release.Revision }} to its name.'
+  if (path[0] !== 'spec' && path[0] !== 'roleRef')
+    return 'Keep the value with lookup, put a checksum of the data into the name, or remove "immutable".'
+  return 'Use only values that never change here, such as the names of the chart and of the release. An installed release needs the object deleted once.'
+}
+
+function notUpgradable(old: Manifest, next: Manifest, path: FieldPath, refusal: Finding): Finding {
+  const [before, after] = [old, next].map(({ object }) => jsonAtPath(object, ...path))
+  const isShown = path[0] === 'spec' && !path.includes('containers') && !path.includes('initContainers')
+  const values =
+    isShown && typeof before === 'string' && typeof after === 'string' ? ` from "${before}" to "${after}"` : ''
+  const field = path.map((step) => (typeof step === 'string' && /[./]/.test(step) ? `\0${step}]` : step))
+  return findingAt(old, path, 'warning', {
+    rule: RULE,
+    message: `the next version of the chart cannot be installed as an upgrade: ${pathText(field).replaceAll('.\0', '[')} is immutable, and would change${values}`,
+    because: [
+      'The chart was upgraded to itself, with only its version and appVersion raised.',
+      `The API server rejects that: ${refusal.message.replace(/: Invalid value: .*: /s, ': ')}`,
+    ],
+    fix: fixFor(old, path),
+  })
+}
+
+function changedFields(
+  installed: readonly Manifest[],
+  next: readonly Manifest[],
+  { seed }: Options,
+): readonly Finding[] {
+  const byKey = new Map(installed.map((one) => [objectKey(one), one]))
+  return next.flatMap((manifest) => {
+    const old = byKey.get(objectKey(manifest))
+    const difference = (field: readonly string[]): FieldPath | undefined =>
+      firstDifference(jsonAtPath(old!.object, ...field), jsonAtPath(manifest.object, ...field), field)
+    const path = old && immutableFieldsOf(old).map(difference).find(Boolean)
+    if (!path || !isEditable(old)) return []
+    const created = applyManifests(startCluster(NO_NODES, seed), [old])
+    const { findings } = applyManifests(created.history, created.applied.length > 0 ? [manifest] : [])
+    const refusal = findings.find(
+      ({ severity, message }) => severity === 'error' && /immutable|Forbidden|cannot change/.test(message),
+    )
+    return refusal ? [notUpgradable(old, manifest, path, refusal)] : []
+  })
+}
+
+const LATER_EVENT = /-(upgrade|rollback|delete)$/
+
+/** Admission depends on the cluster, so only what the API server finds invalid counts. */
+function invalidHook(hook: Manifest, event: string, { environment, seed }: Options): readonly Finding[] {
+  const empty = startCluster(NO_NODES, seed)
+  const planning = planCluster(
+    [hook],
+    { environment: { ...environment, existing: [] }, isClosed: false },
+    empty.world,
+    false,
+  )
+  const [, action = ''] = LATER_EVENT.exec(event) ?? []
+  const consequence = `It is a ${event} hook, so the chart installs, and every ${action === 'delete' ? 'uninstallation' : action} fails.`
+  return install(empty, planning, [])
+    .findings.filter(
+      ({ severity, rule = '', message }) =>
+        severity === 'error' && /^(invalid-manifest|unknown-kind)$/.test(rule) && !message.includes(' is forbidden: '),
+    )
+    .map((one) => ({
+      ...one,
+      severity: action === 'upgrade' ? 'error' : 'warning',
+      because: [...(one.because ?? []), consequence],
+    }))
+}
+
+/** Each hook that a later operation runs, with the first event for which it does. */
+function laterHooks(
+  delivery: Delivery,
+  release: HelmRelease,
+  manifests: readonly Manifest[],
+): ReadonlyMap<Manifest, string> {
+  const steps = [
+    ...delivery.steps('upgrade', manifests, manifests),
+    ...delivery.steps('rollback', manifests, manifests),
+  ]
+  const running = steps.flatMap((step) =>
+    step.type === 'hook' ? step.manifests.map((one) => [one, step.event] as const) : [],
+  )
+  const deleting = release
+    .contentsOf(manifests)
+    .hooks.flatMap((hook) =>
+      helmEventsOf(hook).flatMap((event) => (event.endsWith('-delete') ? [[hook, event] as const] : [])),
+    )
+  return new Map([...running, ...deleting].toReversed())
+}
+
+/** `known` holds the findings of the installation. */
+export function nextVersionFindings(
+  application: Application,
+  known: readonly Finding[],
+  options: Options,
+): readonly Finding[] {
+  const { delivery, manifests } = application
+  const release = delivery?.release
+  if (!release || release.ownVersions.length === 0 || manifests.length === 0) return []
+  const needsRender = release.inputs.has('operation') || manifests.some((one) => mayChange(one, release))
+  if (!needsRender && !release.hookEvents().some((event) => LATER_EVENT.test(event))) return []
+  const installed = lazy(() => {
+    const objects = manifests.filter((one) => kindOf(one) !== 'CustomResourceDefinition')
+    return applyManifests(startCluster(NO_NODES, options.seed), objects).history.world
+  })
+  const next = needsRender ? release.renderNextVersion(installed) : release.renderFirst()
+  const failed = new Set(known.flatMap(({ severity, object }) => (severity === 'error' && object) || []))
+  const isValidated = (hook: Manifest): boolean =>
+    failed.has(titleOf(hook)) || manifests.some(({ object }) => jsonEquals(object, hook.object))
+  const updated = delivery
+    .steps('upgrade', manifests, next.manifests)
+    .flatMap((step) => (step.type === 'apply' ? step.manifests.filter((one) => !step.methodOf(one).recreates) : []))
+  return [
+    ...next.findings
+      .filter(({ rule, severity }) => rule === 'upgrade-rejected' && severity === 'error')
+      .map((one): Finding => ({ ...one, rule: RULE, severity: 'warning' })),
+    ...changedFields(manifests, updated, options),
+    ...[...laterHooks(delivery, release, next.manifests)]
+      .filter(([hook]) => !isValidated(hook) && isEditable(hook))
+      .flatMap(([hook, event]) => invalidHook(hook, event, options)),
+  ]
+}
