@@ -5,6 +5,7 @@ import type { ApplicationGraph } from './graph/result.ts'
 import type { Assumption } from './manifests/assumption.ts'
 import type { Finding, Place } from './manifests/finding.ts'
 import type { ScenarioName, ScenarioResult } from './scenarios/result.ts'
+import type { Secrets } from './secrets/secrets.ts'
 import type { Skipped, SourceType } from './sources/application.ts'
 import type { CheckResult } from './spec/result.ts'
 
@@ -75,4 +76,6 @@ export interface Report {
   readonly requiresCoverage?: boolean
   /** The text of the baseline that `--write-baseline` asked for. */
   readonly baseline?: string
+  /** Masks the values of Secrets in source text that a format quotes. The other fields are masked already. */
+  readonly secrets?: Secrets
 }

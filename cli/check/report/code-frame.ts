@@ -1,7 +1,7 @@
-/** The lines of a file around a finding, without the values of Secrets. */
+/** The lines of a file around a finding. */
 
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
-import { weakCache } from '../../../engine/std/cache.ts'
+import { isSeparator } from '../../../engine/check/secrets/mask-source.ts'
 import { printable } from './printable.ts'
 import type { Paint, Tone } from './style.ts'
 
@@ -10,48 +10,12 @@ const LINES_AFTER = 1
 const MAX_WIDTH = 120
 const MINIFIED_LENGTH = 10_000
 
-const isSeparator = (line: string): boolean => /^---(\s|$)/.test(line)
-
-/** The range of the YAML document that contains the line at `index`. */
-function documentAround(lines: readonly string[], index: number): readonly [start: number, end: number] {
-  let [start, end] = [index, index + 1]
-  while (start > 0 && !isSeparator(lines[start - 1]!)) start--
-  while (end < lines.length && !isSeparator(lines[end]!)) end++
-  return [start, end]
-}
-
-/** Judged by the text, because the document may be a template or invalid YAML. References to Secrets have no data. */
-const holdsSecret = (document: string): boolean =>
-  /\bkind["']?\s*:?\s*["']?Secret(List)?\b|\bstringData\b|\bsecretGenerator\b/i.test(document) &&
-  /\b(data|stringData|literals)\b|^kind:\s*["']?Secret/im.test(document)
-
-interface SourceDocument {
-  readonly start: number
-  readonly end: number
-  readonly hasSecret: boolean
-}
-
-/** The document of each file that was looked at last: a large List is one document with many findings. */
-const lastDocuments = weakCache<readonly string[], SourceDocument>()
-
-function documentAt(lines: readonly string[], index: number): SourceDocument {
-  const last = lastDocuments.get(lines)
-  if (last && last.start <= index && index < last.end) return last
-  const [start, end] = documentAround(lines, index)
-  const document = { start, end, hasSecret: holdsSecret(lines.slice(start, end).join('\n')) }
-  lastDocuments.set(lines, document)
-  return document
-}
-
-const CREDENTIAL = /(?:password|passwd|secret|token|credentials?|(?:api|access|private|secret)[_-]?key)/.source
-const CREDENTIAL_FIELD = new RegExp(`(${CREDENTIAL}["']?(?::\\s+|:(?=")|=))(?!(?:true|false)\\b|[{|>\\s]).+`, 'i')
-const CREDENTIAL_NAME = new RegExp(`\\bname["']?:\\s*["']?[\\w.-]*${CREDENTIAL}`, 'i')
-
-/** Hides what looks like a credential outside a Secret: in a field, an environment variable or a URL. */
-function masked(lines: readonly string[], index: number): string {
-  const line = lines[index]!.replace(/(:\/\/[^\s:/@]*:)[^\s@]+@/g, '$1***@').replace(CREDENTIAL_FIELD, '$1***')
-  const nameLine = /^\s*- /.test(line) ? (/^\s*- value/.test(line) ? lines[index + 1] : '') : lines[index - 1]
-  return CREDENTIAL_NAME.test(`${nameLine}\n${line}`) ? line.replace(/(\bvalue["']?:\s*)\S.*/, '$1***') : line
+/** The first and the last line to show around the one at `index`, within its YAML document. */
+function rangeAround(lines: readonly string[], index: number): readonly [first: number, last: number] {
+  let [first, last] = [index, index]
+  while (first > Math.max(0, index - LINES_BEFORE) && !isSeparator(lines[first - 1]!)) first--
+  while (last < Math.min(lines.length - 1, index + LINES_AFTER) && !isSeparator(lines[last + 1]!)) last++
+  return [first, last]
 }
 
 /** The part of a line that is shown, if the first `offset` characters are scrolled out of view. */
@@ -77,22 +41,20 @@ export interface Excerpt {
 
 type SourceLines = (file: string) => readonly string[]
 
-/** Undefined if the line is missing or minified, or if its document holds a Secret. */
+/** Undefined if the line is missing or minified, or if `lineReader` hides it. */
 export function excerptOf({ place, object }: Finding, sourceLines: SourceLines): Excerpt | undefined {
   if (object?.startsWith('Secret ')) return undefined
   const [lines, index] = [sourceLines(place.file), place.line - 1]
   const target = lines[index] ?? ''
   if (target.length > MINIFIED_LENGTH || !target.trim() || isSeparator(target)) return undefined
-  const { start, end, hasSecret } = documentAt(lines, index)
-  if (hasSecret) return undefined
-  const [first, last] = [Math.max(start, index - LINES_BEFORE), Math.min(end - 1, index + LINES_AFTER)]
-  const column = Math.min(Math.max(place.column - 1, target.search(/\S/)), masked(lines, index).length)
+  const [first, last] = rangeAround(lines, index)
+  const column = Math.min(Math.max(place.column - 1, target.search(/\S/)), target.length)
   const offset = column < MAX_WIDTH - 20 ? 0 : column - MAX_WIDTH / 2
   const shown = lines.slice(first, last + 1).flatMap((line, position) => {
     const current = first + position
-    return line.trim() ? [{ number: current + 1, text: clipped(masked(lines, current), offset) }] : []
+    return line.trim() ? [{ number: current + 1, text: clipped(line, offset) }] : []
   })
-  return { lines: shown, line: place.line, mark: markOf(masked(lines, index), column, offset) }
+  return { lines: shown, line: place.line, mark: markOf(target, column, offset) }
 }
 
 /** The excerpt with a gutter, and with carets under the mark. */

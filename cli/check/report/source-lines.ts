@@ -1,10 +1,14 @@
 /** The source text that code frames show. */
 import type { Base, SourceBase } from '../../../engine/check/changes/base.ts'
+import type { Report } from '../../../engine/check/report.ts'
+import { maskSource } from '../../../engine/check/secrets/mask-source.ts'
+import { secretsOf } from '../../../engine/check/secrets/secrets.ts'
 import { STDIN_NAME } from '../../../engine/check/sources/discover.ts'
 import { type FileTree, isFile } from '../../../engine/check/sources/file-tree.ts'
 import { decodeText } from '../../../engine/check/sources/text.ts'
 import { diskFiles } from '../files.ts'
 
+/** The text as it is. A report quotes it only through `lineReader`. */
 export type ReadSource = (file: string) => string | undefined
 
 /** Only regular files are read: opening a named pipe a second time would block. */
@@ -25,12 +29,14 @@ export const sourceReader =
     return typeof stdin === 'string' ? stdin : decodeText(stdin)
   }
 
-/** Environment files hold the values of generated Secrets, so they have no lines to show. */
-export function lineReader(readSource: ReadSource): (file: string) => readonly string[] {
+/** The lines of a file, without credentials and without the values of the report's Secrets. */
+export function lineReader(
+  readSource: ReadSource,
+  { secrets = secretsOf([]) }: Pick<Report, 'secrets'>,
+): (file: string) => readonly string[] {
   const cache = new Map<string, readonly string[]>()
   return (file) => {
-    if (/\.(env|properties)\b[^/]*$/.test(file)) return []
-    if (!cache.has(file)) cache.set(file, (readSource(file) ?? '').split(/\r\n?|\n/))
+    if (!cache.has(file)) cache.set(file, maskSource(file, readSource(file) ?? '', secrets))
     return cache.get(file)!
   }
 }

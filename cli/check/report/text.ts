@@ -9,7 +9,6 @@ import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { causesOf } from './causes.ts'
 import { acceptedText, coverageText, leftOutText, problemText, withOutcome } from './coverage-wording.ts'
-import { baseText, withoutUnchanged } from './plan-wording.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { lineReader, sourceReader } from './source-lines.ts'
 import { type Paint, painter, type Tone, wantsColor } from './style.ts'
@@ -24,7 +23,6 @@ import {
   scenarioSummary,
 } from './text-compact.ts'
 import { type Block, type FindingStyle, findingFormatter } from './text-findings.ts'
-import { planBlocks } from './text-plan.ts'
 import {
   assumptionGroups,
   counted,
@@ -174,8 +172,7 @@ function summaryBlock(report: Report, exit: number, paint: Paint, maxGaps = Numb
   const offer = 'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
   return [
     ...(report.configFile ? [paint('dim', `Configured by ${printable(report.configFile)}.`)] : []),
-    ...[printable(baseText(report))].filter(Boolean),
-    scopeText(withoutUnchanged(report)),
+    scopeText(report),
     ...[coverageText(report), ...capped(gaps, maxGaps, paint), acceptedText(report)].filter(Boolean),
     ...(outcome === 'failed' ? [] : [problemText(report)].filter(Boolean)),
     paint(outcome === 'failed' ? 'error' : outcome, `${verdictText(report, exit)}.`),
@@ -183,14 +180,13 @@ function summaryBlock(report: Report, exit: number, paint: Paint, maxGaps = Numb
   ]
 }
 
-const styleOf = ({
-  readSource = sourceReader(),
-  color = wantsColor(),
-  verbose = false,
-}: TextOptions): FindingStyle => ({
+const styleOf = (
+  { readSource = sourceReader(), color = wantsColor(), verbose = false }: TextOptions,
+  report: Pick<Report, 'secrets'> = {},
+): FindingStyle => ({
   paint: painter(color),
   verbose,
-  sourceLines: lineReader(readSource),
+  sourceLines: lineReader(readSource, report),
 })
 
 const joined = (blocks: readonly Block[]): string =>
@@ -206,8 +202,8 @@ export const findingsText = (findings: readonly Finding[], options: TextOptions 
 const scenarioBlocks = ({ applications }: Report, paint: Paint): readonly Block[] =>
   applications.map((application) => scenarioBlock(application, applications.length === 1, paint))
 
-function detailedText(whole: Report, exit: number, style: FindingStyle): string {
-  const [{ paint }, report] = [style, withoutUnchanged(whole)]
+function detailedText(report: Report, exit: number, style: FindingStyle): string {
+  const { paint } = style
   const format = findingFormatter(style)
   return joined([
     ...format(report.findings),
@@ -217,7 +213,7 @@ function detailedText(whole: Report, exit: number, style: FindingStyle): string 
     assumptionBlock(report, style),
     acceptedBlock(report, style),
     failedApplications(report, style),
-    [...skippedBlock(report, style), ...summaryBlock(whole, exit, paint)],
+    [...skippedBlock(report, style), ...summaryBlock(report, exit, paint)],
   ])
 }
 
@@ -238,8 +234,8 @@ function checkBlocks({ checks }: Report, { hasTables, lines }: Detail, paint: Pa
 }
 
 /** Yields ever shorter reports. */
-function* compactTexts(whole: Report, exit: number, style: FindingStyle): Generator<string> {
-  const [{ paint }, report] = [style, withoutUnchanged(whole)]
+function* compactTexts(report: Report, exit: number, style: FindingStyle): Generator<string> {
+  const { paint } = style
   const [causes, assumed] = [causesOf(report), assumptionBlock(report, style)]
   for (const detail of DETAILS)
     yield joined([
@@ -250,12 +246,14 @@ function* compactTexts(whole: Report, exit: number, style: FindingStyle): Genera
         ? assumed
         : assumptionSummary(report, detail, paint),
       overviewBlock(report, detail, paint),
-      [...skippedBlock(report, style), ...summaryBlock(whole, exit, paint, detail.lines)],
+      [...skippedBlock(report, style), ...summaryBlock(report, exit, paint, detail.lines)],
     ])
 }
 
-function resultText(report: Report, exit: number, style: FindingStyle): string {
-  const { applications } = withoutUnchanged(report)
+export function reportText(report: Report, options: TextOptions = {}): string {
+  const { applications } = report
+  const { exit = exitCodeOf(report) } = options
+  const style = styleOf(options, report)
   const outcome = outcomeAt(report, exit)
   const fits = (text: string): boolean => text.split('\n').length <= MAX_LINES[outcome]
   let text = style.verbose || applications.length < 2 ? detailedText(report, exit, style) : undefined
@@ -263,10 +261,4 @@ function resultText(report: Report, exit: number, style: FindingStyle): string {
   if (text !== undefined && (style.verbose || isSmall || fits(text))) return text
   for (text of compactTexts(report, exit, style)) if (fits(text)) break
   return text!
-}
-
-export function reportText(report: Report, options: TextOptions = {}): string {
-  const { exit = exitCodeOf(report) } = options
-  const style = styleOf(options)
-  return [joined(planBlocks(report, style)), resultText(report, exit, style)].filter(Boolean).join('\n\n')
 }

@@ -31,7 +31,10 @@ function sectionsOf(report: Report, { readSource, page }: ReportContext): readon
     .flatMap(({ shared }) => (shared ? [replayLink(shared, page)] : []))
     .filter((address) => /^https?:\/\//.test(address))
   return [
-    findingsSection(causes, report.applications.length > 1, { sourceLines: lineReader(readSource), replayLinks }),
+    findingsSection(causes, report.applications.length > 1, {
+      sourceLines: lineReader(readSource, report),
+      replayLinks,
+    }),
     planSection(report),
     checksSection(report, links),
     scenariosSection(report),
