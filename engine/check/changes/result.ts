@@ -29,7 +29,7 @@ export interface FieldChange {
 export interface ObjectChange {
   /** `Deployment default/web` */
   readonly object: string
-  /** `replace`: deleted and created again. `leave`: removed or changed in the input, but it stays in the cluster as it is. */
+  /** `replace`: deleted and created again. `leave`: no longer in the input, but it stays in the cluster. */
   readonly action: 'create' | 'update' | 'replace' | 'delete' | 'leave'
   /** In the base for `delete` and `leave`. */
   readonly place: Place
@@ -41,7 +41,9 @@ export interface ObjectChange {
   readonly hook?: string
   /** The API server or the tool refuses this change. */
   readonly isRejected?: true
-  /** Why it is left behind or replaced. */
+  /** The tool does not apply this change, as with the CRDs of a chart. */
+  readonly isSkipped?: true
+  /** Why it is left behind, replaced or skipped. */
   readonly reason?: string
 }
 

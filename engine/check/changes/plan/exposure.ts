@@ -4,6 +4,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { isList, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { groupOf, isBuiltIn, kindOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
+import { GATEWAY_API, ingressPathsOf } from '../../manifests/routes.ts'
 import type { ConnectionChange } from '../result.ts'
 import { storedFormOf } from './defaulted.ts'
 import { objectTitle, type State } from './revision.ts'
@@ -60,17 +61,14 @@ function routed({ namespace, name, port }: Backend, entry: string, cause: string
 }
 
 function ofIngress(ingress: Ingress, state: State): readonly Exposure[] {
-  const { defaultBackend, rules = [] } = ingress.spec ?? {}
   const through = (backend: IngressBackend | undefined, entry: string): readonly Exposure[] => {
     const { name, port } = backend?.service ?? {}
     const target = { namespace: ingress.metadata.namespace, name, port: port?.number ?? port?.name }
     return name ? [routed(target, entry, objectTitle(ingress), state)] : []
   }
   return [
-    ...through(defaultBackend, '*/'),
-    ...rules.flatMap(({ host = '*', http }) =>
-      (http?.paths ?? []).flatMap(({ path = '/', backend }) => through(backend, host + path)),
-    ),
+    ...through(ingress.spec?.defaultBackend, '*/'),
+    ...ingressPathsOf(ingress).flatMap(({ host, path = '/', backend }) => through(backend, host + path)),
   ]
 }
 
@@ -110,9 +108,7 @@ const exposuresOf = (state: State): readonly Exposure[] =>
   state.own.flatMap((manifest) => {
     if (isBuiltIn(manifest, 'Service')) return ofService(storedFormOf(manifest) as Service)
     if (isBuiltIn(manifest, 'Ingress')) return ofIngress(storedFormOf(manifest) as Ingress, state)
-    return groupOf(manifest) === 'gateway.networking.k8s.io' && kindOf(manifest).endsWith('Route')
-      ? ofRoute(manifest, state)
-      : []
+    return groupOf(manifest) === GATEWAY_API && kindOf(manifest).endsWith('Route') ? ofRoute(manifest, state) : []
   })
 
 /** The cause is left out, so that renaming an Ingress or replacing it with an HTTPRoute is no change. */

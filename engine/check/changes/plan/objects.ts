@@ -50,13 +50,15 @@ function writtenObjects(comparison: Comparison): readonly Planned[] {
   const refused = byKey(transition.delivered.failures.map(({ manifest }) => manifest))
   return [...after.objects].flatMap(([key, next]) => {
     const old = before.objects.get(key)
-    if (!old) return [planned(next, 'create')]
+    const skipped = after.writes(key, old !== undefined)
+      ? {}
+      : ({ isSkipped: true, reason: `${transition.delivery.action} does not apply it` } as const)
+    if (!old) return [planned(next, 'create', skipped)]
     const fields = fieldsOf(old, next, comparison)
     if (recreated.has(key)) return [planned(next, 'replace', { fields })]
     if (fields.length === 0)
       return refused.has(key) && !jsonEquals(old.object, next.object) ? [planned(next, 'update')] : []
-    const reason = `${transition.delivery.action} does not update it`
-    return [after.createdOnly.has(key) ? planned(next, 'leave', { reason }) : planned(next, 'update', { fields })]
+    return [planned(next, 'update', { fields, ...skipped })]
   })
 }
 

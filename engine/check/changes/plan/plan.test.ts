@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { NO_NODES, startCluster } from '../../cluster/start.ts'
+import { KUBECTL } from '../../delivery/kubectl.ts'
+import { runSteps } from '../../delivery/run-steps.ts'
 import { readManifests } from '../../manifests/manifest.ts'
 import { hookEvents } from '../../sources/hooks.ts'
 import { planOf } from './plan.ts'
@@ -32,7 +34,7 @@ function plan(before, after, { neighbours = [], rejected = undefined } = {}) {
     before: { manifests: old, world: history.world },
     after: { manifests: next, world: history.world },
     delivery: { tool: 'Helm', action: 'the tool', steps, removal: (previous) => steps('upgrade', previous, []) },
-    delivered: { deletions: [], leftBehind: [], failures },
+    delivered: { applied: [], deletions: [], leftBehind: [], failures },
     neighbours: read(neighbours),
     isStatic: true,
   })
@@ -233,6 +235,24 @@ describe('restarts', () => {
     ],
   ])('a %s with %s', (kind, spec, expected) => {
     expect(restarts(web('', { kind, spec }), web('args: [a]', { kind, spec }))).toEqual(expected)
+  })
+
+  test('Reloader restarts the workloads that use the changed data', () => {
+    const meta = 'annotations: {reloader.stakater.com/auto: "true"}'
+    const container = 'envFrom: [{configMapRef: {name: settings}}]'
+    const workloads = [web(container, { meta }), workload('plain', { container }), workload('other', { meta })]
+    const [old, next] = ['a', 'b'].map((text) => read([...workloads, configMap(text)]))
+    const installed = runSteps(history, KUBECTL.steps('install', [], old), {})
+    const delivered = runSteps(installed.history, KUBECTL.steps('upgrade', old, next), {})
+    const before = { manifests: old, world: installed.history.world }
+    const after = { manifests: next, world: delivered.history.world }
+    expect(planOf({ before, after, delivery: KUBECTL, delivered, neighbours: [], isStatic: true }).restarts).toEqual([
+      {
+        workload: 'Deployment default/web',
+        pods: 1,
+        reason: 'its annotations ask for a restart when ConfigMap default/settings changes',
+      },
+    ])
   })
 
   test('scaling restarts nothing, and reordering variables does', () => {

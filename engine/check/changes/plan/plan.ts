@@ -57,8 +57,8 @@ export function planOf(transition: Transition, known?: Secrets): ChangePlan {
   const old = revisionOf(before.manifests, delivery.steps('upgrade', before.manifests, before.manifests))
   const next = revisionOf(after.manifests, steps)
   const objects = plannedObjects({ transition, before: old, after: next, steps, secrets })
-  const staying = objects.flatMap(({ action, manifest }) =>
-    action === 'leave' ? (old.objects.get(keyOf(manifest)) ?? []) : [],
+  const staying = objects.flatMap(({ action, isSkipped, manifest }) =>
+    action === 'leave' || isSkipped ? (old.objects.get(keyOf(manifest)) ?? []) : [],
   )
   const from = stateOf([...old.objects.values()], [...neighbours, ...hookManifests(old)], before.world)
   const to = stateOf(
@@ -68,7 +68,7 @@ export function planOf(transition: Transition, known?: Secrets): ChangePlan {
   )
   return {
     objects: objects.map(published),
-    restarts: restartsOf(objects, from, to),
+    restarts: restartsOf(transition, objects, from, to),
     requests: { before: requestsOf(from), after: requestsOf(to, from) },
     connections: [...exposureChanges(from, to), ...policyChanges(from, to)],
     permissions: changesAccess(before.manifests, after.manifests) ? permissionChanges(from, to) : [],

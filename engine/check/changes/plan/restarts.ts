@@ -1,8 +1,13 @@
 /** The workloads whose running Pods a change replaces, and why. */
+import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
-import { titleOf } from '../../manifests/identity.ts'
+import { kindOf, titleOf } from '../../manifests/identity.ts'
 import type { Workload } from '../../manifests/inventory.ts'
+import { changeOf } from '../effects/change.ts'
+import { changedData, usesOf } from '../effects/config-data.ts'
+import { isRestartedOnChange } from '../effects/reloaders.ts'
 import type { Restart } from '../result.ts'
+import type { Transition } from '../transition.ts'
 import type { Planned } from './objects.ts'
 import { podCountOf, steadyWorkloadsOf } from './requests.ts'
 import { keyOf, type State } from './revision.ts'
@@ -11,6 +16,9 @@ const rollsOut = ({ object }: Workload): boolean =>
   ['Deployment', 'StatefulSet', 'DaemonSet'].includes(object.kind) &&
   jsonAtPath(object, 'spec', 'paused') !== true &&
   jsonAtPath(object, 'spec', 'updateStrategy', 'type') !== 'OnDelete'
+
+const partitionOf = ({ object }: Workload): number =>
+  Number(jsonAtPath(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0)
 
 function templateReason({ fields }: Planned): string | undefined {
   const changed = fields.filter(({ path }) => path.startsWith('spec.template.'))
@@ -22,7 +30,7 @@ function templateReason({ fields }: Planned): string | undefined {
 }
 
 function reasonFor(workload: Workload, change: Planned | undefined): string | undefined {
-  if (change?.isRejected) return undefined
+  if (change?.isRejected || change?.isSkipped) return undefined
   if (change?.action === 'replace') return 'it is deleted and created again'
   if (workload.object.kind === 'Pod')
     return change?.fields.some(({ path }) => /^spec\.containers\[.*\]\.image$/.test(path))
@@ -31,20 +39,40 @@ function reasonFor(workload: Workload, change: Planned | undefined): string | un
   return rollsOut(workload) ? change && templateReason(change) : undefined
 }
 
-export function restartsOf(objects: readonly Planned[], before: State, after: State): readonly Restart[] {
+/** A workload of a neighbour may use the application's ConfigMaps and Secrets too. */
+function reloads(transition: Transition, objects: readonly Planned[]): readonly (readonly [Workload, string])[] {
+  if (!objects.some(({ manifest }) => /^(?:ConfigMap|Secret)$/.test(kindOf(manifest)))) return []
+  const change = changeOf(transition)
+  const changed = changedData(change)
+  return [...change.next.workloads, ...change.others.workloads].filter(rollsOut).flatMap((workload) => {
+    const data = changed.find(
+      (one) => usesOf(workload, one).length > 0 && isRestartedOnChange(change, workload, one.entry),
+    )
+    return data
+      ? [[workload, `its annotations ask for a restart when ${titleOf(data.entry.manifest)} changes`] as const]
+      : []
+  })
+}
+
+export function restartsOf(
+  transition: Transition,
+  objects: readonly Planned[],
+  before: State,
+  after: State,
+): readonly Restart[] {
   const changes = new Map(objects.map((one) => [keyOf(one.manifest), one]))
-  const running = new Map(
-    steadyWorkloadsOf(before).map((workload) => [keyOf(workload.manifest), podCountOf(workload, before)]),
-  )
-  return steadyWorkloadsOf(after).flatMap((workload) => {
-    const key = keyOf(workload.manifest)
-    const change = changes.get(key)
-    const partition =
-      change?.action === 'replace'
-        ? 0
-        : jsonAtPath(workload.object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition')
-    const pods = Math.min(running.get(key) ?? 0, podCountOf(workload, after)) - Number(partition ?? 0)
-    const reason = pods > 0 ? reasonFor(workload, change) : undefined
-    return reason ? [{ workload: titleOf(workload.manifest), pods, reason }] : []
+  const earlier = new Map(steadyWorkloadsOf(before).map((workload) => [keyOf(workload.manifest), workload]))
+  const own = new Set(after.own.map(keyOf))
+  const replaced = steadyWorkloadsOf(after).flatMap((workload) => {
+    const reason = reasonFor(workload, changes.get(keyOf(workload.manifest)))
+    return reason ? [[workload, reason] as const] : []
+  })
+  const causes = groupBy([...replaced, ...reloads(transition, objects)], ([{ manifest }]) => keyOf(manifest))
+  return [...causes].flatMap(([key, [cause]]) => {
+    const [workload, reason] = cause!
+    const running = own.has(key) ? earlier.get(key) : workload
+    const kept = changes.get(key)?.action === 'replace' ? 0 : partitionOf(workload)
+    const pods = running ? Math.min(podCountOf(running, before), podCountOf(workload, after)) - kept : 0
+    return pods > 0 ? [{ workload: titleOf(workload.manifest), pods, reason }] : []
   })
 }

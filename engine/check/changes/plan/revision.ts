@@ -25,17 +25,20 @@ export interface Revision {
   readonly objects: ReadonlyMap<string, Manifest>
   /** The hooks that the steps run. */
   readonly hooks: readonly Hook[]
-  /** The keys of the objects that the tool creates but never updates. */
-  readonly createdOnly: ReadonlySet<string>
+  /** Whether the tool writes an object. Helm, for one, does not upgrade the contents of `crds/`. */
+  readonly writes: (key: string, exists: boolean) => boolean
 }
 
 /** A tool without hooks applies annotated objects like any others. */
 export function revisionOf(manifests: readonly Manifest[], steps: readonly Step[]): Revision {
   const applying = steps.filter((step) => step.type === 'apply')
   const updated = byKey(applying.flatMap((step) => (step.onlyCreates ? [] : step.manifests)))
-  const objects = byKey(
-    manifests.filter((one) => hookEvents(one.object).length === 0 || updated.get(keyOf(one)) === one),
-  )
+  const created = byKey(applying.flatMap((step) => step.manifests))
+  const isAnnotated = ({ object }: Manifest): boolean => hookEvents(object).length > 0
+  const objects = byKey([
+    ...manifests.filter((one) => isAnnotated(one) && created.has(keyOf(one))),
+    ...manifests.filter((one) => !isAnnotated(one)),
+  ])
   const hooks = steps.flatMap((step) =>
     step.type === 'hook' ? step.manifests.map((manifest) => ({ manifest, event: step.event })) : [],
   )
@@ -47,7 +50,7 @@ export function revisionOf(manifests: readonly Manifest[], steps: readonly Step[
         ? []
         : [{ manifest: runs[0]!.manifest, event: [...new Set(runs.map(({ event }) => event))].join(', ') }],
     ),
-    createdOnly: new Set([...objects.keys()].filter((key) => !updated.has(key))),
+    writes: (key, exists) => (exists ? updated : created).has(key),
   }
 }
 
