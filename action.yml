@@ -8,6 +8,9 @@ inputs:
   paths:
     description: Files, folders or glob patterns to check, separated by spaces or line breaks. Quote a path that contains spaces.
     default: .
+  base:
+    description: The git ref, folder or dump to compare with, such as "origin/main". Only what the change brings is reported. Needs "fetch-depth" set to 0 in actions/checkout.
+    default: ''
   scenarios:
     description: Scenarios to run, separated by commas, such as "drain,rollout" or "all". By default, those of kubefold.yaml.
     default: ''
@@ -43,6 +46,12 @@ outputs:
   sarif-file:
     description: The absolute path of the SARIF report. Empty if none was written.
     value: ${{ steps.check.outputs.sarif-file }}
+  markdown-file:
+    description: The absolute path of the Markdown report, which fits a pull request comment. Empty if none was written.
+    value: ${{ steps.check.outputs.markdown-file }}
+  html-file:
+    description: The absolute path of the HTML report. Empty if none was written.
+    value: ${{ steps.check.outputs.html-file }}
 
 runs:
   using: composite
@@ -68,6 +77,7 @@ runs:
       working-directory: ${{ inputs.working-directory }}
       env:
         INPUT_PATHS: ${{ inputs.paths }}
+        INPUT_BASE: ${{ inputs.base }}
         INPUT_SCENARIOS: ${{ inputs.scenarios }}
         INPUT_CONFIG: ${{ inputs.config }}
         INPUT_FETCH: ${{ inputs.fetch }}

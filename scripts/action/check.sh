@@ -18,6 +18,9 @@ finish_with_error() {
   exit 0
 }
 
+# Node resolves the path, because other actions cannot use the /c/… form of Git Bash on Windows.
+set_path_output() { set_output "$1" "$(FILE=$2 node -p 'path.resolve(process.env.FILE)')"; }
+
 # Splits an input into $reports/words, each ended by NUL. xargs understands quotes and expands nothing.
 split_input() {
   local name=$1 text=$2
@@ -64,7 +67,8 @@ if [[ $INPUT_FETCH == true && $INPUT_FETCH_CACHE == true ]]; then
   find "$cache" -type f -mtime +30 -delete
 fi
 
-command+=("--report=$reports/report.sarif,$reports/report.md,$reports/report.json")
+command+=("--report=$reports/report.sarif,$reports/report.md,$reports/report.json,$reports/report.html")
+[[ -z $INPUT_BASE ]] || command+=("--base=$INPUT_BASE")
 [[ -z $INPUT_SCENARIOS ]] || command+=("--scenarios=$INPUT_SCENARIOS")
 [[ -z $INPUT_CONFIG ]] || command+=("--config=$INPUT_CONFIG")
 split_input args "$INPUT_ARGS"
@@ -94,6 +98,8 @@ if [[ -f $reports/report.json ]]; then
   outcome=$(node -p 'JSON.parse(fs.readFileSync(process.argv[1], "utf8")).outcome' "$reports/report.json")
   # GitHub drops a summary of more than 1 MiB.
   head -c 1000000 "$reports/report.md" >>"$GITHUB_STEP_SUMMARY"
+  set_path_output markdown-file "$reports/report.md"
+  set_path_output html-file "$reports/report.html"
   if [[ -n $INPUT_SARIF_FILE ]]; then
     ! has_linked_folder "$INPUT_SARIF_FILE" ||
       finish_with_error 2 'A folder in the input "sarif-file" is a symbolic link. Remove the link, or choose another path.'
@@ -101,8 +107,7 @@ if [[ -f $reports/report.json ]]; then
     [[ ! -L $INPUT_SARIF_FILE ]] || rm -- "$INPUT_SARIF_FILE"
     { mkdir -p -- "$(dirname -- "$INPUT_SARIF_FILE")" && cat "$reports/report.sarif" >"$INPUT_SARIF_FILE"; } ||
       finish_with_error 2 'Cannot write the file that the input "sarif-file" names.'
-    # Node resolves the path, because other actions cannot use the /c/… form of Git Bash on Windows.
-    set_output sarif-file "$(node -p 'path.resolve(process.env.INPUT_SARIF_FILE)')"
+    set_path_output sarif-file "$INPUT_SARIF_FILE"
   fi
 fi
 set_output exit-code "$code"

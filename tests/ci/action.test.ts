@@ -13,7 +13,7 @@ test('a failed check fails the step, with locations relative to the workspace', 
   const { status, log, outputs, summary } = runAction(workspace, { 'working-directory': 'apps', args: '--static' })
   const sarifFile = join(workspace, 'apps', 'kubefold.sarif')
   expect(status).toBe(1)
-  expect(outputs).toEqual({ 'exit-code': '1', outcome: 'failed', 'sarif-file': sarifFile })
+  expect(outputs).toMatchObject({ 'exit-code': '1', outcome: 'failed', 'sarif-file': sarifFile })
   expect(log).toContain('::error file=apps/shop/web.yaml,line=5,')
   expect(readFileSync(sarifFile, 'utf8')).toContain('"uri": "apps/shop/web.yaml"')
   expect(summary).toContain('spec.replicas')
@@ -52,7 +52,13 @@ test.each([
 ])('%j is an error, and an older SARIF file is not offered for upload', (inputs, message) => {
   const { status, log, outputs } = runAction(folderWith({ 'kubefold.sarif': '{}' }), inputs)
   expect(status).toBe(2)
-  expect(outputs).toEqual({ 'exit-code': '2', outcome: 'error', 'sarif-file': '' })
+  expect(outputs).toEqual({
+    'exit-code': '2',
+    outcome: 'error',
+    'sarif-file': '',
+    'markdown-file': '',
+    'html-file': '',
+  })
   expect(log).toContain(message)
 })
 

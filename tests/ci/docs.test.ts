@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { shellWord } from '../../cli/shell-word.ts'
-import { ACTION, folderWith, ROOT, runAction, runBash, SOUND_APP } from './runner.ts'
+import { ACTION, folderWith, ROOT, repositoryWithChange, runAction, runBash, SOUND_APP } from './runner.ts'
 
 interface Hook {
   readonly id: string
@@ -57,14 +57,17 @@ describe('GitHub Actions', () => {
     expect(Object.keys(ACTION.inputs)).toEqual(expect.arrayContaining(Object.keys(inputs)))
     for (const [, name] of text.matchAll(/\.outputs\.([\w-]+)/g)) expect(ACTION.outputs).toHaveProperty(name!)
 
-    const workspace = repository()
+    const workspace = inputs.base ? repositoryWithChange() : repository()
     const { status, log, outputs, summary } = runAction(workspace, inputs)
     const sarifFile = join(
       workspace,
       `${inputs['working-directory'] ?? '.'}/${inputs['sarif-file'] ?? 'kubefold.sarif'}`,
     )
     expect(status, log).toBe(0)
-    expect(outputs).toEqual({ 'exit-code': '0', outcome: 'passed', 'sarif-file': sarifFile })
+    expect(outputs).toMatchObject({ 'exit-code': '0', outcome: 'passed', 'sarif-file': sarifFile })
+    expect(readFileSync(outputs['markdown-file']!, 'utf8')).toBe(summary)
+    expect(readFileSync(outputs['html-file']!, 'utf8')).toMatch(/^<!doctype html>/i)
+    expect(/spec\.replicas: \d → 4/.test(summary)).toBe('base' in inputs)
     expect(JSON.parse(readFileSync(sarifFile, 'utf8')).version).toBe('2.1.0')
     expect(summary).toMatch(/passed/i)
   })
@@ -97,4 +100,12 @@ test('the GitLab job writes the JUnit report that it declares', () => {
   const { status, log } = runLine(script.join('\n'), folder)
   expect(status, log).toBe(0)
   expect(readFileSync(join(folder, artifacts.reports.junit), 'utf8')).toMatch(/<testcase [^>]*drain/)
+})
+
+test('the GitLab job checks the change of a merge request', () => {
+  const { script, artifacts } = example('.gitlab-ci.yml').kubefold
+  const folder = repositoryWithChange()
+  const { status, log } = runLine(`CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD)\n${script.join('\n')}`, folder)
+  expect(status, log).toBe(0)
+  expect(readFileSync(join(folder, artifacts.paths[0]), 'utf8')).toContain('spec.replicas')
 })

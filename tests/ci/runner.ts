@@ -50,6 +50,17 @@ export function runBash(script: string, cwd: string, env: Strings = {}) {
 const mapValues = <T>(record: Readonly<Record<string, T>>, map: (value: T, key: string) => string): Strings =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]))
 
+/** A repository whose work tree has a change to `origin/main`. */
+export function repositoryWithChange(): string {
+  const folder = folderWith({ 'deploy/web.yaml': SOUND_APP })
+  const commit = 'git -c user.name=test -c user.email=test@example.com commit -qm base'
+  const script = `git init -q; git add -A; ${commit}; git update-ref refs/remotes/origin/main HEAD`
+  const { status, log } = runBash(script, folder)
+  if (status !== 0) throw new Error(log)
+  writeFileSync(join(folder, 'deploy/web.yaml'), SOUND_APP.replace(/replicas: \d+/, 'replicas: 4'))
+  return folder
+}
+
 /** Steps that are other actions are skipped. */
 export function runAction(workspace: string, inputs: Readonly<Record<string, unknown>>) {
   const temp = folderWith({ summary: '' })
@@ -57,6 +68,8 @@ export function runAction(workspace: string, inputs: Readonly<Record<string, unk
     Object.entries(ACTION.inputs).map(([name, input]) => [`inputs.${name}`, String(inputs[name] ?? input.default)]),
   )
   const expand = (text: string): string => text.replace(/\$\{\{ (\S+) \}\}/g, (_, name) => context.get(name) ?? '')
+  context.set('github.base_ref', 'main')
+  context.set('inputs.base', expand(context.get('inputs.base')!))
   const runnerEnv = {
     GITHUB_ACTIONS: 'true',
     GITHUB_ACTION_PATH: ROOT,

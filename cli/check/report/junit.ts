@@ -7,6 +7,7 @@ import { levelOf, uniqueNames } from '../../../engine/check/results/findings.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { acceptedText, leftOutText } from './coverage-wording.ts'
+import { withoutUnchanged } from './plan-wording.ts'
 import { printable, printableLines } from './printable.ts'
 import {
   assumptionText,
@@ -139,8 +140,8 @@ function coverageSuite(report: Report): readonly Suite[] {
   return problem || accepted ? [{ name: 'coverage', cases, output }] : []
 }
 
-export function junit(report: Report, exit: number): string {
-  const strict = failsOnWarnings(report, exit)
+export function junit(whole: Report, exit: number): string {
+  const [report, strict] = [withoutUnchanged(whole), failsOnWarnings(whole, exit)]
   const names = uniqueNames(report.applications)
   const named = report.applications.map((one, index) => ({ ...one, name: names[index]! }))
   const applications = environmentsOf({ ...report, applications: named }).flatMap((one) => one.applications)
@@ -148,7 +149,7 @@ export function junit(report: Report, exit: number): string {
     ...(report.findings.length > 0 ? [{ name: 'input', cases: objectCases([], report.findings, strict) }] : []),
     ...applications.map((application) => applicationSuite(application, strict)),
     ...report.checks.map((check) => checkSuite(check, strict)),
-    ...coverageSuite(report),
+    ...coverageSuite(whole),
   ]
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',

@@ -3,12 +3,14 @@ import { type Finding, placeText } from '../../../engine/check/manifests/finding
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
 import { coverageOf } from '../../../engine/check/results/coverage.ts'
 import { environmentsOf } from '../../../engine/check/results/environments.ts'
-import { levelOf } from '../../../engine/check/results/findings.ts'
+import { allAssumptions, levelOf } from '../../../engine/check/results/findings.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { type Cause, causesOf, reachText, ruleCounts, sectionOf } from './causes.ts'
 import { acceptedText, coverageText, leftOutText, outcomeCounts, problemText, withOutcome } from './coverage-wording.ts'
-import { printable, printableLines } from './printable.ts'
+import { details, fenced, inline, preformatted, section, table } from './markdown-syntax.ts'
+import { PLAN_LIMITS, type PlanLimits, type PlanLine, planLines } from './plan-lines.ts'
+import { baseText, planCounts, plannedApplications, planTitle, withoutUnchanged } from './plan-wording.ts'
 import {
   applicationText,
   assumptionGroups,
@@ -29,26 +31,10 @@ import {
 
 const MAX_REPEATS = 10
 /** A pull request comment has at most 65,536 characters. */
-const MAX_CAUSES = 40
+const MAX_BYTES = 65_000
+const CAUSE_LIMITS: readonly number[] = [40, 15, 5, 1]
+const MAX_OPEN_PLANS = 3
 const MAX_ROWS = 20
-const ZERO_WIDTH_SPACE = '&#8203;'
-const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' }
-
-const entity = (character: string): string => ENTITIES[character] ?? `&#${character.charCodeAt(0)};`
-
-/** Mentions, issue references, emoji and autolinks are found after unescaping, so a zero-width space breaks them. */
-const inline = (text: string): string =>
-  printable(text)
-    .replace(/[&<>]/g, entity)
-    .replace(/[\\`*_[\]|~$#]|(?<=\])\(|^[-+]|(?<=^\d+)[.)]/g, '\\$&')
-    .replace(/@|#(?=\d)|:(?=\/\/|[a-z+\\_-]+:)|www(?=\.)/gi, `$&${ZERO_WIDTH_SPACE}`)
-
-/** Inside a list item. Unlike a fenced block, no content can close it. */
-function preformatted(details: readonly string[]): readonly string[] {
-  if (details.length === 0) return []
-  const lines = details.flatMap(printableLines).map((line) => line.replace(/[&<>`[\]@]/g, entity))
-  return `<pre>${lines.join('\n')}</pre>`.split('\n').map((line) => `  ${line}`)
-}
 
 const findingLine = (finding: Finding): string => inline(`${placeText(finding.place)}: ${headline(finding)}`)
 
@@ -62,17 +48,6 @@ function findingItem(cause: Cause, showsReach: boolean): readonly string[] {
     ...others.slice(0, MAX_REPEATS).map((finding) => `  - ${findingLine(finding)}`),
     ...(hidden > 0 ? [`  - and ${hidden} more`] : []),
   ]
-}
-
-const tableRow = (cells: readonly string[]): string => `| ${cells.map(inline).join(' | ')} |`
-
-const table = (header: readonly string[], rows: readonly (readonly string[])[]): readonly string[] =>
-  rows.length > 0 ? [tableRow(header), `|${'---|'.repeat(header.length)}`, ...rows.map(tableRow)] : []
-
-/** A heading and its blocks, or nothing if they are all empty. */
-function section(title: string, ...blocks: readonly (readonly string[])[]): readonly string[] {
-  const filled = blocks.filter((block) => block.length > 0).map((block) => block.join('\n'))
-  return filled.length > 0 ? [`#### ${inline(title)}`, ...filled] : []
 }
 
 function coverageBlocks(report: Report): readonly string[] {
@@ -92,11 +67,11 @@ function applicationSection(report: Report): readonly string[] {
   })
 }
 
-function findingSections(report: Report): readonly string[] {
+function findingSections(report: Report, maxCauses: number): readonly string[] {
   const causes = causesOf(report)
-  const hidden = causes.slice(MAX_CAUSES).flatMap(({ findings }) => findings)
+  const hidden = causes.slice(maxCauses).flatMap(({ findings }) => findings)
   const hasEnvironments = report.applications.some(({ environment }) => environment !== undefined)
-  const sections = groupBy(causes.slice(0, MAX_CAUSES), (one) =>
+  const sections = groupBy(causes.slice(0, maxCauses), (one) =>
     hasEnvironments ? `${sectionOf(one)}: findings` : 'Findings',
   )
   return [
@@ -144,16 +119,62 @@ const assumptionItems = (report: Report): readonly string[] =>
     ({ topic, message, subjects }) => `- **${topic}** ${inline(`${shortList(subjects, 300)}: ${message}`)}`,
   )
 
-export function markdown(report: Report, exit: number): string {
-  const blocks = [
-    `### kubefold check: ${verdictText(report, exit)}`,
-    `${scopeText(report)}${report.skipped.length > 0 ? ` ${skippedText(report)}.` : ''}`,
-    ...coverageBlocks(report),
+function assumptionBlocks(report: Report): readonly string[] {
+  const items = assumptionItems(report)
+  return items.length > 0 ? [details(counted(allAssumptions(report).length, 'assumption'), items)] : []
+}
+
+const diffLine = ({ sign, text, isField }: PlanLine): string =>
+  `${sign === '~' || sign === '' ? ' ' : sign} ${isField ? '    ' : ''}${sign === '~' ? '~ ' : ''}${text}`
+
+/** A few plans are open; many are folded. */
+function planSection(report: Report, limits: PlanLimits): readonly string[] {
+  const applications = plannedApplications(report)
+  const blocks = applications.slice(0, limits.applications).map((one) => {
+    const [title, lines] = [`${planTitle(one)}: ${planCounts(one.change.plan.objects)}`, planLines(one.change, limits)]
+    if (lines.length === 0) return [`- ${inline(title)}`]
+    return [details(title, fenced('diff', lines.map(diffLine)), applications.length <= MAX_OPEN_PLANS)]
+  })
+  const hidden = applications.length - blocks.length
+  return section('Plan', ...blocks, hidden > 0 ? [`And ${counted(hidden, 'more plan')}.`] : [])
+}
+
+function blocksOf(whole: Report, exit: number, limits: PlanLimits, maxCauses: number): readonly string[] {
+  const report = withoutUnchanged(whole)
+  return [
+    `### kubefold check: ${verdictText(whole, exit)}`,
+    [inline(baseText(whole)), scopeText(report), report.skipped.length > 0 && `${skippedText(report)}.`]
+      .filter(Boolean)
+      .join(' '),
+    ...coverageBlocks(whole),
     ...applicationSection(report),
-    ...findingSections(report),
+    ...findingSections(report, maxCauses),
+    ...planSection(report, limits),
     ...scenarioSections(report),
     ...report.checks.flatMap(checkSection),
-    ...section('Assumptions', assumptionItems(report)),
+    ...assumptionBlocks(report),
   ]
-  return `${blocks.join('\n\n')}\n`
 }
+
+const SHORTENED = 'This report is shortened to fit a comment. `--verbose` and the HTML report show everything.'
+
+const sizeOf = (blocks: readonly string[]): number =>
+  blocks.reduce((sum, block) => sum + Buffer.byteLength(block) + 2, 0)
+
+/** The plan shrinks first, then the findings. If that is not enough, whole blocks are dropped. */
+function fittingBlocks(report: Report, exit: number): readonly string[] {
+  const attempts = [
+    ...PLAN_LIMITS.map((limits) => [limits, CAUSE_LIMITS[0]!] as const),
+    ...CAUSE_LIMITS.slice(1).map((causes) => [PLAN_LIMITS.at(-1)!, causes] as const),
+  ]
+  let blocks: readonly string[] = []
+  for (const [index, [limits, causes]] of attempts.entries()) {
+    blocks = blocksOf(report, exit, limits, causes)
+    if (sizeOf(blocks) <= MAX_BYTES) return index === 0 ? blocks : [...blocks, SHORTENED]
+  }
+  const kept: string[] = []
+  for (const block of blocks) if (sizeOf([...kept, block]) <= MAX_BYTES) kept.push(block)
+  return [...kept, SHORTENED]
+}
+
+export const markdown = (report: Report, exit: number): string => `${fittingBlocks(report, exit).join('\n\n')}\n`

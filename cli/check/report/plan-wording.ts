@@ -19,6 +19,17 @@ export type ChangedApplication = ApplicationResult & { readonly change: ChangeRe
 export const changedApplications = ({ applications }: Report): readonly ChangedApplication[] =>
   applications.filter((one): one is ChangedApplication => one.change !== undefined && one.change.status !== 'unchanged')
 
+export type PlannedApplication = ChangedApplication & { readonly change: { readonly plan: ChangePlan } }
+
+export const plannedApplications = (report: Report): readonly PlannedApplication[] =>
+  changedApplications(report).filter((one): one is PlannedApplication => one.change.plan !== undefined)
+
+/** Applications that did not change were not examined, so reports only count them. */
+export const withoutUnchanged = (report: Report): Report => ({
+  ...report,
+  applications: report.applications.filter(({ change }) => change?.status !== 'unchanged'),
+})
+
 const SHORT_COMMIT = 8
 
 /** `Compared with origin/main (1a2b3c4d): 1 application changed, 99 unchanged.` Empty without a base. */

@@ -9,6 +9,7 @@ import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { causesOf } from './causes.ts'
 import { acceptedText, coverageText, leftOutText, problemText, withOutcome } from './coverage-wording.ts'
+import { baseText, withoutUnchanged } from './plan-wording.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { lineReader, sourceReader } from './source-lines.ts'
 import { type Paint, painter, type Tone, wantsColor } from './style.ts'
@@ -23,6 +24,7 @@ import {
   scenarioSummary,
 } from './text-compact.ts'
 import { type Block, type FindingStyle, findingFormatter } from './text-findings.ts'
+import { planBlocks } from './text-plan.ts'
 import {
   assumptionGroups,
   counted,
@@ -172,7 +174,8 @@ function summaryBlock(report: Report, exit: number, paint: Paint, maxGaps = Numb
   const offer = 'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
   return [
     ...(report.configFile ? [paint('dim', `Configured by ${printable(report.configFile)}.`)] : []),
-    scopeText(report),
+    ...[printable(baseText(report))].filter(Boolean),
+    scopeText(withoutUnchanged(report)),
     ...[coverageText(report), ...capped(gaps, maxGaps, paint), acceptedText(report)].filter(Boolean),
     ...(outcome === 'failed' ? [] : [problemText(report)].filter(Boolean)),
     paint(outcome === 'failed' ? 'error' : outcome, `${verdictText(report, exit)}.`),
@@ -202,8 +205,8 @@ export const findingsText = (findings: readonly Finding[], options: TextOptions 
 const scenarioBlocks = ({ applications }: Report, paint: Paint): readonly Block[] =>
   applications.map((application) => scenarioBlock(application, applications.length === 1, paint))
 
-function detailedText(report: Report, exit: number, style: FindingStyle): string {
-  const { paint } = style
+function detailedText(whole: Report, exit: number, style: FindingStyle): string {
+  const [{ paint }, report] = [style, withoutUnchanged(whole)]
   const format = findingFormatter(style)
   return joined([
     ...format(report.findings),
@@ -213,7 +216,7 @@ function detailedText(report: Report, exit: number, style: FindingStyle): string
     assumptionBlock(report, style),
     acceptedBlock(report, style),
     failedApplications(report, style),
-    [...skippedBlock(report, style), ...summaryBlock(report, exit, paint)],
+    [...skippedBlock(report, style), ...summaryBlock(whole, exit, paint)],
   ])
 }
 
@@ -234,8 +237,8 @@ function checkBlocks({ checks }: Report, { hasTables, lines }: Detail, paint: Pa
 }
 
 /** Yields ever shorter reports. */
-function* compactTexts(report: Report, exit: number, style: FindingStyle): Generator<string> {
-  const { paint } = style
+function* compactTexts(whole: Report, exit: number, style: FindingStyle): Generator<string> {
+  const [{ paint }, report] = [style, withoutUnchanged(whole)]
   const [causes, assumed] = [causesOf(report), assumptionBlock(report, style)]
   for (const detail of DETAILS)
     yield joined([
@@ -246,14 +249,12 @@ function* compactTexts(report: Report, exit: number, style: FindingStyle): Gener
         ? assumed
         : assumptionSummary(report, detail, paint),
       overviewBlock(report, detail, paint),
-      [...skippedBlock(report, style), ...summaryBlock(report, exit, paint, detail.lines)],
+      [...skippedBlock(report, style), ...summaryBlock(whole, exit, paint, detail.lines)],
     ])
 }
 
-export function reportText(report: Report, options: TextOptions = {}): string {
-  const { applications } = report
-  const { exit = exitCodeOf(report) } = options
-  const style = styleOf(options, report)
+function resultText(report: Report, exit: number, style: FindingStyle): string {
+  const { applications } = withoutUnchanged(report)
   const outcome = outcomeAt(report, exit)
   const fits = (text: string): boolean => text.split('\n').length <= MAX_LINES[outcome]
   let text = style.verbose || applications.length < 2 ? detailedText(report, exit, style) : undefined
@@ -261,4 +262,10 @@ export function reportText(report: Report, options: TextOptions = {}): string {
   if (text !== undefined && (style.verbose || isSmall || fits(text))) return text
   for (text of compactTexts(report, exit, style)) if (fits(text)) break
   return text!
+}
+
+export function reportText(report: Report, options: TextOptions = {}): string {
+  const { exit = exitCodeOf(report) } = options
+  const style = styleOf(options, report)
+  return [joined(planBlocks(report, style)), resultText(report, exit, style)].filter(Boolean).join('\n\n')
 }

@@ -1,9 +1,10 @@
 /** A Report as JSON. Programs rely on these fields: add to them, and never rename or remove one. */
 import type { Millis } from '../../std/time.ts'
 import { ruleNameOf } from '../accept/rules.ts'
+import type { ChangeResult } from '../changes/result.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { ApplicationResult, Report } from '../report.ts'
-import type { WorkloadOutcome } from '../scenarios/result.ts'
+import type { ReplicaSeries, WorkloadOutcome } from '../scenarios/result.ts'
 import type { CheckResult, Counterexample } from '../spec/result.ts'
 import { coverageOf, coverageProblem } from './coverage.ts'
 import { applicationOutcome, environmentsOf } from './environments.ts'
@@ -37,8 +38,22 @@ function findingJson<One extends ReportedFinding>(reported: One) {
   }
 }
 
+const seriesJson = ({ workload, points, outages }: ReplicaSeries) => ({
+  workload,
+  points: points.map(({ at, ...counts }) => ({ atSeconds: at / 1000, ...counts })),
+  outages: outages.map(({ from, until }) => ({ fromSeconds: from / 1000, untilSeconds: until / 1000 })),
+})
+
+const changeJson = ({ status, tool, plan, duration, availability = [] }: ChangeResult) => ({
+  status,
+  tool,
+  steadyAfterSeconds: inSeconds(duration),
+  plan: plan ? { ...plan, objects: plan.objects.map(({ place, ...change }) => ({ ...change, ...place })) } : null,
+  availability: availability.map(seriesJson),
+})
+
 function applicationJson(application: ApplicationResult) {
-  const { name, type, path, environment, deployedBy, nodes, readyAfter, objects, findings } = application
+  const { name, type, path, environment, deployedBy, nodes, readyAfter, objects, findings, change } = application
   const count = (level: string): number => findings.filter((finding) => levelOf(finding) === level).length
   return {
     name,
@@ -53,6 +68,7 @@ function applicationJson(application: ApplicationResult) {
     errors: count('error'),
     inconclusive: count('inconclusive'),
     warnings: count('warning'),
+    ...(change && { change: changeJson(change) }),
   }
 }
 
@@ -107,6 +123,7 @@ export function reportJson(report: Report, exit: number) {
     seed: report.seed,
     config: report.configFile ?? null,
     static: report.isStatic,
+    ...(report.base && { base: report.base }),
     readyAfterSeconds: inSeconds(readyAfterOf(report)),
     coverage: { ...coverageOf(report), problem: coverageProblem(report) ?? null },
     environments: environmentsJson({ ...report, applications }),

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest'
+import type { ChangePlan, ObjectChange } from '../../../engine/check/changes/result.ts'
+import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { reportJson, reportText } from './index.ts'
+import { markdown } from './markdown.ts'
+
+const place = { file: 'web.yaml', line: 1, column: 1 }
+const NONE = { milliCpu: 0, memoryBytes: 0, storageBytes: 0 }
+const LABEL = {
+  path: 'metadata.labels[helm.sh/chart]',
+  change: 'changed',
+  before: 'a-1',
+  after: 'a-2',
+  isVersionLabel: true,
+} as const
+
+const update = (object: string, ...fields): ObjectChange => ({ object, action: 'update', place, fields })
+
+const PLAN: ChangePlan = {
+  objects: [
+    update('Deployment default/web', { path: 'spec.replicas', change: 'changed', before: '2', after: '3' }, LABEL),
+    update('Secret default/db', { path: 'data.password', change: 'changed', isSecret: true }),
+    update('Service default/web', LABEL),
+    { object: 'PersistentVolumeClaim default/data', action: 'delete', place, fields: [] },
+  ],
+  restarts: [{ workload: 'Deployment default/web', pods: 2, reason: 'its Pod template changes' }],
+  requests: { before: { ...NONE, milliCpu: 200, storageBytes: 2 ** 30 }, after: { ...NONE, milliCpu: 300 } },
+  connections: [
+    { change: 'closed', from: 'Deployment default/web', to: 'StatefulSet default/db', ports: ['5432/TCP'] },
+  ],
+  permissions: [{ change: 'granted', subject: 'ServiceAccount default/web', verbs: ['get'], resource: 'secrets' }],
+}
+
+const application = (name: string, plan?: ChangePlan): ApplicationResult => ({
+  ...{ name, type: 'helm', path: name, nodes: 0, readyAfter: undefined, findings: [], assumptions: [], scenarios: [] },
+  objects: plan ? [{ object: 'Deployment default/web', place, verdict: 'ready' }] : [],
+  change: plan ? { status: 'changed', tool: 'Helm', plan, duration: 12_000 } : { status: 'unchanged', tool: 'Helm' },
+})
+
+const reportOf = (...applications): Report => ({
+  ...{ files: 2, seed: 1, timeout: 1, isStatic: false, applications, checks: [], findings: [], skipped: [] },
+  base: { type: 'git', name: 'origin/main', commit: '1a2b3c4d5e6f' },
+})
+
+test('the text starts with the plan, folds version labels, and only counts unchanged applications', () => {
+  const text = reportText(reportOf(application('shop', PLAN), application('legacy')), { color: false })
+  expect(text.split('\n\n')[0]).toBe(`Plan for shop (Helm): 3 to change, 1 to delete
+  - PersistentVolumeClaim default/data
+  ~ Deployment default/web
+      ~ spec.replicas: 2 → 3
+  ~ Secret default/db
+      ~ data.password: (secret value)
+  ~ 1 object with new version labels only
+  Restarts 2 Pods of Deployment default/web, because its Pod template changes
+  Requests: CPU 200m → 300m (+100m), storage 1Gi → 0 (-1Gi)
+  - Closes Deployment default/web → StatefulSet default/db on 5432/TCP
+  + Grants ServiceAccount default/web: get on secrets in the whole cluster
+  Steady again after 12s (simulated)`)
+  expect(text).toContain('Compared with origin/main (1a2b3c4d): 1 application changed, 1 unchanged.')
+  expect(text).not.toContain('legacy')
+  expect(reportText(reportOf(application('shop', PLAN)), { verbose: true })).toContain('helm.sh/chart]: a-1 → a-2')
+})
+
+test('JSON has the base and the whole plan', () => {
+  const { base, applications } = reportJson(reportOf(application('shop', PLAN), application('legacy')), 0)
+  expect(base).toEqual({ type: 'git', name: 'origin/main', commit: '1a2b3c4d5e6f' })
+  expect(applications.map(({ change }) => [change?.status, change?.plan?.objects.length])).toEqual([
+    ['changed', 4],
+    ['unchanged', undefined],
+  ])
+})
+
+test('names cannot leave the summary or the code block in Markdown', () => {
+  const objects = [update('ConfigMap default/a', { path: 'data.x', change: 'added', after: '````\n</details>' })]
+  const text = markdown(reportOf(application('</summary><img src=x> @team', { ...PLAN, objects })), 0)
+  expect(text).toContain('<summary>&lt;/summary&gt;&lt;img src=x&gt; @&#8203;team (Helm): 1 to change</summary>')
+  expect(text).toContain('`````diff\n  ~ ConfigMap default/a\n+     data.x: ````\\n</details>\n')
+})
+
+test('Markdown fits a pull request comment, and keeps the deletions', () => {
+  const field = { path: 'data.x', change: 'added', after: '值'.repeat(100) }
+  const many = Array.from({ length: 200 }, (_, index) => update(`ConfigMap default/c${index}`, field, field))
+  const plan = { ...PLAN, objects: [...many, ...PLAN.objects] }
+  const text = markdown(reportOf(...Array.from({ length: 50 }, (_, index) => application(`app-${index}`, plan))), 0)
+  expect(Buffer.byteLength(text)).toBeLessThanOrEqual(65_536)
+  expect(text).toContain('- PersistentVolumeClaim default/data')
+  expect(text).toContain('This report is shortened')
+})

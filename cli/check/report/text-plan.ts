@@ -1,0 +1,43 @@
+/** The plans of `--base` in the report for the terminal. */
+import type { Report } from '../../../engine/check/report.ts'
+import { PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from './plan-lines.ts'
+import { planCounts, plannedApplications, planTitle } from './plan-wording.ts'
+import { printable } from './printable.ts'
+import type { Paint, Tone } from './style.ts'
+import type { Block, FindingStyle } from './text-findings.ts'
+import { counted } from './wording.ts'
+
+/** The plans are shortened until they have at most this many lines. */
+const MAX_LINES = 80
+
+const TONES: Readonly<Record<PlanLine['sign'], Tone>> = {
+  '+': 'passed',
+  '-': 'error',
+  '~': 'warning',
+  '!': 'error',
+  '': 'dim',
+}
+
+const lineText = ({ sign, text, isField }: PlanLine, paint: Paint): string =>
+  `${isField ? '      ' : '  '}${sign && `${paint(TONES[sign], sign)} `}${printable(text)}`
+
+function blocksWithin(report: Report, limits: PlanLimits, paint: Paint): readonly Block[] {
+  const applications = plannedApplications(report)
+  const blocks = applications
+    .slice(0, limits.applications)
+    .map((one) => [
+      `${paint('bold', `Plan for ${printable(planTitle(one))}`)}: ${planCounts(one.change.plan.objects)}`,
+      ...planLines(one.change, limits).map((line) => lineText(line, paint)),
+    ])
+  const hidden = applications.length - blocks.length
+  const rest = hidden > 0 ? [paint('dim', `… and ${counted(hidden, 'more plan')}`)] : []
+  return limits.objects === 0 ? [[...blocks.flat(), ...rest]] : [...blocks, rest]
+}
+
+export function planBlocks(report: Report, { verbose, paint }: FindingStyle): readonly Block[] {
+  if (verbose) return blocksWithin(report, WHOLE_PLAN, paint)
+  const fits = (limits: PlanLimits): boolean => blocksWithin(report, limits, paint).flat().length <= MAX_LINES
+  const limits = PLAN_LIMITS.find(fits) ?? PLAN_LIMITS.at(-1)!
+  const hint = limits === PLAN_LIMITS[0] ? [] : [paint('dim', 'The plan is shortened. --verbose shows all of it.')]
+  return [...blocksWithin(report, limits, paint), hint]
+}
