@@ -1,4 +1,5 @@
 /** Checks one application: validates it, simulates it, lints it and runs the scenarios. */
+import type { History } from '../cluster/history.ts'
 import type { Millis } from '../std/time.ts'
 import { nextVersionFindings } from './changes/next-version.ts'
 import { builtImageFallbacks } from './cluster/built-images.ts'
@@ -6,6 +7,7 @@ import { type Deployed, deploy } from './cluster/deploy.ts'
 import type { Environment } from './cluster/environment.ts'
 import { customResourceAssumptions, install, isAboutUnvalidated } from './cluster/install.ts'
 import { describesCluster, type PlanOptions, planCluster } from './cluster/plan.ts'
+import type { Planning } from './cluster/planning.ts'
 import { NO_NODES, startCluster } from './cluster/start.ts'
 import { unpullableImages } from './cluster/unpullable-images.ts'
 import { objectsToInstall, type SchemaSources } from './custom-resources/sources.ts'
@@ -46,7 +48,25 @@ export interface ApplicationOptions {
   readonly onProgress?: (text: string) => void
 }
 
-type Outcome = Omit<ApplicationResult, 'name' | 'type' | 'path'>
+/** The cluster in which an application was checked. */
+export interface Installation {
+  readonly history: History
+  readonly planning: Planning
+  readonly options: ApplicationOptions & PlanOptions
+  readonly applied: readonly Applied[]
+  /** Custom resources for which the cluster has no CRD. */
+  readonly unvalidated: readonly Manifest[]
+  /** Absent if it was only validated. */
+  readonly deployed?: Deployed
+}
+
+export interface Examined {
+  readonly result: ApplicationResult
+  /** Undefined if there are no manifests. */
+  readonly installation: Installation | undefined
+}
+
+type Outcome = Omit<ApplicationResult, 'name' | 'type' | 'path'> & { readonly installation?: Installation }
 
 /** `unvalidated` holds the custom resources for which the cluster has no CRD. They are not among `objects`. */
 type ClusterOutcome = Outcome & { readonly unvalidated: readonly Manifest[] }
@@ -91,6 +111,7 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
   const scene = { ...lintContext(manifests, options), world: history.world, applied, findings, images, isStatic: true }
   const lints = findLints(scene, options.lints ?? [])
   return {
+    installation: { history, planning, options, applied, unvalidated },
     nodes: 0,
     readyAfter: undefined,
     objects: applied.map(({ manifest }) => objectResult(manifest, 'valid')),
@@ -105,14 +126,15 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
   const { lints = [], scenarios: names = [], onProgress } = options
   const deployed: Deployed = deploy(manifests, {
     ...options,
-    hasSpareCapacity: names.length > 0,
+    hasSpareCapacity: names.some((name) => name !== 'rollback'),
     onProgress: (elapsed) => onProgress?.(`waiting for Pods, ${elapsed / 1000} s of simulated time`),
   })
-  const { world, applied, unvalidated } = deployed
+  const { world, history, planning, applied, unvalidated } = deployed
   onProgress?.('running lints')
   const linted = findLints({ ...deployed, ...lintContext(manifests, options) }, lints)
   const scenarios = names.length > 0 ? runScenarios(deployed, names, onProgress) : undefined
   return {
+    installation: { history, planning, options, applied, unvalidated, deployed },
     nodes: world.machines.size,
     readyAfter: deployed.readyAfter,
     objects: applied.map((one) => simulatedResult(one, deployed)),
@@ -196,18 +218,24 @@ function asWarning(finding: Finding, chart: string | undefined): Finding {
 
 const NOTHING: Outcome = { nodes: 0, readyAfter: undefined, objects: [], findings: [], assumptions: [], scenarios: [] }
 
-export function checkApplication(application: Application, options: ApplicationOptions): ApplicationResult {
+/** Lowers a finding that follows from values which are not the user's own. */
+export const excused = (application: Application, finding: Finding): Finding =>
+  asWarning(excusingBlankValues(application, finding), application.defaultsOf)
+
+/** Whether the finding of a source means that some of its objects may be missing. */
+export const leavesInputUnread = ({ severity, isInconclusive, gap }: Finding): boolean =>
+  severity === 'error' || isInconclusive === true || gap !== undefined
+
+export function examineApplication(application: Application, options: ApplicationOptions): Examined {
   const { name, type, path, manifests, builtImages, environment, deployedBy } = application
-  const isIncomplete = application.findings.some(
-    ({ severity, isInconclusive, gap }) => severity === 'error' || isInconclusive || gap,
-  )
+  const isIncomplete = application.findings.some(leavesInputUnread)
   const limit = options.isStatic ? undefined : tooLarge(manifests)
   const isStatic = options.isStatic === true || limit !== undefined
-  const outcome =
+  const { installation, ...outcome } =
     manifests.length === 0
       ? NOTHING
       : validateOrSimulate(application, { ...options, isIncomplete, builtImages }, isStatic)
-  return {
+  const result = {
     ...outcome,
     name,
     type,
@@ -215,8 +243,12 @@ export function checkApplication(application: Application, options: ApplicationO
     ...(environment !== undefined && { environment }),
     ...(deployedBy && { deployedBy: titleOf(deployedBy) }),
     findings: [...application.findings, ...(limit ? [limit] : []), ...withoutRepeatedLints(outcome.findings)].map(
-      (one) => asWarning(excusingBlankValues(application, one), application.defaultsOf),
+      (one) => excused(application, one),
     ),
     assumptions: [...application.assumptions, ...outcome.assumptions],
   }
+  return { result, installation }
 }
+
+export const checkApplication = (application: Application, options: ApplicationOptions): ApplicationResult =>
+  examineApplication(application, options).result

@@ -46,12 +46,17 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'unused-ignore': 'An entry of ignore or severity, or an annotation, matches no finding.',
   'unlisted-file': 'A manifest lies beside a deployed kustomization that does not list it.',
   'too-large': 'An application has too many Pods to simulate.',
+  'left-behind': 'An object that the change removes from the manifests stays in the cluster.',
+  'rollout-stuck': 'The new Pods of a change never become ready, although a first installation works.',
+  'upgrade-outage': 'A Service or a workload is unavailable during or after a change.',
+  'upgrade-rejected': 'The API server or the deployment tool refuses a change.',
   'not-ready': 'An object does not become ready.',
 }
 
 function summaryOf(id: string): string {
   const [family, name] = id.split('/')
   if (Object.hasOwn(SUMMARIES, id)) return SUMMARIES[id]!
+  if (family === 'scenario' && name === 'rollback') return 'A change cannot be rolled back.'
   if (family === 'scenario')
     return `A workload is unavailable in the ${name} scenario, or the operation does not finish.`
   const words = id.replaceAll('/', ': ').replaceAll('-', ' ')

@@ -4,7 +4,13 @@ import type { Finding } from '../manifests/finding.ts'
 import { SCENARIO_NAMES } from '../scenarios/result.ts'
 
 /** The rules that need the simulation, apart from lints, scenarios and Checks. */
-export const SIMULATION_RULES: readonly string[] = ['no-endpoints', 'not-ready', 'too-large']
+export const SIMULATION_RULES: readonly string[] = [
+  'no-endpoints',
+  'not-ready',
+  'rollout-stuck',
+  'too-large',
+  'upgrade-outage',
+]
 
 export const CHECK_RULES: readonly string[] = [
   'check',
@@ -40,6 +46,7 @@ const STATIC_RULES: readonly string[] = [
   'invalid-values',
   'invalid-yaml',
   'kustomize-build',
+  'left-behind',
   'lint-failed',
   'manifest',
   'missing-chart',
@@ -70,6 +77,7 @@ const STATIC_RULES: readonly string[] = [
   'unlisted-file',
   'unused-ignore',
   'unused-values',
+  'upgrade-rejected',
   'values-not-known',
 ]
 

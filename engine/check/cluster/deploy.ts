@@ -20,6 +20,7 @@ import { inferNodePools } from './infer-nodes.ts'
 import { install } from './install.ts'
 import { describedPools, machinesOf, nodeAssumptions } from './nodes.ts'
 import { type PlanOptions, planCluster } from './plan.ts'
+import type { Planning } from './planning.ts'
 import { type Readiness, type Simulated, simulate } from './simulate.ts'
 import { installAddOn, NO_NODES, runCommand, saveFiles, startCluster } from './start.ts'
 import { unmodelledAssumptions } from './unmodelled-settings.ts'
@@ -45,6 +46,9 @@ export interface Deployed {
   readonly world: World
   /** Replays the cluster from its preset up to `world`. */
   readonly shared: Shared
+  /** The same record, from which a change can continue. */
+  readonly history: History
+  readonly planning: Planning
   /** The manifests that the API server accepted. */
   readonly applied: readonly Applied[]
   readonly verdicts: ReadonlyMap<Applied, Readiness>
@@ -141,6 +145,8 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
     return {
       world,
       shared: sharedFrom({ ...installed.history, world }),
+      history: { ...installed.history, world },
+      planning,
       applied: installed.applied,
       verdicts,
       unvalidated: installed.unvalidated,

@@ -31,7 +31,7 @@ function crashedOnPlaceholder(pod: Pod): readonly Untrusted[] {
 }
 
 export function fallbacksFor(
-  { failures, world }: Simulated,
+  { failures, world }: Pick<Simulated, 'failures' | 'world'>,
   planning: Planning,
   images: ImageSettings,
 ): readonly Fallback[] {

@@ -113,7 +113,7 @@ function relatedHint({ kind, namespace, name }: Reference, { peers }: Lookup): s
 
 const RESOURCES: Partial<Readonly<Record<ReferencedKind, string>>> = { ConfigMap: 'configmaps', Secret: 'secrets' }
 
-const EXISTS = 'These objects are not in the input and were assumed to exist in the cluster.'
+export const EXISTS = 'These objects are not in the input and were assumed to exist in the cluster.'
 
 /** Why the object may exist although the input lacks it; undefined if its absence is an error. */
 function excuseFor(planning: Planning, reference: Reference, options: MissingObjectOptions): string | undefined {

@@ -74,8 +74,8 @@ function findingItem(finding: Finding): readonly Item[] {
 
 function scenarioItems({ scenarios, objects }: ApplicationResult): readonly Item[] {
   const isRelevant = objects.some(({ object }) => /^(Deployment|StatefulSet|DaemonSet) /.test(object))
-  return scenarios.flatMap(({ skipped }): readonly Item[] => {
-    if (!skipped || !isRelevant) return []
+  return scenarios.flatMap(({ scenario, skipped }): readonly Item[] => {
+    if (!skipped || !isRelevant || scenario === 'rollback') return []
     const [reason = skipped, advice] = skipped.split('; ')
     const remedy = /node|zone/.test(reason)
       ? 'use --nodes, or cluster.nodes in kubefold.yaml'
@@ -145,7 +145,7 @@ export function coverageProblem(report: Report): string | undefined {
   if (report.allowsEmpty && coverage.objects + coverage.leftOut.length + report.checks.length === 0) return undefined
   if (!hasJudged(report, coverage)) return 'nothing that would be deployed was validated or simulated'
   const isForChecks = report.checks.length > 0 && coverage.workloads === 0
-  if (report.scenarios?.length && coverage.scenariosRun === 0 && !isForChecks)
+  if (report.scenarios?.some((name) => name !== 'rollback') && coverage.scenariosRun === 0 && !isForChecks)
     return 'none of the requested scenarios could run'
   const hasGap = coverage.leftOut.some(({ accepted }) => !accepted)
   return report.requiresCoverage && hasGap ? 'something was left out, and --require-coverage was given' : undefined

@@ -49,6 +49,9 @@ function longestDelay(deployed: Deployed, workloads: readonly Workload[]): Milli
   return Math.max(0, ...delays) + longestStartup(deployed)
 }
 
+export const stallTimeoutOf = (deployed: Deployed): Millis =>
+  STALL_TIMEOUT + longestDelay(deployed, workloadsOf(deployed.applied))
+
 function readyAmong(world: World, workloads: readonly Workload[]): readonly Workload[] {
   const pods = podsByWorkload(world)
   return workloads.filter((workload) => {
@@ -71,14 +74,14 @@ function isWithinAutoscalerRange(world: World, workload: Workload): boolean {
 }
 
 /** Ready is not yet steady: an autoscaler may still raise the replicas to its minimum, and a Pod without probes may still be starting. */
-function warmUp(deployed: Deployed, ready: readonly Workload[], stallTimeout: Millis): World {
+function warmUp(deployed: Deployed, ready: readonly Workload[], stallTimeout: Millis, awaitedRoutes = routesOf): World {
   const scaled = pollUntil(deployed.world, AUTOSCALER_DELAY, (world) =>
     ready.every((workload) => isWithinAutoscalerRange(world, workload)),
   )
   const complete = pollUntil(scaled, stallTimeout, (world) => readyAmong(world, ready).length === ready.length)
   const startup = longestStartup(deployed)
   const started = startup === 0 ? complete : run(complete, complete.now + startup + seconds(5))
-  const routes = ready.flatMap((workload) => routesOf(started, workload))
+  const routes = ready.flatMap((workload) => awaitedRoutes(started, workload))
   return pollUntil(started, minutes(1) + MAX_THROTTLING * startup, (world) =>
     routes.every((route) => isWorking(world, route)),
   )
@@ -94,10 +97,16 @@ function lateCause(baseline: Baseline, track: Track, isReady: boolean): Cause | 
   return hasRestarted(track) ? probeKillCause(baseline, world, track) : undefined
 }
 
+/** The steady cluster from which a change starts. */
+export function steadyWorld(deployed: Deployed): World {
+  const ready = workloadsOf(deployed.applied).filter(({ applied }) => deployed.verdicts.get(applied) === 'ready')
+  return warmUp(deployed, ready, stallTimeoutOf(deployed), () => [])
+}
+
 export function establishBaseline(deployed: Deployed): { baseline: Baseline; excluded: readonly Excluded[] } {
   const workloads = workloadsOf(deployed.applied)
   const wasReady = new Set(workloads.filter(({ applied }) => deployed.verdicts.get(applied) === 'ready'))
-  const stallTimeout = STALL_TIMEOUT + longestDelay(deployed, workloads)
+  const stallTimeout = stallTimeoutOf(deployed)
   const world = warmUp(deployed, [...wasReady], stallTimeout)
   const empty: Baseline = { deployed, world, subjects: [], stallTimeout, hasInferredNodes: deployed.hasInferredNodes }
 

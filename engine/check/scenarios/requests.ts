@@ -6,6 +6,8 @@ import { answerHttp } from '../../cluster/api-endpoint.ts'
 import type { World } from '../../cluster/world.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Applied } from '../manifests/apply.ts'
+import { builtInKindOf, namespaceOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import type { Workload } from './workload.ts'
 
 const ADMINISTRATOR = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
@@ -32,6 +34,17 @@ function pathOf({ served, object: { metadata } }: Applied): string {
   const namespace = served.namespaced ? `/namespaces/${metadata.namespace}` : ''
   return `${rootOf(served)}${namespace}/${served.plural}/${metadata.name}`
 }
+
+/** Creates an object of a built-in kind. */
+export function create(world: World, manifest: Manifest): World {
+  const served = builtInKindOf(manifest)!
+  const namespace = served.namespaced ? `/namespaces/${encodeURIComponent(namespaceOf(manifest))}` : ''
+  return send(world, 'POST', `${rootOf(served)}${namespace}/${served.plural}`, 'application/json', manifest.object)
+    .world
+}
+
+export const remove = (world: World, applied: Applied): World =>
+  send(world, 'DELETE', pathOf(applied), 'application/json', {}).world
 
 export const setUnschedulable = (world: World, node: string, unschedulable: boolean): World =>
   mergePatch(world, `/api/v1/nodes/${node}`, { spec: { unschedulable } }).world

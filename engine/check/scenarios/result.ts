@@ -1,7 +1,7 @@
 /** What a built-in scenario found out about each workload. */
 import type { Millis } from '../../std/time.ts'
 
-export const SCENARIO_NAMES = ['drain', 'rollout', 'node-loss', 'zone-loss', 're-apply'] as const
+export const SCENARIO_NAMES = ['drain', 'rollout', 'node-loss', 'zone-loss', 're-apply', 'rollback'] as const
 
 export type ScenarioName = (typeof SCENARIO_NAMES)[number]
 

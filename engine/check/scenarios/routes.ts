@@ -37,7 +37,8 @@ export interface Backend {
 }
 
 /** Prometheus scrapes Pods directly, so these ports carry no traffic through the Service. */
-const METRICS = /metrics|prometheus|telemetry|exporter/
+export const isForMetrics = (service: string, portName: string): boolean =>
+  /metrics|prometheus|telemetry|exporter/.test(portName) || service.endsWith('-metrics')
 
 const selects = ({ spec }: Service, { labels }: Pick<Workload, 'labels'>): boolean =>
   Object.keys(spec?.selector ?? {}).length > 0 &&
@@ -59,8 +60,7 @@ export function routesOf(world: World, workload: Pick<Workload, 'namespace' | 'l
   const services = listObjects(storeOf(world), 'services', workload.namespace) as readonly Service[]
   return (services.filter((service) => selects(service, workload)) as readonly ProxiedService[]).flatMap((service) =>
     servicePorts(service)
-      .filter(({ protocol, portName }) => protocol === 'tcp' && !METRICS.test(portName))
-      .filter(() => !service.metadata.name.endsWith('-metrics'))
+      .filter(({ protocol, portName }) => protocol === 'tcp' && !isForMetrics(service.metadata.name, portName))
       .map((port) => ({ service, port: { ...port, internalLocal: false }, ingress: ingressFor(world, service, port) })),
   )
 }

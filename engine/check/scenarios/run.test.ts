@@ -104,7 +104,8 @@ test.each(SEEDS)('a sound application passes every scenario (seed %i)', (seed) =
   const { results, findings } = check({}, { seed })
   const passed = [{ workload: 'Deployment default/web', staysAvailable: true, finishes: true, outage: 0 }]
   const availability = [{ workload: 'Deployment default/web', points: expect.any(Array), outages: [] }]
-  expect(results).toEqual(SCENARIO_NAMES.map((scenario) => ({ scenario, workloads: passed, availability })))
+  const withoutBase = SCENARIO_NAMES.filter((name) => name !== 'rollback')
+  expect(results).toEqual(withoutBase.map((scenario) => ({ scenario, workloads: passed, availability })))
   const { points } = results.find(({ scenario }) => scenario === 'drain')!.availability![0]!
   expect(points.map(({ available, desired }) => desired - available)).toEqual([0, 1, 0, 0])
   expect(findings).toEqual([])

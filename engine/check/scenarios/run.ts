@@ -8,7 +8,13 @@ import { type ConfirmedLint, lintsConfirmedBy, lintsPredicting } from './confirm
 import { drain } from './drain.ts'
 import { nodeLoss, zoneLoss } from './loss.ts'
 import { reApply } from './re-apply.ts'
-import type { ReplicaSeries, ScenarioName, ScenarioResult, WorkloadOutcome } from './result.ts'
+import {
+  type ReplicaSeries,
+  SCENARIO_NAMES,
+  type ScenarioName,
+  type ScenarioResult,
+  type WorkloadOutcome,
+} from './result.ts'
 import { rollout } from './rollout.ts'
 import type { Baseline, Observation, Problem, Progress, ScenarioRun } from './trial.ts'
 import { autoscalerOf, type Workload, workloadsOf } from './workload.ts'
@@ -21,7 +27,10 @@ export interface ScenarioReport {
   readonly confirmedLints: readonly ConfirmedLint[]
 }
 
-const SCENARIOS: Readonly<Record<ScenarioName, (baseline: Baseline, onProgress: Progress) => ScenarioRun>> = {
+/** A rollback needs a change, so `changes/rollback.ts` runs it. */
+type OwnScenario = Exclude<ScenarioName, 'rollback'>
+
+const SCENARIOS: Readonly<Record<OwnScenario, (baseline: Baseline, onProgress: Progress) => ScenarioRun>> = {
   drain,
   rollout,
   'node-loss': nodeLoss,
@@ -105,11 +114,7 @@ function autoscalerAssumptions({ world, subjects }: Baseline): readonly Assumpti
     }))
 }
 
-export function runScenarios(
-  deployed: Deployed,
-  names: readonly ScenarioName[],
-  onProgress: Progress = () => {},
-): ScenarioReport {
+function runOwn(deployed: Deployed, names: readonly OwnScenario[], onProgress: Progress): ScenarioReport {
   if (names.length === 0) return { results: [], findings: [], assumptions: [], confirmedLints: [] }
   const workloads = workloadsOf(deployed.applied)
   const { baseline, excluded } = establishBaseline(deployed)
@@ -131,4 +136,25 @@ export function runScenarios(
     confirmedLints: sightings.flatMap(({ workload, cause }) => lintsConfirmedBy(workload, cause)),
     assumptions: names.includes('re-apply') ? autoscalerAssumptions(baseline) : [],
   }
+}
+
+const NO_BASE: ScenarioResult = {
+  scenario: 'rollback',
+  skipped: 'there is no change to roll back; add --base',
+  workloads: [],
+}
+
+/** `all` includes the rollback only if there is a base. */
+export function runScenarios(
+  deployed: Deployed,
+  names: readonly ScenarioName[],
+  onProgress: Progress = () => {},
+): ScenarioReport {
+  const report = runOwn(
+    deployed,
+    names.filter((name) => name !== 'rollback'),
+    onProgress,
+  )
+  const isNamed = names.includes('rollback') && !SCENARIO_NAMES.every((name) => names.includes(name))
+  return isNamed ? { ...report, results: [...report.results, NO_BASE] } : report
 }

@@ -1,0 +1,90 @@
+/** Records when an address that answered before a change does not. */
+import type { Ingress } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { groupBy } from '../../std/group-by.ts'
+import type { Millis } from '../../std/time.ts'
+import { TICK } from '../scenarios/monitor.ts'
+import { accepts, type Backend } from '../scenarios/routes.ts'
+import { allPods, ownerTitle } from '../scenarios/workload.ts'
+import { type Address, addressesIn, backendsAt, type Fault, faultAt, serviceOf } from './endpoints.ts'
+
+export interface Interruption {
+  readonly from: Millis
+  /** Undefined while it lasts. */
+  until?: Millis
+  /** `absent`: no object provides the address. */
+  readonly fault: Fault | 'absent'
+  /** As it was when the interruption began. */
+  readonly address: Address
+}
+
+export interface AddressTrack {
+  /** As it was before the change. */
+  readonly address: Address
+  /** The workloads that answered then. */
+  readonly workloads: readonly string[]
+  readonly listening: ReadonlyMap<string, Backend>
+  readonly interruptions: Interruption[]
+}
+
+export interface AddressWatch {
+  readonly tracks: readonly AddressTrack[]
+  /** The Ingresses of other applications. */
+  readonly foreign: readonly Ingress[]
+  seenRevision: number
+}
+
+/** Watches the addresses that answer now and that `isWatched` chooses. */
+export function watchAddresses(
+  world: World,
+  foreign: readonly Ingress[],
+  isWatched: (address: Address) => boolean,
+): AddressWatch {
+  const owners = new Map(allPods(world).map((pod) => [pod.metadata.uid, ownerTitle(world, pod)]))
+  const addresses = new Map(
+    addressesIn(world, foreign)
+      .filter(isWatched)
+      .map((one) => [one.id, one]),
+  )
+  const tracks = [...addresses.values()].flatMap((address): readonly AddressTrack[] => {
+    const { target } = address
+    const backends = faultAt(world, target, new Map()) ? [] : backendsAt(world, serviceOf(world, target)!, target)
+    const workloads = [...new Set(backends.flatMap(({ uid }) => owners.get(uid) || []))]
+    const listening = new Map(backends.filter((one) => accepts(world, one)).map((one) => [one.uid, one]))
+    return backends.length > 0 ? [{ address, workloads, listening, interruptions: [] }] : []
+  })
+  return { tracks, foreign, seenRevision: storeOf(world).revision }
+}
+
+function record(world: World, track: AddressTrack, providers: readonly Address[]): void {
+  const faults = providers.map(({ target }) => faultAt(world, target, track.listening))
+  const last = track.interruptions.at(-1)
+  const open = last?.until === undefined ? last : undefined
+  if (faults.includes(undefined)) {
+    if (open) open.until = world.now
+    return
+  }
+  const fault = faults[0] ?? 'absent'
+  if (!open) track.interruptions.push({ from: world.now, fault, address: providers[0] ?? track.address })
+}
+
+export function observeAddresses(watch: AddressWatch, world: World): void {
+  const { revision } = storeOf(world)
+  if (watch.tracks.length === 0 || revision === watch.seenRevision) return
+  watch.seenRevision = revision
+  const providers = groupBy(addressesIn(world, watch.foreign), ({ id }) => id)
+  for (const track of watch.tracks) record(world, track, providers.get(track.address.id) ?? [])
+}
+
+/** The EndpointSlice controller needs this long to follow a Service whose port is renamed. */
+const NOISE = 2 * TICK
+
+/** An address that the new revision no longer has was removed on purpose. */
+export function outagesAt(
+  { address, interruptions }: AddressTrack,
+  watch: AddressWatch,
+  end: World,
+): readonly Interruption[] {
+  const isRemoved = (): boolean => !addressesIn(end, watch.foreign).some(({ id }) => id === address.id)
+  return interruptions.filter(({ from, until }) => (until === undefined ? !isRemoved() : until - from > NOISE))
+}

@@ -1,0 +1,89 @@
+/** Objects that the new revision lacks and that stay in the cluster. They are notes, unless they act on the new revision's objects. */
+import { matchesSelector } from '../../api/selector.ts'
+import type { HorizontalPodAutoscaler, Ingress, PodDisruptionBudget, Service } from '../../api/types.generated.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { findingAt, kindOf, titleOf } from '../manifests/identity.ts'
+import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Attempt } from './attempt.ts'
+import { routesOf } from './endpoints.ts'
+import { byTitle } from './surroundings.ts'
+import { changeTimeline } from './timeline.ts'
+
+/** `left` holds the one object that is left behind. The result completes a sentence about it. */
+type Harm = (left: Inventory, next: Inventory) => string | undefined
+
+const servesRequests: Harm = ({ workloads: [old] }, next) => {
+  if (!old || old.replicas === 0 || (old.spec.restartPolicy ?? 'Always') !== 'Always') return undefined
+  const service = next.all<Service>('Service').find(({ namespace, object: { spec } }) => {
+    const selector = { matchLabels: spec?.selector ?? {} }
+    if (namespace !== old.namespace || Object.keys(selector.matchLabels).length === 0) return false
+    const others = matchesSelector(selector, old.labels) ? next.selected(namespace, selector) : []
+    return (
+      others.length > 0 &&
+      others.every((one) => JSON.stringify(one.spec.containers) !== JSON.stringify(old.spec.containers))
+    )
+  })
+  return service && `its old Pods still get a share of the requests to ${titleOf(service.manifest)}`
+}
+
+const keepsScaling: Harm = (left, next) => {
+  const [autoscaler] = left.all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler')
+  const { kind = '', name = '' } = autoscaler?.object.spec?.scaleTargetRef ?? {}
+  const target = autoscaler && next.find(kind, autoscaler.namespace, name)
+  return target && `it still sets the replicas of ${titleOf(target.manifest)}`
+}
+
+const blocksEvictions: Harm = (left, next) => {
+  const [old] = left.all<PodDisruptionBudget>('PodDisruptionBudget')
+  const covered = old ? next.selected(old.namespace, old.object.spec?.selector) : []
+  const other = next
+    .all<PodDisruptionBudget>('PodDisruptionBudget')
+    .find(({ namespace, object }) =>
+      next.selected(namespace, object.spec?.selector).some((one) => covered.includes(one)),
+    )
+  return other && `it covers the same Pods as ${titleOf(other.manifest)}, and a Pod with two budgets cannot be evicted`
+}
+
+const hostRoutesOf = ({ spec, ...rest }: Ingress): readonly string[] =>
+  routesOf({ ...rest, spec: spec ?? {} } as Ingress).flatMap(({ route = '' }) =>
+    /^\*\/|^the /.test(route) ? [] : `${spec.ingressClassName} ${route}`,
+  )
+
+const keepsRouting: Harm = (left, next) => {
+  const routes = left.all<Ingress>('Ingress').flatMap(({ object }) => hostRoutesOf(object))
+  const other = next
+    .all<Ingress>('Ingress')
+    .find(({ object }) => hostRoutesOf(object).some((one) => routes.includes(one)))
+  return other && `it has the same host and path as ${titleOf(other.manifest)}, and the older Ingress wins`
+}
+
+const HARMS: readonly Harm[] = [servesRequests, keepsScaling, blocksEvictions, keepsRouting]
+
+const HOLDS_DATA = ['Namespace', 'PersistentVolumeClaim', 'PersistentVolume', 'CustomResourceDefinition']
+
+function findingOf(attempt: Attempt, next: Inventory, manifest: Manifest, reason: string): Finding {
+  const left = inventoryOf([manifest])
+  const harm = HARMS.map((one) => one(left, next)).find(Boolean)
+  const condition = HOLDS_DATA.includes(kindOf(manifest)) ? ', once you no longer need the data that it holds' : ''
+  const stays = { at: attempt.monitor.world.now, text: `${titleOf(manifest)} is still in the cluster` }
+  return findingAt(manifest, ['metadata', 'name'], harm ? 'warning' : 'note', {
+    rule: 'left-behind',
+    message: `it is no longer in the manifests but stays in the cluster${harm ? `, where ${harm}` : ''}`,
+    because: [...(harm ? changeTimeline(attempt, [], [stays]) : []), `It stays in the cluster, because ${reason}.`],
+    fix: `Delete it with kubectl delete after the change${condition}.`,
+  })
+}
+
+/** An object that has moved to another application is not left behind. */
+export function leftBehindFindings(attempt: Attempt): readonly Finding[] {
+  const { leftBehind } = attempt.delivered
+  if (leftBehind.length === 0) return []
+  const [next, moved] = [
+    inventoryOf(attempt.manifests),
+    byTitle([...attempt.peers, ...attempt.to.options.environment.existing]),
+  ]
+  return leftBehind
+    .filter(({ manifest }) => !moved.has(titleOf(manifest)))
+    .map(({ manifest, reason }) => findingOf(attempt, next, manifest, reason))
+}

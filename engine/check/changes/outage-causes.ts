@@ -1,0 +1,168 @@
+/** Why nothing answered at an address during a change. */
+import type { World } from '../../cluster/world.ts'
+import { maxUnavailable } from '../../controllers/deployment/deployment.ts'
+import { jsonEquals } from '../../std/json-value.ts'
+import type { Place, Severity } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { isExclusive, mountsOf } from '../scenarios/cluster-state.ts'
+import type { Track } from '../scenarios/monitor.ts'
+import { maxUnavailableText } from '../scenarios/stall-causes.ts'
+import { placeIn } from '../scenarios/trial.ts'
+import { desiredReplicas, isStored, objectOf, type Workload } from '../scenarios/workload.ts'
+import type { AddressTrack, Interruption } from './address-watch.ts'
+import type { Attempt } from './attempt.ts'
+import { portIndexOf, serviceOf, serviceTitleOf } from './endpoints.ts'
+
+export interface OutageCause {
+  readonly severity: Severity
+  /** The object that holds the cause. */
+  readonly object: string
+  readonly place: Place
+  /** Completes "unavailable for 20s, because". */
+  readonly reason: string
+  readonly fix: string
+  readonly notes?: readonly string[]
+}
+
+/** In the new revision, or else in the base. */
+function locate({ manifests, from, peers }: Attempt, object: string, ...path: readonly string[]) {
+  const all = [...manifests, ...from.application.manifests, ...peers, ...from.options.environment.existing]
+  return { object, place: (all.find((one) => titleOf(one) === object) ?? all[0]!).placeOf(path) }
+}
+
+function deletionCause(attempt: Attempt, title: string): OutageCause | undefined {
+  const deletion = attempt.delivered.deletions.find(({ manifest }) => titleOf(manifest) === title)
+  if (!deletion) return undefined
+  const shared = { severity: 'error', ...locate(attempt, title, 'metadata', 'name') } as const
+  return deletion.isRecreated
+    ? {
+        ...shared,
+        reason: `${attempt.action} deletes ${title} and creates it again`,
+        fix: 'Leave its immutable fields as they are and update it in place, or add its successor under another name first.',
+      }
+    : {
+        ...shared,
+        reason: `${attempt.action} deletes ${title} before anything is ready to take its place`,
+        fix: 'Keep its name. To replace it, add the new object in one change, and remove the old one in the next.',
+      }
+}
+
+/** The setting with which a rollout removes all Pods at once, in the given state of the cluster. */
+function stopsAllPods(world: World, workload: Workload): readonly [path: readonly string[], text: string] | undefined {
+  const object = objectOf(world, workload)
+  const replicas = desiredReplicas(world, workload)
+  if (object.spec.strategy?.type === 'Recreate')
+    return [['strategy', 'type'], 'the Recreate strategy stops all Pods before it starts new ones']
+  if (workload.kind !== 'Deployment')
+    return replicas === 1
+      ? [['replicas'], `a ${workload.kind} stops its only Pod before it starts the new one`]
+      : undefined
+  if (maxUnavailable(object as never) < replicas) return undefined
+  const text = `${maxUnavailableText(world, workload)}, so all old Pods stop before a new one is ready`
+  return [['strategy', 'rollingUpdate', 'maxUnavailable'], text]
+}
+
+/** Old and new Pods cannot be relied on to run side by side. */
+const needsDowntime = (world: World, { pods }: Track): boolean =>
+  pods.some(
+    (pod) =>
+      mountsOf(world, pod).some(isExclusive) ||
+      pod.spec.containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort)),
+  )
+
+/** Why a workload had no ready Pod for a while. Downtime that every rollout of the base has too is a note. */
+export function workloadCause(attempt: Attempt, track: Track): OutageCause | undefined {
+  const { start, monitor } = attempt
+  const { workload } = track
+  const deleted = deletionCause(attempt, workload.title)
+  const wasInherent = isStored(start, workload) && stopsAllPods(start, workload) !== undefined
+  if (deleted) return wasInherent && monitor.tracks.some(isNewAndReady) ? { ...deleted, severity: 'warning' } : deleted
+  const [path, reason] = stopsAllPods(monitor.world, workload) ?? []
+  if (!path || !reason) return undefined
+  const isExpected = wasInherent || needsDowntime(monitor.world, track)
+  return {
+    severity: isExpected ? 'note' : 'warning',
+    object: workload.title,
+    place: placeIn(workload, 'spec', ...path),
+    reason,
+    fix: isExpected
+      ? 'Plan for this downtime. To avoid it, the application must run several replicas that are replaced one at a time.'
+      : 'Run at least 2 replicas, and replace them with a rolling update that keeps one available.',
+    notes: wasInherent ? ['Every rollout of the base has this downtime too.'] : [],
+  }
+}
+
+const isNewAndReady = ({ entries }: Track): boolean => entries.some(({ change }) => change === 'ready')
+
+function routeCause(
+  attempt: Attempt,
+  { address: old }: AddressTrack,
+  { address, fault, until }: Interruption,
+): OutageCause | undefined {
+  if (address.route === undefined || fault === 'absent') return undefined
+  const service = serviceTitleOf(address.target)
+  const shared = { severity: 'error', ...locate(attempt, address.object, 'spec', 'rules') } as const
+  if (until === undefined && fault === 'no-service')
+    return {
+      ...shared,
+      reason: `the change deletes its backend, ${service}`,
+      fix: 'Keep the Service, or name another one as the backend.',
+    }
+  if (until === undefined && fault === 'no-port')
+    return {
+      ...shared,
+      reason: `its backend, ${service}, has no port ${address.target.port} after the change`,
+      fix: 'Keep the port, or name the new one in the backend.',
+    }
+  if (service === serviceTitleOf(old.target)) return undefined
+  return {
+    ...shared,
+    reason: `it switches to ${service} before that has a ready Pod`,
+    fix: 'Add the new Service and its Pods in one change, and switch the backend in the next.',
+  }
+}
+
+function serviceCause(
+  attempt: Attempt,
+  { address: { target } }: AddressTrack,
+  { fault }: Interruption,
+): OutageCause | undefined {
+  const title = serviceTitleOf(target)
+  const [before, after] = [serviceOf(attempt.start, target), serviceOf(attempt.monitor.world, target)]
+  if (fault === 'absent' || fault === 'no-service' || !before || !after) return deletionCause(attempt, title)
+  if (!jsonEquals(before.spec?.selector, after.spec?.selector) && fault === 'no-endpoint')
+    return {
+      severity: 'error',
+      ...locate(attempt, title, 'spec', 'selector'),
+      reason: 'the selector of the Service changes at once, and no Pod that it now selects is ready',
+      fix: 'Roll out Pods with the new labels in one change, and switch the selector in the next.',
+    }
+  const index = portIndexOf(after, target)
+  const [old, now] = [
+    before.spec?.ports?.[portIndexOf(before, target)]?.targetPort,
+    after.spec?.ports?.[index]?.targetPort,
+  ]
+  if (old === now || now === undefined) return undefined
+  const isNamed = typeof now === 'string'
+  return {
+    severity: isNamed ? 'error' : 'warning',
+    ...locate(attempt, title, 'spec', 'ports', String(index), 'targetPort'),
+    reason: `targetPort changes from ${old} to ${now} at once, and the old Pods ${isNamed ? 'have no port of that name' : 'do not listen on it'}`,
+    fix: 'Give the container port a name that stays the same, and use that name as targetPort. Each Pod then gets requests on its own port.',
+    notes: isNamed ? [] : ['This assumes that the old containers listen only on the ports that they declare.'],
+  }
+}
+
+/** Undefined if the address was lost through another workload, on which its Pods depend. */
+export function addressCause(attempt: Attempt, track: AddressTrack, outage: Interruption): OutageCause | undefined {
+  const behind = attempt.monitor.tracks.filter(({ workload }) => track.workloads.includes(workload.title))
+  const ofWorkload = behind.flatMap((one) => (one.outages.length > 0 && workloadCause(attempt, one)) || [])[0]
+  // A workload that stops in every rollout is unavailable whatever its Service does.
+  if (ofWorkload?.severity === 'note' && outage.until !== undefined) return ofWorkload
+  return (
+    routeCause(attempt, track, outage) ??
+    serviceCause(attempt, track, outage) ??
+    ofWorkload ??
+    (outage.fault === 'absent' ? deletionCause(attempt, track.address.object) : undefined)
+  )
+}

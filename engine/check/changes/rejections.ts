@@ -1,0 +1,46 @@
+/** The `upgrade-rejected` findings. A refusal that a plain check of the new revision explains keeps that explanation. */
+import type { DeliveryFailure } from '../delivery/delivered.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import type { Attempt } from './attempt.ts'
+import { brokenIn, errorsAbout } from './revision.ts'
+import { changeTimeline } from './timeline.ts'
+
+export interface Rejections {
+  readonly findings: readonly Finding[]
+  /** The findings of the plain check that those replace. */
+  readonly replaced: readonly Finding[]
+}
+
+function rejectionOf(attempt: Attempt, { manifest }: DeliveryFailure, finding: Finding): Finding {
+  const { delivered, action, to } = attempt
+  const end = to.delivery.tool === 'kubectl' ? 'fails, and has applied the other objects' : 'fails'
+  const timeline = changeTimeline(
+    attempt,
+    [titleOf(manifest)],
+    [{ at: delivered.history.world.now, text: `${action} ${end}` }],
+  )
+  return { ...finding, rule: 'upgrade-rejected', because: [...timeline, ...(finding.because ?? [])] }
+}
+
+/** A wait that timed out is reported by what kept the object from becoming ready. */
+export function rejectionsOf(attempt: Attempt): Rejections {
+  const { from, to, delivered, unfinished } = attempt
+  const findings: Finding[] = []
+  const replaced = new Set<Finding>()
+  const [wasBroken, isBroken] = [brokenIn(from), brokenIn(to)]
+  for (const failure of delivered.failures) {
+    const title = titleOf(failure.manifest)
+    const own = failure.cause === 'invalid' || failure.cause === 'hook' ? errorsAbout(to, title) : []
+    const isKnown = ({ message }: Finding): boolean => errorsAbout(from, title).some((one) => one.message === message)
+    if (failure.cause === 'timeout' && (isBroken.has(title) || wasBroken.has(title) || unfinished.length > 0)) continue
+    if (own.length === 0) findings.push(rejectionOf(attempt, failure, failure.finding))
+    // kubectl has no upgrade to refuse: it rejects an invalid manifest in every cluster alike.
+    if (to.delivery.tool === 'kubectl') continue
+    for (const finding of own.filter((one) => !isKnown(one) && !replaced.has(one))) {
+      replaced.add(finding)
+      findings.push({ ...rejectionOf(attempt, failure, finding), ...(finding.rule && { predictedBy: [finding.rule] }) })
+    }
+  }
+  return { findings, replaced: [...replaced] }
+}

@@ -1,0 +1,21 @@
+/** One side of a change: an application, and what a plain check of it found. */
+import type { ApplicationOptions, Examined } from '../application.ts'
+import type { Delivery } from '../delivery/delivery.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import type { Application } from '../sources/application.ts'
+
+export interface Revision extends Examined {
+  readonly application: Application
+  readonly options: ApplicationOptions
+  readonly delivery: Delivery
+}
+
+export const errorsAbout = ({ result }: Revision, title: string): readonly Finding[] =>
+  result.findings.filter(({ object, severity }) => object === title && severity === 'error')
+
+/** The objects that a first installation of the revision does not create, or that do not become ready in it. */
+export function brokenIn({ application, result }: Revision): ReadonlySet<string> {
+  const sound = new Set(result.objects.flatMap(({ object, verdict }) => (verdict === 'not ready' ? [] : object)))
+  return new Set(application.manifests.map(titleOf).filter((title) => !sound.has(title)))
+}

@@ -1,0 +1,147 @@
+/** The `rollback` scenario: after the change, the tool applies the base again, as `helm rollback` or a revert in git makes it do. */
+import { type KubeObject, keyOf } from '../../api/object.ts'
+import type { PersistentVolumeClaim } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { findingAt, kindOf, titleOf } from '../manifests/identity.ts'
+import { inventoryOf } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Entry } from '../scenarios/monitor.ts'
+import type { ScenarioResult, WorkloadOutcome } from '../scenarios/result.ts'
+import { type Attempt, attempt, historyAfter } from './attempt.ts'
+import { availabilityOf } from './outages.ts'
+import { rejectionsOf } from './rejections.ts'
+import { brokenIn } from './revision.ts'
+import { stuckRollouts } from './stuck-rollouts.ts'
+import { byTitle } from './surroundings.ts'
+import { changeTimeline } from './timeline.ts'
+
+const RULE = 'scenario/rollback'
+
+export interface RolledBack {
+  readonly result: ScenarioResult
+  readonly findings: readonly Finding[]
+}
+
+export const withoutRollback = (skipped: string): RolledBack => ({
+  result: { scenario: 'rollback', skipped, workloads: [] },
+  findings: [],
+})
+
+const claimsIn = (world: World): readonly PersistentVolumeClaim[] =>
+  listObjects(storeOf(world), 'persistentvolumeclaims') as readonly PersistentVolumeClaim[]
+
+/** The claim's own manifest, or else that of the StatefulSet or namespace with which it was deleted. */
+function sourceOf(change: Attempt, { metadata: { namespace, name } }: KubeObject): Manifest | undefined {
+  const old = byTitle(change.from.application.manifests)
+  const sets = [...old].filter(([title]) => title.startsWith(`StatefulSet ${namespace}/`))
+  const owner = sets.find(([title]) => name.replace(/-\d+$/, '').endsWith(`-${title.split('/')[1]}`))
+  return old.get(`PersistentVolumeClaim ${namespace}/${name}`) ?? owner?.[1] ?? old.get(`Namespace ${namespace}`)
+}
+
+function lostData(change: Attempt, back: Attempt, manifest: Manifest, loss: string, fix: string): Finding {
+  const end: Entry = { at: back.monitor.world.now, text: 'the base is deployed again, without the data' }
+  return findingAt(manifest, ['metadata', 'name'], 'warning', {
+    rule: RULE,
+    message: `a rollback does not bring back ${loss}`,
+    because: [
+      `${change.action} has deleted it before the rollback:`,
+      ...changeTimeline(back, [titleOf(manifest)], [end]),
+    ],
+    fix,
+  })
+}
+
+function lostClaims(change: Attempt, back: Attempt): readonly Finding[] {
+  const store = storeOf(back.monitor.world)
+  const findings = claimsIn(change.start).flatMap((claim) => {
+    const volume = claim.spec?.volumeName
+    const now = getObject(store, 'persistentvolumeclaims', keyOf(claim)) as PersistentVolumeClaim | undefined
+    const isBack =
+      now?.metadata.uid === claim.metadata.uid || (now?.status?.phase === 'Bound' && now.spec?.volumeName === volume)
+    const source = volume && !isBack ? sourceOf(change, claim) : undefined
+    if (!source) return []
+    const fix = getObject(store, 'persistentvolumes', volume!)
+      ? 'Its volume is retained. To use it again, remove its claimRef and name it in the volumeName of the new claim.'
+      : 'Take a snapshot or a backup before the change.'
+    return lostData(
+      change,
+      back,
+      source,
+      `the data of PersistentVolumeClaim ${keyOf(claim)}, which the change deletes`,
+      fix,
+    )
+  })
+  return [...new Map(findings.toReversed().map((one) => [one.object, one])).values()]
+}
+
+const lostResources = (change: Attempt, back: Attempt): readonly Finding[] =>
+  change.delivered.deletions
+    .filter(({ manifest }) => kindOf(manifest) === 'CustomResourceDefinition')
+    .map(({ manifest }) =>
+      lostData(
+        change,
+        back,
+        manifest,
+        'the custom resources that are deleted with it, unless the base holds them',
+        'Export them before the change.',
+      ),
+    )
+
+function outcomesOf(back: Attempt, findings: readonly Finding[]): ScenarioResult {
+  const availability = availabilityOf(back)
+  const isRejected = back.delivered.failures.length > 0
+  const [own, broken] = [byTitle(back.manifests), brokenIn(back.to)]
+  const workloads = availability
+    .filter(({ workload }) => own.has(workload))
+    .map(({ workload, outages }): WorkloadOutcome => {
+      const outage = outages.reduce((sum, { from, until }) => sum + until - from, 0)
+      const isUnfinished = back.unfinished.some((track) => track.workload.title === workload)
+      const hasError = findings.some(({ object }) => object === workload)
+      if (broken.has(workload))
+        return { workload, staysAvailable: undefined, finishes: undefined, outage: 0, cause: 'not ready in the base' }
+      const finishes = isRejected || (isUnfinished && hasError) ? false : isUnfinished ? undefined : true
+      const cause = isRejected ? 'the rollback is rejected' : isUnfinished && 'its Pods do not become ready'
+      return { workload, staysAvailable: outages.length === 0, finishes, outage, ...(cause && { cause }) }
+    })
+  return { scenario: 'rollback', workloads, availability }
+}
+
+/** What a first installation of the base reports is not a problem of the rollback. */
+function rejectionsIn(back: Attempt): readonly Finding[] {
+  const broken = brokenIn(back.to)
+  const failures = back.delivered.failures.filter(({ manifest }) => !broken.has(titleOf(manifest)))
+  return rejectionsOf({ ...back, delivered: { ...back.delivered, failures } }).findings.map((finding) => ({
+    ...finding,
+    fix: 'Be ready to fix forward. To roll back the rest, revert the change except for this object.',
+  }))
+}
+
+/** @param previous The manifests of the base, as the tool sent them. */
+export function rollBack(change: Attempt, previous: readonly Manifest[]): RolledBack {
+  if (change.delivered.failures.length > 0) return withoutRollback('the change is rejected')
+  const { from: to, to: current, peers } = change
+  const isRemoved = !current.installation
+  const delivery = (isRemoved ? undefined : to.delivery.after?.(current.application)) ?? to.delivery
+  const from = { ...current, installation: current.installation ?? emptied(to.installation) }
+  const operation = isRemoved ? 'install' : 'rollback'
+  const action = delivery.tool === 'Helm' ? 'helm rollback' : `${delivery.action} of the reverted change`
+  const steps = delivery.steps(operation, change.manifests, previous)
+  const back = attempt(historyAfter(change), { isRollback: true, from, to, action, manifests: previous, steps, peers })
+  const failed = [...rejectionsIn(back), ...stuckRollouts(back).findings].map(
+    ({ predictedBy, ...finding }): Finding => ({
+      ...finding,
+      rule: RULE,
+      message: `the change cannot be rolled back: ${finding.message}`,
+    }),
+  )
+  const lost = back.delivered.failures.length > 0 ? [] : [...lostClaims(change, back), ...lostResources(change, back)]
+  return { result: outcomesOf(back, failed), findings: [...failed, ...lost] }
+}
+
+/** The cluster of an application that has been removed. */
+const emptied = (installation: Attempt['from']['installation']): Attempt['from']['installation'] => ({
+  ...installation,
+  planning: { ...installation.planning, input: inventoryOf([]) },
+})

@@ -1,0 +1,150 @@
+/** Workloads that a first installation makes ready, and whose new Pods do not become ready in a running cluster. */
+import { isDeleting } from '../../api/object.ts'
+import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { explain } from '../manifests/pod-problems.ts'
+import { referencesOf } from '../manifests/references.ts'
+import { isReplaced } from '../scenarios/availability.ts'
+import type { Track } from '../scenarios/monitor.ts'
+import { stallCause } from '../scenarios/stall-causes.ts'
+import { durationText } from '../scenarios/timeline.ts'
+import type { Baseline, Cause } from '../scenarios/trial.ts'
+import { desiredReplicas, isReadyReplica } from '../scenarios/workload.ts'
+import type { Attempt } from './attempt.ts'
+import { brokenIn } from './revision.ts'
+import { storedAs } from './surroundings.ts'
+import { changeTimeline, podEntries } from './timeline.ts'
+
+const STUCK_LINT = 'stuck-rollout'
+
+export interface Stuck {
+  readonly findings: readonly Finding[]
+  /** The workloads of which it is not known whether they would be stuck, with the reason. */
+  readonly unjudged: readonly (readonly [Track, string])[]
+}
+
+/** The new revision still refers to an object that the change deletes. */
+function deletedReferenceCause({ to, delivered, monitor }: Attempt, { workload }: Track): Cause | undefined {
+  const isGone = (manifest: Attempt['manifests'][number]): boolean => {
+    const stored = storedAs(monitor.world, manifest)
+    return !stored || isDeleting(stored.object)
+  }
+  const deleted = new Set(delivered.deletions.flatMap(({ manifest }) => (isGone(manifest) ? titleOf(manifest) : [])))
+  const needed = referencesOf(to.installation!.planning.input)
+    .filter(({ from, isSoft }) => !isSoft && titleOf(from) === workload.title)
+    .map((one) => ({ ...one, title: `${one.kind} ${one.namespace && `${one.namespace}/`}${one.name}` }))
+    .find(({ title }) => deleted.has(title))
+  return (
+    needed && {
+      id: 'deleted-reference',
+      summary: `needs the deleted ${needed.title}`,
+      severity: 'error',
+      place: needed.from.placeOf(needed.path.map(String)),
+      message: `the rollout never finishes: its new Pods need ${needed.title}, which the change deletes`,
+      fix: `Keep the ${needed.kind} in the manifests, or refer to one that exists.`,
+    }
+  )
+}
+
+/** Pods of a workload that is not in the new revision hold what the new Pods need. */
+function blamingLeftBehind(cause: Cause, { delivered, monitor }: Attempt, { initialPods }: Track): Cause {
+  const running = new Set(monitor.tracks.flatMap(({ workload, pods }) => (pods.length > 0 ? workload.title : [])))
+  const left = delivered.leftBehind.map(({ manifest }) => titleOf(manifest)).filter((title) => running.has(title))
+  if (left.length === 0 || initialPods.length > 0 || cause.id === 'deleted-reference') return cause
+  return { ...cause, fix: `Delete ${left.join(', ')} first: the change leaves it running.` }
+}
+
+function causeOf(attempt: Attempt, track: Track): Cause {
+  const { to, monitor, delivered } = attempt
+  const { world } = monitor
+  const deployed = { ...to.installation!.deployed!, applied: delivered.applied }
+  const baseline: Baseline = {
+    deployed,
+    world,
+    subjects: [],
+    stallTimeout: 0,
+    hasInferredNodes: deployed.hasInferredNodes,
+  }
+  const isRollout = track.initialPods.length > 0 && !isReplaced(track)
+  const cause = deletedReferenceCause(attempt, track) ?? stallCause({ baseline, world, track, isRollout })
+  if (cause.id !== 'not-ready') return blamingLeftBehind(cause, attempt, track)
+  const waiting = track.pods.filter((pod) => !isPodReady(pod))
+  return {
+    ...cause,
+    message:
+      'the rollout never finishes: its Pods become ready in a first installation, but not in the running cluster',
+    fix: 'Check what the new Pods find that the old revision has left, or no longer find.',
+    notes: [...new Set([...(cause.notes ?? []), ...explain(world, waiting).because])],
+  }
+}
+
+/** A DaemonSet needs every node, so no other node would help it. */
+const dependsOnNodes = ({ id, summary }: Cause, { workload }: Track): boolean =>
+  /^(?:surge|replacement):/.test(id) && !(workload.kind === 'DaemonSet' && /hostPort|anti-affinity/.test(summary))
+
+const SAME_NODE = 'The rollout finishes only if the scheduler happens to put the new Pod on the node of the old one.'
+
+function findingOf(attempt: Attempt, track: Track, cause: Cause, hasInferredNodes: boolean): Finding {
+  const { world } = attempt.monitor
+  const { title } = track.workload
+  const { place, message, fix, notes = [] } = cause
+  const old = new Set(track.initialPods.map(({ metadata }) => metadata.uid))
+  const ready = track.pods.filter((pod) => isReadyReplica(pod) && !old.has(pod.metadata.uid)).length
+  const text = `${ready} of ${desiredReplicas(world, track.workload)} Pods are new and ready; nothing has changed for ${durationText(world.now - track.progressAt)}`
+  const timeline = changeTimeline(attempt, [title], [...podEntries(attempt, [title]), { at: world.now, text }])
+  const mayShareNode = hasInferredNodes && notes.some((note) => note.includes('Multi-Attach'))
+  return {
+    severity: mayShareNode ? 'warning' : cause.severity,
+    rule: 'rollout-stuck',
+    predictedBy: [STUCK_LINT],
+    place,
+    object: title,
+    message,
+    because: [...timeline, ...notes, ...(mayShareNode ? [SAME_NODE] : [])],
+    fix,
+  }
+}
+
+/** The simulated rollout was lucky, but the lint has shown that it is stuck if the new Pod gets another node. */
+function luckyRollouts(attempt: Attempt): readonly Finding[] {
+  const { to, monitor, unfinished } = attempt
+  const rolled = monitor.tracks.filter(
+    (one) => one.initialPods.length > 0 && isReplaced(one) && !unfinished.includes(one),
+  )
+  return to.result.findings
+    .filter(({ lint, because }) => lint === STUCK_LINT && because?.some((text) => text.includes('Multi-Attach')))
+    .filter(({ object }) => rolled.some(({ workload }) => workload.title === object))
+    .map(({ lint, ...finding }) => ({
+      ...finding,
+      rule: 'rollout-stuck',
+      predictedBy: [STUCK_LINT],
+      message:
+        'the change replaces its Pods, and a new Pod on another node cannot attach the ReadWriteOnce volume of the old one',
+      because: [...changeTimeline(attempt, [finding.object!], podEntries(attempt, [finding.object!])), SAME_NODE],
+    }))
+}
+
+const WAITS_FOR_BROKEN_POD =
+  'its Pods are not ready in the base, and a StatefulSet does not replace such a Pod until you delete it'
+
+export function stuckRollouts(attempt: Attempt): Stuck {
+  const { from, to, unfinished, delivered } = attempt
+  const deployed = to.installation?.deployed
+  if (!deployed || delivered.failures.some(({ cause }) => cause !== 'timeout')) return { findings: [], unjudged: [] }
+  const [wasBroken, isBroken] = [brokenIn(from), brokenIn(to)]
+  const written = new Set(delivered.applied.map(({ manifest }) => titleOf(manifest)))
+  const findings = [...luckyRollouts(attempt)]
+  const unjudged: [Track, string][] = []
+  for (const track of unfinished) {
+    const { title, kind } = track.workload
+    if (!written.has(title) || isBroken.has(title)) continue
+    const cause = causeOf(attempt, track)
+    if (wasBroken.has(title))
+      unjudged.push([track, kind === 'StatefulSet' ? WAITS_FOR_BROKEN_POD : 'its Pods are not ready in the base'])
+    else if (deployed.hasInferredNodes && dependsOnNodes(cause, track))
+      unjudged.push([track, 'the nodes that kubefold inferred have no room for its new Pods'])
+    else findings.push(findingOf(attempt, track, cause, deployed.hasInferredNodes))
+  }
+  return { findings, unjudged }
+}

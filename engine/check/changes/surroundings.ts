@@ -1,0 +1,127 @@
+/** Gives the cluster of one revision what the other revision was assumed to find: nodes, images, existing objects and placeholders. */
+import { keyFor } from '../../api/object.ts'
+import { resourceNameOf } from '../../api/schema-table.ts'
+import { advanceHistory, applyAction, type History } from '../../cluster/history.ts'
+import { nodes as numberedMachines } from '../../cluster/presets/cluster.ts'
+import { settle } from '../../cluster/run.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { getObject } from '../../etcd/store.ts'
+import type { MachineSpecification } from '../../node/machine-state.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { isMap, jsonEquals } from '../../std/json-value.ts'
+import { minutes, seconds } from '../../std/time.ts'
+import type { Installation } from '../application.ts'
+import { BUNDLED_GROUPS } from '../cluster/bundled-crds.ts'
+import { inferNodePools } from '../cluster/infer-nodes.ts'
+import { EXISTS } from '../cluster/missing-objects.ts'
+import { describedPools, machinesOf } from '../cluster/nodes.ts'
+import type { Planning } from '../cluster/planning.ts'
+import { type Applied, applyManifests, type Substitute } from '../manifests/apply.ts'
+import { builtInKindOf, isBuiltIn, kindOf, nameOf, namespaceOf, titleOf } from '../manifests/identity.ts'
+import { inventoryOf } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { create, remove } from '../scenarios/requests.ts'
+
+export const byTitle = (manifests: readonly Manifest[]): ReadonlyMap<string, Manifest> =>
+  new Map(manifests.map((manifest) => [titleOf(manifest), manifest]))
+
+/** The stored object of a manifest of a built-in kind. */
+export function storedAs(world: World, manifest: Manifest): Applied | undefined {
+  const served = builtInKindOf(manifest)
+  const key = keyFor(served?.namespaced ? namespaceOf(manifest) : undefined, nameOf(manifest) ?? '')
+  const object = served && getObject(storeOf(world), resourceNameOf(served), key)
+  return object && { manifest, served, object }
+}
+
+const shapeOf = ({ name, address, ...shape }: MachineSpecification): string => JSON.stringify(shape)
+
+/** Inferred nodes have room for the old and the new Pods side by side. */
+function wantedMachines(from: Installation, to: Installation): readonly MachineSpecification[] {
+  const old = byTitle(from.planning.input.manifests)
+  const changed = to.planning.known.manifests.filter((one) => !jsonEquals(old.get(titleOf(one))?.object, one.object))
+  const described = describedPools(to.options.environment)
+  return machinesOf(described ?? inferNodePools(inventoryOf([...changed, ...old.values()])))
+}
+
+/** Adds the nodes that the new revision needs. None is removed. */
+export function withNodes(history: History, from: Installation, to: Installation): History {
+  const present = history.deeds.flatMap(({ fact }) => (fact.type === 'machine/added' ? fact.specification : []))
+  const unmatched = groupBy(present, shapeOf)
+  const lacking = [...groupBy(wantedMachines(from, to), shapeOf)].flatMap(([shape, same]) =>
+    same.slice(unmatched.get(shape)?.length ?? 0),
+  )
+  const slots = numberedMachines(present.length + lacking.length).slice(present.length)
+  const added = lacking
+    .map((one, index) => {
+      const { name, address } = slots[index]!
+      return { ...one, address, name: /^node-\d+$/.test(one.name) ? name : one.name }
+    })
+    .filter(({ name }) => !present.some((one) => one.name === name))
+  if (added.length === 0) return history
+  const grown = added.reduce(
+    (next, specification) => applyAction(next, { type: 'machine/added', specification }),
+    history,
+  )
+  const joined = { ...grown, world: settle(grown.world, grown.world.now + minutes(1)) }
+  return advanceHistory(joined, joined.world.now + seconds(30))
+}
+
+export interface Surroundings {
+  readonly history: History
+  readonly substitutes: ReadonlyMap<Manifest, Substitute>
+  /** The titles of objects that the old revision was only assumed to find, and that the new one defines. */
+  readonly inherited: ReadonlySet<string>
+  /** Creates the placeholders of objects that the tool has deleted and that something else provides. */
+  readonly restore: (world: World) => World
+}
+
+/** A placeholder of these kinds cannot be deleted without harm to the running Pods or to other objects. */
+const LASTING = ['Namespace', 'PersistentVolumeClaim', 'CustomResourceDefinition']
+
+/** The old Pods still read the keys of the old placeholder. */
+function withOldKeys(manifest: Manifest, old: Manifest | undefined): Manifest {
+  const [before, after] = [old?.object.data, manifest.object.data]
+  if (!isMap(before) || !isMap(after)) return manifest
+  return { ...manifest, object: { ...manifest.object, data: { ...before, ...after } } }
+}
+
+/** Whether nothing in the input creates the object for which the placeholder stands. */
+const isOnlyAssumed = ({ assumptions, findings }: Planning, title: string): boolean =>
+  assumptions.some(({ subject, message }) => subject === title && message === EXISTS) ||
+  findings.some(({ rule, message }) => rule === 'missing-object' && message.includes(`${title} `))
+
+/**
+ * @param from The revision that runs.
+ * @param planning The plan for the manifests that are about to be applied, with the objects of `existing`.
+ */
+export function prepareSurroundings(
+  history: History,
+  from: Installation,
+  { planning, existing, isRollback }: { planning: Planning; existing: readonly Manifest[]; isRollback: boolean },
+): Surroundings {
+  const [owned, next] = [byTitle(from.planning.input.manifests), byTitle(planning.input.manifests)]
+  const assumed = byTitle(from.planning.placeholders)
+  const provided = byTitle([...from.planning.placeholders, ...from.options.environment.existing])
+  const inherited = [...assumed].filter(([title]) => next.has(title))
+  const substitutes = new Map(planning.substitutes)
+  for (const [title, { object }] of inherited)
+    if (object.kind === 'PersistentVolumeClaim') substitutes.set(next.get(title)!, { object, skipsValidation: true })
+  const world = inherited
+    .flatMap(([, one]) => (LASTING.includes(kindOf(one)) ? [] : (storedAs(history.world, one) ?? [])))
+    .reduce(remove, history.world)
+  const missing = [
+    ...planning.placeholders.map((one) => withOldKeys(one, assumed.get(titleOf(one)))),
+    ...existing.filter((one) => !isBuiltIn(one, 'Node')),
+  ].filter((one) => !owned.has(titleOf(one)) && !jsonEquals(provided.get(titleOf(one))?.object, one.object))
+  const options = { substitutes, assumedGroups: BUNDLED_GROUPS }
+  const handedOver = [...planning.placeholders, ...existing].filter(
+    (one) => owned.has(titleOf(one)) && builtInKindOf(one) && (isRollback || !isOnlyAssumed(planning, titleOf(one))),
+  )
+  return {
+    history:
+      missing.length > 0 ? applyManifests({ ...history, world }, missing, options).history : { ...history, world },
+    substitutes,
+    inherited: new Set(inherited.map(([title]) => title)),
+    restore: (now) => handedOver.filter((one) => !storedAs(now, one)).reduce(create, now),
+  }
+}

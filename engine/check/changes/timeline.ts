@@ -1,0 +1,29 @@
+/** The timeline of a finding about a change: what the tool did, and what followed. */
+import type { Entry } from '../scenarios/monitor.ts'
+import { abridged, timelineOf } from '../scenarios/timeline.ts'
+import type { Attempt } from './attempt.ts'
+
+const MAX_STEPS = 3
+
+/** @param titles The objects that the finding is about. The tool's steps that name none of them are left out. */
+export function changeTimeline(
+  { monitor, action, delivered }: Attempt,
+  titles: readonly string[],
+  entries: readonly Entry[],
+): readonly string[] {
+  const names = (text: string): boolean =>
+    titles.some((title) => `${text} `.replace(/[,:;]/g, ' ').includes(`${title} `))
+  const steps = delivered.log.filter(({ text }) => names(text)).slice(-MAX_STEPS)
+  return timelineOf(monitor, `${action} starts`, [...steps, ...entries])
+}
+
+/** What happened to the Pods of these workloads until `until`. */
+export function podEntries(
+  { monitor }: Attempt,
+  titles: readonly string[],
+  until = monitor.world.now,
+): readonly Entry[] {
+  const tracks = monitor.tracks.filter(({ workload }) => titles.includes(workload.title))
+  const entries = tracks.flatMap((track) => track.entries).filter(({ at }) => at <= until)
+  return abridged(entries.sort((one, other) => one.at - other.at))
+}

@@ -1,0 +1,104 @@
+/** Performs the steps of a tool under a monitor, and runs the cluster until it is steady again. */
+import { isDeleting } from '../../api/object.ts'
+import type { History } from '../../cluster/history.ts'
+import type { World } from '../../cluster/world.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
+import { type Millis, minutes, seconds } from '../../std/time.ts'
+import type { Delivered, Observer } from '../delivery/delivered.ts'
+import {
+  intervene,
+  type Monitor,
+  runMonitored,
+  runToCompletion,
+  startMonitor,
+  type Track,
+} from '../scenarios/monitor.ts'
+import { desiredReplicas, isReadyReplica, isStored, objectOf, type Workload } from '../scenarios/workload.ts'
+import { type AddressWatch, observeAddresses } from './address-watch.ts'
+import { storedAs } from './surroundings.ts'
+
+export interface WatchOptions {
+  /** Of both revisions. */
+  readonly workloads: readonly Workload[]
+  readonly addresses: AddressWatch
+  /** The titles of workloads that are known not to become ready. */
+  readonly hopeless: ReadonlySet<string>
+  /** Undefined if the cluster has no nodes, so that no Pod starts. */
+  readonly stallTimeout: Millis | undefined
+  readonly restore: (world: World) => World
+}
+
+export interface Watched {
+  readonly delivered: Delivered
+  readonly monitor: Monitor
+  readonly addresses: AddressWatch
+  /** The workloads that are not steady at the end. */
+  readonly unfinished: readonly Track[]
+  /** From the first write until the cluster was steady. */
+  readonly duration: Millis | undefined
+}
+
+/** What `kubectl rollout status` waits for, and the end of the old Pods. */
+function isSteady(world: World, { workload, pods }: Track): boolean {
+  if (!isStored(world, workload)) return pods.length === 0
+  const object = objectOf(world, workload)
+  const count = (field: string): number => Number(jsonAtPath(object, 'status', field) ?? 0)
+  const { paused, updateStrategy } = object.spec
+  if (paused) return true
+  const desired = desiredReplicas(world, workload)
+  if (count('observedGeneration') < (object.metadata.generation ?? 0)) return false
+  if (pods.length !== desired || !pods.every(isReadyReplica)) return false
+  if (workload.kind.startsWith('Replica') || updateStrategy?.type === 'OnDelete') return true
+  const updated = count(workload.kind === 'DaemonSet' ? 'updatedNumberScheduled' : 'updatedReplicas')
+  return updated >= desired - (updateStrategy?.rollingUpdate?.partition ?? 0)
+}
+
+/** Long enough for a controller to notice a change. */
+const REACTION = seconds(2)
+
+/** Long enough for a namespace to be emptied, and for a volume to be detached and deleted. */
+const CLEAN_UP = seconds(30)
+
+/** A finalizer may keep a deleted object for ever. */
+const MAX_DELETION_TIME = minutes(2)
+
+function awaitDeletions(monitor: Monitor, { deletions }: Delivered): void {
+  const isPending = ({ manifest }: Delivered['deletions'][number]): boolean => {
+    const stored = storedAs(monitor.world, manifest)
+    return stored !== undefined && isDeleting(stored.object)
+  }
+  runMonitored(monitor, monitor.world.now + MAX_DELETION_TIME, () => !deletions.some(isPending))
+}
+
+export function watchDelivery(
+  history: History,
+  { workloads, addresses, hopeless, stallTimeout, restore }: WatchOptions,
+  deliver: (observer: Observer) => Delivered,
+): Watched {
+  const monitor = startMonitor(
+    history.world,
+    workloads.map((workload) => ({ workload, routes: [] })),
+  )
+  monitor.onObserve = (world) => observeAddresses(addresses, world)
+  const delivered = deliver({
+    onWrite: (world) => intervene(monitor, world),
+    advance: (world, until, isDone) => {
+      intervene(monitor, restore(world))
+      runMonitored(monitor, until, () => isDone(monitor.world))
+      return monitor.world
+    },
+  })
+  const runFor = (time: Millis): void => runMonitored(monitor, monitor.world.now + time)
+  intervene(monitor, restore(delivered.history.world))
+  runFor(REACTION)
+  const isDone = (track: Track): boolean => isSteady(monitor.world, track)
+  if (stallTimeout !== undefined)
+    runToCompletion(monitor, stallTimeout, (track) => hopeless.has(track.workload.title) || isDone(track))
+  awaitDeletions(monitor, delivered)
+  const unfinished = stallTimeout === undefined ? [] : monitor.tracks.filter((track) => !isDone(track))
+  const isFinished = stallTimeout !== undefined && unfinished.length === 0 && delivered.failures.length === 0
+  const duration = isFinished ? monitor.world.now - monitor.startedAt : undefined
+  intervene(monitor, restore(monitor.world))
+  runFor(delivered.deletions.length > 0 || unfinished.length > 0 ? CLEAN_UP : REACTION)
+  return { delivered, monitor, addresses, unfinished, duration }
+}
