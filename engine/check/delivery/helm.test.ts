@@ -23,7 +23,8 @@ const object = (kind, name, annotations = '', rest = '') =>
 
 const hook = (kind, name, more = '') => object(kind, name, `helm.sh/hook: "pre-install,pre-upgrade", ${more}`)
 
-const CRD = '{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: as.a.io}}'
+const CRD =
+  '{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: as.a.io}, spec: {group: a.io, names: {kind: A}}}'
 const KEEP = 'helm.sh/resource-policy: keep'
 const A = object('ConfigMap', 'a')
 
@@ -83,6 +84,18 @@ test('crds/ is not part of the release', () => {
   expect(upgrade(inFolder, chart([A]))).toEqual(['apply ConfigMap/a', `keep ${crd}`])
   expect(upgrade(inTemplates, inFolder)).toEqual(['apply ConfigMap/a', `delete ${crd}`])
   expect(upgrade(inFolder, inTemplates)[0]).toBe(`adopt ${crd}`)
+})
+
+test('an upgrade cannot add a CRD together with an object of its kind', () => {
+  const custom = '{apiVersion: a.io/v1, kind: A, metadata: {name: a}}'
+  const folder = { 'crds/a.yaml': CRD }
+  const findings = (before, after) => after.delivery.after(before).render('upgrade', empty().world).findings
+  const rejection = [{ severity: 'warning', rule: 'upgrade-rejected', object: 'A a' }]
+  expect(findings(chart([A]), chart([custom], folder))).toMatchObject(rejection)
+  expect(findings(chart([A]), chart([custom, CRD]))).toMatchObject(rejection)
+  expect(findings(chart([A], folder), chart([custom], folder))).toEqual([])
+  expect(findings(chart([custom]), chart([custom], folder))).toEqual([])
+  expect(findings(helmRelease([A]), helmRelease([custom], '', folder))).toEqual([])
 })
 
 test('a former hook and an object of kubectl must be adopted', () => {

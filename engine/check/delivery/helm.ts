@@ -10,6 +10,7 @@ import type { Application, Loaded } from '../sources/application.ts'
 import { FIRST_REVISION, type RenderedRelease, type Revision } from '../sources/helm-revision.ts'
 import { hookEvents, runsOnInstall } from '../sources/hooks.ts'
 import type { Contents, Delivery, HelmRelease, Operation, Step, ToolName, WriteMethod } from './delivery.ts'
+import { newKindFindings } from './helm-new-kinds.ts'
 import { type Reader, readerOf, releaseNameIn, renderRevision } from './helm-render.ts'
 import { type ActionOptions, helmEventsOf, NO_CONTENTS, releaseSteps, uninstallSteps, without } from './helm-steps.ts'
 
@@ -169,9 +170,13 @@ function deliveryAfter(chart: ChartDelivery, before: Application | undefined): D
       // A rollback sends the stored manifests of the earlier revision.
       if (operation === 'rollback') return release.renderFirst()
       if (operation === 'install') return renderAs(FIRST_REVISION, readerOf(world))
-      return predecessor.isSameRelease
-        ? renderAs(UPGRADE, readerOf(world))
-        : renderAs({ ...UPGRADE, number: 1 }, readerOf(world, isUninstalled))
+      if (!predecessor.isSameRelease) return renderAs({ ...UPGRADE, number: 1 }, readerOf(world, isUninstalled))
+      const next = renderAs(UPGRADE, readerOf(world))
+      const appliesDefinitions = client.optionsFor('upgrade').definitions !== 'skip'
+      const unknown = before
+        ? newKindFindings(before.manifests, release.contentsOf(next.manifests), appliesDefinitions)
+        : []
+      return { ...next, findings: [...next.findings, ...unknown] }
     },
     steps: stepsAfter(release, client, predecessor),
     removal: (previous) =>
