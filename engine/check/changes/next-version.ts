@@ -10,10 +10,18 @@ import { install } from '../cluster/install.ts'
 import { planCluster } from '../cluster/plan.ts'
 import { NO_NODES, startCluster } from '../cluster/start.ts'
 import type { Delivery, HelmRelease } from '../delivery/delivery.ts'
-import { helmEventsOf, objectKey } from '../delivery/helm-steps.ts'
+import { helmEventsOf } from '../delivery/helm-steps.ts'
 import { applyManifests } from '../manifests/apply.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { builtInKindOf, type FieldPath, findingAt, kindOf, pathText, titleOf } from '../manifests/identity.ts'
+import {
+  builtInKindOf,
+  type FieldPath,
+  findingAt,
+  kindOf,
+  objectIdOf,
+  pathText,
+  titleOf,
+} from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { isRemotePath } from '../remote/source.ts'
 import type { Application } from '../sources/application.ts'
@@ -106,9 +114,9 @@ function changedFields(
   next: readonly Manifest[],
   { seed }: Options,
 ): readonly Finding[] {
-  const byKey = new Map(installed.map((one) => [objectKey(one), one]))
+  const byKey = new Map(installed.map((one) => [objectIdOf(one), one]))
   return next.flatMap((manifest) => {
-    const old = byKey.get(objectKey(manifest))
+    const old = byKey.get(objectIdOf(manifest))
     const difference = (field: readonly string[]): FieldPath | undefined =>
       firstDifference(jsonAtPath(old!.object, ...field), jsonAtPath(manifest.object, ...field), field)
     const path = old && immutableFieldsOf(old).map(difference).find(Boolean)

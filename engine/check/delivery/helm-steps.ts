@@ -9,7 +9,7 @@ import { hasKeepPolicy } from '../../helm/kube-client.ts'
 import { splitAnnotation } from '../../helm/manifests.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
-import { groupOf, kindOf, nameOf, titleOf } from '../manifests/identity.ts'
+import { kindOf, nameOf, objectIdOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Contents, Operation, ReleaseOwner, Step, WriteMethod } from './delivery.ts'
 
@@ -30,11 +30,9 @@ const annotationOf = ({ object }: Manifest, name: string): unknown =>
 
 export const helmEventsOf = (manifest: Manifest): readonly string[] => splitAnnotation(annotationOf(manifest, 'hook'))
 
-export const objectKey = (manifest: Manifest): string => `${groupOf(manifest)} ${titleOf(manifest)}`
-
 export function without(manifests: readonly Manifest[], others: readonly Manifest[]): readonly Manifest[] {
-  const keys = new Set(others.map(objectKey))
-  return manifests.filter((one) => !keys.has(objectKey(one)))
+  const keys = new Set(others.map(objectIdOf))
+  return manifests.filter((one) => !keys.has(objectIdOf(one)))
 }
 
 const weightOf = (hook: Manifest): number => toInt(String(annotationOf(hook, 'hook-weight') ?? ''))
