@@ -23,6 +23,10 @@ export const LEVEL_TONES: Readonly<Record<Level, Tone>> = {
 
 export const badge = (tone: Tone, text: string): VNode => el(`span.badge.tone-${tone}`, text)
 
+/** Messages put commands and YAML in backticks. */
+export const prose = (text: string): ComponentChildren =>
+  text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 1 ? el('code', part) : part))
+
 export const placeOf = (place: Place): VNode => el('code.place', placeText(place))
 
 export const link = (href: string, ...children: ComponentChildren[]): ComponentChildren => h('a', { href }, ...children)

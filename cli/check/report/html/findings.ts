@@ -2,12 +2,12 @@
 import type { ComponentChildren } from 'preact'
 import { ruleNameOf } from '../../../../engine/check/accept/rules.ts'
 import type { Finding } from '../../../../engine/check/manifests/finding.ts'
-import { findingKey, levelOf } from '../../../../engine/check/results/findings.ts'
+import { bySeverity, findingKey, levelOf } from '../../../../engine/check/results/findings.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { type Cause, reachText } from '../causes.ts'
 import { type Excerpt, excerptOf } from '../code-frame.ts'
 import { counted } from '../wording.ts'
-import { badge, el, folded, LEVEL_TONES, link, list, panel, placeOf, type Section } from './elements.ts'
+import { badge, el, folded, LEVEL_TONES, link, list, panel, placeOf, prose, type Section } from './elements.ts'
 
 export interface FindingContext {
   readonly sourceLines: (file: string) => readonly string[]
@@ -44,7 +44,7 @@ function timelineRow(line: string): ComponentChildren {
 
 function detailLine(line: string, { replayLinks }: FindingContext): ComponentChildren {
   const address = replayLinks.find((one) => line.endsWith(`: ${one}`))
-  return el('p.detail', address ? link(address, line.slice(0, -address.length - 2)) : line)
+  return el('p.detail', address ? link(address, line.slice(0, -address.length - 2)) : prose(line))
 }
 
 function detailBlocks(details: readonly string[], context: FindingContext): ComponentChildren {
@@ -66,13 +66,13 @@ function explanation(finding: Finding, context: FindingContext): ComponentChildr
   return [
     excerpt && sourceBlock(excerpt),
     detailBlocks([...message.split(/\r?\n/).slice(1), ...because], context),
-    first && el('div.fix', el('p', el('b', 'Fix: '), first), ...rest.map((line) => el('p.detail', line))),
+    first && el('div.fix', el('p', el('b', 'Fix: '), prose(first)), ...rest.map((line) => el('p.detail', line))),
   ]
 }
 
 export const findingTitle = ({ object, message }: Finding): ComponentChildren => [
   object && el('b', `${object}: `),
-  message.split(/\r?\n/, 1)[0],
+  prose(message.split(/\r?\n/, 1)[0]!),
 ]
 
 export const levelBadge = (finding: Finding): ComponentChildren =>
@@ -112,15 +112,18 @@ export const findingsSection = (causes: readonly Cause[], showsReach: boolean, c
   content: causes.map((cause, index) => causePanel(cause, index, showsReach, context)),
 })
 
-/** Links to the panels of some findings, by the names of their rules. */
+/** For each rule among the findings, a link to the panel of its first one. */
 export type FindingLinks = (findings: readonly Finding[]) => readonly ComponentChildren[]
 
 export function findingLinks(causes: readonly Cause[]): FindingLinks {
   const anchors = new Map(
     causes.flatMap(({ findings }, index) => findings.map((one) => [findingKey(one), anchorOf(index)] as const)),
   )
+  const anchorFor = (finding: Finding): string | undefined => anchors.get(findingKey(finding))
   return (findings) =>
-    [...groupBy(findings, (one) => anchors.get(findingKey(one)) ?? '')]
-      .filter(([anchor]) => anchor !== '')
-      .map(([anchor, [first]], index) => [index > 0 && ', ', link(`#${anchor}`, ruleNameOf(first!))])
+    [...groupBy(bySeverity(findings.filter(anchorFor)), ruleNameOf)].map(([rule, same], index) => [
+      index > 0 && ', ',
+      link(`#${anchorFor(same[0]!)}`, rule),
+      same.length > 1 && ` (${same.length})`,
+    ])
 }

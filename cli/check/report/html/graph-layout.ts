@@ -20,6 +20,8 @@ export interface GraphLayout {
   readonly height: number
   readonly cards: readonly Card[]
   readonly wires: readonly (GraphEdge & { readonly path: string })[]
+  /** The objects that have no place in the columns, because they have no references. */
+  readonly unconnected: readonly GraphNode[]
   /** How many objects did not fit. */
   readonly omitted: number
 }
@@ -27,7 +29,7 @@ export interface GraphLayout {
 const COLUMNS = { gateway: 0, route: 1, service: 2, workload: 3, dependency: 4 } as const
 const MAX_CARDS = 200
 /** In pixels. The names have a fixed-width font. */
-const [CHARACTER, PADDING, LINE, CARD_HEIGHT, CARD_GAP, BAND_GAP, COLUMN_GAP] = [7.3, 20, 17, 46, 6, 10, 56]
+const [CHARACTER, PADDING, LINE, CARD_HEIGHT, CARD_GAP, BAND_GAP, COLUMN_GAP] = [7.3, 20, 17, 46, 6, 10, 48]
 const [MIN_CHARACTERS, MAX_CHARACTERS] = [25, 31]
 
 type Neighbours = (node: GraphNode) => readonly GraphNode[]
@@ -100,9 +102,11 @@ function bandsThatFit(bands: readonly (readonly GraphNode[])[]): readonly (reado
   return bands.map((band) => band.filter((node) => kept.has(node))).filter((band) => band.length > 0)
 }
 
+/** `default/web` */
+export const nameOf = ({ object, kind }: GraphNode): string => object.slice(kind.length + 1)
+
 /** The namespace is left out if all objects have the same one. A name takes two lines at most. */
 function labelFinder(nodes: readonly GraphNode[]): (node: GraphNode) => string {
-  const nameOf = ({ object, kind }: GraphNode): string => object.slice(kind.length + 1)
   const namespaces = new Set(nodes.flatMap((node) => /^[^/]*\//.exec(nameOf(node))?.[0] ?? []))
   return (node) => {
     const name = namespaces.size > 1 ? nameOf(node) : nameOf(node).replace(/^[^/]*\//, '')
@@ -152,8 +156,11 @@ export function layoutOf(graph: ApplicationGraph): GraphLayout {
   }
   const wires = graph.edges.flatMap((edge) => {
     const [from, to] = [cards.get(edge.from), cards.get(edge.to)]
-    return from && to ? [{ ...edge, path: wirePath(from, to) }] : []
+    return from && to
+      ? [{ ...edge, path: edge.relation === 'attaches to' ? wirePath(to, from) : wirePath(from, to) }]
+      : []
   })
-  const omitted = all.flat().length - cards.size
-  return { width: right - COLUMN_GAP / 2, height: top - BAND_GAP, cards: [...cards.values()], wires, omitted }
+  const inBands = new Set(all.flat())
+  const [unconnected, omitted] = [graph.nodes.filter((node) => !inBands.has(node)), inBands.size - cards.size]
+  return { width: right - COLUMN_GAP, height: top - BAND_GAP, cards: [...cards.values()], wires, unconnected, omitted }
 }

@@ -6,7 +6,7 @@ import { ObjectCard, type Tone } from '../../../../lessons/site/pictures/shared/
 import { Scroll } from '../../../../lessons/site/pictures/shared/table.ts'
 import { counted } from '../wording.ts'
 import { el, LEVEL_TONES } from './elements.ts'
-import { type Card, type GraphLayout, layoutOf } from './graph-layout.ts'
+import { type Card, type GraphLayout, layoutOf, nameOf } from './graph-layout.ts'
 import { ACTIONS } from './plan.ts'
 
 const PRESENCES: Readonly<Record<Presence, readonly [Tone, string] | undefined>> = {
@@ -25,11 +25,13 @@ export function marksOf({ level, action, presence }: GraphNode): readonly (reado
   return (level === 'error' ? [finding, ...others] : [...others, finding]).filter((mark) => mark !== undefined)
 }
 
-function card({ node, label, ...box }: Card): ComponentChildren {
+function objectCard(node: GraphNode, name: string): ComponentChildren {
   const [tone, status] = marksOf(node)[0] ?? ['neutral', '']
-  const content = h(ObjectCard, { kind: node.kind, name: label, tone, status, isMissing: node.presence !== 'declared' })
-  return h('g', null, h('title', null, node.object), h('foreignObject', box, content))
+  return h(ObjectCard, { kind: node.kind, name, tone, status, isMissing: node.presence !== 'declared' })
 }
+
+const card = ({ node, label, ...box }: Card): ComponentChildren =>
+  h('g', null, h('title', null, node.object), h('foreignObject', box, objectCard(node, label)))
 
 const wire = ({ relation, path }: GraphLayout['wires'][number]): ComponentChildren =>
   h('path', { class: `wire ${WIRE_CLASSES[relation]}`, d: path })
@@ -61,19 +63,32 @@ export const arrowDefinition = (): ComponentChildren =>
     ),
   )
 
-export function graphFigure(name: string, graph: ApplicationGraph): ComponentChildren {
-  const { width, height, cards, wires, omitted } = layoutOf(graph)
-  if (cards.length === 0) return undefined
+function drawing(name: string, { width, height, cards, wires }: GraphLayout): ComponentChildren {
   const description = `${counted(cards.length, 'object')} with ${counted(wires.length, 'reference')}, which the table of objects lists`
   const entries = LEGEND.filter(([style]) => wires.some(({ relation }) => WIRE_CLASSES[relation] === style))
+  const image = { width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'aria-label': description }
   return el(
     'figure.graph',
     entries.length > 0 && h(Legend, { entries }),
-    h(
-      Scroll,
-      { label: `Graph of ${name}` },
-      h('svg', { width, height, role: 'img', 'aria-label': description }, wires.map(wire), cards.map(card)),
-    ),
-    omitted > 0 && el('p.aside', `The graph leaves out ${counted(omitted, 'object')}. The table lists all.`),
+    h(Scroll, { label: `Graph of ${name}` }, h('svg', image, wires.map(wire), cards.map(card))),
   )
+}
+
+const MAX_UNCONNECTED = 20
+
+/** An object without references is drawn only if it has a finding or changes. */
+export function graphFigure(name: string, graph: ApplicationGraph): ComponentChildren {
+  const layout = layoutOf(graph)
+  const shown = layout.unconnected.filter(({ level, action }) => level || action).slice(0, MAX_UNCONNECTED)
+  const omitted = layout.omitted + layout.unconnected.length - shown.length
+  const drawn = layout.cards.length + shown.length
+  return [
+    layout.cards.length > 0 && drawing(name, layout),
+    shown.length > 0 &&
+      el(
+        'div.cards',
+        shown.map((node) => objectCard(node, nameOf(node))),
+      ),
+    drawn > 0 && omitted > 0 && el('p.aside', `Only in the table: ${counted(omitted, 'more object')}.`),
+  ]
 }

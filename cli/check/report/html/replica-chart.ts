@@ -11,7 +11,8 @@ import { el, folded, table } from './elements.ts'
 const [WIDTH, LEFT, RIGHT, TOP, BOTTOM] = [340, 32, 320, 10, 92]
 /** An outage of a few milliseconds must remain visible. */
 const MIN_OUTAGE_WIDTH = 2
-const MAX_CHARTS = 24
+/** Of the charts of one change or scenario, some are folded, and the rest are rows of a table. */
+const [MAX_UNFOLDED, MAX_CHARTS] = [6, 30]
 
 const outageOf = ({ outages }: ReplicaSeries): Millis => outages.reduce((sum, { from, until }) => sum + until - from, 0)
 
@@ -22,8 +23,8 @@ function summaryOf(series: ReplicaSeries): string {
   const { points, outages } = series
   const lowest = points.reduce((one, other) => (other.available < one.available ? other : one))
   const last = points.at(-1)!
-  const failures = outages.length > 0 ? `Requests fail for ${durationText(outageOf(series))}.` : 'No outage.'
-  return `${failures} Available: ${lowest.available} of ${lowest.desired} at the lowest, ${last.available} of ${last.desired} at the end.`
+  const failures = outages.length > 0 ? `Outage of ${durationText(outageOf(series))}.` : 'No outage.'
+  return `${failures} Lowest: ${lowest.available} of ${lowest.desired} available. At the end: ${last.available} of ${last.desired}.`
 }
 
 function drawing(series: ReplicaSeries): ComponentChildren {
@@ -71,7 +72,7 @@ function chart(series: ReplicaSeries): ComponentChildren {
     folded(
       'Values',
       table(`Replicas of ${workload}`, ['Time', 'Available', 'Desired'], rows),
-      failures.length > 0 && el('p.chart-note', `Requests fail ${failures.join(', ')}.`),
+      failures.length > 0 && el('p.chart-note', `Outage ${failures.join(', ')}.`),
     ),
   )
 }
@@ -79,7 +80,7 @@ function chart(series: ReplicaSeries): ComponentChildren {
 const LEGEND = [
   ['available-line', 'Available replicas'],
   ['limit-line', 'Desired replicas'],
-  ['outage', 'Requests fail'],
+  ['outage', 'Outage'],
 ] as const
 
 const namesOf = (series: readonly ReplicaSeries[]): string =>
@@ -92,22 +93,19 @@ const namesOf = (series: readonly ReplicaSeries[]): string =>
 export function replicaCharts(title: string, availability: readonly ReplicaSeries[] = []): ComponentChildren {
   const all = availability.filter(({ points }) => points.length > 0)
   const eventful = all.filter(isEventful).sort((one, other) => outageOf(other) - outageOf(one))
-  const [steady, hidden] = [all.filter((one) => !isEventful(one)), eventful.slice(MAX_CHARTS)]
+  const steady = all.filter((one) => !isEventful(one))
+  const charts = (from: number, to: number): ComponentChildren => el('div.charts', eventful.slice(from, to).map(chart))
+  const rows = eventful.slice(MAX_CHARTS).map((one) => [one.workload, summaryOf(one)])
+  const more = eventful.length - MAX_UNFOLDED
   return (
     all.length > 0 && [
       el('h3', title),
-      eventful.length > 0 && [
-        h(Legend, { entries: LEGEND }),
-        el('div.charts', eventful.slice(0, MAX_CHARTS).map(chart)),
-      ],
-      hidden.length > 0 &&
+      eventful.length > 0 && [h(Legend, { entries: LEGEND }), charts(0, MAX_UNFOLDED)],
+      more > 0 &&
         folded(
-          counted(hidden.length, 'more workload'),
-          table(
-            title,
-            ['Workload', 'Result'],
-            hidden.map((one) => [one.workload, summaryOf(one)]),
-          ),
+          counted(more, 'more workload'),
+          charts(MAX_UNFOLDED, MAX_CHARTS),
+          table(title, ['Workload', 'Result'], rows),
         ),
       steady.length > 0 && el('p.aside', `All replicas stay available: ${namesOf(steady)}.`),
     ]

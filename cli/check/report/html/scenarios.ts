@@ -8,15 +8,20 @@ import { replicaCharts } from './replica-chart.ts'
 
 const MAX_OPEN = 2
 
-const outcomeCell = (outcome: WorkloadOutcome | undefined): ComponentChildren =>
-  outcome && outcomeText(outcome) !== '-' ? badge(isDisrupted(outcome) ? 'bad' : 'good', outcomeText(outcome)) : '-'
+function outcomeCell(outcome: WorkloadOutcome | undefined): ComponentChildren {
+  const text = outcome ? outcomeText(outcome) : '-'
+  return [
+    outcome && text !== '-' ? badge(isDisrupted(outcome) ? 'bad' : 'good', text) : text,
+    outcome?.cause && [' ', el('span.aside', outcome.cause)],
+  ]
+}
 
 const disruptionsOf = ({ scenarios }: ApplicationResult): number =>
   scenarios.flatMap(({ workloads }) => workloads).filter(isDisrupted).length
 
 function scenarioPanel(application: ApplicationResult, index: number): ComponentChildren {
   const { name, environment, scenarios } = application
-  const { columns, rows, notes } = scenarioTable(scenarios)
+  const { columns, rows } = scenarioTable(scenarios)
   const disruptions = disruptionsOf(application)
   const tone = disruptions > 0 ? 'bad' : rows.length > 0 ? 'good' : 'neutral'
   const result = disruptions > 0 ? counted(disruptions, 'disruption') : rows.length > 0 ? 'no disruption' : 'skipped'
@@ -29,7 +34,7 @@ function scenarioPanel(application: ApplicationResult, index: number): Component
     },
     rows.length > 0 && el('p.aside', `Each cell: ${SCENARIO_LEGEND}`),
     table(`Scenarios for ${name}`, ['Workload', ...columns], body),
-    list(notes),
+    list(scenarios.flatMap(({ scenario, skipped }) => (skipped ? [`Skipped ${scenario}: ${skipped}`] : []))),
     scenarios.map(({ scenario, availability }) => replicaCharts(`Replicas during ${scenario}`, availability)),
   )
 }
