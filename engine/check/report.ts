@@ -46,7 +46,7 @@ export interface ApplicationResult {
   readonly scenarios: readonly ScenarioResult[]
   /** Present with `--base`. */
   readonly change?: ChangeResult
-  /** Present if `buildsGraphs` was set. */
+  /** Present if `buildsGraphs` was set, unless the application is unchanged. */
   readonly graph?: ApplicationGraph
 }
 

@@ -99,6 +99,7 @@ export function withGraphs(
     ]),
   )
   const withGraph = (result: ApplicationResult): ApplicationResult => {
+    if (result.change?.status === 'unchanged') return result
     const manifests = inputs.get(identityOf(result))
     const graph = manifests ? graphOf(manifests, providers.get(result.environment ?? '')!) : { nodes: [], edges: [] }
     return { ...result, graph: marked(graph, result) }

@@ -25,8 +25,6 @@ export const OUTCOME_TONES: Readonly<Record<ApplicationOutcome, Tone>> = {
   passed: 'good',
 }
 
-const isUnchanged = ({ change }: ApplicationResult): boolean => change?.status === 'unchanged'
-
 function stateOf(result: ObjectResult | undefined): ComponentChildren {
   if (result?.isValidated === false) return badge('neutral', 'not validated')
   const isPlain =
@@ -60,16 +58,13 @@ function objectTable({ name, objects, findings, graph }: ApplicationResult, link
 function applicationPanel(application: ApplicationResult, isOpen: boolean, links: FindingLinks): ComponentChildren {
   const { name, type, deployedBy, findings, graph } = application
   const outcome = applicationOutcome(application)
-  const isSkipped = isUnchanged(application) && outcome !== 'failed'
-  const tone = isSkipped ? 'neutral' : OUTCOME_TONES[outcome]
+  const tone = OUTCOME_TONES[outcome]
   const found = links(findings)
   return panel(
     {
       ...{ tone, isOpen },
-      title: [badge(tone, isSkipped ? 'unchanged' : outcome), ' ', el('b', name)],
-      aside: [type, deployedBy !== name && deployedBy, !isSkipped && applicationText(application)]
-        .filter(Boolean)
-        .join(' · '),
+      title: [badge(tone, outcome), ' ', el('b', name)],
+      aside: [type, deployedBy !== name && deployedBy, applicationText(application)].filter(Boolean).join(' · '),
     },
     found.length > 0 && el('p', 'Findings: ', found),
     graph && graphFigure(name, graph),
@@ -78,19 +73,18 @@ function applicationPanel(application: ApplicationResult, isOpen: boolean, links
 }
 
 const rankOf = (application: ApplicationResult): number =>
-  Object.keys(OUTCOME_TONES).indexOf(applicationOutcome(application)) + (isUnchanged(application) ? 10 : 0)
+  Object.keys(OUTCOME_TONES).indexOf(applicationOutcome(application))
 
 export function applicationsSection(report: Report, links: FindingLinks): Section {
   const environments = environmentsOf(report)
-  const changed = report.applications.filter((one) => !isUnchanged(one))
-  const isOpen = (one: ApplicationResult): boolean => changed.length <= MAX_OPEN && !isUnchanged(one)
+  const isOpen = report.applications.length <= MAX_OPEN
   const content = environments.map(({ name, applications }) => [
     (name !== undefined || environments.length > 1) &&
       el('h3', name === undefined ? 'Outside any environment' : `Environment ${name}`),
     applications.length > 1 && el('p.aside', `${outcomeCounts(applications)}.`),
     applications
       .toSorted((one, other) => rankOf(one) - rankOf(other))
-      .map((one) => applicationPanel(one, isOpen(one), links)),
+      .map((one) => applicationPanel(one, isOpen, links)),
   ])
   return { title: 'Applications', count: report.applications.length, content }
 }

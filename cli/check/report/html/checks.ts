@@ -37,7 +37,7 @@ function checkPanel(check: CheckResult, isFew: boolean, links: FindingLinks): Co
       aside: placeOf(place),
     },
     list(expectations.map(expectationItem)),
-    found.length > 0 && el('p', check.counterexample ? 'Counterexample and other findings: ' : 'Findings: ', found),
+    found.length > 0 && el('p', 'Findings: ', found),
     outsideFiles && el('p.aside', `It read files outside the paths given: ${outsideFiles.join(', ')}`),
   )
 }

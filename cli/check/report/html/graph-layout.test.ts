@@ -39,3 +39,10 @@ test('a large graph keeps the workload with an error, and counts what it leaves 
   expect([cards.length, omitted]).toEqual([200, 1802])
   expect(cards.filter((card) => card.node.level === 'error')).toHaveLength(1)
 })
+
+test('the many ConfigMaps of one workload share a card, except one that changes', () => {
+  const maps = [0, 1, 2, 3, 4, 5].map((index) => node(`ConfigMap shop/c${index}`, index === 3 && { action: 'update' }))
+  const edges = maps.map(({ object }) => ({ from: 'Pod shop/web', relation: 'uses', to: object }))
+  const { cards, wires } = layoutOf({ nodes: [node('Pod shop/web', { isWorkload: true }), ...maps], edges })
+  expect([cards.map(({ label }) => label), wires.length]).toEqual([['web', 'c0 and 4 more', 'c3'], 2])
+})

@@ -28,6 +28,7 @@ export interface GraphLayout {
 
 const COLUMNS = { gateway: 0, route: 1, service: 2, workload: 3, dependency: 4 } as const
 const MAX_CARDS = 200
+const MAX_ALIKE = 4
 /** In pixels. The names have a fixed-width font. */
 const [CHARACTER, PADDING, LINE, CARD_HEIGHT, CARD_GAP, BAND_GAP, COLUMN_GAP] = [7.3, 20, 17, 46, 6, 10, 48]
 const [MIN_CHARACTERS, MAX_CHARACTERS] = [25, 31]
@@ -123,7 +124,31 @@ function wirePath(from: Card, to: Card): string {
   return `M${fromX} ${fromY}C${bend} ${fromY} ${bend} ${toY} ${toX} ${toY}`
 }
 
-export function layoutOf(graph: ApplicationGraph): GraphLayout {
+/** Many unmarked objects of one kind that only one workload uses, such as its dashboards, share a card. */
+function withMergedLeaves(graph: ApplicationGraph): ApplicationGraph {
+  const neighbours = neighboursIn(graph)
+  const leaves = graph.nodes.filter(
+    (node) => !node.level && !node.action && neighbours(node).length === 1 && neighbours(node)[0]!.isWorkload,
+  )
+  const groups = groupBy(leaves, (node) => [neighbours(node)[0]!.object, node.kind, node.presence].join('\0'))
+  const merged = [...groups.values()].filter(({ length }) => length > MAX_ALIKE)
+  const names = new Map(
+    merged.map(([first, ...others]) => [first!.object, `${first!.object} and ${others.length} more`]),
+  )
+  const dropped = new Set(merged.flatMap((group) => group.slice(1).map(({ object }) => object)))
+  const renamed = (object: string): string => names.get(object) ?? object
+  return {
+    nodes: graph.nodes
+      .filter(({ object }) => !dropped.has(object))
+      .map((node) => ({ ...node, object: renamed(node.object) })),
+    edges: graph.edges
+      .filter(({ from, to }) => !dropped.has(from) && !dropped.has(to))
+      .map((edge) => ({ ...edge, from: renamed(edge.from), to: renamed(edge.to) })),
+  }
+}
+
+export function layoutOf(whole: ApplicationGraph): GraphLayout {
+  const graph = withMergedLeaves(whole)
   const neighbours = neighboursIn(graph)
   const [columnOf, all] = [columnFinder(graph, neighbours), bandsOf(graph, neighbours)]
   const bands = bandsThatFit(all)

@@ -64,7 +64,7 @@ export const arrowDefinition = (): ComponentChildren =>
   )
 
 function drawing(name: string, { width, height, cards, wires }: GraphLayout): ComponentChildren {
-  const description = `${counted(cards.length, 'object')} with ${counted(wires.length, 'reference')}, which the table of objects lists`
+  const description = `The references between the objects of ${name}. The table of objects lists them.`
   const entries = LEGEND.filter(([style]) => wires.some(({ relation }) => WIRE_CLASSES[relation] === style))
   const image = { width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'aria-label': description }
   return el(

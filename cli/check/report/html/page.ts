@@ -11,7 +11,7 @@ import { reportStyles } from '../../../../scripts/build/report-styles.js'
 import { causesOf } from '../causes.ts'
 import { acceptedText, coverageText, leftOutText, problemText } from '../coverage-wording.ts'
 import type { ReportContext } from '../files.ts'
-import { baseText } from '../plan-wording.ts'
+import { baseText, withoutUnchanged } from '../plan-wording.ts'
 import { printable } from '../printable.ts'
 import { lineReader } from '../source-lines.ts'
 import { scopeText, verdictText } from '../wording.ts'
@@ -38,7 +38,7 @@ function sectionsOf(report: Report, { readSource, page }: ReportContext): readon
     planSection(report),
     checksSection(report, links),
     scenariosSection(report),
-    applicationsSection(report, links),
+    applicationsSection(withoutUnchanged(report), links),
     assumptionsSection(report),
     acceptedSection(report),
     skippedSection(report),
