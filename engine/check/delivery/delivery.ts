@@ -101,6 +101,8 @@ export interface Delivery {
    * functions draw new values. Absent if that is always the application's `manifests`.
    */
   readonly render?: (operation: Operation, world: World) => Loaded
+  /** What `render` works from, as plain data, and whether it looks up objects. Equal values give equal renders. */
+  readonly renderInputs?: { readonly values: readonly unknown[]; readonly readsCluster: boolean }
   /** `previous` is empty for an installation. */
   readonly steps: (operation: Operation, previous: readonly Manifest[], next: readonly Manifest[]) => readonly Step[]
   /** The steps when the application itself is removed from the repository. */

@@ -166,6 +166,7 @@ function deliveryAfter(chart: ChartDelivery, before: Application | undefined): D
     tool,
     action,
     release,
+    renderInputs: { values: rendered.inputs, readsCluster: rendered.observed.lookups.length > 0 },
     render: (operation, world) => {
       // A rollback sends the stored manifests of the earlier revision.
       if (operation === 'rollback') return release.renderFirst()

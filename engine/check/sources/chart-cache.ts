@@ -1,4 +1,5 @@
 /** Reads and parses a chart once, however many releases use it. */
+import { equalJson } from '../../api/equal.ts'
 import { type Chart, loadChart as chartOf, type Dependency } from '../../helm/chart/chart.ts'
 import { missingDependencies } from '../../helm/chart/dependencies.ts'
 import { boundedCache, type Cache, weakCache } from '../../std/cache.ts'
@@ -16,6 +17,7 @@ export interface Absent {
 }
 
 export interface ParsedChart {
+  readonly texts: Readonly<Record<string, string>>
   readonly chart: Chart
   /** By the files of the empty chart that stands in for each. */
   readonly absent: ReadonlyMap<Chart['raw'], Absent>
@@ -46,10 +48,13 @@ function withPlaceholders(chart: Chart, absent: Map<Chart['raw'], Absent>): Char
   return { ...chart, metadata: { ...chart.metadata, ...(dependencies && { dependencies }) }, parts }
 }
 
-function parse(files: ChartFiles): ParsedChart {
-  const absent = new Map<Chart['raw'], Absent>()
-  const texts = Object.fromEntries([...files].map(([name, { text }]) => [name, text]))
-  return { chart: withPlaceholders(chartOf(texts), absent), absent }
+const textsOf = (files: ChartFiles): ParsedChart['texts'] =>
+  Object.fromEntries([...files].map(([name, { text }]) => [name, text]))
+
+function parse(files: ChartFiles, twin: ReadChart | undefined): ParsedChart {
+  const [texts, absent] = [textsOf(files), new Map<Chart['raw'], Absent>()]
+  if (twin && equalJson(texts, textsOf(twin.files))) return twin.parsed()
+  return { texts, chart: withPlaceholders(chartOf(texts), absent), absent }
 }
 
 interface Entry extends ReadChart {
@@ -57,7 +62,7 @@ interface Entry extends ReadChart {
   readonly isCurrent: (files: FileTree) => boolean
 }
 
-function readEntry(tree: FileTree, path: string): Entry {
+function readEntry(tree: FileTree, path: string, twin: ReadChart | undefined): Entry {
   const [asked, refused] = [new Map<RemoteSource, string>(), [] as string[]]
   const answer = (files: FileTree, source: RemoteSource): Located => files.locate?.(source) ?? { state: 'not-fetched' }
   const locate = (source: RemoteSource): Located => {
@@ -80,7 +85,7 @@ function readEntry(tree: FileTree, path: string): Entry {
   let parsed: ParsedChart | undefined
   return {
     files,
-    parsed: () => (parsed ??= parse(files)),
+    parsed: () => (parsed ??= parse(files, twin)),
     isCurrent: (now) =>
       refused.length === 0 &&
       (!isArchive || now.read(path).length === size) &&
@@ -95,12 +100,18 @@ const MAX_CHARTS = 64
 /** The trees that wrap one file system for one run all share its `realPath`. */
 const charts = weakCache<FileTree['realPath'], Cache<string, Entry>>()
 
+const twins = weakCache<FileTree['realPath'], FileTree['realPath']>()
+
+/** A chart of `second` that `first` has read with the same contents is parsed only once, and so shares its renders. */
+export const shareCharts = (first: FileTree, second: FileTree): void => twins.set(second.realPath, first.realPath)
+
 /** Reads a folder or a .tgz archive. Every call reads Chart.yaml through `files`, which is how a deployer marks a chart as used. */
 export function cachedChart(files: FileTree, path: string): ReadChart {
   const byPath = charts.get(files.realPath) ?? boundedCache<string, Entry>(MAX_CHARTS)
   charts.set(files.realPath, byPath)
   const known = byPath.get(path)
-  const entry = known?.isCurrent(files) ? known : readEntry(files, path)
+  const twin = twins.get(files.realPath)
+  const entry = known?.isCurrent(files) ? known : readEntry(files, path, twin && charts.get(twin)?.get(path))
   if (entry !== known) byPath.set(path, entry)
   return entry
 }

@@ -2,7 +2,7 @@
 import type { Chart } from '../../helm/chart/chart.ts'
 import { isList, isMap, type JsonObject, jsonEquals } from '../../std/json-value.ts'
 import type { Place } from '../manifests/finding.ts'
-import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import { fileAt, placeOfArchived, type Source, subchartsIn } from './helm-findings.ts'
 import { follow, lazyManifest, placeInText, stepsOf } from './positions.ts'
 import {
@@ -67,10 +67,15 @@ function placeOfField(source: Source, chart: Chart, reported: string, field: Ren
   return placeBehind(values, field, line, next) ?? place
 }
 
-export function renderedManifests(source: Source, chart: Chart, reported: string, text: string): readonly Manifest[] {
+export function renderedManifests(
+  source: Source,
+  chart: Chart,
+  reported: string,
+  objects: readonly JsonObject[],
+): readonly Manifest[] {
   const located = (object: JsonObject): Manifest =>
     lazyManifest(object, (path, word) =>
       placeOfField(source, chart, reported, { object, steps: stepsOf(object, path), word }),
     )
-  return readManifests(text, reported).manifests.map(({ object }) => located(object))
+  return objects.map(located)
 }

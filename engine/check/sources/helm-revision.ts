@@ -24,6 +24,14 @@ export interface Observed {
   readonly lookups: LookupArguments[]
 }
 
+/** One render of a release, and what it finds out besides the manifests. */
+export interface Rendering {
+  readonly revision: Revision
+  readonly observed: Observed
+  readonly missedApiVersions: Set<string>
+  readonly definitions: Set<string>
+}
+
 /** A release whose chart has been rendered once, for its installation. */
 export interface RenderedRelease {
   readonly name: string
@@ -35,6 +43,8 @@ export interface RenderedRelease {
   readonly ownVersions: readonly string[]
   /** The kind and name of each object in a `crds/` folder. */
   readonly definitions: ReadonlySet<string>
+  /** The files of the chart, and the values. */
+  readonly inputs: readonly unknown[]
   readonly observed: Observed
   readonly first: Loaded
   readonly render: (revision: Revision) => Loaded

@@ -23,11 +23,12 @@ import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source }
 import { misspeltValues } from './helm-misspelt-values.ts'
 import { renderPartially } from './helm-partial.ts'
 import { renderedManifests } from './helm-positions.ts'
+import { cachedRender, objectsIn } from './helm-render-cache.ts'
 import {
   FIRST_REVISION,
-  type Observed,
   ownVersionsOf,
   type RenderedRelease,
+  type Rendering,
   type Revision,
   withNextVersion,
 } from './helm-revision.ts'
@@ -114,14 +115,6 @@ const releaseNameOf = ({ name }: Release, chart: Chart): string =>
     .replace(/[^a-z0-9]+/g, '-')
     .slice(0, 53)
 
-/** One render of a release, and what it finds out besides the manifests. */
-interface Rendering {
-  readonly revision: Revision
-  readonly observed: Observed
-  readonly missedApiVersions: Set<string>
-  readonly definitions: Set<string>
-}
-
 const startRendering = (revision: Revision): Rendering => ({
   revision,
   observed: { inputs: new Set(), lookups: [] },
@@ -148,12 +141,15 @@ function environmentOf({ apiVersions = [] }: Release, rendering: Rendering): Ren
 function render(source: Source, chart: Chart, values: ValueMap, release: Release, rendering: Rendering): Loaded {
   const { namespace = 'default', skipsCrds, skipsSchemaValidation = false } = release
   const { name = releaseNameOf(release, chart), number } = rendering.revision
-  const result = renderRelease(chart, {
-    release: { name, namespace, revision: number, isUpgrade: number > 1 },
-    values,
-    skipsSchemaValidation,
-    environment: environmentOf(release, rendering),
-  })
+  const key = { release: `${namespace}/${name}`, inputs: [values, release.apiVersions, skipsSchemaValidation] }
+  const result = cachedRender(chart, key, rendering, () =>
+    renderRelease(chart, {
+      release: { name, namespace, revision: number, isUpgrade: number > 1 },
+      values,
+      skipsSchemaValidation,
+      environment: environmentOf(release, rendering),
+    }),
+  )
   const definitions = (skipsCrds ? [] : crdFilesOf(result.chart)).map(([path, text]) =>
     definitionManifests(source, chart, path, text),
   )
@@ -161,8 +157,10 @@ function render(source: Source, chart: Chart, values: ValueMap, release: Release
     result.hooks
       .filter(({ events }) => events.includes('pre-install') === isEarly)
       .toSorted((a, b) => (a.weight ?? 0) - (b.weight ?? 0))
-      .flatMap(({ path, manifest }) => renderedManifests(source, chart, path, manifest))
-  const regular = result.manifests.flatMap(({ path, text }) => renderedManifests(source, chart, path, text))
+      .flatMap((hook) => renderedManifests(source, chart, hook.path, objectsIn(hook, hook.manifest)))
+  const regular = result.manifests.flatMap((one) =>
+    renderedManifests(source, chart, one.path, objectsIn(one, one.text)),
+  )
   const crds = definitions.flatMap(({ manifests }) => manifests)
   for (const one of crds) rendering.definitions.add(`${kindOf(one)} ${nameOf(one)}`)
   return {
@@ -254,6 +252,7 @@ function renderFirst(
     chartName: chart.metadata.name,
     ownVersions: ownVersionsOf(chart, isOwn),
     definitions: rendering.definitions,
+    inputs: [parsed.texts, values],
     observed: rendering.observed,
     first,
     render: renderAgain,

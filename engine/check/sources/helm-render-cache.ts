@@ -1,0 +1,50 @@
+/** Remembers the first render of each release, because the base of a change renders most of them again with the same chart and values. */
+import { equalJson } from '../../api/equal.ts'
+import type { Chart } from '../../helm/chart/chart.ts'
+import type { Rendered } from '../../helm/render-release.ts'
+import { weakCache } from '../../std/cache.ts'
+import type { JsonObject } from '../../std/json-value.ts'
+import { readManifests } from '../manifests/manifest.ts'
+import { FIRST_REVISION, type Rendering } from './helm-revision.ts'
+
+interface Entry {
+  readonly inputs: readonly unknown[]
+  readonly result: Rendered
+  readonly rendering: Rendering
+}
+
+/** By chart, and then by the namespace and name of the release. */
+const renders = weakCache<Chart, Map<string, readonly Entry[]>>()
+
+function repeatObservations(from: Rendering, to: Rendering): void {
+  for (const input of from.observed.inputs) to.observed.inputs.add(input)
+  for (const api of from.missedApiVersions) to.missedApiVersions.add(api)
+  to.observed.lookups.push(...from.observed.lookups)
+}
+
+/** @param inputs Everything else that `render` depends on, as plain data. */
+export function cachedRender(
+  chart: Chart,
+  { release, inputs }: { readonly release: string; readonly inputs: readonly unknown[] },
+  rendering: Rendering,
+  render: () => Rendered,
+): Rendered {
+  if (rendering.revision !== FIRST_REVISION) return render()
+  const byRelease = renders.get(chart) ?? new Map<string, readonly Entry[]>()
+  renders.set(chart, byRelease)
+  const entries = byRelease.get(release) ?? []
+  const known = entries.find((entry) => equalJson(entry.inputs, inputs))
+  if (known) repeatObservations(known.rendering, rendering)
+  const result = known?.result ?? render()
+  if (!known) byRelease.set(release, [...entries, { inputs, result, rendering }])
+  return result
+}
+
+const parsed = weakCache<object, readonly JsonObject[]>()
+
+/** The objects in the text of `document`, which is a manifest or a hook of a render. */
+export function objectsIn(document: { readonly path: string }, text: string): readonly JsonObject[] {
+  const objects = parsed.get(document) ?? readManifests(text, document.path).manifests.map(({ object }) => object)
+  parsed.set(document, objects)
+  return objects
+}
