@@ -1,4 +1,5 @@
 /** Checks all applications of a repository, each in a cluster of its own. */
+import { lazy } from '../std/cache.ts'
 import { type ApplicationOptions, checkApplication } from './application.ts'
 import { peerFinder } from './environments.ts'
 import { BATCH_IDS, type Executor, IN_ORDER, mapWith } from './executor.ts'
@@ -18,29 +19,48 @@ export const assumptionError = ({ subject, message, place }: Assumption): Findin
   fix: 'Describe it in kubefold.yaml, or run without --no-assumptions.',
 })
 
+export type Neighbourhood = Pick<ApplicationOptions, 'peers' | 'neighbours'>
+
 /**
  * A folder of plain manifests may be only a part of what is deployed, so it may use objects of the other applications.
  * A chart or a kustomization lists its own contents. What Flux or Argo CD deploys uses the objects of its environment.
- *
- * @param isSelected Only these applications are checked. The others still provide objects.
  */
+export function neighbourhoodFinder(applications: readonly Application[]): (application: Application) => Neighbourhood {
+  const isSplit =
+    applications.length > 1 && applications.some(({ type, deployedBy }) => type === 'manifests' || deployedBy)
+  const everything = lazy(() => inventoryOf(applications.flatMap(({ manifests }) => manifests)))
+  const peersOf = peerFinder(applications)
+  return (application) => {
+    const peers = peersOf(application)
+    if (application.environment) return { peers, neighbours: peers?.inventory }
+    const isPart = application.type === 'manifests' || application.deployedBy !== undefined
+    return { peers, neighbours: isPart && isSplit ? everything() : undefined }
+  }
+}
+
+/** Computes a result for each item, and tells `onProgress` which application it is working on. */
+export function mapApplications<Item extends Pick<Application, 'name'>, Result>(
+  items: readonly Item[],
+  { executor = IN_ORDER, onProgress }: Pick<ApplicationOptions, 'onProgress'> & { readonly executor?: Executor },
+  compute: (item: Item, onProgress: (text: string) => void) => Result,
+): readonly Result[] {
+  return mapWith(executor, BATCH_IDS.applications, items, (item, index) => {
+    const label = items.length > 1 ? `${item.name} (${index + 1} of ${items.length})` : item.name
+    const labelled = (text: string): void => onProgress?.(`${label}: ${text}`)
+    labelled('validating')
+    return compute(item, labelled)
+  })
+}
+
+/** @param isSelected Only these applications are checked. The others still provide objects. */
 export function checkApplications(
   applications: readonly Application[],
   options: ApplicationOptions,
   executor: Executor = IN_ORDER,
   isSelected: (application: Application) => boolean = () => true,
 ): readonly ApplicationResult[] {
-  const isSplit =
-    applications.length > 1 && applications.some(({ type, deployedBy }) => type === 'manifests' || deployedBy)
-  const everything = isSplit ? inventoryOf(applications.flatMap(({ manifests }) => manifests)) : undefined
-  const [peersOf, selected] = [peerFinder(applications), applications.filter(isSelected)]
-  return mapWith(executor, BATCH_IDS.applications, selected, (application, index) => {
-    const label = selected.length > 1 ? `${application.name} (${index + 1} of ${selected.length})` : application.name
-    const onProgress = (text: string): void => options.onProgress?.(`${label}: ${text}`)
-    onProgress('validating')
-    const peers = peersOf(application)
-    const isPart = application.type === 'manifests' || application.deployedBy !== undefined
-    const neighbours = application.environment ? peers?.inventory : isPart ? everything : undefined
-    return checkApplication(application, { ...options, peers, neighbours, onProgress })
-  })
+  const neighbourhoodOf = neighbourhoodFinder(applications)
+  return mapApplications(applications.filter(isSelected), { ...options, executor }, (application, onProgress) =>
+    checkApplication(application, { ...options, ...neighbourhoodOf(application), onProgress }),
+  )
 }

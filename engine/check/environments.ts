@@ -80,7 +80,11 @@ export function peerFinder(applications: readonly Application[]): (application: 
 }
 
 /** The full name of the environment that `--environment` selects. The last part of a name is enough if it is unambiguous. */
-export function selectEnvironment(files: FileTree, applications: readonly Application[], wanted: string): string {
+export function selectEnvironment(
+  files: FileTree,
+  applications: readonly Pick<Application, 'environment'>[],
+  wanted: string,
+): string {
   const names = [...new Set(applications.flatMap(({ environment }) => environment ?? []))].sort()
   const name = wanted.replace(/^\.\/|\/$/g, '')
   const matching = names.includes(name) ? [name] : names.filter((one) => one.endsWith(`/${name}`))

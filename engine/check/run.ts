@@ -3,30 +3,28 @@
 import type { Millis } from '../std/time.ts'
 import { acceptFindings } from './accept/accept.ts'
 import { loadBaseline } from './accept/baseline.ts'
+import type { ApplicationOptions } from './application.ts'
 import { assumptionError, checkApplications } from './applications.ts'
 import type { Base } from './changes/base.ts'
+import { checkFlagsOf, checkRevisions, type Examined, loadBase } from './changes/check-revisions.ts'
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
-import { bundledKinds } from './custom-resources/bundled.ts'
-import { loadConfigured } from './custom-resources/configured.ts'
-import { schemaSourceFinder } from './custom-resources/sources.ts'
 import { selectEnvironment } from './environments.ts'
 import type { Executor } from './executor.ts'
 import { withGraphs } from './graph/graph.ts'
 import type { Choice } from './lints/lints.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
-import { readManifests } from './manifests/manifest.ts'
 import type { ApplicationResult, Report } from './report.ts'
+import { loadRevision, type Revision } from './revision.ts'
 import type { ScenarioName } from './scenarios/result.ts'
 import type { Application } from './sources/application.ts'
-import { coverageGap } from './sources/application.ts'
-import { builtImages } from './sources/built-images.ts'
-import { loadManifests, loadSources, type SourceOptions, type Sources } from './sources/discover.ts'
+import type { SourceOptions, Sources } from './sources/discover.ts'
 import type { FileTree } from './sources/file-tree.ts'
 import { NOT_EVALUATED } from './sources/other-tools.ts'
-import { isCheck } from './spec/check-file.ts'
 import type { CheckResult } from './spec/result.ts'
 import { runChecks } from './spec/run-checks.ts'
+
+export { loadEnvironment } from './revision.ts'
 
 export interface RunOptions extends SourceOptions {
   readonly config: Config
@@ -80,18 +78,6 @@ function requireInput(
   )
 }
 
-const STATIC_GAP = { reason: 'Checks need the simulation', remedy: 'run without --static' }
-
-/** Without a simulation, the manifests beside a Check are validated like any others. */
-function besideCheck({ path, text }: Sources['checkFiles'][number]): Application {
-  const { manifests } = readManifests(text, path)
-  const findings = manifests
-    .filter(({ object }) => isCheck(object))
-    .map(({ place }) => coverageGap('check-not-run', place, 'this Check was not run, because of --static', STATIC_GAP))
-  const others = manifests.filter(({ object }) => !isCheck(object))
-  return { name: path, type: 'manifests', path, manifests: others, findings, assumptions: [] }
-}
-
 const keyOf = ({ place, message }: Finding): string => `${placeText(place)} ${message}`
 
 /** A Check reports the problems of the manifests that it names, and chooses their lints. */
@@ -103,66 +89,62 @@ function withoutRepeats(files: FileTree, result: ApplicationResult, checks: read
   return { ...result, findings: result.findings.filter((one) => !isLinted(one) && !reported.has(keyOf(one))) }
 }
 
-/** Reads `cluster.existing`. The findings are its problems. */
-export function loadEnvironment(
-  files: FileTree,
-  config: Config,
-  nodeCount: number | undefined,
-): { readonly environment: Environment; readonly findings: readonly Finding[] } {
-  const { manifests, findings } = loadManifests(files, config.existing ?? [], { config })
-  return { environment: { config, existing: manifests, ...(nodeCount && { nodeCount }) }, findings }
+function applicationOptionsOf({ environment, schemasOf }: Revision, options: RunOptions): ApplicationOptions {
+  const { seed, timeout, isStatic, onProgress = () => {} } = options
+  const { config } = environment
+  return {
+    ...{ environment, seed, timeout, isStatic, onProgress, schemasOf },
+    lints: [options.lints, config.lints],
+    scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
+    keepsIgnored: true,
+  }
+}
+
+function checkWhole(revision: Revision, options: RunOptions): Examined {
+  const { files, applications, sources } = revision
+  const { environmentName, isStatic, executor, paths } = options
+  if (!options.allowsEmpty) requireInput(files, sources, paths)
+  const only = environmentName === undefined ? undefined : selectEnvironment(files, applications, environmentName)
+  const isSelected = ({ environment }: Application): boolean => only === undefined || environment === only
+  return {
+    applications: checkApplications(applications, applicationOptionsOf(revision, options), executor, isSelected),
+    checks: isStatic || only !== undefined ? [] : runChecks(files, sources.checkFiles, checkFlagsOf(revision, options)),
+    skipped: [],
+  }
+}
+
+function checkAgainst(base: Base, after: Revision, options: RunOptions): Examined {
+  if (options.writesBaseline) after.files.reject('a baseline needs all findings, so it cannot be written with a base')
+  const before = loadBase(base, after, options)
+  const mayBeRemoval = before.applications.length + before.sources.checkFiles.length > 0
+  if (!options.allowsEmpty && !mayBeRemoval) requireInput(after.files, after.sources, options.paths)
+  return checkRevisions(base, [before, after], options, (revision) => applicationOptionsOf(revision, options))
 }
 
 export function checkSources(files: FileTree, options: RunOptions): Report {
-  const { config, seed, timeout, nodeCount, isStatic, onProgress = () => {} } = options
-  const { environment, findings } = loadEnvironment(files, config, nodeCount)
+  const { config, seed, timeout, nodeCount, isStatic, base } = options
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
-  const scenarios = isStatic ? [] : (options.scenarios ?? config.scenarios)
-  const sources = loadSources(files, { ...options, existing: environment.existing })
-  if (!options.allowsEmpty) requireInput(files, sources, options.paths)
-  const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
-    (one) => ({ ...one, builtImages: builtImages(files, one.path) }),
-  )
-  const only =
-    options.environmentName === undefined ? undefined : selectEnvironment(files, applications, options.environmentName)
-  const crds = loadConfigured(
-    files,
-    config,
-    applications.flatMap(({ manifests }) => manifests),
-  )
-  const schemasOf = schemaSourceFinder(applications, environment.existing, crds, bundledKinds)
-  const results = checkApplications(
-    applications,
-    {
-      ...{ environment, seed, timeout, isStatic, onProgress, schemasOf },
-      lints: [options.lints, config.lints],
-      scenarios,
-      keepsIgnored: true,
-    },
-    options.executor,
-    (application) => only === undefined || application.environment === only,
-  )
-  const flags = { ...options, environment: { ...environment, controllers: options.controllers } }
-  const checks = isStatic || only !== undefined ? [] : runChecks(files, sources.checkFiles, flags)
-  const assumptions = [...results, ...checks].flatMap((one) => ('assumptions' in one ? one.assumptions : []))
+  const revision = loadRevision(files, options)
+  const { sources, applications } = revision
+  const examined = base ? checkAgainst(base, revision, options) : checkWhole(revision, options)
+  const { checks } = examined
+  const assumptions = [...examined.applications, ...checks].flatMap((one) => one.assumptions)
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
   const report: Report = {
     files: sources.fileCount,
     ...(config.file && { configFile: config.file }),
     ...(nodeCount && { nodes: nodeCount }),
+    ...(base && { base: base.info }),
     ...{ seed, timeout, isStatic, checks },
-    applications: results.map((result) => withoutRepeats(files, result, checks)),
-    findings: [
-      ...sources.findings,
-      ...findings,
-      ...crds.findings,
-      ...new Map(forbidden.map((one) => [keyOf(one), one])).values(),
-    ],
-    skipped: sources.skipped,
-    scenarios,
+    applications: examined.applications.map((result) => withoutRepeats(files, result, checks)),
+    findings: [...revision.findings, ...new Map(forbidden.map((one) => [keyOf(one), one])).values()],
+    skipped: [...sources.skipped, ...examined.skipped],
+    scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
     allowsEmpty: options.allowsEmpty === true,
     requiresCoverage: options.requiresCoverage === true,
   }
-  const accepted = acceptFindings(report, { files, options, applications, checkFiles: sources.checkFiles, baseline })
-  return options.buildsGraphs ? withGraphs(accepted, applications, environment.existing) : accepted
+  const { checkFiles } = sources
+  const input = { files, options, applications, checkFiles, baseline, base: examined.baseFindings }
+  const accepted = acceptFindings(report, input)
+  return options.buildsGraphs ? withGraphs(accepted, applications, revision.environment.existing) : accepted
 }

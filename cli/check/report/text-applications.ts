@@ -7,11 +7,12 @@ import type { Paint, Tone } from './style.ts'
 import type { Block, findingFormatter } from './text-findings.ts'
 import { applicationText } from './wording.ts'
 
-const SIGNS: Readonly<Partial<Record<Tone, string>>> = { passed: '✓', error: '✗', inconclusive: '?' }
+const SIGNS: Readonly<Partial<Record<Tone, string>>> = { passed: '✓', error: '✗', inconclusive: '?', note: '=' }
 
 export const sign = (tone: Tone, paint: Paint): string => paint(tone, SIGNS[tone]!)
 
 const TONES = {
+  unchanged: 'note',
   passed: 'passed',
   'not checked': 'inconclusive',
   inconclusive: 'inconclusive',

@@ -1,5 +1,6 @@
-/** Applies the decisions of the user to a Report: annotations and `ignore` first, then `severity`, then the baseline. */
+/** Applies the decisions of the user to a Report: annotations and `ignore` first, then `severity`, the baseline and the base. */
 import { groupBy } from '../../std/group-by.ts'
+import { type BaseFindings, knownAmong, knownFindings } from '../changes/known-findings.ts'
 import type { Config, IgnoreEntry } from '../config/config.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
@@ -33,6 +34,7 @@ export interface AcceptInput {
   readonly applications: readonly Application[]
   readonly checkFiles: Sources['checkFiles']
   readonly baseline: LoadedBaseline | undefined
+  readonly base?: BaseFindings | undefined
 }
 
 type Decide = (finding: Finding) => Finding | AcceptedFinding
@@ -136,20 +138,39 @@ function withWaiver(check: CheckResult, before: CheckResult): CheckResult {
   return wasReported && !check.findings.some(isObjection) ? { ...check, isWaived: true } : check
 }
 
+/** The base's own Config decides the severities of its findings. */
+function withBaseSeverities({ config, applications, others }: BaseFindings): BaseFindings {
+  const graded = (findings: readonly Finding[]): readonly Finding[] => findings.map((one) => withSeverity(one, config))
+  return { config, applications: applications.map(graded), others: graded(others) }
+}
+
+const acceptingKnown =
+  (known: ReadonlySet<Finding>): Decide =>
+  (finding) =>
+    known.has(finding) ? { ...finding, acceptedBy: 'base' } : finding
+
 export function acceptFindings(report: Report, input: AcceptInput): Report {
   const { files, options, baseline } = input
   const extent = extentOf(files, report, options)
   const used: Used = new Set()
   const ignored = withIgnores(report, input, used)
-  const result = withBaseline(ignored, input, extent)
+  const baselined = withBaseline(ignored, input, extent)
+  // A finding that both the baseline and the base have must not excuse a second instance.
+  const known = input.base && knownFindings(ignored, withBaseSeverities(input.base))
+  const result = known ? decidedReport(baselined, () => acceptingKnown(known)) : baselined
   const leftovers = [
     ...unusedIgnores(report, input, extent, used),
     ...(baseline && !options.writesBaseline ? staleEntries(baseline, allFindings(ignored), extent) : []),
   ]
-  const own = decided<Part>({ findings: leftovers }, (finding) => withSeverity(finding, options.config))
+  const inBase = input.base
+    ? unusedIgnores(report, { ...input, options: { ...options, config: input.base.config } }, extent, used)
+    : []
+  const added = decided<Part>({ findings: leftovers }, acceptingKnown(new Set(knownAmong(leftovers, inBase))))
+  const own = decided<Part>({ findings: added.findings }, (finding) => withSeverity(finding, options.config))
   return {
     ...result,
     findings: [...result.findings, ...own.findings],
+    ...(added.accepted && { accepted: [...(result.accepted ?? []), ...added.accepted] }),
     checks: result.checks.map((check, index) => withWaiver(check, report.checks[index]!)),
   }
 }

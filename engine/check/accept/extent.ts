@@ -34,9 +34,9 @@ function hasRun(rule: string, report: Report, options: RunOptions): boolean {
 }
 
 /** Flags that select a part of the input or change it. */
-const isNarrowed = ({ exclude, values, set, namespace, paths, isShard, environmentName }: RunOptions): boolean =>
+const isNarrowed = ({ exclude, values, set, namespace, paths, isShard, environmentName, base }: RunOptions): boolean =>
   [exclude, values, set].some((list) => list?.length) ||
-  Boolean(namespace || isShard || environmentName) ||
+  Boolean(namespace || isShard || environmentName || base) ||
   paths.includes('-')
 
 export function extentOf(files: FileTree, report: Report, options: RunOptions): Extent {

@@ -24,6 +24,7 @@ export const CHECK_RULES: readonly string[] = [
 const STATIC_RULES: readonly string[] = [
   'api-warning',
   'assumption',
+  'change-not-checked',
   'check-not-run',
   'data-loss',
   'dependency-cycle',

@@ -64,10 +64,13 @@ const UNBUILT_RULES = [
   'missing-chart',
 ]
 
+export const isUnbuilt = ({ rule = '', severity }: Finding): boolean =>
+  severity === 'error' && UNBUILT_RULES.includes(rule)
+
 function findingItem(finding: Finding): readonly Item[] {
-  const { rule = '', severity } = finding
-  const isUnbuilt = severity === 'error' && UNBUILT_RULES.includes(rule)
-  const gap = gapOf(finding) ?? (isUnbuilt && { reason: 'it could not be read or built', remedy: 'correct its error' })
+  const { rule } = finding
+  const gap =
+    gapOf(finding) ?? (isUnbuilt(finding) && { reason: 'it could not be read or built', remedy: 'correct its error' })
   const unit = rule === 'not-ready' ? 'object' : rule === 'check-not-run' ? 'Check' : 'source'
   return gap ? [{ reason: gap.reason, remedy: gap.remedy, unit }] : []
 }
@@ -139,14 +142,34 @@ function hasJudged(report: Report, { leftOut }: Coverage): boolean {
   )
 }
 
+const GAP_NOT_ALLOWED = 'something was left out, and --require-coverage was given'
+
+export const isUnchanged = ({ change }: ApplicationResult): boolean => change?.status === 'unchanged'
+
+/** With `--base`: the change touches no application and no Check. */
+export const touchesNothing = ({ base, applications, checks }: Report): boolean =>
+  base !== undefined && checks.length === 0 && applications.every(isUnchanged)
+
+/** A changed application that was not rendered has an inconclusive finding of its own. A removal leaves nothing to validate. */
+function changeProblem(report: Report, coverage: Coverage): string | undefined {
+  const { objects, objectsValidated, workloads, scenariosRun, leftOut } = coverage
+  const isRemoval = report.applications.some(({ change }) => change?.status === 'removed')
+  if (objects > 0 && objectsValidated + report.checks.length === 0 && !isRemoval)
+    return 'nothing in the changed applications was validated or simulated'
+  if (report.scenarios?.length && scenariosRun === 0 && workloads > 0)
+    return 'none of the requested scenarios could run'
+  return report.requiresCoverage && leftOut.some(({ accepted }) => !accepted) ? GAP_NOT_ALLOWED : undefined
+}
+
 /** Why the run cannot pass, whatever its findings are. */
 export function coverageProblem(report: Report): string | undefined {
   const coverage = coverageOf(report)
+  if (report.base) return changeProblem(report, coverage)
   if (report.allowsEmpty && coverage.objects + coverage.leftOut.length + report.checks.length === 0) return undefined
   if (!hasJudged(report, coverage)) return 'nothing that would be deployed was validated or simulated'
   const isForChecks = report.checks.length > 0 && coverage.workloads === 0
   if (report.scenarios?.some((name) => name !== 'rollback') && coverage.scenariosRun === 0 && !isForChecks)
     return 'none of the requested scenarios could run'
   const hasGap = coverage.leftOut.some(({ accepted }) => !accepted)
-  return report.requiresCoverage && hasGap ? 'something was left out, and --require-coverage was given' : undefined
+  return report.requiresCoverage && hasGap ? GAP_NOT_ALLOWED : undefined
 }

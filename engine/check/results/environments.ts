@@ -4,12 +4,18 @@ import type { ApplicationResult, Report } from '../report.ts'
 import { gapOf } from './coverage.ts'
 import { levelOf } from './findings.ts'
 
-export type ApplicationOutcome = 'passed' | 'failed' | 'inconclusive' | 'not checked'
+export type ApplicationOutcome = 'passed' | 'failed' | 'inconclusive' | 'not checked' | 'unchanged'
 
-export function applicationOutcome({ findings, accepted = [], objects }: ApplicationResult): ApplicationOutcome {
+export function applicationOutcome({
+  findings,
+  accepted = [],
+  objects,
+  change,
+}: ApplicationResult): ApplicationOutcome {
   const levels = findings.map(levelOf)
   if (levels.includes('error')) return 'failed'
   if (levels.includes('inconclusive')) return 'inconclusive'
+  if (change?.status === 'unchanged') return 'unchanged'
   if (objects.some(({ isValidated }) => isValidated !== false)) return 'passed'
   const isLeftOut = [...findings, ...accepted].some((one) => gapOf(one) || (one.severity === 'error' && !one.object))
   return isLeftOut || objects.length > 0 ? 'not checked' : 'passed'

@@ -106,7 +106,9 @@ function environmentsJson(report: Report) {
   return environmentsOf(report).flatMap(({ name, applications }) => {
     if (name === undefined) return []
     const outcomes = applications.map(applicationOutcome)
-    const worst = (['failed', 'inconclusive', 'passed'] as const).find((outcome) => outcomes.includes(outcome))
+    const worst = (['failed', 'inconclusive', 'passed', 'unchanged'] as const).find((outcome) =>
+      outcomes.includes(outcome),
+    )
     const coverage = coverageOf({ ...report, applications, checks: [], findings: [], accepted: [] })
     return [{ name, outcome: worst ?? 'not checked', applications: applications.map((one) => one.name), coverage }]
   })

@@ -27,6 +27,8 @@ export interface Application {
   readonly defaultsOf?: string | undefined
   /** For a chart that was only discovered, the keys whose default value is blank, in lower case. */
   readonly blankValues?: readonly string[] | undefined
+  /** Those of its manifests that belong to another application, and that it needs. */
+  readonly borrowed?: readonly Manifest[]
   readonly builtImages?: readonly BuiltImage[]
 }
 

@@ -78,6 +78,7 @@ export function withSharedConfigMaps(applications: readonly Application[]): read
       ...application,
       manifests: [...copies, ...application.manifests],
       assumptions: [...application.assumptions, ...assumptions],
+      ...(copies.length > 0 && { borrowed: copies }),
       ...(delivery && copies.length > 0 && { delivery: withCopies(delivery, copies) }),
     }
   })

@@ -8,9 +8,9 @@ import type { Finding } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import type { SourceOptions, Sources } from '../sources/discover.ts'
 import type { FileTree } from '../sources/file-tree.ts'
-import { isCheck } from './check-file.ts'
+import { isCheck, readCheckFile } from './check-file.ts'
 import { inputSource } from './input-source.ts'
-import { inputsFor } from './inputs.ts'
+import { type InputSource, inputsFor } from './inputs.ts'
 import { replayLink } from './link.ts'
 import type { CheckResult } from './result.ts'
 import { runCheck } from './run-check.ts'
@@ -43,21 +43,27 @@ function withLink(result: CheckResult, page: string, embedded: readonly string[]
   return { ...result, findings: result.findings.map(linked) }
 }
 
-interface FoundCheck {
+export interface FoundCheck {
   readonly path: string
   readonly manifest: Manifest
   /** All documents of its file. */
   readonly documents: readonly Manifest[]
 }
 
-function runOne(
-  files: FileTree,
-  { manifest, documents }: FoundCheck,
-  flags: CheckFlags,
-  scheduling: Scheduling,
-): CheckResult {
-  const { seed, runs, lints, environment, values, set, namespace, onProgress } = flags
-  const source = inputSource(files, manifest, documents, { config: environment?.config, values, set, namespace })
+function sourceOf(files: FileTree, { manifest, documents }: FoundCheck, flags: CheckFlags): InputSource {
+  const { environment, values, set, namespace } = flags
+  return inputSource(files, manifest, documents, { config: environment?.config, values, set, namespace })
+}
+
+/** Reads every file that a run of the Check would read. */
+export function readInputs(files: FileTree, found: FoundCheck, flags: CheckFlags): void {
+  const { check } = readCheckFile(found.manifest.object)
+  if (check) inputsFor(check, sourceOf(files, found, flags))
+}
+
+function runOne(files: FileTree, found: FoundCheck, flags: CheckFlags, scheduling: Scheduling): CheckResult {
+  const { seed, runs, lints, environment, onProgress } = flags
+  const [{ manifest }, source] = [found, sourceOf(files, found, flags)]
   const { file } = manifest.place
   return runCheck({
     manifest,
@@ -86,16 +92,24 @@ function filesOutside(files: FileTree, read: readonly string[], paths: readonly 
   return read.filter((path) => !roots.some((root) => `${files.realPath(path)}/`.startsWith(root)))
 }
 
-export function runChecks(
-  files: FileTree,
-  checkFiles: Sources['checkFiles'],
-  flags: CheckFlags,
-): readonly CheckResult[] {
-  const { executor = IN_ORDER, stopAfter } = flags
-  const checks = checkFiles.flatMap(({ path, text }): readonly FoundCheck[] => {
+export const checksIn = (checkFiles: Sources['checkFiles']): readonly FoundCheck[] =>
+  checkFiles.flatMap(({ path, text }) => {
     const documents = readManifests(text, path).manifests
     return documents.filter(({ object }) => isCheck(object)).map((manifest) => ({ path, manifest, documents }))
   })
+
+export const runChecks = (
+  files: FileTree,
+  checkFiles: Sources['checkFiles'],
+  flags: CheckFlags,
+): readonly CheckResult[] => runFoundChecks(files, checksIn(checkFiles), flags)
+
+export function runFoundChecks(
+  files: FileTree,
+  checks: readonly FoundCheck[],
+  flags: CheckFlags,
+): readonly CheckResult[] {
+  const { executor = IN_ORDER, stopAfter } = flags
   const run = (check: FoundCheck, scheduling: Scheduling): CheckResult => {
     const read = new Set([check.path])
     const result = runOne(recordingReads(files, read), check, flags, { ...scheduling, stopAfter })

@@ -1,0 +1,154 @@
+/** Checks the applications that a change affects, and lists the others as unchanged. */
+import { lazy } from '../../std/cache.ts'
+import { type ApplicationOptions, checkApplication } from '../application.ts'
+import { assumptionError, mapApplications, neighbourhoodFinder } from '../applications.ts'
+import { deliveryOf } from '../delivery/kubectl.ts'
+import { selectEnvironment } from '../environments.ts'
+import type { Executor } from '../executor.ts'
+import type { Finding } from '../manifests/finding.ts'
+import type { ApplicationResult } from '../report.ts'
+import type { Revision } from '../revision.ts'
+import type { Application } from '../sources/application.ts'
+import { checkChange } from './check-change.ts'
+import { withLostReferences } from './lost-references.ts'
+import { type Pair, pairApplications } from './pairs.ts'
+import { regrouped } from './regroup.ts'
+import { withoutFalseRemovals } from './removals.ts'
+import type { ChangeResult } from './result.ts'
+import { isUnaffected, type Version } from './unchanged.ts'
+import { areComparable, notCheckedFindings } from './unrendered.ts'
+
+/** A revision, with the options that all of its applications share. */
+export interface Side extends Pick<Revision, 'files' | 'applications' | 'schemasOf'> {
+  readonly options: ApplicationOptions
+}
+
+export interface Comparison {
+  readonly before: Side
+  readonly after: Side
+  /** Gives an application of the base the places under which it is reported. */
+  readonly inBase: (application: Application) => Application
+  readonly executor?: Executor | undefined
+  readonly environmentName?: string | undefined
+  readonly forbidsAssumptions: boolean
+}
+
+export interface CheckedPair {
+  readonly result: ApplicationResult
+  readonly baseFindings: readonly Finding[]
+  /** With `--no-assumptions`, the errors that the assumptions of the base would be. */
+  readonly baseAssumptions?: readonly Finding[]
+}
+
+function versionFinder({ files, applications, schemasOf, options }: Side): (application: Application) => Version {
+  const neighbourhoodOf = lazy(() => neighbourhoodFinder(applications))
+  return (application) => ({
+    application,
+    files,
+    options: { ...options, ...neighbourhoodOf()(application), schemasOf: () => schemasOf(application) },
+  })
+}
+
+const withStatus = (result: ApplicationResult, application: Application, status: ChangeResult['status']) => ({
+  ...result,
+  change: { ...result.change, status, tool: deliveryOf(application).tool },
+})
+
+/** It has only the findings of loading it. */
+const unexamined = (application: Application, options: ApplicationOptions): ApplicationResult =>
+  checkApplication({ ...application, manifests: [], assumptions: [] }, options)
+
+/** The options of a side that lacks the application. The other applications of its environment are still its neighbours. */
+function optionsWithout(own: Version, side: Side, versionOf: (one: Application) => Version, environment?: string) {
+  const candidates = side.applications.filter((one) => one.environment === environment)
+  const peer = candidates.find(({ type }) => type === own.application.type) ?? candidates[0]
+  return { ...(peer ? versionOf(peer).options : side.options), schemasOf: own.options.schemasOf! }
+}
+
+interface Versions extends Pair {
+  readonly name: string
+  readonly options: { readonly before: ApplicationOptions; readonly after: ApplicationOptions }
+  readonly isUnchanged: boolean
+}
+
+function versionsFinder(comparison: Comparison): (pair: Pair) => Versions {
+  const [inOld, inNew] = [versionFinder(comparison.before), versionFinder(comparison.after)]
+  return (pair) => {
+    const [old, next] = [pair.before && inOld(pair.before), pair.after && inNew(pair.after)]
+    const options = {
+      before: old?.options ?? optionsWithout(next!, comparison.before, inOld, pair.environment),
+      after: next?.options ?? optionsWithout(old!, comparison.after, inNew, pair.environment),
+    }
+    const isUnchanged = old !== undefined && next !== undefined && isUnaffected(old, next)
+    return { ...pair, name: (pair.after ?? pair.before)!.name, options, isUnchanged }
+  }
+}
+
+/** If objects are missing on one side only, an upgrade would seem to create or delete them. The new revision is installed instead. */
+function checkVersions({ before, after, options }: Omit<Versions, 'environment'>): CheckedPair {
+  const status = !before ? 'added' : after ? 'changed' : 'removed'
+  const shown = (after ?? before)!
+  const isEmpty = [before, after].every((one) => !one?.manifests.length)
+  if (!isEmpty && (!before || !after || areComparable(before, after))) return checkChange(before, after, options)
+  const own = after ? checkApplication(after, options.after) : unexamined({ ...shown, findings: [] }, options.before)
+  return {
+    result: withStatus(own, shown, status),
+    baseFindings: before ? unexamined(before, options.before).findings : [],
+  }
+}
+
+function checkPair(
+  versions: Versions,
+  affected: readonly Pair[],
+  comparison: Comparison,
+  onProgress: (text: string) => void,
+): CheckedPair {
+  const { after, environment } = versions
+  const before = versions.before && comparison.inBase(versions.before)
+  const options = {
+    before: { ...versions.options.before, onProgress },
+    after: { ...versions.options.after, onProgress },
+  }
+  const { result, baseFindings } = checkVersions({ ...versions, before, options })
+  const others = affected.filter((one) => one !== versions && one.environment === environment)
+  const own = after ? withLostReferences(result.findings, after, options.after, others) : result.findings
+  const findings = [...own, ...notCheckedFindings(before, after)]
+  const assumed = before && comparison.forbidsAssumptions && checkApplication(before, options.before).assumptions
+  return {
+    result: { ...result, findings, ...(environment !== undefined && { environment }) },
+    baseFindings,
+    ...(assumed && { baseAssumptions: assumed.map(assumptionError) }),
+  }
+}
+
+const unchanged = ({ before, after, options }: Versions): CheckedPair => ({
+  result: withStatus(unexamined(after!, options.after), after!, 'unchanged'),
+  baseFindings: unexamined(before!, options.before).findings,
+})
+
+/** The findings of a removed application are known to the added ones of its environment, which may be its successors. */
+function withInheritedFindings(checked: readonly CheckedPair[]): readonly CheckedPair[] {
+  const removed = checked.filter(({ result }) => result.change?.status === 'removed')
+  return checked.map((one) => {
+    if (one.result.change?.status !== 'added') return one
+    const predecessors = removed.filter(({ result }) => result.environment === one.result.environment)
+    return { ...one, baseFindings: predecessors.flatMap(({ baseFindings }) => baseFindings) }
+  })
+}
+
+/** The affected applications come first. */
+export function checkChangedApplications(comparison: Comparison): readonly CheckedPair[] {
+  const { before, after, executor, environmentName } = comparison
+  const pairs = withoutFalseRemovals(regrouped(pairApplications(before.applications, after.applications)))
+  const only = environmentName === undefined ? undefined : selectEnvironment(after.files, pairs, environmentName)
+  const all = pairs
+    .filter(({ environment }) => only === undefined || environment === only)
+    .map(versionsFinder(comparison))
+  const affected = all.filter(({ isUnchanged }) => !isUnchanged)
+  const checked = mapApplications(
+    affected,
+    { ...after.options, ...(executor && { executor }) },
+    (versions, onProgress) => checkPair(versions, affected, comparison, onProgress),
+  )
+  return [...withInheritedFindings(checked), ...all.filter(({ isUnchanged }) => isUnchanged).map(unchanged)]
+}

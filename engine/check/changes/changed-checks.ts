@@ -1,0 +1,104 @@
+/** Runs the Checks whose inputs a change touches, and runs the old revision of those that find something. */
+import { equalJson } from '../../api/equal.ts'
+import { IN_ORDER } from '../executor.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { nameOf } from '../manifests/identity.ts'
+import type { Revision } from '../revision.ts'
+import type { Skipped } from '../sources/application.ts'
+import type { FileTree } from '../sources/file-tree.ts'
+import { isCheck } from '../spec/check-file.ts'
+import type { CheckResult } from '../spec/result.ts'
+import { type CheckFlags, checksIn, type FoundCheck, readInputs, runFoundChecks } from '../spec/run-checks.ts'
+import { settingsOf } from './dependencies.ts'
+import { haveSameBytes } from './unchanged.ts'
+
+export interface CheckRevision extends Pick<Revision, 'files' | 'sources' | 'environment'> {
+  readonly flags: CheckFlags
+}
+
+const MISSING = Symbol('an input of the Check cannot be used')
+
+/** The files that a Check reads, apart from its own. Undefined if one of them is missing. */
+function readsOf({ files, flags }: CheckRevision, check: FoundCheck): ReadonlyMap<string, Uint8Array> | undefined {
+  const reads = new Map<string, Uint8Array>()
+  const recording: FileTree = {
+    ...files,
+    // A tree with a `realPath` of its own has its own cache of charts, so every file of a chart is read.
+    realPath: (path) => files.realPath(path),
+    read: (path) => reads.set(path, files.read(path)).get(path)!,
+    reject: () => {
+      throw MISSING
+    },
+  }
+  try {
+    readInputs(recording, check, flags)
+  } catch (thrown) {
+    if (thrown !== MISSING) throw thrown
+    return undefined
+  }
+  reads.delete(check.path)
+  return reads
+}
+
+/** The Check, and the documents beside it that are not other Checks. */
+const documentsOf = ({ manifest, documents }: FoundCheck): readonly unknown[] =>
+  documents.filter((one) => one === manifest || !isCheck(one.object)).map(({ object }) => object)
+
+const clusterOf = ({ environment }: CheckRevision): readonly unknown[] => [
+  settingsOf(environment),
+  environment.config.variables,
+  environment.existing.map(({ object }) => object),
+]
+
+/** The code of the user's own controllers is not among the files that are compared. */
+function usesOwnController({ flags }: CheckRevision, { manifest }: FoundCheck): boolean {
+  const { names = [], bundled = [] } = flags.environment?.controllers ?? {}
+  return names.some((name) => !bundled.includes(name) && JSON.stringify(manifest.object.spec).includes(name))
+}
+
+function compared(before: CheckRevision, after: CheckRevision, candidates: readonly FoundCheck[], check: FoundCheck) {
+  const namesakes = candidates.filter(({ manifest }) => nameOf(manifest) === nameOf(check.manifest))
+  const old = namesakes.find(({ path }) => path === check.path) ?? namesakes[0]
+  const earlier = old && readsOf(before, old)
+  if (!old || !earlier) return { check, old: undefined, isSame: false }
+  const mayBeSame =
+    equalJson(documentsOf(old), documentsOf(check)) &&
+    equalJson(clusterOf(before), clusterOf(after)) &&
+    !usesOwnController(after, check)
+  const reads = mayBeSame ? readsOf(after, check) : undefined
+  const isSame =
+    reads?.size === earlier.size &&
+    [...reads].every(([path, bytes]) => earlier.has(path) && haveSameBytes(bytes, earlier.get(path)!))
+  return { check, old, isSame }
+}
+
+export interface ChangedChecks {
+  readonly checks: readonly CheckResult[]
+  readonly skipped: readonly Skipped[]
+  /** The results of the old revisions of those Checks that have findings. */
+  readonly inBase: readonly CheckResult[]
+}
+
+export function runChangedChecks(before: CheckRevision, after: CheckRevision): ChangedChecks {
+  const candidates = checksIn(before.sources.checkFiles)
+  const all = checksIn(after.sources.checkFiles).map((check) => compared(before, after, candidates, check))
+  const changed = all.filter(({ isSame }) => !isSame)
+  const checks = runFoundChecks(
+    after.files,
+    changed.map(({ check }) => check),
+    after.flags,
+  )
+  const findingsOf = ({ manifest }: FoundCheck): readonly Finding[] =>
+    checks.find(({ place }) => equalJson(place, manifest.place))?.findings ?? []
+  const toRepeat = changed.flatMap(({ check, old }) => (old && findingsOf(check).length > 0 ? old : []))
+  return {
+    checks,
+    inBase: runFoundChecks(before.files, toRepeat, { ...before.flags, executor: IN_ORDER }),
+    skipped: all
+      .filter(({ isSame }) => isSame)
+      .map(({ check }) => ({
+        file: check.path,
+        reason: `nothing that Check ${nameOf(check.manifest)} reads has changed`,
+      })),
+  }
+}

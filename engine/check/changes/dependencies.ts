@@ -1,0 +1,156 @@
+/** What the result of an application depends on, apart from its own objects. If that is the same in two revisions, so is the result. */
+import { type LabelSelector, matchesSelector } from '../../api/selector.ts'
+import type { Service } from '../../api/types.generated.ts'
+import { memoize } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import type { ApplicationOptions } from '../application.ts'
+import type { Environment } from '../cluster/environment.ts'
+import { generatedObjects } from '../cluster/generated-objects.ts'
+import { describesCluster } from '../cluster/plan.ts'
+import { backendsOf } from '../cluster/selectors.ts'
+import { typeKeyOf } from '../custom-resources/definitions.ts'
+import { candidatesFor } from '../custom-resources/sources.ts'
+import { builtInKindOf, kindOf, namespaceOf, titleOf } from '../manifests/identity.ts'
+import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { claimsOf } from '../manifests/references.ts'
+import type { Application } from '../sources/application.ts'
+import { needsOf } from '../sources/links.ts'
+import { objectKey } from './pairs.ts'
+
+/** They apply to a whole namespace without being named. */
+const NAMESPACE_POLICIES = ['LimitRange', 'ResourceQuota']
+
+/** They matter only to the objects that name them. A CRD matters to its custom resources. */
+const ONLY_IF_NAMED =
+  /^(ConfigMap|Secret|ServiceAccount|Service|PersistentVolumeClaim|Namespace|StorageClass|CustomResourceDefinition)$/
+
+/** The labels of most objects affect nothing that names them, and often hold the version of a chart. */
+function contentOf(manifest: Manifest): JsonValue {
+  const { metadata: _, ...content } = manifest.object
+  if (jsonAtPath(content, 'spec', 'template', 'spec', 'containers')) return titleOf(manifest)
+  return /^(Namespace|.*Class)$/.test(kindOf(manifest)) ? manifest.object : content
+}
+
+/** By key: the objects, and the custom resources from which an operator creates one. */
+const providersIn = memoize(({ manifests }: Inventory) => {
+  const generated = generatedObjects(manifests).map(({ kind, namespace = '*', name, from }) => ({
+    key: `${kind} ${namespace}/${name}`,
+    manifest: from,
+  }))
+  return groupBy(
+    [...manifests.map((manifest) => ({ key: objectKey(manifest), manifest })), ...generated],
+    // A reference to a custom resource names its kind, and not always its group.
+    ({ key }) => key.replace(/^[^ ]*\//, ''),
+  )
+})
+
+/** The keys of the objects that these manifests name. */
+function namesIn(manifests: readonly Manifest[]): readonly string[] {
+  const { objects, hints } = needsOf(manifests.map(({ object }) => object))
+  const namespaces = manifests.filter((one) => builtInKindOf(one)?.namespaced).map(namespaceOf)
+  const own = new Set(manifests.map(objectKey))
+  return [...new Set([...objects, ...hints, ...namespaces.map((name) => `Namespace ${name}`)])].filter(
+    (key) => !own.has(key),
+  )
+}
+
+function named(keys: readonly string[], others: Inventory): readonly Manifest[] {
+  const providers = providersIn(others)
+  return keys
+    .flatMap((key) => providers.get(key) ?? providers.get(key.replace(/ .*\//, ' */')) ?? [])
+    .map(({ manifest }) => manifest)
+}
+
+/** Whether each selector of a Service, a budget or a policy still finds Pods, and the Services that a ServiceMonitor selects. */
+function selected(own: Inventory, others: Inventory): readonly unknown[] {
+  const selectorsOf = (kind: string, field: string) =>
+    own.all(kind).flatMap(({ namespace, object }) => {
+      const selector = jsonAtPath(object, 'spec', field) as LabelSelector | undefined
+      return selector && own.selected(namespace, selector).length === 0 ? [{ namespace, selector }] : []
+    })
+  const monitored = own.manifests
+    .filter((one) => kindOf(one) === 'ServiceMonitor')
+    .map(({ object }) => jsonAtPath(object, 'spec', 'selector', 'matchLabels'))
+    .filter(isMap)
+  const isMonitored = (labels: Readonly<Record<string, string>> = {}): boolean =>
+    monitored.some((matchLabels) => matchesSelector({ matchLabels } as LabelSelector, labels))
+  return [
+    own
+      .all<Service>('Service')
+      .filter((service) => backendsOf({ known: own }, service).length === 0)
+      .map((service) => backendsOf({ known: others }, service).length > 0),
+    [...selectorsOf('PodDisruptionBudget', 'selector'), ...selectorsOf('NetworkPolicy', 'podSelector')].map(
+      ({ namespace, selector }) => others.selected(namespace, selector).length > 0,
+    ),
+    (monitored.length > 0 ? others.all<Service>('Service') : [])
+      .filter(({ object }) => isMonitored(object.metadata?.labels))
+      .map(({ object }) => object.spec?.ports),
+  ]
+}
+
+const sortedContents = (manifests: readonly Manifest[]): readonly JsonValue[] =>
+  [...groupBy(manifests, objectKey)]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([, same]) => same.map(contentOf))
+
+function usedIn(own: Inventory, keys: readonly string[], others: Inventory): readonly unknown[] {
+  const namespaces = new Set(own.workloads.map(({ namespace }) => namespace))
+  const policies = NAMESPACE_POLICIES.flatMap((kind) => others.all(kind)).filter((one) => namespaces.has(one.namespace))
+  const usesDefaultClass = claimsOf(own).some(({ className }) => className === undefined)
+  const classes = (usesDefaultClass ? others.all('StorageClass') : []).filter(
+    ({ object }) => object.metadata?.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true',
+  )
+  const unnamed = [...policies, ...classes].map(({ manifest }) => manifest)
+  return [sortedContents([...named(keys, others), ...unnamed]), selected(own, others)]
+}
+
+const existingIn = memoize(({ existing }: Environment) => inventoryOf(existing))
+
+/** The settings that apply to every application. Variables have already gone into its objects. */
+export function settingsOf(environment: Environment): readonly unknown[] {
+  const { nodes, images, lints, scenarios } = environment.config
+  return [nodes, images, lints, scenarios, describesCluster(environment)]
+}
+
+/** Every cluster gets all of `cluster.existing`, where a policy, a webhook or a workload may affect any application. */
+const ambientIn = memoize(({ existing }: Environment) =>
+  existing
+    .filter((one) => !ONLY_IF_NAMED.test(kindOf(one)) && !NAMESPACE_POLICIES.includes(kindOf(one)))
+    .map(({ object }) => object),
+)
+
+function schemasFor(application: Application, { schemasOf }: ApplicationOptions): readonly unknown[] {
+  const custom = application.manifests.filter((one) => !builtInKindOf(one))
+  const sources = custom.length > 0 ? schemasOf?.(application) : undefined
+  if (!sources) return []
+  return [...groupBy(custom, typeKeyOf)]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([key, [first]]) => {
+      const listed = sources.catalog.get(key)
+      return candidatesFor(sources, first!)[0]?.object.spec ?? (listed && 'schema' in listed ? listed.schema() : null)
+    })
+}
+
+/** Plain data, to be compared with that of the other revision. */
+export function dependenciesOf(application: Application, options: ApplicationOptions): readonly unknown[] {
+  const { environment, neighbours = options.peers?.inventory } = options
+  const { manifests, builtImages } = application
+  const [own, keys] = [inventoryOf(manifests), namesIn(manifests)]
+  return [
+    settingsOf(environment),
+    ambientIn(environment),
+    usedIn(own, keys, existingIn(environment)),
+    usedIn(own, keys, neighbours ?? own),
+    schemasFor(application, options),
+    builtImages,
+  ]
+}
+
+/** The deployer with the sources and values that it names. They stand for the objects of an application that was not rendered. */
+export function deployerInputsOf({ deployedBy }: Application, { peers }: ApplicationOptions): readonly unknown[] {
+  if (!deployedBy) return []
+  const keys = [...needsOf([deployedBy.object]).objects].filter((key) => !key.startsWith('Namespace '))
+  return [contentOf(deployedBy), peers ? sortedContents(named(keys, peers.inventory)) : []]
+}

@@ -1,0 +1,61 @@
+/** Finds the findings of a change that its base has too. */
+import { groupBy } from '../../std/group-by.ts'
+import { ruleNameOf } from '../accept/rules.ts'
+import { stableMessage, stableTitle } from '../accept/stable-text.ts'
+import type { Config } from '../config/config.ts'
+import type { Finding } from '../manifests/finding.ts'
+import type { Report } from '../report.ts'
+import { bySeverity, findingKey, LEVELS, levelOf } from '../results/findings.ts'
+import { nameOf } from '../sources/paths.ts'
+
+export interface BaseFindings {
+  readonly config: Config
+  /** For each application of the Report, in the same order. */
+  readonly applications: readonly (readonly Finding[])[]
+  /** Those of Checks, and those that belong to nothing. */
+  readonly others: readonly Finding[]
+}
+
+/** An IP address is not a version. */
+const VERSION = /(?<![\d.])\d+\.\d+\.\d+(?!\.?\d)/g
+
+/** The same for one problem in two revisions, although its file, its line, its index in a list or its chart's version differs. */
+function problemKey(finding: Finding): string {
+  const { object, place } = finding
+  const message = stableMessage(finding)
+    .replace(VERSION, 'N')
+    .replace(/\[\d+\]/g, '[N]')
+  const subject = object === undefined ? nameOf(place.pathInChange ?? place.file) : stableTitle(object)
+  return [ruleNameOf(finding), subject, message].join('\0')
+}
+
+const isNoWorse = (finding: Finding, earlier: Finding): boolean =>
+  LEVELS.indexOf(levelOf(finding)) >= LEVELS.indexOf(levelOf(earlier))
+
+const instancesOf = (findings: readonly Finding[]): readonly (readonly Finding[])[] => [
+  ...groupBy(bySeverity(findings), findingKey).values(),
+]
+
+/** Each finding of the base accounts for one instance of its problem, preferably the one with the same message. */
+export function knownAmong(findings: readonly Finding[], base: readonly Finding[]): readonly Finding[] {
+  const earlier = instancesOf(base).map(([first]) => first!)
+  const unmatched = new Map([...groupBy(earlier, problemKey)].map(([key, same]) => [key, [...same]]))
+  const take = (finding: Finding, isExact: boolean): boolean => {
+    const candidates = unmatched.get(problemKey(finding)) ?? []
+    const index = candidates.findIndex(
+      (one) => isNoWorse(finding, one) && (!isExact || one.message === finding.message),
+    )
+    return index >= 0 && candidates.splice(index, 1).length > 0
+  }
+  const instances = instancesOf(findings)
+  const exact = new Set(instances.filter(([first]) => take(first!, true)))
+  return instances.filter((same) => exact.has(same) || take(same[0]!, false)).flat()
+}
+
+export function knownFindings(report: Report, base: BaseFindings): ReadonlySet<Finding> {
+  const others = [report, ...report.checks].flatMap(({ findings }) => findings)
+  return new Set([
+    ...report.applications.flatMap(({ findings }, index) => knownAmong(findings, base.applications[index]!)),
+    ...knownAmong(others, base.others),
+  ])
+}

@@ -1,0 +1,58 @@
+/** Objects that the change of one application deletes while another still needs them. Such an object cannot be assumed to exist. */
+import { memoize } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
+import type { ApplicationOptions } from '../application.ts'
+import { isGeneratedAs } from '../cluster/generated-objects.ts'
+import { referenceKey } from '../cluster/undeclared-objects.ts'
+import { deliveryOf } from '../delivery/kubectl.ts'
+import { type Finding, placeText } from '../manifests/finding.ts'
+import { findingAt, pathText, titleOf } from '../manifests/identity.ts'
+import { inventoryOf } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { type Reference, referencesOf } from '../manifests/references.ts'
+import type { Application } from '../sources/application.ts'
+import type { Pair } from './pairs.ts'
+import { areComparable } from './unrendered.ts'
+
+function deletedBy({ before, after }: Pair): readonly Manifest[] {
+  if (!before || (after && !areComparable(before, after))) return []
+  const delivery = deliveryOf(after ?? before)
+  const steps = after
+    ? (delivery.after?.(before) ?? delivery).steps('upgrade', before.manifests, after.manifests)
+    : delivery.removal(before.manifests)
+  return steps.flatMap((step) => (step.type === 'delete' && !step.isHook ? step.manifests : []))
+}
+
+const deletedTitles = memoize((pair: Pair): ReadonlySet<string> => new Set(deletedBy(pair).map(titleOf)))
+
+function lostReference(reference: Reference, owner: Application): Finding {
+  const { from, path, kind } = reference
+  return findingAt(from, path, 'error', {
+    rule: 'missing-object',
+    message: `${pathText(path)}: ${referenceKey(reference)} is deleted by this change`,
+    because: [`${deliveryOf(owner).tool} deletes it, because ${owner.name} no longer deploys it.`],
+    fix: `Keep the ${kind}, or remove this reference in the same change.`,
+  })
+}
+
+/** Adds an error for each such object, in place of the finding that the object is not in the input. */
+export function withLostReferences(
+  findings: readonly Finding[],
+  { manifests }: Application,
+  { peers, environment }: ApplicationOptions,
+  others: readonly Pair[],
+): readonly Finding[] {
+  if (!peers || others.length === 0) return findings
+  const existing = inventoryOf(environment.existing)
+  const isProvided = (reference: Reference): boolean =>
+    [peers.inventory, existing].some(({ find }) => find(reference.kind, reference.namespace, reference.name)) ||
+    peers.generated.some(isGeneratedAs(reference))
+  // The deletion of a namespace is reported as a loss of data.
+  const needed = referencesOf(inventoryOf(manifests)).filter(({ isSoft, kind }) => !isSoft && kind !== 'Namespace')
+  const lost = [...groupBy(needed, referenceKey)].flatMap(([key, [first]]) => {
+    const owner = isProvided(first!) ? undefined : others.find((pair) => deletedTitles(pair).has(key))?.before
+    return owner ? lostReference(first!, owner) : []
+  })
+  const places = new Set(lost.map(({ place }) => placeText(place)))
+  return [...lost, ...findings.filter(({ rule, place }) => rule !== 'missing-object' || !places.has(placeText(place)))]
+}

@@ -1,0 +1,99 @@
+/** Pairs each application with its old revision, so that a moved folder or a regrouped set of manifests is no deletion. */
+import { groupBy } from '../../std/group-by.ts'
+import { titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
+import { identityOf } from '../sources/links.ts'
+
+/** An added application has no `before`, and a removed one no `after`. */
+export interface Pair {
+  readonly before: Application | undefined
+  readonly after: Application | undefined
+  /** The name of its environment in the new revision, if that still has the environment. */
+  readonly environment: string | undefined
+}
+
+/** Higher is better. Zero means that the two cannot be paired. */
+type Score<Item> = (before: Item, after: Item) => number
+
+/** Pairs the best matches first. The result maps items of `after` to those of `before`. */
+function bestMatches<Item>(before: readonly Item[], after: readonly Item[], score: Score<Item>): Map<Item, Item> {
+  const candidates = before.flatMap((old) =>
+    after.map((next) => ({ old, next, points: score(old, next) })).filter(({ points }) => points > 0),
+  )
+  const [matches, taken] = [new Map<Item, Item>(), new Set<Item>()]
+  for (const { old, next } of candidates.sort((one, other) => other.points - one.points))
+    if (!matches.has(next) && !taken.has(old)) {
+      matches.set(next, old)
+      taken.add(old)
+    }
+  return matches
+}
+
+export const objectKey = (manifest: Manifest): string => identityOf(manifest.object) ?? titleOf(manifest)
+
+export const ownManifests = ({ manifests, borrowed = [] }: Application): readonly Manifest[] =>
+  manifests.filter((one) => !borrowed.includes(one))
+
+const sharedCount = (one: ReadonlySet<string>, other: ReadonlySet<string>): number =>
+  [...one].filter((key) => other.has(key)).length
+
+const deployerOf = ({ deployedBy }: Application): string => (deployedBy ? objectKey(deployedBy) : '')
+
+/** Maps each name that only the base has to the new name with which it shares the most deployers, as after a move of its folder. */
+function renamedEnvironments(
+  before: readonly Application[],
+  after: readonly Application[],
+): ReadonlyMap<string | undefined, string | undefined> {
+  const [old, next] = [before, after].map((applications) => {
+    const deployed = applications.filter(({ deployedBy }) => deployedBy)
+    const groups = groupBy(deployed, ({ environment }) => environment ?? '')
+    return [...groups].map(([name, members]) => ({ name, deployers: new Set(members.map(deployerOf)) }))
+  })
+  const onlyIn = (side: typeof old, other: typeof old) =>
+    side!.filter((one) => !other!.some(({ name }) => name === one.name))
+  const matches = bestMatches(onlyIn(old, next), onlyIn(next, old), (one, other) =>
+    sharedCount(one.deployers, other.deployers),
+  )
+  return new Map([...matches].map(([to, from]) => [from.name || undefined, to.name || undefined]))
+}
+
+/** The applications of one environment that one deployer deploys, or that none does. */
+function matchesAmong(before: readonly Application[], after: readonly Application[]): Map<Application, Application> {
+  const keys = new Map([...before, ...after].map((one) => [one, new Set(ownManifests(one).map(objectKey))]))
+  const overlap: Score<Application> = (old, next) => {
+    const [one, other] = [keys.get(old)!, keys.get(next)!]
+    return sharedCount(one, other) / Math.max(one.size, other.size, 1)
+  }
+  // The releases of one chart have the same path, and their names follow their order in the Config.
+  const byPath: Score<Application> = (old, next) =>
+    old.path === next.path || old.name === next.name ? 1 + overlap(old, next) + (old.name === next.name ? 0.01 : 0) : 0
+  const matches = bestMatches(before, after, byPath)
+  const taken = new Set(matches.values())
+  const moved = bestMatches(
+    before.filter((one) => !taken.has(one)),
+    after.filter((one) => !matches.has(one)),
+    overlap,
+  )
+  return new Map([...matches, ...moved])
+}
+
+/**
+ * The added and the kept applications in their order, then the removed ones. A renamed Flux or Argo CD object is a removal and an
+ * addition, as it is for its controller.
+ */
+export function pairApplications(before: readonly Application[], after: readonly Application[]): readonly Pair[] {
+  const renamed = renamedEnvironments(before, after)
+  const environmentOf = ({ environment, deployedBy }: Application): string | undefined =>
+    renamed.has(environment) && (environment !== undefined || deployedBy) ? renamed.get(environment) : environment
+  const old = groupBy(before, (one) => JSON.stringify([environmentOf(one), deployerOf(one)]))
+  const next = groupBy(after, (one) => JSON.stringify([one.environment, deployerOf(one)]))
+  const matches = new Map([...next].flatMap(([key, members]) => [...matchesAmong(old.get(key) ?? [], members)]))
+  const kept = new Set(matches.values())
+  return [
+    ...after.map((one) => ({ before: matches.get(one), after: one, environment: one.environment })),
+    ...before
+      .filter((one) => !kept.has(one))
+      .map((one) => ({ before: one, after: undefined, environment: environmentOf(one) })),
+  ]
+}

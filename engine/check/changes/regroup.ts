@@ -1,0 +1,63 @@
+/**
+ * kubefold decides which plain manifests form an application, and may decide differently in two revisions. `kubectl apply` knows no
+ * such groups, so an object that is only in another group now is neither removed nor added.
+ */
+
+import { lazy } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
+import { objectKey, ownManifests, type Pair } from './pairs.ts'
+
+const usesKubectl = (one: Application | undefined): boolean => !one || (!one.deployedBy && one.type !== 'helm')
+
+const lackedBy = (application: Application | undefined, manifests: readonly Manifest[]): readonly Manifest[] => {
+  const keys = new Set(application?.manifests.map(objectKey))
+  return manifests.filter((one) => !keys.has(objectKey(one)))
+}
+
+/** Hands each object that left one application and joined another to the old revision of that other one. */
+function withMovedObjects(pairs: readonly Pair[]): readonly Pair[] {
+  const plain = pairs.filter(({ before, after }) => usesKubectl(before) && usesKubectl(after))
+  const keyIn = ({ environment }: Pair, manifest: Manifest): string => `${environment} ${objectKey(manifest)}`
+  const departures = plain.flatMap((from) =>
+    lackedBy(from.after, from.before ? ownManifests(from.before) : []).map((manifest) => ({ from, manifest })),
+  )
+  const byKey = groupBy(departures, ({ from, manifest }) => keyIn(from, manifest))
+  const arrivals = new Map(
+    plain.map((pair) => {
+      const joined = lackedBy(pair.before, pair.after ? ownManifests(pair.after) : [])
+      return [pair, joined.flatMap((one) => byKey.get(keyIn(pair, one))?.[0] ?? [])]
+    }),
+  )
+  const moved = new Set([...arrivals.values()].flat().map(({ manifest }) => manifest))
+  return pairs.flatMap((pair) => {
+    const arrived = arrivals.get(pair) ?? []
+    const old = pair.before ?? arrived[0]?.from.before
+    if (!old || (arrived.length === 0 && !old.manifests.some((one) => moved.has(one)))) return pair
+    const stayed = pair.before?.manifests.filter((one) => !moved.has(one)) ?? []
+    const manifests = [...stayed, ...arrived.map(({ manifest }) => manifest)]
+    const before = { ...old, manifests, findings: pair.before?.findings ?? [] }
+    return pair.after || ownManifests(before).length > 0 ? { ...pair, before } : []
+  })
+}
+
+/** A ConfigMap that only one revision borrows is in both clusters, if its owner has it in both. */
+function withBorrowed(one: Application, other: Application, owned: ReadonlyMap<string, Manifest>): Application {
+  const added = lackedBy(one, other.borrowed ?? []).flatMap((manifest) => owned.get(objectKey(manifest)) ?? [])
+  return added.length === 0 ? one : { ...one, manifests: [...added, ...one.manifests] }
+}
+
+const indexOf = (applications: readonly Application[]): ReadonlyMap<string, Manifest> =>
+  new Map(applications.flatMap(ownManifests).map((one) => [objectKey(one), one]))
+
+export function regrouped(pairs: readonly Pair[]): readonly Pair[] {
+  const old = lazy(() => indexOf(pairs.flatMap(({ before }) => before ?? [])))
+  const next = lazy(() => indexOf(pairs.flatMap(({ after }) => after ?? [])))
+  return withMovedObjects(pairs).map((pair) => {
+    const { before, after } = pair
+    if (!before || !(before.borrowed || after?.borrowed)) return pair
+    if (!after) return { ...pair, before: { ...before, manifests: ownManifests(before) } }
+    return { ...pair, before: withBorrowed(before, after, old()), after: withBorrowed(after, before, next()) }
+  })
+}

@@ -1,0 +1,46 @@
+/** Tells the applications that a change removes from those that the new revision only does not show. */
+import { lazy } from '../../std/cache.ts'
+import type { Application } from '../sources/application.ts'
+import { objectKey, ownManifests, type Pair } from './pairs.ts'
+import { omissionsOf } from './unrendered.ts'
+
+/** An application whose deployer may still be there, in a file that cannot be read or in a parent that was not built. */
+function hiddenFinder(pairs: readonly Pair[]): (pair: Pair) => boolean {
+  const unreadable = new Set(
+    pairs
+      .flatMap(({ after }) => (after ? omissionsOf(after) : []))
+      .flatMap(({ rule, place }) => (rule === 'invalid-yaml' ? place.file : [])),
+  )
+  const parentOf = ({ before, environment }: Pair): Pair | undefined => {
+    const key = before?.deployedBy && objectKey(before.deployedBy)
+    const holders = pairs.filter(
+      (one) => one.before !== before && one.before?.manifests.some((manifest) => objectKey(manifest) === key),
+    )
+    return holders.find((one) => one.environment === environment) ?? holders[0]
+  }
+  const isHidden = (pair: Pair, seen: readonly Pair[]): boolean => {
+    const { deployedBy, manifests } = pair.before!
+    if ((deployedBy ? [deployedBy] : manifests).some(({ place }) => unreadable.has(place.file))) return true
+    const parent = deployedBy && parentOf(pair)
+    if (!parent || seen.includes(parent)) return false
+    return parent.after ? omissionsOf(parent.after).length > 0 : isHidden(parent, [...seen, parent])
+  }
+  return (pair) => isHidden(pair, [pair])
+}
+
+/** Files that were checked on their own, and that a deployer reads now. */
+function takeoverFinder(pairs: readonly Pair[]): (application: Application) => boolean {
+  const deployed = pairs.flatMap(({ after }) => (after?.deployedBy ? after : []))
+  const files = lazy(() => new Set(deployed.flatMap(({ manifests }) => manifests.map(({ place }) => place.file))))
+  return (application) => {
+    if (application.deployedBy) return false
+    const own = ownManifests(application)
+    const isRead = own.length > 0 && own.every(({ place }) => files().has(place.file))
+    return isRead || deployed.some(({ path }) => path === application.path)
+  }
+}
+
+export function withoutFalseRemovals(pairs: readonly Pair[]): readonly Pair[] {
+  const [isHidden, isTakenOver] = [hiddenFinder(pairs), takeoverFinder(pairs)]
+  return pairs.filter((pair) => pair.after || !(isTakenOver(pair.before!) || isHidden(pair)))
+}

@@ -1,0 +1,99 @@
+/** Decides whether a change can affect an application: through its objects, the way that they are delivered, or what they depend on. */
+import { equalJson } from '../../api/equal.ts'
+import { lazy } from '../../std/cache.ts'
+import { isMap } from '../../std/json-value.ts'
+import type { ApplicationOptions } from '../application.ts'
+import { NO_NODES, startCluster } from '../cluster/start.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from '../sources/file-tree.ts'
+import { referenceFinder } from '../sources/kustomize-references.ts'
+import { join } from '../sources/paths.ts'
+import { kustomizationFile } from '../sources/walk.ts'
+import { dependenciesOf, deployerInputsOf } from './dependencies.ts'
+import { objectKey } from './pairs.ts'
+import { omissionsOf } from './unrendered.ts'
+
+/** An application in one revision. */
+export interface Version {
+  readonly application: Application
+  readonly options: ApplicationOptions
+  readonly files: FileTree
+}
+
+const objectsOf = (manifests: readonly Manifest[]): readonly unknown[] =>
+  manifests
+    .map((one) => ({ key: objectKey(one), object: one.object }))
+    .sort((one, other) => (one.key < other.key ? -1 : Number(one.key > other.key)))
+
+/** These fields of a deployer say what is rendered and when, and not how it is applied. */
+const RENDERING_FIELDS =
+  /^(interval|retryInterval|dependsOn|path|sourceRef|sources?|chart|chartRef|values|valuesFrom|patches|images|components|postBuild|info)$/
+
+function deliveryOptionsOf({ delivery, deployedBy }: Application): readonly unknown[] {
+  const { spec } = deployedBy?.object ?? {}
+  const { name, namespace, storageNamespace, chartName } = delivery?.release ?? {}
+  return [
+    [delivery?.tool, name, namespace, storageNamespace, chartName],
+    Object.fromEntries(Object.entries(isMap(spec) ? spec : {}).filter(([field]) => !RENDERING_FIELDS.test(field))),
+  ]
+}
+
+const emptyCluster = lazy(() => startCluster(NO_NODES, 1).world)
+
+/** An upgrade has hooks and branches that an installation lacks. What a branch behind `lookup` renders is not known without a cluster. */
+function haveSameUpgrade({ delivery: old }: Application, { delivery: next }: Application): boolean {
+  if (!old?.render || !next?.render) return !old?.render && !next?.render
+  const [one, other] = [old.renderInputs, next.renderInputs]
+  if (one && other && equalJson(one.values, other.values)) return true
+  if (one?.readsCluster || other?.readsCluster) return false
+  const world = emptyCluster()
+  return equalJson(
+    objectsOf(old.render('upgrade', world).manifests),
+    objectsOf(next.render('upgrade', world).manifests),
+  )
+}
+
+export const haveSameBytes = (one: Uint8Array, other: Uint8Array): boolean =>
+  one.length === other.length && one.every((byte, index) => byte === other[index])
+
+/** Symbolic links may form a loop. */
+const MAX_DEPTH = 12
+
+function haveSameFiles(old: FileTree, next: FileTree, path: string, depth = 0): boolean {
+  if (isFile(old, path) && isFile(next, path)) return haveSameBytes(old.read(path), next.read(path))
+  if (!isFolder(old, path) || !isFolder(next, path)) return !old.stat(path) === !next.stat(path)
+  const names = [...new Set([...sortedNames(old, path), ...sortedNames(next, path)])].filter((name) => name !== '.git')
+  return depth < MAX_DEPTH && names.every((name) => haveSameFiles(old, next, join(path, name), depth + 1))
+}
+
+/** The files from which the missing objects would have come. The file of a deployer may hold other deployers too. */
+function sourcePathsOf({ application, files }: Version): readonly string[] {
+  const { path, deployedBy } = application
+  if (path === deployedBy?.place.file) return []
+  const references = isFolder(files, path) && kustomizationFile(files, path) ? referenceFinder(files)(path) : []
+  const present = references.filter(({ state }) => state === 'present').map((one) => one.path)
+  return application.type === 'manifests' && !deployedBy
+    ? omissionsOf(application).map(({ place }) => place.file)
+    : [path, ...present]
+}
+
+/** What was not rendered is unchanged only if everything that it would be rendered from is. */
+function haveSameOmissions(before: Version, after: Version): boolean {
+  const [old, next] = [omissionsOf(before.application), omissionsOf(after.application)]
+  if (old.length !== next.length) return false
+  if (next.length === 0) return true
+  return (
+    equalJson(
+      deployerInputsOf(before.application, before.options),
+      deployerInputsOf(after.application, after.options),
+    ) && sourcePathsOf(after).every((path) => haveSameFiles(before.files, after.files, path))
+  )
+}
+
+export const isUnaffected = (before: Version, after: Version): boolean =>
+  equalJson(objectsOf(before.application.manifests), objectsOf(after.application.manifests)) &&
+  equalJson(deliveryOptionsOf(before.application), deliveryOptionsOf(after.application)) &&
+  haveSameOmissions(before, after) &&
+  equalJson(dependenciesOf(before.application, before.options), dependenciesOf(after.application, after.options)) &&
+  haveSameUpgrade(before.application, after.application)

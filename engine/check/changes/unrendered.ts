@@ -1,0 +1,46 @@
+/** Changed applications whose objects are not all known. Their change must not pass as if it had been examined. */
+import { type Finding, placeText } from '../manifests/finding.ts'
+import { gapOf, isUnbuilt } from '../results/coverage.ts'
+import { type Application, notChecked } from '../sources/application.ts'
+import { startOf } from '../sources/positions.ts'
+import { knownAmong } from './known-findings.ts'
+
+/** The findings that say why objects of the application are missing. */
+export const omissionsOf = ({ findings, manifests }: Application): readonly Finding[] =>
+  findings.filter(
+    (one) =>
+      one.rule !== 'check-not-run' &&
+      (gapOf(one) || isUnbuilt(one) || (manifests.length === 0 && one.severity === 'error')),
+  )
+
+/** Whether both revisions lack the same parts, so that no object only seems to be added or removed. */
+export function areComparable(before: Application, after: Application): boolean {
+  const [old, next] = [omissionsOf(before), omissionsOf(after)]
+  if (old.length + next.length === 0) return true
+  const hasObjects = before.manifests.length > 0 && after.manifests.length > 0
+  return hasObjects && old.length === next.length && knownAmong(next, old).length === next.length
+}
+
+/** The finding for a change of which one side was not fully rendered. A new error says enough by itself. */
+export function notCheckedFindings(
+  before: Application | undefined,
+  after: Application | undefined,
+): readonly Finding[] {
+  const [old, next] = [before ? omissionsOf(before) : [], after ? omissionsOf(after) : []]
+  const [known, cause] = [knownAmong(next, old), next[0] ?? old[0]]
+  if (!cause || next.some((one) => one.severity === 'error' && !known.includes(one))) return []
+  const { name, deployedBy, path } = (after ?? before)!
+  const side = next.length === 0 ? 'the base' : old.length === 0 ? 'the new revision' : 'either revision'
+  const remedy = gapOf(cause)?.remedy
+  const finding = notChecked(
+    'change-not-checked',
+    after && next.length === 0 ? ((deployedBy ?? after.manifests[0])?.place ?? startOf(path)) : cause.place,
+    `the ${after ? 'change' : 'removal'} of ${name} was not fully checked, because it could not be rendered completely in ${side}`,
+    remedy
+      ? `To check it, ${remedy}.`
+      : next.length > 0
+        ? 'Correct that error.'
+        : 'Compare with a revision that renders, or pass --allow-inconclusive.',
+  )
+  return [{ ...finding, because: [`${placeText(cause.place)}: ${cause.message}`] }]
+}

@@ -1,0 +1,71 @@
+/** One revision of the input, with everything that is needed to check its applications. */
+import type { Environment } from './cluster/environment.ts'
+import type { Config } from './config/config.ts'
+import { bundledKinds } from './custom-resources/bundled.ts'
+import { loadConfigured } from './custom-resources/configured.ts'
+import { type SchemaSources, schemaSourceFinder } from './custom-resources/sources.ts'
+import type { Finding } from './manifests/finding.ts'
+import { readManifests } from './manifests/manifest.ts'
+import { type Application, coverageGap } from './sources/application.ts'
+import { builtImages } from './sources/built-images.ts'
+import { loadManifests, loadSources, type SourceOptions, type Sources } from './sources/discover.ts'
+import type { FileTree } from './sources/file-tree.ts'
+import { isCheck } from './spec/check-file.ts'
+
+export interface RevisionOptions extends SourceOptions {
+  readonly config: Config
+  readonly nodeCount: number | undefined
+  readonly isStatic: boolean
+}
+
+export interface Revision {
+  readonly files: FileTree
+  readonly environment: Environment
+  readonly sources: Sources
+  /** Those of the sources. With `--static`, also the manifests beside each Check. */
+  readonly applications: readonly Application[]
+  /** The problems that belong to no application. */
+  readonly findings: readonly Finding[]
+  readonly schemasOf: (application: Application) => SchemaSources
+}
+
+const STATIC_GAP = { reason: 'Checks need the simulation', remedy: 'run without --static' }
+
+/** Without a simulation, the manifests beside a Check are validated like any others. */
+function besideCheck({ path, text }: Sources['checkFiles'][number]): Application {
+  const { manifests } = readManifests(text, path)
+  const findings = manifests
+    .filter(({ object }) => isCheck(object))
+    .map(({ place }) => coverageGap('check-not-run', place, 'this Check was not run, because of --static', STATIC_GAP))
+  const others = manifests.filter(({ object }) => !isCheck(object))
+  return { name: path, type: 'manifests', path, manifests: others, findings, assumptions: [] }
+}
+
+/** Reads `cluster.existing`. The findings are its problems. */
+export function loadEnvironment(
+  files: FileTree,
+  config: Config,
+  nodeCount: number | undefined,
+): { readonly environment: Environment; readonly findings: readonly Finding[] } {
+  const { manifests, findings } = loadManifests(files, config.existing ?? [], { config })
+  return { environment: { config, existing: manifests, ...(nodeCount && { nodeCount }) }, findings }
+}
+
+export function loadRevision(files: FileTree, options: RevisionOptions): Revision {
+  const { config, nodeCount, isStatic } = options
+  const { environment, findings } = loadEnvironment(files, config, nodeCount)
+  const sources = loadSources(files, { ...options, existing: environment.existing })
+  const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
+    (one) => ({ ...one, builtImages: builtImages(files, one.path) }),
+  )
+  const crds = loadConfigured(
+    files,
+    config,
+    applications.flatMap(({ manifests }) => manifests),
+  )
+  return {
+    ...{ files, environment, sources, applications },
+    findings: [...sources.findings, ...findings, ...crds.findings],
+    schemasOf: schemaSourceFinder(applications, environment.existing, crds, bundledKinds),
+  }
+}
