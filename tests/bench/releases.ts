@@ -99,3 +99,9 @@ export const releases = (count: number): Readonly<Record<string, string>> => ({
   ...Object.fromEntries(Object.entries(CHART).map(([path, text]) => [`charts/shop/${path}`, text])),
   ...Object.fromEntries(Array.from({ length: count }, (_, index) => [`apps/shop-${index}.yaml`, release(index)])),
 })
+
+/** The revision before a change of one line: the first release has an older image. */
+export const releasesBefore = (count: number): Readonly<Record<string, string>> => ({
+  ...releases(count),
+  'apps/shop-0.yaml': release(0).replace('tag: "1.0"', 'tag: "0.9"'),
+})
