@@ -100,7 +100,7 @@ function releaseOf(value: JsonValue): Release | undefined {
 }
 
 /** Returns undefined if the data is not a release, since any client can write to the Secret. */
-function decodeRelease(data: unknown): Release | undefined {
+export function decodeRelease(data: unknown): Release | undefined {
   if (typeof data !== 'string') return undefined
   const bytes = decodeBase64(textOfUtf8(decodeBase64(data)))
   const text = textOfUtf8((isGzip(bytes) ? gunzip(bytes, newBudget(RELEASE_BYTES)) : bytes) ?? [])

@@ -1,8 +1,24 @@
 /** The options of a run, and what all steps of discovery share. */
 import type { Config, SourceConfig } from '../config/config.ts'
+import type { ReleaseOwner } from '../delivery/delivery.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { FileTree } from './file-tree.ts'
 import type { Reference } from './kustomize-references.ts'
+
+/** What the input says about the release of a chart. */
+export interface WantedRelease {
+  readonly chart: string
+  readonly name: string | undefined
+  readonly namespace: string | undefined
+  /** The input has no other chart. */
+  readonly isOnlyChart: boolean
+}
+
+/** How the input is installed in a real cluster. It applies where the input and the flags say nothing. */
+export interface Installed {
+  readonly namespace: string | undefined
+  readonly releaseOf: (wanted: WantedRelease) => ReleaseOwner | undefined
+}
 
 export interface SourceOptions {
   /** Files, folders, or `-` for standard input. If there are none, the Config's `sources` are used, or else `.`. */
@@ -15,6 +31,7 @@ export interface SourceOptions {
   readonly set?: readonly string[] | undefined
   /** The namespace of objects that specify none, and of Helm releases. */
   readonly namespace?: string | undefined
+  readonly installed?: Installed | undefined
   readonly stdin?: string | Uint8Array | undefined
   /** The objects of `cluster.existing`. */
   readonly existing?: readonly Manifest[] | undefined

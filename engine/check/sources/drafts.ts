@@ -9,7 +9,7 @@ import type { Found } from './find.ts'
 import { type LoadedChart, loadChart, type Release } from './helm.ts'
 import { loadKustomization } from './kustomize.ts'
 import { readKustomization } from './kustomize-references.ts'
-import { clean, join } from './paths.ts'
+import { clean, join, nameOf } from './paths.ts'
 import { prepare } from './prepare.ts'
 import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
@@ -25,7 +25,8 @@ export function draftOf(
   name = path,
 ): Draft {
   const { manifests, findings, assumptions, blankValues, rendered } = loaded
-  const namespace = options.namespace ?? source?.namespace
+  const installed = options.installed && (rendered?.namespace ?? options.installed.namespace)
+  const namespace = options.namespace ?? source?.namespace ?? installed
   return {
     name: source?.name ?? name,
     type,
@@ -78,6 +79,20 @@ function releaseOf({ files, options, source, existing }: Context): Release {
   }
 }
 
+function asInstalled({ files, options, config }: Context, release: Release, path: string, isAlone: boolean): Release {
+  const { installed } = options
+  if (!installed) return release
+  const packaged = nameOf(path).replace(/(-v?\d+\.\d+\.\d.*)?\.(tgz|tar\.gz)$/, '')
+  const chart = String(chartField(textOf(files, join(path, 'Chart.yaml')), 'name') ?? packaged)
+  const isOnlyChart = isAlone && (config.sources ?? []).length <= 1
+  const found = installed.releaseOf({ chart, name: release.name, namespace: release.namespace, isOnlyChart })
+  return {
+    ...release,
+    name: found?.name ?? release.name,
+    namespace: release.namespace ?? found?.namespace ?? installed.namespace,
+  }
+}
+
 interface Part {
   readonly drafts: readonly Draft[]
   readonly skipped: readonly Skipped[]
@@ -97,7 +112,7 @@ export function loadCharts(context: Context, { charts, roots }: Found, used: Rea
     !context.source && !roots.includes(chart) && release.values.length + release.set.length === 0
   const loaded = own
     .filter((chart) => !isLibrary(chart))
-    .map((chart) => ({ chart, ...loadChart(files, chart, release) }))
+    .map((chart) => ({ chart, ...loadChart(files, chart, asInstalled(context, release, chart, own.length === 1)) }))
   return {
     drafts: loaded.map((one) =>
       draftOf(context, 'helm', one.chart, hasOnlyDefaults(one.chart) ? withDefaultsOnly(files, one.chart, one) : one),

@@ -98,7 +98,7 @@ function namespaceSetter(
   }
 }
 
-const ENCRYPTED = 'is encrypted with SOPS; its keys were kept and its values replaced'
+export const ENCRYPTED = 'is encrypted with SOPS; its keys were kept and its values replaced'
 
 export function prepare(
   loaded: Loaded,

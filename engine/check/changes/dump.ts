@@ -1,0 +1,166 @@
+/** Finds in the output of `kubectl get` what runs of each application today. */
+import { withOwner } from '../../helm/kube-client.ts'
+import { dumpDelivery } from '../dump/delivery.ts'
+import { deployedForm, lastApplied, probablyApplied } from '../dump/fields.ts'
+import { noticedBy } from '../dump/others.ts'
+import { isMarkedFor } from '../dump/ownership.ts'
+import { type DumpedRelease, releasesIn } from '../dump/releases.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import { builtInKindOf, groupOf, kindOf, nameOf, objectIdOf, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
+import { isCreatedByCluster, lookupIn } from '../sources/dumps.ts'
+import { hookEvents } from '../sources/hooks.ts'
+import { namespaceOf } from '../sources/links.ts'
+import { withObject, withPlaces } from '../sources/positions.ts'
+import { ENCRYPTED, prepare } from '../sources/prepare.ts'
+import type { DumpBase } from './base.ts'
+
+interface Cluster {
+  /** Without the objects that controllers create. */
+  readonly objects: readonly Manifest[]
+  readonly releases: readonly DumpedRelease[]
+  /** Whether the dump would show an object of this kind. */
+  readonly shows: (manifest: Manifest) => boolean
+}
+
+/** The kinds of `kubectl get all`. Few other dumps have both Pods and Services. */
+const ALL =
+  /^(Pod|Service|ReplicationController|(Replica|Stateful|Daemon)Set|Deployment|(Cron)?Job|HorizontalPodAutoscaler)$/
+
+function clusterOf({ dump }: DumpBase): Cluster {
+  const find = lookupIn(dump.map(({ object }) => object))
+  const kinds = new Set(dump.map(kindOf))
+  const hasAll = kinds.has('Pod') && kinds.has('Service') && kinds.has('ReplicaSet')
+  return {
+    objects: dump.filter(({ object }) => !isCreatedByCluster(object, find)),
+    releases: releasesIn(dump),
+    shows: (one) => kinds.has(kindOf(one)) || (hasAll && ALL.test(kindOf(one))),
+  }
+}
+
+/** The scope of a custom resource is unknown, so one without a namespace may be in any. */
+function finderIn(manifests: readonly Manifest[]): (manifest: Manifest) => Manifest | undefined {
+  const looseId = (one: Manifest): string => `${groupOf(one)} ${kindOf(one)} ${nameOf(one)}`
+  const index = new Map(manifests.map((one) => [objectIdOf(one), one]))
+  const custom = manifests.filter((one) => !builtInKindOf(one))
+  const isSame = (one: Manifest, other: Manifest): boolean =>
+    looseId(one) === looseId(other) && [one, other].some(({ object }) => namespaceOf(object) === '')
+  return (one) =>
+    index.get(objectIdOf(one)) ?? (builtInKindOf(one) ? undefined : custom.find((other) => isSame(one, other)))
+}
+
+const NOT_SHOWN =
+  'The dump has no object of this kind, so these were assumed to exist unchanged. Add the kind to kubectl get.'
+const STORED = 'The dump has no object of this kind, so these were assumed to be as Helm last applied them.'
+const UNKNOWN_FIELDS =
+  'The dump does not say which fields were applied, so kubefold guessed which ones the cluster set. Add --show-managed-fields to kubectl get.'
+
+const assumed = (manifest: Manifest, message: string): Assumption => ({
+  topic: 'input',
+  subject: titleOf(manifest),
+  message,
+  place: manifest.place,
+})
+
+interface Deployed {
+  readonly manifest: Manifest
+  /** Absent if the dump does not show it. */
+  readonly live?: Manifest
+  readonly assumption?: Assumption
+}
+
+/** What Helm last applied, if the dump has the Secret of the release. */
+function storedManifests({ releases }: Cluster, { delivery }: Application): readonly Manifest[] {
+  const { name, namespace } = delivery?.release ?? {}
+  const manifests = releases.find((one) => one.name === name && one.namespace === namespace)?.manifests ?? []
+  return prepare({ manifests, findings: [], assumptions: [] }, { namespace, variables: undefined }).manifests
+}
+
+function fromLive(application: Application, live: Manifest, next?: Manifest, stored?: Manifest): Deployed {
+  const titles = [titleOf(live), `${kindOf(live)} ${nameOf(live)}`]
+  // The new value is only a stand-in, so it cannot be compared with the real one.
+  if (next && application.assumptions.some(({ subject, message }) => message === ENCRYPTED && titles.includes(subject)))
+    return { live, manifest: next }
+  const applied = stored?.object ?? lastApplied(live)
+  const form = deployedForm(
+    live.object,
+    applied ?? (next ? probablyApplied(live) : (probablyApplied(live) ?? live.object)),
+    next?.object,
+  )
+  const isUnscoped = next && !builtInKindOf(next) && namespaceOf(next.object) === ''
+  const object = isUnscoped ? { ...form, metadata: next.object.metadata! } : form
+  return {
+    live,
+    manifest: withObject(live, object),
+    ...(next && !applied && { assumption: assumed(next, UNKNOWN_FIELDS) }),
+  }
+}
+
+/** A hook that runs to completion is created anew each time. */
+const isTask = (one: Manifest): boolean => hookEvents(one.object).length > 0 && /^(Job|Pod)$/.test(kindOf(one))
+
+function deployedObjects(cluster: Cluster, application: Application): readonly Deployed[] {
+  const [wanted, stored] = [application.manifests.filter((one) => !isTask(one)), storedManifests(cluster, application)]
+  const [findWanted, findStored] = [finderIn(wanted), finderIn(stored)]
+  const shown = cluster.objects
+    .filter((live) => findWanted(live) ?? (isMarkedFor(application, live) && !isTask(live)))
+    .map((live) => fromLive(application, live, findWanted(live), findStored(live)))
+  if (shown.length + stored.length === 0) return []
+  const release = application.delivery?.release
+  const isOfRelease = stored.length > 0 || shown.some(({ live }) => isMarkedFor(application, live!))
+  const unseen = (manifest: Manifest, message: string): Deployed => ({
+    manifest: release && isOfRelease ? withObject(manifest, withOwner(manifest.object, release)) : manifest,
+    assumption: assumed(manifest, message),
+  })
+  const isUnseen = (one: Manifest): boolean => !cluster.shows(one)
+  const guessed = wanted.filter((one) => stored.length === 0 || hookEvents(one.object).length > 0)
+  return [
+    ...shown,
+    ...stored.filter(isUnseen).map((one) => unseen(one, STORED)),
+    ...guessed.filter(isUnseen).map((one) => unseen(one, NOT_SHOWN)),
+  ]
+}
+
+function oldRevision(application: Application, deployed: readonly Deployed[]): Application {
+  const pathInChange = application.manifests[0]?.place.file ?? application.path
+  const manifests = deployed.map(({ manifest }) => manifest)
+  const marked = deployed.filter(({ live }) => !live || isMarkedFor(application, live))
+  return {
+    ...application,
+    ...withPlaces({ manifests, findings: [], assumptions: [] }, (place) => ({ ...place, pathInChange })),
+    delivery: dumpDelivery(application, new Set(marked.map(({ manifest }) => objectIdOf(manifest)))),
+  }
+}
+
+export interface Assigned {
+  /** The old revision of each application that the dump has objects of. */
+  readonly before: readonly Application[]
+  /** The applications, with what was assumed about the dump. */
+  readonly after: readonly Application[]
+  /** Other objects of the dump that the applications can notice. */
+  readonly existing: readonly Manifest[]
+}
+
+export function assignDump(base: DumpBase, applications: readonly Application[]): Assigned {
+  const cluster = clusterOf(base)
+  const pairs = applications.map((application) => ({ application, deployed: deployedObjects(cluster, application) }))
+  const before = pairs.flatMap(({ application, deployed }) =>
+    deployed.length > 0 ? oldRevision(application, deployed) : [],
+  )
+  const owned = new Set(pairs.flatMap(({ deployed }) => deployed.map(({ live }) => live)))
+  return {
+    before,
+    after: pairs.map(({ application, deployed }) => ({
+      ...application,
+      assumptions: [...application.assumptions, ...deployed.flatMap(({ assumption }) => assumption ?? [])],
+    })),
+    existing: noticedBy(
+      [...before, ...applications].flatMap(({ manifests }) => manifests),
+      cluster.objects.filter((one) => !owned.has(one)),
+    ),
+  }
+}
+
+export const applicationsInDump = (base: DumpBase, applications: readonly Application[]): readonly Application[] =>
+  assignDump(base, applications).before

@@ -1,0 +1,15 @@
+/** What a dump says about input that names no release or namespace. */
+import { builtInKindOf, namespaceOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Installed } from '../sources/context.ts'
+import type { FileTree } from '../sources/file-tree.ts'
+import { releaseOfChart, releasesIn } from './releases.ts'
+
+export function defaultsFrom(files: FileTree, dump: readonly Manifest[]): Installed {
+  const releases = releasesIn(dump)
+  const [namespace, ...others] = new Set(dump.filter((one) => builtInKindOf(one)?.namespaced).map(namespaceOf))
+  return {
+    namespace: others.length === 0 && namespace !== 'default' ? namespace : undefined,
+    releaseOf: (wanted) => releaseOfChart(files, releases, wanted),
+  }
+}

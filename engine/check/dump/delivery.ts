@@ -1,0 +1,28 @@
+/** Creates the objects of a dump with the field managers that they have in the cluster, so that an upgrade merges with them truly. */
+import type { Delivery, Step, WriteMethod } from '../delivery/delivery.ts'
+import { deliveryOf, KUBECTL, removedFrom } from '../delivery/kubectl.ts'
+import { KUBECTL_MANAGER } from '../delivery/tools.ts'
+import { inApplyOrder } from '../manifests/apply.ts'
+import { objectIdOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
+
+const BY_HAND: WriteMethod = { type: 'client-side', manager: KUBECTL_MANAGER }
+
+/** @param marked The ids of the objects that the tool of the application has deployed. */
+export function dumpDelivery(application: Application, marked: ReadonlySet<string>): Delivery {
+  const delivery = deliveryOf(application)
+  if (delivery === KUBECTL) return KUBECTL
+  const methodOf = (manifest: Manifest): WriteMethod => {
+    const steps = marked.has(objectIdOf(manifest)) ? delivery.steps('install', [], [manifest]) : []
+    return (
+      steps.flatMap((step) => (step.type === 'apply' && step.manifests.length > 0 ? step.methodOf(manifest) : []))[0] ??
+      BY_HAND
+    )
+  }
+  const steps: Delivery['steps'] = (_operation, previous, next): readonly Step[] => [
+    { type: 'apply', manifests: inApplyOrder(next), methodOf, previous },
+    { type: 'keep', manifests: removedFrom(previous, next), reason: 'the dump does not have it' },
+  ]
+  return { tool: delivery.tool, action: delivery.action, steps, removal: KUBECTL.removal }
+}
