@@ -111,10 +111,14 @@ export function decodeRelease(data: unknown): Release | undefined {
   }
 }
 
-function secretOf(ctx: HelmContext, release: Release, timestampLabel: 'createdAt' | 'modifiedAt'): JsonObject {
+export function releaseSecret(
+  release: Release,
+  timestampLabel: 'createdAt' | 'modifiedAt',
+  nowUnix: number,
+): JsonObject {
   const { name, version, namespace, info } = release
   const labels = {
-    [timestampLabel]: String(Math.floor(ctx.session.client.nowUnix / 1000)),
+    [timestampLabel]: String(Math.floor(nowUnix / 1000)),
     name,
     owner: 'helm',
     status: info.status,
@@ -135,14 +139,18 @@ export function createRelease(ctx: HelmContext, release: Release): void {
   const response = requestObject(ctx.session, {
     method: 'POST',
     path: secretsPath(release.namespace),
-    body: secretOf(ctx, release, 'createdAt'),
+    body: releaseSecret(release, 'createdAt', ctx.session.client.nowUnix),
   })
   if (isKubectlError(response)) fail(`create: failed to create: ${messageOf(response)}`)
 }
 
 export function updateRelease(ctx: HelmContext, release: Release): void {
   const path = `${secretsPath(release.namespace)}/${secretName(release)}`
-  const response = requestObject(ctx.session, { method: 'PUT', path, body: secretOf(ctx, release, 'modifiedAt') })
+  const response = requestObject(ctx.session, {
+    method: 'PUT',
+    path,
+    body: releaseSecret(release, 'modifiedAt', ctx.session.client.nowUnix),
+  })
   if (isKubectlError(response)) fail(`update: failed to update: ${messageOf(response)}`)
 }
 

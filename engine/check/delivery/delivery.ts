@@ -4,6 +4,7 @@ import type { RenderInput } from '../../helm/chart/render.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application, Loaded } from '../sources/application.ts'
+import type { RenderedRelease } from '../sources/helm-revision.ts'
 
 export type ToolName = 'kubectl' | 'Helm' | 'Flux' | 'Argo CD'
 
@@ -31,7 +32,7 @@ export interface ReleaseOwner {
   readonly namespace: string
 }
 
-export interface HelmRelease extends ReleaseOwner {
+export interface HelmRelease extends ReleaseOwner, Pick<RenderedRelease, 'chart' | 'values'> {
   /** False if the name is only that of the chart, because the input gives none. */
   readonly isNamed: boolean
   readonly storageNamespace: string
@@ -98,9 +99,10 @@ export interface Delivery {
   readonly action: string
   /**
    * Everything that the tool would send, with the hooks of all events. A chart is rendered again: `lookup` reads `world`, and random
-   * functions draw new values. Absent if that is always the application's `manifests`.
+   * functions draw new values. Absent if that is always the application's `manifests`. Upgrades that differ in `attempt` differ in
+   * their random values too.
    */
-  readonly render?: (operation: Operation, world: World) => Loaded
+  readonly render?: (operation: Operation, world: World, attempt?: number) => Loaded
   /** What `render` works from, as plain data, and whether it looks up objects. Equal values give equal renders. */
   readonly renderInputs?: { readonly values: readonly unknown[]; readonly readsCluster: boolean }
   /** `previous` is empty for an installation. */

@@ -154,6 +154,8 @@ function deliveryAfter(chart: ChartDelivery, before: Application | undefined): D
     ownVersions: rendered.ownVersions,
     inputs: rendered.observed.inputs,
     hookEvents: () => rendered.first.manifests.flatMap(helmEventsOf),
+    chart: rendered.chart,
+    values: rendered.values,
     contentsOf: (manifests) => contentsOf(rendered, manifests),
     renderFirst: () => renderAs(FIRST_REVISION, () => undefined),
     renderNextVersion: (world) =>
@@ -167,12 +169,13 @@ function deliveryAfter(chart: ChartDelivery, before: Application | undefined): D
     action,
     release,
     renderInputs: { values: rendered.inputs, readsCluster: rendered.observed.lookups.length > 0 },
-    render: (operation, world) => {
+    render: (operation, world, attempt = 0) => {
       // A rollback sends the stored manifests of the earlier revision.
       if (operation === 'rollback') return release.renderFirst()
       if (operation === 'install') return renderAs(FIRST_REVISION, readerOf(world))
-      if (!predecessor.isSameRelease) return renderAs({ ...UPGRADE, number: 1 }, readerOf(world, isUninstalled))
-      const next = renderAs(UPGRADE, readerOf(world))
+      const upgrade = { ...UPGRADE, seed: UPGRADE.seed + attempt }
+      if (!predecessor.isSameRelease) return renderAs({ ...upgrade, number: 1 }, readerOf(world, isUninstalled))
+      const next = renderAs(upgrade, readerOf(world))
       const appliesDefinitions = client.optionsFor('upgrade').definitions !== 'skip'
       const unknown = before
         ? newKindFindings(before.manifests, release.contentsOf(next.manifests), appliesDefinitions)

@@ -1,6 +1,7 @@
 /** What differs between two renders of one chart with the same values, and which of it a render has observed. */
 import type { Chart } from '../../helm/chart/chart.ts'
 import type { RenderEnvironment, RenderInput } from '../../helm/chart/render.ts'
+import type { ValueMap } from '../../lang/go-template/values.ts'
 import type { Loaded } from './application.ts'
 
 export type LookupArguments = Parameters<RenderEnvironment['lookup']>
@@ -39,6 +40,9 @@ export interface RenderedRelease {
   readonly isNamed: boolean
   readonly namespace: string
   readonly chartName: string
+  readonly chart: Chart
+  /** The values that the user supplies. */
+  readonly values: ValueMap
   /** Each `version` and `appVersion` of the charts that the user can edit. Empty for a downloaded or packaged chart. */
   readonly ownVersions: readonly string[]
   /** The kind and name of each object in a `crds/` folder. */

@@ -250,6 +250,8 @@ function renderFirst(
     isNamed: release.name !== undefined,
     namespace: release.namespace ?? 'default',
     chartName: chart.metadata.name,
+    chart,
+    values,
     ownVersions: ownVersionsOf(chart, isOwn),
     definitions: rendering.definitions,
     inputs: [parsed.texts, values],
