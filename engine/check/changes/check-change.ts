@@ -132,6 +132,7 @@ const transitionOf = (change: Attempt, previous: readonly Manifest[], delivery: 
   delivery,
   delivered: change.delivered,
   neighbours: neighboursOf(change.to),
+  earlierNeighbours: neighboursOf(change.from),
   isStatic: !change.from.installation.deployed,
 })
 

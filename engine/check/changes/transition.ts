@@ -20,5 +20,7 @@ export interface Transition {
   readonly delivered: Delivered
   /** The objects of the environment's other applications and of `cluster.existing`, in the new revision. */
   readonly neighbours: readonly Manifest[]
+  /** The same in the old revision. */
+  readonly earlierNeighbours?: readonly Manifest[]
   readonly isStatic: boolean
 }

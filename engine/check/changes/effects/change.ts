@@ -1,10 +1,10 @@
 /** A transition with the lookups that all findings about its effects need. */
-import { isDeleting, type KubeObject, keyFor } from '../../../api/object.ts'
+import { type KubeObject, keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
 import type { Millis } from '../../../std/time.ts'
-import { builtInKindOf, groupOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import { builtInKindOf, nameOf, namespaceOf, objectIdOf, titleOf } from '../../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { timelineOf } from '../../scenarios/timeline.ts'
@@ -29,8 +29,6 @@ export interface Change extends Transition {
   readonly inOtherApplication: (manifest: Manifest) => Manifest | undefined
 }
 
-export const idOf = (manifest: Manifest): string => `${groupOf(manifest)} ${titleOf(manifest)}`
-
 /** Undefined for a custom resource. */
 export function storedIn(world: World, manifest: Manifest): KubeObject | undefined {
   const served = builtInKindOf(manifest)
@@ -39,33 +37,16 @@ export function storedIn(world: World, manifest: Manifest): KubeObject | undefin
 }
 
 function lookupIn(manifests: readonly Manifest[]): (manifest: Manifest) => Manifest | undefined {
-  const byId = new Map(manifests.map((manifest) => [idOf(manifest), manifest]))
-  return (manifest) => byId.get(idOf(manifest))
+  const byId = new Map(manifests.map((manifest) => [objectIdOf(manifest), manifest]))
+  return (manifest) => byId.get(objectIdOf(manifest))
 }
 
-/** The simulated cluster does not store a custom resource without its CRD, so only the steps show that the tool deletes it. */
-function plannedDeletions({ before, after, delivery, delivered }: Transition): readonly Manifest[] {
-  if (delivered.failures.length > 0) return []
-  const steps =
-    after.manifests.length === 0
-      ? delivery.removal(before.manifests)
-      : delivery.steps('upgrade', before.manifests, after.manifests)
-  return steps.flatMap((step) => (step.type === 'delete' && !step.isHook ? step.manifests : []))
-}
-
-function removalLookup(transition: Transition): Change['removalOf'] {
-  const { before, after, delivered } = transition
-  const deletions = new Map(delivered.deletions.map((deletion) => [idOf(deletion.manifest), deletion]))
-  const planned = lookupIn(plannedDeletions(transition))
-  const atStart = (isRecreated: boolean): Removal => ({ at: before.world.now, isRecreated })
+function removalLookup({ before, delivered }: Transition): Change['removalOf'] {
+  const deletions = new Map(delivered.deletions.map((deletion) => [objectIdOf(deletion.manifest), deletion]))
   return (manifest) => {
-    const deletion = deletions.get(idOf(manifest))
-    if (!builtInKindOf(manifest)) return deletion ?? (planned(manifest) && atStart(false))
-    const [was, is] = [storedIn(before.world, manifest), storedIn(after.world, manifest)]
-    if (!was || deletion) return was && deletion
-    // A hook is deleted before it is created again, which the tool does not count as a deletion.
-    if (is && is.metadata.uid !== was.metadata.uid) return atStart(true)
-    return is && isDeleting(is) && !isDeleting(was) ? atStart(false) : undefined
+    const deletion = deletions.get(objectIdOf(manifest))
+    // An object that the old revision only declared, such as a hook of another event, had nothing to lose.
+    return builtInKindOf(manifest) && !storedIn(before.world, manifest) ? undefined : deletion
   }
 }
 

@@ -2,9 +2,18 @@
 import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { joinNames } from '../../lints/wording.ts'
 import type { Finding, Severity } from '../../manifests/finding.ts'
-import { builtInKindOf, findingAt, groupOf, isBuiltIn, kindOf, nameOf, titleOf } from '../../manifests/identity.ts'
+import {
+  builtInKindOf,
+  findingAt,
+  groupOf,
+  isBuiltIn,
+  kindOf,
+  nameOf,
+  objectIdOf,
+  titleOf,
+} from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
-import { type Change, idOf, type Removal, removalMoment, timeline } from './change.ts'
+import { type Change, type Removal, removalMoment, timeline } from './change.ts'
 import { claimsText } from './claim-fate.ts'
 import { claimsFromTemplate, templateNamesOf } from './mounts.ts'
 import { protectionAdvice, recreationFix } from './protection.ts'
@@ -93,11 +102,11 @@ function definitionLoss(change: Change, definition: Manifest): Loss {
 }
 
 function ownedDataLoss(change: Change, manifest: Manifest, { sources = [] }: DataOwner): Loss {
-  const known = new Set(change.before.manifests.map(idOf))
+  const known = new Set(change.before.manifests.map(objectIdOf))
   const successor =
     change.inNewRevision(manifest) ??
     change.inOtherApplication(manifest) ??
-    change.after.manifests.find((one) => dataOwnerOf(one) === dataOwnerOf(manifest) && !known.has(idOf(one)))
+    change.after.manifests.find((one) => dataOwnerOf(one) === dataOwnerOf(manifest) && !known.has(objectIdOf(one)))
   const startsEmpty = successor && sources.every((path) => jsonAtPath(successor.object, 'spec', ...path) === undefined)
   return {
     severity: startsEmpty ? 'error' : 'warning',

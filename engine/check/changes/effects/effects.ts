@@ -21,7 +21,7 @@ export function effectFindings(transition: Transition): readonly Finding[] {
   }))
   return [
     ...deletedOwners(change),
-    ...switched.map(({ finding }) => finding),
+    ...switched.flatMap(({ finding }) => finding ?? []),
     ...deletedStorage(change, new Set(switched.flatMap(({ claims }) => claims))),
     ...regenerated.flatMap((secret) => regenerationFindings(change, secret)),
     ...staleConfig(change, edited),

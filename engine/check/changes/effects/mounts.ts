@@ -1,8 +1,8 @@
 /** The volumes that a workload mounts, the claims behind them, and the workload that takes its place after a change. */
 import type { StatefulSet, Volume, VolumeMount } from '../../../api/types.generated.ts'
-import { type FieldPath, kindOf } from '../../manifests/identity.ts'
+import { type FieldPath, kindOf, objectIdOf } from '../../manifests/identity.ts'
 import { containersOf, type Workload } from '../../manifests/inventory.ts'
-import { type Change, idOf } from './change.ts'
+import type { Change } from './change.ts'
 
 export interface Mount {
   readonly mount: Pick<VolumeMount, 'name' | 'mountPath' | 'subPath' | 'subPathExpr' | 'readOnly'>
@@ -75,7 +75,7 @@ const programOf = ({ spec }: Workload): string | undefined =>
 export function successorOf(change: Change, workload: Workload): Workload | undefined {
   const { old, next, inNewRevision, inOtherApplication } = change
   if (inNewRevision(workload.manifest) || inOtherApplication(workload.manifest))
-    return next.workloads.find(({ manifest }) => idOf(manifest) === idOf(workload.manifest))
+    return next.workloads.find(({ manifest }) => objectIdOf(manifest) === objectIdOf(workload.manifest))
   const isBatch = ({ manifest }: Workload): boolean => kindOf(manifest).endsWith('Job')
   const candidates = next.workloads.filter(
     (one) =>

@@ -3,9 +3,9 @@ import { textOfBase64 } from '../../../std/base64.ts'
 import { lazy } from '../../../std/cache.ts'
 import { joinNames, quote } from '../../lints/wording.ts'
 import type { Finding } from '../../manifests/finding.ts'
-import { findingAt, titleOf } from '../../manifests/identity.ts'
+import { findingAt, objectIdOf, titleOf } from '../../manifests/identity.ts'
 import type { Entry } from '../../manifests/inventory.ts'
-import { type Change, idOf, storedIn, timeline, writeMoment } from './change.ts'
+import { type Change, storedIn, timeline, writeMoment } from './change.ts'
 import { type ChangedData, dataOf, fieldOfKey, usesOf } from './config-data.ts'
 import { mountsOf } from './mounts.ts'
 
@@ -24,8 +24,8 @@ export function regeneratedSecrets(change: Change): readonly ChangedData[] {
   const { render } = delivery
   if (!render) return []
   const again = lazy(() => {
-    const { manifests } = render('upgrade', { ...before.world, now: after.world.now + 1 })
-    return new Map(manifests.map((manifest) => [idOf(manifest), dataOf(manifest.object)]))
+    const { manifests } = render('upgrade', before.world, 1)
+    return new Map(manifests.map((manifest) => [objectIdOf(manifest), dataOf(manifest.object)]))
   })
   return next.all('Secret').flatMap((entry) => {
     const predecessor = predecessorOf(change, entry)
@@ -33,7 +33,7 @@ export function regeneratedSecrets(change: Change): readonly ChangedData[] {
     const was = dataOf(storedIn(before.world, predecessor.manifest))
     const keys = [...dataOf(storedIn(after.world, entry.manifest))]
       .filter(([key, value]) => was.has(key) && was.get(key) !== value)
-      .filter(([key, value]) => (again().get(idOf(entry.manifest))?.get(key) ?? value) !== value)
+      .filter(([key, value]) => (again().get(objectIdOf(entry.manifest))?.get(key) ?? value) !== value)
       .map(([key]) => key)
     return keys.length > 0 ? [{ entry, keys }] : []
   })

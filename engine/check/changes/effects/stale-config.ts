@@ -4,7 +4,7 @@ import type { ToolName } from '../../delivery/delivery.ts'
 import { joinNames, quote, unique } from '../../lints/wording.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, kindOf, titleOf } from '../../manifests/identity.ts'
-import type { Workload } from '../../manifests/inventory.ts'
+import { inventoryOf, type Workload } from '../../manifests/inventory.ts'
 import { type Change, storedIn, timeline, writeMoment } from './change.ts'
 import { type ChangedData, fieldOfKey, type Use, usesOf } from './config-data.ts'
 import { hasReloadingSidecar, isRestartedOnChange } from './reloaders.ts'
@@ -31,6 +31,17 @@ function keepsPods(change: Change, workload: Workload): boolean {
   if (!earlier || change.removalOf(manifest) || jsonAtPath(earlier.object, 'spec', 'replicas') === 0) return false
   const [was, is] = [storedIn(change.before.world, manifest), storedIn(change.after.world, manifest)]
   return !rollsOut(workload) || hasSameTemplate(was, is)
+}
+
+/** The same for the workloads of other applications, which are not in the cluster. */
+function unchangedNeighbours({ others, earlierNeighbours = [], inNewRevision }: Change): readonly Workload[] {
+  const earlier = earlierNeighbours.length > 0 ? inventoryOf(earlierNeighbours) : others
+  return others.workloads.filter((workload) => {
+    const was = earlier.find(kindOf(workload.manifest), workload.namespace, workload.name)
+    return (
+      was && !inNewRevision(workload.manifest) && (!rollsOut(workload) || hasSameTemplate(was.object, workload.object))
+    )
+  })
 }
 
 const HOW: Readonly<Record<Use['type'], string>> = {
@@ -94,7 +105,7 @@ export function staleConfig(change: Change, changed: readonly ChangedData[]): re
   // After a failure, Pods keep their old data because the change was not applied whole.
   if (changed.length === 0 || change.delivered.failures.length > 0) return []
   const own = change.next.workloads.filter((workload) => isLongRunning(workload) && keepsPods(change, workload))
-  const others = change.others.workloads.filter((one) => isLongRunning(one) && !change.inNewRevision(one.manifest))
+  const others = unchangedNeighbours(change).filter(isLongRunning)
   return changed.flatMap((data) => [
     ...own.flatMap((workload) => staleFindings(change, data, workload, false)),
     ...others.flatMap((workload) => staleFindings(change, data, workload, true)),

@@ -3,9 +3,9 @@ import { keyFor } from '../../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { Finding, Severity } from '../../manifests/finding.ts'
-import { findingAt, kindOf, titleOf } from '../../manifests/identity.ts'
+import { findingAt, kindOf, objectIdOf, titleOf } from '../../manifests/identity.ts'
 import type { Entry, Workload } from '../../manifests/inventory.ts'
-import { type Change, idOf, timeline, writeMoment } from './change.ts'
+import { type Change, timeline, writeMoment } from './change.ts'
 import {
   boundVolumeName,
   claimsText,
@@ -21,7 +21,8 @@ import { protectionAdvice } from './protection.ts'
 export interface SwitchedStorage {
   /** The keys of the old claims that this accounts for. */
   readonly claims: readonly string[]
-  readonly finding: Finding
+  /** Absent if the workload still finds its data. */
+  readonly finding?: Finding
 }
 
 /** One mount of a workload, before and after the change. */
@@ -75,7 +76,7 @@ function isSameStorage(change: Change, { from, to, was, is }: Pair): boolean {
   })
 }
 
-const isRenamed = ({ from, to }: Pair): boolean => idOf(from.manifest) !== idOf(to.manifest)
+const isRenamed = ({ from, to }: Pair): boolean => objectIdOf(from.manifest) !== objectIdOf(to.manifest)
 
 function switchFix(change: Change, pair: Pair, { deletion }: Fate): string {
   const { from, to, was, is } = pair
@@ -152,10 +153,9 @@ function judgeMount(change: Change, from: Workload, to: Workload, was: Mount): r
   const fate = was.volume
     ? fateOfClaim(change, from.namespace, was.claims[0]!)
     : fateOfTemplate(change, from, was.mount.name)
-  if (!fate.isLost && isSameStorage(change, pair)) return []
-  return [
-    { claims: was.claims.map((name) => keyFor(from.namespace, name)), finding: switchFinding(change, pair, fate) },
-  ]
+  const claims = was.claims.map((name) => keyFor(from.namespace, name))
+  const isIntact = !fate.isLost && isSameStorage(change, pair)
+  return [isIntact ? { claims } : { claims, finding: switchFinding(change, pair, fate) }]
 }
 
 export const switchedStorage = (change: Change): readonly SwitchedStorage[] =>
