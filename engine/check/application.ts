@@ -26,6 +26,7 @@ import type { ApplicationResult, ObjectResult } from './report.ts'
 import { withoutConfirmed } from './scenarios/confirmed-lints.ts'
 import type { ScenarioName } from './scenarios/result.ts'
 import { runScenarios } from './scenarios/run.ts'
+import type { Secrets } from './secrets/secrets.ts'
 import type { Application } from './sources/application.ts'
 import { excusingBlankValues } from './sources/chart-defaults.ts'
 
@@ -45,6 +46,8 @@ export interface ApplicationOptions {
   readonly peers?: Peers | undefined
   /** Schemas for the custom resources whose CRDs the application does not hold. */
   readonly schemasOf?: (application: Application) => SchemaSources
+  /** The Secrets of the whole input, which a plan must not show. */
+  readonly secrets?: Secrets
   readonly onProgress?: (text: string) => void
 }
 

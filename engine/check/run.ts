@@ -10,13 +10,15 @@ import { checkFlagsOf, checkRevisions, type Examined, loadBase } from './changes
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
 import { selectEnvironment } from './environments.ts'
-import type { Executor } from './executor.ts'
+import { type Executor, IN_ORDER } from './executor.ts'
 import { withGraphs } from './graph/graph.ts'
 import type { Choice } from './lints/lints.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
 import type { ApplicationResult, Report } from './report.ts'
 import { loadRevision, type Revision } from './revision.ts'
 import type { ScenarioName } from './scenarios/result.ts'
+import { maskingExecutor, maskResult, secretsOfInput } from './secrets/mask-results.ts'
+import type { Secrets } from './secrets/secrets.ts'
 import type { Application } from './sources/application.ts'
 import type { SourceOptions, Sources } from './sources/discover.ts'
 import type { FileTree } from './sources/file-tree.ts'
@@ -89,18 +91,20 @@ function withoutRepeats(files: FileTree, result: ApplicationResult, checks: read
   return { ...result, findings: result.findings.filter((one) => !isLinted(one) && !reported.has(keyOf(one))) }
 }
 
-function applicationOptionsOf({ environment, schemasOf }: Revision, options: RunOptions): ApplicationOptions {
-  const { seed, timeout, isStatic, onProgress = () => {} } = options
+type MaskedOptions = RunOptions & { readonly secrets: Secrets }
+
+function applicationOptionsOf({ environment, schemasOf }: Revision, options: MaskedOptions): ApplicationOptions {
+  const { seed, timeout, isStatic, secrets, onProgress = () => {} } = options
   const { config } = environment
   return {
-    ...{ environment, seed, timeout, isStatic, onProgress, schemasOf },
+    ...{ environment, seed, timeout, isStatic, onProgress, schemasOf, secrets },
     lints: [options.lints, config.lints],
     scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
     keepsIgnored: true,
   }
 }
 
-function checkWhole(revision: Revision, options: RunOptions): Examined {
+function checkWhole(revision: Revision, options: MaskedOptions): Examined {
   const { files, applications, sources } = revision
   const { environmentName, isStatic, executor, paths } = options
   if (!options.allowsEmpty) requireInput(files, sources, paths)
@@ -113,9 +117,7 @@ function checkWhole(revision: Revision, options: RunOptions): Examined {
   }
 }
 
-function checkAgainst(base: Base, after: Revision, options: RunOptions): Examined {
-  if (options.writesBaseline) after.files.reject('a baseline needs all findings, so it cannot be written with a base')
-  const before = loadBase(base, after, options)
+function checkAgainst(base: Base, [before, after]: readonly [Revision, Revision], options: MaskedOptions): Examined {
   const mayBeRemoval = before.applications.length + before.sources.checkFiles.length > 0
   if (!options.allowsEmpty && !mayBeRemoval) requireInput(after.files, after.sources, options.paths)
   return checkRevisions(base, [before, after], options, (revision) => applicationOptionsOf(revision, options))
@@ -126,7 +128,11 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
   const revision = loadRevision(files, options)
   const { sources, applications } = revision
-  const examined = base ? checkAgainst(base, revision, options) : checkWhole(revision, options)
+  if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
+  const before = base && loadBase(base, revision, options)
+  const secrets = secretsOfInput(before ? [revision, before] : [revision], base)
+  const masking = { ...options, secrets, executor: maskingExecutor(options.executor ?? IN_ORDER, secrets) }
+  const examined = base && before ? checkAgainst(base, [before, revision], masking) : checkWhole(revision, masking)
   const { checks } = examined
   const assumptions = [...examined.applications, ...checks].flatMap((one) => one.assumptions)
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
@@ -144,7 +150,7 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
     requiresCoverage: options.requiresCoverage === true,
   }
   const { checkFiles } = sources
-  const input = { files, options, applications, checkFiles, baseline, base: examined.baseFindings }
-  const accepted = acceptFindings(report, input)
+  const input = { files, options, applications, checkFiles, baseline, base: maskResult(examined.baseFindings, secrets) }
+  const accepted = { ...acceptFindings(maskResult(report, secrets), input), secrets }
   return options.buildsGraphs ? withGraphs(accepted, applications, revision.environment.existing) : accepted
 }

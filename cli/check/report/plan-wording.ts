@@ -55,7 +55,7 @@ const ACTIONS: Readonly<Record<ObjectChange['action'], string>> = {
 /** `1 to create, 2 to change` */
 export function planCounts(objects: readonly ObjectChange[]): string {
   const counts = Object.entries(ACTIONS).flatMap(([action, words]) => {
-    const count = objects.filter((one) => one.action === action).length
+    const count = objects.filter((one) => one.action === action && !one.isSkipped).length
     return count > 0 ? [`${count} ${words}`] : []
   })
   return counts.join(', ') || 'no object changes'
@@ -66,9 +66,14 @@ export const planTitle = ({ name, environment, change }: ChangedApplication): st
   `${name}${environment ? ` in ${environment}` : ''} (${change.tool})`
 
 /** `Secret default/db (replaced, because …)` */
-export function objectChangeText({ object, action, isRejected, reason }: ObjectChange): string {
-  const state = action === 'replace' ? 'deleted and created again' : action === 'leave' ? 'left behind' : ''
-  const notes = [isRejected && 'rejected', [state, reason].filter(Boolean).join(', because ')].filter(Boolean)
+export function objectChangeText({ object, action, isRejected, isSkipped, hook, reason }: ObjectChange): string {
+  const state =
+    action === 'replace' ? 'deleted and created again' : action === 'leave' ? 'left behind' : isSkipped ? 'skipped' : ''
+  const notes = [
+    hook && `${hook} hook`,
+    isRejected && 'rejected',
+    [state, reason].filter(Boolean).join(', because '),
+  ].filter(Boolean)
   return notes.length > 0 ? `${object} (${notes.join('; ')})` : object
 }
 

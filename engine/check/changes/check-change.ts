@@ -163,7 +163,7 @@ function upgraded(base: Base, next: Revision, status: ChangeResult['status']): A
   const transition = transitionOf(change, previous, delivery)
   const summary = {
     status,
-    plan: planOf(transition),
+    plan: planOf(transition, next.options.secrets),
     ...(change.duration !== undefined && { duration: change.duration }),
     ...(!transition.isStatic && { availability: availabilityOf(change) }),
   }

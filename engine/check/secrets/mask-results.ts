@@ -1,17 +1,36 @@
 /** Masks the values of Secrets in results: once before they leave a thread or a shard, and once in the whole report. */
 import { own } from '../../std/own.ts'
+import type { Base } from '../changes/base.ts'
 import type { Executor } from '../executor.ts'
-import type { Secrets } from './secrets.ts'
+import { readManifests } from '../manifests/manifest.ts'
+import type { Revision } from '../revision.ts'
+import { type Secrets, secretsOf } from './secrets.ts'
+
+/** Those of the applications, of `cluster.existing`, beside Checks, and anywhere in a dump. */
+export const secretsOfInput = (revisions: readonly Revision[], base: Base | undefined): Secrets =>
+  secretsOf([
+    ...revisions.flatMap(({ applications, environment, sources }) => [
+      ...applications.flatMap(({ manifests }) => manifests),
+      ...environment.existing,
+      ...sources.checkFiles.flatMap(({ path, text }) =>
+        text.includes('Secret') ? readManifests(text, path).manifests : [],
+      ),
+    ]),
+    ...(base && 'dump' in base ? base.dump : []),
+  ])
 
 /** Fields that identify something, or that programs compare. `shared` must still replay its counterexample. */
 const VERBATIM: ReadonlySet<string> = new Set(
-  `place file configFile linted outsideFiles base name environment deployedBy object workload rule lint predictedBy severity verdict
+  `place file path config configFile linted outsideFiles base name environment deployedBy object workload rule lint predictedBy severity verdict
   type topic status tool action acceptedBy scenario shared`.split(/\s+/),
 )
 
+/** A lone word is a constant of kubefold, such as `changed`, or a value that the plan has masked already. */
+const KEYWORD = /^[a-z]*$/i
+
 /** Shares every part that does not change, and reads no `place`, which may be costly to compute. */
 export function maskResult<Result>(result: Result, secrets: Secrets): Result {
-  if (typeof result === 'string') return secrets.mask(result) as Result
+  if (typeof result === 'string') return (KEYWORD.test(result) ? result : secrets.mask(result)) as Result
   if (typeof result !== 'object' || result === null) return result
   const changed = Object.keys(result).flatMap((key) => {
     if (VERBATIM.has(key)) return []

@@ -113,9 +113,7 @@ function changedHooks(comparison: Comparison): readonly Planned[] {
       : [...unpaired].filter(({ manifest }) => !after.objects.has(keyOf(manifest)))
   return [
     ...running,
-    ...dropped.map(({ manifest, event }) =>
-      planned(manifest, 'delete', { hook: event, reason: 'the hook no longer runs' }),
-    ),
+    ...dropped.map(({ manifest, event }) => planned(manifest, 'delete', { hook: event, reason: 'no longer runs' })),
   ]
 }
 

@@ -1,0 +1,101 @@
+/** No format shows the value of a Secret, and masking leaves the rest of a report readable. */
+import { describe, expect, test } from 'vitest'
+import '../../../engine/parts/index.ts'
+import { DEFAULT_CONFIG } from '../../../engine/check/config/config.ts'
+import { IN_ORDER } from '../../../engine/check/executor.ts'
+import { readManifests } from '../../../engine/check/manifests/manifest.ts'
+import { checkSources } from '../../../engine/check/run.ts'
+import { secretsOf } from '../../../engine/check/secrets/secrets.ts'
+import { memoryFiles } from '../../../engine/check/sources/file-tree.ts'
+import { reportFiles } from './files.ts'
+import { lineReader } from './source-lines.ts'
+import { reportText } from './text.ts'
+
+const secret = (data) => `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {${data}}\n`
+
+const configMap = (rest) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\n${rest}\n`
+
+/** All formats, and the results that a shard would record. */
+async function outputsOf(contents, old) {
+  const recorded = []
+  const executor = {
+    *results(batch) {
+      for (const item of IN_ORDER.results(batch)) {
+        recorded.push(item)
+        yield item
+      }
+    },
+  }
+  const common = { paths: ['app'], config: DEFAULT_CONFIG }
+  const base = old && {
+    ...{ ...common, info: { type: 'folder', name: 'old' }, files: memoryFiles(old), values: [] },
+    nameOf: (path) => `old/${path}`,
+  }
+  const options = {
+    ...common,
+    base,
+    executor,
+    isStatic: true,
+    seed: 1,
+    timeout: 60_000,
+    lints: { all: false },
+    page: '',
+  }
+  const report = checkSources(memoryFiles(contents), options)
+  const context = { readSource: (file) => contents[file] ?? old?.[file.slice('old/'.length)], page: '' }
+  const files = reportFiles('a.json,a.md,a.sarif,a.xml,a.html').map(({ format }) => format(report, 1, context))
+  const text = reportText(report, { ...context, color: false, verbose: true })
+  return { text, all: [text, JSON.stringify(recorded), ...(await Promise.all(files))].join('\n') }
+}
+
+describe('reports', () => {
+  test("a copy in the API server's message and in the quoted line", async () => {
+    const copy = configMap('  labels: {a: first marker!}')
+    const { text, all } = await outputsOf({ 'app/a.yaml': `${secret('a: first marker!')}---\n${copy}` })
+    expect(text).toContain('Invalid value: "***"')
+    expect(text).toContain('labels: {a: ***}')
+    expect(all).not.toContain('first marker')
+  })
+
+  test('a Secret that only the base has', async () => {
+    const revision = (value) => ({ 'app/a.yaml': configMap(`data: {a: ${value}, b: x}`) })
+    const old = { ...revision('first-marker'), 'app/b.yaml': secret('a: first-marker') }
+    const { text, all } = await outputsOf(revision('other'), old)
+    expect(text).toContain('data.a: (secret value)')
+    expect(all).not.toContain('first-marker')
+  })
+
+  test('a password that is a common word', async () => {
+    const { text } = await outputsOf({
+      'app/a.yaml': `${secret('password: settings, token: value')}---\n${configMap('data: 1')}`,
+    })
+    expect(text).toContain('ConfigMap default/settings: data: Invalid value')
+    expect(text).toContain('name: settings')
+  })
+})
+
+describe('quoted source', () => {
+  const data = 'a: "prefix-first-marker", b: "host=db;pwd=Second2", user: admin'
+  const secrets = secretsOf(readManifests(secret(data), 'a.yaml').manifests)
+  const shown = (source) => lineReader(() => source, { secrets })('values.yaml').join('\n')
+
+  test.each([
+    ['a: first-marker # note', 'a: ***'],
+    ['a: "admin"\nb: the admin page', 'a: ***\nb: the admin page'],
+    ['dsn: x/Second2/y', 'dsn: x/***/y'],
+    [`a: ${btoa('prefix-first-marker')}`, 'a: ***=='],
+    ['password: |\n  one\n  b: two\nnext: 1', 'password: |\n  ***\n  ***\nnext: 1'],
+    ['- name: TOKEN\n  value: >-\n    one\n- name: B', '- name: TOKEN\n  value: >-\n    ***\n- name: B'],
+    ['- --password\n- one', '- --password\n- ***'],
+    [
+      'a: |\n  -----BEGIN PRIVATE KEY-----\n  one\n  -----END PRIVATE KEY-----',
+      'a: |\n  -----BEGIN PRIVATE KEY-----\n  ***\n  -----END PRIVATE KEY-----',
+    ],
+    ['x/last-applied-configuration: |\n  {"a":1}\nb: 1', 'x/last-applied-configuration: |\n  ***\nb: 1'],
+    ['existingSecret: db\nsecret:\n  secretName: db', 'existingSecret: db\nsecret:\n  secretName: db'],
+  ])('%j', (source, expected) => expect(shown(source)).toBe(expected))
+
+  test('a value that a message has cut short', () => {
+    expect(secrets.mask('Invalid value: "prefix-first...')).toBe('Invalid value: "***...')
+  })
+})
