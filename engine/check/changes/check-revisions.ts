@@ -6,21 +6,35 @@ import { loadRevision, type Revision } from '../revision.ts'
 import type { RunOptions } from '../run.ts'
 import { shareCharts } from '../sources/chart-cache.ts'
 import type { CheckFlags } from '../spec/run-checks.ts'
-import { type Base, inBase } from './base.ts'
+import { type Base, type DumpBase, inBase } from './base.ts'
 import { checkChangedApplications } from './changed-applications.ts'
 import { type ChangedChecks, runChangedChecks } from './changed-checks.ts'
+import { assignDump } from './dump.ts'
 import type { BaseFindings } from './known-findings.ts'
 
 export interface Examined extends Pick<Report, 'applications' | 'checks' | 'skipped'> {
   readonly baseFindings?: BaseFindings
 }
 
-/** With a dump, everything but the applications is that of the new revision. */
-export function loadBase(base: Base, after: Revision, options: RunOptions): Revision {
-  if ('dump' in base) return after.files.reject('a dump cannot be the base yet')
+/** The old revision and the new one. */
+export type Revisions = readonly [Revision, Revision]
+
+/** A dump holds only objects. Those that belong to no application exist in both revisions, and it has no Checks. */
+function revisionsWithDump(base: DumpBase, revision: Revision): Revisions {
+  const { before, after, existing } = assignDump(base, revision.applications)
+  const environment = { ...revision.environment, existing: [...revision.environment.existing, ...existing] }
+  const sources = { ...revision.sources, checkFiles: [] }
+  return [
+    { ...revision, environment, sources, applications: before, findings: [] },
+    { ...revision, environment, applications: after },
+  ]
+}
+
+export function loadBase(base: Base, after: Revision, options: RunOptions): Revisions {
+  if ('dump' in base) return revisionsWithDump(base, after)
   const { files, config, paths, values } = base
   shareCharts(after.files, files)
-  return loadRevision(files, { ...options, config, paths, values })
+  return [loadRevision(files, { ...options, config, paths, values }), after]
 }
 
 export const checkFlagsOf = ({ environment }: Revision, options: RunOptions): CheckFlags => ({
@@ -32,17 +46,16 @@ const NO_CHECKS: ChangedChecks = { checks: [], skipped: [], inBase: [] }
 
 function checksOf(base: Base, before: Revision, after: Revision, options: RunOptions): ChangedChecks {
   if (options.isStatic || options.environmentName !== undefined) return NO_CHECKS
-  const old = 'dump' in base ? { sources: { ...before.sources, checkFiles: [] } } : {}
   const values = 'dump' in base ? options.values : base.values
   return runChangedChecks(
-    { ...before, ...old, flags: checkFlagsOf(before, { ...options, values }) },
+    { ...before, flags: checkFlagsOf(before, { ...options, values }) },
     { ...after, flags: checkFlagsOf(after, options) },
   )
 }
 
 export function checkRevisions(
   base: Base,
-  [before, after]: readonly [Revision, Revision],
+  [before, after]: Revisions,
   options: RunOptions,
   optionsOf: (revision: Revision) => ApplicationOptions,
 ): Examined {
