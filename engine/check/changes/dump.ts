@@ -161,6 +161,3 @@ export function assignDump(base: DumpBase, applications: readonly Application[])
     ),
   }
 }
-
-export const applicationsInDump = (base: DumpBase, applications: readonly Application[]): readonly Application[] =>
-  assignDump(base, applications).before
