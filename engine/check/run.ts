@@ -6,7 +6,7 @@ import { loadBaseline } from './accept/baseline.ts'
 import type { ApplicationOptions } from './application.ts'
 import { assumptionError, checkApplications } from './applications.ts'
 import type { Base } from './changes/base.ts'
-import { checkFlagsOf, checkRevisions, type Examined, loadBase } from './changes/check-revisions.ts'
+import { checkFlagsOf, checkRevisions, type Examined, loadBase, type Revisions } from './changes/check-revisions.ts'
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
 import { selectEnvironment } from './environments.ts'
@@ -117,7 +117,7 @@ function checkWhole(revision: Revision, options: MaskedOptions): Examined {
   }
 }
 
-function checkAgainst(base: Base, [before, after]: readonly [Revision, Revision], options: MaskedOptions): Examined {
+function checkAgainst(base: Base, [before, after]: Revisions, options: MaskedOptions): Examined {
   const mayBeRemoval = before.applications.length + before.sources.checkFiles.length > 0
   if (!options.allowsEmpty && !mayBeRemoval) requireInput(after.files, after.sources, options.paths)
   return checkRevisions(base, [before, after], options, (revision) => applicationOptionsOf(revision, options))
@@ -129,10 +129,10 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
   const revision = loadRevision(files, options)
   const { sources, applications } = revision
   if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
-  const before = base && loadBase(base, revision, options)
-  const secrets = secretsOfInput(before ? [revision, before] : [revision], base)
+  const revisions = base && loadBase(base, revision, options)
+  const secrets = secretsOfInput(revisions ?? [revision], base)
   const masking = { ...options, secrets, executor: maskingExecutor(options.executor ?? IN_ORDER, secrets) }
-  const examined = base && before ? checkAgainst(base, [before, revision], masking) : checkWhole(revision, masking)
+  const examined = base && revisions ? checkAgainst(base, revisions, masking) : checkWhole(revision, masking)
   const { checks } = examined
   const assumptions = [...examined.applications, ...checks].flatMap((one) => one.assumptions)
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
