@@ -1,0 +1,277 @@
+/** `--base` reads the old revision from git, from a folder or from an archive, and says what to do if it cannot. */
+import { execFileSync } from 'node:child_process'
+import fs from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { textOf } from '../../engine/check/sources/text.ts'
+import { packChart } from '../../engine/helm/archive.ts'
+import { runCommand } from '../../tests/run-command.ts'
+import { openInput } from '../check/access.ts'
+import { check } from '../check.ts'
+import { parseFlags } from '../command.ts'
+import { merge } from '../merge.ts'
+
+const [start, folder] = [process.cwd(), fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'kubefold-base-')))]
+afterAll(() => fs.rmSync(folder, { recursive: true }))
+beforeEach(() => {
+  process.chdir(fs.mkdtempSync(join(folder, 'case-')))
+  vi.stubEnv('GIT_CONFIG_GLOBAL', join(folder, 'none'))
+  vi.stubEnv('GIT_CONFIG_NOSYSTEM', '1')
+  vi.stubEnv('GIT_NO_LAZY_FETCH', undefined)
+})
+afterEach(() => {
+  process.chdir(start)
+  vi.unstubAllEnvs()
+})
+
+const SETTINGS = ['user.name=t', 'user.email=t@example.com', 'protocol.file.allow=always']
+const git = (line) =>
+  execFileSync('git', [...SETTINGS.flatMap((one) => ['-c', one]), ...line.split(' ')], { stdio: 'pipe', encoding: 'utf8' }).trim()
+
+function write(files) {
+  for (const [path, content] of Object.entries(files)) {
+    fs.mkdirSync(dirname(path), { recursive: true })
+    fs.writeFileSync(path, content)
+  }
+}
+
+function commit(files = {}) {
+  write(files)
+  if (!fs.existsSync('.git')) git('init -q -b main')
+  git('add -A')
+  git('commit -qm step')
+}
+
+function enter(name) {
+  fs.mkdirSync(name, { recursive: true })
+  process.chdir(name)
+}
+
+const open = (line) => openInput(parseFlags(check, line.split(' ')))
+const baseOf = async (line) => (await open(line)).base
+const oldText = async (line, path) => textOf((await baseOf(line)).files, path)
+const failureOf = (action) => action.then(String, ({ message }) => message)
+
+/** Runs the command that an error ends with. */
+async function followAdvice(action) {
+  const message = await failureOf(action)
+  git(/\n {2}git (.*)$/.exec(message)[1])
+  return message
+}
+
+const configMap = (name, value = 'a') => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}, data: {key: ${value}}}\n`
+const config = (source) => `{apiVersion: kubefold/v1, kind: Config, sources: [${source}]}`
+
+describe('a git ref', () => {
+  test('is its merge base with HEAD, from any working directory', async () => {
+    enter('repo')
+    commit({ 'app/a.yaml': 'fork', 'app/gone.yaml': 'gone', 'other/b.yaml': 'b', '.gitattributes': 'app export-ignore' })
+    const fork = git('rev-parse HEAD')
+    commit({ 'app/a.yaml': 'later' })
+    git(`worktree add -q -b topic ../linked ${fork}`)
+    process.chdir('../linked')
+    fs.rmSync('app/gone.yaml')
+    write({ 'app/a.yaml': 'edited', 'app/new.yaml': 'new' })
+    const base = await baseOf('app --base main')
+    expect(base.info).toEqual({ type: 'git', name: 'main', commit: fork })
+    expect(base.files.list('app')).toEqual(['a.yaml', 'gone.yaml'])
+    expect(base.nameOf('app/gone.yaml')).toBe('main:app/gone.yaml')
+    process.chdir('other')
+    expect(await oldText('.. --base main', '../app/a.yaml')).toBe('fork')
+    process.chdir('../..')
+    expect(await oldText('linked/app --base main', 'linked/app/a.yaml')).toBe('fork')
+  })
+
+  test('runs no program of the repository, and leaves the index alone', async () => {
+    commit({ 'a.yaml': 'old\n', '.gitattributes': '* filter=x diff=x' })
+    write({ 'a.yaml': 'new\r\n', '.git/run': `#!/bin/sh\ntouch ${process.cwd()}/ran\n` })
+    fs.chmodSync('.git/run', 0o755)
+    for (const key of ['filter.x.clean', 'filter.x.smudge', 'diff.x.textconv', 'core.fsmonitor']) git(`config ${key} .git/run`)
+    const index = fs.readFileSync('.git/index')
+    expect(await oldText('. --base HEAD', 'a.yaml')).toBe('old\r\n')
+    expect(fs.existsSync('ran')).toBe(false)
+    expect(fs.readFileSync('.git/index')).toEqual(index)
+  })
+
+  test('follows the links of the commit, behind the read gate', async () => {
+    write({ 'outside/x.yaml': 'outside' })
+    enter('repo')
+    const links = { link: 'one', 'out.yaml': '../outside/x.yaml', loop: 'loop', 'git.yaml': '.git/config' }
+    for (const [name, target] of Object.entries(links)) fs.symlinkSync(target, name)
+    commit({ 'one/a.yaml': 'one', 'two/a.yaml': 'two' })
+    for (const name of Object.keys(links)) fs.unlinkSync(name)
+    fs.symlinkSync('two', 'link')
+    const { files } = await baseOf('. --base HEAD')
+    expect(textOf(files, 'link/a.yaml')).toBe('one')
+    expect(files.stat('loop')).toBeUndefined()
+    expect(files.refusal('out.yaml')).toContain('leads outside the git work tree')
+    expect(files.refusal('git.yaml')).toContain("git's own folder")
+    expect(await oldText('. --base HEAD --allow-path ../outside', 'out.yaml')).toBe('outside')
+  })
+
+  test('has the commit that it records of a submodule', async () => {
+    enter('library')
+    commit({ 'a.yaml': 'first' })
+    enter('../repo')
+    git('init -q')
+    git('submodule add -q ../library library')
+    commit()
+    process.chdir('library')
+    commit({ 'a.yaml': 'second' })
+    process.chdir('..')
+    expect(await oldText('. --base HEAD', 'library/a.yaml')).toBe('first')
+  })
+
+  test('has ignored files, and built subcharts of the versions that it asks for', async () => {
+    const dependency = (name, version) => `{name: ${name}, version: ${version}, repository: 'https://example.com'}`
+    const chart = (version) => `{name: web, dependencies: [${dependency('db', version)}, ${dependency('db-ui', '1.x')}]}`
+    commit({ 'web/Chart.yaml': chart('1.0.0'), '.gitignore': '*.env\nout/\n' })
+    write({ 'web/Chart.yaml': chart('2.0.0'), 'web/charts/db-2.0.0.tgz': 'db', 'web/charts/db-ui-1.4.0.tgz': 'ui' })
+    write({ 'web/secret.env': 'secret', 'out/a.yaml': '' })
+    for (const ignored of ['', '*.tgz', 'charts']) {
+      write({ '.git/info/exclude': ignored })
+      const { files } = await baseOf('web --base HEAD')
+      expect(files.list('web').toSorted()).toEqual(['Chart.yaml', 'charts', 'secret.env'])
+      expect(files.list('web/charts')).toEqual(['db-ui-1.4.0.tgz'])
+      expect(textOf(files, 'web/charts/db-ui-1.4.0.tgz')).toBe('ui')
+    }
+    expect(await failureOf(open('out --base HEAD'))).toContain('git ignores "out", so HEAD has no old revision of it')
+  })
+
+  test('has its own Config and values files, or else the new Config', async () => {
+    commit({ 'web/Chart.yaml': 'name: web', 'old.yaml': '' })
+    commit({ 'kubefold.yaml': config('{chart: web, release: old}') })
+    write({ 'kubefold.yaml': config('{chart: web, release: new, values: [old.yaml, new.yaml]}, {path: new.yaml}'), 'new.yaml': '' })
+    expect(await baseOf('--base HEAD --values old.yaml,new.yaml')).toMatchObject({
+      values: ['old.yaml'],
+      config: { sources: [{ release: 'old' }] },
+    })
+    expect((await baseOf('--base HEAD~')).config.sources).toMatchObject([{ release: 'new', values: ['old.yaml'] }])
+  })
+
+  test.each([
+    ['mian', 'Did you mean "main"?'],
+    ['main~5', 'the history of main is shorter'],
+    ['main...HEAD', 'is a range. Name only the old revision: --base main'],
+    ['--output=x', 'is not a git ref, because it starts with "-"'],
+    ['prod', 'Write ./prod for the path, or refs/heads/prod for the ref'],
+    ['', '--base is empty'],
+  ])('"%s" is an error', async (name, message) => {
+    commit({ 'prod/a.yaml': '' })
+    git('branch prod')
+    expect(await failureOf(open(`. --base=${name}`))).toContain(message)
+  })
+
+  test('needs a repository, git, and trust', async () => {
+    expect(await failureOf(open('. --base main'))).toContain('"." is not in a git repository')
+    commit({ 'a.yaml': '' })
+    expect(await failureOf(open('- --base main'))).toContain('standard input has no old revision in "main"')
+    vi.stubEnv('GIT_TEST_ASSUME_DIFFERENT_OWNER', '1')
+    expect(await failureOf(open('. --base main'))).toContain(`git config --global --add safe.directory ${process.cwd()}`)
+    vi.stubEnv('PATH', folder)
+    expect(await failureOf(open('. --base main'))).toContain('needs git, which is not on the PATH')
+  })
+})
+
+describe('an incomplete clone gets a command that completes it', () => {
+  function remote() {
+    enter('remote')
+    commit({ 'app/a.yaml': 'fork', 'other/b.yaml': 'b' })
+    git('tag -a v1.0.0 -m release')
+    git('checkout -qb topic')
+    commit({ 'app/a.yaml': 'topic' })
+    git('checkout -q main')
+    commit({ 'app/c.yaml': 'main' })
+    git('checkout -q --detach')
+    git('merge -q --no-ff -m merge topic')
+    git('update-ref refs/pull/1/merge HEAD')
+    git('config uploadpack.allowFilter true')
+    const url = `file://${process.cwd()}`
+    enter('../clone')
+    return url
+  }
+
+  test.each(['origin/main', 'main', 'v1.0.0', 'HEAD~1'])('a shallow clone without %s', async (ref) => {
+    git(`clone -q --depth 1 -b topic ${remote()} .`)
+    expect(await followAdvice(open(`. --base ${ref}`))).toContain('git fetch --unshallow origin')
+    expect(await oldText(`. --base ${ref}`, 'app/a.yaml')).toBe('fork')
+  })
+
+  test('the detached merge commit of a pull request', async () => {
+    const url = remote()
+    git('init -q')
+    git(`remote add origin ${url}`)
+    git('fetch -q --depth 1 origin +refs/pull/1/merge:refs/remotes/pull/1/merge +main:refs/remotes/origin/main')
+    git('checkout -q pull/1/merge')
+    expect(await followAdvice(open('. --base origin/main'))).toContain('does not reach back to the merge base')
+    expect(await oldText('. --base origin/main', 'app/c.yaml')).toBe('main')
+  })
+
+  test.each(['blob:none', 'tree:0'])('a sparse clone with --filter=%s', async (filter) => {
+    git(`clone -q --filter=${filter} --sparse -b topic ${remote()} .`)
+    git('sparse-checkout set app')
+    expect(await followAdvice(oldText('. --base origin/main', 'app/a.yaml'))).toContain('this partial clone lacks')
+    const { files } = await baseOf('. --base origin/main')
+    expect([textOf(files, 'app/a.yaml'), files.list('.')]).toEqual(['fork', ['app']])
+  })
+})
+
+describe('a folder', () => {
+  test.each([
+    ['v2/app --base v1/app', 'v2/app/a.yaml', 'v1/app/a.yaml'],
+    ['v2/app/a.yaml --base v1/app/a.yaml', 'v2/app/a.yaml', 'v1/app/a.yaml'],
+    ['v2/app/a.yaml --base v1/app', 'v2/app/a.yaml', 'v1/app/a.yaml'],
+    ['v2/app/a.yaml --base old.yaml', 'v2/app/a.yaml', 'old.yaml'],
+    ['v2/app --base checkout', 'v2/app/a.yaml', 'checkout/v2/app/a.yaml'],
+    ['v2/app --base v1/app', 'v2/common/kustomization.yaml', 'v1/common/kustomization.yaml'],
+    ['v2/app --base v1/app --values v2/values.yaml', 'v2/values.yaml', 'v1/values.yaml'],
+    ['v2/app --base v1/app --values old.yaml', 'old.yaml', 'old.yaml'],
+  ])('%s reads %s from %s', async (line, path, old) => {
+    const inner = ['app/a.yaml', 'common/kustomization.yaml', 'values.yaml']
+    const paths = [...inner.flatMap((one) => [`v1/${one}`, `v2/${one}`]), 'old.yaml', 'checkout/v2/app/a.yaml']
+    write(Object.fromEntries(paths.map((one) => [one, configMap('a', one)])))
+    const base = await baseOf(line)
+    expect([textOf(base.files, path), base.nameOf(path)]).toEqual([configMap('a', old), old])
+  })
+
+  test('may be a chart archive, and is not part of the new revision', async () => {
+    write({ 'Chart.yaml': 'name: new', 'old.tgz': Buffer.from(packChart({ raw: {}, metadata: { name: 'old' } }), 'latin1') })
+    const { base, files } = await open('. --base old.tgz')
+    expect([textOf(base.files, 'Chart.yaml'), files.stat('old.tgz')]).toEqual(['name: old\n', undefined])
+  })
+
+  test('cannot leave its own root', async () => {
+    write({ 'a/new/x.yaml': '', 'b/old/x.yaml': '', 'b/secret.yaml': 'secret' })
+    fs.symlinkSync('../secret.yaml', 'b/old/link.yaml')
+    const { files } = await baseOf('a/new --base b/old')
+    expect([textOf(files, 'a/new/link.yaml'), textOf(files, 'a/secret.yaml')]).toEqual(['', ''])
+  })
+})
+
+describe('the command', () => {
+  const run = (line) => runCommand(check, ...line.split(' '))
+
+  test('checks added and removed paths, and quotes the lines of the base', async () => {
+    commit({ 'gone/a.yaml': configMap('gone', 'old-line') })
+    fs.rmSync('gone', { recursive: true })
+    write({ 'added/a.yaml': configMap('added') })
+    const { applications } = JSON.parse((await run('gone added --base HEAD --static --json')).text)
+    expect(applications.map(({ name, change }) => `${name} ${change.status}`)).toEqual(['added added', 'gone removed'])
+    expect((await run('gone --base HEAD --static --verbose')).text).toMatch(/HEAD:gone\/a.yaml:1[\s\S]*old-line/)
+  })
+
+  test('merges shards only if the base is the same', async () => {
+    commit({ 'app/a.yaml': configMap('a') })
+    write({ 'app/a.yaml': configMap('a', 'b') })
+    const line = 'app --base HEAD --static --jobs 1'
+    write({ 'shards.log': `${(await run(`${line} --shard 1/2`)).text}\n${(await run(`${line} --shard 2/2`)).text}` })
+    expect((await runCommand(merge, 'shards.log', '--json')).text).toBe((await run(`${line} --json`)).text)
+    commit()
+    expect(await failureOf(runCommand(merge, 'shards.log'))).toContain('the base HEAD has changed since the shards read it')
+  })
+
+  test.each(['--each a.yaml', '--write-baseline b.yaml'])('refuses %s', async (flags) => {
+    expect(await failureOf(run(`. --base HEAD ${flags}`))).toMatch(/does not support --base|without --base/)
+  })
+})
