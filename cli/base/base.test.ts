@@ -27,7 +27,10 @@ afterEach(() => {
 
 const SETTINGS = ['user.name=t', 'user.email=t@example.com', 'protocol.file.allow=always']
 const git = (line) =>
-  execFileSync('git', [...SETTINGS.flatMap((one) => ['-c', one]), ...line.split(' ')], { stdio: 'pipe', encoding: 'utf8' }).trim()
+  execFileSync('git', [...SETTINGS.flatMap((one) => ['-c', one]), ...line.split(' ')], {
+    stdio: 'pipe',
+    encoding: 'utf8',
+  }).trim()
 
 function write(files) {
   for (const [path, content] of Object.entries(files)) {
@@ -60,13 +63,19 @@ async function followAdvice(action) {
   return message
 }
 
-const configMap = (name, value = 'a') => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}, data: {key: ${value}}}\n`
+const configMap = (name, value = 'a') =>
+  `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}, data: {key: ${value}}}\n`
 const config = (source) => `{apiVersion: kubefold/v1, kind: Config, sources: [${source}]}`
 
 describe('a git ref', () => {
   test('is its merge base with HEAD, from any working directory', async () => {
     enter('repo')
-    commit({ 'app/a.yaml': 'fork', 'app/gone.yaml': 'gone', 'other/b.yaml': 'b', '.gitattributes': 'app export-ignore' })
+    commit({
+      'app/a.yaml': 'fork',
+      'app/gone.yaml': 'gone',
+      'other/b.yaml': 'b',
+      '.gitattributes': 'app export-ignore',
+    })
     const fork = git('rev-parse HEAD')
     commit({ 'app/a.yaml': 'later' })
     git(`worktree add -q -b topic ../linked ${fork}`)
@@ -87,7 +96,8 @@ describe('a git ref', () => {
     commit({ 'a.yaml': 'old\n', '.gitattributes': '* filter=x diff=x' })
     write({ 'a.yaml': 'new\r\n', '.git/run': `#!/bin/sh\ntouch ${process.cwd()}/ran\n` })
     fs.chmodSync('.git/run', 0o755)
-    for (const key of ['filter.x.clean', 'filter.x.smudge', 'diff.x.textconv', 'core.fsmonitor']) git(`config ${key} .git/run`)
+    for (const key of ['filter.x.clean', 'filter.x.smudge', 'diff.x.textconv', 'core.fsmonitor'])
+      git(`config ${key} .git/run`)
     const index = fs.readFileSync('.git/index')
     expect(await oldText('. --base HEAD', 'a.yaml')).toBe('old\r\n')
     expect(fs.existsSync('ran')).toBe(false)
@@ -125,7 +135,8 @@ describe('a git ref', () => {
 
   test('has ignored files, and built subcharts of the versions that it asks for', async () => {
     const dependency = (name, version) => `{name: ${name}, version: ${version}, repository: 'https://example.com'}`
-    const chart = (version) => `{name: web, dependencies: [${dependency('db', version)}, ${dependency('db-ui', '1.x')}]}`
+    const chart = (version) =>
+      `{name: web, dependencies: [${dependency('db', version)}, ${dependency('db-ui', '1.x')}]}`
     commit({ 'web/Chart.yaml': chart('1.0.0'), '.gitignore': '*.env\nout/\n' })
     write({ 'web/Chart.yaml': chart('2.0.0'), 'web/charts/db-2.0.0.tgz': 'db', 'web/charts/db-ui-1.4.0.tgz': 'ui' })
     write({ 'web/secret.env': 'secret', 'out/a.yaml': '' })
@@ -142,7 +153,10 @@ describe('a git ref', () => {
   test('has its own Config and values files, or else the new Config', async () => {
     commit({ 'web/Chart.yaml': 'name: web', 'old.yaml': '' })
     commit({ 'kubefold.yaml': config('{chart: web, release: old}') })
-    write({ 'kubefold.yaml': config('{chart: web, release: new, values: [old.yaml, new.yaml]}, {path: new.yaml}'), 'new.yaml': '' })
+    write({
+      'kubefold.yaml': config('{chart: web, release: new, values: [old.yaml, new.yaml]}, {path: new.yaml}'),
+      'new.yaml': '',
+    })
     expect(await baseOf('--base HEAD --values old.yaml,new.yaml')).toMatchObject({
       values: ['old.yaml'],
       config: { sources: [{ release: 'old' }] },
@@ -168,7 +182,9 @@ describe('a git ref', () => {
     commit({ 'a.yaml': '' })
     expect(await failureOf(open('- --base main'))).toContain('standard input has no old revision in "main"')
     vi.stubEnv('GIT_TEST_ASSUME_DIFFERENT_OWNER', '1')
-    expect(await failureOf(open('. --base main'))).toContain(`git config --global --add safe.directory ${process.cwd()}`)
+    expect(await failureOf(open('. --base main'))).toContain(
+      `git config --global --add safe.directory ${process.cwd()}`,
+    )
     vi.stubEnv('PATH', folder)
     expect(await failureOf(open('. --base main'))).toContain('needs git, which is not on the PATH')
   })
@@ -236,7 +252,10 @@ describe('a folder', () => {
   })
 
   test('may be a chart archive, and is not part of the new revision', async () => {
-    write({ 'Chart.yaml': 'name: new', 'old.tgz': Buffer.from(packChart({ raw: {}, metadata: { name: 'old' } }), 'latin1') })
+    write({
+      'Chart.yaml': 'name: new',
+      'old.tgz': Buffer.from(packChart({ raw: {}, metadata: { name: 'old' } }), 'latin1'),
+    })
     const { base, files } = await open('. --base old.tgz')
     expect([textOf(base.files, 'Chart.yaml'), files.stat('old.tgz')]).toEqual(['name: old\n', undefined])
   })
@@ -258,7 +277,11 @@ describe('the command', () => {
     write({ 'added/a.yaml': configMap('added') })
     const { applications } = JSON.parse((await run('gone added --base HEAD --static --json')).text)
     expect(applications.map(({ name, change }) => `${name} ${change.status}`)).toEqual(['added added', 'gone removed'])
-    expect((await run('gone --base HEAD --static --verbose')).text).toMatch(/HEAD:gone\/a.yaml:1[\s\S]*old-line/)
+    vi.stubEnv('GITHUB_ACTIONS', 'true')
+    const { text } = await run('gone --base HEAD --static --verbose --report r.sarif')
+    expect(text).toMatch(/HEAD:gone\/a.yaml:1[\s\S]*old-line/)
+    expect(text).toMatch(/^::\w+ file=gone\/a.yaml,line=1,.*In the base: HEAD:gone\/a.yaml:1/m)
+    expect(fs.readFileSync('r.sarif', 'utf8')).toContain('"uri": "gone/a.yaml"')
   })
 
   test('merges shards only if the base is the same', async () => {
@@ -268,7 +291,9 @@ describe('the command', () => {
     write({ 'shards.log': `${(await run(`${line} --shard 1/2`)).text}\n${(await run(`${line} --shard 2/2`)).text}` })
     expect((await runCommand(merge, 'shards.log', '--json')).text).toBe((await run(`${line} --json`)).text)
     commit()
-    expect(await failureOf(runCommand(merge, 'shards.log'))).toContain('the base HEAD has changed since the shards read it')
+    expect(await failureOf(runCommand(merge, 'shards.log'))).toContain(
+      'the base HEAD has changed since the shards read it',
+    )
   })
 
   test.each(['--each a.yaml', '--write-baseline b.yaml'])('refuses %s', async (flags) => {

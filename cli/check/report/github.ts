@@ -7,7 +7,7 @@ import { allFindings, bySeverity, levelOf, type ReportedFinding } from '../../..
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { lineKey } from './causes.ts'
 import { leftOutText, problemText } from './coverage-wording.ts'
-import { portablePath } from './paths.ts'
+import { hosted, portablePath } from './paths.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { ruleIdOf } from './rules.ts'
 import { messageOf, shortList } from './wording.ts'
@@ -44,7 +44,7 @@ function lineAnnotation(same: readonly ReportedFinding[]): string {
       : []),
     ...(environments.length > 0 ? [`Environments: ${environments.join(', ')}`] : []),
   ]
-  return annotation({ ...first, because: [...(first.because ?? []), ...reach] })
+  return annotation(hosted({ ...first, because: [...(first.because ?? []), ...reach] }))
 }
 
 const summaryAnnotation = (command: string, text: string): string =>

@@ -1,6 +1,8 @@
 /** File paths as code hosts expect them. */
 import { existsSync, realpathSync } from 'node:fs'
 import { isAbsolute, relative, resolve, sep } from 'node:path'
+import { type Finding, type Place, placeText } from '../../../engine/check/manifests/finding.ts'
+import { startOf } from '../../../engine/check/sources/positions.ts'
 
 const leavesFolder = (relativePath: string): boolean => relativePath.split(sep)[0] === '..' || isAbsolute(relativePath)
 
@@ -16,4 +18,15 @@ function baseFolder(): string {
 export function portablePath(file: string): string {
   const fromBase = relative(baseFolder(), resolve(file))
   return (leavesFolder(fromBase) && isAbsolute(file) ? file : fromBase || '.').split(sep).join('/')
+}
+
+/** A code host shows only the new revision, where the lines of the base mean nothing. */
+export const hostedPlace = (place: Place): Place =>
+  place.pathInChange === undefined ? place : startOf(place.pathInChange)
+
+/** The finding at a place that a code host can show. */
+export function hosted<One extends Finding>(finding: One): One {
+  const { place, because = [] } = finding
+  if (place.pathInChange === undefined) return finding
+  return { ...finding, place: hostedPlace(place), because: [...because, `In the base: ${placeText(place)}`] }
 }

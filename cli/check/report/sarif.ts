@@ -13,7 +13,7 @@ import {
   type ReportedFinding,
 } from '../../../engine/check/results/findings.ts'
 import { leftOutText, problemText } from './coverage-wording.ts'
-import { portablePath } from './paths.ts'
+import { hosted, hostedPlace, portablePath } from './paths.ts'
 import { jsonText, printable } from './printable.ts'
 import { ruleIdOf, ruleOf } from './rules.ts'
 import { assumptionText, messageOf } from './wording.ts'
@@ -88,13 +88,15 @@ const invocation = (report: Report, exitCode: number) => ({
     ...allAssumptions(report).map((assumption) => ({
       level: 'note',
       message: message(printable(assumptionText(assumption))),
-      locations: [location(assumption.place)],
+      locations: [location(hostedPlace(assumption.place))],
     })),
   ],
 })
 
 export function sarif(report: Report, exit: number): string {
-  const findings = allFindings(report).filter((finding) => !isGapNote(finding))
+  const findings = allFindings(report)
+    .filter((finding) => !isGapNote(finding))
+    .map(hosted)
   const ruleIds = [...new Set(findings.map(ruleIdOf))]
   const fingerprints = fingerprintsOf(findings)
   const run = {
