@@ -9,6 +9,7 @@ import type { Base } from './changes/base.ts'
 import { checkFlagsOf, checkRevisions, type Examined, loadBase, type Revisions } from './changes/check-revisions.ts'
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
+import { defaultsFrom } from './dump/defaults.ts'
 import { selectEnvironment } from './environments.ts'
 import { type Executor, IN_ORDER } from './executor.ts'
 import { withGraphs } from './graph/graph.ts'
@@ -126,7 +127,8 @@ function checkAgainst(base: Base, [before, after]: Revisions, options: MaskedOpt
 export function checkSources(files: FileTree, options: RunOptions): Report {
   const { config, seed, timeout, nodeCount, isStatic, base } = options
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
-  const revision = loadRevision(files, options)
+  const installed = base && 'dump' in base ? defaultsFrom(files, base.dump) : undefined
+  const revision = loadRevision(files, { ...options, installed })
   const { sources, applications } = revision
   if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
   const revisions = base && loadBase(base, revision, options)

@@ -1,5 +1,4 @@
 /** Small changes to what a file tree shows. */
-import type { Base } from '../changes/base.ts'
 import { isRemotePath } from '../remote/source.ts'
 import type { FileTree } from '../sources/file-tree.ts'
 
@@ -21,11 +20,11 @@ export function withoutPath(files: FileTree, hidden: string): FileTree {
 }
 
 /** The base finds its remote sources in the cache that is mounted in `files`. */
-export function withRemoteSources(base: Base | undefined, files: FileTree): Base | undefined {
-  if (!base || 'dump' in base || !files.locate) return base
-  const treeOf = (path: string): FileTree => (isRemotePath(path) ? files : base.files)
-  const both: FileTree = {
-    ...base.files,
+export function withRemoteSources(base: FileTree, files: FileTree): FileTree {
+  if (!files.locate) return base
+  const treeOf = (path: string): FileTree => (isRemotePath(path) ? files : base)
+  return {
+    ...base,
     locate: files.locate,
     stat: (path) => treeOf(path).stat(path),
     list: (path) => treeOf(path).list(path),
@@ -34,5 +33,4 @@ export function withRemoteSources(base: Base | undefined, files: FileTree): Base
     refusal: (path) => treeOf(path).refusal?.(path),
     gitRemotes: (root) => treeOf(root).gitRemotes?.(root) ?? [],
   }
-  return { ...base, files: both }
 }

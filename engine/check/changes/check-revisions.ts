@@ -1,6 +1,8 @@
 /** `--base`: loads the old revision, and checks what differs from it in the new one. */
 import type { ApplicationOptions } from '../application.ts'
 import { assumptionError } from '../applications.ts'
+import { withRemoteSources } from '../base/views.ts'
+import { selectEnvironment } from '../environments.ts'
 import type { Report } from '../report.ts'
 import { loadRevision, type Revision } from '../revision.ts'
 import type { RunOptions } from '../run.ts'
@@ -19,9 +21,17 @@ export interface Examined extends Pick<Report, 'applications' | 'checks' | 'skip
 /** The old revision and the new one. */
 export type Revisions = readonly [Revision, Revision]
 
+function ofOneCluster({ files, applications }: Revision, name: string | undefined): Revision['applications'] {
+  const names = [...new Set(applications.flatMap(({ environment }) => environment ?? []))].sort()
+  if (name === undefined && names.length > 1)
+    files.reject(`a dump shows one cluster. Say which with --environment: ${names.join(', ')}`)
+  const only = name === undefined ? undefined : selectEnvironment(files, applications, name)
+  return applications.filter(({ environment }) => only === undefined || environment === only)
+}
+
 /** A dump holds only objects. Those that belong to no application exist in both revisions, and it has no Checks. */
-function revisionsWithDump(base: DumpBase, revision: Revision): Revisions {
-  const { before, after, existing } = assignDump(base, revision.applications)
+function revisionsWithDump(base: DumpBase, revision: Revision, name: string | undefined): Revisions {
+  const { before, after, existing } = assignDump(base, ofOneCluster(revision, name))
   const environment = { ...revision.environment, existing: [...revision.environment.existing, ...existing] }
   const sources = { ...revision.sources, checkFiles: [] }
   return [
@@ -31,8 +41,9 @@ function revisionsWithDump(base: DumpBase, revision: Revision): Revisions {
 }
 
 export function loadBase(base: Base, after: Revision, options: RunOptions): Revisions {
-  if ('dump' in base) return revisionsWithDump(base, after)
-  const { files, config, paths, values } = base
+  if ('dump' in base) return revisionsWithDump(base, after, options.environmentName)
+  const { config, paths, values } = base
+  const files = withRemoteSources(base.files, after.files)
   shareCharts(after.files, files)
   return [loadRevision(files, { ...options, config, paths, values }), after]
 }
