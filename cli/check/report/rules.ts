@@ -19,7 +19,8 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   check: 'A Check is invalid, or one of its expectations does not hold.',
   'api-warning': 'The API server accepts a manifest with a warning.',
   assumption: 'The result rests on an assumption, and --no-assumptions was given.',
-  'change-not-checked': 'An application has changed, but one of its revisions could not be rendered.',
+  'change-not-checked':
+    'A change could not be judged in full, because a revision does not render or the base does not run.',
   'data-loss': 'A change deletes data, or separates a workload from its data.',
   'duplicate-key': 'A YAML mapping has the same key twice.',
   'duplicate-object': 'An object is defined twice.',

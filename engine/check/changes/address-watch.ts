@@ -76,8 +76,11 @@ export function observeAddresses(watch: AddressWatch, world: World): void {
   for (const track of watch.tracks) record(world, track, providers.get(track.address.id) ?? [])
 }
 
-/** The EndpointSlice controller needs this long to follow a Service whose port is renamed. */
+/** The EndpointSlice controller needs this long to follow a change of a Service. */
 const NOISE = 2 * TICK
+
+/** So short that it may only be the delay of the EndpointSlice controller. */
+export const isBrief = ({ from, until }: Interruption): boolean => until !== undefined && until - from <= NOISE
 
 /** An address that the new revision no longer has was removed on purpose. */
 export function outagesAt(
@@ -86,5 +89,5 @@ export function outagesAt(
   end: World,
 ): readonly Interruption[] {
   const isRemoved = (): boolean => !addressesIn(end, watch.foreign).some(({ id }) => id === address.id)
-  return interruptions.filter(({ from, until }) => (until === undefined ? !isRemoved() : until - from > NOISE))
+  return interruptions.filter(({ from, until }) => (until === undefined ? !isRemoved() : until > from))
 }

@@ -1,18 +1,19 @@
 /** Joins what a change showed with what a plain check of the new revision found, so that each problem has one finding. */
 import { excused } from '../application.ts'
-import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { titleOf } from '../manifests/identity.ts'
+import { findingAt, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { ApplicationResult } from '../report.ts'
 import type { Attempt } from './attempt.ts'
 import { leftBehindFindings } from './left-behind.ts'
 import { outagesOf } from './outages.ts'
 import { rejectionsOf } from './rejections.ts'
+import { rejectedIn } from './revision.ts'
 import { stuckRollouts } from './stuck-rollouts.ts'
 
 /** A lint or a scenario that predicts what the change has shown. */
 function isPredictionOf(shown: Finding, finding: Finding): boolean {
-  if (shown.rule === 'upgrade-outage')
-    return shown.severity === 'error' && finding.object === shown.object && isAboutBackend(shown, finding)
+  if (shown.rule === 'upgrade-outage') return finding.object === shown.object && isAboutBackend(shown, finding)
   const isPrediction = finding.lint === 'stuck-rollout' || finding.predictedBy?.includes('stuck-rollout') === true
   return shown.rule === 'rollout-stuck' && finding.object === shown.object && isPrediction
 }
@@ -20,23 +21,28 @@ function isPredictionOf(shown: Finding, finding: Finding): boolean {
 const isAboutBackend = (shown: Finding, { lint, message }: Finding): boolean =>
   lint !== undefined && shown.message.includes('its backend') && /Service "/.test(message)
 
-/** The objects of the new revision whose old versions are not in the simulated cluster, so that nothing could reject their update. */
-function notDeployedAssumptions({ from, manifests }: Attempt): readonly Assumption[] {
-  const deployed = new Set(from.result.objects.map(({ object }) => object))
-  const rejected = new Set(from.application.manifests.map(titleOf).filter((title) => !deployed.has(title)))
+const notJudged = (manifest: Manifest, message: string, fix: string): Finding =>
+  findingAt(manifest, ['metadata', 'name'], 'note', { rule: 'change-not-checked', message, fix })
+
+/** The old versions of these objects are not in the simulated cluster, so nothing could reject their update. */
+function notDeployedNotes({ from, to, manifests }: Attempt): readonly Finding[] {
+  const [before, after] = [rejectedIn(from), rejectedIn(to)]
   return manifests
-    .filter((manifest) => rejected.has(titleOf(manifest)))
-    .map((manifest) => ({
-      topic: 'behavior',
-      subject: titleOf(manifest),
-      message:
-        'Their upgrade could not be judged, because the API server rejects them in the base. They were created instead.',
-      place: manifest.place,
-    }))
+    .filter((manifest) => before.has(titleOf(manifest)) && !after.has(titleOf(manifest)))
+    .map((manifest) =>
+      notJudged(
+        manifest,
+        'its update could not be judged, because the API server rejects it in the base, so it was created instead',
+        'If your cluster has an older version of it, pass a dump of the cluster to --base.',
+      ),
+    )
 }
 
 /** @param others Further findings of the change. */
-export function findingsOf(change: Attempt, others: readonly Finding[]) {
+export function findingsOf(
+  change: Attempt,
+  others: readonly Finding[],
+): Pick<ApplicationResult, 'findings' | 'assumptions'> {
   const { to, delivered } = change
   const [rejections, stuck, outages] = [rejectionsOf(change), stuckRollouts(change), outagesOf(change)]
   const failures = [...rejections.findings, ...stuck.findings].map((finding, index) =>
@@ -47,16 +53,16 @@ export function findingsOf(change: Attempt, others: readonly Finding[]) {
   const own = to.result.findings.filter(
     (finding) => !rejections.replaced.includes(finding) && !shown.some((one) => isPredictionOf(one, finding)),
   )
-  const unjudged = stuck.unjudged.map(
-    ([{ workload }, reason]): Assumption => ({
-      topic: 'behavior',
-      subject: workload.title,
-      message: `Its rollout did not finish, and could not be judged: ${reason}.`,
-      place: workload.applied.manifest.place,
-    }),
+  const unjudged = stuck.unjudged.map(({ manifest, reason, fix }) =>
+    notJudged(manifest, `its rollout did not finish and could not be judged, because ${reason}`, fix),
   )
   return {
-    findings: [...own, ...shown.map((finding) => excused(to.application, finding))],
-    assumptions: [...to.result.assumptions, ...change.assumptions, ...notDeployedAssumptions(change), ...unjudged],
+    findings: [
+      ...own,
+      ...shown.map((finding) => excused(to.application, finding)),
+      ...notDeployedNotes(change),
+      ...unjudged,
+    ],
+    assumptions: [...to.result.assumptions, ...change.assumptions],
   }
 }

@@ -15,7 +15,7 @@ import { effectFindings } from './effects/effects.ts'
 import { availabilityOf } from './outages.ts'
 import { planOf } from './plan/plan.ts'
 import type { ChangeResult } from './result.ts'
-import type { Revision } from './revision.ts'
+import { type Revision, rejectedIn } from './revision.ts'
 import { type RolledBack, rollBack, withoutRollback } from './rollback.ts'
 import { withNodes } from './surroundings.ts'
 import type { Transition } from './transition.ts'
@@ -120,9 +120,7 @@ function startOf({ installation }: Base, next: Revision): Installation['history'
 
 /** What the API server rejects in the base is not in the cluster, so the tool neither updates nor deletes it. */
 function deployedManifests(base: Base): readonly Manifest[] {
-  const { applied, unvalidated } = base.installation
-  const present = new Set([...applied.map(({ manifest }) => manifest), ...unvalidated].map(titleOf))
-  const rejected = new Set(base.application.manifests.map(titleOf).filter((title) => !present.has(title)))
+  const rejected = rejectedIn(base)
   return installedManifests(base).filter((manifest) => !rejected.has(titleOf(manifest)))
 }
 

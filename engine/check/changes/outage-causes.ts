@@ -1,7 +1,9 @@
 /** Why nothing answered at an address during a change. */
+
+import { matchesSelector } from '../../api/selector.ts'
 import type { World } from '../../cluster/world.ts'
 import { maxUnavailable } from '../../controllers/deployment/deployment.ts'
-import { jsonEquals } from '../../std/json-value.ts'
+import { possibleCreator } from '../cluster/operators.ts'
 import type { Place, Severity } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { isExclusive, mountsOf } from '../scenarios/cluster-state.ts'
@@ -9,7 +11,7 @@ import type { Track } from '../scenarios/monitor.ts'
 import { maxUnavailableText } from '../scenarios/stall-causes.ts'
 import { placeIn } from '../scenarios/trial.ts'
 import { desiredReplicas, isStored, objectOf, type Workload } from '../scenarios/workload.ts'
-import type { AddressTrack, Interruption } from './address-watch.ts'
+import { type AddressTrack, type Interruption, isBrief } from './address-watch.ts'
 import type { Attempt } from './attempt.ts'
 import { portIndexOf, serviceOf, serviceTitleOf } from './endpoints.ts'
 
@@ -70,13 +72,16 @@ const needsDowntime = (world: World, { pods }: Track): boolean =>
       pod.spec.containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort)),
   )
 
+const startsNewPods = ({ monitor }: Attempt): boolean =>
+  monitor.tracks.some(({ entries }) => entries.some(({ change }) => change === 'ready'))
+
 /** Why a workload had no ready Pod for a while. Downtime that every rollout of the base has too is a note. */
 export function workloadCause(attempt: Attempt, track: Track): OutageCause | undefined {
   const { start, monitor } = attempt
   const { workload } = track
   const deleted = deletionCause(attempt, workload.title)
   const wasInherent = isStored(start, workload) && stopsAllPods(start, workload) !== undefined
-  if (deleted) return wasInherent && monitor.tracks.some(isNewAndReady) ? { ...deleted, severity: 'warning' } : deleted
+  if (deleted) return wasInherent && startsNewPods(attempt) ? { ...deleted, severity: 'warning' } : deleted
   const [path, reason] = stopsAllPods(monitor.world, workload) ?? []
   if (!path || !reason) return undefined
   const isExpected = wasInherent || needsDowntime(monitor.world, track)
@@ -92,19 +97,20 @@ export function workloadCause(attempt: Attempt, track: Track): OutageCause | und
   }
 }
 
-const isNewAndReady = ({ entries }: Track): boolean => entries.some(({ change }) => change === 'ready')
+const serviceCreator = ({ to }: Attempt, namespace: string): string | undefined =>
+  (to.installation && possibleCreator(to.installation.planning.input, 'services')) ??
+  to.options.peers?.creatorIn(namespace, 'services')
 
-function routeCause(
-  attempt: Attempt,
-  { address: old }: AddressTrack,
-  { address, fault, until }: Interruption,
-): OutageCause | undefined {
+function routeCause(attempt: Attempt, { address: old }: AddressTrack, outage: Interruption): OutageCause | undefined {
+  const { address, fault, until } = outage
   if (address.route === undefined || fault === 'absent') return undefined
   const service = serviceTitleOf(address.target)
   const shared = { severity: 'error', ...locate(attempt, address.object, 'spec', 'rules') } as const
+  const creator = serviceCreator(attempt, address.target.namespace)
   if (until === undefined && fault === 'no-service')
     return {
       ...shared,
+      ...(creator && { severity: 'warning', notes: [`This assumes that ${creator} does not create the Service.`] }),
       reason: `the change deletes its backend, ${service}`,
       fix: 'Keep the Service, or name another one as the backend.',
     }
@@ -114,7 +120,7 @@ function routeCause(
       reason: `its backend, ${service}, has no port ${address.target.port} after the change`,
       fix: 'Keep the port, or name the new one in the backend.',
     }
-  if (service === serviceTitleOf(old.target)) return undefined
+  if (service === serviceTitleOf(old.target) || (isBrief(outage) && !startsNewPods(attempt))) return undefined
   return {
     ...shared,
     reason: `it switches to ${service} before that has a ready Pod`,
@@ -125,12 +131,20 @@ function routeCause(
 function serviceCause(
   attempt: Attempt,
   { address: { target } }: AddressTrack,
-  { fault }: Interruption,
+  outage: Interruption,
 ): OutageCause | undefined {
+  const { fault } = outage
   const title = serviceTitleOf(target)
   const [before, after] = [serviceOf(attempt.start, target), serviceOf(attempt.monitor.world, target)]
   if (fault === 'absent' || fault === 'no-service' || !before || !after) return deletionCause(attempt, title)
-  if (!jsonEquals(before.spec?.selector, after.spec?.selector) && fault === 'no-endpoint')
+  const selectsOldPods = attempt.monitor.tracks.some(({ initialPods }) =>
+    initialPods.some(
+      ({ metadata }) =>
+        metadata.namespace === target.namespace &&
+        matchesSelector({ matchLabels: after.spec?.selector ?? {} }, metadata.labels),
+    ),
+  )
+  if (!selectsOldPods && fault === 'no-endpoint')
     return {
       severity: 'error',
       ...locate(attempt, title, 'spec', 'selector'),
@@ -142,7 +156,7 @@ function serviceCause(
     before.spec?.ports?.[portIndexOf(before, target)]?.targetPort,
     after.spec?.ports?.[index]?.targetPort,
   ]
-  if (old === now || now === undefined) return undefined
+  if (old === now || now === undefined || isBrief(outage)) return undefined
   const isNamed = typeof now === 'string'
   return {
     severity: isNamed ? 'error' : 'warning',

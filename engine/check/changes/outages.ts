@@ -1,15 +1,12 @@
 /** The `upgrade-outage` findings, one for each cause, and the chart of available replicas. */
-import type { Service } from '../../api/types.generated.ts'
 import { groupBy } from '../../std/group-by.ts'
-import type { Millis } from '../../std/time.ts'
-import { backendsOf } from '../cluster/selectors.ts'
+import { type Millis, seconds } from '../../std/time.ts'
 import { type Finding, placeText } from '../manifests/finding.ts'
-import { inventoryOf } from '../manifests/inventory.ts'
 import { type Entry, type Outage, seriesOf, type Track } from '../scenarios/monitor.ts'
 import type { ReplicaSeries } from '../scenarios/result.ts'
 import { durationText } from '../scenarios/timeline.ts'
 import { desiredReplicas, isStored } from '../scenarios/workload.ts'
-import { type AddressTrack, type Interruption, outagesAt } from './address-watch.ts'
+import { type AddressTrack, type Interruption, isBrief, outagesAt } from './address-watch.ts'
 import type { Attempt } from './attempt.ts'
 import { type Address, serviceTitleOf } from './endpoints.ts'
 import { addressCause, type OutageCause, workloadCause } from './outage-causes.ts'
@@ -21,7 +18,7 @@ type Span = Pick<Outage, 'from' | 'until'>
 
 /** Something that was unavailable. */
 interface Loss {
-  /** `Service default/web`, `shop.example/ of Ingress default/shop` */
+  /** `Service default/web`, `Ingress default/shop (shop.example/)` */
   readonly subject: string
   readonly spans: readonly Span[]
   /** How the first span began. */
@@ -45,20 +42,20 @@ function symptomOf({ fault, address }: Interruption): string {
   return symptoms[fault]
 }
 
-/** Another application provides the Service or its Pods now, and this cluster does not show when. */
-function isHandedOver({ peers, manifests }: Attempt, { target }: Address): boolean {
-  if (byTitle(peers).has(serviceTitleOf(target))) return true
-  const service = inventoryOf(manifests).find<Service>('Service', target.namespace, target.name)
-  return service !== undefined && backendsOf({ known: inventoryOf(peers) }, service).length > 0
+/** Another application or an operator provides the Service or its Pods now, and this cluster does not show when. */
+function isHandedOver({ peers, to }: Attempt, { target }: Address): boolean {
+  const title = serviceTitleOf(target)
+  return byTitle([...peers, ...(to.installation?.planning.skipped ?? [])]).has(title)
 }
 
 function addressLoss(attempt: Attempt, track: AddressTrack): readonly Loss[] {
   const spans = outagesAt(track, attempt.addresses, attempt.monitor.world)
-  const [first] = spans
+  const first = spans.find((one) => !isBrief(one)) ?? spans[0]
   if (!first || isHandedOver(attempt, first.address)) return []
   const { address } = first
-  const subject = address.route === undefined ? address.object : `${address.route} of ${address.object}`
+  const subject = address.route === undefined ? address.object : `${address.object} (${address.route})`
   const cause = addressCause(attempt, track, first)
+  if (!cause && isBrief(first)) return []
   return [{ subject, spans, symptom: symptomOf(first), workloads: track.workloads, address, cause }]
 }
 
@@ -84,6 +81,12 @@ const isLasting = ({ spans }: Loss): boolean => spans.at(-1)!.until === undefine
 const lengthOf = ({ monitor }: Attempt, { spans }: Loss): Millis =>
   spans.reduce((sum, { from, until = monitor.world.now }) => sum + until - from, 0)
 
+/** Whether clients notice a shorter gap depends on how fast the real containers start and stop. */
+const CERTAIN_OUTAGE = seconds(5)
+
+const SHORT_GAP =
+  'This assumes that the containers start and stop at once. Describe them with images[].startup and onSigterm in kubefold.yaml.'
+
 function findingOf(attempt: Attempt, losses: readonly Loss[]): Finding {
   const [loss, ...others] = losses.toSorted((one, other) => lengthOf(attempt, other) - lengthOf(attempt, one)) as [
     Loss,
@@ -102,16 +105,18 @@ function findingOf(attempt: Attempt, losses: readonly Loss[]): Finding {
   const also = [...new Set(others.map(({ subject }) => subject))].filter((subject) => subject !== loss.subject)
   const extent = isLasting(loss) ? 'after the change' : `for ${length} during the change`
   const state = loss.symptom.includes('do not listen') ? 'fails requests' : 'is unavailable'
+  const isShort = severity === 'error' && !isLasting(loss) && lengthOf(attempt, loss) < CERTAIN_OUTAGE
   return {
-    severity,
+    severity: isShort ? 'warning' : severity,
     rule: 'upgrade-outage',
     place,
     object,
-    message: `${loss.subject === object ? 'it' : loss.subject} ${state} ${extent}, because ${reason}`,
+    message: `${loss.address?.object === object && loss.address.route ? `its route ${loss.address.route}` : loss.subject === object ? 'it' : loss.subject} ${state} ${extent}, because ${reason}`,
     because: [
       ...changeTimeline(attempt, [object, ...loss.workloads], entries),
       ...(also.length > 0 ? [`Also unavailable: ${also.join(', ')}.`] : []),
       ...notes,
+      ...(isShort ? [SHORT_GAP] : []),
     ],
     fix,
   }

@@ -19,3 +19,10 @@ export function brokenIn({ application, result }: Revision): ReadonlySet<string>
   const sound = new Set(result.objects.flatMap(({ object, verdict }) => (verdict === 'not ready' ? [] : object)))
   return new Set(application.manifests.map(titleOf).filter((title) => !sound.has(title)))
 }
+
+/** The objects that the API server does not accept in a first installation of the revision. */
+export function rejectedIn({ application, result }: Revision): ReadonlySet<string> {
+  const accepted = new Set(result.objects.map(({ object }) => object))
+  const invalid = new Set(result.findings.flatMap(({ severity, object }) => (severity === 'error' && object) || []))
+  return new Set(application.manifests.map(titleOf).filter((title) => invalid.has(title) && !accepted.has(title)))
+}

@@ -126,7 +126,7 @@ export function rollBack(change: Attempt, previous: readonly Manifest[]): Rolled
   const delivery = (isRemoved ? undefined : to.delivery.after?.(current.application)) ?? to.delivery
   const from = { ...current, installation: current.installation ?? emptied(to.installation) }
   const operation = isRemoved ? 'install' : 'rollback'
-  const action = delivery.tool === 'Helm' ? 'helm rollback' : `${delivery.action} of the reverted change`
+  const action = delivery.tool === 'Helm' ? 'helm rollback' : `after a revert, ${delivery.action}`
   const steps = delivery.steps(operation, change.manifests, previous)
   const back = attempt(historyAfter(change), { isRollback: true, from, to, action, manifests: previous, steps, peers })
   const failed = [...rejectionsIn(back), ...stuckRollouts(back).findings].map(

@@ -3,6 +3,7 @@ import { isDeleting } from '../../api/object.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import { explain } from '../manifests/pod-problems.ts'
 import { referencesOf } from '../manifests/references.ts'
 import { isReplaced } from '../scenarios/availability.ts'
@@ -21,12 +22,18 @@ const STUCK_LINT = 'stuck-rollout'
 export interface Stuck {
   readonly findings: readonly Finding[]
   /** The workloads of which it is not known whether they would be stuck, with the reason. */
-  readonly unjudged: readonly (readonly [Track, string])[]
+  readonly unjudged: readonly Unjudged[]
+}
+
+interface Unjudged {
+  readonly manifest: Manifest
+  readonly reason: string
+  readonly fix: string
 }
 
 /** The new revision still refers to an object that the change deletes. */
 function deletedReferenceCause({ to, delivered, monitor }: Attempt, { workload }: Track): Cause | undefined {
-  const isGone = (manifest: Attempt['manifests'][number]): boolean => {
+  const isGone = (manifest: Manifest): boolean => {
     const stored = storedAs(monitor.world, manifest)
     return !stored || isDeleting(stored.object)
   }
@@ -125,8 +132,15 @@ function luckyRollouts(attempt: Attempt): readonly Finding[] {
     }))
 }
 
-const WAITS_FOR_BROKEN_POD =
-  'its Pods are not ready in the base, and a StatefulSet does not replace such a Pod until you delete it'
+const BROKEN_BASE = {
+  reason: 'its Pods are not ready in the base',
+  fix: 'If they are not ready in your cluster either, delete them after the change. A StatefulSet waits for them otherwise.',
+}
+
+const UNKNOWN_NODES = {
+  reason: 'the nodes that kubefold inferred have no room for its new Pods',
+  fix: 'Describe your nodes with cluster.nodes in kubefold.yaml.',
+}
 
 export function stuckRollouts(attempt: Attempt): Stuck {
   const { from, to, unfinished, delivered } = attempt
@@ -135,15 +149,16 @@ export function stuckRollouts(attempt: Attempt): Stuck {
   const [wasBroken, isBroken] = [brokenIn(from), brokenIn(to)]
   const written = new Set(delivered.applied.map(({ manifest }) => titleOf(manifest)))
   const findings = [...luckyRollouts(attempt)]
-  const unjudged: [Track, string][] = []
+  const unjudged: Unjudged[] = []
   for (const track of unfinished) {
-    const { title, kind } = track.workload
+    const {
+      title,
+      applied: { manifest },
+    } = track.workload
     if (!written.has(title) || isBroken.has(title)) continue
     const cause = causeOf(attempt, track)
-    if (wasBroken.has(title))
-      unjudged.push([track, kind === 'StatefulSet' ? WAITS_FOR_BROKEN_POD : 'its Pods are not ready in the base'])
-    else if (deployed.hasInferredNodes && dependsOnNodes(cause, track))
-      unjudged.push([track, 'the nodes that kubefold inferred have no room for its new Pods'])
+    if (wasBroken.has(title)) unjudged.push({ manifest, ...BROKEN_BASE })
+    else if (deployed.hasInferredNodes && dependsOnNodes(cause, track)) unjudged.push({ manifest, ...UNKNOWN_NODES })
     else findings.push(findingOf(attempt, track, cause, deployed.hasInferredNodes))
   }
   return { findings, unjudged }
