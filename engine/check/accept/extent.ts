@@ -8,7 +8,7 @@ import type { RunOptions } from '../run.ts'
 import type { FileTree } from '../sources/file-tree.ts'
 import { isWithin, join, nameOf, relative } from '../sources/paths.ts'
 import { workTreeOf } from '../sources/read-gate.ts'
-import { CHECK_RULES, SIMULATION_RULES } from './rules.ts'
+import { CHANGE_RULES, CHECK_RULES, SIMULATION_RULES } from './rules.ts'
 import { stableTitle } from './stable-text.ts'
 
 export interface Extent {
@@ -27,6 +27,7 @@ function hasRun(rule: string, report: Report, options: RunOptions): boolean {
   const named = lintNamed(rule)
   const mode = isStatic ? 'static' : 'simulation'
   if (named) return (named.lint.onlyIn ?? mode) === mode && isEnabled(named, [options.lints, config.lints])
+  if (CHANGE_RULES.includes(rule) && !options.base) return false
   if (rule.startsWith('scenario-')) return (report.scenarios ?? []).some((name) => rule === `scenario-${name}`)
   if (CHECK_RULES.includes(rule)) return !isStatic && options.runs === undefined && options.stopAfter === undefined
   if (rule === 'assumption') return options.forbidsAssumptions

@@ -12,6 +12,19 @@ export const SIMULATION_RULES: readonly string[] = [
   'upgrade-outage',
 ]
 
+/** The rules that only a run with `--base` can report. */
+export const CHANGE_RULES: readonly string[] = [
+  'change-not-checked',
+  'data-loss',
+  'left-behind',
+  'rollout-stuck',
+  'scenario-rollback',
+  'secret-regenerated',
+  'stale-config',
+  'upgrade-outage',
+  'upgrade-rejected',
+]
+
 export const CHECK_RULES: readonly string[] = [
   'check',
   'check-broken',
