@@ -124,7 +124,7 @@ const lints = (): Lines => [
 
 const scenarios = (): Lines => [
   ...explanation(
-    'The scenarios that every check runs: all, or a list of drain, rollout, node-loss, zone-loss and re-apply.',
+    'The scenarios that every check runs: all, or a list of drain, rollout, node-loss, zone-loss, re-apply and rollback.',
   ),
   ...disabled(['scenarios: all']),
 ]
