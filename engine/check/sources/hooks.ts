@@ -1,4 +1,4 @@
-/** Helm and Argo CD hooks. The checker simulates a first installation, so it applies only the hooks that run then. */
+/** Helm and Argo CD hooks. An application holds only the hooks of a first installation; its delivery renders the others. */
 import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 
 const INSTALL_EVENT = /^(pre-install|post-install|crd-install|presync|sync|postsync)$/

@@ -6,6 +6,7 @@
 import { mergePatch } from '../../../api/merge-patch.ts'
 import { enforce, newBudget } from '../../../std/budget.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
+import { RESOURCES_FINALIZER } from '../../delivery/argocd.ts'
 import { type Finding, type Place, placeText } from '../../manifests/finding.ts'
 import { nameOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -55,7 +56,11 @@ function applicationOf(
     return []
   }
   const patched = mergePatch(rendered as never, (isMap(patch.value) ? patch.value : {}) as never) as JsonObject
+  const isCascading =
+    !isSetAt(set, 'spec', 'syncPolicy', 'preserveResourcesOnDeletion') &&
+    !jsonAtPath(patched, 'metadata', 'finalizers', 0)
   const fixed = [
+    [['metadata', 'finalizers'], isCascading ? [RESOURCES_FINALIZER] : undefined],
     [['spec', 'project'], jsonAtPath(rendered, 'spec', 'project')],
     [['metadata', 'namespace'], at(set, 'metadata', 'namespace').value],
   ] as const

@@ -2,31 +2,38 @@
  * Follows an Application to the objects that Argo CD would apply.
  *
  * Upstream: github.com/argoproj/argo-cd/reposerver/repository, controller/state.go
- * Left out: config management plugins, the restrictions of an AppProject, tracking labels, and the order of sync waves.
+ * Left out: config management plugins, the restrictions of an AppProject, and tracking labels.
  */
 import { groupBy } from '../../../std/group-by.ts'
+import { argoDelivery, type CreatedNamespace, syncOptionsOf } from '../../delivery/argocd.ts'
+import type { Operation } from '../../delivery/delivery.ts'
+import { renderRevision } from '../../delivery/helm-render.ts'
 import { type Finding, placeText } from '../../manifests/finding.ts'
-import { findingAt, groupOf, isBuiltIn, nameOf, titleOf } from '../../manifests/identity.ts'
+import { findingAt, isBuiltIn, nameOf, objectIdOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { isRemotePath } from '../../remote/source.ts'
 import { coverageGap, failed, type Loaded, type SourceType } from '../../sources/application.ts'
 import { type FileTree, isFile, isFolder } from '../../sources/file-tree.ts'
+import type { RenderedRelease } from '../../sources/helm-revision.ts'
+import { hookEvents } from '../../sources/hooks.ts'
 import { join } from '../../sources/paths.ts'
 import { lazyManifest } from '../../sources/positions.ts'
-import { prepare } from '../../sources/prepare.ts'
+import { type Preparation, prepare } from '../../sources/prepare.ts'
 import { kustomizationFile } from '../../sources/walk.ts'
 import { pathInSource } from '../repository.ts'
 import type { Deployer, Scope, Target } from '../tool.ts'
+import { isHook, phasesOf } from './annotations.ts'
 import { clusterNameOf } from './clusters.ts'
 import { loadDirectorySource } from './directory-source.ts'
-import { at, errorAt, type Field, fieldOf, isFinding, itemsAt, placeAt, textAt, textsByKey } from './field.ts'
+import { at, errorAt, type Field, fieldOf, isFinding, placeAt, textAt, textsByKey } from './field.ts'
 import { loadHelmSource } from './helm-source.ts'
 import { loadKustomizeSource } from './kustomize-source.ts'
 import { type Following, locateRepository, sourcesOf } from './repositories.ts'
 import { type Source, withOverrides } from './source.ts'
 import { missingPath } from './tree.ts'
 
-type Part = Loaded & Partial<Pick<Target, 'type' | 'path' | 'missedApiVersions'>>
+type Part = Loaded &
+  Partial<Pick<Target, 'type' | 'path' | 'missedApiVersions'>> & { readonly rendered?: RenderedRelease }
 
 const TOOLS = ['helm', 'kustomize', 'directory', 'plugin'] as const
 
@@ -120,7 +127,7 @@ function loadSource(following: Following, application: Field, written: Field): P
 function withoutRepeated(parts: readonly Loaded[]): Pick<Loaded, 'manifests' | 'findings'> {
   const all = parts.flatMap((part) => part.manifests.map((manifest) => ({ part, manifest })))
   const named = all.filter(({ manifest }) => nameOf(manifest) !== undefined)
-  const groups = [...groupBy(named, ({ manifest }) => `${groupOf(manifest)} ${titleOf(manifest)}`).values()]
+  const groups = [...groupBy(named, ({ manifest }) => objectIdOf(manifest)).values()]
   const dropped = new Set(groups.flatMap((same) => same.slice(0, -1)))
   const findings = groups.flatMap((same): readonly Finding[] => {
     const [earlier, last] = same.slice(-2)
@@ -137,10 +144,7 @@ function withoutRepeated(parts: readonly Loaded[]): Pick<Loaded, 'manifests' | '
   return { manifests: all.filter((one) => !dropped.has(one)).map(({ manifest }) => manifest), findings }
 }
 
-const syncOptionsOf = (spec: Field): readonly string[] =>
-  itemsAt(spec, 'syncPolicy', 'syncOptions').map((one) => textAt(one))
-
-function createdNamespace(spec: Field, manifests: readonly Manifest[]): readonly Manifest[] {
+function createdNamespace(spec: Field, manifests: readonly Manifest[]): readonly CreatedNamespace[] {
   const name = textAt(spec, 'destination', 'namespace')
   const isCreated = syncOptionsOf(spec).includes('CreateNamespace=true')
   const isDeclared = manifests.some((one) => isBuiltIn(one, 'Namespace') && nameOf(one) === name)
@@ -148,17 +152,50 @@ function createdNamespace(spec: Field, manifests: readonly Manifest[]): readonly
   const managed = at(spec, 'syncPolicy', 'managedNamespaceMetadata')
   const given = ['labels', 'annotations'].filter((key) => at(managed, key).value !== undefined)
   const metadata = { name, ...Object.fromEntries(given.map((key) => [key, textsByKey(managed, key)])) }
-  return [
-    lazyManifest({ apiVersion: 'v1', kind: 'Namespace', metadata }, ([, ...path]) =>
-      given.includes(path[0]!) ? managed.placeOf(path) : placeAt(spec, 'destination', 'namespace'),
-    ),
-  ]
+  const namespace = lazyManifest({ apiVersion: 'v1', kind: 'Namespace', metadata }, ([, ...path]) =>
+    given.includes(path[0]!) ? managed.placeOf(path) : placeAt(spec, 'destination', 'namespace'),
+  )
+  return [Object.assign(namespace, { isCreatedNamespace: true } as const)]
 }
 
 function destinationFindings(title: string, destination: Field): readonly Finding[] {
   if (Boolean(textAt(destination, 'name')) !== Boolean(textAt(destination, 'server'))) return []
   const message = `${title}: spec.destination must have either a server or a name`
   return [errorAt(placeAt(destination), 'invalid-destination', message, 'Set exactly one of the two.')]
+}
+
+/** Keeps what a successful sync applies. A hook that repeats an object replaces it, because Helm prints hooks last. */
+function prepareForSync(part: Loaded, preparation: Preparation): ReturnType<typeof prepare> {
+  const prepared = prepare(part, { ...preparation, keepsAllHooks: true })
+  const synced = prepared.manifests.filter((one) => phasesOf(one).length > 0)
+  const hooks = new Map(
+    synced
+      .filter(isHook)
+      .toReversed()
+      .map((hook) => [objectIdOf(hook), hook]),
+  )
+  const skipped = prepared.manifests
+    .filter((one) => phasesOf(one).length === 0)
+    .map(({ object, place }) => ({
+      file: place.file,
+      reason: `a ${hookEvents(object).join(', ')} hook, which does not run on installation`,
+    }))
+  return {
+    ...prepared,
+    manifests: synced.filter((one) => (hooks.get(objectIdOf(one)) ?? one) === one),
+    skipped: [...prepared.skipped, ...skipped],
+  }
+}
+
+/** Argo CD runs `helm template` for each revision: `lookup` finds nothing, and random functions draw new values. */
+function renderedAgain(part: Part, operation: Operation): Loaded {
+  if (!part.rendered || operation === 'install') return part
+  const { manifests } = renderRevision(
+    part.rendered,
+    { number: 1, seed: operation === 'upgrade' ? 2 : 3 },
+    () => undefined,
+  )
+  return manifests === part.rendered.first.manifests ? part : { ...part, manifests }
 }
 
 export function followApplication(deployer: Deployer, scope: Scope): Target {
@@ -176,14 +213,23 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
     // Argo CD itself substitutes nothing.
     variables: Object.keys(variables).length > 0 ? variables : undefined,
   }
-  const prepared = parts.map((part) => prepare(part, preparation))
+  const prepared = parts.map((part) => prepareForSync(part, preparation))
   const { manifests, findings } = withoutRepeated(prepared)
+  const namespace = createdNamespace(spec, manifests)
+  const renderFor = (operation: Operation): readonly Manifest[] => {
+    const again = parts.map((part, index) => {
+      const loaded = renderedAgain(part, operation)
+      return loaded === part ? prepared[index]! : prepareForSync(loaded, preparation)
+    })
+    return [...namespace, ...withoutRepeated(again).manifests]
+  }
   return {
     name: title,
     type: parts.find(({ type }) => type)?.type ?? 'manifests',
     path: parts.find(({ path }) => path)?.path ?? deployer.place.file,
     destination: clusterNameOf(scope, at(spec, 'destination')),
-    manifests: [...createdNamespace(spec, manifests), ...manifests],
+    manifests: [...namespace, ...manifests],
+    delivery: argoDelivery(deployer, renderFor),
     findings: [
       ...destinationFindings(title, at(spec, 'destination')),
       ...prepared.flatMap((part) => part.findings),

@@ -13,7 +13,7 @@ import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../../lang/go-template/values.ts'
 import { isMap } from '../../../std/json-value.ts'
 import type { Finding } from '../../manifests/finding.ts'
-import { failed } from '../../sources/application.ts'
+import { failed, type Loaded } from '../../sources/application.ts'
 import type { FileTree } from '../../sources/file-tree.ts'
 import { type LoadedChart, loadChart, type ValuesLayer } from '../../sources/helm.ts'
 import { textOf } from '../../sources/text.ts'
@@ -132,9 +132,15 @@ export function loadHelmSource(source: Source): LoadedChart {
     skipsCrds: isSetAt(helm, 'skipCrds'),
     skipsSchemaValidation: isSetAt(helm, 'skipSchemaValidation'),
   })
+  const inherit = (one: Loaded): Loaded => ({
+    ...one,
+    manifests: one.manifests.map((manifest) => withInheritedPlaces(manifest, layers)),
+  })
+  const { rendered } = loaded
   return {
     ...loaded,
-    manifests: loaded.manifests.map((manifest) => withInheritedPlaces(manifest, layers)),
+    ...inherit(loaded),
+    ...(rendered && { rendered: { ...rendered, render: (revision) => inherit(rendered.render(revision)) } }),
     findings: [...ignoredValues(source, helm), ...loaded.findings],
   }
 }

@@ -2,8 +2,9 @@
  * Follows a Flux Kustomization to the objects that it applies.
  *
  * Upstream: github.com/fluxcd/kustomize-controller
- * Left out: health checks, pruning, `serviceAccountName`, and the labels that name the Kustomization.
+ * Left out: the labels that name the Kustomization.
  */
+import { fluxDelivery } from '../../delivery/flux.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { builtInKindOf, findingAt, groupOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -77,5 +78,12 @@ export function followKustomization(deployer: Deployer, scope: Scope): Target {
     return Object.assign(lazyManifest(object, placeOf), { hasStandIns, isInCluster: isInCluster(deployer) })
   })
   const findings = [...built.findings, ...withoutNamespace(deployer, manifests)]
-  return targetOf(deployer, notes, { ...built, type: 'kustomize', path: folder, manifests, findings })
+  return targetOf(deployer, notes, {
+    ...built,
+    type: 'kustomize',
+    path: folder,
+    manifests,
+    findings,
+    delivery: fluxDelivery(deployer, manifests),
+  })
 }

@@ -1,0 +1,192 @@
+/**
+ * How Argo CD syncs an Application: phase by phase and wave by wave, and each wave must be healthy before the next one starts.
+ *
+ * Upstream: github.com/argoproj/argo-cd/gitops-engine/pkg/sync/sync_context.go, controller/appcontroller.go
+ * Left out: SyncFail, PreDelete and PostDelete hooks, retries, the delay between waves, and the sync options that `MODELLED` lacks.
+ */
+import { jsonEquals } from '../../std/json-value.ts'
+import {
+  annotationItems,
+  deletePoliciesOf,
+  isHook,
+  PHASES,
+  phasesOf,
+  syncOptionsOn,
+  waveOf,
+} from '../gitops/argocd/annotations.ts'
+import { at, type Field, fieldOf, isSetAt, itemsAt, placeAt, textAt } from '../gitops/argocd/field.ts'
+import { ignoredPaths, unmodelledRules } from '../gitops/argocd/ignored-differences.ts'
+import { inApplyOrder } from '../manifests/apply.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import { isBuiltIn, kindOf, objectIdOf, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Delivery, Operation, Step, WriteMethod } from './delivery.ts'
+import { pruningSteps, removedFrom, withoutEmpty } from './pruning.ts'
+import { ARGOCD_MANAGER } from './tools.ts'
+
+/** The Namespace of `CreateNamespace=true`. It is created before all hooks, and is never deleted. */
+export interface CreatedNamespace extends Manifest {
+  readonly isCreatedNamespace?: true
+}
+
+const isCreatedNamespace = (manifest: CreatedNamespace): boolean => manifest.isCreatedNamespace === true
+
+interface Policy {
+  readonly title: string
+  readonly application: Field
+  readonly spec: Field
+  readonly options: readonly string[]
+}
+
+export const syncOptionsOf = (spec: Field): readonly string[] =>
+  itemsAt(spec, 'syncPolicy', 'syncOptions').map((one) => textAt(one))
+
+/** The annotation of the object takes precedence over the Application. */
+const optionFor = ({ options }: Policy, manifest: Manifest, name: string): string | undefined =>
+  [...syncOptionsOn(manifest), ...options].find((option) => option.startsWith(`${name}=`))?.slice(name.length + 1)
+
+function methodFor(policy: Policy, manifest: Manifest, old: Manifest | undefined): WriteMethod {
+  const { options, spec } = policy
+  // Argo CD reads these two from the live object as well.
+  const annotated = [manifest, ...(old ? [old] : [])].flatMap(syncOptionsOn)
+  const [replaces, forces] = [[...options, ...annotated].includes('Replace=true'), annotated.includes('Force=true')]
+  const isSkipped = options.includes('ApplyOutOfSyncOnly=true') && jsonEquals(old?.object, manifest.object)
+  const preserves = options.includes('RespectIgnoreDifferences=true') ? ignoredPaths(spec, manifest) : []
+  const common = { manager: ARGOCD_MANAGER, preserves }
+  if (replaces && !isSkipped) {
+    const holdsObjects = isBuiltIn(manifest, 'Namespace') || isBuiltIn(manifest, 'CustomResourceDefinition')
+    return { ...common, type: 'replace', ...(forces && !holdsObjects && { recreates: 'always' }) }
+  }
+  if (optionFor(policy, manifest, 'ServerSideApply') === 'true')
+    return { ...common, type: 'server-side', forcesConflicts: true }
+  return { ...common, type: 'client-side', ...(forces && { recreates: 'if-immutable' }) }
+}
+
+/** `helm.sh/resource-policy: keep` does not prevent pruning. It only counts when the Application is deleted. */
+function reasonNotToPrune(policy: Policy, manifest: Manifest, isEmpty: boolean): string | undefined {
+  const { title, spec } = policy
+  const automated = at(spec, 'syncPolicy', 'automated')
+  const option = optionFor(policy, manifest, 'Prune')
+  if (option === 'false') return 'it has the sync option Prune=false'
+  if (!automated.value || at(automated, 'enabled').value === false)
+    return `${title} is synced manually, which prunes only on request`
+  if (!isSetAt(automated, 'prune')) return `${title} does not set syncPolicy.automated.prune to true`
+  if (isEmpty && !isSetAt(automated, 'allowEmpty'))
+    return `${title} would have no objects left, and does not set allowEmpty`
+  return option === 'confirm'
+    ? 'it has the sync option Prune=confirm, so the sync waits until someone confirms its deletion'
+    : undefined
+}
+
+const ascending = (waves: readonly number[]): readonly number[] => [...new Set(waves)].sort((one, other) => one - other)
+
+/** Objects are pruned in the reverse order of their waves. */
+function pruneWaves(policy: Policy, removed: readonly Manifest[]): (manifest: Manifest) => number {
+  const waves = ascending(removed.map(waveOf))
+  const isLast = (one: Manifest): boolean => [...policy.options, ...syncOptionsOn(one)].includes('PruneLast=true')
+  return (manifest) => (isLast(manifest) ? Number.MAX_SAFE_INTEGER : waves.at(-1 - waves.indexOf(waveOf(manifest)))!)
+}
+
+const isTracked = (manifest: Manifest): boolean => !isHook(manifest) && !isCreatedNamespace(manifest)
+
+function syncSteps(policy: Policy, previous: readonly Manifest[], next: readonly Manifest[]): readonly Step[] {
+  const old = new Map(previous.map((manifest) => [objectIdOf(manifest), manifest]))
+  const methodOf = (manifest: Manifest): WriteMethod => methodFor(policy, manifest, old.get(objectIdOf(manifest)))
+  const apply = (manifests: readonly Manifest[]): Step => ({ type: 'apply', manifests, methodOf, previous })
+  const deletesBefore = (hook: Manifest): boolean => deletePoliciesOf(hook).includes('BeforeHookCreation')
+  const removed = removedFrom(previous.filter(isTracked), next)
+  const [pruneWaveOf, isEmpty] = [pruneWaves(policy, removed), !next.some(isTracked)]
+  const steps = PHASES.flatMap((phase) => {
+    const members = inApplyOrder(next.filter((one) => !isCreatedNamespace(one) && phasesOf(one).includes(phase)))
+    const pruned = phase === 'Sync' ? removed : []
+    return ascending([...members.map(waveOf), ...pruned.map(pruneWaveOf)]).flatMap((wave): readonly Step[] => {
+      const inWave = members.filter((one) => waveOf(one) === wave)
+      const isAwaited = (one: Manifest): boolean => !isHook(one) || !['Job', 'Pod'].includes(kindOf(one))
+      return [
+        ...pruningSteps(
+          pruned.filter((one) => pruneWaveOf(one) === wave),
+          (one) => reasonNotToPrune(policy, one, isEmpty),
+        ),
+        apply(inWave.filter(isTracked)),
+        {
+          type: 'hook',
+          event: phase,
+          manifests: inWave.filter(isHook),
+          method: methodOf,
+          deletesBefore,
+          timeout: undefined,
+        },
+        { type: 'wait', manifests: inWave.filter(isAwaited), timeout: undefined },
+      ]
+    })
+  })
+  const succeeded = next.filter((one) => isHook(one) && deletePoliciesOf(one).includes('HookSucceeded'))
+  // The sync ends without waiting for its last wave.
+  const lastAction = steps.findLastIndex(
+    ({ type, manifests }) => type !== 'wait' && type !== 'keep' && manifests.length > 0,
+  )
+  return withoutEmpty([
+    apply(next.filter(isCreatedNamespace)),
+    ...steps.filter(({ type }, index) => type !== 'wait' || index < lastAction),
+    { type: 'delete', manifests: succeeded, isHook: true },
+  ])
+}
+
+export const RESOURCES_FINALIZER = 'resources-finalizer.argocd.argoproj.io'
+
+function reasonNotToDelete(policy: Policy, manifest: Manifest): string | undefined {
+  const finalizers = itemsAt(policy.application, 'metadata', 'finalizers').map((one) => textAt(one).split('/')[0])
+  if (!finalizers.includes(RESOURCES_FINALIZER)) return `${policy.title} lacks the finalizer ${RESOURCES_FINALIZER}`
+  if (isBuiltIn(manifest, 'CustomResourceDefinition')) return 'Argo CD does not delete a CRD with its Application'
+  if (annotationItems(manifest, 'helm.sh/resource-policy').includes('keep'))
+    return 'it has the annotation helm.sh/resource-policy: keep'
+  const option = optionFor(policy, manifest, 'Delete')
+  return option === 'false' || option === 'confirm' ? `it has the sync option Delete=${option}` : undefined
+}
+
+/** The sync options of an Application that take effect, or that change nothing in a simulated sync. */
+const MODELLED =
+  /^(?:(?:ApplyOutOfSyncOnly|CreateNamespace|Delete|Prune|PruneLast|Replace|RespectIgnoreDifferences|ServerSideApply|SkipDryRunOnMissingResource|Validate)=|PrunePropagationPolicy=(?:back|fore)ground$)/
+
+function assumptionsOf({ title, spec, options }: Policy): readonly Assumption[] {
+  const assume = (field: Field, message: string): Assumption => ({
+    topic: 'behavior',
+    subject: title,
+    message,
+    place: placeAt(field),
+  })
+  const unknown = itemsAt(spec, 'syncPolicy', 'syncOptions').filter((one) => !MODELLED.test(textAt(one)))
+  const rules = options.includes('RespectIgnoreDifferences=true') ? unmodelledRules(spec) : []
+  return [
+    ...unknown.map((one) =>
+      assume(
+        one,
+        textAt(one) === 'Force=true'
+          ? 'sets the sync option Force=true, which Argo CD only reads from the annotation of an object'
+          : `sets the sync option ${textAt(one)}, which is not modelled`,
+      ),
+    ),
+    ...rules.map((one) =>
+      assume(one, `ignores differences by "${textAt(one)}", which is not modelled: these fields were applied`),
+    ),
+  ]
+}
+
+/** @param render What the repository server generates for an operation. */
+export function argoDelivery(deployer: Manifest, render: (operation: Operation) => readonly Manifest[]): Delivery {
+  const application = fieldOf(deployer)
+  const spec = at(application, 'spec')
+  const policy: Policy = { title: titleOf(deployer), application, spec, options: syncOptionsOf(spec) }
+  return {
+    tool: 'Argo CD',
+    action: 'the Argo CD sync',
+    render: (operation) => ({
+      manifests: render(operation),
+      findings: [],
+      assumptions: operation === 'install' ? [] : assumptionsOf(policy),
+    }),
+    steps: (_operation, previous, next) => syncSteps(policy, previous, next),
+    removal: (previous) =>
+      pruningSteps(removedFrom(previous.filter(isTracked), []), (one) => reasonNotToDelete(policy, one)),
+  }
+}

@@ -1,0 +1,22 @@
+/** The steps for objects that a new revision lacks. */
+import { groupBy } from '../../std/group-by.ts'
+import { nameOf, objectIdOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Step } from './delivery.ts'
+
+export function removedFrom(previous: readonly Manifest[], next: readonly Manifest[]): readonly Manifest[] {
+  const kept = new Set(next.map(objectIdOf))
+  return previous.filter((manifest) => nameOf(manifest) !== undefined && !kept.has(objectIdOf(manifest)))
+}
+
+/** Deletes each object, unless there is a reason for it to stay. */
+export const pruningSteps = (
+  removed: readonly Manifest[],
+  reasonToKeep: (manifest: Manifest) => string | undefined,
+): readonly Step[] =>
+  [...groupBy(removed, (manifest) => reasonToKeep(manifest) ?? '')].map(([reason, manifests]) =>
+    reason ? { type: 'keep', manifests, reason } : { type: 'delete', manifests },
+  )
+
+export const withoutEmpty = (steps: readonly Step[]): readonly Step[] =>
+  steps.filter(({ manifests }) => manifests.length > 0)

@@ -1,0 +1,64 @@
+/**
+ * What the annotations of an object tell Argo CD: its phases, its wave, its delete policies and its sync options. Helm's hook
+ * annotations count where Argo CD's own are absent.
+ *
+ * Upstream: github.com/argoproj/argo-cd/gitops-engine/pkg/sync (hook, syncwaves)
+ */
+import { jsonAtPath } from '../../../std/json-value.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+
+const HOOK = 'argocd.argoproj.io/hook'
+
+export function annotationItems({ object }: Manifest, key: string): readonly string[] {
+  const text = jsonAtPath(object, 'metadata', 'annotations', key)
+  return typeof text === 'string' ? text.split(',').map((item) => item.trim()) : []
+}
+
+export const PHASES = ['PreSync', 'Sync', 'PostSync'] as const
+
+const HOOK_TYPES: readonly string[] = [...PHASES, 'Skip', 'SyncFail', 'PreDelete', 'PostDelete']
+
+/** Argo CD cannot tell an installation from an upgrade. */
+const HELM_EVENTS: ReadonlyMap<string, string> = new Map([
+  ['pre-install', 'PreSync'],
+  ['pre-upgrade', 'PreSync'],
+  ['post-install', 'PostSync'],
+  ['post-upgrade', 'PostSync'],
+])
+
+export const isHook = (manifest: Manifest): boolean =>
+  annotationItems(manifest, HOOK).length > 0 ||
+  !['', 'crd-install'].includes(annotationItems(manifest, 'helm.sh/hook').join())
+
+/** Empty for an object that a successful sync does not apply. */
+export function phasesOf(manifest: Manifest): readonly string[] {
+  if (!isHook(manifest)) return ['Sync']
+  const own = annotationItems(manifest, HOOK).filter((type) => HOOK_TYPES.includes(type))
+  const types = own.length > 0 ? own : annotationItems(manifest, 'helm.sh/hook').map((event) => HELM_EVENTS.get(event))
+  return PHASES.filter((phase) => types.includes(phase))
+}
+
+export function waveOf(manifest: Manifest): number {
+  const texts = ['argocd.argoproj.io/sync-wave', 'helm.sh/hook-weight'].map((key) =>
+    annotationItems(manifest, key).join(),
+  )
+  return Number(texts.find((text) => /^[+-]?\d+$/.test(text)) ?? 0)
+}
+
+const DELETE_POLICIES: ReadonlyMap<string, string> = new Map([
+  ['before-hook-creation', 'BeforeHookCreation'],
+  ['hook-succeeded', 'HookSucceeded'],
+  ['hook-failed', 'HookFailed'],
+])
+
+export function deletePoliciesOf(hook: Manifest): readonly string[] {
+  const known = [...DELETE_POLICIES.values()]
+  const policies = [
+    ...annotationItems(hook, 'argocd.argoproj.io/hook-delete-policy').filter((policy) => known.includes(policy)),
+    ...annotationItems(hook, 'helm.sh/hook-delete-policy').flatMap((policy) => DELETE_POLICIES.get(policy) ?? []),
+  ]
+  return policies.length > 0 ? policies : ['BeforeHookCreation']
+}
+
+export const syncOptionsOn = (manifest: Manifest): readonly string[] =>
+  annotationItems(manifest, 'argocd.argoproj.io/sync-options')

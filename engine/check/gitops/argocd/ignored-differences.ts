@@ -1,0 +1,55 @@
+/**
+ * The fields that a sync leaves as they are: `ignoreDifferences`, with the sync option `RespectIgnoreDifferences=true`.
+ *
+ * Upstream: github.com/argoproj/argo-cd/controller/sync.go, util/argo/normalizers
+ * Left out: `managedFieldsManagers`, jq expressions that are more than a path, and the customizations in `argocd-cm`.
+ */
+import { groupOf, kindOf, nameOf, namespaceOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { type Field, itemsAt, textAt } from './field.ts'
+
+type Path = readonly string[]
+
+const pointerPath = (pointer: string): Path =>
+  pointer
+    .split('/')
+    .slice(1)
+    .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'))
+
+const JQ_STEP = /(?:\.([A-Za-z_]\w*)|\."([^"\\]*)"|\.?\["([^"\\]*)"\]|\.?\[(\d*)\])\??/gy
+
+/** `.webhooks[]?.clientConfig.caBundle`. Undefined for any other expression. */
+function jqPath(expression: string): Path | undefined {
+  const steps = [...expression.trim().matchAll(JQ_STEP)]
+  const isWhole = steps.length > 0 && steps.map(([text]) => text).join('') === expression.trim()
+  return isWhole
+    ? steps.map(([, name, quoted, indexed, index]) => name ?? quoted ?? indexed ?? (index || '*'))
+    : undefined
+}
+
+function selects(rule: Field, manifest: Manifest): boolean {
+  const matches = (field: string, value: string | undefined, any: string): boolean =>
+    [any, value].includes(textAt(rule, field))
+  return (
+    matches('group', groupOf(manifest), '*') &&
+    matches('kind', kindOf(manifest), '*') &&
+    matches('name', nameOf(manifest), '') &&
+    matches('namespace', namespaceOf(manifest), '')
+  )
+}
+
+export const ignoredPaths = (spec: Field, manifest: Manifest): readonly Path[] =>
+  itemsAt(spec, 'ignoreDifferences')
+    .filter((rule) => selects(rule, manifest))
+    .flatMap((rule) => [
+      ...itemsAt(rule, 'jsonPointers').map((pointer) => pointerPath(textAt(pointer))),
+      ...itemsAt(rule, 'jqPathExpressions').map((expression) => jqPath(textAt(expression)) ?? []),
+    ])
+    .filter((path) => path.length > 0)
+
+/** The entries of `ignoreDifferences` that have no effect here. */
+export const unmodelledRules = (spec: Field): readonly Field[] =>
+  itemsAt(spec, 'ignoreDifferences').flatMap((rule) => [
+    ...itemsAt(rule, 'managedFieldsManagers'),
+    ...itemsAt(rule, 'jqPathExpressions').filter((expression) => !jqPath(textAt(expression))),
+  ])
