@@ -5,7 +5,7 @@ import { nextVersionFindings } from './changes/next-version.ts'
 import { builtImageFallbacks } from './cluster/built-images.ts'
 import { type Deployed, deploy } from './cluster/deploy.ts'
 import type { Environment } from './cluster/environment.ts'
-import { customResourceAssumptions, install, isAboutUnvalidated } from './cluster/install.ts'
+import { completeInstall, customResourceAssumptions, install, isAboutUnvalidated } from './cluster/install.ts'
 import { describesCluster, type PlanOptions, planCluster } from './cluster/plan.ts'
 import type { Planning } from './cluster/planning.ts'
 import { NO_NODES, startCluster } from './cluster/start.ts'
@@ -44,6 +44,8 @@ export interface ApplicationOptions {
   /** The objects of other applications that may share the cluster. */
   readonly neighbours?: Inventory | undefined
   readonly peers?: Peers | undefined
+  /** An upgrade follows, so the objects are written as the application's tool writes them. */
+  readonly writesAsTool?: boolean | undefined
   /** Schemas for the custom resources whose CRDs the application does not hold. */
   readonly schemasOf?: (application: Application) => SchemaSources
   /** The Secrets of the whole input, which a plan must not show. */
@@ -104,17 +106,14 @@ const lintContext = (manifests: readonly Manifest[], options: ApplicationOptions
 function validate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): ClusterOutcome {
   const empty = startCluster(NO_NODES, options.seed)
   const planning = planCluster(manifests, options, empty.world, false)
-  const { history, applied, unvalidated, findings, assumptions } = install(
-    empty,
-    planning,
-    options.environment.existing,
-  )
+  const installed = install(empty, planning, options.environment.existing)
+  const { history, applied, unvalidated, findings, assumptions } = installed
   const built = builtImageFallbacks(planning.input, options).map(({ rule }) => rule)
   const images = { unknownImages: 'stand-in', rules: [...options.environment.config.images, ...built] } as const
   const scene = { ...lintContext(manifests, options), world: history.world, applied, findings, images, isStatic: true }
   const lints = findLints(scene, options.lints ?? [])
   return {
-    installation: { history, planning, options, applied, unvalidated },
+    installation: { history: completeInstall(installed, history.world), planning, options, applied, unvalidated },
     nodes: 0,
     readyAfter: undefined,
     objects: applied.map(({ manifest }) => objectResult(manifest, 'valid')),
@@ -169,6 +168,7 @@ function validateOrSimulate(
     }),
     isClosed: describesCluster(environment),
     ignoresUnknownFields: isLenient,
+    delivery: application.delivery,
   })
   const later = nextVersionFindings(application, installed.findings, options)
   const outcome = { ...installed, findings: [...installed.findings, ...later] }

@@ -25,6 +25,7 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'duplicate-key': 'A YAML mapping has the same key twice.',
   'duplicate-object': 'An object is defined twice.',
   'feature-gate': 'A manifest is valid only on a cluster that enables a feature gate.',
+  'hook-failed': 'A hook or a sync wave cannot finish on a first installation.',
   'ignored-content': 'A file has content that kubectl ignores.',
   'invalid-check': 'A Check is invalid.',
   'invalid-destination': 'An Argo CD Application has no usable destination.',

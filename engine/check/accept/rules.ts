@@ -47,6 +47,7 @@ const STATIC_RULES: readonly string[] = [
   'fetch-failed',
   'flux-substitution',
   'helm-render',
+  'hook-failed',
   'ignored-content',
   'internal-error',
   'invalid-config',

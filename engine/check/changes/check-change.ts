@@ -193,7 +193,11 @@ export function checkChange(
   const next = examine(after ?? emptied(before), options.after, (after && delivery.after?.(before)) || delivery)
   const isTooLarge = next.installation !== undefined && !next.installation.deployed
   options.before.onProgress?.('deploying the base')
-  const base = examine(before, { ...narrowed(options.before, next), ...(isTooLarge && { isStatic: true }) })
+  const base = examine(before, {
+    ...narrowed(options.before, next),
+    writesAsTool: true,
+    ...(isTooLarge && { isStatic: true }),
+  })
   const { installation } = base
   const result =
     isUnread(before) || isUnread(next.application)

@@ -17,7 +17,7 @@ import { builtImageFallbacks } from './built-images.ts'
 import { diagnose } from './diagnosis.ts'
 import { type Fallback, fallbacksFor } from './image-fallback.ts'
 import { inferNodePools } from './infer-nodes.ts'
-import { install } from './install.ts'
+import { completeInstall, install, stallFindings } from './install.ts'
 import { describedPools, machinesOf, nodeAssumptions } from './nodes.ts'
 import { type PlanOptions, planCluster } from './plan.ts'
 import type { Planning } from './planning.ts'
@@ -135,7 +135,7 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
     const rules = [...environment.config.images, ...fallbacks.map(({ rule }) => rule)]
     const images: ImageSettings = { unknownImages: 'stand-in', rules }
     const configured = applyAction(base.history, { type: 'images/configured', settings: images })
-    const installed = install(configured, planning, environment.existing)
+    const installed = install(configured, planning, environment.existing, timeout)
     const simulated = simulate(installed, planning, { images, timeout, onProgress, observes: preset === undefined })
     const more = retries < MAX_RETRIES ? fallbacksFor(simulated, planning, images) : []
     fallbacks.push(...more)
@@ -145,7 +145,7 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
     return {
       world,
       shared: sharedFrom({ ...installed.history, world }),
-      history: { ...installed.history, world },
+      history: completeInstall(installed, world),
       planning,
       applied: installed.applied,
       verdicts,
@@ -153,7 +153,12 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
       readyAfter,
       images,
       hasInferredNodes: base.hasInferredNodes,
-      findings: [...installed.findings, ...diagnosed, ...unpullableImages(cronJobs, images)],
+      findings: [
+        ...installed.findings,
+        ...stallFindings(installed, verdicts),
+        ...diagnosed,
+        ...unpullableImages(cronJobs, images),
+      ],
       assumptions: [
         ...imageAssumptions(manifests, images),
         ...fallbacks.map(({ assumption }) => assumption),

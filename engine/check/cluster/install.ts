@@ -1,6 +1,11 @@
 /** Applies an application with everything that was planned for it: existing objects, placeholders and substitutes. */
 import type { History } from '../../cluster/history.ts'
+import type { World } from '../../cluster/world.ts'
 import { groupBy } from '../../std/group-by.ts'
+import type { Millis } from '../../std/time.ts'
+import { hasOrder, installInSteps, type StepInstallation } from '../delivery/installation.ts'
+import { deliveryOf } from '../delivery/kubectl.ts'
+import { runSteps } from '../delivery/run-steps.ts'
 import { type Applied, applyManifests } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -9,8 +14,10 @@ import type { Manifest } from '../manifests/manifest.ts'
 import { BUNDLED_GROUPS } from './bundled-crds.ts'
 import type { Planning } from './planning.ts'
 
-export interface Installed {
+export interface Installed extends Pick<StepInstallation, 'stalled' | 'succeededHooks' | 'jobEvidence'> {
   readonly history: History
+  /** When the first object of the application was applied. */
+  readonly startedAt: Millis
   /** The manifests of the input that the API server accepted. */
   readonly applied: readonly Applied[]
   readonly rejected: readonly Manifest[]
@@ -40,20 +47,47 @@ const aboutExisting = (finding: Finding): Finding => ({
   message: `this object of cluster.existing was not created: ${finding.message}`,
 })
 
-export function install(history: History, planning: Planning, existing: readonly Manifest[]): Installed {
-  const { input, placeholders, substitutes, ignoresUnknownFields } = planning
-  const options = { substitutes, assumedGroups: BUNDLED_GROUPS }
+type Result = StepInstallation & Pick<Installed, 'startedAt'>
+
+/** Where the order is free and no upgrade follows, plain creation gives the same cluster at less cost. */
+function applyInput(history: History, planning: Planning, placeholders: readonly Manifest[], timeout?: Millis): Result {
+  const { input, substitutes, ignoresUnknownFields, writesAsTool = false } = planning
+  const options = { substitutes, assumedGroups: BUNDLED_GROUPS, ignoresUnknownFields }
+  const delivery = deliveryOf(planning)
+  if (!writesAsTool && !(planning.delivery && hasOrder(delivery.steps('install', [], input.manifests)))) {
+    const result = applyManifests(history, [...placeholders, ...input.manifests], options)
+    const startedAt = result.history.world.now
+    return { ...result, startedAt, stalled: undefined, succeededHooks: [], jobEvidence: new Map() }
+  }
+  const prepared = applyManifests(history, placeholders, options)
+  const result = installInSteps(prepared.history, input.manifests, delivery, {
+    ...options,
+    planning,
+    timeout,
+    writesAsTool,
+  })
+  return { ...result, startedAt: prepared.history.world.now, findings: [...prepared.findings, ...result.findings] }
+}
+
+/** @param timeout Limits each wait for which the tool has no timeout. */
+export function install(
+  history: History,
+  planning: Planning,
+  existing: readonly Manifest[],
+  timeout?: Millis,
+): Installed {
+  const { placeholders, substitutes } = planning
   const platform = existing.filter((manifest) => !isBuiltIn(manifest, 'Node'))
+  const options = { substitutes, assumedGroups: BUNDLED_GROUPS }
   const prepared = platform.length > 0 ? applyManifests(history, [...placeholders, ...platform], options) : undefined
-  const manifests = prepared ? input.manifests : [...placeholders, ...input.manifests]
-  const result = applyManifests(prepared?.history ?? history, manifests, { ...options, ignoresUnknownFields })
+  const result = applyInput(prepared?.history ?? history, planning, prepared ? [] : placeholders, timeout)
   const assumed = new Set(placeholders.map(titleOf))
   const isOwn = (manifest: Manifest): boolean => !assumed.has(titleOf(manifest))
   return {
-    history: result.history,
+    ...result,
     applied: result.applied.filter(({ manifest }) => isOwn(manifest)),
     rejected: result.rejected.filter(isOwn),
-    unvalidated: result.unvalidated,
+    succeededHooks: planning.writesAsTool ? result.succeededHooks : [],
     findings: [
       ...(prepared?.findings ?? []).filter(({ rule }) => rule === 'invalid-manifest').map(aboutExisting),
       ...result.findings,
@@ -61,4 +95,29 @@ export function install(history: History, planning: Planning, existing: readonly
     ],
     assumptions: [...planning.assumptions, ...customResourceAssumptions(result.unvalidated)],
   }
+}
+
+/** The history from which an upgrade continues, once the installed objects have been judged in `world`. */
+export function completeInstall({ history, succeededHooks }: Installed, world: World): History {
+  if (succeededHooks.length === 0) return { ...history, world }
+  return runSteps({ ...history, world }, [{ type: 'delete', manifests: succeededHooks, isHook: true }]).history
+}
+
+/** A hook or wave that stalled and has become ready since was held up by the order. One that has not is reported as not ready. */
+export function stallFindings({ stalled }: Installed, verdicts: ReadonlyMap<Applied, string>): readonly Finding[] {
+  const isReady = ([{ manifest }, verdict]: readonly [Applied, string]): boolean =>
+    verdict === 'ready' && titleOf(manifest) === stalled?.finding.object
+  if (!stalled || ![...verdicts].some(isReady)) return []
+  const { finding } = stalled
+  return [
+    {
+      ...finding,
+      rule: 'hook-failed',
+      because: [
+        ...(finding.because ?? []),
+        'It succeeds when it is given more time and the remaining objects are applied.',
+      ],
+      fix: 'If it needs an object that is applied after it, move it to a later hook or wave. Otherwise raise the timeout.',
+    },
+  ]
 }

@@ -3,6 +3,7 @@ import { keyFor } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
+import type { Delivery } from '../delivery/delivery.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { BuiltImage } from '../sources/built-images.ts'
@@ -22,6 +23,10 @@ export interface PlanOptions extends MissingObjectOptions {
   /** By default, whether `environment` describes the cluster. */
   readonly isClosed?: boolean | undefined
   readonly ignoresUnknownFields?: boolean | undefined
+  /** Its hooks and waves decide the order of the installation. By default, `kubectl apply`. */
+  readonly delivery?: Delivery | undefined
+  /** An upgrade follows, so objects need the tool's field manager, last-applied annotation or release metadata. */
+  readonly writesAsTool?: boolean | undefined
   readonly builtImages?: readonly BuiltImage[] | undefined
 }
 
@@ -63,6 +68,8 @@ export function planCluster(
     known: shared.length > 0 ? inventoryOf([...own.manifests, ...shared]) : own,
     isClosed: options.isClosed ?? describesCluster(environment),
     ignoresUnknownFields: options.ignoresUnknownFields,
+    delivery: options.delivery,
+    writesAsTool: options.writesAsTool,
     findings: [],
     assumptions: [],
     placeholders: [...shared],

@@ -1,5 +1,6 @@
 /** Collects what the stages of planning a cluster find, assume and replace. */
 import type { JsonObject } from '../../std/json-value.ts'
+import type { Delivery } from '../delivery/delivery.ts'
 import type { Substitute } from '../manifests/apply.ts'
 import type { Assumption, AssumptionTopic } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -16,6 +17,8 @@ export interface Planning {
   readonly isClosed: boolean
   /** The tool that deploys the input does not reject unknown fields. */
   readonly ignoresUnknownFields?: boolean | undefined
+  readonly delivery?: Delivery | undefined
+  readonly writesAsTool?: boolean | undefined
   readonly findings: Finding[]
   readonly assumptions: Assumption[]
   /** Objects that stand in for those that the input lacks. */

@@ -78,12 +78,13 @@ export function simulate(installed: Installed, planning: Planning, options: Simu
   const [broken, unknown] = [titles([...rejected, ...planning.failing]), titles(planning.skipped)]
   const blocked = new Set([...broken, ...dependentsOf(dependencies, broken)])
   const awaited = applied.filter(({ manifest }) => !blocked.has(titleOf(manifest)) && !unknown.has(titleOf(manifest)))
-  const { world, readySince, jobEvidence } = waitUntilReady(
+  const { world, readySince, ...waited } = waitUntilReady(
     history.world,
     awaited.map(refOf),
     options.timeout,
     options.onProgress,
   )
+  const jobEvidence = new Map([...installed.jobEvidence, ...waited.jobEvidence])
   const judged = new Map(awaited.map((one) => [one, judge(world, refOf(one).resource, refOf(one).key)]))
   const ready = awaited.filter((one) => judged.get(one)!.is === 'ready')
   const late = options.observes ? lateFailures(world, ready, options) : { world, failures: [] }
@@ -104,7 +105,7 @@ export function simulate(installed: Installed, planning: Planning, options: Simu
   return {
     world,
     observed: late.world,
-    readyAfter: isReady ? readySince - history.world.now : undefined,
+    readyAfter: isReady ? readySince - installed.startedAt : undefined,
     verdicts: new Map(applied.map((one) => [one, verdictOf(one)])),
     // Objects that need each other have no root, so all of them are reported.
     failures: roots.length > 0 ? roots : all,

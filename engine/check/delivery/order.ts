@@ -1,4 +1,4 @@
-/** Finds what a hook or a wave needs and the tool creates only in a later step. */
+/** Finds what a workload needs and lacks because of the order of the steps: the tool creates it later, or has deleted it. */
 
 import { keyFor } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
@@ -6,8 +6,8 @@ import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { referenceKey } from '../cluster/undeclared-objects.ts'
-import { placeText } from '../manifests/finding.ts'
-import { kindOf, pathText, titleOf } from '../manifests/identity.ts'
+import { type Finding, placeText } from '../manifests/finding.ts'
+import { findingAt, kindOf, pathText, titleOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { type Reference, referencesOf } from '../manifests/references.ts'
@@ -59,4 +59,32 @@ export function orderFailure(
     })
   }
   return undefined
+}
+
+/** The hooks that are gone after the last step, each with the index of the step that deletes it. */
+export const hooksDeletedBy = (steps: readonly Step[]): readonly (readonly [Manifest, number])[] =>
+  steps.flatMap((step, index) => {
+    if (step.type !== 'delete' || !step.isHook) return []
+    const rewritten = new Set(writtenBy(steps.slice(index)).map(titleOf))
+    return step.manifests.filter((hook) => !rewritten.has(titleOf(hook))).map((hook) => [hook, index] as const)
+  })
+
+/** Workloads that need a hook which the tool deletes. One that is applied before the deletion works until its Pods are replaced. */
+export function deletedHookFindings(steps: readonly Step[], tool: ToolName): readonly Finding[] {
+  const deleted = new Map(hooksDeletedBy(steps).map(([hook, index]) => [titleOf(hook), index]))
+  if (deleted.size === 0) return []
+  const about = (manifest: Manifest, index: number): readonly Finding[] =>
+    needsOf(manifest).flatMap((reference) => {
+      const isGone = (deleted.get(referenceKey(reference)) ?? index) < index
+      const isOneOff = kindOf(manifest) === 'Job' || kindOf(manifest) === 'Pod'
+      if (!deleted.has(referenceKey(reference)) || (isOneOff && !isGone)) return []
+      return findingAt(manifest, reference.path, isGone ? 'error' : 'warning', {
+        rule: 'hook-failed',
+        message: `${pathText(reference.path)}: ${referenceKey(reference)} is a hook that ${tool} deletes when it has succeeded, so no ${isGone ? '' : 'later '}Pod can start`,
+        fix: `Remove ${tool === 'Helm' ? 'hook-succeeded' : 'HookSucceeded or hook-succeeded'} from the delete policy of ${referenceKey(reference)}.`,
+      })
+    })
+  return steps.flatMap((step, index) =>
+    step.type === 'apply' ? step.manifests.flatMap((one) => about(one, index)) : [],
+  )
 }

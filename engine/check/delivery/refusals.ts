@@ -2,6 +2,7 @@
 import type { Status } from '../../api/status.ts'
 import type { HttpResponse } from '../../apiserver/http/message.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { compareQuantities, parseQuantity } from '../../std/quantity.ts'
 import { isRejection } from '../manifests/apply.ts'
 import { type FieldPath, findingAt, kindOf, pathText } from '../manifests/identity.ts'
 import { fieldPath, type Manifest } from '../manifests/manifest.ts'
@@ -85,6 +86,11 @@ function immutableFix(tool: ToolName, kind: string, path: FieldPath): string {
   return `${first}, or first run "kubectl delete statefulset --cascade=orphan" on it, which keeps its Pods and claims.`
 }
 
+export function isSmaller(one: JsonValue | undefined, other: JsonValue | undefined): boolean {
+  const [left, right] = [one, other].map((value) => parseQuantity(String(value)))
+  return left !== undefined && right !== undefined && compareQuantities(left, right) < 0
+}
+
 const MAX_DIFFERENCES = 3
 
 function immutableFailure(run: Run, write: Write, live: JsonObject, causes: readonly Cause[]): DeliveryFailure {
@@ -97,9 +103,12 @@ function immutableFailure(run: Run, write: Write, live: JsonObject, causes: read
   const texts = paths.map((path) => differenceText(path, jsonAtPath(old, ...path), jsonAtPath(now, ...path)))
   const [path = fields[0]!] = paths
   const answers = causes.map((cause) => `${cause.field}: ${reasonOf(cause)}`)
-  const field = pathText(path.slice(0, Math.max(fields[0]!.length, 2)))
+  const isSize = kindOf(manifest) === 'PersistentVolumeClaim' && path.at(-1) === 'storage'
+  const field = pathText(isSize ? path : path.slice(0, Math.max(fields[0]!.length, path[0] === 'spec' ? 2 : 1)))
+  const rule =
+    isSize && isSmaller(jsonAtPath(now, ...path), jsonAtPath(old, ...path)) ? 'cannot be decreased' : 'is immutable'
   return failureAt('immutable', manifest, path, {
-    message: texts[0] ? `${field} is immutable, and ${texts[0].replace(`${field} `, 'it ')}` : answers[0]!,
+    message: texts[0] ? `${field} ${rule}, and ${texts[0].replace(`${field} `, 'it ')}` : answers[0]!,
     because: [
       ...texts.slice(1, 1 + MAX_DIFFERENCES).map((text) => `Also, ${text}.`),
       ...(texts[0] ? [`The API server answers: ${answers[0]}`] : []),

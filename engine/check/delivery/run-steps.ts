@@ -11,7 +11,7 @@ import {
   phaseOf,
   servedKindOf,
 } from '../manifests/apply.ts'
-import { kindOf, nameOf, objectIdOf, titleOf } from '../manifests/identity.ts'
+import { kindOf, objectIdOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { isCustomResource } from '../manifests/unknown-kind.ts'
 import { checkAdoption } from './adoption.ts'
@@ -96,10 +96,10 @@ function apply(run: Run, step: StepOf<'apply'>, { write }: Strategy): Failures {
     previous: old.get(objectIdOf(item.manifest)),
   })
   const isKept = (item: Item): boolean => onlyCreates === true && storedIn(worldOf(run), item) !== undefined
+  if (manifests[0]) run.tool = toolOfManager(methodOf(manifests[0]).manager)
   if (isAtomic) {
     const tried = itemsOf(run, manifests).filter((item) => !isKept(item))
-    const declared = new Set(manifests.filter((one) => phaseOf(one) === 0).map(nameOf))
-    if (declared.size === 0) createMissingNamespaces(run.session, manifests)
+    createMissingNamespaces(run.session, manifests)
     const refused = tried.flatMap((item) => writeObject(run, writeOf(item), true))
     if (refused.length > 0) return refused
   }
@@ -125,7 +125,7 @@ function runHooks(run: Run, step: StepOf<'hook'>, later: readonly Step[], strate
     // Helm waits for no other kinds. Argo CD does, and adds a step for them.
     const runsToCompletion = isWorkload(item) && ['Job', 'Pod'].includes(kindOf(manifest))
     const failure = runsToCompletion && orderFailure(worldOf(run), run.tool, manifest, event, writtenBy(later))
-    if (failure) return strategy.onStall(run, { item: { ...item, event }, failure })
+    if (failure) return strategy.onStall(run, { item: { ...item, event }, failure, isMisordered: true })
     // A hook with generateName gets a new name in each run, for which the checker has one fixed name.
     const isFresh = deletesBefore(manifest) || jsonAtPath(manifest.object, 'metadata', 'generateName') !== undefined
     const stuck = isFresh ? deleteToRecreate(run, item, HOLDS_DATA.includes(kindOf(manifest))) : []
@@ -147,7 +147,7 @@ function wait(run: Run, { manifests, timeout }: StepOf<'wait'>, later: readonly 
     // A DaemonSet may have no Pods at all.
     if (kindOf(item.manifest) === 'DaemonSet' || isFinished(worldOf(run), item)) return []
     const failure = orderFailure(worldOf(run), run.tool, item.manifest, undefined, written)
-    return failure ? [{ item, failure }] : []
+    return failure ? [{ item, failure, isMisordered: true }] : []
   })
   if (blocked.length > 0) return blocked.flatMap((stall) => strategy.onStall(run, stall))
   return waitForAll(run, items, timeout, strategy)

@@ -123,8 +123,11 @@ function stallFailure(run: Run, item: Awaited, why: Why, timeout: Millis | undef
   return { cause: event ? 'hook' : 'timeout', manifest, finding: { ...finding, ...(isSlow && slow) } }
 }
 
-/** The object did not finish. With `doubt`, that may be due to the simulation. */
-export type Stall = { readonly item: Awaited } & ({ readonly doubt: string } | { readonly failure: DeliveryFailure })
+/** The object did not finish. With `doubt`, that may be due to the simulation. A misordered one needs an object of a later step. */
+export type Stall = { readonly item: Awaited } & (
+  | { readonly doubt: string }
+  | { readonly failure: DeliveryFailure; readonly isMisordered?: true }
+)
 
 const DEFAULT_LIMIT = minutes(15)
 

@@ -3,26 +3,24 @@ import type { KubeObject } from '../../api/object.ts'
 import type { Job } from '../../api/types.generated.ts'
 import type { HttpResponse } from '../../apiserver/http/message.ts'
 import { type JsonObject, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
-import { compareQuantities, parseQuantity } from '../../std/quantity.ts'
 import { isRejection, warningsIn } from '../manifests/apply.ts'
 import { type FieldPath, findingAt, isBuiltIn, nameOf, titleOf } from '../manifests/identity.ts'
 import { conditionOf } from '../manifests/pod-problems.ts'
 import type { DeliveryFailure } from './delivered.ts'
 import { differingPaths } from './differences.ts'
-import { failureAt, isImmutableError, refusalFailures } from './refusals.ts'
+import { failureAt, isImmutableError, isSmaller, refusalFailures } from './refusals.ts'
 import { sendWrite, type Write } from './requests.ts'
 import { announceWrite, deleteAndWait, getLive, type Item, note, type Run, storedIn, worldOf } from './run.ts'
-import { toolOfManager } from './tools.ts'
 
 const STORAGE: FieldPath = ['spec', 'resources', 'requests', 'storage']
 
 /** Only a bound claim can grow, and without nodes no claim is bound. */
 function onlyGrows(run: Run, { manifest, previous }: Write): boolean {
   if (!previous || !isBuiltIn(manifest, 'PersistentVolumeClaim') || worldOf(run).machines.size > 0) return false
-  const [old, now] = [previous, manifest].map(({ object }) => parseQuantity(String(jsonAtPath(object, ...STORAGE))))
+  const [old, now] = [previous, manifest].map(({ object }) => jsonAtPath(object, ...STORAGE))
   const isMutable = ([field]: FieldPath): boolean => field === 'resources' || field === 'volumeAttributesClassName'
   const changes = differingPaths(previous.object.spec, manifest.object.spec)
-  return old !== undefined && now !== undefined && compareQuantities(now, old) >= 0 && changes.every(isMutable)
+  return !isSmaller(now, old) && changes.every(isMutable)
 }
 
 /** Whether the new revision changes a field in which the substitute differs from the manifest. */
@@ -118,7 +116,6 @@ function record(
 /** Empty if the API server accepted the object. */
 export function writeObject(run: Run, write: Write, isDryRun = false): readonly DeliveryFailure[] {
   const { manifest, method } = write
-  run.tool = toolOfManager(method.manager)
   const unnamed = checkName(run, write, isDryRun)
   if (unnamed.length > 0) return unnamed
   const live = getLive(run, write)

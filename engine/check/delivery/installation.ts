@@ -1,0 +1,108 @@
+/**
+ * A first installation, in the order of the tool's hooks and waves. Unlike the tool it carries on after a failure, so that every
+ * manifest is validated and judged, and it keeps the hooks that have succeeded until they have been judged.
+ */
+import type { History } from '../../cluster/history.ts'
+import type { World } from '../../cluster/world.ts'
+import { type ApplyResult, applyOne, createMissingNamespaces } from '../manifests/apply.ts'
+import { type Finding, placeText } from '../manifests/finding.ts'
+import { objectIdOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { hookEvents, runsOnInstall } from '../sources/hooks.ts'
+import type { DeliveryFailure } from './delivered.ts'
+import type { Delivery, Step } from './delivery.ts'
+import { deletedHookFindings, hooksDeletedBy, writtenBy } from './order.ts'
+import type { StepOptions } from './run.ts'
+import { lastOfEach, newRun, performStep, type Strategy } from './run-steps.ts'
+import type { Stall } from './waits.ts'
+import { writeObject } from './write.ts'
+
+export interface StepInstallation extends ApplyResult {
+  /** The hook or wave for which the tool would have waited in vain. The cause may be the order, or the object itself. */
+  readonly stalled: DeliveryFailure | undefined
+  /** The hooks that the tool deletes. They are still in the cluster. */
+  readonly succeededHooks: readonly Manifest[]
+  readonly jobEvidence: ReadonlyMap<string, World>
+}
+
+const isWrite = ({ type }: Step): boolean => type === 'apply' || type === 'hook'
+
+/** Whether the tool waits for something before it writes something else. */
+export const hasOrder = (steps: readonly Step[]): boolean =>
+  steps.some(({ type }, index) => type === 'hook' || (type === 'wait' && steps.slice(index).some(isWrite)))
+
+/** An application lists each object once, but a chart may also create one of its objects early, as a hook. */
+function repeatedHooks(delivery: Delivery, manifests: readonly Manifest[], world: World): readonly Manifest[] {
+  const isEarly = ({ object }: Manifest): boolean => hookEvents(object).includes('pre-install')
+  if (!delivery.release || !manifests.some(isEarly)) return []
+  const late = new Set(manifests.filter((one) => !isEarly(one)).map(objectIdOf))
+  return (delivery.render?.('install', world).manifests ?? []).filter(
+    (one) => isEarly(one) && late.has(objectIdOf(one)),
+  )
+}
+
+/** After a stall, the remaining steps wait for nothing. Undefined for a step that an installation leaves out. */
+function adapted(step: Step, later: readonly Step[], hasStalled: boolean): Step | undefined {
+  if (step.type === 'apply') return { ...step, isAtomic: false }
+  if (step.type !== 'hook' && (step.type !== 'wait' || !later.some(isWrite))) return undefined
+  return hasStalled ? { ...step, timeout: 0 } : step
+}
+
+/** A hook for two events is written twice. */
+const distinct = (findings: readonly Finding[]): readonly Finding[] => [
+  ...new Map(findings.map((one) => [`${one.object} ${placeText(one.place)} ${one.message}`, one])).values(),
+]
+
+/** @param writesAsTool Objects get the tool's field manager and metadata, which a later upgrade depends on. */
+export function installInSteps(
+  history: History,
+  manifests: readonly Manifest[],
+  delivery: Delivery,
+  options: StepOptions & { readonly writesAsTool: boolean },
+): StepInstallation {
+  const repeated = repeatedHooks(delivery, manifests, history.world)
+  const steps = delivery.steps('install', [], [...manifests, ...repeated])
+  const run = newRun(history, options)
+  const { session } = run
+  const [stalls, written] = [[] as Stall[], new Set<Manifest>()]
+  const strategy: Strategy = {
+    write: (_run, write) => {
+      written.add(write.manifest)
+      // What the tool cannot write is reported as by any other check.
+      if (!options.writesAsTool || writeObject(run, write).length > 0) applyOne(session, write.manifest, write.served)
+      return []
+    },
+    onStall: (_run, stall) => {
+      stalls.push(stall)
+      return []
+    },
+  }
+  for (const [index, step] of steps.entries()) {
+    const later = steps.slice(index + 1)
+    const performed = adapted(step, later, stalls.length > 0)
+    if (performed) session.findings.push(...performStep(run, performed, later, strategy).map(({ finding }) => finding))
+  }
+  const blocked = stalls.flatMap((stall) => ('failure' in stall && stall.isMisordered ? [stall.failure] : []))
+  const listed = new Set(writtenBy(steps))
+  const isInstalled = ({ object }: Manifest): boolean =>
+    hookEvents(object).length === 0 || runsOnInstall(hookEvents(object))
+  const rest = [
+    ...new Set(blocked.map(({ manifest }) => manifest).filter((one) => !written.has(one))),
+    ...manifests.filter((one) => !listed.has(one) && isInstalled(one)),
+  ]
+  session.seen.clear()
+  createMissingNamespaces(session, rest)
+  for (const manifest of rest) applyOne(session, manifest)
+  const [first] = stalls
+  const misordered = blocked.map(({ finding }) => ({ ...finding, rule: 'hook-failed' }))
+  return {
+    history: session.history,
+    applied: lastOfEach(session.applied.filter(({ manifest }) => !repeated.includes(manifest))),
+    rejected: [...new Set(session.rejected)],
+    unvalidated: [...new Set(session.unvalidated)].filter((one) => !repeated.includes(one)),
+    findings: distinct([...session.findings, ...misordered, ...deletedHookFindings(steps, run.tool)]),
+    stalled: first && 'failure' in first && !first.isMisordered ? first.failure : undefined,
+    succeededHooks: hooksDeletedBy(steps).map(([hook]) => hook),
+    jobEvidence: run.jobEvidence,
+  }
+}
