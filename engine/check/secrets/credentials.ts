@@ -12,7 +12,7 @@ const REFERENCE_KEY = /existing|(?:pull|tls)[_-]?secret$/i
 export const isCredentialKey = (key: string): boolean =>
   (CREDENTIAL_KEY.test(key) || /[a-z](?:Pass|Pwd)$/.test(key)) && !REFERENCE_KEY.test(key)
 
-const URL_PASSWORD = /(:\/\/[^\s:/@]{0,256}:)([^\s@]{1,1024})(?=@)/g
+const URL_PASSWORD = /(:\/\/[^\s:/@]{0,256}:)([^\s@]{1,256})(?=@)/g
 
 /** A key with its separator: `password: `, `"password":`, `PASSWORD=`, `password = `, `--password `. */
 const ASSIGNMENT = /(?<![\w.-])(?:([\w.-]+)(?:\\?["'])?(?::[ \t]+|:(?=\\?")|[ \t]*=[ \t]*)|(--[\w.-]+)[ \t]+(?!-))/g
@@ -40,7 +40,7 @@ function maskLine(line: string): string {
 const indentOf = (line: string): number => line.search(/[^\s-]|$/)
 
 /** The key of a line whose value is on the following lines: a block scalar, or a plain one without a key. */
-const OPEN_KEY = /^[\s-]*["']?([\w./-]+)["']?:(\s+[|>][-+\d]*)?\s*$/
+const OPEN_KEY = /^\s*(?:- +)*["']?([\w./-]+)["']?:(\s+[|>][-+\d]*)?\s*$/
 
 const NAME_FIELD = /\bname["']?:\s*["']?([\w.-]+)/g
 

@@ -20,7 +20,7 @@ const holdsValues = (document: string): boolean =>
   !/^kind:/m.test(document) || /\b(?:values|valuesObject|substitute|parameters):\s*(?:[{|>]|$)/m.test(document)
 
 /** What precedes the value of a line: indentation, list markers and a key. */
-const KEY = /^[\s-]*(?:["']?[\w./-]+["']?:\s+)?/
+const KEY = /^\s*(?:- +)*(?:["']?[\w./-]+["']?:\s+)?/
 
 /** A chart may put a value into a Secret as a part of a longer text, or under a key that does not look secret. */
 function withoutInput(line: string, secrets: Secrets): string {

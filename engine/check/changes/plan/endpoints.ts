@@ -85,7 +85,7 @@ export function endpointsOf(state: State): ReadonlyMap<string, Endpoint> {
   )
   const namespaces = new Map(state.all<Namespace>('Namespace').map(({ metadata }) => [metadata.name, metadata.labels]))
   const workloads = inventoryOf(state.manifests)
-    .workloads.filter(({ spec }) => !spec.hostNetwork)
+    .workloads.filter(({ spec }) => spec.containers && !spec.hostNetwork)
     .map((workload) => ({ ...workload, title: titleOf(workload.manifest), isOwn: own.has(workload.manifest) }))
   const endpoints = [...workloads, ...IN_EVERY_CLUSTER].map(
     ({ title, namespace, labels, spec, isOwn = false }): Endpoint => {

@@ -35,7 +35,7 @@ function ofService(service: Service): readonly Exposure[] {
   ]
   const to = objectTitle(service)
   return entries.flatMap((one) =>
-    ports.map(({ port, protocol }) => ({ ...one, to, port: `${port}/${protocol}`, cause: '' })),
+    ports.map(({ port, protocol = 'TCP' }) => ({ ...one, to, port: `${port}/${protocol}`, cause: '' })),
   )
 }
 

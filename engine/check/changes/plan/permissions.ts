@@ -37,7 +37,9 @@ function rulesOf(role: RoleObject, clusterRoles: readonly RoleObject[]): readonl
     for (const selector of aggregationRule?.clusterRoleSelectors ?? [])
       for (const other of clusterRoles)
         if (matchesSelector(selector, other.metadata.labels)) reached.add(other as ClusterRole)
-  return [...reached].flatMap(({ aggregationRule, rules }) => (aggregationRule ? [] : (rules ?? [])))
+  return [...reached]
+    .flatMap(({ aggregationRule, rules }) => (aggregationRule ? [] : (rules ?? [])))
+    .filter(({ verbs }) => verbs)
 }
 
 function identityOf({ kind, name, namespace }: Subject, binding: BindingObject): Pick<Grant, 'subject' | 'groups'> {

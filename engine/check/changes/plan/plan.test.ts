@@ -166,6 +166,21 @@ describe('objects', () => {
     ])
   })
 
+  test('required fields may be missing', () => {
+    const incomplete = [
+      object('apps/v1', 'Deployment', 'web', 'spec: {template: {spec: {}}}'),
+      object('networking.k8s.io/v1', 'NetworkPolicy', 'all', 'spec: {}'),
+      object('rbac.authorization.k8s.io/v1', 'Role', 'r', 'rules: [{apiGroups: [a], resources: [b]}]'),
+      object(
+        'rbac.authorization.k8s.io/v1',
+        'RoleBinding',
+        'r',
+        'roleRef: {kind: Role, name: r}, subjects: [{kind: User}]',
+      ),
+    ]
+    expect(plan([], incomplete).objects).toHaveLength(4)
+  })
+
   test('a hook is listed only if more than its name and version labels change', () => {
     const hook = (version, image) =>
       object(

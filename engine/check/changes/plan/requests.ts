@@ -29,7 +29,9 @@ export function podCountOf({ object, namespace, name, replicas }: Workload, { wo
 }
 
 export const steadyWorkloadsOf = ({ own }: State): readonly Workload[] =>
-  inventoryOf(own).workloads.filter(({ object }) => object.kind !== 'Job' && object.kind !== 'CronJob')
+  inventoryOf(own).workloads.filter(
+    ({ object, spec }) => object.kind !== 'Job' && object.kind !== 'CronJob' && spec.containers,
+  )
 
 /** Requests default to limits, and then to the values of LimitRanges. */
 function admittedPod({ manifest, spec, namespace }: Workload, state: State): Pod {
