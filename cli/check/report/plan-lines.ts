@@ -68,7 +68,7 @@ function objectLines(change: ObjectChange, fields: readonly FieldChange[], max: 
   ]
 }
 
-const changesOnlyVersionLabels = ({ action, fields, isRejected }: ObjectChange): boolean =>
+export const changesOnlyVersionLabels = ({ action, fields, isRejected }: ObjectChange): boolean =>
   action === 'update' && !isRejected && fields.length > 0 && fields.every(({ isVersionLabel }) => isVersionLabel)
 
 /** A new chart version relabels every object, so only the whole plan lists those labels. */

@@ -70,7 +70,8 @@ function graphOf(manifests: readonly Manifest[], provider: Provider): Applicatio
 
 function marked({ nodes, edges }: ApplicationGraph, { findings, change }: ApplicationResult): ApplicationGraph {
   const worst = groupBy(bySeverity(findings), ({ object = '' }) => object)
-  const actions = new Map(change?.plan?.objects.map(({ object, action }) => [object, action]))
+  const applied = change?.plan?.objects.filter(({ isSkipped }) => !isSkipped)
+  const actions = new Map(applied?.map(({ object, action }) => [object, action]))
   const known = new Set(nodes.map(({ object }) => object))
   const removed = [...actions.keys()]
     .filter((object) => !known.has(object))

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/changes/result.ts'
 import type { Report } from '../../../../engine/check/report.ts'
 import type { Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
+import { changesOnlyVersionLabels } from '../plan-lines.ts'
 import {
   type ChangedApplication,
   changedApplications,
@@ -15,6 +16,7 @@ import {
   requestsText,
   restartText,
 } from '../plan-wording.ts'
+import { counted } from '../wording.ts'
 import { badge, el, folded, list, panel, placeOf, type Section } from './elements.ts'
 import { replicaCharts } from './replica-chart.ts'
 
@@ -42,6 +44,7 @@ function fieldRow({ path, before, after, change, isSecret }: FieldChange): Compo
 const objectItem = (change: ObjectChange): ComponentChildren => [
   el('p', badge(...ACTIONS[change.action]), ' ', el('b', objectChangeText(change)), ' ', placeOf(change.place)),
   change.fields.length > 0 && el('div.fields', cappedList(change.fields.map(fieldRow))),
+  change.omittedFields ? el('p.aside', `… and ${counted(change.omittedFields, 'more field')}`) : undefined,
 ]
 
 const rankOf = ({ action, isRejected }: ObjectChange): number =>
@@ -50,8 +53,21 @@ const rankOf = ({ action, isRejected }: ObjectChange): number =>
 const part = (title: string, items: readonly ComponentChildren[]): ComponentChildren =>
   items.length > 0 && [el('h3', title), cappedList(items)]
 
+/** A new chart version relabels every object, so those that change in no other way are folded. */
+function objectsPart(objects: readonly ObjectChange[]): ComponentChildren {
+  const relabelled = objects.filter(changesOnlyVersionLabels)
+  const notable = objects
+    .filter((one) => !changesOnlyVersionLabels(one))
+    .sort((one, other) => rankOf(one) - rankOf(other))
+  return [
+    part('Objects', notable.map(objectItem)),
+    relabelled.length > 0 &&
+      folded(`${counted(relabelled.length, 'object')} with new version labels only`, list(relabelled.map(objectItem))),
+  ]
+}
+
 const planParts = ({ objects, restarts, requests, connections, permissions }: ChangePlan): ComponentChildren => [
-  part('Objects', objects.toSorted((one, other) => rankOf(one) - rankOf(other)).map(objectItem)),
+  objectsPart(objects),
   part('Workloads', [requestsText(requests), ...restarts.map(restartText)].filter(Boolean)),
   part('Connections', connections.map(connectionText)),
   part('Permissions', permissions.map(permissionText)),
