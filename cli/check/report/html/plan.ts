@@ -42,7 +42,14 @@ function fieldRow({ path, before, after, change, isSecret }: FieldChange): Compo
 }
 
 const objectItem = (change: ObjectChange): ComponentChildren => [
-  el('p', badge(...ACTIONS[change.action]), ' ', el('b', objectChangeText(change)), ' ', placeOf(change.place)),
+  el(
+    'p',
+    badge(...ACTIONS[change.action]),
+    ' ',
+    el('b', change.object),
+    `${objectChangeText(change).slice(change.object.length)} `,
+    placeOf(change.place),
+  ),
   change.fields.length > 0 && el('div.fields', cappedList(change.fields.map(fieldRow))),
   change.omittedFields ? el('p.aside', `… and ${counted(change.omittedFields, 'more field')}`) : undefined,
 ]

@@ -19,12 +19,21 @@ const outageOf = ({ outages }: ReplicaSeries): Millis => outages.reduce((sum, { 
 const isEventful = ({ points, outages }: ReplicaSeries): boolean =>
   outages.length > 0 || points.some(({ available, desired }) => available !== desired || desired !== points[0]!.desired)
 
+type Point = ReplicaSeries['points'][number]
+
+const shortfallOf = ({ available, desired }: Point): number => desired - available
+
+const shareOf = ({ available, desired }: Point): string => `${available} of ${desired}`
+
 function summaryOf(series: ReplicaSeries): string {
   const { points, outages } = series
-  const lowest = points.reduce((one, other) => (other.available < one.available ? other : one))
-  const last = points.at(-1)!
-  const failures = outages.length > 0 ? `Outage of ${durationText(outageOf(series))}.` : 'No outage.'
-  return `${failures} Lowest: ${lowest.available} of ${lowest.desired} available. At the end: ${last.available} of ${last.desired}.`
+  const [worst, last] = [
+    points.reduce((one, other) => (shortfallOf(other) > shortfallOf(one) ? other : one)),
+    points.at(-1)!,
+  ]
+  const replicas = shortfallOf(worst) > 0 ? `At worst, ${shareOf(worst)} available` : 'All replicas stay available'
+  const ending = shortfallOf(last) > 0 ? `, and ${shareOf(last)} at the end` : ''
+  return `${outages.length > 0 ? `Outage of ${durationText(outageOf(series))}` : 'No outage'}. ${replicas}${ending}.`
 }
 
 function drawing(series: ReplicaSeries): ComponentChildren {
