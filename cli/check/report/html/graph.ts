@@ -71,6 +71,7 @@ function drawing(name: string, { width, height, cards, wires }: GraphLayout): Co
     'figure.graph',
     entries.length > 0 && h(Legend, { entries }),
     h(Scroll, { label: `Graph of ${name}` }, h('svg', image, wires.map(wire), cards.map(card))),
+    wires.length > 0 && el('p.aside.scroll-hint', 'Scroll sideways to see the whole graph.'),
   )
 }
 
