@@ -23,6 +23,7 @@ export const OUTCOME_TONES: Readonly<Record<ApplicationOutcome, Tone>> = {
   inconclusive: 'warning',
   'not checked': 'neutral',
   passed: 'good',
+  unchanged: 'neutral',
 }
 
 function stateOf(result: ObjectResult | undefined): ComponentChildren {
