@@ -1,6 +1,7 @@
 /** Creates the objects of a dump with the field managers that they have in the cluster, so that an upgrade merges with them truly. */
 import type { Delivery, Step, WriteMethod } from '../delivery/delivery.ts'
-import { deliveryOf, KUBECTL, removedFrom } from '../delivery/kubectl.ts'
+import { deliveryOf, KUBECTL } from '../delivery/kubectl.ts'
+import { removedFrom } from '../delivery/pruning.ts'
 import { KUBECTL_MANAGER } from '../delivery/tools.ts'
 import { inApplyOrder } from '../manifests/apply.ts'
 import { objectIdOf } from '../manifests/identity.ts'
