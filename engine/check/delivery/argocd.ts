@@ -173,15 +173,18 @@ function assumptionsOf({ title, spec, options }: Policy): readonly Assumption[] 
 }
 
 /** @param render What the repository server generates for an operation. */
-export function argoDelivery(deployer: Manifest, render: (operation: Operation) => readonly Manifest[]): Delivery {
+export function argoDelivery(
+  deployer: Manifest,
+  render: (operation: Operation, attempt: number) => readonly Manifest[],
+): Delivery {
   const application = fieldOf(deployer)
   const spec = at(application, 'spec')
   const policy: Policy = { title: titleOf(deployer), application, spec, options: syncOptionsOf(spec) }
   return {
     tool: 'Argo CD',
     action: 'the Argo CD sync',
-    render: (operation) => ({
-      manifests: render(operation),
+    render: (operation, _world, attempt = 0) => ({
+      manifests: render(operation, attempt),
       findings: [],
       assumptions: operation === 'install' ? [] : assumptionsOf(policy),
     }),

@@ -188,11 +188,11 @@ function prepareForSync(part: Loaded, preparation: Preparation): ReturnType<type
 }
 
 /** Argo CD runs `helm template` for each revision: `lookup` finds nothing, and random functions draw new values. */
-function renderedAgain(part: Part, operation: Operation): Loaded {
+function renderedAgain(part: Part, operation: Operation, attempt: number): Loaded {
   if (!part.rendered || operation === 'install') return part
   const { manifests } = renderRevision(
     part.rendered,
-    { number: 1, seed: operation === 'upgrade' ? 2 : 3 },
+    { number: 1, seed: (operation === 'upgrade' ? 2 : 3) + attempt },
     () => undefined,
   )
   return manifests === part.rendered.first.manifests ? part : { ...part, manifests }
@@ -216,9 +216,9 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
   const prepared = parts.map((part) => prepareForSync(part, preparation))
   const { manifests, findings } = withoutRepeated(prepared)
   const namespace = createdNamespace(spec, manifests)
-  const renderFor = (operation: Operation): readonly Manifest[] => {
+  const renderFor = (operation: Operation, attempt: number): readonly Manifest[] => {
     const again = parts.map((part, index) => {
-      const loaded = renderedAgain(part, operation)
+      const loaded = renderedAgain(part, operation, attempt)
       return loaded === part ? prepared[index]! : prepareForSync(loaded, preparation)
     })
     return [...namespace, ...withoutRepeated(again).manifests]
