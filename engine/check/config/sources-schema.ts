@@ -46,4 +46,9 @@ function toSource(source: z.output<typeof fields>, context: z.core.ParsePayload)
   return { ...common, path }
 }
 
-export const source = z.union([filePath.transform((path): SourceConfig => ({ path })), fields.transform(toSource)])
+const pathOnly = filePath.transform((path): SourceConfig => ({ path }))
+
+export const source = z.union([pathOnly, fields.transform(toSource)])
+
+/** An entry of a Check's `manifests`. */
+export const unnamedSource = z.union([pathOnly, fields.omit({ name: true }).transform(toSource)])

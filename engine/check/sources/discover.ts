@@ -200,15 +200,26 @@ export function loadSources(files: FileTree, options: SourceOptions): Sources {
   }
 }
 
-/** Loads files, folders, kustomizations and charts as one set, for `cluster.existing` and the `manifests` of a Check. */
+/** Loads each source as it is, without following Flux or Argo CD objects. A source that is listed twice is loaded once. */
+export function loadApplications(
+  files: FileTree,
+  sources: readonly SourceConfig[],
+  options: Omit<SourceOptions, 'paths'> = {},
+): readonly Application[] {
+  const config = { ...DEFAULT_CONFIG, variables: options.config?.variables ?? {} }
+  const paths = sources.map((source) => pathOf(files, source))
+  const context = contextOf(files, { ...options, paths, config })
+  return [...new Map(sources.map((source) => [JSON.stringify(source), source])).values()].flatMap(
+    (source) => discover({ ...context, source, followsDeployers: false }, [pathOf(files, source)], true).applications,
+  )
+}
+
+/** Loads files, folders, kustomizations and charts as one set, for `cluster.existing`. */
 export function loadManifests(
   files: FileTree,
   paths: readonly string[],
   options: Omit<SourceOptions, 'paths'> = {},
 ): Loaded {
-  const config = { ...DEFAULT_CONFIG, variables: options.config?.variables ?? {} }
-  const context = contextOf(files, { ...options, paths, config })
-  const load = (path: string): readonly Application[] =>
-    discover({ ...context, source: { path }, followsDeployers: false }, [path], true).applications
-  return merged([...new Set(cleanPaths(files, paths))].flatMap(load))
+  const sources = cleanPaths(files, paths).map((path) => ({ path }))
+  return merged(loadApplications(files, sources, options))
 }

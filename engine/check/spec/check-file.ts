@@ -5,7 +5,7 @@ import { parseScript } from '../../shell/parse.ts'
 import { parseDuration } from '../../std/duration.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
-import type { NodePool } from '../config/config.ts'
+import type { NodePool, SourceConfig } from '../config/config.ts'
 import type { Choice } from '../lints/lints.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { type FieldProblem, validate } from '../schema/problems.ts'
@@ -71,7 +71,7 @@ export interface CheckFile {
   readonly images?: readonly ImageRule[]
   readonly overload?: Overload
   /** If empty, the manifests are the other documents of the file. */
-  readonly manifests: readonly string[]
+  readonly manifests: readonly SourceConfig[]
   /** In the order of their times. */
   readonly steps: readonly Step[]
   readonly faults: FaultBudget | undefined

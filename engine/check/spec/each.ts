@@ -3,7 +3,7 @@ import { memoizeByString } from '../../std/cache.ts'
 import type { Environment } from '../cluster/deploy.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { isCheck } from './check-file.ts'
-import { type InputSource, inputsFor, manifestsIn, type TextFile } from './inputs.ts'
+import { type InputSource, inputsFor, manifestsIn, NO_STEP_FILES, type TextFile } from './inputs.ts'
 import type { CheckResult } from './result.ts'
 import { runCheck } from './run-check.ts'
 
@@ -34,10 +34,13 @@ function summaryOf({ name, expectations, findings }: CheckResult): EachResult {
   return { check: name, is: 'unknown', text: error ? `${subject}${error.message}` : (open?.reason ?? '') }
 }
 
-function runAll(checks: TextFile, file: TextFile, { find = () => [], ...options }: EachOptions): readonly EachResult[] {
-  const source: InputSource = { own: manifestsIn([]), load: () => manifestsIn([file]), find }
-  const inputsOf: Parameters<typeof runCheck>[0]['inputsOf'] = (check) =>
-    inputsFor({ ...check, manifests: [file.path] }, source)
+function runAll(
+  checks: TextFile,
+  file: TextFile,
+  { find = () => NO_STEP_FILES, ...options }: EachOptions,
+): readonly EachResult[] {
+  const source: InputSource = { own: manifestsIn([file]), load: () => manifestsIn([]), find }
+  const inputsOf: Parameters<typeof runCheck>[0]['inputsOf'] = (check) => inputsFor({ ...check, manifests: [] }, source)
   return readManifests(checks.text, checks.path)
     .manifests.filter(({ object }) => isCheck(object))
     .map((manifest) => summaryOf(runCheck({ manifest, inputsOf, isVerdictsOnly: true, ...options })))

@@ -1,8 +1,12 @@
 /** The inputs of a Check: its manifests, and the files that its steps use. */
+import type { SourceConfig } from '../config/config.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
 import { type CheckFile, isCheck } from './check-file.ts'
+import type { Problem } from './problem.ts'
+import { commandsOf } from './step-paths.ts'
 
 export interface CheckInputs {
   readonly manifests: readonly Manifest[]
@@ -15,9 +19,26 @@ export interface LoadedManifests {
   /** Problems with reading them. */
   readonly findings: readonly Finding[]
   readonly assumptions?: readonly Assumption[]
+  /** The charts among them. */
+  readonly releases?: readonly Application[]
 }
 
-export interface LoadedInputs extends CheckInputs, LoadedManifests {}
+export interface LoadedInputs extends CheckInputs, LoadedManifests {
+  /** The objects of the charts that steps deploy. */
+  readonly fromCharts?: readonly Manifest[]
+  /** Why files of the steps could not be copied. */
+  readonly problems?: readonly Problem[]
+}
+
+export interface StepFiles extends Pick<CheckInputs, 'files'> {
+  /** The charts that steps install or upgrade to. */
+  readonly charts: readonly SourceConfig[]
+  readonly problems: readonly Problem[]
+}
+
+export const NO_STEP_FILES: StepFiles = { files: {}, charts: [], problems: [] }
+
+export const pathOf = (source: SourceConfig): string => ('chart' in source ? source.chart : source.path)
 
 export interface TextFile {
   readonly path: string
@@ -35,47 +56,37 @@ export function manifestsIn(files: readonly TextFile[]): LoadedManifests {
   }
 }
 
-const scriptsOf = ({ steps }: CheckFile): readonly string[] => steps.flatMap((step) => ('run' in step ? step.run : []))
-
-const MANIFEST_FILE = /([\w./-]+\.(?:ya?ml|json))\b/g
-const PATH_ARGUMENT = /\s(?:-f|-k|--filename|--kustomize)[ =]([\w.][\w./-]*)(?=\s|;|$)/g
 const HERE_DOCUMENT = /<<-?\s*['"]?(\w+)['"]?[^\n]*\n(.*?)\n\s*\1$/gms
 
-/** The files and folders that the scripts name. Add-ons are in every home directory already. */
-export function pathsInSteps(check: CheckFile): readonly string[] {
-  const matches = scriptsOf(check).flatMap((script) => [
-    ...script.matchAll(MANIFEST_FILE),
-    ...script.matchAll(PATH_ARGUMENT),
-  ])
-  return [...new Set(matches.map(([, path]) => path!))].filter((path) => !/^(add-ons)?\//.test(path))
-}
-
-/** The objects that steps may apply, from files and here-documents. */
-export function manifestsInSteps(check: CheckFile, { files }: CheckInputs, checkPath: string): readonly Manifest[] {
+/** The objects that steps may apply, from files, charts and here-documents. */
+export function manifestsInSteps(check: CheckFile, inputs: LoadedInputs, checkPath: string): readonly Manifest[] {
+  const { files, fromCharts = [] } = inputs
   const folder = checkPath.slice(0, checkPath.lastIndexOf('/') + 1)
-  const named = Object.entries(files).map(([path, text]) => ({ path: `${folder}${path}`, text }))
-  const inline = scriptsOf(check).flatMap((script) =>
-    [...script.matchAll(HERE_DOCUMENT)].map(([, , text]) => ({ path: checkPath, text: text! })),
+  const templates = Object.keys(files).flatMap(
+    (path) => /^(|.*\/)Chart\.yaml$/.exec(path)?.[1]?.concat('templates/') ?? [],
+  )
+  const named = Object.entries(files)
+    .filter(([path]) => !path.endsWith('.tgz') && !templates.some((one) => path.startsWith(one)))
+    .map(([path, text]) => ({ path: `${folder}${path}`, text }))
+  const inline = commandsOf(check).flatMap(({ run }) =>
+    [...run.matchAll(HERE_DOCUMENT)].map(([, , text]) => ({ path: checkPath, text: text! })),
   )
   const isObject = ({ object }: Manifest) => typeof object.kind === 'string' && object.kind !== 'Kustomization'
-  return manifestsIn([...named, ...inline]).manifests.filter(isObject)
+  return [...manifestsIn([...named, ...inline]).manifests.filter(isObject), ...fromCharts]
 }
 
 /** Where the inputs of a Check come from. Paths are relative to the folder of the Check. */
 export interface InputSource {
   /** The other documents of the Check's file. */
   readonly own: LoadedManifests
-  readonly load: (paths: readonly string[]) => LoadedManifests
-  /** The file, or the files below the folder. Nothing if it does not exist, since an earlier step may create it. */
-  readonly find: (path: string) => readonly TextFile[]
+  readonly load: (sources: readonly SourceConfig[]) => LoadedManifests
+  readonly find: (check: CheckFile) => StepFiles
 }
 
 export function inputsFor(check: CheckFile, { own, load, find }: InputSource): LoadedInputs {
-  const files = Object.fromEntries(
-    pathsInSteps(check)
-      .flatMap(find)
-      .map(({ path, text }) => [path, text]),
-  )
+  const { files, charts, problems } = find(check)
   const loaded = check.manifests.length > 0 ? load(check.manifests) : own
-  return { ...loaded, files }
+  // The steps themselves report what is wrong with these charts.
+  const fromCharts = charts.length > 0 ? load(charts).manifests : []
+  return { ...loaded, files, fromCharts, problems }
 }

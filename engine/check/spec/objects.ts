@@ -11,6 +11,8 @@ import { judge, type Verdict } from '../manifests/readiness.ts'
 export interface ObjectRef {
   readonly resource: ResourceName
   readonly key: string
+  /** It belongs to a Helm release that a step may change, so its absence is not a failure. */
+  readonly isRemovable?: true
 }
 
 /** A state of the cluster, and the objects of the Check's manifests. */
@@ -70,7 +72,7 @@ export const objectAt = (world: World, { resource, key }: ObjectRef): KubeObject
 export function readinessAt(world: World, ref: ObjectRef): Verdict {
   const object = objectAt(world, ref)
   if (object) return readinessOf(world, object)
-  return ref.resource === 'jobs.batch' ? { is: 'ready' } : judge(world, ref.resource, ref.key)
+  return ref.resource === 'jobs.batch' || ref.isRemovable ? { is: 'ready' } : judge(world, ref.resource, ref.key)
 }
 
 export const allReady = ({ world, applied }: Snapshot): boolean =>

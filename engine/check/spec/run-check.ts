@@ -13,17 +13,19 @@ import type { Choice } from '../lints/lints.ts'
 import type { Applied } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { titleOf } from '../manifests/identity.ts'
+import { objectIdOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { problemFindings } from '../schema/problems.ts'
 import { type CheckFile, conditionsOf, readCheckFile } from './check-file.ts'
 import { controllerFailure, isReplayable, missingControllers } from './controllers.ts'
-import { type LoadedInputs, manifestsInSteps, pathsInSteps } from './inputs.ts'
+import { type LoadedInputs, manifestsInSteps, pathOf } from './inputs.ts'
 import { type ObjectRef, readinessAt } from './objects.ts'
+import { deliveryOfAll, type WithReleases, withStoredReleases } from './releases.ts'
 import type { CheckResult } from './result.ts'
 import type { InitialState } from './run.ts'
 import { type Scheduling, search } from './search.ts'
+import { commandsOf, pathsInSteps } from './step-paths.ts'
 import { judgeSearch, type Reporter, type Verdicts, verdictOf } from './verdicts.ts'
 
 export interface CheckOptions {
@@ -77,14 +79,14 @@ function unknownImages({ steps }: CheckFile, { config }: Environment, report: Re
 
 function emptyManifests({ manifests }: CheckFile, inputs: LoadedInputs, report: Reporter): readonly Finding[] {
   if (manifests.length === 0 || inputs.manifests.length > 0 || inputs.findings.some(isError)) return []
-  const message = `spec.manifests: there is no Kubernetes object in ${manifests.join(', ')}`
+  const message = `spec.manifests: there is no Kubernetes object in ${manifests.map(pathOf).join(', ')}`
   return [report('invalid-check', { message, fix: 'Name the files to deploy.', path: ['spec', 'manifests'] })]
 }
 
 /** The home directory of the terminal has sample files, which a step would use in place of a missing one. */
 function sampleFiles(check: CheckFile, { files }: LoadedInputs, report: Reporter): readonly Finding[] {
   const isWritten = (path: string) => check.steps.some((step) => 'run' in step && step.run.includes(`> ${path}`))
-  return pathsInSteps(check)
+  return [...new Set(pathsInSteps(check).map(({ path }) => path))]
     .filter((path) => Object.hasOwn(HOME_FILES, path) && !Object.hasOwn(files, path) && !isWritten(path))
     .map((path) => {
       const message = `there is no file ${path} beside the Check, so its steps use the built-in sample of that name`
@@ -102,9 +104,11 @@ function unjudgedManifests({ world, applied, verdicts, unvalidated }: Deployed):
 
 const refOf = ({ served, object }: Applied): ObjectRef => ({ resource: resourceNameOf(served), key: keyOf(object) })
 
-const initialStateOf = memoize((deployed: Deployed): InitialState => {
-  const { world, shared, images, verdicts } = deployed
-  const applied = deployed.applied.filter((one) => verdicts.get(one) !== 'unjudged').map(refOf)
+const initialStateOf = memoize((deployed: WithReleases): InitialState => {
+  const { world, shared, images, verdicts, released } = deployed
+  const applied = deployed.applied
+    .filter((one) => verdicts.get(one) !== 'unjudged')
+    .map((one): ObjectRef => ({ ...refOf(one), ...(released?.has(objectIdOf(one.manifest)) && { isRemovable: true }) }))
   const [unjudged] = unjudgedManifests(deployed)
   return { world, shared, images, applied, unjudged: unjudged && titleOf(unjudged) }
 })
@@ -136,21 +140,26 @@ function readinessAssumptions({ expect }: CheckFile, deployed: Deployed): readon
 }
 
 /** Deploys once for each seed. */
-function deployer(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): (seed: number) => Deployed {
+function deployer(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): (seed: number) => WithReleases {
   const { environment = DEFAULT_ENVIRONMENT, manifest } = options
   const { preset, addOns, controllers } = check
+  const { releases = [] } = inputs
   const shared = {
     environment,
     preset,
     addOns,
     startControllers: controllers && ((world: World) => environment.controllers!.start(world, controllers)),
     ...(options.timeout !== undefined && { timeout: options.timeout }),
+    delivery: deliveryOfAll(releases),
+    writesAsTool: commandsOf(check).length > 0,
     files: inputs.files,
     later: manifestsInSteps(check, inputs, manifest.place.file),
   }
-  const known = new Map<number, Deployed>()
+  // Without a step that needs them, the Secrets of releases would only make the link to a counterexample longer.
+  const stored = commandsOf(check).some(({ run }) => /\bhelm\b/.test(run)) ? releases : []
+  const known = new Map<number, WithReleases>()
   return (seed) => {
-    if (!known.has(seed)) known.set(seed, deploy(inputs.manifests, { ...shared, seed }))
+    if (!known.has(seed)) known.set(seed, withStoredReleases(deploy(inputs.manifests, { ...shared, seed }), stored))
     return known.get(seed)!
   }
 }
@@ -202,6 +211,7 @@ function runValidCheck(check: CheckFile, given: CheckOptions): Outcome {
   const inputs = options.inputsOf(check)
   const findings = [
     ...inputs.findings,
+    ...(inputs.problems ?? []).map((problem) => report('invalid-check', problem)),
     ...emptyManifests(check, inputs, report),
     ...unknownImages(check, options.environment, report),
     ...sampleFiles(check, inputs, report),

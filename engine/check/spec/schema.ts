@@ -5,6 +5,7 @@ import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/presets.ts'
 import { imageRule } from '../config/images-schema.ts'
 import { nodePools } from '../config/nodes-schema.ts'
 import { lintChoice } from '../config/schema.ts'
+import { unnamedSource } from '../config/sources-schema.ts'
 import { duration as anyDuration } from '../schema/scalars.ts'
 import { FAULT_KINDS } from './faults.ts'
 
@@ -106,7 +107,7 @@ const expectation = z.strictObject({
 
 const spec = z.strictObject({
   manifests: field(
-    z.array(text),
+    z.array(unnamedSource),
     'Files, folders, kustomizations and charts, relative to this file. By default, the other documents of this file.',
     ['deploy/'],
   ),

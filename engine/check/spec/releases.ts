@@ -1,0 +1,80 @@
+/**
+ * The charts in the `manifests` of a Check as Helm releases.
+ *
+ * Left out: the notes, templates and other files of a chart in its stored release.
+ */
+import { sharedFrom } from '../../cluster/history.ts'
+import { manifestText, sortManifests } from '../../helm/manifests.ts'
+import { type Release, releaseSecret, toStoredChart, toStoredValues } from '../../helm/storage.ts'
+import { EPOCH, type Millis, timestamp } from '../../std/time.ts'
+import { formatYaml } from '../../std/yaml.ts'
+import type { Deployed } from '../cluster/deploy.ts'
+import type { Delivery } from '../delivery/delivery.ts'
+import { KUBECTL } from '../delivery/kubectl.ts'
+import { applyManifests } from '../manifests/apply.ts'
+import { objectIdOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from '../sources/application.ts'
+import { lazyManifest } from '../sources/positions.ts'
+
+/** Installs the plain manifests with kubectl, and then each release with Helm. */
+export function deliveryOfAll(releases: readonly Application[]): Delivery {
+  const [first] = releases
+  if (!first) return KUBECTL
+  const owners = new Map(releases.flatMap((one) => one.manifests.map((manifest) => [objectIdOf(manifest), one])))
+  const partOf = (manifests: readonly Manifest[], release: Application | undefined): readonly Manifest[] =>
+    manifests.filter((manifest) => owners.get(objectIdOf(manifest)) === release)
+  return {
+    ...KUBECTL,
+    steps: (operation, previous, next) =>
+      [undefined, ...releases].flatMap((one) =>
+        (one?.delivery ?? KUBECTL).steps(operation, partOf(previous, one), partOf(next, one)),
+      ),
+  }
+}
+
+function recordOf({ delivery }: Application, now: Millis): Release {
+  const { name, namespace, chart, values, contentsOf, renderFirst } = delivery!.release!
+  const { objects, hooks } = contentsOf(renderFirst().manifests)
+  const text = [...objects, ...hooks].map(({ object }) => formatYaml(object)).join('---\n')
+  const sorted = sortManifests({ [`${chart.metadata.name}/templates`]: text })
+  return {
+    name,
+    info: {
+      first_deployed: timestamp(now),
+      last_deployed: timestamp(now),
+      description: 'Install complete',
+      status: 'deployed',
+    },
+    chart: toStoredChart({ ...chart, templates: {}, files: {} }),
+    ...toStoredValues(values),
+    manifest: manifestText(sorted.manifests),
+    ...(sorted.hooks.length > 0 && { hooks: sorted.hooks }),
+    version: 1,
+    namespace,
+    apply_method: 'ssa',
+  }
+}
+
+export interface WithReleases extends Deployed {
+  /** The identities of the objects of the stored releases. */
+  readonly released?: ReadonlySet<string>
+}
+
+/** Adds the Secrets in which Helm stores the releases, so that the `helm` command of a step finds them. */
+export function withStoredReleases(deployed: Deployed, releases: readonly Application[]): WithReleases {
+  if (releases.length === 0) return deployed
+  const { now } = deployed.world
+  const secrets = releases.map((release) =>
+    lazyManifest(releaseSecret(recordOf(release, now), 'createdAt', EPOCH + now), () => release.manifests[0]!.place),
+  )
+  const { history, findings } = applyManifests(deployed.history, secrets)
+  return {
+    ...deployed,
+    released: new Set(releases.flatMap(({ manifests }) => manifests.map(objectIdOf))),
+    history,
+    world: history.world,
+    shared: sharedFrom(history),
+    findings: [...deployed.findings, ...findings],
+  }
+}
