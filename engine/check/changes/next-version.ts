@@ -78,9 +78,7 @@ function firstDifference(
 ): FieldPath | undefined {
   if (jsonEquals(one ?? null, other ?? null)) return undefined
   const keys = isList(one) && isList(other) ? [...one.keys()] : isMap(one) && isMap(other) ? Object.keys(one) : []
-  const inner = keys
-    .values()
-    .map((key) => firstDifference(jsonAtPath(one, key), jsonAtPath(other, key), [...path, key]))
+  const inner = keys.map((key) => firstDifference(jsonAtPath(one, key), jsonAtPath(other, key), [...path, key]))
   return inner.find(Boolean) ?? path
 }
 
