@@ -1,17 +1,13 @@
 /** Renders a chart as `helm install` would on Kubernetes v1.36. */
 
-import { allServed } from '../../api/schema-table.ts'
 import { type Chart, crdFilesOf, readValues } from '../../helm/chart/chart.ts'
 import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { processDependencies } from '../../helm/chart/dependencies.ts'
-import type { RenderEnvironment } from '../../helm/chart/render.ts'
 import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
-import { capabilitiesWith, renderRelease } from '../../helm/render-release.ts'
+import { renderRelease } from '../../helm/render-release.ts'
 import { isFault, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { lazy } from '../../std/cache.ts'
-import { drawForSeed } from '../../std/draw.ts'
-import { hours, seconds } from '../../std/time.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { kindOf, nameOf } from '../manifests/identity.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
@@ -19,6 +15,7 @@ import { isRemotePath } from '../remote/source.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
+import { environmentOf, startRendering } from './helm-environment.ts'
 import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source } from './helm-findings.ts'
 import { misspeltValues } from './helm-misspelt-values.ts'
 import { renderPartially } from './helm-partial.ts'
@@ -32,7 +29,6 @@ import {
   type Revision,
   withNextVersion,
 } from './helm-revision.ts'
-import { RENDER_TIME } from './offline-client.ts'
 import { join } from './paths.ts'
 import { lazyManifest, startOf, stepsOf } from './positions.ts'
 import { unlessRefused } from './refused-paths.ts'
@@ -87,18 +83,7 @@ function mergedValues(files: FileTree, layers: readonly ValuesLayer[], set: read
   return table
 }
 
-/** Long enough for a date and a time of day to differ. */
-const RENDER_INTERVAL = hours(25) + seconds(61)
-
 const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.parts.flatMap(allCharts)]
-
-const servedVersions = lazy((): readonly string[] => {
-  const names = allServed().flatMap(({ group, version, kind }) => {
-    const apiVersion = group ? `${group}/${version}` : version
-    return [apiVersion, `${apiVersion}/${kind}`]
-  })
-  return [...new Set(names)]
-})
 
 function definitionManifests(source: Source, chart: Chart, reported: string, text: string): Loaded {
   const file = fileAt(source, chart, reported)?.source
@@ -115,29 +100,6 @@ const releaseNameOf = ({ name }: Release, chart: Chart): string =>
     .replace(/[^a-z0-9]+/g, '-')
     .slice(0, 53)
 
-const startRendering = (revision: Revision): Rendering => ({
-  revision,
-  observed: { inputs: new Set(), lookups: [] },
-  missedApiVersions: new Set(),
-  definitions: new Set(),
-})
-
-function environmentOf({ apiVersions = [] }: Release, rendering: Rendering): RenderEnvironment {
-  const { revision, observed, missedApiVersions } = rendering
-  return {
-    draw: drawForSeed(revision.seed),
-    nowUnix: RENDER_TIME + (revision.seed - 1) * RENDER_INTERVAL,
-    capabilities: capabilitiesWith('v1.36.0', [...servedVersions(), ...apiVersions], (api) =>
-      missedApiVersions.add(api),
-    ),
-    lookup: (...query) => {
-      observed.lookups.push(query)
-      return revision.lookup?.(...query) ?? {}
-    },
-    onRead: (input) => observed.inputs.add(input),
-  }
-}
-
 function render(source: Source, chart: Chart, values: ValueMap, release: Release, rendering: Rendering): Loaded {
   const { namespace = 'default', skipsCrds, skipsSchemaValidation = false } = release
   const { name = releaseNameOf(release, chart), number } = rendering.revision
@@ -147,7 +109,7 @@ function render(source: Source, chart: Chart, values: ValueMap, release: Release
       release: { name, namespace, revision: number, isUpgrade: number > 1 },
       values,
       skipsSchemaValidation,
-      environment: environmentOf(release, rendering),
+      environment: environmentOf(release.apiVersions ?? [], rendering),
     }),
   )
   const definitions = (skipsCrds ? [] : crdFilesOf(result.chart)).map(([path, text]) =>

@@ -1,0 +1,43 @@
+/** What the templates of a chart see of the cluster, the time and random values in one render. */
+import { allServed } from '../../api/schema-table.ts'
+import type { RenderEnvironment } from '../../helm/chart/render.ts'
+import { capabilitiesWith } from '../../helm/render-release.ts'
+import { lazy } from '../../std/cache.ts'
+import { drawForSeed } from '../../std/draw.ts'
+import { hours, seconds } from '../../std/time.ts'
+import type { Rendering, Revision } from './helm-revision.ts'
+import { RENDER_TIME } from './offline-client.ts'
+
+/** Long enough for a date and a time of day to differ. */
+const RENDER_INTERVAL = hours(25) + seconds(61)
+
+const servedVersions = lazy((): readonly string[] => {
+  const names = allServed().flatMap(({ group, version, kind }) => {
+    const apiVersion = group ? `${group}/${version}` : version
+    return [apiVersion, `${apiVersion}/${kind}`]
+  })
+  return [...new Set(names)]
+})
+
+export const startRendering = (revision: Revision): Rendering => ({
+  revision,
+  observed: { inputs: new Set(), lookups: [] },
+  missedApiVersions: new Set(),
+  definitions: new Set(),
+})
+
+export function environmentOf(apiVersions: readonly string[], rendering: Rendering): RenderEnvironment {
+  const { revision, observed, missedApiVersions } = rendering
+  return {
+    draw: drawForSeed(revision.seed),
+    nowUnix: RENDER_TIME + (revision.seed - 1) * RENDER_INTERVAL,
+    capabilities: capabilitiesWith('v1.36.0', [...servedVersions(), ...apiVersions], (api) =>
+      missedApiVersions.add(api),
+    ),
+    lookup: (...query) => {
+      observed.lookups.push(query)
+      return revision.lookup?.(...query) ?? {}
+    },
+    onRead: (input) => observed.inputs.add(input),
+  }
+}
