@@ -119,8 +119,9 @@ function checkWhole(revision: Revision, options: MaskedOptions): Examined {
 }
 
 function checkAgainst(base: Base, [before, after]: Revisions, options: MaskedOptions): Examined {
-  const mayBeRemoval = before.applications.length + before.sources.checkFiles.length > 0
-  if (!options.allowsEmpty && !mayBeRemoval) requireInput(after.files, after.sources, options.paths)
+  const { checkFiles, emptyCharts } = before.sources
+  const hadInput = before.applications.length + checkFiles.length + emptyCharts.length > 0
+  if (!options.allowsEmpty && !hadInput) requireInput(after.files, after.sources, options.paths)
   return checkRevisions(base, [before, after], options, (revision) => applicationOptionsOf(revision, options))
 }
 

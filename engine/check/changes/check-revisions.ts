@@ -45,7 +45,11 @@ export function loadBase(base: Base, after: Revision, options: RunOptions): Revi
   const { config, paths, values } = base
   const files = withRemoteSources(base.files, after.files)
   shareCharts(after.files, files)
-  return [loadRevision(files, { ...options, config, paths, values }), after]
+  const before = loadRevision(files, { ...options, config, paths, values })
+  const emptied = after.sources.emptyCharts.filter(({ path }) =>
+    before.applications.some((old) => old.path === path && old.type === 'helm' && !old.deployedBy),
+  )
+  return [before, emptied.length > 0 ? { ...after, applications: [...after.applications, ...emptied] } : after]
 }
 
 export const checkFlagsOf = ({ environment }: Revision, options: RunOptions): CheckFlags => ({

@@ -26,6 +26,8 @@ export { type SourceOptions, STDIN_NAME } from './context.ts'
 
 export interface Sources {
   readonly applications: readonly Application[]
+  /** Charts that render no objects. An upgrade to one deletes those of its release. */
+  readonly emptyCharts: readonly Application[]
   /** Files that hold a Check. Their other documents belong to that Check. */
   readonly checkFiles: readonly { readonly path: string; readonly text: string }[]
   /** Problems that belong to no application. */
@@ -102,6 +104,7 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
   const unused = [...read, ...parts].flatMap(({ skipped }) => skipped).filter(({ file }) => isLeft(file))
   return {
     applications: [...finished.applications, ...deployments.applications],
+    emptyCharts: finished.emptyCharts,
     checkFiles: checkFiles.map(({ path, text }) => ({ path, text })),
     findings: [
       ...checkFiles.flatMap(({ findings }) => findings),
@@ -193,6 +196,7 @@ export function loadSources(files: FileTree, options: SourceOptions): Sources {
   const applications = withSharedConfigMaps(withUniqueNames(parts.flatMap((part) => part.applications)))
   return {
     applications,
+    emptyCharts: parts.flatMap(({ emptyCharts }) => emptyCharts),
     checkFiles: [...new Map(checkFiles.map((file) => [files.realPath(file.path), file])).values()],
     findings: [...parts.flatMap(({ findings }) => findings), ...unusedValues(options, applications)],
     skipped: parts.flatMap(({ skipped }) => skipped),

@@ -50,7 +50,7 @@ export function finish(
   { config }: Context,
   drafts: readonly Draft[],
   withStandIns: (draft: Draft) => Draft,
-): { applications: readonly Application[]; skipped: readonly Skipped[] } {
+): Record<'applications' | 'emptyCharts', readonly Application[]> & { skipped: readonly Skipped[] } {
   const prepared = drafts.map((original) => {
     const { namespace, rendered, ...draft } = original
     const prepareDraft = (loaded: Loaded, keepsAllHooks: boolean): ReturnType<typeof prepare> =>
@@ -59,11 +59,17 @@ export function finish(
     const delivery =
       rendered && helmDelivery({ rendered, prepare: (one) => prepareDraft(one, true), client: HELM_COMMAND })
     const isEmpty = loaded.manifests.length + loaded.findings.length === 0
-    if (!isEmpty) return { applications: [{ ...draft, ...loaded, ...(delivery && { delivery }) }], skipped }
-    return { applications: [], skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }] }
+    const application = { ...draft, ...loaded, ...(delivery && { delivery }) }
+    if (!isEmpty) return { applications: [application], emptyCharts: [], skipped }
+    return {
+      applications: [],
+      emptyCharts: delivery ? [application] : [],
+      skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }],
+    }
   })
   return {
     applications: prepared.flatMap(({ applications }) => applications),
+    emptyCharts: prepared.flatMap(({ emptyCharts }) => emptyCharts),
     skipped: prepared.flatMap(({ skipped }) => skipped),
   }
 }

@@ -195,7 +195,7 @@ function renderFirst(
   const rendering = startRendering(FIRST_REVISION)
   const first = renderWithDependencies(files, source, parsed, values, [release, rendering])
   const missedApiVersions = [...rendering.missedApiVersions]
-  if (first.manifests.length === 0) return { ...first, missedApiVersions }
+  if (first.manifests.length === 0 && first.findings.length > 0) return { ...first, missedApiVersions }
   const heads = [...source.files].filter(
     ([name, file]) => name.endsWith('Chart.yaml') && file.source && !isRemotePath(file.source),
   )
