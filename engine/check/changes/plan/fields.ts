@@ -71,7 +71,7 @@ function lineChanges(path: string, before: string, after: string, secrets: Secre
     const lines = [old[from ?? -1], next[to ?? -1]]
     const isSpacing = lines[0]?.trim() === lines[1]?.trim() && !lines[0]?.includes(MASK)
     const [one, other] = lines.map((line) =>
-      line === undefined ? line : isSpacing || !line.trim() ? stringifyJson(line) : line.trim(),
+      line === undefined ? line : isSpacing || !line.trim() ? stringifyJson(line) : line.trimEnd(),
     )
     return fieldChange(`${path} line ${(to ?? from)! + 1}`, one, other)
   })
