@@ -30,12 +30,18 @@ export function problemText(report: Report): string {
 
 const ACCEPTORS = { annotation: 'annotations', ignore: 'ignore', severity: 'severity', baseline: 'the baseline' }
 
-/** `Accepted 14 findings: 12 by the baseline, 2 by annotations.` */
+/** `Accepted 14 findings: 12 by the baseline, 2 by annotations. Not counted: 3 findings that the base has too.` */
 export function acceptedText(report: Report): string {
-  const accepted = allAccepted(report)
-  const parts = [...groupBy(accepted, ({ acceptedBy }) => ACCEPTORS[acceptedBy])]
-  const list = parts.map(([name, same]) => `${same.length} by ${name}`).join(', ')
-  return accepted.length > 0 ? `Accepted ${counted(accepted.length, 'finding')}: ${list}.` : ''
+  const all = allAccepted(report)
+  const acceptors = all.flatMap(({ acceptedBy }) => (acceptedBy === 'base' ? [] : [ACCEPTORS[acceptedBy]]))
+  const list = [...groupBy(acceptors, (name) => name)].map(([name, same]) => `${same.length} by ${name}`).join(', ')
+  const known = all.length - acceptors.length
+  return [
+    acceptors.length > 0 && `Accepted ${counted(acceptors.length, 'finding')}: ${list}.`,
+    known > 0 && `Not counted: ${counted(known, 'finding')} that the base has too.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }
 
 export const withOutcome = (

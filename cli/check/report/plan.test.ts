@@ -61,6 +61,12 @@ test('the text starts with the plan, folds version labels, and only counts uncha
   expect(reportText(reportOf(application('shop', PLAN)), { verbose: true })).toContain('helm.sh/chart]: a-1 → a-2')
 })
 
+test('findings that the base has too are counted', () => {
+  const accepted = [{ severity: 'error', rule: 'not-ready', place, message: 'is not ready', acceptedBy: 'base' }]
+  const text = reportText(reportOf({ ...application('shop', PLAN), accepted }), { color: false })
+  expect(text).toContain('Not counted: 1 finding that the base has too.\nPassed.')
+})
+
 test('JSON has the base and the whole plan', () => {
   const { base, applications } = reportJson(reportOf(application('shop', PLAN), application('legacy')), 0)
   expect(base).toEqual({ type: 'git', name: 'origin/main', commit: '1a2b3c4d5e6f' })
