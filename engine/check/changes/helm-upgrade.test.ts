@@ -13,7 +13,12 @@ const chart = (template) =>
 
 function upgrade(before, after) {
   const input = { config: DEFAULT_CONFIG, paths: ['shop'] }
-  const base = { ...input, info: { type: 'folder', name: 'old' }, files: chart(before) }
+  const base = {
+    ...input,
+    info: { type: 'folder', name: 'old' },
+    files: chart(before),
+    nameOf: (path) => `old/${path}`,
+  }
   const report = checkSources(chart(after), {
     ...input,
     base,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import '../../parts/index.ts'
 import { NO_NODES, startCluster } from '../cluster/start.ts'
 import { applyManifests } from '../manifests/apply.ts'
 import { kindOf, nameOf } from '../manifests/identity.ts'
