@@ -13,6 +13,7 @@ import { checkChange } from './check-change.ts'
 import { withLostReferences } from './lost-references.ts'
 import { type Pair, pairApplications } from './pairs.ts'
 import { regrouped } from './regroup.ts'
+import { renderRejections } from './rejections.ts'
 import { withoutFalseRemovals } from './removals.ts'
 import type { ChangeResult } from './result.ts'
 import { isUnaffected, type Version } from './unchanged.ts'
@@ -92,7 +93,7 @@ function checkVersions({ before, after, options }: Omit<Versions, 'environment'>
   if (!isEmpty && (!before || !after || areComparable(before, after))) return checkChange(before, after, options)
   const own = after ? checkApplication(after, options.after) : unexamined({ ...shown, findings: [] }, options.before)
   return {
-    result: withStatus(own, shown, status),
+    result: withStatus({ ...own, findings: renderRejections(before, own.findings) }, shown, status),
     baseFindings: before ? unexamined(before, options.before).findings : [],
   }
 }

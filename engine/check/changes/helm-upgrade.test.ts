@@ -56,3 +56,11 @@ test('a hook may be repeated as an object of the release', () => {
   const hook = configMap('a').replace('name: a', 'name: a, annotations: {helm.sh/hook: pre-install}')
   expect(upgrade(`${hook}---\n${configMap('a')}`, `${hook}---\n${configMap('a', '{b: c}')}`).rules).toEqual([])
 })
+
+test('a chart that no longer renders rejects the upgrade, for certain only if no value could help', () => {
+  expect(upgrade(configMap('a'), '{{ .Values.a.b }}').rules).toEqual(['error upgrade-rejected'])
+  expect(upgrade(configMap('a'), '{{ required "set a" .Values.a }}').rules).toEqual([
+    'warning upgrade-rejected',
+    'warning change-not-checked',
+  ])
+})

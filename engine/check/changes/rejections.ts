@@ -2,6 +2,7 @@
 import type { DeliveryFailure } from '../delivery/delivered.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
+import type { Application } from '../sources/application.ts'
 import type { Attempt } from './attempt.ts'
 import { brokenIn, errorsAbout } from './revision.ts'
 import { changeTimeline } from './timeline.ts'
@@ -21,6 +22,21 @@ function rejectionOf(attempt: Attempt, { manifest }: DeliveryFailure, finding: F
     [{ at: delivered.history.world.now, text: `${action} ${end}` }],
   )
   return { ...finding, rule: 'upgrade-rejected', because: [...timeline, ...(finding.because ?? [])] }
+}
+
+/** A chart that rendered in the base and no longer does. A missing dependency says nothing about the upgrade. */
+export function renderRejections(before: Application | undefined, findings: readonly Finding[]): readonly Finding[] {
+  if (!before?.delivery?.release) return findings
+  return findings.map((one) =>
+    one.rule === 'helm-render' && !one.gap && /^Helm cannot render |because it needs values: /.test(one.message)
+      ? {
+          ...one,
+          rule: 'upgrade-rejected',
+          predictedBy: ['helm-render'],
+          because: [...(one.because ?? []), 'The chart of the base can be rendered, so the upgrade is what fails.'],
+        }
+      : one,
+  )
 }
 
 /** A wait that timed out is reported by what kept the object from becoming ready. */
