@@ -1,4 +1,5 @@
 /** Resolves a `sourceRef` to a folder: the checked repository, or the local copy of a remote source. */
+import { LIST_GENERATION, memoize } from '../../../std/cache.ts'
 import type { Finding, Place } from '../../manifests/finding.ts'
 import { type FieldPath, findingAt, kindOf, nameOf, pathText, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -114,14 +115,18 @@ export function locate(
   return undefined
 }
 
+/** The source that a Kustomization or a HelmRelease uses, and the path in it. */
+const useOf = memoize((deployer: Manifest): { readonly source: string; readonly path: string | undefined } => {
+  const [base, field] = kindOf(deployer) === 'Kustomization' ? [['spec'], 'path'] : [['spec', 'chart', 'spec'], 'chart']
+  return { source: subjectOf(referenceAt(deployer, [...base, 'sourceRef'])), path: textAt(deployer, ...base, field) }
+}, LIST_GENERATION)
+
 /** Every path that the cluster's objects use in a source. */
 function pathsIn({ deployed }: Scope, reference: Reference): readonly string[] {
-  const uses = (kind: string, base: readonly string[], field: string): readonly string[] =>
-    deployed(kind)
-      .filter((one) => subjectOf(referenceAt(one, [...base, 'sourceRef'])) === subjectOf(reference))
-      .flatMap((one) => textAt(one, ...base, field) ?? [])
-  const paths = [...uses('Kustomization', ['spec'], 'path'), ...uses('HelmRelease', ['spec', 'chart', 'spec'], 'chart')]
-  return paths.filter((path) => !path.includes('${'))
+  const wanted = subjectOf(reference)
+  const uses = [...deployed('Kustomization'), ...deployed('HelmRelease')].map(useOf)
+  const paths = new Set(uses.filter(({ source }) => source === wanted).map(({ path }) => path))
+  return [...paths].flatMap((path) => (path === undefined || path.includes('${') ? [] : path))
 }
 
 /** The root of the source in the checked repository. That of an unpacked example is the working directory. */
