@@ -1,0 +1,214 @@
+import { describe, expect, test } from 'vitest'
+import '../../parts/index.ts'
+import { check } from '../../library/check.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { configMap, deployment } from '../sources/fixtures.ts'
+import { knownAmong } from './known-findings.ts'
+
+const under = (root: string, files: object) => Object.entries(files).map(([path, text]) => [`${root}/${path}`, text])
+
+/** `edits` are the files that the change writes, or removes with undefined. */
+function change(old: object, edits: object, options = {}) {
+  const next = Object.fromEntries(Object.entries({ ...old, ...edits }).filter(([, text]) => text !== undefined))
+  const files = Object.fromEntries([...under('old', old), ...under('new', next)])
+  const result = check({ files, paths: ['new'] }, { static: true, base: 'old', ...options })
+  return {
+    ...result,
+    touched: result.applications.flatMap(({ name, change }) =>
+      change!.status === 'unchanged' ? [] : `${name} ${change!.status}`,
+    ),
+    rules: result.findings.filter(({ severity }) => severity !== 'note').map(({ ruleName }) => ruleName),
+  }
+}
+
+const web = (tag = '1', more = '', name = 'web') =>
+  deployment(name, `acme/${name}:${tag}`, more).replace(`name: ${name}\n`, `name: ${name}\n  namespace: default\n`)
+const object = (kind: string, name: string, rest = '') =>
+  `apiVersion: v1\nkind: ${kind}\nmetadata: {name: ${name}, namespace: default}\n${rest}\n`
+const BROKEN = web('1', '', 'legacy').replace('replicas: 1', 'replicas: -1')
+
+const kustomization = (name: string, path = name) => `apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: ${name}, namespace: flux-system}
+spec: {interval: 1m, prune: true, path: ./${path}, sourceRef: {kind: GitRepository, name: flux-system}}
+`
+const flux = (...names: string[]) =>
+  Object.fromEntries(names.map((name) => [`clusters/prod/${name}.yaml`, kustomization(name)]))
+const ROOT = { '.git/HEAD': '' }
+
+const chart = (folder: string, hookImage = 'a') => ({
+  [`${folder}/Chart.yaml`]: 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+  [`${folder}/values.yaml`]: `hook: acme/migrate:${hookImage}\n`,
+  [`${folder}/templates/web.yaml`]: web(),
+  [`${folder}/templates/hook.yaml`]: `apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate, annotations: {helm.sh/hook: pre-upgrade}}
+spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: {{ .Values.hook | quote }}}]}}}
+`,
+})
+const without = (files: object) => Object.fromEntries(Object.keys(files).map((path) => [path, undefined]))
+
+describe('pairing', () => {
+  test('a change of nothing passes, and examines nothing', () => {
+    const result = change({ 'a/app.yaml': BROKEN }, { 'a/app.yaml': `# moved\n${BROKEN}` }, { strict: true })
+    expect(result).toMatchObject({ exit: 0, touched: [], applications: [{ outcome: 'unchanged' }] })
+  })
+
+  test.each([
+    ['folder', { 'a/web.yaml': web() }, { 'b/web.yaml': web() }],
+    ['chart', chart('a'), chart('b')],
+    [
+      'set of manifests that is split',
+      { 'a/all.yaml': `${web()}---\n${web('1', '', 'db')}` },
+      { 'b/web.yaml': web(), 'c/db.yaml': web('1', '', 'db') },
+    ],
+    [
+      'Flux cluster',
+      { ...ROOT, ...flux('apps'), 'apps/web.yaml': web() },
+      { ...ROOT, 'clusters/live/apps.yaml': kustomization('apps'), 'apps/web.yaml': web() },
+    ],
+  ])('a moved %s is unchanged', (_, old, next) => {
+    expect(change(old, { ...without(old), ...next })).toMatchObject({ exit: 0, touched: [] })
+  })
+
+  test('the last application can be removed', () => {
+    const result = change({ 'a/web.yaml': web(), 'README.md': '' }, { 'a/web.yaml': undefined })
+    expect(result).toMatchObject({ exit: 0, touched: ['new/a removed'], findings: [{ rule: 'left-behind' }] })
+  })
+
+  test('a removed environment can be selected', () => {
+    const old = { ...ROOT, ...flux('apps'), 'clusters/dev/apps.yaml': kustomization('apps'), 'apps/web.yaml': web() }
+    const edits = { 'clusters/dev/apps.yaml': undefined }
+    expect(change(old, edits, { environment: 'dev' }).touched).toContain('Kustomization flux-system/apps removed')
+    expect(change(old, edits, { environment: 'prod' }).touched).toEqual([])
+  })
+
+  test('what a broken parent deployed is not removed', () => {
+    const old = { ...ROOT, ...flux('top'), 'top/apps.yaml': kustomization('apps'), 'apps/web.yaml': web() }
+    const { touched, rules, exit } = change(old, { 'top/kustomization.yaml': 'resources: [missing.yaml]\n' })
+    expect(touched.filter((one) => one.endsWith('removed'))).toEqual([])
+    expect([exit, rules.includes('kustomize-build')]).toEqual([1, true])
+  })
+
+  test('files that a deployer starts to read are not removed', () => {
+    const { touched } = change({ ...ROOT, ...flux('apps'), 'apps/web.yaml': web(), 'db/db.yaml': BROKEN }, flux('db'))
+    expect(touched).toEqual(['new/clusters/prod changed', 'Kustomization flux-system/db added'])
+  })
+})
+
+describe('what is examined', () => {
+  const usesSecret = web('1', 'envFrom: [{secretRef: {name: login}}]')
+  const old = {
+    ...ROOT,
+    ...flux('shared', 'web', 'db'),
+    'shared/login.yaml': object('Secret', 'login', 'stringData: {a: b}'),
+    'shared/other.yaml': object('ConfigMap', 'other'),
+    'web/web.yaml': usesSecret,
+    'db/db.yaml': web('1', '', 'db'),
+    'kubefold.yaml': 'lints: {}\n',
+  }
+  const touchedBy = (edits: object) =>
+    change(old, edits)
+      .touched.map((one) => one.replace(/.*\/| changed/g, ''))
+      .sort()
+
+  test.each([
+    ['an image', { 'db/db.yaml': web('2', '', 'db') }, ['db']],
+    ['an object that nothing uses', { 'shared/other.yaml': object('ConfigMap', 'other', 'data: {a: b}') }, ['shared']],
+    ['a Secret', { 'shared/login.yaml': object('Secret', 'login', 'stringData: {a: c}') }, ['shared', 'web']],
+    ['a LimitRange', { 'shared/limits.yaml': object('LimitRange', 'limits') }, ['db', 'shared', 'web']],
+    ['a delivery option', { 'clusters/prod/db.yaml': kustomization('db').replace('true', 'false') }, ['db', 'prod']],
+    ['an interval', { 'clusters/prod/db.yaml': kustomization('db').replace('1m', '2m') }, ['prod']],
+    ['the Config', { 'kubefold.yaml': 'lints: {latest-tag: off}\n' }, ['db', 'prod', 'shared', 'web']],
+  ])('after a change of %s', (_, edits, expected) => expect(touchedBy(edits)).toEqual(expected))
+
+  test('a pruned Secret that another application needs is an error there', () => {
+    const { findings, exit } = change(old, { 'shared/login.yaml': undefined })
+    const message = expect.stringContaining('Secret default/login is deleted by this change')
+    expect([exit, findings]).toMatchObject([1, [{ file: 'new/web/web.yaml', message }]])
+  })
+
+  test('a chart whose upgrade hook differs is changed, and one with an unused value is not', () => {
+    expect(change(chart('a'), chart('a', 'b')).touched).toEqual(['new/a changed'])
+    expect(change(chart('a'), { 'a/values.yaml': 'hook: acme/migrate:a\nunused: 1\n' }).touched).toEqual([])
+  })
+
+  describe('a chart that was not fetched', () => {
+    const release = (replicas: number) => `apiVersion: source.toolkit.fluxcd.io/v1
+kind: HelmRepository
+metadata: {name: charts, namespace: default}
+spec: {interval: 1m, url: "https://charts.example.com"}
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: cache, namespace: default}
+spec:
+  interval: 1m
+  chart: {spec: {chart: cache, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
+  values: {replicas: ${replicas}}
+`
+    const remote = { ...old, 'shared/cache.yaml': release(1) }
+
+    test('makes its own change inconclusive', () =>
+      expect(change(remote, { 'shared/cache.yaml': release(2) })).toMatchObject({
+        exit: 4,
+        rules: ['change-not-checked'],
+      }))
+
+    test('does not affect another change', () =>
+      expect(change(remote, { 'db/db.yaml': web('2', '', 'db') }, { requireCoverage: true }).exit).toBe(0))
+  })
+
+  test('a Check runs only if what it reads has changed, and its old failure is accepted', () => {
+    const spec = "{manifests: [../a], runs: 1, duration: 1s, expect: [{always: 'pods.size() > 5'}]}"
+    const files = {
+      'checks/a.yaml': `{apiVersion: kubefold/v1, kind: Check, metadata: {name: a}, spec: ${spec}}`,
+      'a/web.yaml': web(),
+      'b/settings.yaml': configMap('settings'),
+    }
+    expect(change(files, { 'b/settings.yaml': configMap('settings', '{a: b}') }, { static: false }).checks).toEqual([])
+    const { checks, accepted, exit } = change(files, { 'a/web.yaml': web('2') }, { static: false })
+    expect([checks.length, exit]).toEqual([1, 0])
+    expect(accepted).toContainEqual(expect.objectContaining({ rule: 'check/broken', acceptedBy: 'base' }))
+  })
+})
+
+describe('findings that the base has too', () => {
+  const old = { 'a/app.yaml': web('latest'), 'kubefold.yaml': 'lints: {}\n' }
+  const edited = `# a new line\n${web('latest').replace('replicas: 1', 'replicas: 2')}`
+
+  test('are accepted, even with strict', () => {
+    const accepted = [{ ruleName: 'latest-tag', acceptedBy: 'base' }]
+    expect(change(old, { 'a/app.yaml': edited }, { strict: true })).toMatchObject({ exit: 0, accepted })
+  })
+
+  test('are new if the Config raises their severity', () => {
+    const edits = { 'a/app.yaml': edited, 'kubefold.yaml': 'severity: {latest-tag: error}\n' }
+    expect(change(old, edits)).toMatchObject({ exit: 1, rules: ['latest-tag'] })
+  })
+
+  test('an ignore entry of an unchanged application is not unused', () => {
+    const files = { ...old, 'b/db.yaml': BROKEN, 'kubefold.yaml': 'ignore: [{path: b/, reason: known}]\n' }
+    expect(change(files, { 'a/app.yaml': edited }, { strict: true })).toMatchObject({ exit: 0, rules: [] })
+  })
+
+  const finding = (message: string, line = 1, severity: Finding['severity'] = 'warning'): Finding => ({
+    ...{ severity, message, rule: 'invalid-manifest', object: 'Deployment default/web' },
+    place: { file: 'web.yaml', line, column: 1 },
+  })
+
+  test.each([
+    ['a generated name', 'Pod web-7d9fb6c5b4-x2x9k fails', 'Pod web-5c8d7f9b66-b7kq2 fails', 1],
+    ['a version', 'label web-1.2.3 is wrong', 'label web-1.3.0 is wrong', 1],
+    ['an index', 'containers[0].name is wrong', 'containers[1].name is wrong', 1],
+    ['an address', '10.0.0.1 is wrong', '10.0.0.2 is wrong', 0],
+  ])('with another %s', (_, before, after, count) =>
+    expect(knownAmong([finding(after, 9)], [finding(before)])).toHaveLength(count),
+  )
+
+  test('a second instance and a higher severity are new', () => {
+    const [first, second] = [finding('env[0] is wrong'), finding('env[1] is wrong', 2)]
+    expect(knownAmong([first, second], [second])).toEqual([second])
+    expect(knownAmong([finding('wrong', 1, 'error')], [finding('wrong')])).toEqual([])
+  })
+})
