@@ -45,7 +45,7 @@ const emptyCluster = lazy(() => startCluster(NO_NODES, 1).world)
 function haveSameUpgrade({ delivery: old }: Application, { delivery: next }: Application): boolean {
   if (!old?.render || !next?.render) return !old?.render && !next?.render
   const [one, other] = [old.renderInputs, next.renderInputs]
-  if (one && other && equalJson(one.values, other.values)) return true
+  if (equalJson(one?.values, other?.values)) return true
   if (one?.readsCluster || other?.readsCluster) return false
   const world = emptyCluster()
   return equalJson(

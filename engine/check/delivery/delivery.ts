@@ -103,7 +103,7 @@ export interface Delivery {
    * their random values too.
    */
   readonly render?: (operation: Operation, world: World, attempt?: number) => Loaded
-  /** What `render` works from, as plain data, and whether it looks up objects. Equal values give equal renders. */
+  /** What `render` works from, as plain data, and whether it looks up objects. Absent if equal `manifests` give equal renders. */
   readonly renderInputs?: { readonly values: readonly unknown[]; readonly readsCluster: boolean }
   /** `previous` is empty for an installation. */
   readonly steps: (operation: Operation, previous: readonly Manifest[], next: readonly Manifest[]) => readonly Step[]

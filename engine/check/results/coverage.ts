@@ -144,12 +144,6 @@ function hasJudged(report: Report, { leftOut }: Coverage): boolean {
 
 const GAP_NOT_ALLOWED = 'something was left out, and --require-coverage was given'
 
-export const isUnchanged = ({ change }: ApplicationResult): boolean => change?.status === 'unchanged'
-
-/** With `--base`: the change touches no application and no Check. */
-export const touchesNothing = ({ base, applications, checks }: Report): boolean =>
-  base !== undefined && checks.length === 0 && applications.every(isUnchanged)
-
 /** A changed application that was not rendered has an inconclusive finding of its own. A removal leaves nothing to validate. */
 function changeProblem(report: Report, coverage: Coverage): string | undefined {
   const { objects, objectsValidated, workloads, scenariosRun, leftOut } = coverage
