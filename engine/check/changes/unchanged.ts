@@ -30,11 +30,13 @@ const objectsOf = (manifests: readonly Manifest[]): readonly unknown[] =>
 const RENDERING_FIELDS =
   /^(interval|retryInterval|dependsOn|path|sourceRef|sources?|chart|chartRef|values|valuesFrom|patches|images|components|postBuild|info)$/
 
-function deliveryOptionsOf({ delivery, deployedBy }: Application): readonly unknown[] {
+function deliveryOptionsOf({ delivery, deployedBy, manifests }: Application): readonly unknown[] {
   const { spec } = deployedBy?.object ?? {}
   const { name, namespace, storageNamespace, chartName } = delivery?.release ?? {}
   return [
     [delivery?.tool, name, namespace, storageNamespace, chartName],
+    // Helm deletes a CRD that moves from templates/ to crds/.
+    delivery?.release?.contentsOf(manifests).definitions.map(objectKey).sort(),
     Object.fromEntries(Object.entries(isMap(spec) ? spec : {}).filter(([field]) => !RENDERING_FIELDS.test(field))),
   ]
 }

@@ -2,10 +2,13 @@
 import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { NO_NODES, startCluster } from '../../cluster/start.ts'
+import { DEFAULT_CONFIG } from '../../config/config.ts'
 import { deliveryOf } from '../../delivery/kubectl.ts'
 import { runSteps } from '../../delivery/run-steps.ts'
 import { findingText } from '../../manifests/finding.ts'
 import { readManifests } from '../../manifests/manifest.ts'
+import { allFindings } from '../../results/findings.ts'
+import { checkSources } from '../../run.ts'
 import { loadApplications } from '../../sources/discover.ts'
 import { memoryFiles } from '../../sources/file-tree.ts'
 import { effectFindings } from './effects.ts'
@@ -368,5 +371,42 @@ describe('stale-config', () => {
           +0s  container "main" of Deployment default/api has not restarted, and has the old data
           Fix: Run "kubectl rollout restart deployment/api -n default" after the change, or annotate the workload with reloader.stakater.com/auto: "true" if the cluster runs Reloader."
     `)
+  })
+})
+
+describe('with --base', () => {
+  const CHART = { 'app/Chart.yaml': '{apiVersion: v2, name: shop, version: 1.0.0}' }
+
+  function rules(before, after) {
+    const input = { config: DEFAULT_CONFIG, paths: ['.'] }
+    const base = { ...input, info: { type: 'folder', name: 'old' }, files: memoryFiles(before, '/repo') }
+    const options = { ...input, base, seed: 1, timeout: 60_000, isStatic: true, lints: { all: false }, page: '' }
+    return allFindings(checkSources(memoryFiles(after, '/repo'), options)).map(
+      ({ severity, rule }) => `${severity} ${rule}`,
+    )
+  }
+
+  test('a CRD that only moves to crds/ is a change', () => {
+    const chart = { ...CHART, 'app/templates/other.yaml': OTHER }
+    expect(rules({ ...chart, 'app/templates/a.yaml': CRD }, { ...chart, 'app/crds/a.yaml': CRD })).toEqual([
+      'error data-loss',
+    ])
+  })
+
+  test('Argo CD regenerates a password that lookup would keep', () => {
+    const password = 'dig "data" "a" (randAlphaNum 9 | b64enc) (lookup "v1" "Secret" "default" "db")'
+    const source = 'source: {repoURL: "https://example.com/shop.git", path: app}'
+    const files = (name) => ({
+      ...CHART,
+      'app/templates/db.yaml': object('v1', 'Secret', 'db', `data: {a: "{{ ${password} }}"}`),
+      'app/templates/other.yaml': object('v1', 'ConfigMap', 'other', `data: {name: ${name} }`),
+      'argo.yaml': object(
+        'argoproj.io/v1alpha1',
+        'Application',
+        'shop, namespace: argocd',
+        `spec: {project: default, ${source}, destination: {name: in-cluster, namespace: default} }`,
+      ),
+    })
+    expect(rules(files('a'), files('b'))).toContain('warning secret-regenerated')
   })
 })
