@@ -6,7 +6,12 @@ import manifest from '../../package.json' with { type: 'json' }
 import { UsageError } from '../command.ts'
 import type { Shard } from '../parallel/flags.ts'
 
-export const SHARD_FORMAT = 1
+/** Format 2 adds the results of `--base`. */
+export const SHARD_FORMAT = 2
+
+/** Format 2 only adds optional fields. */
+const migrated = (file: Partial<ShardFile> | undefined): Partial<ShardFile> | undefined =>
+  file?.kubefoldShard === 1 ? { ...file, kubefoldShard: 2 } : file
 
 export const SHARD_START = '{"kubefoldShard":'
 
@@ -54,10 +59,10 @@ export const damaged = (source: string): UsageError =>
   new UsageError(`${source}: the result of the shard is cut off or damaged. Fetch it again, or repeat the shard.`)
 
 function readShard(json: string, source: string): FoundShard {
-  const file = parse(json)
+  const file = migrated(parse(json))
   if (file && file.kubefoldShard !== SHARD_FORMAT)
     throw new UsageError(
-      `${source}: the shard has format ${file.kubefoldShard}, and this kubefold reads format ${SHARD_FORMAT}. Merge it with kubefold ${file.kubefold}.`,
+      `${source}: the shard has format ${file.kubefoldShard}, and this kubefold reads formats up to ${SHARD_FORMAT}. Merge it with kubefold ${file.kubefold}.`,
     )
   if (!file || !isComplete(file)) throw damaged(source)
   return { ...(file as ShardFile), source }
