@@ -83,7 +83,7 @@ export function lastApplied(live: Manifest): JsonValue | undefined {
 const SET_BY_OTHERS: readonly (readonly [kinds: RegExp, paths: string])[] = [
   [/./, 'metadata.annotations metadata.labels'],
   [/^(Deployment|StatefulSet|DaemonSet|ReplicaSet)$/, 'spec.replicas spec.template.metadata.annotations'],
-  [/^(Deployment|DaemonSet|StatefulSet)$/, 'spec.strategy.rollingUpdate spec.updateStrategy.rollingUpdate'],
+  [/^(Deployment|DaemonSet)$/, 'spec.strategy.rollingUpdate spec.updateStrategy.rollingUpdate'],
   [/^StatefulSet$/, 'spec.volumeClaimTemplates.*.status'],
   [/^Service$/, 'spec.ports.*.nodePort spec.loadBalancerClass'],
   [/^PersistentVolumeClaim$/, 'spec.storageClassName'],
@@ -91,7 +91,8 @@ const SET_BY_OTHERS: readonly (readonly [kinds: RegExp, paths: string])[] = [
   [/^Ingress$/, 'spec.ingressClassName'],
   [/^ServiceAccount$/, 'secrets imagePullSecrets'],
   [/^Namespace$/, 'spec'],
-  [/^Pod$/, 'spec.tolerations'],
+  [/^Job$/, 'spec.template.metadata'],
+  [/^Pod$/, 'spec.tolerations spec.serviceAccount spec.serviceAccountName spec.imagePullSecrets'],
   [/WebhookConfiguration$/, 'webhooks.*.clientConfig.caBundle'],
   [/^(APIService|CustomResourceDefinition)$/, 'spec.caBundle spec.conversion.webhook.clientConfig.caBundle'],
 ]
