@@ -59,34 +59,64 @@ function listed<Item>(items: readonly Item[], max: number, noun: string, line: (
   return max === 0 ? [] : [...items.slice(0, max).map(line), ...more(items.length - max, noun)]
 }
 
-function objectLines(change: ObjectChange, fields: readonly FieldChange[], max: number): readonly PlanLine[] {
+function fieldLines(fields: readonly FieldChange[], max: number, omitted = 0): readonly PlanLine[] {
   const shown = fields.slice(0, max).map((field) => ({ sign: FIELD_SIGNS[field.change], text: fieldText(field) }))
-  const hidden = max === 0 ? 0 : fields.length - shown.length + (change.omittedFields ?? 0)
-  return [
-    { sign: change.isRejected ? '!' : OBJECT_SIGNS[change.action], text: objectChangeText(change) },
-    ...[...shown, ...more(hidden, 'field')].map((line): PlanLine => ({ ...line, isField: true })),
-  ]
+  const hidden = max === 0 ? 0 : fields.length - shown.length + omitted
+  return [...shown, ...more(hidden, 'field')].map((line): PlanLine => ({ ...line, isField: true }))
 }
+
+const objectLines = (change: ObjectChange, maxFields: number): readonly PlanLine[] => [
+  { sign: change.isRejected ? '!' : OBJECT_SIGNS[change.action], text: objectChangeText(change) },
+  ...fieldLines(change.fields, maxFields, change.omittedFields),
+]
+
+const byUrgency = (objects: readonly ObjectChange[]): readonly ObjectChange[] =>
+  objects.toSorted((a, b) => urgencyOf(a) - urgencyOf(b))
+
+const withoutFields = (change: ObjectChange, isDropped: (field: FieldChange) => boolean): ObjectChange => ({
+  ...change,
+  fields: change.fields.filter((field) => !isDropped(field)),
+})
 
 export const changesOnlyVersionLabels = ({ action, fields, isRejected }: ObjectChange): boolean =>
   action === 'update' && !isRejected && fields.length > 0 && fields.every(({ isVersionLabel }) => isVersionLabel)
 
-/** A new chart version relabels every object, so only the whole plan lists those labels. */
-function allObjectLines(objects: readonly ObjectChange[], limits: PlanLimits): readonly PlanLine[] {
-  if (limits.objects === 0) return []
-  const isWhole = limits === WHOLE_PLAN
-  const notable = objects.filter((one) => isWhole || !changesOnlyVersionLabels(one))
+const MIN_SHARING = 3
+
+const keyOf = (field: FieldChange): string => `${field.change} ${fieldText(field)}`
+
+/** The changes that every changed object has, such as a new common label. */
+function commonFields(objects: readonly ObjectChange[]): readonly FieldChange[] {
+  const changed = objects.filter(({ fields }) => fields.length > 0)
+  if (changed.length < MIN_SHARING) return []
+  const keys = changed.map(({ fields }) => new Set(fields.map(keyOf)))
+  return changed[0]!.fields.filter((field) => keys.every((own) => own.has(keyOf(field))))
+}
+
+/** A new chart version relabels every object, so those labels are only counted. */
+function foldedObjectLines(objects: readonly ObjectChange[], limits: PlanLimits): readonly PlanLine[] {
+  const notable = objects
+    .filter((one) => !changesOnlyVersionLabels(one))
+    .map((one) => withoutFields(one, ({ isVersionLabel }) => isVersionLabel === true))
+  const common = limits.fields > 0 ? commonFields(notable) : []
+  const commonKeys = new Set(common.map(keyOf))
+  const shown = byUrgency(notable).slice(0, limits.objects)
   const relabelled = objects.length - notable.length
-  const shown = notable.toSorted((a, b) => urgencyOf(a) - urgencyOf(b)).slice(0, limits.objects)
-  const fieldsOf = ({ fields }: ObjectChange): readonly FieldChange[] =>
-    isWhole || fields.every((one) => one.isVersionLabel) ? fields : fields.filter((one) => !one.isVersionLabel)
+  const summary = (isShown: boolean, text: string): readonly PlanLine[] => (isShown ? [{ sign: '~', text }] : [])
   return [
-    ...shown.flatMap((one) => objectLines(one, fieldsOf(one), limits.fields)),
+    ...shown
+      .map((one) => withoutFields(one, (field) => commonKeys.has(keyOf(field))))
+      .flatMap((one) => objectLines(one, limits.fields)),
     ...more(notable.length - shown.length, 'object'),
-    ...(relabelled > 0
-      ? [{ sign: '~', text: `${counted(relabelled, 'object')} with new version labels only` } as const]
-      : []),
+    ...summary(common.length > 0, 'In each of the changed objects above'),
+    ...fieldLines(common, limits.fields),
+    ...summary(relabelled > 0, `${counted(relabelled, 'object')} with new version labels only`),
   ]
+}
+
+function allObjectLines(objects: readonly ObjectChange[], limits: PlanLimits): readonly PlanLine[] {
+  if (limits === WHOLE_PLAN) return byUrgency(objects).flatMap((one) => objectLines(one, ALL))
+  return limits.objects === 0 ? [] : foldedObjectLines(objects, limits)
 }
 
 export function planLines(change: ChangeResult, limits: PlanLimits): readonly PlanLine[] {

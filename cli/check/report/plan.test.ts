@@ -61,6 +61,14 @@ test('the text starts with the plan, folds version labels, and only counts uncha
   expect(reportText(reportOf(application('shop', PLAN)), { verbose: true })).toContain('helm.sh/chart]: a-1 → a-2')
 })
 
+test('a field that changes in every object is shown once', () => {
+  const team = { path: 'metadata.labels.team', change: 'added', after: 'payments' }
+  const objects = ['a', 'b', 'c'].map((name) => update(`ConfigMap default/${name}`, team))
+  expect(reportText(reportOf(application('shop', { ...PLAN, objects })), { color: false })).toContain(
+    '  ~ ConfigMap default/c\n  ~ In each of the changed objects above\n      + metadata.labels.team: payments\n',
+  )
+})
+
 test('findings that the base has too are counted', () => {
   const accepted = [{ severity: 'error', rule: 'not-ready', place, message: 'is not ready', acceptedBy: 'base' }]
   const text = reportText(reportOf({ ...application('shop', PLAN), accepted }), { color: false })
