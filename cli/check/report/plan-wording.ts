@@ -63,7 +63,7 @@ export function planCounts(objects: readonly ObjectChange[]): string {
 
 /** `web in staging (Helm)` */
 export const planTitle = ({ name, environment, change }: ChangedApplication): string =>
-  `${name}${environment ? ` in ${environment}` : ''} (${change.tool})`
+  `${name === '.' ? 'this folder' : name}${environment ? ` in ${environment}` : ''} (${change.tool})`
 
 /** `Secret default/db (replaced, because …)` */
 export function objectChangeText({ object, action, isRejected, isSkipped, hook, reason }: ObjectChange): string {
