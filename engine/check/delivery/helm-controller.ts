@@ -39,14 +39,14 @@ function definitionsPolicy(deployer: Manifest, action: Action): ActionOptions['d
 function optionsFor(deployer: Manifest, action: Action): ActionOptions {
   const isSet = (field: string): boolean => valueAt(deployer, 'spec', action, field) === true
   const hookMethod: WriteMethod = {
-    type: isServerSide(deployer, action) ? 'server-side' : 'client-side',
+    type: isServerSide(deployer, action) ? 'server-side' : 'create',
     manager: MANAGER,
   }
   // `force` replaces with PUT, which changes no immutable field either. Server-side apply ignores it.
   const method: WriteMethod =
     hookMethod.type === 'server-side'
       ? { ...hookMethod, forcesConflicts: true }
-      : { ...hookMethod, ...(isSet('force') && { type: 'replace' }) }
+      : { ...hookMethod, type: isSet('force') ? 'replace' : 'client-side' }
   return {
     methodOf: () => method,
     hookMethod,
