@@ -257,6 +257,14 @@ describe('Argo CD', () => {
     expect(sync('Replace=true,Force=true')).toMatchObject({ errors: [], deleted: ['Deployment shop/web recreated'] })
   })
 
+  test('Force deletes an object for an invalid change too, and only client-side apply restores it', () => {
+    const [valid, invalid] = [configMap('a', '{x: old}'), configMap('a', "{'b@d': new}")]
+    const sync = deliver(argo('', plain(valid)), argo('', plain(options(invalid, 'Force=true'))))
+    expect(sync.errors).toEqual([expect.stringContaining('a valid config key')])
+    expect(sync.get('configmaps', 'shop/a').data).toEqual({ x: 'old' })
+    expect(deliver(flux('force: true', valid), flux('force: true', invalid)).deleted).toEqual(['ConfigMap shop/a'])
+  })
+
   test('a switch to server-side apply removes the fields of the client-side one', () => {
     const spec = 'syncPolicy: {syncOptions: [ServerSideApply=true, FailOnSharedResource=true]}'
     const result = deliver(

@@ -2,9 +2,9 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { Job } from '../../api/types.generated.ts'
 import type { HttpResponse } from '../../apiserver/http/message.ts'
-import { type JsonObject, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
-import { isRejection, warningsIn } from '../manifests/apply.ts'
-import { type FieldPath, findingAt, isBuiltIn, nameOf, titleOf } from '../manifests/identity.ts'
+import { type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../std/json-value.ts'
+import { collectionPath, isRejection, send, warningsIn } from '../manifests/apply.ts'
+import { type FieldPath, findingAt, isBuiltIn, nameOf, namespaceOf, titleOf } from '../manifests/identity.ts'
 import { conditionOf } from '../manifests/pod-problems.ts'
 import type { DeliveryFailure } from './delivered.ts'
 import { differingPaths } from './differences.ts'
@@ -113,6 +113,17 @@ function record(
   announceWrite(run)
 }
 
+/** `kubectl apply --force` then creates the old object again. With the other methods it stays deleted. */
+function afterFailedRecreation(run: Run, { manifest, served, method }: Write, old: JsonObject): void {
+  if (method.type !== 'client-side') {
+    run.deletions.push({ ...run.deletions.pop()!, isRecreated: false })
+    return
+  }
+  const metadata = withoutKey(old.metadata as JsonObject, 'resourceVersion')
+  send(run.session, 'POST', collectionPath(served, namespaceOf(manifest)), { ...old, metadata })
+  announceWrite(run)
+}
+
 /** Empty if the API server accepted the object. */
 export function writeObject(run: Run, write: Write, isDryRun = false): readonly DeliveryFailure[] {
   const { manifest, method } = write
@@ -122,7 +133,10 @@ export function writeObject(run: Run, write: Write, isDryRun = false): readonly 
   const recreate = (isReported: boolean): readonly DeliveryFailure[] => {
     if (isDryRun) return []
     const stuck = deleteToRecreate(run, write, isReported)
-    return stuck.length > 0 ? stuck : writeObject(run, write)
+    if (stuck.length > 0) return stuck
+    const failures = writeObject(run, write)
+    if (failures.length > 0 && isReported) afterFailedRecreation(run, write, live!)
+    return failures
   }
   if (live && isDryRun && isUnchanged(write)) return []
   if (live && hasExpired(run, write, live)) return recreate(false)
