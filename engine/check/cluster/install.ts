@@ -106,15 +106,13 @@ export function completeInstall({ history, succeededHooks }: Installed, world: W
 /** A hook or wave that stalled and has become ready since was held up by the order. One that has not is reported as not ready. */
 export function stallFindings({ stalled }: Installed, verdicts: ReadonlyMap<Applied, string>): readonly Finding[] {
   const isReady = ([{ manifest }, verdict]: readonly [Applied, string]): boolean =>
-    verdict === 'ready' && titleOf(manifest) === stalled?.finding.object
+    verdict === 'ready' && titleOf(manifest) === stalled?.object
   if (!stalled || ![...verdicts].some(isReady)) return []
-  const { finding } = stalled
   return [
     {
-      ...finding,
-      rule: 'hook-failed',
+      ...stalled,
       because: [
-        ...(finding.because ?? []),
+        ...(stalled.because ?? []),
         'It succeeds when it is given more time and the remaining objects are applied.',
       ],
       fix: 'If it needs an object that is applied after it, move it to a later hook or wave. Otherwise raise the timeout.',

@@ -9,7 +9,6 @@ import { type Finding, placeText } from '../manifests/finding.ts'
 import { objectIdOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { hookEvents, runsOnInstall } from '../sources/hooks.ts'
-import type { DeliveryFailure } from './delivered.ts'
 import type { Delivery, Step } from './delivery.ts'
 import { deletedHookFindings, hooksDeletedBy, writtenBy } from './order.ts'
 import type { StepOptions } from './run.ts'
@@ -19,7 +18,7 @@ import { writeObject } from './write.ts'
 
 export interface StepInstallation extends ApplyResult {
   /** The hook or wave for which the tool would have waited in vain. The cause may be the order, or the object itself. */
-  readonly stalled: DeliveryFailure | undefined
+  readonly stalled: Finding | undefined
   /** The hooks that the tool deletes. They are still in the cluster. */
   readonly succeededHooks: readonly Manifest[]
   readonly jobEvidence: ReadonlyMap<string, World>
@@ -52,6 +51,13 @@ function adapted(step: Step, later: readonly Step[], hasStalled: boolean): Step 
 const distinct = (findings: readonly Finding[]): readonly Finding[] => [
   ...new Map(findings.map((one) => [`${one.object} ${placeText(one.place)} ${one.message}`, one])).values(),
 ]
+
+/** A repository of Flux or Argo CD describes a cluster that may have the object from an earlier revision. */
+function onFirstInstallation({ tool }: Pick<Delivery, 'tool'>, finding: Finding): Finding {
+  if (tool === 'Helm') return { ...finding, rule: 'hook-failed' }
+  const because = [...(finding.because ?? []), 'This affects a first installation, such as one in a new cluster.']
+  return { ...finding, rule: 'hook-failed', severity: 'warning', because }
+}
 
 /** @param writesAsTool Objects get the tool's field manager and metadata, which a later upgrade depends on. */
 export function installInSteps(
@@ -94,14 +100,17 @@ export function installInSteps(
   createMissingNamespaces(session, rest)
   for (const manifest of rest) applyOne(session, manifest)
   const [first] = stalls
-  const misordered = blocked.map(({ finding }) => ({ ...finding, rule: 'hook-failed' }))
+  const misordered = blocked.map(({ finding }) => onFirstInstallation(delivery, finding))
   return {
     history: session.history,
     applied: lastOfEach(session.applied.filter(({ manifest }) => !repeated.includes(manifest))),
     rejected: [...new Set(session.rejected)],
     unvalidated: [...new Set(session.unvalidated)].filter((one) => !repeated.includes(one)),
     findings: distinct([...session.findings, ...misordered, ...deletedHookFindings(steps, run.tool)]),
-    stalled: first && 'failure' in first && !first.isMisordered ? first.failure : undefined,
+    stalled:
+      first && 'failure' in first && !first.isMisordered
+        ? onFirstInstallation(delivery, first.failure.finding)
+        : undefined,
     succeededHooks: hooksDeletedBy(steps).map(([hook]) => hook),
     jobEvidence: run.jobEvidence,
   }

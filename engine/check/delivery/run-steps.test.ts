@@ -290,7 +290,7 @@ describe('Argo CD', () => {
   test('a first installation stops at a wave that needs a later one', () => {
     const reader = deployment('web', 'example.com/web:1', 'envFrom: [{configMapRef: {name: a}}]')
     expect(installed(argo('', plain(reader, wave(configMap('a'), 1))))).toEqual([
-      expect.stringMatching(/^error hook-failed .*ConfigMap shop\/a does not exist yet, so its Pod cannot start/),
+      expect.stringMatching(/^warning hook-failed .*ConfigMap shop\/a does not exist yet, so its Pod cannot start/),
     ])
     expect(installed(argo('', plain(wave(reader, 2), wave(configMap('a'), 1))))).toEqual([])
   })
