@@ -11,7 +11,7 @@ import { withoutServerFields } from '../sources/dumps.ts'
 import { annotationOf, LAST_APPLIED } from './ownership.ts'
 
 /** The lists whose items are merged one by one, and the fields that identify an item. */
-const MERGE_KEYS: ReadonlyMap<string, readonly string[]> = new Map([
+const MERGE_KEYS = new Map<string, readonly string[]>([
   ...['containers', 'initContainers', 'env', 'volumes', 'imagePullSecrets', 'secrets', 'webhooks'].map(
     (list) => [list, ['name']] as const,
   ),
