@@ -43,7 +43,7 @@ for (const [shell, offers] of Object.entries(OFFERS))
       ['kubefold help ser', ['serve']],
       ['kubefold completion z', ['zsh']],
       ['kubefold check . --scen', ['--scenarios']],
-      ['kubefold check --scenarios drain,roll', ['drain,rollout']],
+      ['kubefold check --scenarios drain,roll', ['drain,rollback', 'drain,rollout']],
       ['kubefold check --lint latest-t', ['latest-tag']],
       ['kubefold shell --preset one-n', ['one-node']],
       ['kubefold shell --preset=one-n', ['one-node']],
