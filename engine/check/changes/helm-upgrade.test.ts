@@ -30,6 +30,7 @@ function upgrade(before, after) {
   })
   return {
     rules: allFindings(report).map(({ severity, rule }) => `${severity} ${rule}`),
+    fixes: allFindings(report).map(({ fix }) => fix),
     objects: report.applications.flatMap(({ change }) => change.plan?.objects ?? []),
   }
 }
@@ -39,7 +40,7 @@ test('an upgrade to a chart that renders nothing deletes the objects of the rele
 })
 
 test('a chart that renders nothing in both revisions has no change', () => {
-  expect(upgrade('', '# empty')).toEqual({ rules: [], objects: [] })
+  expect(upgrade('', '# empty')).toEqual({ rules: [], fixes: [], objects: [] })
 })
 
 test('an upgrade removes a field that the chart no longer sets', () => {
@@ -63,4 +64,13 @@ test('a chart that no longer renders rejects the upgrade, for certain only if no
     'warning upgrade-rejected',
     'warning change-not-checked',
   ])
+})
+
+// Confirmed with Helm 4.2 on Kubernetes v1.36.
+test('server-side apply cannot switch a Deployment to the Recreate strategy', () => {
+  const recreated = deployment('web').replace(/^spec:\n/m, 'spec:\n  strategy: {type: Recreate}\n')
+  expect(upgrade(deployment('web'), recreated)).toMatchObject({
+    rules: ['error upgrade-rejected'],
+    fixes: [expect.stringContaining('"rollingUpdate":null')],
+  })
 })

@@ -125,6 +125,18 @@ function conflictFailure({ manifest }: Write, { details, message = '' }: Status)
   })
 }
 
+const SWITCH_TO_RECREATE = `first run "kubectl patch" on the Deployment with '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'`
+
+/** The manifest could be created, so the cause is in the object that it is merged with. */
+function aboutMergedObject({ tool }: Run, { finding, ...failure }: DeliveryFailure): DeliveryFailure {
+  const keepsStrategy = finding.message.startsWith('spec.strategy.rollingUpdate')
+  const reason = keepsStrategy
+    ? 'The running Deployment has the default rollingUpdate settings, which server-side apply does not remove.'
+    : 'The manifest is valid by itself, but not as an update of the running object.'
+  const fix = `Keep the old value, or ${keepsStrategy ? SWITCH_TO_RECREATE : RECREATE[tool]}.`
+  return { ...failure, finding: { ...finding, because: [reason, ...(finding.because ?? [])], fix: finding.fix ?? fix } }
+}
+
 export function refusalFailures(
   run: Run,
   write: Write,
@@ -148,7 +160,10 @@ export function refusalFailures(
   const created = tryCreating(run, write, run.session.substitutes?.get(manifest)?.object ?? manifest.object)
   if (isRejection(created) && ['Invalid', 'BadRequest'].includes(statusOf(created).reason ?? ''))
     return invalid(statusOf(created))
-  if (!isTooLarge(response)) return invalid(status)
+  if (!isTooLarge(response))
+    return live && !isRejection(created) && status.reason === 'Invalid'
+      ? invalid(status).map((failure) => aboutMergedObject(run, failure))
+      : invalid(status)
   return [
     failureAt('invalid', manifest, ['metadata'], {
       message: 'the object is too large for the 256 KiB annotation in which client-side apply stores a copy of it',
