@@ -212,3 +212,38 @@ describe('findings that the base has too', () => {
     expect(knownAmong([finding('wrong', 1, 'error')], [finding('wrong')])).toEqual([])
   })
 })
+
+describe('a base that cannot be rendered', () => {
+  const TEMPLATE = 'a/templates/web.yaml'
+  const broken = { ...chart('a'), [TEMPLATE]: '{{ .Values.a.b }}' }
+  const claim = (mode: string) =>
+    object('PersistentVolumeClaim', 'data', `spec: {accessModes: [${mode}], resources: {requests: {storage: 1Gi}}}`)
+
+  test.each([
+    ['chart', broken, { [TEMPLATE]: web() }],
+    ['kustomization', { 'a/kustomization.yaml': 'resources: [web.yaml]\n' }, { 'a/web.yaml': web() }],
+    ['file', { 'a/db.yaml': web('1', '', 'db'), 'a/web.yaml': `${web()}a: [` }, { 'a/web.yaml': web() }],
+  ])('the repair of a %s passes with a note', (_, old, edits) => {
+    const { exit, findings } = change(old, edits)
+    expect(exit).toBe(0)
+    expect(findings).toContainEqual(expect.objectContaining({ rule: 'change-not-checked', severity: 'note' }))
+  })
+
+  test('the objects that it did deploy are still upgraded', () => {
+    const old = { 'a/data.yaml': claim('ReadWriteOnce'), 'a/web.yaml': `${web()}a: [` }
+    const edits = { 'a/data.yaml': claim('ReadWriteMany'), 'a/web.yaml': web() }
+    expect(change(old, edits).rules).toEqual(['upgrade-rejected'])
+  })
+
+  test('a repair that leaves an invalid object fails', () =>
+    expect(change(broken, { [TEMPLATE]: BROKEN })).toMatchObject({ exit: 1, rules: ['invalid-manifest'] }))
+
+  test('another edit is inconclusive', () =>
+    expect(change(broken, { 'a/values.yaml': 'hook: b\n' })).toMatchObject({ exit: 4, rules: ['change-not-checked'] }))
+
+  test('a base that only lacks a dependency may have been deployed', () => {
+    const needs = 'dependencies: [{name: db, version: 1.0.0, repository: "https://charts.example.com"}]\n'
+    const old = { ...chart('a'), 'a/Chart.yaml': chart('a')['a/Chart.yaml'] + needs }
+    expect(change(old, chart('a')).exit).toBe(4)
+  })
+})

@@ -1,5 +1,5 @@
 /** Changed applications whose objects are not all known. Their change must not pass as if it had been examined. */
-import { type Finding, placeText } from '../manifests/finding.ts'
+import { type Finding, type Place, placeText } from '../manifests/finding.ts'
 import { gapOf, isUnbuilt } from '../results/coverage.ts'
 import { type Application, notChecked } from '../sources/application.ts'
 import { startOf } from '../sources/positions.ts'
@@ -13,13 +13,30 @@ export const omissionsOf = ({ findings, manifests }: Application): readonly Find
       (gapOf(one) || isUnbuilt(one) || (manifests.length === 0 && one.severity === 'error')),
   )
 
-/** Whether both revisions lack the same parts, so that no object only seems to be added or removed. */
+/** A missing dependency or value may be present where the revision is deployed. These errors are the same everywhere. */
+const preventsDeployment = (one: Finding): boolean =>
+  isUnbuilt(one) && !gapOf(one) && (one.rule !== 'helm-render' || one.message.startsWith('Helm cannot render '))
+
+/** Whether the change corrects the errors for which the base could not be rendered. */
+const isRepair = (old: readonly Finding[], next: readonly Finding[]): boolean =>
+  next.length === 0 && old.every(preventsDeployment)
+
+/** Whether no object only seems to be added or removed: both revisions lack the same parts, or the base never deployed them. */
 export function areComparable(before: Application, after: Application): boolean {
   const [old, next] = [omissionsOf(before), omissionsOf(after)]
   if (old.length + next.length === 0) return true
   const hasObjects = before.manifests.length > 0 && after.manifests.length > 0
-  return hasObjects && old.length === next.length && knownAmong(next, old).length === next.length
+  const lackTheSame = old.length === next.length && knownAmong(next, old).length === next.length
+  return hasObjects && (lackTheSame || isRepair(old, next))
 }
+
+const repairNote = (name: string, place: Place): Finding => ({
+  severity: 'note',
+  rule: 'change-not-checked',
+  place,
+  message: `what the change repairs in ${name} was checked as a first installation, because the base cannot be rendered`,
+  fix: 'If your cluster runs an older revision, pass that revision or a dump of the cluster to --base.',
+})
 
 /** The finding for a change of which one side was not fully rendered. A new error says enough by itself. */
 export function notCheckedFindings(
@@ -30,11 +47,14 @@ export function notCheckedFindings(
   const [known, cause] = [knownAmong(next, old), next[0] ?? old[0]]
   if (!cause || next.some((one) => one.severity === 'error' && !known.includes(one))) return []
   const { name, deployedBy, path } = (after ?? before)!
+  const place = after && next.length === 0 ? ((deployedBy ?? after.manifests[0])?.place ?? startOf(path)) : cause.place
+  const because = [`${placeText(cause.place)}: ${cause.message}`]
+  if (after && isRepair(old, next)) return [{ ...repairNote(name, place), because }]
   const side = next.length === 0 ? 'the base' : old.length === 0 ? 'the new revision' : 'either revision'
   const remedy = gapOf(cause)?.remedy
   const finding = notChecked(
     'change-not-checked',
-    after && next.length === 0 ? ((deployedBy ?? after.manifests[0])?.place ?? startOf(path)) : cause.place,
+    place,
     `the ${after ? 'change' : 'removal'} of ${name} was not fully checked, because it could not be rendered completely in ${side}`,
     remedy
       ? `To check it, ${remedy}.`
@@ -42,5 +62,5 @@ export function notCheckedFindings(
         ? 'Correct that error.'
         : 'Compare with a revision that renders, or pass --allow-inconclusive.',
   )
-  return [{ ...finding, because: [`${placeText(cause.place)}: ${cause.message}`] }]
+  return [{ ...finding, because }]
 }
