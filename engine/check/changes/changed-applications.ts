@@ -117,15 +117,20 @@ function checkPair(
   const assumed = before && comparison.forbidsAssumptions && checkApplication(before, options.before).assumptions
   return {
     result: { ...result, findings, ...(environment !== undefined && { environment }) },
-    baseFindings,
+    baseFindings: baseFindings.filter(({ object = '' }) => !before?.guessed?.has(object)),
     ...(assumed && { baseAssumptions: assumed.map(assumptionError) }),
   }
 }
 
-const unchanged = ({ before, after, options }: Versions): CheckedPair => ({
-  result: withStatus(unexamined(after!, options.after), after!, 'unchanged'),
-  baseFindings: unexamined(before!, options.before).findings,
-})
+/** Its new assumptions are kept, because they may be the reason that it seems unchanged, as those about a dump are. */
+function unchanged({ before, after, options }: Versions): CheckedPair {
+  const known = new Set(before!.assumptions.map(({ message }) => message))
+  const assumptions = after!.assumptions.filter(({ message }) => !known.has(message))
+  return {
+    result: withStatus({ ...unexamined(after!, options.after), assumptions }, after!, 'unchanged'),
+    baseFindings: unexamined(before!, options.before).findings,
+  }
+}
 
 /** The findings of a removed application are known to the added ones of its environment, which may be its successors. */
 function withInheritedFindings(checked: readonly CheckedPair[]): readonly CheckedPair[] {

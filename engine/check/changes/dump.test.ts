@@ -128,3 +128,20 @@ test.each([
 ])('the dump %j is an error', (dump, message) => {
   expect(() => check({ files: { 'web.yaml': WEB, dump } }, { base: 'dump' })).toThrow(message)
 })
+
+test('an invalid object of a kind that the dump lacks is not a finding of the base', () => {
+  const invalid = '{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}, data: {"a b": c}}'
+  const { problems } = compare({ 'web.yaml': `${WEB}\n---\n${invalid}` }, GET_ALL)
+  expect(problems).toEqual(['invalid-manifest ConfigMap default/extra'])
+})
+
+test('an application that seems unchanged says what was assumed about the dump', () => {
+  const settings = {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'a', namespace: 'default' },
+    data: { a: 'b' },
+  }
+  const live = { ...settings, metadata: { ...settings.metadata, uid: '1', resourceVersion: '1' } }
+  expect(compare({ 'a.yaml': JSON.stringify(settings) }, [live]).assumed).toEqual(['ConfigMap default/a'])
+})

@@ -126,8 +126,10 @@ function oldRevision(application: Application, deployed: readonly Deployed[]): A
   const pathInChange = application.manifests[0]?.place.file ?? application.path
   const manifests = deployed.map(({ manifest }) => manifest)
   const marked = deployed.filter(({ live }) => !live || isMarkedFor(application, live))
+  const guessed = deployed.filter(({ assumption }) => assumption?.message === NOT_SHOWN)
   return {
     ...application,
+    guessed: new Set(guessed.map(({ manifest }) => titleOf(manifest))),
     ...withPlaces({ manifests, findings: [], assumptions: [] }, (place) => ({ ...place, pathInChange })),
     delivery: dumpDelivery(application, new Set(marked.map(({ manifest }) => objectIdOf(manifest)))),
   }

@@ -94,6 +94,7 @@ function haveSameOmissions(before: Version, after: Version): boolean {
 }
 
 export const isUnaffected = (before: Version, after: Version): boolean =>
+  !before.application.guessed?.size &&
   equalJson(objectsOf(before.application.manifests), objectsOf(after.application.manifests)) &&
   equalJson(deliveryOptionsOf(before.application), deliveryOptionsOf(after.application)) &&
   haveSameOmissions(before, after) &&

@@ -29,6 +29,8 @@ export interface Application {
   readonly blankValues?: readonly string[] | undefined
   /** Those of its manifests that belong to another application, and that it needs. */
   readonly borrowed?: readonly Manifest[]
+  /** For the old revision from a dump, the titles of the objects that were copied from the new revision. */
+  readonly guessed?: ReadonlySet<string>
   readonly builtImages?: readonly BuiltImage[]
 }
 
