@@ -8,7 +8,7 @@ import type { Attempt } from './attempt.ts'
 import { leftBehindFindings } from './left-behind.ts'
 import { outagesOf } from './outages.ts'
 import { rejectionsOf } from './rejections.ts'
-import { rejectedIn } from './revision.ts'
+import { brokenInBoth, rejectedIn } from './revision.ts'
 import { stuckRollouts } from './stuck-rollouts.ts'
 
 /** A lint or a scenario that predicts what the change has shown. */
@@ -38,6 +38,21 @@ function notDeployedNotes({ from, to, manifests }: Attempt): readonly Finding[] 
     )
 }
 
+/** The finding about such an object is accepted as one of the base, so nothing else would say that the tool failed. */
+function stoppedNotes({ from, to, delivered, action }: Attempt): readonly Finding[] {
+  const broken = brokenInBoth(from, to)
+  const failure = delivered.failures.find(({ manifest }) => broken.has(titleOf(manifest)))
+  if (!failure || to.delivery.tool === 'kubectl') return []
+  const message = `${action} fails on this object, which is broken in the base too, so the rest of the change was not fully checked`
+  return [
+    notJudged(
+      failure.manifest,
+      message,
+      'Run kubefold check without --base, and correct what it reports about this object.',
+    ),
+  ]
+}
+
 /** @param others Further findings of the change. */
 export function findingsOf(
   change: Attempt,
@@ -61,6 +76,7 @@ export function findingsOf(
       ...own,
       ...shown.map((finding) => excused(to.application, finding)),
       ...notDeployedNotes(change),
+      ...(failures.length === 0 ? stoppedNotes(change) : []),
       ...unjudged,
     ],
     assumptions: [...to.result.assumptions, ...change.assumptions],

@@ -272,7 +272,11 @@ describe('a rejection', () => {
 
   test('that the base has too is left to be matched with it', () => {
     const { findings, baseFindings } = change([slow({ replicas: -1 })], [slow({ replicas: -1, ...NEW })], PRUNE)
-    expect([...findings, ...baseFindings].map(({ rule }) => rule)).toEqual(['invalid-manifest', 'invalid-manifest'])
+    expect([...findings, ...baseFindings].map(({ rule }) => rule)).toEqual([
+      'invalid-manifest',
+      'change-not-checked',
+      'invalid-manifest',
+    ])
   })
 
   test('of the base is not blamed on the change that repairs it', () => {
@@ -349,5 +353,25 @@ describe('the rollback scenario', () => {
       [{ scenario: 'rollback', skipped: expect.stringContaining('--base'), workloads: [] }],
       [],
     ])
+  })
+})
+
+describe('an object that is broken in the base too', () => {
+  const legacy = (shape) => deployment(shape).replaceAll('web', 'legacy')
+  const [invalid, notReady] = [legacy({ replicas: -1 }), legacy({ image: 'Legacy:1' })]
+
+  test('does not hide a stuck rollout', () => {
+    const [before, after] = [deployment(HOST_PORT), deployment({ ...HOST_PORT, ...NEW })]
+    const { found } = change([invalid, before], [invalid, after], { nodeCount: 3 })
+    expect(found).toEqual(['error invalid-manifest', 'error rollout-stuck'])
+  })
+
+  test.each([
+    ['invalid', invalid],
+    ['not ready', notReady],
+  ])('does not hide a lasting outage if it is %s', (_name, broken) => {
+    const [before, after] = [service(), service().replace('80', '80, targetPort: 8080')]
+    const { found } = change([broken, slow(), before], [broken, slow(), after])
+    expect(found).toContain('warning upgrade-outage')
   })
 })

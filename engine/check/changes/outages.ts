@@ -10,7 +10,8 @@ import { type AddressTrack, type Interruption, isBrief, outagesAt } from './addr
 import type { Attempt } from './attempt.ts'
 import { type Address, serviceTitleOf } from './endpoints.ts'
 import { addressCause, type OutageCause, workloadCause } from './outage-causes.ts'
-import { brokenIn } from './revision.ts'
+import { blockingFailures } from './rejections.ts'
+import { brokenIn, brokenInBoth } from './revision.ts'
 import { byTitle } from './surroundings.ts'
 import { changeTimeline, podEntries } from './timeline.ts'
 
@@ -145,15 +146,16 @@ function isExplained({ to, monitor }: Attempt, { address, workloads, cause }: Lo
 }
 
 export function outagesOf(attempt: Attempt): Outages {
-  const { addresses, monitor, delivered, unfinished } = attempt
+  const { addresses, monitor, from, to, unfinished } = attempt
   const losses = [
     ...addresses.tracks.flatMap((track) => addressLoss(attempt, track)),
     ...monitor.tracks.flatMap((track) => workloadLoss(attempt, track)),
   ]
-  const hasFailed = delivered.failures.length > 0 || unfinished.length > 0
+  const [isRejected, broken] = [blockingFailures(attempt).length > 0, brokenInBoth(from, to)]
+  const isStuck = unfinished.some(({ workload }) => !broken.has(workload.title))
   const lasting = losses.filter(isLasting)
   const followsFromFailure = ({ symptom }: Loss): boolean =>
-    hasFailed && (delivered.failures.length > 0 || !/does not exist|has no port/.test(symptom))
+    isRejected || (isStuck && !/does not exist|has no port/.test(symptom))
   const own = losses.filter(
     (one) => one.cause && !(isLasting(one) && (followsFromFailure(one) || isExplained(attempt, one))),
   )

@@ -4,13 +4,20 @@ import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
 import type { Application } from '../sources/application.ts'
 import type { Attempt } from './attempt.ts'
-import { brokenIn, errorsAbout } from './revision.ts'
+import { brokenIn, brokenInBoth, errorsAbout } from './revision.ts'
 import { changeTimeline } from './timeline.ts'
 
 export interface Rejections {
   readonly findings: readonly Finding[]
   /** The findings of the plain check that those replace. */
   readonly replaced: readonly Finding[]
+}
+
+/** The failures that may keep other objects from working. kubectl continues after an object that it could never apply. */
+export function blockingFailures({ from, to, delivered }: Attempt): readonly DeliveryFailure[] {
+  if (to.delivery.tool !== 'kubectl') return delivered.failures
+  const broken = brokenInBoth(from, to)
+  return delivered.failures.filter(({ manifest, cause }) => cause !== 'invalid' || !broken.has(titleOf(manifest)))
 }
 
 function rejectionOf(attempt: Attempt, { manifest }: DeliveryFailure, finding: Finding): Finding {

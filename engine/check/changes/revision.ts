@@ -20,6 +20,12 @@ export function brokenIn({ application, result }: Revision): ReadonlySet<string>
   return new Set(application.manifests.map(titleOf).filter((title) => !sound.has(title)))
 }
 
+/** The objects that are broken before and after a change, which is therefore not at fault. */
+export function brokenInBoth(from: Revision, to: Revision): ReadonlySet<string> {
+  const before = brokenIn(from)
+  return new Set([...brokenIn(to)].filter((title) => before.has(title)))
+}
+
 /** The objects that the API server does not accept in a first installation of the revision. */
 export function rejectedIn({ application, result }: Revision): ReadonlySet<string> {
   const accepted = new Set(result.objects.map(({ object }) => object))

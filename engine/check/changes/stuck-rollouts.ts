@@ -13,6 +13,7 @@ import { durationText } from '../scenarios/timeline.ts'
 import type { Baseline, Cause } from '../scenarios/trial.ts'
 import { desiredReplicas, isReadyReplica } from '../scenarios/workload.ts'
 import type { Attempt } from './attempt.ts'
+import { blockingFailures } from './rejections.ts'
 import { brokenIn } from './revision.ts'
 import { storedAs } from './surroundings.ts'
 import { changeTimeline, podEntries } from './timeline.ts'
@@ -145,7 +146,8 @@ const UNKNOWN_NODES = {
 export function stuckRollouts(attempt: Attempt): Stuck {
   const { from, to, unfinished, delivered } = attempt
   const deployed = to.installation?.deployed
-  if (!deployed || delivered.failures.some(({ cause }) => cause !== 'timeout')) return { findings: [], unjudged: [] }
+  if (!deployed || blockingFailures(attempt).some(({ cause }) => cause !== 'timeout'))
+    return { findings: [], unjudged: [] }
   const [wasBroken, isBroken] = [brokenIn(from), brokenIn(to)]
   const written = new Set(delivered.applied.map(({ manifest }) => titleOf(manifest)))
   const findings = [...luckyRollouts(attempt)]
