@@ -133,6 +133,12 @@ describe('what is examined', () => {
     expect(change(chart('a'), { 'a/values.yaml': 'hook: acme/migrate:a\nunused: 1\n' }).touched).toEqual([])
   })
 
+  test('a chart that gains a guard for upgrades is changed', () => {
+    const guard =
+      '{{ if .Release.IsUpgrade }}{{ if not (lookup "v1" "Secret" "default" "done") }}{{ fail "migrate" }}{{ end }}{{ end }}'
+    expect(change(chart('a'), { 'a/templates/guard.yaml': guard }).rules).toContain('upgrade-rejected')
+  })
+
   describe('a chart that was not fetched', () => {
     const release = (replicas: number) => `apiVersion: source.toolkit.fluxcd.io/v1
 kind: HelmRepository
@@ -183,7 +189,7 @@ describe('findings that the base has too', () => {
   })
 
   test('are new if the Config raises their severity', () => {
-    const edits = { 'a/app.yaml': edited, 'kubefold.yaml': 'severity: {latest-tag: error}\n' }
+    const edits = { 'kubefold.yaml': 'severity: {latest-tag: error}\n' }
     expect(change(old, edits)).toMatchObject({ exit: 1, rules: ['latest-tag'] })
   })
 

@@ -2,6 +2,7 @@
 import { equalJson } from '../../api/equal.ts'
 import { lazy } from '../../std/cache.ts'
 import { isMap } from '../../std/json-value.ts'
+import { stableMessage } from '../accept/stable-text.ts'
 import type { ApplicationOptions } from '../application.ts'
 import { NO_NODES, startCluster } from '../cluster/start.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -49,11 +50,11 @@ function haveSameUpgrade({ delivery: old }: Application, { delivery: next }: App
   const [one, other] = [old.renderInputs, next.renderInputs]
   if (equalJson(one?.values, other?.values)) return true
   if (one?.readsCluster || other?.readsCluster) return false
-  const world = emptyCluster()
-  return equalJson(
-    objectsOf(old.render('upgrade', world).manifests),
-    objectsOf(next.render('upgrade', world).manifests),
-  )
+  const [before, after] = [old.render, next.render].map((render) => {
+    const { manifests, findings } = render('upgrade', emptyCluster())
+    return [objectsOf(manifests), findings.map(stableMessage)]
+  })
+  return equalJson(before, after)
 }
 
 export const haveSameBytes = (one: Uint8Array, other: Uint8Array): boolean =>
