@@ -1,5 +1,5 @@
 /** Merged shards give the report of the whole search. */
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -156,6 +156,25 @@ describe('check', () => {
     const shards = await shardsOf(check, 2, folder, '--static')
     expect(shards.map(({ code }) => code)).toEqual([1, 0])
     expect(await mergeTexts(textsOf(shards))).toMatchObject({ code: 1, text: expect.stringContaining('Wrong') })
+  })
+
+  test('shards with a base give the same report, unless the base has changed', async () => {
+    const write = (path: string, name: string, key: string) => {
+      mkdirSync(join(folder, path), { recursive: true })
+      const text = `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}, data: {${key}: a}}`
+      writeFileSync(join(folder, path, 'settings.yaml'), text)
+    }
+    for (const name of ['Known', 'new', 'same']) write(`old/${name}`, name, 'a')
+    write('new/Known', 'Known', 'b')
+    write('new/new', 'new', 'not valid')
+    write('new/same', 'same', 'a')
+    const argv = [join(folder, 'new'), `--base=${join(folder, 'old')}`, '--static', '--no-assumptions']
+    const [whole, shards] = [await alone(check, ...argv, '--json'), await shardsOf(check, 2, ...argv)]
+    expect(shards.map(({ code }) => code).sort()).toEqual([0, 1])
+    expect(await mergeTexts(textsOf(shards), '--json')).toEqual({ ...whole, code: 1 })
+    expect(JSON.parse(whole.text).accepted).toMatchObject([{ object: 'ConfigMap default/Known', acceptedBy: 'base' }])
+    write('old/same', 'same', 'b')
+    await expect(mergeTexts(textsOf(shards))).rejects.toThrow('has changed since the shards read it')
   })
 
   test('the flags in the note of a time budget repeat its runs', async () => {

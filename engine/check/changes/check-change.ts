@@ -195,6 +195,8 @@ export function checkChange(
   options.before.onProgress?.('deploying the base')
   const base = examine(before, {
     ...narrowed(options.before, next),
+    // A renamed application inherits the findings of the removed one.
+    ...(!after && { lints: options.before.lints ?? [] }),
     writesAsTool: true,
     ...(isTooLarge && { isStatic: true }),
   })

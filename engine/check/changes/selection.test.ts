@@ -76,6 +76,11 @@ describe('pairing', () => {
     expect(result).toMatchObject({ exit: 0, touched: ['new/a removed'], findings: [{ rule: 'left-behind' }] })
   })
 
+  test('an added application passes the scenario rollback', () => {
+    const options = { static: false, scenarios: ['rollback'] }
+    expect(change({ 'a/a.yaml': configMap('a') }, { 'b/web.yaml': web() }, options).exit).toBe(0)
+  })
+
   test('a removed environment can be selected', () => {
     const old = { ...ROOT, ...flux('apps'), 'clusters/dev/apps.yaml': kustomization('apps'), 'apps/web.yaml': web() }
     const edits = { 'clusters/dev/apps.yaml': undefined }
@@ -191,6 +196,23 @@ describe('findings that the base has too', () => {
   test('are new if the Config raises their severity', () => {
     const edits = { 'kubefold.yaml': 'severity: {latest-tag: error}\n' }
     expect(change(old, edits)).toMatchObject({ exit: 1, rules: ['latest-tag'] })
+  })
+
+  test('are accepted in the successor of a renamed Kustomization', () => {
+    const files = { ...ROOT, ...flux('apps'), 'apps/web.yaml': web('latest') }
+    const { rules, accepted } = change(files, { 'clusters/prod/apps.yaml': kustomization('shop', 'apps') })
+    expect(rules).not.toContain('latest-tag')
+    expect(accepted).toMatchObject([{ ruleName: 'latest-tag', acceptedBy: 'base' }])
+  })
+
+  test('with noAssumptions, only a new assumption is an error', () => {
+    const using = (tag: string, ...secrets: string[]) => ({
+      'a/app.yaml': web(tag, `envFrom: [${secrets.map((name) => `{secretRef: {name: ${name}}}`)}]`),
+    })
+    const errorsOf = (edits: object) =>
+      change(using('1', 'login'), edits, { noAssumptions: true }).findings.filter(({ rule }) => rule === 'assumption')
+    expect(errorsOf(using('2', 'login'))).toEqual([])
+    expect(errorsOf(using('2', 'login', 'mail'))).toMatchObject([{ message: expect.stringContaining('default/mail') }])
   })
 
   test('an ignore entry of an unchanged application is not unused', () => {

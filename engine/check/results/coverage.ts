@@ -142,6 +142,9 @@ function hasJudged(report: Report, { leftOut }: Coverage): boolean {
   )
 }
 
+/** A rollback needs an application that was deployed before, so it is no gap if none runs. */
+const asksForOwnScenario = ({ scenarios = [] }: Report): boolean => scenarios.some((name) => name !== 'rollback')
+
 const GAP_NOT_ALLOWED = 'something was left out, and --require-coverage was given'
 
 /** A changed application that was not rendered has an inconclusive finding of its own. A removal leaves nothing to validate. */
@@ -150,7 +153,7 @@ function changeProblem(report: Report, coverage: Coverage): string | undefined {
   const isRemoval = report.applications.some(({ change }) => change?.status === 'removed')
   if (objects > 0 && objectsValidated + report.checks.length === 0 && !isRemoval)
     return 'nothing in the changed applications was validated or simulated'
-  if (report.scenarios?.length && scenariosRun === 0 && workloads > 0)
+  if (asksForOwnScenario(report) && scenariosRun === 0 && workloads > 0)
     return 'none of the requested scenarios could run'
   return report.requiresCoverage && leftOut.some(({ accepted }) => !accepted) ? GAP_NOT_ALLOWED : undefined
 }
@@ -162,7 +165,7 @@ export function coverageProblem(report: Report): string | undefined {
   if (report.allowsEmpty && coverage.objects + coverage.leftOut.length + report.checks.length === 0) return undefined
   if (!hasJudged(report, coverage)) return 'nothing that would be deployed was validated or simulated'
   const isForChecks = report.checks.length > 0 && coverage.workloads === 0
-  if (report.scenarios?.some((name) => name !== 'rollback') && coverage.scenariosRun === 0 && !isForChecks)
+  if (asksForOwnScenario(report) && coverage.scenariosRun === 0 && !isForChecks)
     return 'none of the requested scenarios could run'
   const hasGap = coverage.leftOut.some(({ accepted }) => !accepted)
   return report.requiresCoverage && hasGap ? GAP_NOT_ALLOWED : undefined
