@@ -27,7 +27,7 @@ import { withoutConfirmed } from './scenarios/confirmed-lints.ts'
 import type { ScenarioName } from './scenarios/result.ts'
 import { runScenarios } from './scenarios/run.ts'
 import type { Secrets } from './secrets/secrets.ts'
-import type { Application } from './sources/application.ts'
+import { type Application, leavesInputUnread } from './sources/application.ts'
 import { excusingBlankValues } from './sources/chart-defaults.ts'
 
 export interface ApplicationOptions {
@@ -224,10 +224,6 @@ const NOTHING: Outcome = { nodes: 0, readyAfter: undefined, objects: [], finding
 /** Lowers a finding that follows from values which are not the user's own. */
 export const excused = (application: Application, finding: Finding): Finding =>
   asWarning(excusingBlankValues(application, finding), application.defaultsOf)
-
-/** Whether the finding of a source means that some of its objects may be missing. */
-export const leavesInputUnread = ({ severity, isInconclusive, gap }: Finding): boolean =>
-  severity === 'error' || isInconclusive === true || gap !== undefined
 
 export function examineApplication(application: Application, options: ApplicationOptions): Examined {
   const { name, type, path, manifests, builtImages, environment, deployedBy } = application

@@ -8,7 +8,7 @@ import { groupOf, namespaceOf, titleOf } from './manifests/identity.ts'
 import { type Inventory, inventoryOf } from './manifests/inventory.ts'
 import type { Manifest } from './manifests/manifest.ts'
 import { similarName } from './manifests/similar-name.ts'
-import type { Application } from './sources/application.ts'
+import { type Application, leavesInputUnread } from './sources/application.ts'
 import type { FileTree } from './sources/file-tree.ts'
 import { nameOf } from './sources/paths.ts'
 
@@ -24,8 +24,7 @@ export interface Peers {
   readonly creatorIn: (namespace: string, resource: string) => string | undefined
 }
 
-const isUnrendered = ({ findings }: Application): boolean =>
-  findings.some(({ severity, isInconclusive, gap }) => severity === 'error' || isInconclusive || gap)
+const isUnrendered = ({ findings }: Application): boolean => findings.some(leavesInputUnread)
 
 /** A deployer names the namespace that it deploys to in one of several fields, or else uses its own. */
 function targetNamespaceOf(deployer: Manifest): string {

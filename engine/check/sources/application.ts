@@ -43,6 +43,10 @@ export interface Skipped {
 /** The contents of one source. */
 export type Loaded = Pick<Application, 'manifests' | 'findings' | 'assumptions'>
 
+/** Whether the finding of a source means that some of its objects may be missing. */
+export const leavesInputUnread = ({ severity, isInconclusive, gap }: Finding): boolean =>
+  severity === 'error' || isInconclusive === true || gap !== undefined
+
 export const failed = (findings: readonly Finding[]): Loaded => ({ manifests: [], findings, assumptions: [] })
 
 /** A source that may well be correct, but needs something that is not available offline. */
