@@ -3,25 +3,18 @@
  * version. Only templates that the user can edit are judged, and the chart is rendered again only if the first render leaves a doubt.
  */
 import { lazy } from '../../std/cache.ts'
-import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
+import { jsonAtPath, jsonEquals } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import type { Environment } from '../cluster/environment.ts'
 import { install } from '../cluster/install.ts'
 import { planCluster } from '../cluster/plan.ts'
 import { NO_NODES, startCluster } from '../cluster/start.ts'
 import type { Delivery, HelmRelease } from '../delivery/delivery.ts'
+import { differingPaths } from '../delivery/differences.ts'
 import { helmEventsOf } from '../delivery/helm-steps.ts'
 import { applyManifests } from '../manifests/apply.ts'
 import type { Finding } from '../manifests/finding.ts'
-import {
-  builtInKindOf,
-  type FieldPath,
-  findingAt,
-  kindOf,
-  objectIdOf,
-  pathText,
-  titleOf,
-} from '../manifests/identity.ts'
+import { builtInKindOf, type FieldPath, findingAt, kindOf, objectIdOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { isRemotePath } from '../remote/source.ts'
 import type { Application } from '../sources/application.ts'
@@ -71,16 +64,11 @@ function mayChange(manifest: Manifest, { ownVersions, inputs }: HelmRelease): bo
 
 const isEditable = ({ place: { file } }: Manifest): boolean => /(^|\/)templates\//.test(file) && !isRemotePath(file)
 
-function firstDifference(
-  one: JsonValue | undefined,
-  other: JsonValue | undefined,
-  path: FieldPath,
-): FieldPath | undefined {
-  if (jsonEquals(one ?? null, other ?? null)) return undefined
-  const keys = isList(one) && isList(other) ? [...one.keys()] : isMap(one) && isMap(other) ? Object.keys(one) : []
-  const inner = keys.map((key) => firstDifference(jsonAtPath(one, key), jsonAtPath(other, key), [...path, key]))
-  return inner.find(Boolean) ?? path
-}
+/** As `pathText`, with brackets around a key such as `app.kubernetes.io/version`. */
+const fieldText = (path: FieldPath): string =>
+  path
+    .map((step, index) => (typeof step === 'number' || /[./]/.test(step) ? `[${step}]` : index > 0 ? `.${step}` : step))
+    .join('')
 
 function fixFor(manifest: Manifest, path: FieldPath): string {
   if (kindOf(manifest) === 'Job')
@@ -95,10 +83,9 @@ function notUpgradable(old: Manifest, next: Manifest, path: FieldPath, refusal: 
   const isShown = path[0] === 'spec' && !path.includes('containers') && !path.includes('initContainers')
   const values =
     isShown && typeof before === 'string' && typeof after === 'string' ? ` from "${before}" to "${after}"` : ''
-  const field = path.map((step) => (typeof step === 'string' && /[./]/.test(step) ? `\0${step}]` : step))
   return findingAt(old, path, 'warning', {
     rule: RULE,
-    message: `the next version of the chart cannot be installed as an upgrade: ${pathText(field).replaceAll('.\0', '[')} is immutable, and would change${values}`,
+    message: `the next version of the chart cannot be installed as an upgrade: ${fieldText(path)} is immutable, and would change${values}`,
     because: [
       'The chart was upgraded to itself, with only its version and appVersion raised.',
       `The API server rejects that: ${refusal.message.replace(/: Invalid value: .*: /s, ': ')}`,
@@ -115,9 +102,12 @@ function changedFields(
   const byKey = new Map(installed.map((one) => [objectIdOf(one), one]))
   return next.flatMap((manifest) => {
     const old = byKey.get(objectIdOf(manifest))
-    const difference = (field: readonly string[]): FieldPath | undefined =>
-      firstDifference(jsonAtPath(old!.object, ...field), jsonAtPath(manifest.object, ...field), field)
-    const path = old && immutableFieldsOf(old).map(difference).find(Boolean)
+    const differences = (field: readonly string[]): readonly FieldPath[] =>
+      differingPaths(jsonAtPath(old!.object, ...field), jsonAtPath(manifest.object, ...field)).map((path) => [
+        ...field,
+        ...path,
+      ])
+    const path = old && immutableFieldsOf(old).flatMap(differences)[0]
     if (!path || !isEditable(old)) return []
     const created = applyManifests(startCluster(NO_NODES, seed), [old])
     const { findings } = applyManifests(created.history, created.applied.length > 0 ? [manifest] : [])

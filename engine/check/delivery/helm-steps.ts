@@ -12,6 +12,7 @@ import type { Millis } from '../../std/time.ts'
 import { kindOf, nameOf, objectIdOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Contents, Operation, ReleaseOwner, Step, WriteMethod } from './delivery.ts'
+import { withoutEmpty } from './pruning.ts'
 
 /** The flags of one Helm command. */
 export interface ActionOptions {
@@ -91,8 +92,6 @@ function forgottenSteps(previous: Contents, next: Contents): readonly Step[] {
 
 export const NO_CONTENTS: Contents = { objects: [], hooks: [], definitions: [] }
 
-const nonEmpty = (steps: readonly Step[]): readonly Step[] => steps.filter(({ manifests }) => manifests.length > 0)
-
 export function releaseSteps(
   operation: Operation,
   owner: ReleaseOwner,
@@ -101,7 +100,7 @@ export function releaseSteps(
 ): readonly Step[] {
   const { methodOf, timeout, definitions } = options
   const checksOwner = !options.takesOwnership && operation !== 'rollback'
-  return nonEmpty([
+  return withoutEmpty([
     {
       type: 'apply',
       manifests: definitions === 'skip' ? [] : next.definitions,
@@ -120,7 +119,7 @@ export function releaseSteps(
 
 /** `next` is what is installed afterwards, which is therefore not left behind. */
 export const uninstallSteps = (previous: Contents, next: Contents, options: ActionOptions): readonly Step[] =>
-  nonEmpty([
+  withoutEmpty([
     ...hookSteps('pre-delete', previous, options),
     { type: 'delete', manifests: previous.objects.filter((one) => !isKept(one)).toReversed() },
     { type: 'keep', manifests: without(previous.objects.filter(isKept), next.objects), reason: HAS_KEEP_POLICY },
