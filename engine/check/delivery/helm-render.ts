@@ -62,7 +62,7 @@ function asRejection(failure: Finding, absent: LookupArguments | undefined): Fin
   }
 }
 
-/** The findings are only those that the first render did not have. There are no manifests if an error is among them. */
+/** The findings are only those that the first render did not have. There are no manifests if an error or a gap is among them. */
 export function renderRevision(release: RenderedRelease, revision: Revision, read: Reader): Loaded {
   const first = { manifests: release.first.manifests, findings: [], assumptions: [] }
   if (isLikeFirst(release, revision, read)) return first
@@ -75,10 +75,11 @@ export function renderRevision(release: RenderedRelease, revision: Revision, rea
       return fromJson(found ?? {})
     },
   })
-  const failure = manifests.length === 0 ? findings.find(isFailure) : undefined
-  if (!failure) return { ...first, manifests }
+  if (manifests.length > 0 || findings.length === 0) return { ...first, manifests }
   // The installation stands for a release that exists, whatever the simulated cluster lacks.
   if (revision.number === 1) return first
+  const failure = findings.find(isFailure)
+  if (!failure) return { ...first, manifests, findings }
   const isOwn = ([, kind, , name]: LookupArguments): boolean =>
     first.manifests.some((one) => kindOf(one) === kind && nameOf(one) === name)
   const unknown = absent.find((query) => !isOwn(query))

@@ -3,7 +3,8 @@ import '../../parts/index.ts'
 import { NO_NODES, startCluster } from '../cluster/start.ts'
 import { applyManifests } from '../manifests/apply.ts'
 import { kindOf, nameOf } from '../manifests/identity.ts'
-import { load } from '../sources/fixtures.ts'
+import { deployment, load } from '../sources/fixtures.ts'
+import { renderRevision } from './helm-render.ts'
 
 const chartFiles = (templates, files = {}, name = 'shop') => ({
   'shop/Chart.yaml': `{apiVersion: v2, name: ${name}, version: 1.0.0}`,
@@ -201,4 +202,21 @@ test('the upgrade of a HelmRelease goes through its post-renderers and namespace
   const { manifests, findings } = upgraded(helmRelease([secret('uuidv4 | b64enc'), repeated], patch))
   expect(findings).toEqual([])
   expect(manifests.at(-1).object).toMatchObject({ type: 'a/b', metadata: { namespace: 'apps' } })
+})
+
+test('a chart that borrows a ConfigMap draws new values in each attempt', () => {
+  const reader = deployment('web', 'example.com/web:1', 'envFrom: [{configMapRef: {name: a}}]')
+  const { applications } = load({ ...chartFiles([secret('uuidv4 | b64enc'), reader]), 'config/a.yaml': A })
+  const { borrowed, delivery } = applications.find(({ type }) => type === 'helm')
+  const passwordIn = (attempt) =>
+    delivery.render('upgrade', empty().world, attempt).manifests.find((one) => kindOf(one) === 'Secret').object.data
+  expect(borrowed).toHaveLength(1)
+  expect(passwordIn(0)).not.toEqual(passwordIn(1))
+})
+
+test('an upgrade that kubefold fails to render is not taken for an empty chart', () => {
+  const findings = [{ severity: 'warning', rule: 'internal-error', isInconclusive: true }]
+  const observed = { inputs: new Set(['operation']), lookups: [] }
+  const release = { name: 'shop', observed, first: chart([A]), render: () => ({ manifests: [], findings }) }
+  expect(renderRevision(release, { number: 2, seed: 2 }, () => undefined).findings).toEqual(findings)
 })

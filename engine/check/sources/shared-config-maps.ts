@@ -30,7 +30,7 @@ function withCopies(delivery: Delivery, copies: readonly Manifest[]): Delivery {
   const method = { type: 'server-side', manager: 'kubectl', forcesConflicts: true } as const
   return {
     ...delivery,
-    ...(render && { render: (operation, world) => added(render(operation, world)) }),
+    ...(render && { render: (...given) => added(render(...given)) }),
     ...(after && { after: (deployed) => withCopies(after(deployed), copies) }),
     steps: (operation, previous, next) => [
       { type: 'apply', manifests: next.filter(isCopy), methodOf: () => method },
