@@ -5,11 +5,11 @@ import { findingAt, groupOf, isBuiltIn, kindOf, nameOf } from '../manifests/iden
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Contents } from './delivery.ts'
 
-const defines = (definition: Manifest, manifest: Manifest): boolean =>
+export const defines = (definition: Manifest, manifest: Manifest): boolean =>
   jsonAtPath(definition.object, 'spec', 'group') === groupOf(manifest) &&
   jsonAtPath(definition.object, 'spec', 'names', 'kind') === kindOf(manifest)
 
-const definitionsIn = (manifests: readonly Manifest[]): readonly Manifest[] =>
+export const definitionsIn = (manifests: readonly Manifest[]): readonly Manifest[] =>
   manifests.filter((one) => isBuiltIn(one, 'CustomResourceDefinition'))
 
 /** They are warnings, because something other than the chart may install the CRD first. */

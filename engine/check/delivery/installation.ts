@@ -4,15 +4,17 @@
  */
 import type { History } from '../../cluster/history.ts'
 import type { World } from '../../cluster/world.ts'
-import { type ApplyResult, applyOne, createMissingNamespaces } from '../manifests/apply.ts'
+import { type ApplyResult, applyOne, createMissingNamespaces, servedKindOf } from '../manifests/apply.ts'
 import { type Finding, placeText } from '../manifests/finding.ts'
-import { objectIdOf } from '../manifests/identity.ts'
+import { isBuiltIn, objectIdOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { hookEvents, runsOnInstall } from '../sources/hooks.ts'
 import type { Delivery, Step } from './delivery.ts'
-import { deletedHookFindings, hooksDeletedBy, writtenBy } from './order.ts'
-import type { StepOptions } from './run.ts'
+import { defines, definitionsIn } from './helm-new-kinds.ts'
+import { deletedHookFindings, hooksDeletedBy, orderFailure, writtenBy } from './order.ts'
+import { type Run, type StepOptions, worldOf } from './run.ts'
 import { lastOfEach, newRun, performStep, type Strategy } from './run-steps.ts'
+import { toolOfManager } from './tools.ts'
 import type { Stall } from './waits.ts'
 import { writeObject } from './write.ts'
 
@@ -33,7 +35,7 @@ export const hasOrder = (steps: readonly Step[]): boolean =>
 /** An application lists each object once, but a chart may also create one of its objects early, as a hook. */
 function repeatedHooks(delivery: Delivery, manifests: readonly Manifest[], world: World): readonly Manifest[] {
   const isEarly = ({ object }: Manifest): boolean => hookEvents(object).includes('pre-install')
-  if (!delivery.release || !manifests.some(isEarly)) return []
+  if (!manifests.some(isEarly)) return []
   const late = new Set(manifests.filter((one) => !isEarly(one)).map(objectIdOf))
   return (delivery.render?.('install', world).manifests ?? []).filter(
     (one) => isEarly(one) && late.has(objectIdOf(one)),
@@ -45,6 +47,40 @@ function adapted(step: Step, later: readonly Step[], hasStalled: boolean): Step 
   if (step.type === 'apply') return { ...step, isAtomic: false }
   if (step.type !== 'hook' && (step.type !== 'wait' || !later.some(isWrite))) return undefined
   return hasStalled ? { ...step, timeout: 0 } : step
+}
+
+/** What the API server may refuse until a later step has run: a custom resource without its CRD, or a Pod without what it needs. */
+function prematureIn(run: Run, step: Step, later: readonly Step[]): readonly Manifest[] {
+  const written = writtenBy(later)
+  const definitions = definitionsIn(written)
+  const lacksDefinition = (one: Manifest): boolean =>
+    definitions.some((definition) => defines(definition, one)) && !servedKindOf(run.session, one)
+  const isBlockedPod = (one: Manifest): boolean => {
+    if (step.type !== 'apply' || !isBuiltIn(one, 'Pod')) return false
+    const tool = toolOfManager(step.methodOf(one).manager)
+    // Helm fails if the Pod is rejected, and otherwise does not wait for it.
+    const failure = tool !== 'Helm' && orderFailure(worldOf(run), tool, one, undefined, written)
+    if (failure && tool === 'Argo CD') run.session.findings.push(onFirstInstallation({ tool }, failure.finding))
+    return Boolean(failure)
+  }
+  return writtenBy([step]).filter((one) => lacksDefinition(one) || isBlockedPod(one))
+}
+
+/** Premature objects are written last, so that they are validated and judged like the others. */
+function performAll(run: Run, steps: readonly Step[], strategy: Strategy, hasStalled: () => boolean): void {
+  const postponed: Step[] = []
+  const perform = (step: Step, later: readonly Step[]): void => {
+    const performed = adapted(step, later, hasStalled())
+    if (performed)
+      run.session.findings.push(...performStep(run, performed, later, strategy).map(({ finding }) => finding))
+  }
+  for (const [index, step] of steps.entries()) {
+    const later = steps.slice(index + 1)
+    const premature = prematureIn(run, step, later)
+    if (premature.length > 0) postponed.push({ ...step, manifests: premature })
+    perform({ ...step, manifests: step.manifests.filter((one) => !premature.includes(one)) }, later)
+  }
+  for (const step of postponed) perform(step, [])
 }
 
 /** A hook for two events is written twice. */
@@ -83,11 +119,7 @@ export function installInSteps(
       return []
     },
   }
-  for (const [index, step] of steps.entries()) {
-    const later = steps.slice(index + 1)
-    const performed = adapted(step, later, stalls.length > 0)
-    if (performed) session.findings.push(...performStep(run, performed, later, strategy).map(({ finding }) => finding))
-  }
+  performAll(run, steps, strategy, () => stalls.length > 0)
   const blocked = stalls.flatMap((stall) => ('failure' in stall && stall.isMisordered ? [stall.failure] : []))
   const listed = new Set(writtenBy(steps))
   const isInstalled = ({ object }: Manifest): boolean =>

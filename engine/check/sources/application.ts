@@ -79,3 +79,9 @@ export function containingCrashes(file: string, load: () => Loaded): Loaded {
     return failed([notChecked('internal-error', { file, line: 1, column: 1 }, message, fix)])
   }
 }
+
+export const merged = (parts: readonly Partial<Loaded>[]): Loaded => ({
+  manifests: parts.flatMap(({ manifests = [] }) => manifests),
+  findings: parts.flatMap(({ findings = [] }) => findings),
+  assumptions: parts.flatMap(({ assumptions = [] }) => assumptions),
+})

@@ -5,7 +5,7 @@ import { followDeployments } from '../gitops/deployments.ts'
 import { unlistedFiles } from '../gitops/unlisted-files.ts'
 import type { Finding } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import type { Application, Loaded, Skipped } from './application.ts'
+import { type Application, type Loaded, merged, type Skipped } from './application.ts'
 import type { SourceFile } from './classify.ts'
 import type { Context, SourceOptions } from './context.ts'
 import { type Draft, draftOf, finish, loadCharts, loadKustomizations } from './drafts.ts'
@@ -35,12 +35,6 @@ export interface Sources {
   readonly skipped: readonly Skipped[]
   readonly fileCount: number
 }
-
-const merged = (parts: readonly Partial<Loaded>[]): Loaded => ({
-  manifests: parts.flatMap(({ manifests = [] }) => manifests),
-  findings: parts.flatMap(({ findings = [] }) => findings),
-  assumptions: parts.flatMap(({ assumptions = [] }) => assumptions),
-})
 
 const isPlain = (file: SourceFile): boolean => !file.hasCheck && file.manifests.length + file.findings.length > 0
 

@@ -14,18 +14,18 @@ import { KUBECTL } from '../delivery/kubectl.ts'
 import { applyManifests } from '../manifests/apply.ts'
 import { objectIdOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import type { Application } from '../sources/application.ts'
+import { type Application, merged } from '../sources/application.ts'
 import { lazyManifest } from '../sources/positions.ts'
 
-/** Installs the plain manifests with kubectl, and then each release with Helm. */
+/** Installs the plain manifests with kubectl, and then each release with Helm. `render` covers only the releases. */
 export function deliveryOfAll(releases: readonly Application[]): Delivery {
-  const [first] = releases
-  if (!first) return KUBECTL
+  if (releases.length === 0) return KUBECTL
   const owners = new Map(releases.flatMap((one) => one.manifests.map((manifest) => [objectIdOf(manifest), one])))
   const partOf = (manifests: readonly Manifest[], release: Application | undefined): readonly Manifest[] =>
     manifests.filter((manifest) => owners.get(objectIdOf(manifest)) === release)
   return {
     ...KUBECTL,
+    render: (...given) => merged(releases.map((one) => one.delivery!.render!(...given))),
     steps: (operation, previous, next) =>
       [undefined, ...releases].flatMap((one) =>
         (one?.delivery ?? KUBECTL).steps(operation, partOf(previous, one), partOf(next, one)),

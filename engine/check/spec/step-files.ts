@@ -7,7 +7,7 @@ import { didYouMean } from '../schema/did-you-mean.ts'
 import { localDependencies, readChart } from '../sources/chart-files.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from '../sources/file-tree.ts'
 import { referenceFinder } from '../sources/kustomize-references.ts'
-import { join, nameOf, parentOf, relative } from '../sources/paths.ts'
+import { isWithin, join, nameOf, parentOf, relative } from '../sources/paths.ts'
 import { decodeText } from '../sources/text.ts'
 import { isChart, MANIFEST_NAME } from '../sources/walk.ts'
 import type { CheckFile } from './check-file.ts'
@@ -85,7 +85,7 @@ function missingProblems(copy: Copy, named: NamedPath): readonly Problem[] {
   const source = sourceOf(copy, named.path)
   const refusal = tree.refusal?.(source)
   if (refusal) return [{ ...atStep(named), message: `the step names "${source}", which ${refusal}` }]
-  if (tree.stat(source) || Object.hasOwn(HOME_FILES, named.path)) return []
+  if (tree.stat(source) || Object.keys(HOME_FILES).some((path) => isWithin(named.path, path))) return []
   const siblings = isFolder(tree, parentOf(source)) ? sortedNames(tree, parentOf(source)) : []
   const fix = didYouMean(nameOf(source), siblings) ?? 'Correct the path. It is relative to the folder of the Check.'
   return [

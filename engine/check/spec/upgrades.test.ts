@@ -73,6 +73,24 @@ describe('manifests', () => {
     expect(findings({ manifests, steps: run, expect: [{ always: 'ready' }] }, files)).toEqual([])
   })
 
+  test('plain manifests may use the CRD and the ServiceAccount of a chart, which may also be an early hook', () => {
+    const meta = (name, hook) => `metadata: {name: ${name}, annotations: {${hook ? `helm.sh/hook: ${hook}` : ''} } }`
+    const account = (name, hook) => `{apiVersion: v1, kind: ServiceAccount, ${meta(name, hook)} }`
+    const pod = (name, hook) =>
+      `{apiVersion: v1, kind: Pod, ${meta(name, hook)}, spec: {serviceAccountName: ${name}, restartPolicy: Never, containers: [{name: a, image: "busybox:1.37", command: ["true"]}]} }`
+    const files = {
+      'ci/shop/Chart.yaml': chartYaml('shop', '1.0.0'),
+      'ci/shop/crds/a.yaml':
+        '{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: as.a.io}, spec: {group: a.io, scope: Namespaced, names: {kind: A, plural: as}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}',
+      'ci/shop/templates/a.yaml': [account('b'), account('a'), account('a', 'pre-install'), pod('a', 'pre-install')]
+        .join('\n---\n')
+        .replace('pre-install', 'pre-install, helm.sh/hook-weight: "-1"'),
+      'ci/plain.yaml': `${pod('b')}\n---\n{apiVersion: a.io/v1, kind: A, metadata: {name: a}}`,
+    }
+    const run = steps('kubectl get as.a.io/a pod/b')
+    expect(findings({ manifests: ['shop', 'plain.yaml'], steps: run }, files)).toEqual([])
+  })
+
   test('a chart entry must name a chart', () => {
     expect(() => findings({ manifests: [{ chart: 'v1' }] }, { 'ci/v1/a.yaml': '' })).toThrow(
       'spec.manifests[0]: "ci/v1" is not a chart',
@@ -117,6 +135,7 @@ describe('the files of steps', () => {
     ['kubectl get cm -o yaml > new.yaml; kubectl apply -f new.yaml', []],
     ['helm create new; helm install a ./new', []],
     ['kubectl apply -f missing || true', []],
+    ['kubectl apply -f add-ons', []],
   ])('%s', (script, expected) => {
     const { files, problems } = inputs(script, tree)
     expect(Object.keys(files).sort()).toEqual(expected)
