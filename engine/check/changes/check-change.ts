@@ -150,7 +150,10 @@ function upgraded(base: Base, next: Revision, status: ChangeResult['status']): A
     rule === 'not-upgradable' && rendered?.findings.some((one) => one.message === message) === true
   const to = withFindings(next, {
     findings: [...result.findings.filter((one) => !isForecast(one)), ...(rendered?.findings ?? [])],
-    assumptions: [...result.assumptions, ...(rendered?.assumptions ?? [])],
+    assumptions: [
+      ...result.assumptions,
+      ...((status === 'removed' ? delivery.removalAssumptions?.() : rendered?.assumptions) ?? []),
+    ],
   })
   if (rendered && manifests.length === 0 && rendered.findings.some(leavesInputUnread))
     return withChange(to, { status }, () => withoutRollback('the change is rejected'))

@@ -9,6 +9,7 @@ import {
   annotationItems,
   deletePoliciesOf,
   isHook,
+  otherHookTypesOf,
   PHASES,
   phasesOf,
   syncOptionsOn,
@@ -157,7 +158,10 @@ function assumptionsOf({ title, spec, options }: Policy): readonly Assumption[] 
   })
   const unknown = itemsAt(spec, 'syncPolicy', 'syncOptions').filter((one) => !MODELLED.test(textAt(one)))
   const rules = options.includes('RespectIgnoreDifferences=true') ? unmodelledRules(spec) : []
+  const retry = at(spec, 'syncPolicy', 'retry')
+  const retries = retry.value && at(retry, 'limit').value !== 0
   return [
+    ...(retries ? [assume(retry, 'sets syncPolicy.retry, which is not modelled: a failed sync is not retried')] : []),
     ...unknown.map((one) =>
       assume(
         one,
@@ -172,10 +176,26 @@ function assumptionsOf({ title, spec, options }: Policy): readonly Assumption[] 
   ]
 }
 
-/** @param render What the repository server generates for an operation. */
+const hooksNotRun = (hooks: readonly Manifest[], types: readonly string[]): readonly Assumption[] =>
+  hooks.flatMap((hook) =>
+    otherHookTypesOf(hook)
+      .filter((type) => types.includes(type))
+      .map((type) => ({
+        topic: 'behavior',
+        subject: titleOf(hook),
+        message: `is a ${type} hook, which is not modelled: it was not run`,
+        place: hook.place,
+      })),
+  )
+
+/**
+ * @param render What the repository server generates for an operation.
+ * @param hooks The hooks of all types, including those that a successful sync does not run.
+ */
 export function argoDelivery(
   deployer: Manifest,
   render: (operation: Operation, attempt: number) => readonly Manifest[],
+  hooks: readonly Manifest[],
 ): Delivery {
   const application = fieldOf(deployer)
   const spec = at(application, 'spec')
@@ -186,10 +206,11 @@ export function argoDelivery(
     render: (operation, _world, attempt = 0) => ({
       manifests: render(operation, attempt),
       findings: [],
-      assumptions: operation === 'install' ? [] : assumptionsOf(policy),
+      assumptions: operation === 'install' ? [] : [...assumptionsOf(policy), ...hooksNotRun(hooks, ['SyncFail'])],
     }),
     steps: (_operation, previous, next) => syncSteps(policy, previous, next),
     removal: (previous) =>
       pruningSteps(removedFrom(previous.filter(isTracked), []), (one) => reasonNotToDelete(policy, one)),
+    removalAssumptions: () => hooksNotRun(hooks, ['PreDelete', 'PostDelete']),
   }
 }

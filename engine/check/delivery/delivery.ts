@@ -2,6 +2,7 @@
 import type { World } from '../../cluster/world.ts'
 import type { RenderInput } from '../../helm/chart/render.ts'
 import type { Millis } from '../../std/time.ts'
+import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application, Loaded } from '../sources/application.ts'
 import type { RenderedRelease } from '../sources/helm-revision.ts'
@@ -109,6 +110,8 @@ export interface Delivery {
   readonly steps: (operation: Operation, previous: readonly Manifest[], next: readonly Manifest[]) => readonly Step[]
   /** The steps when the application itself is removed from the repository. */
   readonly removal: (previous: readonly Manifest[]) => readonly Step[]
+  /** What `removal` leaves out. */
+  readonly removalAssumptions?: () => readonly Assumption[]
   /** The delivery for an upgrade or a rollback from `deployed`, if that depends on how `deployed` was installed. */
   readonly after?: (deployed: Application) => Delivery
   readonly release?: HelmRelease

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { getObject } from '../../etcd/store.ts'
 import { examineApplication } from '../application.ts'
+import { checkChange } from '../changes/check-change.ts'
 import { planCluster } from '../cluster/plan.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'
 import { application } from '../gitops/argocd/fixtures.ts'
@@ -11,6 +12,8 @@ import { deliveryOf } from './kubectl.ts'
 import { runSteps } from './run-steps.ts'
 
 const OPTIONS = { environment: { config: DEFAULT_CONFIG, existing: [] }, seed: 1, lints: [{ all: false }] }
+
+const STATIC = { ...OPTIONS, isStatic: true }
 
 const appOf = (files) => load(files).applications.findLast(({ path }) => /(^|\/)app(\/|$)/.test(path))
 
@@ -285,6 +288,36 @@ describe('Argo CD', () => {
     const files = argo(spec, chart(configMap('a', `\n  key: ${value}`)))
     const { old, get } = deliver(files, files)
     expect(get('configmaps', 'shop/a').data.key === old('configmaps', 'shop/a').data.key).toBe(isKept)
+  })
+
+  test('a first installation creates a Pod and a custom resource after the later wave that they need', () => {
+    const pod =
+      'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {serviceAccountName: web, containers: [{name: a, image: example.com/a:1}]}\n'
+    const crd = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: as.a.io}
+spec: {group: a.io, scope: Namespaced, names: {kind: A, plural: as}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, required: [spec], properties: {spec: {type: object}}}}}]}
+`
+    const custom = 'apiVersion: a.io/v1\nkind: A\nmetadata: {name: a}\n'
+    expect(installed(argo('', plain(pod, custom, wave(ACCOUNT, 1), wave(crd, 1))), true).sort()).toEqual([
+      expect.stringMatching(/^error invalid-manifest spec: Required/),
+      expect.stringMatching(/^warning hook-failed .*ServiceAccount shop\/web does not exist yet/),
+    ])
+  })
+
+  test('retries and the hooks that are not run are assumptions', () => {
+    const hooks = [
+      annotated(job('alert'), 'argocd.argoproj.io/hook: SyncFail'),
+      annotated(job('bye'), 'helm.sh/hook: post-delete'),
+    ]
+    const files = argo('syncPolicy: {retry: {limit: 3}}', plain(ACCOUNT, ...hooks))
+    expect(deliver(files, files).assumptions).toEqual([
+      'sets syncPolicy.retry, which is not modelled: a failed sync is not retried',
+      'is a SyncFail hook, which is not modelled: it was not run',
+    ])
+    expect(checkChange(appOf(files), undefined, { before: STATIC, after: STATIC }).result.assumptions).toMatchObject([
+      { subject: 'Job shop/bye', message: 'is a PostDelete hook, which is not modelled: it was not run' },
+    ])
   })
 
   test('a first installation stops at a wave that needs a later one', () => {

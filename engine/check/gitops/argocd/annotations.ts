@@ -16,7 +16,9 @@ export function annotationItems({ object }: Manifest, key: string): readonly str
 
 export const PHASES = ['PreSync', 'Sync', 'PostSync'] as const
 
-const HOOK_TYPES: readonly string[] = [...PHASES, 'Skip', 'SyncFail', 'PreDelete', 'PostDelete']
+const OTHER_HOOK_TYPES: readonly string[] = ['SyncFail', 'PreDelete', 'PostDelete']
+
+const HOOK_TYPES: readonly string[] = [...PHASES, 'Skip', ...OTHER_HOOK_TYPES]
 
 /** Argo CD cannot tell an installation from an upgrade. */
 const HELM_EVENTS: ReadonlyMap<string, string> = new Map([
@@ -37,6 +39,19 @@ export function phasesOf(manifest: Manifest): readonly string[] {
   const types = own.length > 0 ? own : annotationItems(manifest, 'helm.sh/hook').map((event) => HELM_EVENTS.get(event))
   return PHASES.filter((phase) => types.includes(phase))
 }
+
+const HELM_DELETE_EVENTS: ReadonlyMap<string, string> = new Map([
+  ['pre-delete', 'PreDelete'],
+  ['post-delete', 'PostDelete'],
+])
+
+/** Which of SyncFail, PreDelete and PostDelete a hook has. */
+export const otherHookTypesOf = (manifest: Manifest): readonly string[] => [
+  ...new Set([
+    ...annotationItems(manifest, HOOK).filter((type) => OTHER_HOOK_TYPES.includes(type)),
+    ...annotationItems(manifest, 'helm.sh/hook').flatMap((event) => HELM_DELETE_EVENTS.get(event) ?? []),
+  ]),
+]
 
 export function waveOf(manifest: Manifest): number {
   const texts = ['argocd.argoproj.io/sync-wave', 'helm.sh/hook-weight'].map((key) =>

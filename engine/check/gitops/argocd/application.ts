@@ -165,7 +165,10 @@ function destinationFindings(title: string, destination: Field): readonly Findin
 }
 
 /** Keeps what a successful sync applies. A hook that repeats an object replaces it, because Helm prints hooks last. */
-function prepareForSync(part: Loaded, preparation: Preparation): ReturnType<typeof prepare> {
+function prepareForSync(
+  part: Loaded,
+  preparation: Preparation,
+): ReturnType<typeof prepare> & { readonly allHooks: readonly Manifest[] } {
   const prepared = prepare(part, { ...preparation, keepsAllHooks: true })
   const synced = prepared.manifests.filter((one) => phasesOf(one).length > 0)
   const hooks = new Map(
@@ -184,6 +187,7 @@ function prepareForSync(part: Loaded, preparation: Preparation): ReturnType<type
     ...prepared,
     manifests: synced.filter((one) => (hooks.get(objectIdOf(one)) ?? one) === one),
     skipped: [...prepared.skipped, ...skipped],
+    allHooks: prepared.manifests.filter(isHook),
   }
 }
 
@@ -229,7 +233,11 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
     path: parts.find(({ path }) => path)?.path ?? deployer.place.file,
     destination: clusterNameOf(scope, at(spec, 'destination')),
     manifests: [...namespace, ...manifests],
-    delivery: argoDelivery(deployer, renderFor),
+    delivery: argoDelivery(
+      deployer,
+      renderFor,
+      prepared.flatMap(({ allHooks }) => allHooks),
+    ),
     findings: [
       ...destinationFindings(title, at(spec, 'destination')),
       ...prepared.flatMap((part) => part.findings),
