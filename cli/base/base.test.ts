@@ -120,6 +120,28 @@ describe('a git ref', () => {
     expect(await oldText('. --base HEAD --allow-path ../outside', 'out.yaml')).toBe('outside')
   })
 
+  test('does not follow a checked link into another repository', async () => {
+    enter('other')
+    commit({ 'app/a.yaml': 'private' })
+    enter('../repo')
+    fs.symlinkSync('../other/app', 'app')
+    commit()
+    expect(await failureOf(open('app --base HEAD'))).toContain('"app" leads outside the git work tree')
+    expect(await oldText('app --base HEAD --allow-path ../other', 'app/a.yaml')).toBe('private')
+  })
+
+  test('cannot be replaced by a folder that the change adds', async () => {
+    commit({ 'a.yaml': 'old' })
+    const id = git('rev-parse HEAD')
+    git('branch prod')
+    const names = [id, 'refs/heads/prod', 'HEAD~1', id.slice(0, 8)]
+    commit({ 'a.yaml': 'new', ...Object.fromEntries(names.map((name) => [`${name}/a.yaml`, 'forged'])) })
+    for (const name of names.slice(0, 2)) expect(await oldText(`. --base ${name}`, 'a.yaml')).toBe('old')
+    for (const name of names.slice(2))
+      expect(await failureOf(open(`. --base ${name}`))).toContain(`Write ./${name} for the path, or ${id} for the ref`)
+    expect(await oldText(`. --base ./${id}`, 'a.yaml')).toBe('forged')
+  })
+
   test('has the commit that it records of a submodule', async () => {
     enter('library')
     commit({ 'a.yaml': 'first' })
@@ -222,6 +244,18 @@ describe('an incomplete clone gets a command that completes it', () => {
     git('checkout -q pull/1/merge')
     expect(await followAdvice(open('. --base origin/main'))).toContain('does not reach back to the merge base')
     expect(await oldText('. --base origin/main', 'app/c.yaml')).toBe('main')
+  })
+
+  test('a partial clone without the Config of the base', async () => {
+    enter('remote')
+    commit({ 'kubefold.yaml': config('{path: old}'), 'old/a.yaml': '', 'new/a.yaml': '' })
+    commit({ 'kubefold.yaml': config('{path: new}') })
+    git('config uploadpack.allowFilter true')
+    const url = `file://${process.cwd()}`
+    enter('../clone')
+    git(`clone -q --filter=blob:none ${url} .`)
+    expect(await followAdvice(open('--base HEAD~1'))).toContain('lacks the file kubefold.yaml')
+    expect((await baseOf('--base HEAD~1')).config.sources).toMatchObject([{ path: 'old' }])
   })
 
   test.each(['blob:none', 'tree:0'])('a sparse clone with --filter=%s', async (filter) => {

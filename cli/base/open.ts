@@ -3,7 +3,7 @@ import { type BaseRequest, type LocatedBase, locateBase } from '../../engine/che
 import { baseConfigFile, type Current, sourceBase } from '../../engine/check/base/revision.ts'
 import type { Base } from '../../engine/check/changes/base.ts'
 import type { Config } from '../../engine/check/config/config.ts'
-import type { FileTree } from '../../engine/check/sources/file-tree.ts'
+import { type FileTree, isFile } from '../../engine/check/sources/file-tree.ts'
 import { configLoader } from '../check/config.ts'
 import { printable } from '../check/report/printable.ts'
 import { UsageError } from '../command.ts'
@@ -15,6 +15,8 @@ export const findBase = (request: BaseRequest): LocatedBase =>
 /** A change must be able to repair the Config, so one that is not valid in the base is no error. */
 async function validConfig(files: FileTree, file: string, name: string): Promise<Config | undefined> {
   const load = await configLoader(file)
+  // A file that git cannot supply is an error of the clone, not of the Config.
+  if (isFile(files, file)) files.read(file)
   try {
     return load(files)
   } catch (error) {

@@ -6,7 +6,7 @@ import { UsageError } from '../command.ts'
 import { withBuiltDependencies } from './built-dependencies.ts'
 import { commitTree } from './commit-tree.ts'
 import { gitAnswer } from './git.ts'
-import { mergeBaseOf } from './merge-base.ts'
+import { commitOf, mergeBaseOf } from './merge-base.ts'
 
 function rootOf(disk: FileTree, paths: readonly string[], name: string): string {
   const roots = paths.map((path) => workTreeOf(disk, disk.realPath(path)))
@@ -36,9 +36,10 @@ function open(disk: FileTree, paths: readonly string[], name: string): Revision 
 /** Without a usable git, a name can only be a path. */
 function refNamed(disk: FileTree, paths: readonly string[], name: string): string | undefined {
   const root = workTreeOf(disk, disk.realPath(paths[0]!))
-  if (root === undefined || /^[-./]|^refs\/|[:\\]|\/$/.test(name)) return undefined
+  if (root === undefined || /^[-./]|[:\\]|\/$/.test(name)) return undefined
   try {
-    return gitAnswer(root, ['rev-parse', '--verify', '--quiet', '--symbolic-full-name', name]) || undefined
+    const commit = commitOf(root, name)
+    return commit && (gitAnswer(root, ['rev-parse', '--verify', '--quiet', '--symbolic-full-name', name]) || commit)
   } catch (error) {
     if (error instanceof UsageError) return undefined
     throw error

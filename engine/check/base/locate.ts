@@ -6,7 +6,7 @@ import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { isDumped } from '../sources/dumps.ts'
 import { type FileTree, isFile, isFolder, requireAllowed } from '../sources/file-tree.ts'
 import { clean, isWithin, join, nameOf, parentOf } from '../sources/paths.ts'
-import { type Access, gatedFiles } from '../sources/read-gate.ts'
+import { type Access, gatedFiles, leavesWorkTree } from '../sources/read-gate.ts'
 import { decodeText } from '../sources/text.ts'
 import { counterpartOf, isArchive, type Mounted, mountFolder, rootsOf } from './folder.ts'
 import { withEmptyFolders, withoutPath } from './views.ts'
@@ -21,7 +21,7 @@ export interface Revision {
 
 /** The git repository of the checked paths. */
 export interface Repository {
-  /** The full name of the ref with this name, if there is one. */
+  /** The full name of the ref with this name, or else the id of the commit that it stands for. */
   readonly refNamed: (name: string) => string | undefined
   /** The merge base of a ref and HEAD. Rejects with the command that would make it available. */
   readonly open: (name: string) => Revision
@@ -116,9 +116,13 @@ export function locateBase(request: BaseRequest): LocatedBase {
     return { info: { type: 'dump', name }, dump: readDump(disk, PIPED_DUMP, request.stdin ?? '') }
   }
   const path = clean(disk.normalize(name))
-  const isPath = disk.stat(path) !== undefined
-  const ref = isPath ? repository?.refNamed(name) : undefined
-  if (ref)
+  // A path may be a link into another repository, where git must not run.
+  const checked = gate(request, disk, access)
+  for (const one of access.paths) if (one !== '-' && leavesWorkTree(disk, one)) requireAllowed(checked, one)
+  // A change can add a file with the name of its base, so a path never takes the place of a revision.
+  const ref = disk.stat(path) && repository?.refNamed(name)
+  const isPath = disk.stat(path) !== undefined && ref !== name
+  if (ref && isPath)
     disk.reject(`--base "${name}" is both a path and a git ref. Write ./${name} for the path, or ${ref} for the ref`)
   const isDump = isPath && !isFolder(disk, path) && !isArchive(disk, path)
   const piped = access.paths.find((one) => one === '-' || disk.stat(one)?.isSpecial)
