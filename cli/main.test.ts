@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
@@ -19,4 +19,11 @@ test('what is built of the sources says what they say', () => {
   const built = said(at('./bin/kubefold.js'))
   expect(built).toContain('FIELD: nodeName <string>')
   expect(built).toBe(said(MAIN))
+})
+
+test('a usage error has no escape sequence but colours, and no command for a CI runner', () => {
+  const argv = [at('./bin/kubefold.js'), 'check', 'a\x1b[2J\n::error::\x1b[31mb']
+  const { status, stderr } = spawnSync(process.execPath, argv, { encoding: 'utf8' })
+  expect(status).toBe(2)
+  expect(stderr).toContain('a\\x1b[2J\n\\::error::\x1b[31mb')
 })

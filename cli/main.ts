@@ -1,5 +1,6 @@
 /** The entry point of the `kubefold` command: selects a subcommand and turns its errors into exit codes. */
 import { isMainThread } from 'node:worker_threads'
+import { errorText } from './check/report/printable.ts'
 import { EXIT, helpText, parseFlags, UsageError } from './command.ts'
 import { type CommandTable, helpCommand, loadCommand, overview } from './help.ts'
 import { tuneV8 } from './tune-v8.ts'
@@ -86,7 +87,7 @@ async function main([first, ...argv]: readonly string[]): Promise<number> {
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     const command = name !== 'help' && Object.hasOwn(COMMANDS, name) ? `kubefold ${name}` : 'kubefold'
-    console.error(`${command}: ${error.message}\nRun \`${command} --help\` for usage.`)
+    console.error(`${command}: ${errorText(error.message)}\nRun \`${command} --help\` for usage.`)
     return EXIT.usage
   }
 }

@@ -19,6 +19,12 @@ export const printableLines = (text: string): readonly string[] => text.split(/\
 export const withoutWorkflowCommand = (line: string): string =>
   line.replace(/^(\s*)::/, '$1\\::').replace(/##(vso)?\[/gi, '##$1\\[')
 
+/** An error may quote the name of an untrusted file. It keeps its colours, because an invalid Config is shown with a code frame. */
+export const errorText = (message: string): string =>
+  printableLines(message)
+    .map((line) => withoutWorkflowCommand(line).replace(/\\x1b(?=\[[\d;]+m)/g, '\x1b'))
+    .join('\n')
+
 /** JSON whose strings have the same values, but cannot act on a terminal or a CI runner. */
 export const jsonText = (value: unknown): string =>
   JSON.stringify(value, null, 2).replace(
