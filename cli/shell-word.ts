@@ -1,3 +1,3 @@
 /** Quotes text as one word for a POSIX shell, unless it needs no quotes. */
 export const shellWord = (text: string): string =>
-  /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
+  /^[\w@+:./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`

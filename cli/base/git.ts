@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { devNull } from 'node:os'
 import { dirname } from 'node:path'
 import { openable } from '../../engine/check/sources/read-gate.ts'
-import { singleQuoted } from '../../engine/shell/format.ts'
 import { UsageError } from '../command.ts'
+import { shellWord } from '../shell-word.ts'
 
 /** The output, or the reason that git gave for failing. */
 export type GitResult = { readonly output: Buffer } | { readonly failure: string }
@@ -23,8 +23,6 @@ const environment = (): NodeJS.ProcessEnv => ({
   GIT_OPTIONAL_LOCKS: '0',
   LC_ALL: 'C',
 })
-
-export const shellWord = (text: string): string => (/^[\w@+:./-]+$/.test(text) ? text : singleQuoted(text))
 
 /** `root` is the real path of a work tree. */
 export function tryGit(root: string, args: readonly string[], input = ''): GitResult {

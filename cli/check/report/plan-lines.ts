@@ -2,12 +2,12 @@
 import type { ChangeResult, FieldChange, ObjectChange } from '../../../engine/check/changes/result.ts'
 import {
   connectionText,
-  durationText,
   fieldText,
   objectChangeText,
   permissionText,
   requestsText,
   restartText,
+  steadyText,
 } from './plan-wording.ts'
 import { counted } from './wording.ts'
 
@@ -70,7 +70,7 @@ const objectLines = (change: ObjectChange, maxFields: number): readonly PlanLine
   ...fieldLines(change.fields, maxFields, change.omittedFields),
 ]
 
-const byUrgency = (objects: readonly ObjectChange[]): readonly ObjectChange[] =>
+export const byUrgency = (objects: readonly ObjectChange[]): readonly ObjectChange[] =>
   objects.toSorted((a, b) => urgencyOf(a) - urgencyOf(b))
 
 const withoutFields = (change: ObjectChange, isDropped: (field: FieldChange) => boolean): ObjectChange => ({
@@ -135,6 +135,6 @@ export function planLines(change: ChangeResult, limits: PlanLimits): readonly Pl
       sign: one.change === 'granted' ? '+' : '-',
       text: permissionText(one),
     })),
-    ...remark(effects > 0 ? durationText(change) : ''),
+    ...remark(effects > 0 ? steadyText(change) : ''),
   ]
 }

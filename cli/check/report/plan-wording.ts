@@ -40,7 +40,8 @@ export function baseText({ base, applications }: Report): string {
     .filter(([count]) => count > 0)
     .map(([count, status], index) => `${index === 0 ? counted(count, 'application') : count} ${status}`)
   const commit = base.commit?.slice(0, SHORT_COMMIT)
-  const name = commit && !base.name.startsWith(commit) ? `${base.name} (${commit})` : base.name
+  const given = base.name === '-' ? 'standard input' : base.name
+  const name = commit && !given.startsWith(commit) ? `${given} (${commit})` : given
   return `Compared with ${name}${counts.length > 0 ? `: ${counts.join(', ')}` : ''}.`
 }
 
@@ -115,5 +116,5 @@ export function permissionText({ change, subject, verbs, resource, namespace }: 
 }
 
 /** Empty if the cluster did not become steady, or had nothing to wait for. */
-export const durationText = ({ duration, plan }: ChangeResult): string =>
+export const steadyText = ({ duration, plan }: ChangeResult): string =>
   duration === undefined || !plan?.restarts.length ? '' : `Steady again after ${roundedTime(duration)} (simulated)`

@@ -61,6 +61,11 @@ test('the text starts with the plan, folds version labels, and only counts uncha
   expect(reportText(reportOf(application('shop', PLAN)), { verbose: true })).toContain('helm.sh/chart]: a-1 → a-2')
 })
 
+test('a dump on standard input is named in words', () => {
+  const report = { ...reportOf(application('legacy')), base: { type: 'dump', name: '-' } }
+  expect(reportText(report, { color: false })).toContain('Compared with standard input: 1 application unchanged.')
+})
+
 test('a field that changes in every object is shown once', () => {
   const team = { path: 'metadata.labels.team', change: 'added', after: 'payments' }
   const objects = ['a', 'b', 'c'].map((name) => update(`ConfigMap default/${name}`, team))

@@ -33,6 +33,7 @@ import {
   expectationVerdict,
   headline,
   isDisrupted,
+  onOneLine,
   outcomeText,
   SCENARIO_LEGEND,
   scenarioTable,
@@ -89,7 +90,7 @@ function scenarioBlock({ name, environment, scenarios }: ApplicationResult, isOn
 function expectationLine(expectation: ExpectationResult, paint: Paint): string {
   const reason = expectation.reason ? ` (${expectation.reason})` : ''
   const text = `${expectationVerdict(expectation)}: ${expectationTitle(expectation)}${reason}`
-  return `  ${sign(expectationLevel(expectation), paint)} ${printable(text.replace(/\s*\n\s*/g, ' '))}`
+  return `  ${sign(expectationLevel(expectation), paint)} ${printable(onOneLine(text))}`
 }
 
 const checkBlock = (check: CheckResult, paint: Paint): Block => [

@@ -115,6 +115,8 @@ export function scopeText(report: Report): string {
   return `${scope}${nodes}${readiness ? `: ${readiness}` : ''} (simulated, seed ${seed}).`
 }
 
+export const onOneLine = (text: string): string => text.replace(/\s*\n\s*/g, ' ')
+
 export const expectationTitle = ({ name, says }: ExpectationResult): string => (name ? `${name} (${says})` : says)
 
 export const expectationLevel = ({ verdict }: ExpectationResult): Level | 'passed' =>

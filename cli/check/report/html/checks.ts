@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import type { Report } from '../../../../engine/check/report.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../../engine/check/spec/result.ts'
 import type { Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
-import { expectationLevel, expectationTitle, expectationVerdict } from '../wording.ts'
+import { expectationLevel, expectationTitle, expectationVerdict, onOneLine } from '../wording.ts'
 import { badge, el, LEVEL_TONES, list, panel, placeOf, type Section } from './elements.ts'
 import type { FindingLinks } from './findings.ts'
 
@@ -15,13 +15,8 @@ function toneOf(expectation: ExpectationResult): Tone {
 }
 
 const expectationItem = (expectation: ExpectationResult): ComponentChildren => [
-  el(
-    'p',
-    badge(toneOf(expectation), expectationVerdict(expectation)),
-    ' ',
-    expectationTitle(expectation).replace(/\s*\n\s*/g, ' '),
-  ),
-  [expectation.because, expectation.reason].map((text) => text && el('p.aside', text.replace(/\s*\n\s*/g, ' '))),
+  el('p', badge(toneOf(expectation), expectationVerdict(expectation)), ' ', onOneLine(expectationTitle(expectation))),
+  [expectation.because, expectation.reason].map((text) => text && el('p.aside', onOneLine(text))),
 ]
 
 function checkPanel(check: CheckResult, isFew: boolean, links: FindingLinks): ComponentChildren {

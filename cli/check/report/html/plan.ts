@@ -3,18 +3,18 @@ import type { ComponentChildren } from 'preact'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/changes/result.ts'
 import type { Report } from '../../../../engine/check/report.ts'
 import type { Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
-import { changesOnlyVersionLabels } from '../plan-lines.ts'
+import { byUrgency, changesOnlyVersionLabels } from '../plan-lines.ts'
 import {
   type ChangedApplication,
   changedApplications,
   connectionText,
-  durationText,
   objectChangeText,
   permissionText,
   planCounts,
   planTitle,
   requestsText,
   restartText,
+  steadyText,
 } from '../plan-wording.ts'
 import { counted } from '../wording.ts'
 import { badge, el, folded, list, panel, placeOf, type Section } from './elements.ts'
@@ -54,18 +54,13 @@ const objectItem = (change: ObjectChange): ComponentChildren => [
   change.omittedFields ? el('p.aside', `… and ${counted(change.omittedFields, 'more field')}`) : undefined,
 ]
 
-const rankOf = ({ action, isRejected }: ObjectChange): number =>
-  isRejected ? -1 : Object.keys(ACTIONS).indexOf(action)
-
 const part = (title: string, items: readonly ComponentChildren[]): ComponentChildren =>
   items.length > 0 && [el('h3', title), cappedList(items)]
 
 /** A new chart version relabels every object, so those that change in no other way are folded. */
 function objectsPart(objects: readonly ObjectChange[]): ComponentChildren {
   const relabelled = objects.filter(changesOnlyVersionLabels)
-  const notable = objects
-    .filter((one) => !changesOnlyVersionLabels(one))
-    .sort((one, other) => rankOf(one) - rankOf(other))
+  const notable = byUrgency(objects.filter((one) => !changesOnlyVersionLabels(one)))
   return [
     part('Objects', notable.map(objectItem)),
     relabelled.length > 0 &&
@@ -87,7 +82,7 @@ function planPanel(application: ChangedApplication, index: number): ComponentChi
       tone: 'changed',
       isOpen: index < MAX_OPEN,
       title: [badge('changed', status), ' ', el('b', planTitle(application))],
-      aside: [plan && planCounts(plan.objects), durationText(application.change)].filter(Boolean).join(' · '),
+      aside: [plan && planCounts(plan.objects), steadyText(application.change)].filter(Boolean).join(' · '),
     },
     plan ? planParts(plan) : el('p.aside', 'There is no plan for this application.'),
     replicaCharts('Replicas during the change', availability),
