@@ -34,6 +34,7 @@ function compare(files, items, options = {}) {
     problems: report.findings.flatMap(({ severity, ruleName, object }) =>
       severity === 'note' ? [] : `${ruleName} ${object}`,
     ),
+    unchanged: report.applications.flatMap(({ name, change }) => (change.status === 'unchanged' ? name : [])),
     assumed: report.assumptions.flatMap(({ subject, message }) => (message.startsWith('The dump') ? subject : [])),
   }
 }
@@ -143,5 +144,16 @@ test('an application that seems unchanged says what was assumed about the dump',
     data: { a: 'b' },
   }
   const live = { ...settings, metadata: { ...settings.metadata, uid: '1', resourceVersion: '1' } }
-  expect(compare({ 'a.yaml': JSON.stringify(settings) }, [live]).assumed).toEqual(['ConfigMap default/a'])
+  const files = {
+    '.git/HEAD': '',
+    'apps/a.yaml': JSON.stringify(settings),
+    'clusters/prod/apps.yaml': `apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: apps, namespace: flux-system}
+spec: {interval: 1m, prune: true, path: ./apps, sourceRef: {kind: GitRepository, name: flux-system}}`,
+  }
+  expect(compare(files, [live])).toMatchObject({
+    unchanged: ['Kustomization flux-system/apps'],
+    assumed: ['ConfigMap default/a'],
+  })
 })

@@ -195,7 +195,10 @@ describe('findings that the base has too', () => {
 
   test('are new if the Config raises their severity', () => {
     const edits = { 'kubefold.yaml': 'severity: {latest-tag: error}\n' }
-    expect(change(old, edits)).toMatchObject({ exit: 1, rules: ['latest-tag'] })
+    expect(change({ ...old, 'kubefold.yaml': 'severity: {latest-tag: warning}\n' }, edits)).toMatchObject({
+      exit: 1,
+      rules: ['latest-tag'],
+    })
   })
 
   test('are accepted in the successor of a renamed Kustomization', () => {
