@@ -2,6 +2,7 @@
 import type { ApplicationOptions } from '../application.ts'
 import { assumptionError } from '../applications.ts'
 import { withRemoteSources } from '../base/views.ts'
+import { assignDump } from '../dump/assign.ts'
 import { selectEnvironment } from '../environments.ts'
 import type { Report } from '../report.ts'
 import { loadRevision, type Revision } from '../revision.ts'
@@ -9,10 +10,9 @@ import type { RunOptions } from '../run.ts'
 import { shareCharts } from '../sources/chart-cache.ts'
 import type { CheckFlags } from '../spec/run-checks.ts'
 import { type Base, type DumpBase, inBase } from './base.ts'
-import { checkChangedApplications } from './changed-applications.ts'
-import { type ChangedChecks, runChangedChecks } from './changed-checks.ts'
-import { assignDump } from './dump.ts'
 import type { BaseFindings } from './known-findings.ts'
+import { checkChangedApplications } from './select/changed-applications.ts'
+import { type ChangedChecks, runChangedChecks } from './select/changed-checks.ts'
 
 export interface Examined extends Pick<Report, 'applications' | 'checks' | 'skipped'> {
   readonly baseFindings?: BaseFindings

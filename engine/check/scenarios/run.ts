@@ -27,7 +27,7 @@ export interface ScenarioReport {
   readonly confirmedLints: readonly ConfirmedLint[]
 }
 
-/** A rollback needs a change, so `changes/rollback.ts` runs it. */
+/** A rollback needs a change, so `changes/findings/rollback.ts` runs it. */
 type OwnScenario = Exclude<ScenarioName, 'rollback'>
 
 const SCENARIOS: Readonly<Record<OwnScenario, (baseline: Baseline, onProgress: Progress) => ScenarioRun>> = {

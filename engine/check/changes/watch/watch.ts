@@ -1,10 +1,10 @@
 /** Performs the steps of a tool under a monitor, and runs the cluster until it is steady again. */
-import { isDeleting } from '../../api/object.ts'
-import type { History } from '../../cluster/history.ts'
-import type { World } from '../../cluster/world.ts'
-import { jsonAtPath } from '../../std/json-value.ts'
-import { type Millis, minutes, seconds } from '../../std/time.ts'
-import type { Delivered, Observer } from '../delivery/delivered.ts'
+import { isDeleting } from '../../../api/object.ts'
+import type { History } from '../../../cluster/history.ts'
+import type { World } from '../../../cluster/world.ts'
+import { jsonAtPath } from '../../../std/json-value.ts'
+import { type Millis, minutes, seconds } from '../../../std/time.ts'
+import type { Delivered, Observer } from '../../delivery/delivered.ts'
 import {
   intervene,
   type Monitor,
@@ -12,8 +12,8 @@ import {
   runToCompletion,
   startMonitor,
   type Track,
-} from '../scenarios/monitor.ts'
-import { desiredReplicas, isReadyReplica, isStored, objectOf, type Workload } from '../scenarios/workload.ts'
+} from '../../scenarios/monitor.ts'
+import { desiredReplicas, isReadyReplica, isStored, objectOf, type Workload } from '../../scenarios/workload.ts'
 import { type AddressWatch, observeAddresses } from './address-watch.ts'
 import { storedAs } from './surroundings.ts'
 

@@ -1,19 +1,19 @@
 /** Why nothing answered at an address during a change. */
 
-import { matchesSelector } from '../../api/selector.ts'
-import type { World } from '../../cluster/world.ts'
-import { maxUnavailable } from '../../controllers/deployment/deployment.ts'
-import { possibleCreator } from '../cluster/operators.ts'
-import type { Place, Severity } from '../manifests/finding.ts'
-import { titleOf } from '../manifests/identity.ts'
-import { isExclusive, mountsOf } from '../scenarios/cluster-state.ts'
-import type { Track } from '../scenarios/monitor.ts'
-import { maxUnavailableText } from '../scenarios/stall-causes.ts'
-import { placeIn } from '../scenarios/trial.ts'
-import { desiredReplicas, isStored, objectOf, type Workload } from '../scenarios/workload.ts'
-import { type AddressTrack, type Interruption, isBrief } from './address-watch.ts'
-import type { Attempt } from './attempt.ts'
-import { portIndexOf, serviceOf, serviceTitleOf } from './endpoints.ts'
+import { matchesSelector } from '../../../api/selector.ts'
+import type { World } from '../../../cluster/world.ts'
+import { maxUnavailable } from '../../../controllers/deployment/deployment.ts'
+import { possibleCreator } from '../../cluster/operators.ts'
+import type { Place, Severity } from '../../manifests/finding.ts'
+import { titleOf } from '../../manifests/identity.ts'
+import { isExclusive, mountsOf } from '../../scenarios/cluster-state.ts'
+import type { Track } from '../../scenarios/monitor.ts'
+import { maxUnavailableText } from '../../scenarios/stall-causes.ts'
+import { placeIn } from '../../scenarios/trial.ts'
+import { desiredReplicas, isStored, objectOf, type Workload } from '../../scenarios/workload.ts'
+import { type AddressTrack, type Interruption, isBrief } from '../watch/address-watch.ts'
+import type { Attempt } from '../watch/attempt.ts'
+import { portIndexOf, serviceOf, serviceTitleOf } from '../watch/endpoints.ts'
 
 export interface OutageCause {
   readonly severity: Severity

@@ -1,10 +1,6 @@
 /** Finds in the output of `kubectl get` what runs of each application today. */
 import { withOwner } from '../../helm/kube-client.ts'
-import { dumpDelivery } from '../dump/delivery.ts'
-import { deployedForm, lastApplied, probablyApplied } from '../dump/fields.ts'
-import { noticedBy } from '../dump/others.ts'
-import { isMarkedFor } from '../dump/ownership.ts'
-import { type DumpedRelease, releasesIn } from '../dump/releases.ts'
+import type { DumpBase } from '../changes/base.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import { builtInKindOf, groupOf, kindOf, nameOf, objectIdOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -14,7 +10,11 @@ import { hookEvents } from '../sources/hooks.ts'
 import { namespaceOf } from '../sources/links.ts'
 import { withObject, withPlaces } from '../sources/positions.ts'
 import { ENCRYPTED, prepare } from '../sources/prepare.ts'
-import type { DumpBase } from './base.ts'
+import { dumpDelivery } from './delivery.ts'
+import { deployedForm, lastApplied, probablyApplied } from './fields.ts'
+import { noticedBy } from './others.ts'
+import { isMarkedFor } from './ownership.ts'
+import { type DumpedRelease, releasesIn } from './releases.ts'
 
 interface Cluster {
   /** Without the objects that controllers create. */

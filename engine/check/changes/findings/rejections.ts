@@ -1,10 +1,10 @@
 /** The `upgrade-rejected` findings. A refusal that a plain check of the new revision explains keeps that explanation. */
-import type { DeliveryFailure } from '../delivery/delivered.ts'
-import type { Finding } from '../manifests/finding.ts'
-import { titleOf } from '../manifests/identity.ts'
-import type { Application } from '../sources/application.ts'
-import type { Attempt } from './attempt.ts'
-import { brokenIn, brokenInBoth, errorsAbout } from './revision.ts'
+import type { DeliveryFailure } from '../../delivery/delivered.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { titleOf } from '../../manifests/identity.ts'
+import type { Application } from '../../sources/application.ts'
+import type { Attempt } from '../watch/attempt.ts'
+import { brokenIn, brokenInBoth, errorsAbout } from '../watch/revision.ts'
 import { changeTimeline } from './timeline.ts'
 
 export interface Rejections {

@@ -1,11 +1,11 @@
 /** Records when an address that answered before a change does not. */
-import type { Ingress } from '../../api/types.generated.ts'
-import { storeOf, type World } from '../../cluster/world.ts'
-import { groupBy } from '../../std/group-by.ts'
-import type { Millis } from '../../std/time.ts'
-import { TICK } from '../scenarios/monitor.ts'
-import { accepts, type Backend } from '../scenarios/routes.ts'
-import { allPods, ownerTitle } from '../scenarios/workload.ts'
+import type { Ingress } from '../../../api/types.generated.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import type { Millis } from '../../../std/time.ts'
+import { TICK } from '../../scenarios/monitor.ts'
+import { accepts, type Backend } from '../../scenarios/routes.ts'
+import { allPods, ownerTitle } from '../../scenarios/workload.ts'
 import { type Address, addressesIn, backendsAt, type Fault, faultAt, serviceOf } from './endpoints.ts'
 
 export interface Interruption {

@@ -1,13 +1,13 @@
 /** Objects that the new revision lacks and that stay in the cluster. They are notes, unless they act on the new revision's objects. */
-import { matchesSelector } from '../../api/selector.ts'
-import type { HorizontalPodAutoscaler, Ingress, PodDisruptionBudget, Service } from '../../api/types.generated.ts'
-import type { Finding } from '../manifests/finding.ts'
-import { findingAt, kindOf, titleOf } from '../manifests/identity.ts'
-import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
-import type { Manifest } from '../manifests/manifest.ts'
-import type { Attempt } from './attempt.ts'
-import { routesOf } from './endpoints.ts'
-import { byTitle } from './surroundings.ts'
+import { matchesSelector } from '../../../api/selector.ts'
+import type { HorizontalPodAutoscaler, Ingress, PodDisruptionBudget, Service } from '../../../api/types.generated.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { findingAt, kindOf, titleOf } from '../../manifests/identity.ts'
+import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Attempt } from '../watch/attempt.ts'
+import { routesOf } from '../watch/endpoints.ts'
+import { byTitle } from '../watch/surroundings.ts'
 import { changeTimeline } from './timeline.ts'
 
 /** `left` holds the one object that is left behind. The result completes a sentence about it. */

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import '../../parts/index.ts'
-import { check } from '../../library/check.ts'
-import type { Finding } from '../manifests/finding.ts'
-import { configMap, deployment } from '../sources/fixtures.ts'
-import { knownAmong } from './known-findings.ts'
+import '../../../parts/index.ts'
+import { check } from '../../../library/check.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { configMap, deployment } from '../../sources/fixtures.ts'
+import { knownAmong } from '../known-findings.ts'
 
 const under = (root: string, files: object) => Object.entries(files).map(([path, text]) => [`${root}/${path}`, text])
 

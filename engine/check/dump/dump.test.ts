@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { check } from '../../index.ts'
 
-const fixture = (name) => readFileSync(new URL(`../dump/testdata/${name}`, import.meta.url))
+const fixture = (name) => readFileSync(new URL(`./testdata/${name}`, import.meta.url))
 const [TEMPLATE, WEB] = [String(fixture('template.txt')), String(fixture('web.yaml'))]
 const MANAGED = JSON.parse(String(gunzipSync(fixture('dump.json.gz')))).items
 

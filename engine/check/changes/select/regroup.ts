@@ -3,10 +3,10 @@
  * such groups, so an object that is only in another group now is neither removed nor added.
  */
 
-import { lazy } from '../../std/cache.ts'
-import { groupBy } from '../../std/group-by.ts'
-import type { Manifest } from '../manifests/manifest.ts'
-import type { Application } from '../sources/application.ts'
+import { lazy } from '../../../std/cache.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Application } from '../../sources/application.ts'
 import { objectKey, ownManifests, type Pair } from './pairs.ts'
 
 const usesKubectl = (one: Application | undefined): boolean => !one || (!one.deployedBy && one.type !== 'helm')

@@ -4,14 +4,14 @@
  *
  * Left out: the delay of kube-proxy and of Ingress controllers, and HTTPRoute rules with several backends.
  */
-import { type KubeObject, keyFor } from '../../api/object.ts'
-import type { EndpointSlice, Ingress, Service } from '../../api/types.generated.ts'
-import { storeOf, type World } from '../../cluster/world.ts'
-import { INGRESSES } from '../../controllers/ingress/ingress-class.ts'
-import { locationsOf } from '../../controllers/ingress/routes.ts'
-import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
-import { isList, jsonAtPath } from '../../std/json-value.ts'
-import { accepts, type Backend, isForMetrics } from '../scenarios/routes.ts'
+import { type KubeObject, keyFor } from '../../../api/object.ts'
+import type { EndpointSlice, Ingress, Service } from '../../../api/types.generated.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
+import { INGRESSES } from '../../../controllers/ingress/ingress-class.ts'
+import { locationsOf } from '../../../controllers/ingress/routes.ts'
+import { getObject, listObjects, objectsByIndex } from '../../../etcd/store.ts'
+import { isList, jsonAtPath } from '../../../std/json-value.ts'
+import { accepts, type Backend, isForMetrics } from '../../scenarios/routes.ts'
 
 /** A port of a Service, by its number or its name. */
 export interface Target {

@@ -1,6 +1,6 @@
 /** Tells the applications that a change removes from those that the new revision only does not show. */
-import { lazy } from '../../std/cache.ts'
-import type { Application } from '../sources/application.ts'
+import { lazy } from '../../../std/cache.ts'
+import type { Application } from '../../sources/application.ts'
 import { objectKey, ownManifests, type Pair } from './pairs.ts'
 import { omissionsOf } from './unrendered.ts'
 

@@ -1,9 +1,9 @@
 /** One side of a change: an application, and what a plain check of it found. */
-import type { ApplicationOptions, Examined } from '../application.ts'
-import type { Delivery } from '../delivery/delivery.ts'
-import type { Finding } from '../manifests/finding.ts'
-import { titleOf } from '../manifests/identity.ts'
-import type { Application } from '../sources/application.ts'
+import type { ApplicationOptions, Examined } from '../../application.ts'
+import type { Delivery } from '../../delivery/delivery.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { titleOf } from '../../manifests/identity.ts'
+import type { Application } from '../../sources/application.ts'
 
 export interface Revision extends Examined {
   readonly application: Application

@@ -1,9 +1,9 @@
 /** Pairs each application with its old revision, so that a moved folder or a regrouped set of manifests is no deletion. */
-import { groupBy } from '../../std/group-by.ts'
-import { titleOf } from '../manifests/identity.ts'
-import type { Manifest } from '../manifests/manifest.ts'
-import type { Application } from '../sources/application.ts'
-import { identityOf } from '../sources/links.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Application } from '../../sources/application.ts'
+import { identityOf } from '../../sources/links.ts'
 
 /** An added application has no `before`, and a removed one no `after`. */
 export interface Pair {

@@ -1,14 +1,14 @@
 /** Joins what a change showed with what a plain check of the new revision found, so that each problem has one finding. */
-import { excused } from '../application.ts'
-import type { Finding } from '../manifests/finding.ts'
-import { findingAt, titleOf } from '../manifests/identity.ts'
-import type { Manifest } from '../manifests/manifest.ts'
-import type { ApplicationResult } from '../report.ts'
-import type { Attempt } from './attempt.ts'
+import { excused } from '../../application.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { findingAt, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { ApplicationResult } from '../../report.ts'
+import type { Attempt } from '../watch/attempt.ts'
+import { brokenInBoth, rejectedIn } from '../watch/revision.ts'
 import { leftBehindFindings } from './left-behind.ts'
 import { outagesOf } from './outages.ts'
 import { rejectionsOf } from './rejections.ts'
-import { brokenInBoth, rejectedIn } from './revision.ts'
 import { stuckRollouts } from './stuck-rollouts.ts'
 
 /** A lint or a scenario that predicts what the change has shown. */

@@ -1,7 +1,7 @@
 /** The timeline of a finding about a change: what the tool did, and what followed. */
-import type { Entry } from '../scenarios/monitor.ts'
-import { abridged, timelineOf } from '../scenarios/timeline.ts'
-import type { Attempt } from './attempt.ts'
+import type { Entry } from '../../scenarios/monitor.ts'
+import { abridged, timelineOf } from '../../scenarios/timeline.ts'
+import type { Attempt } from '../watch/attempt.ts'
 
 const MAX_STEPS = 3
 

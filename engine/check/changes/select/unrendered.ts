@@ -1,9 +1,9 @@
 /** Changed applications whose objects are not all known. Their change must not pass as if it had been examined. */
-import { type Finding, type Place, placeText } from '../manifests/finding.ts'
-import { gapOf, isUnbuilt } from '../results/coverage.ts'
-import { type Application, notChecked } from '../sources/application.ts'
-import { startOf } from '../sources/positions.ts'
-import { knownAmong } from './known-findings.ts'
+import { type Finding, type Place, placeText } from '../../manifests/finding.ts'
+import { gapOf, isUnbuilt } from '../../results/coverage.ts'
+import { type Application, notChecked } from '../../sources/application.ts'
+import { startOf } from '../../sources/positions.ts'
+import { knownAmong } from '../known-findings.ts'
 
 /** The findings that say why objects of the application are missing. */
 export const omissionsOf = ({ findings, manifests }: Application): readonly Finding[] =>
