@@ -161,7 +161,7 @@ export function refusalFailures(
   if (isRejection(created) && ['Invalid', 'BadRequest'].includes(statusOf(created).reason ?? ''))
     return invalid(statusOf(created))
   if (!isTooLarge(response))
-    return live && !isRejection(created) && status.reason === 'Invalid'
+    return live && status.reason === 'Invalid'
       ? invalid(status).map((failure) => aboutMergedObject(run, failure))
       : invalid(status)
   return [
