@@ -136,7 +136,7 @@ test('an invalid object of a kind that the dump lacks is not a finding of the ba
   expect(problems).toEqual(['invalid-manifest ConfigMap default/extra'])
 })
 
-test('an application that seems unchanged says what was assumed about the dump', () => {
+test('an application that equals the dump is still examined, and says what was assumed', () => {
   const settings = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -153,7 +153,7 @@ metadata: {name: apps, namespace: flux-system}
 spec: {interval: 1m, prune: true, path: ./apps, sourceRef: {kind: GitRepository, name: flux-system}}`,
   }
   expect(compare(files, [live])).toMatchObject({
-    unchanged: ['Kustomization flux-system/apps'],
+    unchanged: [],
     assumed: ['ConfigMap default/a'],
   })
 })

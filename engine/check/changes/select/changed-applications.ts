@@ -122,15 +122,10 @@ function checkPair(
   }
 }
 
-/** Its new assumptions are kept, because they may be the reason that it seems unchanged, as those about a dump are. */
-function unchanged({ before, after, options }: Versions): CheckedPair {
-  const known = new Set(before!.assumptions.map(({ message }) => message))
-  const assumptions = after!.assumptions.filter(({ message }) => !known.has(message))
-  return {
-    result: withStatus({ ...unexamined(after!, options.after), assumptions }, after!, 'unchanged'),
-    baseFindings: unexamined(before!, options.before).findings,
-  }
-}
+const unchanged = ({ before, after, options }: Versions): CheckedPair => ({
+  result: withStatus(unexamined(after!, options.after), after!, 'unchanged'),
+  baseFindings: unexamined(before!, options.before).findings,
+})
 
 /** The findings of a removed application are known to the added ones of its environment, which may be its successors. */
 function withInheritedFindings(checked: readonly CheckedPair[]): readonly CheckedPair[] {

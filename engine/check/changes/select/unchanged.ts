@@ -94,8 +94,9 @@ function haveSameOmissions(before: Version, after: Version): boolean {
   )
 }
 
+/** A dump does not show all that was deployed, so it cannot prove that nothing changes. */
 export const isUnaffected = (before: Version, after: Version): boolean =>
-  !before.application.guessed?.size &&
+  before.application.guessed === undefined &&
   equalJson(objectsOf(before.application.manifests), objectsOf(after.application.manifests)) &&
   equalJson(deliveryOptionsOf(before.application), deliveryOptionsOf(after.application)) &&
   haveSameOmissions(before, after) &&
