@@ -3,6 +3,7 @@ import type { ChangeResult, FieldChange, ObjectChange } from '../../../engine/ch
 import {
   connectionText,
   fieldText,
+  mergedPermissions,
   objectChangeText,
   permissionText,
   requestsText,
@@ -131,7 +132,7 @@ export function planLines(change: ChangeResult, limits: PlanLimits): readonly Pl
       sign: one.change === 'opened' ? '+' : '-',
       text: connectionText(one),
     })),
-    ...listed(permissions, effects, 'permission', (one) => ({
+    ...listed(mergedPermissions(permissions), effects, 'permission', (one) => ({
       sign: one.change === 'granted' ? '+' : '-',
       text: permissionText(one),
     })),

@@ -10,6 +10,7 @@ import type {
   Restart,
 } from '../../../engine/check/changes/result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
 import { quantityText } from '../../../engine/std/quantity.ts'
 import { counted, roundedTime } from './wording.ts'
 
@@ -109,6 +110,14 @@ export function requestsText({ before, after }: ChangePlan['requests']): string 
 
 export const connectionText = ({ change, from, to, ports, cause }: ConnectionChange): string =>
   `${change === 'opened' ? 'Opens' : 'Closes'} ${from} → ${to}${ports.length > 0 ? ` on ${ports.join(', ')}` : ''}${cause ? ` (${cause})` : ''}`
+
+/** Permissions that differ only in their resource share a line. */
+export const mergedPermissions = (permissions: readonly PermissionChange[]): readonly PermissionChange[] =>
+  [
+    ...groupBy(permissions, ({ change, subject, verbs, namespace }) =>
+      JSON.stringify([change, subject, verbs.toSorted(), namespace]),
+    ).values(),
+  ].map((same) => ({ ...same[0]!, resource: same.map(({ resource }) => resource).join(', ') }))
 
 export function permissionText({ change, subject, verbs, resource, namespace }: PermissionChange): string {
   const scope = namespace === undefined ? 'in the whole cluster' : `in namespace ${namespace}`

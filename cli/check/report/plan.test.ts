@@ -74,6 +74,18 @@ test('a field that changes in every object is shown once', () => {
   )
 })
 
+test('permissions that differ only in their resource share a line', () => {
+  const [get] = PLAN.permissions
+  const permissions = [get, { ...get, verbs: ['list'] }, { ...get, resource: 'pods' }, { ...get, namespace: 'a' }]
+  expect(
+    reportText(reportOf(application('shop', { ...PLAN, permissions })), { color: false }).match(/(?<=web: ).* on .*/g),
+  ).toEqual([
+    'get on secrets, pods in the whole cluster',
+    'list on secrets in the whole cluster',
+    'get on secrets in namespace a',
+  ])
+})
+
 test('findings that the base has too are counted', () => {
   const accepted = [{ severity: 'error', rule: 'not-ready', place, message: 'is not ready', acceptedBy: 'base' }]
   const text = reportText(reportOf({ ...application('shop', PLAN), accepted }), { color: false })

@@ -8,6 +8,7 @@ import {
   type ChangedApplication,
   changedApplications,
   connectionText,
+  mergedPermissions,
   objectChangeText,
   permissionText,
   planCounts,
@@ -72,7 +73,7 @@ const planParts = ({ objects, restarts, requests, connections, permissions }: Ch
   objectsPart(objects),
   part('Workloads', [requestsText(requests), ...restarts.map(restartText)].filter(Boolean)),
   part('Connections', connections.map(connectionText)),
-  part('Permissions', permissions.map(permissionText)),
+  part('Permissions', mergedPermissions(permissions).map(permissionText)),
 ]
 
 function planPanel(application: ChangedApplication, index: number): ComponentChildren {
