@@ -131,6 +131,7 @@ const transitionOf = (change: Attempt, previous: readonly Manifest[], delivery: 
   delivered: change.delivered,
   neighbours: neighboursOf(change.to),
   earlierNeighbours: neighboursOf(change.from),
+  duration: change.duration,
   isStatic: !change.from.installation.deployed,
 })
 

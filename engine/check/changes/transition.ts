@@ -1,5 +1,6 @@
 /** A change that has been applied to a simulated cluster. The plan and the findings are functions of it. */
 import type { World } from '../../cluster/world.ts'
+import type { Millis } from '../../std/time.ts'
 import type { Delivered } from '../delivery/delivered.ts'
 import type { Delivery } from '../delivery/delivery.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -22,5 +23,7 @@ export interface Transition {
   readonly neighbours: readonly Manifest[]
   /** The same in the old revision. */
   readonly earlierNeighbours?: readonly Manifest[]
+  /** From the first write until the cluster was steady, if it became steady. */
+  readonly duration?: Millis | undefined
   readonly isStatic: boolean
 }

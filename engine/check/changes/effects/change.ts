@@ -86,9 +86,9 @@ export function writeMoment({ before, delivered }: Change, manifest: Manifest, t
   return { at: entry?.at ?? before.world.now, text }
 }
 
-/** The moments in order of time, and then the state at the end of the change. */
+/** The moments in order of time, and then the outcome, when the cluster is steady again. */
 export function timeline(change: Change, moments: readonly Moment[], outcome: string): readonly string[] {
-  const { before, after, delivery } = change
-  const end = { at: after.world.now, text: outcome }
+  const { before, delivery, duration = 0 } = change
+  const end = { at: Math.max(before.world.now + duration, ...moments.map(({ at }) => at)), text: outcome }
   return timelineOf({ startedAt: before.world.now }, `${delivery.action} starts`, [...moments, end])
 }

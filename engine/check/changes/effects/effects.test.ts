@@ -25,7 +25,11 @@ function load(documents, tool, files = {}) {
 }
 
 /** Flux and Argo CD stand for tools that prune as Helm does. Without `after`, the application is removed. */
-function effects(before, after, { tool = 'Helm', neighbours = [], earlier = [], files = {} } = {}) {
+function effects(
+  before,
+  after,
+  { tool = 'Helm', neighbours = [], earlier = [], files = {}, duration = undefined } = {},
+) {
   const [old, next] = [load(before, tool), after && load(after, tool, files)]
   const delivery = { ...(next?.delivery?.after(old) ?? deliveryOf(old)), tool }
   const { history } = runSteps(startCluster(NO_NODES, 1), deliveryOf(old).steps('install', [], old.manifests))
@@ -39,6 +43,7 @@ function effects(before, after, { tool = 'Helm', neighbours = [], earlier = [], 
     delivered,
     neighbours: readManifests(joined(neighbours), 'other.yaml').manifests,
     earlierNeighbours: readManifests(joined(earlier), 'other.yaml').manifests,
+    duration,
     isStatic: true,
   })
 }
@@ -409,4 +414,9 @@ describe('with --base', () => {
     })
     expect(rules(files('a'), files('b'))).toContain('warning secret-regenerated')
   })
+})
+
+test('a timeline ends when the change is steady', () => {
+  const [{ because }] = effects([claim('data'), user('data')], [claim('files'), user('files')], { duration: 11_000 })
+  expect(because.at(-1)).toBe('+11s  /data in the new Pods is empty')
 })
