@@ -9,10 +9,9 @@ import { jsonAtPath } from '../../../std/json-value.ts'
 import { kindOf } from '../../manifests/identity.ts'
 import { containersOf, type Entry, type Workload } from '../../manifests/inventory.ts'
 import type { Change } from './change.ts'
+import { hasRollouts } from './rollouts.ts'
 
 const DOMAIN = 'reloader.stakater.com'
-
-const RELOADED_KINDS = ['DaemonSet', 'Deployment', 'StatefulSet']
 
 function annotationOf(holder: unknown, key: string): string | undefined {
   const value = jsonAtPath(holder, 'metadata', 'annotations', key)
@@ -51,7 +50,7 @@ function isRestartedByReloader(change: Change, { object }: Workload, data: Entry
 
 /** Whether a controller restarts the workload when the ConfigMap or Secret `data`, which it uses, changes. */
 export const isRestartedOnChange = (change: Change, workload: Workload, data: Entry): boolean =>
-  RELOADED_KINDS.includes(kindOf(workload.manifest)) &&
+  hasRollouts(workload) &&
   (isRestartedByReloader(change, workload, data) ||
     annotationOf(workload.object, 'wave.pusher.com/update-on-config-change') === 'true')
 

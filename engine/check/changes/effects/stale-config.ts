@@ -8,18 +8,10 @@ import { inventoryOf, type Workload } from '../../manifests/inventory.ts'
 import { type Change, storedIn, timeline, writeMoment } from './change.ts'
 import { type ChangedData, fieldOfKey, type Use, usesOf } from './config-data.ts'
 import { hasReloadingSidecar, isRestartedOnChange } from './reloaders.ts'
+import { isUpdatedByHand, rollsOut } from './rollouts.ts'
 
 const isLongRunning = ({ manifest, spec, replicas }: Workload): boolean =>
   !kindOf(manifest).endsWith('Job') && (spec.restartPolicy ?? 'Always') === 'Always' && replicas > 0
-
-/** The user has chosen to replace the Pods by hand. */
-const isUpdatedByHand = ({ object }: Workload): boolean =>
-  jsonAtPath(object, 'spec', 'updateStrategy', 'type') === 'OnDelete' || jsonAtPath(object, 'spec', 'paused') === true
-
-const ROLLING_KINDS = ['DaemonSet', 'Deployment', 'StatefulSet']
-
-const rollsOut = (workload: Workload): boolean =>
-  ROLLING_KINDS.includes(kindOf(workload.manifest)) && !isUpdatedByHand(workload)
 
 const hasSameTemplate = (one: unknown, other: unknown): boolean =>
   jsonEquals(jsonAtPath(one, 'spec', 'template'), jsonAtPath(other, 'spec', 'template'))

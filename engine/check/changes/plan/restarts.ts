@@ -6,16 +6,12 @@ import type { Workload } from '../../manifests/inventory.ts'
 import { changeOf } from '../effects/change.ts'
 import { changedData, usesOf } from '../effects/config-data.ts'
 import { isRestartedOnChange } from '../effects/reloaders.ts'
+import { rollsOut } from '../effects/rollouts.ts'
 import type { Restart } from '../result.ts'
 import type { Transition } from '../transition.ts'
 import type { Planned } from './objects.ts'
 import { podCountOf, steadyWorkloadsOf } from './requests.ts'
 import { keyOf, type State } from './revision.ts'
-
-const rollsOut = ({ object }: Workload): boolean =>
-  ['Deployment', 'StatefulSet', 'DaemonSet'].includes(object.kind) &&
-  jsonAtPath(object, 'spec', 'paused') !== true &&
-  jsonAtPath(object, 'spec', 'updateStrategy', 'type') !== 'OnDelete'
 
 const partitionOf = ({ object }: Workload): number =>
   Number(jsonAtPath(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0)
