@@ -4,7 +4,7 @@ import type { Step } from '../../delivery/delivery.ts'
 import { kindOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { type Secrets, secretsOf } from '../../secrets/secrets.ts'
-import type { ChangePlan, ObjectChange } from '../result.ts'
+import type { ChangePlan, FieldChange, ObjectChange } from '../result.ts'
 import type { Transition } from '../transition.ts'
 import { policyChanges } from './connections.ts'
 import { exposureChanges } from './exposure.ts'
@@ -19,6 +19,12 @@ const MAX_SCHEMA_FIELDS = 5
 
 const isInSchema = ({ path }: { readonly path: string }): boolean => path.includes('.schema.openAPIV3Schema')
 
+/** `schema.openAPIV3Schema.properties.spec.properties.size.type` becomes `schema.spec.size.type`. */
+const withShortPath = (field: FieldChange): FieldChange => ({
+  ...field,
+  path: field.path.replace('.openAPIV3Schema', '').replace(/\.properties(\.[\w-]+|\[[^\]]*\])/g, '$1'),
+})
+
 /** Of the schema of a CRD, a few fields are enough. Those that it loses matter most, and descriptions least. */
 function published({ manifest, ...change }: Planned): ObjectChange {
   const schema = kindOf(manifest) === 'CustomResourceDefinition' ? change.fields.filter(isInSchema) : []
@@ -31,8 +37,9 @@ function published({ manifest, ...change }: Planned): ObjectChange {
   const fields = change.fields
     .filter((one) => schema.length === 0 || !isInSchema(one) || shown.has(one))
     .slice(0, MAX_FIELDS)
+    .map((one) => (shown.has(one) ? withShortPath(one) : one))
   const omittedFields = change.fields.length - fields.length
-  return omittedFields > 0 ? { ...change, fields, omittedFields } : change
+  return { ...change, fields, ...(omittedFields > 0 && { omittedFields }) }
 }
 
 function stepsOf({ before, after, delivery }: Transition): readonly Step[] {
