@@ -16,7 +16,7 @@ const secret = (data) => `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nst
 const configMap = (rest) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\n${rest}\n`
 
 /** All formats, and the results that a shard would record. */
-async function outputsOf(contents, old) {
+async function outputsOf(contents, old, more = {}) {
   const recorded = []
   const executor = {
     *results(batch) {
@@ -40,12 +40,13 @@ async function outputsOf(contents, old) {
     timeout: 60_000,
     lints: { all: false },
     page: '',
+    ...more,
   }
   const report = checkSources(memoryFiles(contents), options)
   const context = { readSource: (file) => contents[file] ?? old?.[file.slice('old/'.length)], page: '' }
   const files = reportFiles('a.json,a.md,a.sarif,a.xml,a.html').map(({ format }) => format(report, 1, context))
   const text = reportText(report, { ...context, color: false, verbose: true })
-  return { text, all: [text, JSON.stringify(recorded), ...(await Promise.all(files))].join('\n') }
+  return { report, text, all: [text, JSON.stringify(recorded), ...(await Promise.all(files))].join('\n') }
 }
 
 describe('reports', () => {
@@ -55,6 +56,35 @@ describe('reports', () => {
     expect(text).toContain('Invalid value: "***"')
     expect(text).toContain('labels: {a: ***}')
     expect(all).not.toContain('first marker')
+  })
+
+  test('masking does not change the entry of a baseline', async () => {
+    const copy = { 'app/a.yaml': configMap('  labels: {a: first marker!}') }
+    const { baseline } = (await outputsOf(copy, undefined, { writesBaseline: true })).report
+    const contents = { ...copy, 'app/b.yaml': secret('a: first marker!'), 'baseline.json': baseline }
+    const { report, all } = await outputsOf(contents, undefined, { baseline: 'baseline.json' })
+    expect(report.applications[0].accepted).toMatchObject([
+      { acceptedBy: 'baseline', message: expect.stringContaining('***') },
+    ])
+    expect(all).not.toContain('first marker')
+  })
+
+  const chart = (values) => ({
+    'app/Chart.yaml': '{apiVersion: v2, name: a, version: 1.0.0}',
+    'app/values.yaml': values,
+    'app/templates/a.yaml': secret('a: {{ range .Values.password }}{{ end }} '),
+  })
+  test.each([
+    ['an alias', { 'app/a.yaml': secret('a: *x1hunter') }],
+    ['a tag', { 'app/a.yaml': secret('a: !!int x1hunter') }],
+    ['values', chart('password: *x1hunter')],
+    ['a template', chart('password: x1hunter')],
+    ['literals', { 'app/kustomization.yaml': 'secretGenerator: [{name: a, literals: [a=hunter, x1hunter]}]' }],
+    ['a patch', { 'app/kustomization.yaml': 'patches:\n- patch: |\n    stringData: {a: hunter' }],
+  ])('input that does not build: %s', async (_name, contents) => {
+    const { text, all } = await outputsOf(contents)
+    expect(text).toContain('***')
+    expect(all).not.toContain('hunter')
   })
 
   test('a Secret that only the base has', async () => {
@@ -94,6 +124,19 @@ describe('quoted source', () => {
     ['x/last-applied-configuration: |\n  {"a":1}\nb: 1', 'x/last-applied-configuration: |\n  ***\nb: 1'],
     ['existingSecret: db\nsecret:\n  secretName: db', 'existingSecret: db\nsecret:\n  secretName: db'],
   ])('%j', (source, expected) => expect(shown(source)).toBe(expected))
+
+  test.each([
+    ['postgres://app:one@db/x?sig=two', 'dsn: postgres://app:one@db/x?sig=two', 'dsn: ***'],
+    ['user=bob password=one', 'dsn: user=bob password=one', 'dsn: ***'],
+    ['supersecret', 'run: redis-cli -a supersecret ping', 'run: redis-cli -a *** ping'],
+    ['one&two', 'a: {"b":"one\\u0026two"}', 'a: {"b":"***"}'],
+    ['first-marker', `a: ${btoa('bob:first-marker')}`, 'a: Ym9iOm***g=='],
+    ['unused', 'a: redis://app:one@two@db/0', 'a: redis://app:***@db/0'],
+    ['unused', 'a: oci://host:5000/chart@sha256:1', 'a: oci://host:5000/chart@sha256:1'],
+  ])('the password %j and %j', (password, source, expected) => {
+    const known = secretsOf(readManifests(secret(`password: "${password}"`), 'a.yaml').manifests)
+    expect(lineReader(() => configMap(source), { secrets: known })('a.yaml')[4]).toBe(expected)
+  })
 
   test('a value that a message has cut short', () => {
     expect(secrets.mask('Invalid value: "prefix-first...')).toBe('Invalid value: "***...')

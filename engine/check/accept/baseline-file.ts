@@ -27,18 +27,27 @@ export interface Baseline {
   readonly findings: readonly BaselineEntry[]
 }
 
+const isAboutSecret = ({ object }: Finding): boolean => object?.startsWith('Secret ') === true
+
+/** Masking does not change it: what is masked depends on the other input of a run. */
+export function baselineIdOf(finding: Finding): string {
+  if (finding.baselineId) return finding.baselineId
+  const message = stableMessage(finding)
+  const hidesValues = isAboutSecret(finding) || ruleNameOf(finding) === 'invalid-yaml'
+  return sha256(hidesValues ? withoutValues(message) : message).slice(0, 8)
+}
+
 /** Messages that quote the input freely, such as those of parsers, templates and programs, are not stored. */
 export function baselineEntryOf(finding: Finding, file: string): BaselineEntry {
   const [rule, message] = [ruleNameOf(finding), stableMessage(finding)]
-  const isSecret = finding.object?.startsWith('Secret ') === true
-  const isQuotable = finding.object !== undefined && !isSecret && (finding.lint || QUOTABLE_RULES.test(rule))
-  const identity = isSecret || rule === 'invalid-yaml' ? withoutValues(message) : message
+  const isQuotable =
+    finding.object !== undefined && !isAboutSecret(finding) && (finding.lint || QUOTABLE_RULES.test(rule))
   return {
     file,
     ...(finding.object !== undefined && { object: stableTitle(finding.object) }),
     rule,
     ...(isQuotable && { message: withoutValues(message) }),
-    id: sha256(identity).slice(0, 8),
+    id: baselineIdOf(finding),
   }
 }
 

@@ -35,6 +35,8 @@ export interface Finding {
   /** `Deployment default/web`; absent if the document could not be read as an object. */
   readonly object?: string
   readonly message: string
+  /** Set when a value in the message is masked: the `id` that a baseline has for the original message. */
+  readonly baselineId?: string
   /** Details, one line each: Events, container states, a timeline. */
   readonly because?: readonly string[]
   /** What the user can do about it, as a sentence. */

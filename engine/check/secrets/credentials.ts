@@ -12,7 +12,8 @@ const REFERENCE_KEY = /existing|(?:pull|tls)[_-]?secret$/i
 export const isCredentialKey = (key: string): boolean =>
   (CREDENTIAL_KEY.test(key) || /[a-z](?:Pass|Pwd)$/.test(key)) && !REFERENCE_KEY.test(key)
 
-const URL_PASSWORD = /(:\/\/[^\s:/@]{0,256}:)([^\s@]{1,256})(?=@)/g
+/** A password may contain `@`. In `oci://host:5000/chart@sha256:…`, a port follows the colon. */
+const URL_PASSWORD = /(:\/\/[^\s:/@]{0,256}:)(?!\d{1,5}[/"',])([^\s@]{1,256}(?:@[^\s/"',]{0,256})?)(?=@)/g
 
 /** A key with its separator: `password: `, `"password":`, `PASSWORD=`, `password = `, `--password `. */
 const ASSIGNMENT = /(?<![\w.-])(?:([\w.-]+)(?:\\?["'])?(?::[ \t]+|:(?=\\?")|[ \t]*=[ \t]*)|(--[\w.-]+)[ \t]+(?!-))/g

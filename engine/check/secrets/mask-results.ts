@@ -1,10 +1,13 @@
 /** Masks the values of Secrets in results: once before they leave a thread or a shard, and once in the whole report. */
 import { own } from '../../std/own.ts'
+import { baselineIdOf } from '../accept/baseline-file.ts'
 import type { Base } from '../changes/base.ts'
 import type { Executor } from '../executor.ts'
+import type { Finding } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import type { Revision } from '../revision.ts'
 import { type Secrets, secretsOf } from './secrets.ts'
+import { maskToolError } from './tool-errors.ts'
 
 /** Those of the applications, of `cluster.existing`, beside Checks, and anywhere in a dump. */
 export const secretsOfInput = (revisions: readonly Revision[], base: Base | undefined): Secrets =>
@@ -22,16 +25,27 @@ export const secretsOfInput = (revisions: readonly Revision[], base: Base | unde
 /** Fields that identify something, or that programs compare. `shared` must still replay its counterexample. */
 const VERBATIM: ReadonlySet<string> = new Set(
   `place file path config configFile linted outsideFiles base name environment deployedBy object workload rule lint predictedBy severity verdict
-  type topic status tool action acceptedBy scenario shared`.split(/\s+/),
+  type topic status tool action acceptedBy scenario shared baselineId`.split(/\s+/),
 )
 
-/** A lone word is a constant of kubefold, such as `changed`, or a value that the plan has masked already. */
-const KEYWORD = /^[a-z]*$/i
+/** A lone, short word is a constant of kubefold, such as `changed`, or a value that the plan has masked already. */
+const KEYWORD = /^[a-z]{0,9}$/i
+
+const isFinding = (result: object): result is Finding => 'severity' in result && 'message' in result
+
+function maskFinding(finding: Finding, secrets: Secrets): Finding {
+  const masked = maskToolError(maskFields(finding, secrets))
+  return masked.message === finding.message ? masked : { ...masked, baselineId: baselineIdOf(finding) }
+}
 
 /** Shares every part that does not change, and reads no `place`, which may be costly to compute. */
 export function maskResult<Result>(result: Result, secrets: Secrets): Result {
   if (typeof result === 'string') return (KEYWORD.test(result) ? result : secrets.mask(result)) as Result
   if (typeof result !== 'object' || result === null) return result
+  return isFinding(result) ? (maskFinding(result, secrets) as Result) : maskFields(result, secrets)
+}
+
+function maskFields<Result extends object>(result: Result, secrets: Secrets): Result {
   const changed = Object.keys(result).flatMap((key) => {
     if (VERBATIM.has(key)) return []
     const value = own(result as Record<string, unknown>, key)

@@ -36,7 +36,7 @@ export function maskSource(file: string, text: string, secrets: Secrets): readon
   return documentsOf(text.split(/\r\n?|\n/)).flatMap((lines) => {
     const document = lines.join('\n')
     if (holdsSecret(document)) return lines.map((line) => (isSeparator(line) ? '---' : ''))
-    const masked = secrets.mask(maskCredentials(lines).join('\n')).split('\n')
+    const masked = maskCredentials(secrets.mask(document).split('\n'))
     return holdsValues(document) ? masked.map((line) => withoutInput(line, secrets)) : masked
   })
 }

@@ -40,14 +40,33 @@ const randomWordsIn = (text: string): readonly string[] =>
 
 const percentEncoded = (text: string): string => (/^[ -~]*$/.test(text) ? encodeURIComponent(text) : text)
 
+/** As `toJson` of Helm writes it. */
+const goEscaped = (json: string): string => json.replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`)
+
+const MIN_EMBEDDED_LENGTH = 8
+const MAX_EMBEDDED_LENGTH = 256
+
+/** What base64 makes of a password within a longer text, such as `user:password`. It depends on the offset modulo 3. */
+function embeddedBase64(text: string): readonly string[] {
+  if (text.length < MIN_EMBEDDED_LENGTH || text.length > MAX_EMBEDDED_LENGTH) return []
+  // The characters at both ends also have bits of the neighbouring bytes.
+  return [0, 1, 2].map((offset) =>
+    base64OfText(' '.repeat(offset) + text)
+      .slice(offset && offset + 1)
+      .replace(/.=+$/, ''),
+  )
+}
+
 function formsOf(key: string, value: string): readonly SecretValue[] {
   const text = value.trim()
   if (text === '' || text === DECRYPTED_STAND_IN) return []
-  const copies = [text, percentEncoded(text), JSON.stringify(text).slice(1, -1)]
+  const json = JSON.stringify(text).slice(1, -1)
+  const copies = [text, percentEncoded(text), json, goEscaped(json)]
+  const embedded = isCredentialKey(key) ? embeddedBase64(text) : []
   const encoded = [value, text].flatMap((one) => (one.length > 3 ? [base64OfText(one).replace(/=+$/, '')] : []))
   return [
     ...copies.map((copy) => ({ text: copy, isCredential: isCredentialKey(key) })),
-    ...[...encoded, ...credentialsInText(text), ...randomWordsIn(text)].map((part) => ({
+    ...[...encoded, ...embedded, ...credentialsInText(text), ...randomWordsIn(text)].map((part) => ({
       text: part,
       isCredential: true,
     })),

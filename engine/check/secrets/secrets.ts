@@ -1,6 +1,6 @@
 /**
- * Finds the values of Secrets in any text and masks them. A value that cannot be an ordinary word is masked wherever it occurs. A word or
- * a number is masked only where it is a whole value, and a part of an object's name never: the mask would garble the report, and give
+ * Finds the values of Secrets in any text and masks them. A value that cannot be an ordinary word is masked wherever it occurs. A short word
+ * or number is masked only where it is a whole value, and a part of an object's name never: the mask would garble the report, and give
  * the value away. `credentials.ts` still hides those where they stand under a key such as `password`.
  */
 import { lazy } from '../../std/cache.ts'
@@ -18,6 +18,7 @@ export interface Secrets {
 
 const MIN_LENGTH = 4
 const MIN_PART_LENGTH = 8
+const MIN_PASSWORD_LENGTH = 10
 
 /** `admin`, `Production`, `5432`, `a-b` */
 const isWord = (text: string): boolean =>
@@ -29,6 +30,9 @@ const isSwitch = (text: string): boolean => /^(?:true|false|null|none|enabled|di
 const isWorthMasking = ({ text, isCredential }: SecretValue): boolean =>
   isCredential || !isWord(text) || text.length > MIN_PART_LENGTH
 
+const mayBeOrdinary = ({ text, isCredential }: SecretValue): boolean =>
+  isWord(text) && !(isCredential && text.length >= MIN_PASSWORD_LENGTH)
+
 /** Whether the range is all that is quoted, or all that follows a key or a list marker. */
 function isWholeValue(text: string, start: number, end: number): boolean {
   const [before, after] = [text.slice(Math.max(0, start - 2), start), text.slice(end, end + 2)]
@@ -37,16 +41,17 @@ function isWholeValue(text: string, start: number, end: number): boolean {
 }
 
 /** How much of the text at `start` is the value. A message may have cut the value short. */
-function matchLength(text: string, start: number, value: string): number {
+function matchLength(text: string, start: number, secret: SecretValue): number {
+  const value = secret.text
   if (text.startsWith(value, start))
-    return !isWord(value) || isWholeValue(text, start, start + value.length) ? value.length : 0
+    return !mayBeOrdinary(secret) || isWholeValue(text, start, start + value.length) ? value.length : 0
   let length = MIN_LENGTH
   while (length < value.length && text[start + length] === value[length]) length++
   return length >= MIN_PART_LENGTH && /^(?:\.\.\.|…)/.test(text.slice(start + length, start + length + 3)) ? length : 0
 }
 
 /** `index` has the values by their first characters. */
-function maskValues(text: string, index: ReadonlyMap<string, readonly string[]>): string {
+function maskValues(text: string, index: ReadonlyMap<string, readonly SecretValue[]>): string {
   let [masked, copied] = ['', 0]
   for (let start = 0; index.size > 0 && start + MIN_LENGTH <= text.length; start++) {
     const candidates = index.get(text.slice(start, start + MIN_LENGTH))
@@ -65,16 +70,17 @@ export function secretsOf(manifests: readonly Manifest[], others?: Secrets): Sec
     const values = secretValuesOf(manifests).filter(({ text }) => text.length >= MIN_LENGTH && !isSwitch(text))
     const names = values.length > 0 ? publicNamesOf(manifests) : ''
     const isPublic = (text: string): boolean => /^[\w./:-]{1,253}$/.test(text) && names.includes(text)
-    const masked = new Set(values.filter(isWorthMasking).map(({ text }) => text))
+    const masked = new Map(values.filter(isWorthMasking).map((one) => [`${one.isCredential} ${one.text}`, one]))
     const texts = new Set(values.map(({ text }) => text))
     const index = groupBy(
-      [...masked].filter((text) => !isPublic(text)),
-      (text) => text.slice(0, MIN_LENGTH),
+      [...masked.values()].filter(({ text }) => !isPublic(text)),
+      ({ text }) => text.slice(0, MIN_LENGTH),
     )
     return { index, texts, joined: [...texts].join('\n'), isPublic }
   })
   return {
-    mask: (text) => maskValues(others?.mask(text) ?? withoutUrlPasswords(text), known().index),
+    // Values come first: one that contains a URL would no longer match without its password.
+    mask: (text) => (others?.mask ?? withoutUrlPasswords)(maskValues(text, known().index)),
     holds(text) {
       const { texts, joined, isPublic } = known()
       return (texts.has(text) || (text.length >= MIN_PART_LENGTH && joined.includes(text))) && !isPublic(text)

@@ -85,8 +85,10 @@ function describe({ path: fullPath, before, after, isOrder }: Difference, secret
   if (isVisibleText(before) && isVisibleText(after) && `${before}${after}`.includes('\n'))
     return lineChanges(path, before, after, secrets)
   const [old, next] = [shownText(before, secrets), shownText(after, secrets)]
-  const isOfOtherType = old === next && typeof before !== typeof after
-  if (isOfOtherType && old !== MASK) return [fieldChange(path, stringifyJson(before), stringifyJson(after))]
+  if (old === next && old !== MASK && typeof before !== typeof after) {
+    const [one, other] = [before, after].map((value) => (typeof value === 'string' ? stringifyJson(old) : old))
+    return [fieldChange(path, one, other)]
+  }
   return [fieldChange(isOrder ? `${path} (order)` : path, old, next)]
 }
 

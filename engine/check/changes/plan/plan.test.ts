@@ -145,6 +145,9 @@ describe('objects', () => {
     const many = Array.from({ length: 40 }, (_, index) => `f${index}: {type: string}`).join()
     const [change] = plan(definition('old: {type: string}'), definition(many)).objects
     expect([change.fields.length, change.omittedFields, change.fields[0].change]).toEqual([5, 36, 'removed'])
+    expect(fields(definition(''), definition('properties: {type: string}'))).toEqual([
+      'spec.versions[v1].schema.spec.properties.type:  > string',
+    ])
   })
 
   test('the plan is complete although the tool gave up', () => {
@@ -221,6 +224,14 @@ describe('secrets', () => {
       expect(objects.flatMap((one) => one.fields)).not.toEqual([])
       expect(JSON.stringify(objects)).not.toMatch(/marker|Zmlyc3Qt|c2Vjb25k/)
     }
+  })
+
+  test('a value that changes its type', () => {
+    expect(fields(widget('a: "1"'), widget('a: 1'))).toEqual(['spec.a: "1" > 1'])
+    const rest = secret('stringData: {a: first-marker}')
+    expect(fields([rest, widget(`a: '["first-marker"]'`)], [rest, widget('a: [first-marker]')]).join()).not.toContain(
+      'marker',
+    )
   })
 
   test('a common word and the name of a Secret stay readable', () => {
