@@ -81,6 +81,10 @@ describe('reports', () => {
     ['a template', chart('password: x1hunter')],
     ['literals', { 'app/kustomization.yaml': 'secretGenerator: [{name: a, literals: [a=hunter, x1hunter]}]' }],
     ['a patch', { 'app/kustomization.yaml': 'patches:\n- patch: |\n    stringData: {a: hunter' }],
+    [
+      'a patch with a path',
+      { 'app/kustomization.yaml': 'patches: [{path: b.txt, patch: "stringData: {a: hunter}"}]', 'app/b.txt': '' },
+    ],
   ])('input that does not build: %s', async (_name, contents) => {
     const { text, all } = await outputsOf(contents)
     expect(text).toContain('***')
