@@ -14,6 +14,7 @@ import { renderRejections } from '../findings/rejections.ts'
 import type { ChangeResult } from '../result.ts'
 import { withLostReferences } from './lost-references.ts'
 import { type Pair, pairApplications } from './pairs.ts'
+import { partFinder } from './referenced.ts'
 import { regrouped } from './regroup.ts'
 import { withoutFalseRemovals } from './removals.ts'
 import { isUnaffected, type Version } from './unchanged.ts'
@@ -137,10 +138,18 @@ function withInheritedFindings(checked: readonly CheckedPair[]): readonly Checke
   })
 }
 
+function pairsOf(before: Side, after: Side): readonly Pair[] {
+  const [wasPart, becomesPart] = [partFinder(after, before), partFinder(before, after)]
+  const pairs = pairApplications(before.applications, after.applications).filter(
+    (one) => one.before || !wasPart(one.after!),
+  )
+  return withoutFalseRemovals(regrouped(pairs)).filter((one) => one.after || !becomesPart(one.before!))
+}
+
 /** The affected applications come first. */
 export function checkChangedApplications(comparison: Comparison): readonly CheckedPair[] {
   const { before, after, executor, environmentName } = comparison
-  const pairs = withoutFalseRemovals(regrouped(pairApplications(before.applications, after.applications)))
+  const pairs = pairsOf(before, after)
   const only = environmentName === undefined ? undefined : selectEnvironment(after.files, pairs, environmentName)
   const all = pairs
     .filter(({ environment }) => only === undefined || environment === only)

@@ -278,3 +278,32 @@ describe('a base that cannot be rendered', () => {
     expect(change(old, chart('a')).exit).toBe(4)
   })
 })
+
+describe('a folder that loses or gains its last reference', () => {
+  const overlay = (resources: string) => `namespace: prod\nresources: [${resources}]\n`
+  const bases = {
+    'db/kustomization.yaml': 'resources: [db.yaml]\n',
+    'db/db.yaml': web('1', '', 'db'),
+    'prod/web.yaml': web(),
+  }
+  const [both, one] = ['web.yaml, ../db', 'web.yaml'].map((list) => ({ 'prod/kustomization.yaml': overlay(list) }))
+
+  test.each([
+    ['an overlay', bases, 'new/prod changed'],
+    ['an overlay that Flux deploys', { ...bases, ...ROOT, ...flux('prod') }, 'Kustomization flux-system/prod changed'],
+  ])('from %s is neither added nor removed', (_, files, touched) => {
+    expect(change({ ...files, ...both }, one).touched).toEqual([touched])
+    expect(change({ ...files, ...one }, both).touched).toEqual([touched])
+  })
+
+  test('from a deployer is not added', () => {
+    const old = { ...ROOT, ...flux('apps', 'db'), 'apps/web.yaml': web(), 'db/db.yaml': web('1', '', 'db') }
+    const { touched } = change(old, without(flux('db')))
+    expect(touched).toEqual(['new/clusters/prod changed', 'Kustomization flux-system/db removed'])
+  })
+
+  test('differs from a new overlay of the same base', () => {
+    const { touched } = change({ ...bases, ...both }, { 'dev/kustomization.yaml': 'resources: [../db]\n' })
+    expect(touched).toEqual(['new/dev added'])
+  })
+})

@@ -1,0 +1,49 @@
+/** A folder that nothing references is checked on its own. That it gains or loses its last reference neither removes nor adds it. */
+import { lazy } from '../../../std/cache.ts'
+import type { Revision } from '../../revision.ts'
+import type { Application } from '../../sources/application.ts'
+import { isFolder } from '../../sources/file-tree.ts'
+import { referenceFinder } from '../../sources/kustomize-references.ts'
+import { kustomizationFile } from '../../sources/walk.ts'
+import { ownManifests } from './pairs.ts'
+
+const folderOf = (file: string): string => file.replace(/\/[^/]*$/, '')
+
+type Side = Pick<Revision, 'files' | 'applications'>
+
+/** The files and folders that the deployers and overlays of a revision read. An overlay does not reference itself. */
+function referencedPaths({ files, applications }: Side): ReadonlySet<string> {
+  const referencesOf = referenceFinder(files)
+  const paths = new Set<string>()
+  const follow = (folder: string): void => {
+    if (!isFolder(files, folder) || !kustomizationFile(files, folder)) return
+    for (const { path, state } of referencesOf(folder))
+      if (state === 'present' && !paths.has(path)) {
+        paths.add(path)
+        follow(path)
+      }
+  }
+  for (const { path, type, deployedBy, manifests } of applications) {
+    if (deployedBy) paths.add(path)
+    // Flux also builds the kustomizations below a folder that has none.
+    for (const { place } of deployedBy ? manifests : []) paths.add(place.file).add(folderOf(place.file))
+    if (deployedBy || type === 'kustomize') follow(path)
+  }
+  return paths
+}
+
+function referenceTest(side: Side): (application: Application) => boolean {
+  const paths = lazy(() => referencedPaths(side))
+  return (application) => {
+    const { path, type } = application
+    const own = ownManifests(application)
+    if (type === 'manifests') return own.length > 0 && own.every(({ place }) => paths().has(place.file))
+    return paths().has(path) || (type === 'helm' && own.some(({ place }) => paths().has(place.file)))
+  }
+}
+
+/** Whether an application of `own` is only a part of another application in `other`. */
+export function partFinder(own: Side, other: Side): (application: Application) => boolean {
+  const [inOwn, inOther] = [referenceTest(own), referenceTest(other)]
+  return (application) => !application.deployedBy && inOther(application) && !inOwn(application)
+}
