@@ -307,3 +307,15 @@ describe('a folder that loses or gains its last reference', () => {
     expect(touched).toEqual(['new/dev added'])
   })
 })
+
+test('the Config can make a data-loss warning fail the run', () => {
+  const claim = object(
+    'PersistentVolumeClaim',
+    'data',
+    'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+  )
+  const old = { ...ROOT, ...flux('apps'), 'apps/web.yaml': web(), 'apps/data.yaml': claim }
+  const edits = { 'apps/data.yaml': undefined }
+  expect(change(old, edits)).toMatchObject({ exit: 0, rules: ['data-loss'] })
+  expect(change({ ...old, 'kubefold.yaml': 'severity: {data-loss: error}\n' }, edits).exit).toBe(1)
+})
