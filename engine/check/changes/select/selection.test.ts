@@ -319,3 +319,22 @@ test('the Config can make a data-loss warning fail the run', () => {
   expect(change(old, edits)).toMatchObject({ exit: 0, rules: ['data-loss'] })
   expect(change({ ...old, 'kubefold.yaml': 'severity: {data-loss: error}\n' }, edits).exit).toBe(1)
 })
+
+test('a hook that fails in the sync is reported once', () => {
+  const application = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: web, namespace: argocd}
+spec:
+  project: default
+  source: {repoURL: 'https://example.com/repo.git', path: apps}
+  destination: {server: 'https://kubernetes.default.svc', namespace: default}
+`
+  const hook = `apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate, annotations: {argocd.argoproj.io/hook: PreSync}}
+spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: 'a:1', envFrom: [{secretRef: {name: login}}]}]}}}
+`
+  const old = { ...ROOT, 'argocd/web.yaml': application, 'apps/a.yaml': object('ConfigMap', 'a') }
+  const edits = { 'apps/hook.yaml': hook, 'apps/login.yaml': object('Secret', 'login', 'stringData: {a: b}') }
+  expect(change(old, edits, { static: false }).rules).toEqual(['upgrade-rejected'])
+})
