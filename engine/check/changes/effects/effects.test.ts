@@ -384,7 +384,12 @@ describe('with --base', () => {
 
   function rules(before, after) {
     const input = { config: DEFAULT_CONFIG, paths: ['.'] }
-    const base = { ...input, info: { type: 'folder', name: 'old' }, files: memoryFiles(before, '/repo') }
+    const base = {
+      ...input,
+      info: { type: 'folder', name: 'old' },
+      files: memoryFiles(before, '/repo'),
+      nameOf: (path) => `old/${path}`,
+    }
     const options = { ...input, base, seed: 1, timeout: 60_000, isStatic: true, lints: { all: false }, page: '' }
     return allFindings(checkSources(memoryFiles(after, '/repo'), options)).map(
       ({ severity, rule }) => `${severity} ${rule}`,

@@ -6,6 +6,7 @@ import type { Step } from '../../delivery/delivery.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Secrets } from '../../secrets/secrets.ts'
+import { isDeletedAfterInstall } from '../../sources/hooks.ts'
 import type { FieldChange, ObjectChange } from '../result.ts'
 import type { Transition } from '../transition.ts'
 import { changedFields } from './fields.ts'
@@ -48,8 +49,13 @@ function writtenObjects(comparison: Comparison): readonly Planned[] {
   const { transition, before, after } = comparison
   const recreated = byKey(transition.delivered.deletions.flatMap((one) => (one.isRecreated ? [one.manifest] : [])))
   const refused = byKey(transition.delivered.failures.map(({ manifest }) => manifest))
+  const deleted = byKey(
+    comparison.steps.flatMap((step) => (step.type === 'delete' && !step.isHook ? step.manifests : [])),
+  )
   return [...after.objects].flatMap(([key, next]) => {
     const old = before.objects.get(key)
+    // Helm deletes a CRD that moves from templates/ to crds/.
+    if (old && deleted.has(key) && !after.writes(key, true)) return [planned(old, 'delete')]
     const skipped = after.writes(key, old !== undefined)
       ? {}
       : ({ isSkipped: true, reason: `${transition.delivery.action} does not apply it` } as const)
@@ -110,10 +116,14 @@ function changedHooks(comparison: Comparison): readonly Planned[] {
   const dropped =
     transition.after.manifests.length === 0
       ? []
-      : [...unpaired].filter(({ manifest }) => !after.objects.has(keyOf(manifest)))
+      : [...unpaired].filter(
+          ({ manifest }) => !after.objects.has(keyOf(manifest)) && !isDeletedAfterInstall(manifest.object),
+        )
   return [
     ...running,
-    ...dropped.map(({ manifest, event }) => planned(manifest, 'delete', { hook: event, reason: 'no longer runs' })),
+    ...dropped.map(({ manifest, event }) =>
+      planned(manifest, 'leave', { hook: event, reason: 'it no longer runs, and has no policy that deletes it' }),
+    ),
   ]
 }
 

@@ -426,3 +426,17 @@ describe('permissions', () => {
     ])
   })
 })
+
+test.each([
+  ['hook-succeeded', []],
+  ['before-hook-creation', ['leave', 'leave']],
+])('removed hooks with the policy %s delete nothing and remove no permission', (policy, actions) => {
+  const metadata = `a, annotations: {helm.sh/hook: pre-upgrade, helm.sh/hook-delete-policy: ${policy}}`
+  const rbac = (kind, rest) => object('rbac.authorization.k8s.io/v1', kind, metadata, rest)
+  const hooks = [
+    rbac('Role', 'rules: [{apiGroups: [""], resources: [pods], verbs: [get]}]'),
+    rbac('RoleBinding', 'roleRef: {kind: Role, name: a}, subjects: [{kind: ServiceAccount, name: a}]'),
+  ]
+  const { objects, permissions } = plan([claim, ...hooks], claim)
+  expect([objects.map(({ action }) => action), permissions]).toEqual([actions, []])
+})

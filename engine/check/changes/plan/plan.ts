@@ -4,6 +4,7 @@ import type { Step } from '../../delivery/delivery.ts'
 import { kindOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { type Secrets, secretsOf } from '../../secrets/secrets.ts'
+import { isDeletedAfterInstall } from '../../sources/hooks.ts'
 import type { ChangePlan, FieldChange, ObjectChange } from '../result.ts'
 import type { Transition } from '../transition.ts'
 import { policyChanges } from './connections.ts'
@@ -67,10 +68,16 @@ export function planOf(transition: Transition, known?: Secrets): ChangePlan {
   const staying = objects.flatMap(({ action, isSkipped, manifest }) =>
     action === 'leave' || isSkipped ? (old.objects.get(keyOf(manifest)) ?? []) : [],
   )
-  const from = stateOf([...old.objects.values()], [...neighbours, ...hookManifests(old)], before.world)
+  // A hook that no longer runs was deleted after its last run, or else it stays.
+  const running = byKey(hookManifests(next))
+  const stopped = hookManifests(old).filter((one) => !running.has(keyOf(one)))
+  const gone = new Set(stopped.filter(({ object }) => isDeletedAfterInstall(object)))
+  const left = objects.flatMap(({ action, hook, manifest }) => (action === 'leave' && hook ? manifest : []))
+  const oldHooks = hookManifests(old).filter((one) => !gone.has(one))
+  const from = stateOf([...old.objects.values()], [...neighbours, ...oldHooks], before.world)
   const to = stateOf(
     [...byKey([...next.objects.values(), ...staying]).values()],
-    [...neighbours, ...hookManifests(next)],
+    [...neighbours, ...left, ...hookManifests(next)],
     after.world,
   )
   return {

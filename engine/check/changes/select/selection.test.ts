@@ -338,3 +338,20 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: 'a:
   const edits = { 'apps/hook.yaml': hook, 'apps/login.yaml': object('Secret', 'login', 'stringData: {a: b}') }
   expect(change(old, edits, { static: false }).rules).toEqual(['upgrade-rejected'])
 })
+
+test('the plan deletes a CRD that moves from templates/ to crds/', () => {
+  const crd = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: as.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: A, plural: as}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object} } }]
+`
+  const old = { ...chart('a'), 'a/templates/crd.yaml': crd }
+  const { applications } = change(old, { 'a/templates/crd.yaml': undefined, 'a/crds/crd.yaml': crd })
+  expect(applications[0].change.plan.objects).toMatchObject([
+    { action: 'delete', object: 'CustomResourceDefinition as.example.com' },
+  ])
+})
