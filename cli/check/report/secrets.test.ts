@@ -146,3 +146,10 @@ describe('quoted source', () => {
     expect(secrets.mask('Invalid value: "prefix-first...')).toBe('Invalid value: "***...')
   })
 })
+
+test('a Secret with all the values of a chart hides no constant of the API, and its checksum is masked', () => {
+  const secrets = secretsOf(readManifests(secret('values: "type: Recreate, word: Sunshine"'), 'a.yaml').manifests)
+  const source = `type: Recreate\nword: Sunshine\nchecksum/secret-core: ${'a'.repeat(64)}`
+  const lines = lineReader(() => source, { secrets })('values.yaml')
+  expect(lines).toEqual(['type: Recreate', 'word: ***', 'checksum/secret-core: ***'])
+})

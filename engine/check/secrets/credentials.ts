@@ -12,6 +12,12 @@ const REFERENCE_KEY = /existing|(?:pull|tls)[_-]?secret$/i
 export const isCredentialKey = (key: string): boolean =>
   (CREDENTIAL_KEY.test(key) || /[a-z](?:Pass|Pwd)$/.test(key)) && !REFERENCE_KEY.test(key)
 
+/** `checksum/secret-core`: a weak password can be guessed from its digest. */
+const isSecretDigest = (key: string, value: unknown): boolean =>
+  typeof value === 'string' &&
+  /secret|credential|password|token/i.test(key) &&
+  /^["']?(?:sha\d+[:-])?[0-9a-f]{32,}\b/i.test(value)
+
 /** A password may contain `@`. In `oci://host:5000/chart@sha256:…`, a port follows the colon. */
 const URL_PASSWORD = /(:\/\/[^\s:/@]{0,256}:)(?!\d{1,5}[/"',])([^\s@]{1,256}(?:@[^\s/"',]{0,256})?)(?=@)/g
 
@@ -23,9 +29,10 @@ const NOT_A_VALUE = /^(?:$|(?:true|false|null)\b|[{#]|[|>][-+\d]*\s*$|""|''|["']
 
 /** Where the value of the first credential of a line starts. */
 function credentialOffset(line: string): number | undefined {
-  for (const { 0: whole, 1: key, 2: flag, index } of line.matchAll(ASSIGNMENT))
-    if (isCredentialKey(key ?? flag!) && !NOT_A_VALUE.test(line.slice(index + whole.length)))
-      return index + whole.length
+  for (const { 0: whole, 1: key, 2: flag, index } of line.matchAll(ASSIGNMENT)) {
+    const [name, rest] = [key ?? flag!, line.slice(index + whole.length)]
+    if ((isCredentialKey(name) && !NOT_A_VALUE.test(rest)) || isSecretDigest(name, rest)) return index + whole.length
+  }
   return undefined
 }
 
@@ -102,6 +109,7 @@ const LOCATION_KEY = /(?:name|namespace|ref|path|kind|type|provider|property)$|^
 
 function isCredentialField(owner: JsonObject, key: string): boolean {
   if (key === 'stringData' || (key === 'data' && owner.kind === 'Secret')) return true
+  if (isSecretDigest(key, owner[key])) return true
   return isCredentialKey(key === 'value' && typeof owner.name === 'string' ? owner.name : key)
 }
 

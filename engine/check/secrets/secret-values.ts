@@ -83,7 +83,9 @@ export const secretValuesOf = (manifests: readonly Manifest[]): readonly SecretV
 const SPEC_PATHS = [['spec'], ['spec', 'template', 'spec'], ['spec', 'jobTemplate', 'spec', 'template', 'spec']]
 
 function namesIn(object: JsonObject): readonly unknown[] {
-  const containers = SPEC_PATHS.flatMap((path) => jsonAtPath(object, ...path, 'containers') ?? [])
+  const containers = SPEC_PATHS.flatMap((path) =>
+    ['containers', 'initContainers'].flatMap((field) => jsonAtPath(object, ...path, field) ?? []),
+  )
   return [
     object.kind,
     jsonAtPath(object, 'metadata', 'name'),

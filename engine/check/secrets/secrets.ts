@@ -26,6 +26,10 @@ const isWord = (text: string): boolean =>
 
 const isSwitch = (text: string): boolean => /^(?:true|false|null|none|enabled|disabled|default)$/i.test(text)
 
+/** Constants of the Kubernetes API. A Secret that holds all the values of a chart has these too. */
+const API_CONSTANT =
+  /^(?:Recreate|RollingUpdate|OnDelete|OrderedReady|Parallel|IfNotPresent|OnFailure|ClusterIP|NodePort|LoadBalancer|ExternalName|ClusterFirst|Read(?:Write|Only)(?:Once|OncePod|Many)|Filesystem|RuntimeDefault|NoSchedule|NoExecute|DoNotSchedule|ScheduleAnyway|ImplementationSpecific)$/
+
 /** A short user name or port is as likely to be a coincidence as a copy. */
 const isWorthMasking = ({ text, isCredential }: SecretValue): boolean =>
   isCredential || !isWord(text) || text.length > MIN_PART_LENGTH
@@ -83,7 +87,10 @@ export function secretsOf(manifests: readonly Manifest[], others?: Secrets): Sec
     mask: (text) => (others?.mask ?? withoutUrlPasswords)(maskValues(text, known().index)),
     holds(text) {
       const { texts, joined, isPublic } = known()
-      return (texts.has(text) || (text.length >= MIN_PART_LENGTH && joined.includes(text))) && !isPublic(text)
+      return (
+        (texts.has(text) || (text.length >= MIN_PART_LENGTH && !API_CONSTANT.test(text) && joined.includes(text))) &&
+        !isPublic(text)
+      )
     },
   }
 }

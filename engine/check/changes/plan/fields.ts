@@ -52,7 +52,14 @@ function shortened(text: string, other = ''): string {
   return `${start > 0 ? '…' : ''}${text.slice(start, start + MAX_WIDTH)}${text.length > start + MAX_WIDTH ? '…' : ''}`
 }
 
-function fieldChange(path: string, before: string | undefined, after: string | undefined): FieldChange {
+/** The start of a digest is enough, unless the values differ only after it. */
+function withShortDigests(values: readonly (string | undefined)[]): readonly (string | undefined)[] {
+  const short = values.map((text) => text?.replace(/\b([0-9a-f]{12})[0-9a-f]{20,}\b/g, '$1…'))
+  return short[0] === short[1] ? values : short
+}
+
+function fieldChange(path: string, old: string | undefined, next: string | undefined): FieldChange {
+  const [before, after] = withShortDigests([old, next])
   const change = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed'
   if (before === MASK || after === MASK || (before === after && before?.includes(MASK)))
     return { path, change, isSecret: true }

@@ -440,3 +440,12 @@ test.each([
   const { objects, permissions } = plan([claim, ...hooks], claim)
   expect([objects.map(({ action }) => action), permissions]).toEqual([actions, []])
 })
+
+test('the checksum of a Secret is masked, and other digests are shortened', () => {
+  const annotated = (digit) =>
+    web('', { meta: `annotations: {checksum/config: ${digit.repeat(64)}, checksum/secret-core: ${digit.repeat(64)}}` })
+  expect(fields(annotated('a'), annotated('b'))).toEqual([
+    'metadata.annotations[checksum/config]: aaaaaaaaaaaa… > bbbbbbbbbbbb…',
+    'metadata.annotations[checksum/secret-core]: secret',
+  ])
+})
