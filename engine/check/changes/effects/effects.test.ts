@@ -425,3 +425,20 @@ test('a timeline ends when the change is steady', () => {
   const [{ because }] = effects([claim('data'), user('data')], [claim('files'), user('files')], { duration: 11_000 })
   expect(because.at(-1)).toBe('+11s  /data in the new Pods is empty')
 })
+
+test.each([
+  ['/data', true],
+  ['/var/log/jobs', false],
+])('a regenerated password and a volume at %s', (path, isNamed) => {
+  const documents = [
+    'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata:\n  password: {{ randAlphaNum 16 | b64enc }}',
+    claim('a'),
+    workload('web', {
+      container: `envFrom: [{secretRef: {name: db} }], volumeMounts: [{name: a, mountPath: ${path} }]`,
+      pod: 'volumes: [{name: a, persistentVolumeClaim: {claimName: a} }]',
+    }),
+  ]
+  expect(text(documents, documents)).toContain(
+    isNamed ? 'its volume may hold data' : 'new Pods of Deployment default/web',
+  )
+})

@@ -7,7 +7,7 @@ import { findingAt, objectIdOf, titleOf } from '../../manifests/identity.ts'
 import type { Entry } from '../../manifests/inventory.ts'
 import { type Change, storedIn, timeline, writeMoment } from './change.ts'
 import { type ChangedData, dataOf, fieldOfKey, usesOf } from './config-data.ts'
-import { mountsOf } from './mounts.ts'
+import { type Mount, mountsOf } from './mounts.ts'
 
 /** The Secret that held these keys before: the same one, or one that the new revision no longer has. */
 function predecessorOf({ old, inNewRevision }: Change, { namespace, name, object }: Entry): Entry | undefined {
@@ -45,11 +45,15 @@ const isHarmless = (text: string): boolean => /\$2[aby]\$\d\d\$|^\d{4}-\d\d-\d\d
 const LOOKUP = 'Read the existing Secret with lookup and generate a value only if there is none'
 const SUPPLY = 'the value in the values of the chart, or use a Secret that the chart does not manage'
 
+/** Logs, caches and temporary files do not depend on a password. */
+const holdsData = ({ claims, mount }: Mount): boolean =>
+  claims.length > 0 && !/\b(?:logs?|cache|te?mp)\b/i.test(`${mount.name} ${mount.mountPath}`)
+
 function consequenceOf({ next, others }: Change, changed: ChangedData): string {
   const users = [...next.workloads, ...others.workloads].filter((workload) => usesOf(workload, changed).length > 0)
-  const stateful = users.find((workload) => mountsOf(workload).some(({ claims }) => claims.length > 0))
+  const stateful = users.find((workload) => mountsOf(workload).some(holdsData))
   if (stateful)
-    return `${titleOf(stateful.manifest)} reads the new value, but its volume has data from the time of the old one`
+    return `${titleOf(stateful.manifest)} reads the new value, but its volume may hold data that needs the old one`
   return users.length > 0
     ? `new Pods of ${joinNames(users.map(({ manifest }) => titleOf(manifest)))} read the new value; whatever has the old one no longer matches`
     : 'whatever has the old value no longer matches'

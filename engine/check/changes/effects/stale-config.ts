@@ -55,10 +55,17 @@ const FIXES: Readonly<Record<ToolName, string>> = {
   'Argo CD': 'Put a checksum of the data in an annotation of the Pod template, or in the name of the object',
 }
 
-function fixFor({ delivery }: Change, workload: Workload, isNeighbour: boolean): string {
+/** A generated object keeps its name although its data changes only if the suffix is turned off. */
+const isGenerated = ({ entry }: ChangedData): boolean =>
+  /(?:^|[/:])(?:kustomization\.ya?ml|Kustomization)$/.test(entry.manifest.place.file)
+
+const SUFFIX =
+  'Remove disableNameSuffixHash from the options of its generator or from generatorOptions, so that its name changes with the data'
+
+function fixFor({ delivery }: Change, changed: ChangedData, workload: Workload, isNeighbour: boolean): string {
   if (!rollsOut(workload)) return 'Delete the Pods after the change, so that new ones read the new data.'
   const restart = `Run "kubectl rollout restart ${kindOf(workload.manifest).toLowerCase()}/${workload.name} -n ${workload.namespace}" after the change`
-  return `${isNeighbour ? restart : FIXES[delivery.tool]}, or ${RELOADER}.`
+  return `${isNeighbour ? restart : isGenerated(changed) ? SUFFIX : FIXES[delivery.tool]}, or ${RELOADER}.`
 }
 
 function staleFindings(
@@ -88,7 +95,7 @@ function staleFindings(
       rule: 'stale-config',
       message,
       because: timeline(change, [written], outcome),
-      fix: fixFor(change, workload, isNeighbour),
+      fix: fixFor(change, changed, workload, isNeighbour),
     }),
   ]
 }

@@ -355,3 +355,15 @@ spec:
     { action: 'delete', object: 'CustomResourceDefinition as.example.com' },
   ])
 })
+
+test('the fix for stale data of a generator names disableNameSuffixHash', () => {
+  const generator = (value: string) => ({
+    'a/kustomization.yaml': `resources: [web.yaml]
+secretGenerator:
+- {name: login, literals: [a=${value}], options: {disableNameSuffixHash: true}}
+`,
+  })
+  const old = { ...generator('one'), 'a/web.yaml': web('1', 'envFrom: [{secretRef: {name: login}}]') }
+  const { fix } = change(old, generator('two')).findings.find(({ rule }) => rule === 'stale-config')
+  expect(fix).toMatch(/^Remove disableNameSuffixHash/)
+})
