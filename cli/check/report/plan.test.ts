@@ -117,3 +117,9 @@ test('Markdown fits a pull request comment, and keeps the deletions', () => {
   expect(text).toContain('- PersistentVolumeClaim default/data')
   expect(text).toContain('This report is shortened')
 })
+
+test('the cause of a failed rollback is given once', () => {
+  const workloads = ['a', 'b'].map((workload) => ({ workload, finishes: false, outage: 0, cause: 'it is rejected' }))
+  const report = reportOf({ ...application('shop', PLAN), scenarios: [{ scenario: 'rollback', workloads }] })
+  expect(reportText(report, { color: false })).toContain('rollback: a, b: it is rejected')
+})

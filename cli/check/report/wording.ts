@@ -145,9 +145,16 @@ export interface ScenarioTable {
   readonly notes: readonly string[]
 }
 
+/** A rollback is one operation, so its workloads share their causes. */
+function causeTexts(scenario: ScenarioResult['scenario'], workloads: readonly WorkloadOutcome[]): readonly string[] {
+  const troubled = workloads.filter(({ cause }) => cause)
+  const groups = groupBy(troubled, ({ workload, cause }) => (scenario === 'rollback' ? cause! : workload))
+  return [...groups.values()].map((same) => `${same.map(({ workload }) => workload).join(', ')}: ${same[0]!.cause}`)
+}
+
 function scenarioNotes(scenarios: readonly ScenarioResult[]): readonly string[] {
   const notes = scenarios.flatMap(({ scenario, skipped, workloads }) => [
-    ...workloads.flatMap(({ workload, cause }) => (cause ? [{ scenario, text: `${workload}: ${cause}` }] : [])),
+    ...causeTexts(scenario, workloads).map((text) => ({ scenario, text })),
     ...(skipped ? [{ scenario, text: `skipped: ${skipped}` }] : []),
   ])
   return [...groupBy(notes, ({ text }) => text)].map(

@@ -316,6 +316,13 @@ describe('an object that is left behind', () => {
 describe('the rollback scenario', () => {
   const ROLLBACK = { ...PRUNE, scenarios: ['rollback'] }
 
+  test('does not blame a workload for a claim that cannot shrink', () => {
+    const { scenarios } = change([deployment(WITH_CLAIM), claim()], [deployment(WITH_CLAIM), claim('2Gi')], ROLLBACK)
+    expect(scenarios[0].workloads).toEqual([
+      { workload: 'Deployment default/web', staysAvailable: true, finishes: true, outage: 0 },
+    ])
+  })
+
   test('passes for a new image', () => {
     const { found, scenarios } = change([deployment(), service()], [deployment(NEW), service()], ROLLBACK)
     expect(found).toEqual([])

@@ -3,6 +3,7 @@ import { type KubeObject, keyOf } from '../../../api/object.ts'
 import type { PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
+import { jsonEquals } from '../../../std/json-value.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, kindOf, titleOf } from '../../manifests/identity.ts'
 import { inventoryOf } from '../../manifests/inventory.ts'
@@ -89,15 +90,28 @@ const lostResources = (change: Attempt, back: Attempt): readonly Finding[] =>
       ),
     )
 
-function outcomesOf(back: Attempt, findings: readonly Finding[]): ScenarioResult {
+/** The workloads that a rejected rollback leaves in their new revision. */
+function blockedIn(change: Attempt, { manifests, delivered }: Attempt): ReadonlySet<string> {
+  if (delivered.failures.length === 0) return new Set()
+  const current = byTitle(change.manifests)
+  const written = new Set(delivered.applied.map(({ manifest }) => titleOf(manifest)))
+  const differing = manifests.filter((one) => !jsonEquals(one.object, current.get(titleOf(one))?.object))
+  return new Set([
+    ...differing.map(titleOf).filter((title) => !written.has(title)),
+    ...delivered.failures.map(({ manifest }) => titleOf(manifest)),
+  ])
+}
+
+function outcomesOf(change: Attempt, back: Attempt, findings: readonly Finding[]): ScenarioResult {
   const availability = availabilityOf(back)
-  const isRejected = back.delivered.failures.length > 0
+  const blocked = blockedIn(change, back)
   const [own, broken] = [byTitle(back.manifests), brokenIn(back.to)]
   const workloads = availability
     .filter(({ workload }) => own.has(workload))
     .map(({ workload, outages }): WorkloadOutcome => {
       const outage = outages.reduce((sum, { from, until }) => sum + until - from, 0)
       const isUnfinished = back.unfinished.some((track) => track.workload.title === workload)
+      const isRejected = blocked.has(workload)
       const hasError = findings.some(({ object }) => object === workload)
       if (broken.has(workload))
         return { workload, staysAvailable: undefined, finishes: undefined, outage: 0, cause: 'not ready in the base' }
@@ -137,7 +151,7 @@ export function rollBack(change: Attempt, previous: readonly Manifest[]): Rolled
     }),
   )
   const lost = back.delivered.failures.length > 0 ? [] : [...lostClaims(change, back), ...lostResources(change, back)]
-  return { result: outcomesOf(back, failed), findings: [...failed, ...lost] }
+  return { result: outcomesOf(change, back, failed), findings: [...failed, ...lost] }
 }
 
 /** The cluster of an application that has been removed. */
