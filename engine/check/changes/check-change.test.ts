@@ -192,6 +192,16 @@ describe('an outage is reported once, at its cause, with its length', () => {
 })
 
 describe('a rollout that never finishes', () => {
+  test('has one wording, and no timeline if the new Pod happens to get the same node', () => {
+    const lints = [{ all: false, 'stuck-rollout': true }]
+    const [before, after] = [WITH_CLAIM, { ...WITH_CLAIM, ...NEW }].map((shape) => [deployment(shape), claim()])
+    for (const seed of [1, 2]) {
+      const { text } = change(before, after, { lints, seed })
+      expect(text).toMatch(/^the rolling update can get stuck/)
+      expect(text).toMatch(/nothing has changed for|^.*\n.*In this simulation it did\.$/)
+    }
+  })
+
   test('replaces the lint that predicts it', () => {
     const lints = [{ all: false, 'stuck-rollout': true }]
     const { found, text, baseFindings } = change(

@@ -93,6 +93,9 @@ const dependsOnNodes = ({ id, summary }: Cause, { workload }: Track): boolean =>
 
 const SAME_NODE = 'The rollout finishes only if the scheduler happens to put the new Pod on the node of the old one.'
 
+const MAY_STALL =
+  'the rolling update can get stuck: a new Pod on another node cannot attach the ReadWriteOnce volume of the old one (Multi-Attach error), which runs until the new one is ready'
+
 function findingOf(attempt: Attempt, track: Track, cause: Cause, hasInferredNodes: boolean): Finding {
   const { world } = attempt.monitor
   const { title } = track.workload
@@ -108,7 +111,7 @@ function findingOf(attempt: Attempt, track: Track, cause: Cause, hasInferredNode
     predictedBy: [STUCK_LINT],
     place,
     object: title,
-    message,
+    message: mayShareNode && cause.summary.endsWith('rolling update') ? MAY_STALL : message,
     because: [...timeline, ...notes, ...(mayShareNode ? [SAME_NODE] : [])],
     fix,
   }
@@ -127,9 +130,8 @@ function luckyRollouts(attempt: Attempt): readonly Finding[] {
       ...finding,
       rule: 'rollout-stuck',
       predictedBy: [STUCK_LINT],
-      message:
-        'the change replaces its Pods, and a new Pod on another node cannot attach the ReadWriteOnce volume of the old one',
-      because: [...changeTimeline(attempt, [finding.object!], podEntries(attempt, [finding.object!])), SAME_NODE],
+      message: MAY_STALL,
+      because: [`${SAME_NODE} In this simulation it did.`],
     }))
 }
 
