@@ -33,11 +33,15 @@ export const withoutUnchanged = (report: Report): Report => ({
 
 const SHORT_COMMIT = 8
 
+/** An application is also examined if only its delivery or its surroundings may differ. */
+const statusOf = ({ change }: ApplicationResult): string | undefined =>
+  change?.status === 'changed' && change.plan?.objects.length === 0 ? 'with no object changes' : change?.status
+
 /** `Compared with origin/main (1a2b3c4d): 1 application changed, 99 unchanged.` Empty without a base. */
 export function baseText({ base, applications }: Report): string {
   if (!base) return ''
-  const counts = (['changed', 'added', 'removed', 'unchanged'] as const)
-    .map((status) => [applications.filter(({ change }) => change?.status === status).length, status] as const)
+  const counts = (['changed', 'added', 'removed', 'with no object changes', 'unchanged'] as const)
+    .map((status) => [applications.filter((one) => statusOf(one) === status).length, status] as const)
     .filter(([count]) => count > 0)
     .map(([count, status], index) => `${index === 0 ? counted(count, 'application') : count} ${status}`)
   const commit = base.commit?.slice(0, SHORT_COMMIT)

@@ -123,3 +123,10 @@ test('the cause of a failed rollback is given once', () => {
   const report = reportOf({ ...application('shop', PLAN), scenarios: [{ scenario: 'rollback', workloads }] })
   expect(reportText(report, { color: false })).toContain('rollback: a, b: it is rejected')
 })
+
+test('an empty plan does not count as changed', () => {
+  const report = { ...reportOf(application('shop', { ...PLAN, objects: [] })), base: { type: 'dump', name: '-' } }
+  expect(reportText(report, { color: false })).toContain(
+    'Compared with standard input: 1 application with no object changes.',
+  )
+})

@@ -135,6 +135,14 @@ function oldRevision(application: Application, deployed: readonly Deployed[]): A
   }
 }
 
+/** A namespace exists if the dump has objects in it, even if the dump lacks the Namespace itself. */
+function impliedNamespaces({ dump }: DumpBase, manifests: readonly Manifest[]): readonly Manifest[] {
+  const defined = new Set([...dump, ...manifests].filter((one) => kindOf(one) === 'Namespace').map(nameOf))
+  return [...new Map(dump.map((one) => [namespaceOf(one.object), one]))]
+    .filter(([name]) => name !== '' && !defined.has(name))
+    .map(([name, one]) => withObject(one, { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }))
+}
+
 export interface Assigned {
   /** The old revision of each application that the dump has objects of. */
   readonly before: readonly Application[]
@@ -151,15 +159,16 @@ export function assignDump(base: DumpBase, applications: readonly Application[])
     deployed.length > 0 ? oldRevision(application, deployed) : [],
   )
   const owned = new Set(pairs.flatMap(({ deployed }) => deployed.map(({ live }) => live)))
+  const manifests = [...before, ...applications].flatMap((one) => one.manifests)
   return {
     before,
     after: pairs.map(({ application, deployed }) => ({
       ...application,
       assumptions: [...application.assumptions, ...deployed.flatMap(({ assumption }) => assumption ?? [])],
     })),
-    existing: noticedBy(
-      [...before, ...applications].flatMap(({ manifests }) => manifests),
-      cluster.objects.filter((one) => !owned.has(one)),
-    ),
+    existing: noticedBy(manifests, [
+      ...cluster.objects.filter((one) => !owned.has(one)),
+      ...impliedNamespaces(base, manifests),
+    ]),
   }
 }

@@ -157,3 +157,10 @@ spec: {interval: 1m, prune: true, path: ./apps, sourceRef: {kind: GitRepository,
     assumed: ['ConfigMap default/a'],
   })
 })
+
+test('a namespace in which the dump has objects is not assumed', () => {
+  const items = PLAIN.filter(({ kind }) => kind !== 'Namespace')
+  const files = { ...chart(), 'dump.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) }
+  const { assumptions, exit } = check({ files }, { base: 'dump.json', static: true })
+  expect([exit, assumptions.filter(({ subject }) => subject === 'Namespace prod')]).toEqual([0, []])
+})
