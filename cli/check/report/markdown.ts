@@ -38,13 +38,19 @@ const MAX_ROWS = 20
 
 const findingLine = (finding: Finding): string => inline(`${placeText(finding.place)}: ${headline(finding)}`)
 
+const TIMELINE_ENTRY = /^\+\d\S* {2}/
+
+/** A note does not need its timeline in a comment. */
+const shownDetails = (finding: Finding): readonly string[] =>
+  detailsOf(finding).filter((line) => levelOf(finding) !== 'note' || !TIMELINE_ENTRY.test(line))
+
 function findingItem(cause: Cause, showsReach: boolean): readonly string[] {
   const [first, ...others] = cause.findings
   const reach = showsReach ? reachText(cause) : ''
   const hidden = others.length - MAX_REPEATS
   return [
     `- **${levelOf(first!)}** ${findingLine(first!)}${reach && ` (${inline(reach)})`}`,
-    ...preformatted(detailsOf(first!)),
+    ...preformatted(shownDetails(first!)),
     ...others.slice(0, MAX_REPEATS).map((finding) => `  - ${findingLine(finding)}`),
     ...(hidden > 0 ? [`  - and ${hidden} more`] : []),
   ]

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import type { ChangePlan, ObjectChange } from '../../../engine/check/changes/result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { html } from './html/page.ts'
 import { reportJson, reportText } from './index.ts'
 import { markdown } from './markdown.ts'
+import { outsideFilesText } from './wording.ts'
 
 const place = { file: 'web.yaml', line: 1, column: 1 }
 const NONE = { milliCpu: 0, memoryBytes: 0, storageBytes: 0 }
@@ -129,4 +131,20 @@ test('an empty plan does not count as changed', () => {
   expect(reportText(report, { color: false })).toContain(
     'Compared with standard input: 1 application with no object changes.',
   )
+})
+
+test.each([
+  ['note', 'good', false],
+  ['warning', 'warning', true],
+])('a %s colours the HTML banner, and decides on the timeline in Markdown', (severity, tone, hasTimeline) => {
+  const because = ['+0s    helm upgrade starts', 'The base does too.']
+  const findings = [{ severity, rule: 'upgrade-outage', place, message: 'is unavailable', because }]
+  const report = reportOf({ ...application('shop', PLAN), findings })
+  expect(html(report, 0, { readSource: () => undefined, page: '' })).toContain(`class="verdict tone-${tone}"`)
+  expect(because.map((line) => markdown(report, 0).includes(line))).toEqual([hasTimeline, true])
+})
+
+test('many files outside the paths are listed by folder', () => {
+  const files = ['new/templates/a.yaml', 'new/Chart.yaml', 'new/values.yaml', 'other/a.yaml', 'b.yaml']
+  expect(outsideFilesText(files)).toMatch(/given: new\/ \(3 files\), other\/a.yaml, b.yaml$/)
 })

@@ -35,6 +35,7 @@ import {
   isDisrupted,
   onOneLine,
   outcomeText,
+  outsideFilesText,
   SCENARIO_LEGEND,
   scenarioTable,
   scopeText,
@@ -96,9 +97,7 @@ function expectationLine(expectation: ExpectationResult, paint: Paint): string {
 const checkBlock = (check: CheckResult, paint: Paint): Block => [
   paint('bold', `${printable(summarizeCheck(check))}${check.isWaived ? ' (accepted)' : ''}.`),
   ...check.expectations.map((expectation) => expectationLine(expectation, paint)),
-  ...(check.outsideFiles
-    ? [`  It read files outside the paths given: ${printable(check.outsideFiles.join(', '))}`]
-    : []),
+  ...(check.outsideFiles ? [`  ${printable(outsideFilesText(check.outsideFiles))}`] : []),
 ]
 
 /** A bulleted list. Short items share a line, unless commas in them would make that ambiguous. */

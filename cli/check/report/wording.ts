@@ -37,6 +37,17 @@ const present = (parts: readonly (string | false | undefined)[]): readonly strin
 export const detailsOf = ({ because = [], fix }: Finding): readonly string[] =>
   present([...because, fix && `Fix: ${fix}`])
 
+const MAX_OUTSIDE_FILES = 3
+
+/** Of many files, those that share a folder are given as that folder. */
+export function outsideFilesText(files: readonly string[]): string {
+  const folders = [...new Set(files.map((file) => file.replace(/[^/]*$/, '')))].filter((one) => !/^[./]*$/.test(one))
+  const outermost = folders.sort((one, other) => one.length - other.length)
+  const groups = groupBy(files, (file) => outermost.find((folder) => file.startsWith(folder)) ?? file)
+  const folded = [...groups].map(([folder, own]) => (own.length > 1 ? `${folder} (${own.length} files)` : own[0]))
+  return `It read files outside the paths given: ${(files.length > MAX_OUTSIDE_FILES ? folded : files).join(', ')}`
+}
+
 /** The headline, the details and the fix, for formats that give the place separately. */
 export const messageOf = (finding: Finding): string =>
   [`${finding.isInconclusive ? 'Inconclusive: ' : ''}${headline(finding)}`, ...detailsOf(finding)]

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import type { Report } from '../../../../engine/check/report.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../../engine/check/spec/result.ts'
 import type { Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
-import { expectationLevel, expectationTitle, expectationVerdict, onOneLine } from '../wording.ts'
+import { expectationLevel, expectationTitle, expectationVerdict, onOneLine, outsideFilesText } from '../wording.ts'
 import { badge, el, LEVEL_TONES, list, panel, placeOf, type Section } from './elements.ts'
 import type { FindingLinks } from './findings.ts'
 
@@ -33,7 +33,7 @@ function checkPanel(check: CheckResult, isFew: boolean, links: FindingLinks): Co
     },
     list(expectations.map(expectationItem)),
     found.length > 0 && el('p', 'Findings: ', found),
-    outsideFiles && el('p.aside', `It read files outside the paths given: ${outsideFiles.join(', ')}`),
+    outsideFiles && el('p.aside', outsideFilesText(outsideFiles)),
   )
 }
 

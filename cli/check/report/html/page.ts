@@ -5,6 +5,7 @@ import { renderToString } from 'preact-render-to-string'
 import type { Report } from '../../../../engine/check/report.ts'
 import { coverageOf } from '../../../../engine/check/results/coverage.ts'
 import { outcomeAt } from '../../../../engine/check/results/exit-code.ts'
+import { allFindings, levelOf } from '../../../../engine/check/results/findings.ts'
 import { replayLink } from '../../../../engine/check/spec/link.ts'
 import manifest from '../../../../package.json' with { type: 'json' }
 import { reportStyles } from '../../../../scripts/build/report-styles.js'
@@ -51,8 +52,10 @@ function summary(report: Report, exit: number): ComponentChildren {
     scopeText(report),
     [coverageText(report), acceptedText(report), problemText(report)].filter(Boolean).join(' '),
   ]
+  const outcome = outcomeAt(report, exit)
+  const hasWarnings = allFindings(report).some((finding) => levelOf(finding) === 'warning')
   return el(
-    `header.verdict.tone-${OUTCOME_TONES[outcomeAt(report, exit)]}`,
+    `header.verdict.tone-${outcome === 'passed' && hasWarnings ? 'warning' : OUTCOME_TONES[outcome]}`,
     el('p.product', 'kubefold check'),
     el('h1', verdictText(report, exit)),
     lines.map((line) => line && el('p', line)),
