@@ -314,7 +314,18 @@ test('the Config can make a data-loss warning fail the run', () => {
     'data',
     'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
   )
-  const old = { ...ROOT, ...flux('apps'), 'apps/web.yaml': web(), 'apps/data.yaml': claim }
+  const user = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: db, namespace: default}
+spec:
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers: [{name: db, image: 'db:1', volumeMounts: [{name: a, mountPath: /a}]}]
+      volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]
+`
+  const old = { ...ROOT, ...flux('apps'), 'apps/web.yaml': web(), 'apps/data.yaml': `${claim}---\n${user}` }
   const edits = { 'apps/data.yaml': undefined }
   expect(change(old, edits)).toMatchObject({ exit: 0, rules: ['data-loss'] })
   expect(change({ ...old, 'kubefold.yaml': 'severity: {data-loss: error}\n' }, edits).exit).toBe(1)
