@@ -25,6 +25,7 @@ const course = (verbose: boolean): Target => ({
     'lessons',
     'scripts/build',
     'astro.config.mjs',
+    'ec.config.mjs',
     'package-lock.json',
     descriptions.output,
   ],

@@ -5,6 +5,7 @@
 import { parseDuration } from '../../../engine/std/duration.ts'
 import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand, whenOpened } from './connection.ts'
 import { filesToSave, type LessonFile } from './lesson-files.ts'
+import { revealWhenRun } from './predictions.ts'
 import { STRINGS, type Strings } from './strings.ts'
 
 const pageStrings = (): Strings => STRINGS[document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en']
@@ -105,9 +106,17 @@ function markTables(block: HTMLElement): void {
   block.style.setProperty('--columns', String(Math.max(1, ...rows.map((row) => textOf(row).length))))
 }
 
+/** The commands of a block, without those after its last output, which only clean up. */
+function commandsWithOutput(frame: Element): string[] {
+  const lines = [...frame.querySelectorAll('.ec-line')]
+  const lastOutput = lines.findLastIndex((line) => !line.matches('.input'))
+  return lines.filter((line, at) => line.matches('.command') && (lastOutput < 0 || at < lastOutput)).map(commandAt)
+}
+
 export function addTypeButtons(): void {
   if (!document.querySelector('.stage')) return
   const files: LessonFile[] = []
+  const commands: string[] = []
   for (const frame of document.querySelectorAll<HTMLElement>('.prose .expressive-code .frame')) {
     if (frame.classList.contains('has-title')) {
       files.push(fileOf(frame))
@@ -118,6 +127,8 @@ export function addTypeButtons(): void {
         else if (/^\+\d/.test(textOf(line))) addWaitButton(line)
       }
       markTables(frame)
+      revealWhenRun(frame.parentElement!, commandsWithOutput(frame), commands)
+      commands.push(...[...frame.querySelectorAll('.command')].map(commandAt))
     }
   }
 }

@@ -1,5 +1,6 @@
 /** The components that lessons import. */
 export { default as Exercise } from '../Exercise.astro'
+export { default as Answer } from './Answer.astro'
 export { default as Arrow } from './Arrow.astro'
 export { default as Box } from './Box.astro'
 export { default as Diagram } from './Diagram.astro'
