@@ -8,7 +8,9 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { memoizeByString } from '../engine/std/cache.ts'
-import { exercisesFrom, exerciseWorld } from './site/worker/exercise.ts'
+import { readSources } from '../exercises/versions/disk.ts'
+import { loadScene, pageIdOf } from '../exercises/versions/sources.ts'
+import { exerciseWorld } from './site/worker/exercise.ts'
 import { countBlocks, parseSteps, type Replay, replaceOutputs, runSteps } from './transcript.ts'
 import '../engine/parts/index.ts'
 
@@ -19,16 +21,7 @@ const files = globSync(['[0-9]*/*/*.mdx', 'exams/*/*.mdx'], { cwd: LESSONS })
   .filter((file) => /^stage:/m.test(readFileSync(resolve(LESSONS, file), 'utf8')))
   .sort()
 
-const EXERCISE_FILES = resolve(LESSONS, '../exercises')
-
-const EXERCISES = exercisesFrom(
-  Object.fromEntries(
-    globSync('*/*/{exercise.yaml,scene/**/*.*}', { cwd: EXERCISE_FILES }).map((file) => [
-      file,
-      readFileSync(resolve(EXERCISE_FILES, file), 'utf8'),
-    ]),
-  ),
-)
+const SOURCES = readSources(resolve(LESSONS, '..'))
 
 interface FrontMatter {
   readonly description: string
@@ -41,8 +34,8 @@ const frontMatter = (text: string): FrontMatter => parse(/^---\n([\s\S]*?)\n---/
 
 /** Memoized, because both languages run the same commands. */
 const replay = memoizeByString((cacheKey: string): Replay => {
-  const [id, steps] = JSON.parse(cacheKey) as readonly [string, ReturnType<typeof parseSteps>]
-  return runSteps(steps, exerciseWorld(EXERCISES, id, EXERCISES.get(id)!.exercise.seed)!)
+  const [name, steps] = JSON.parse(cacheKey) as readonly [string, ReturnType<typeof parseSteps>]
+  return runSteps(steps, exerciseWorld(loadScene(name, SOURCES.get(name)!)))
 })
 
 describe('a lesson', () => {
@@ -52,9 +45,11 @@ describe('a lesson', () => {
     '%s matches the output of its cluster (regenerate with --update and review the diff)',
     async (file) => {
       const text = read(file)
-      const { exercise: id } = frontMatter(text).stage
+      const name = file.startsWith('exams/')
+        ? `exercise:${frontMatter(text).stage.exercise}`
+        : `lesson:${pageIdOf(dirname(file))}`
       expect(countBlocks(text)).toBeGreaterThanOrEqual(3)
-      const { printed, problems } = replay(JSON.stringify([id, parseSteps(text)]))
+      const { printed, problems } = replay(JSON.stringify([name, parseSteps(text)]))
       expect.soft(problems).toEqual([])
       await expect(replaceOutputs(text, printed)).toMatchFileSnapshot(resolve(LESSONS, file))
     },

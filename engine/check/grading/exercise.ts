@@ -311,12 +311,13 @@ function parseExam(level: unknown, value: unknown): ExamQuestion | undefined {
   return { domain, points: Number(points), lesson }
 }
 
-function parseExercise(value: unknown): Exercise {
+function parseExercise(value: unknown, needsTasks: boolean): Exercise {
   if (!isFields(value)) throw exerciseError('exercise.yaml', 'is not a map')
   const { id, level = 'do', minutes = 10, world = {}, scene = {}, tasks } = value
   const exam = parseExam(level, value.exam)
   if (typeof id !== 'string') throw exerciseError('id', 'is missing')
-  if (!isFields(tasks) || Object.keys(tasks).length === 0) throw exerciseError('tasks', 'at least one task is required')
+  if (!isFields(tasks) || (needsTasks && Object.keys(tasks).length === 0))
+    throw exerciseError('tasks', 'at least one task is required')
   const {
     nodes = 3,
     controlPlanes = 0,
@@ -352,11 +353,16 @@ function parseExercise(value: unknown): Exercise {
 }
 
 /** Parses `exercise.yaml`. Returns an error message with the field path if it is invalid. */
-export function readExercise(text: string): Exercise | string {
+export const readExercise = (text: string): Exercise | string => read(text, true)
+
+/** The same format, but `tasks` may be empty, as in the scene of a lesson. */
+export const readScene = (text: string): Exercise | string => read(text, false)
+
+function read(text: string, needsTasks: boolean): Exercise | string {
   const parsed = parseYaml(text)
   if (!parsed.ok) return `line ${parsed.problem.line}: ${parsed.problem.message}`
   try {
-    return parseExercise(parsed.value)
+    return parseExercise(parsed.value, needsTasks)
   } catch (thrown) {
     const { exercise } = thrown as { readonly exercise?: string }
     if (exercise === undefined) throw thrown

@@ -6,9 +6,9 @@ import { type ClusterOptions, newCluster, nodes } from '../../cluster/presets/cl
 import { act, run, runUntil, settle } from '../../cluster/run.ts'
 import { answerPath } from '../../cluster/terminal/teaching-commands.ts'
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../cluster/world.ts'
+import { terminalOf, type World, withTerminal } from '../../cluster/world.ts'
 import { part } from '../../std/part.ts'
-import { getSorted } from '../../std/sorted.ts'
+import { emptySorted, getSorted } from '../../std/sorted.ts'
 import { hours, minutes } from '../../std/time.ts'
 import { scheduleIncidents, startTraffic } from './background-activity.ts'
 import type { Exercise } from './exercise.ts'
@@ -65,6 +65,10 @@ export function beginExercise(
   const opened = exercise.traffic ? startTraffic(configured, exercise.traffic) : configured
   return scheduleIncidents(opened, exercise.incidents)
 }
+
+/** Removes the commands of the setup and their output, so that the user starts with an empty terminal. */
+export const hideSetup = (world: World): World =>
+  withTerminal(world, TERMINAL, { ...terminalOf(world, TERMINAL), printed: emptySorted() })
 
 /** Runs the `onNodes` commands outside the user's terminal, then waits two minutes for their effects. */
 function runNodeCommands(world: World, { onNodes }: Exercise): World {

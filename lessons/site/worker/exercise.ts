@@ -2,7 +2,7 @@
 
 import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
 import { type GradeResult as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
-import { applyManifest, beginExercise, gradingOf } from '../../../engine/check/grading/setup.ts'
+import { applyManifest, beginExercise, gradingOf, hideSetup } from '../../../engine/check/grading/setup.ts'
 import { HOME_FILES } from '../../../engine/cluster/presets/presets.ts'
 import { act } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
@@ -13,6 +13,8 @@ export interface LoadedExercise {
   readonly exercise: Exercise
   /** The files in its `scene` folder, by path relative to the exercise folder. */
   readonly files: Readonly<Record<string, string>>
+  /** A scene of version 1 leaves the commands of its setup in the terminal. */
+  readonly showsSetup?: true
 }
 
 /** By id. */
@@ -40,10 +42,10 @@ export function exercisesFrom(texts: Readonly<Record<string, string>>): Exercise
   return found
 }
 
-/** The initial world of an exercise. Undefined if the exercise does not exist. */
-export function exerciseWorld(exercises: Exercises, id: string, seed: number): World | undefined {
-  const entry = exercises.get(id)
-  return entry && beginExercise(entry.exercise, { ...HOME_FILES, ...entry.files }, seed)
+/** The initial world of an exercise or a lesson. */
+export function exerciseWorld({ exercise, files, showsSetup }: LoadedExercise, seed = exercise.seed): World {
+  const world = beginExercise(exercise, { ...HOME_FILES, ...files }, seed)
+  return showsSetup ? world : hideSetup(world)
 }
 
 /** Saves each manifest in the home directory and applies it. The terminal shows the output of kubectl. */

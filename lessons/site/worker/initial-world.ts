@@ -11,8 +11,8 @@ export const queries = part<typeof import('./queries.ts')>('queries')
 export const presetOfExercise = (id: string): string => EXERCISE_PREFIX + id
 
 function worldOfExercise(id: string, seed: number): World | undefined {
-  const exercises = exercisesWith(id)
-  return queries().exerciseWorld(exercises, id, seed)
+  const loaded = exercisesWith(id).get(id)
+  return loaded && queries().exerciseWorld(loaded, seed)
 }
 
 /** Undefined if the preset does not exist. */

@@ -1,0 +1,118 @@
+/** Scenes change only with a new version, and every former exercise and task is accounted for. */
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { exerciseFieldProblems, referenceProblems } from '../cli/exercise/schema.ts'
+import { nameOf } from '../lessons/site/worker/scene-names.ts'
+import digests from './versions/digests.json' with { type: 'json' }
+import { readCourseFiles } from './versions/disk.ts'
+import frozen from './versions/frozen.json' with { type: 'json' }
+import { definitionOf, foldersIn, loadScene, sourcesFrom, yamlIn } from './versions/sources.ts'
+import { changedPresets, currentPreset, freeze, record, unpack } from './versions/versions.ts'
+
+const FILES = readCourseFiles(join(import.meta.dirname, '..'))
+const SOURCES = sourcesFrom(FILES)
+
+test('no recorded scene has changed (if one must, run "npm run scenes -- freeze")', () => {
+  expect(changedPresets(SOURCES, { frozen, digests })).toEqual([])
+})
+
+test('scenes are recorded all together (run "npm run scenes -- record")', () => {
+  expect([{}, record(SOURCES, { frozen, digests }).digests]).toContainEqual(digests)
+})
+
+test('the scenes of lessons are valid', () => {
+  const fieldProblems = foldersIn(FILES, 'lessons').flatMap(([folder, files]) => {
+    const { sameAsExercise: _, ...fields } = yamlIn(folder, files['scene.yaml'])
+    const others = Object.keys(fields).filter((field) => field !== 'world' && field !== 'scene')
+    const problems = [
+      ...others.map((field) => `${field}: only world and scene are allowed`),
+      ...exerciseFieldProblems(fields),
+    ]
+    return problems.map((problem) => `${folder}/scene.yaml: ${problem}`)
+  })
+  const references = [...SOURCES]
+    .filter(([name]) => name.startsWith('lesson:'))
+    .flatMap(([name, source]) => {
+      const { exercise, files } = loadScene(name, source)
+      const exists = (path) => Object.keys(files).some((file) => `${file}/`.startsWith(`${path.replace(/\/$/, '')}/`))
+      const missing = exercise.scene.filter((path) => path.startsWith('scene/') && !exists(path))
+      return [...referenceProblems(exercise), ...missing.map((path) => `${path} does not exist`)].map(
+        (problem) => `${name}: ${problem}`,
+      )
+    })
+  expect([...fieldProblems, ...references]).toEqual([])
+})
+
+test('formerly.yaml accounts for every former exercise and task', () => {
+  const current = foldersIn(FILES, 'exercises').map(([folder, files]) => {
+    const { id, tasks } = definitionOf(folder, files)
+    const { ids = [], tasks: renamed = {}, ...others } = yamlIn(folder, files['formerly.yaml'])
+    expect(others, `${folder}/formerly.yaml has only ids and tasks`).toEqual({})
+    return { folder, ids: [id, ...ids], tasks: Object.keys(tasks!), renamed }
+  })
+  const reused = current.flatMap(({ folder, tasks, renamed }) =>
+    tasks.filter((task) => task in renamed).map((task) => `${folder}: the former id "${task}" is in use`),
+  )
+  const lost = Object.entries(frozen)
+    .filter(([preset]) => preset.startsWith('exercise:'))
+    .flatMap(([preset, packed]) => {
+      const { exercise } = loadScene(preset, unpack(packed))
+      const heirs = current.filter(({ ids }) => ids.includes(exercise.id))
+      if (heirs.length !== 1) return [`${nameOf(preset)}: ${heirs.length} exercises have this id or former id`]
+      const { folder, tasks, renamed } = heirs[0]!
+      return exercise.tasks
+        .filter(({ id }) => renamed[id] !== null && !tasks.includes(renamed[id] ?? id))
+        .map(({ id }) => `${folder}/formerly.yaml: tasks.${id}: name the task that replaces it, or null`)
+    })
+  expect([...reused, ...lost]).toEqual([])
+})
+
+describe('in a small course', () => {
+  const EXERCISE = `id: a/b
+world: { nodes: 2, addOns: [metrics-server] }
+scene: { apply: [scene/web.yaml] }
+tasks: { one: { check: { object: { resource: pods, name: web } } } }`
+  const course = (changes = {}) =>
+    sourcesFrom({
+      'exercises/1-a/b/exercise.yaml': EXERCISE,
+      'exercises/1-a/b/scene/web.yaml': 'old',
+      'lessons/1-a/2-c/en.mdx': '---\nstage: { exercise: a/b }\n---',
+      ...changes,
+    })
+  const recorded = record(course(), { frozen: {}, digests: {} })
+  const lessonIn = (sources) => loadScene('lesson:a/c', sources.get('lesson:a/c'))
+
+  test('a lesson has the nodes and add-ons of its exercise, without its objects and files', () => {
+    expect(lessonIn(course()).exercise).toMatchObject({ nodes: 2, addOns: ['metrics-server'], scene: [] })
+    expect(lessonIn(course()).files).toEqual({})
+  })
+
+  test('a lesson can have its own scene', () => {
+    const { exercise, files } = lessonIn(
+      course({
+        'lessons/1-a/2-c/scene.yaml': 'world: { nodes: 1 }\nscene: { apply: [scene/db.yaml] }',
+        'lessons/1-a/2-c/scene/db.yaml': 'db',
+      }),
+    )
+    expect(exercise).toMatchObject({ nodes: 1, addOns: ['metrics-server'], scene: ['scene/db.yaml'] })
+    expect(files).toEqual({ 'scene/db.yaml': 'db' })
+  })
+
+  test.each([
+    ['nodes: 2', 'nodes: 3', ['exercise:a/b@2', 'lesson:a/c@2']],
+    ['one:', 'two:', ['exercise:a/b@2']],
+    ['name: web', 'name: api', []],
+  ])('a change from "%s" to "%s" needs new versions of %j', (from, to, expected) => {
+    const changed = course({ 'exercises/1-a/b/exercise.yaml': EXERCISE.replace(from, to) })
+    expect(changedPresets(changed, recorded)).toEqual(expected)
+  })
+
+  test('freezing keeps the old files and raises the version', () => {
+    const changed = course({ 'exercises/1-a/b/scene/web.yaml': 'new' })
+    expect(() => freeze(changed, changed, recorded)).toThrow('Name a commit from before the change')
+    const after = freeze(changed, course(), recorded)
+    expect(unpack(after.frozen['exercise:a/b@2']!)['scene/web.yaml']).toBe('old')
+    expect(currentPreset('exercise:a/b', after.frozen)).toBe('exercise:a/b@3')
+    expect(changedPresets(changed, after)).toEqual([])
+  })
+})

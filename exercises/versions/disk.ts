@@ -1,0 +1,16 @@
+/** Reads the scenes of a checkout from the file system. */
+import { globSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { type Files, type Sources, sourcesFrom } from './sources.ts'
+
+const PATTERNS = ['{exercises,lessons}/[0-9]*/*/*.{yaml,mdx,sh}', '{exercises,lessons}/[0-9]*/*/scene/**']
+
+/** By path from `root`. */
+export const readCourseFiles = (root: string): Files =>
+  Object.fromEntries(
+    globSync(PATTERNS, { cwd: root })
+      .filter((path) => statSync(join(root, path)).isFile())
+      .map((path) => [path.replaceAll('\\', '/'), readFileSync(join(root, path), 'utf8')]),
+  )
+
+export const readSources = (root: string): Sources => sourcesFrom(readCourseFiles(root))

@@ -1,0 +1,86 @@
+/** The sources of the course's scenes: one for each exercise, and one for each lesson. The caller supplies the files. */
+import { readScene } from '../../engine/check/grading/exercise.ts'
+import { frontMatterOf } from '../../engine/check/grading/prose.ts'
+import { parseYaml } from '../../engine/std/yaml.ts'
+import type { LoadedExercise } from '../../lessons/site/worker/exercise.ts'
+
+/** File contents by path. */
+export type Files = Readonly<Record<string, string>>
+
+/**
+ * The files of each scene, by a name such as `exercise:pods/probes` or `lesson:pods/probes`. They are complete, so that
+ * they can be frozen: a lesson has an exercise.yaml too, without tasks.
+ */
+export type Sources = ReadonlyMap<string, Files>
+
+/** The unparsed fields of exercise.yaml, or of a lesson's scene.yaml. */
+export interface Definition {
+  readonly id?: string
+  readonly world?: object
+  readonly scene?: object
+  readonly tasks?: object
+  readonly sameAsExercise?: boolean
+}
+
+const EXERCISE_FILE = /^(exercise\.yaml|en\.mdx|zh-cn\.mdx|solution\.sh|scene\/.*)$/
+const SCENE_FILE = /^scene\//
+
+export function yamlIn<Value>(path: string, text: string | undefined): Partial<Value> {
+  const parsed = parseYaml(text ?? '{}')
+  if (!parsed.ok) throw new Error(`${path}: line ${parsed.problem.line}: ${parsed.problem.message}`)
+  return (parsed.value ?? {}) as Partial<Value>
+}
+
+export const definitionOf = (name: string, files: Files): Definition => yamlIn(name, files['exercise.yaml'])
+
+const only = (files: Files, pattern: RegExp): Files =>
+  Object.fromEntries(Object.entries(files).filter(([path]) => pattern.test(path)))
+
+export const sceneFilesOf = (files: Files): Files => only(files, SCENE_FILE)
+
+/** Groups files by the folder of their exercise or lesson, such as `exercises/01-pods/probes`. */
+export function foldersIn(files: Files, root: 'exercises' | 'lessons'): readonly (readonly [string, Files])[] {
+  const folders = new Map<string, Record<string, string>>()
+  for (const path of Object.keys(files).sort()) {
+    const [, folder, name] = /^(\w+\/\d[^/]*\/[^/]+)\/(.*)$/.exec(path) ?? []
+    if (folder?.startsWith(root)) folders.set(folder, { ...folders.get(folder), [name!]: files[path]! })
+  }
+  return [...folders]
+}
+
+/** `01-pods/05-probes` → `pods/probes` */
+export const pageIdOf = (folder: string): string => folder.replace(/^lessons\//, '').replace(/(^|\/)\d+-/g, '$1')
+
+/** A lesson has the nodes and add-ons of its exercise, and only the objects and files of its own scene. */
+function lessonSource(folder: string, files: Files, exercises: Sources): Files {
+  const { stage } = frontMatterOf(files['en.mdx']!) as { readonly stage?: { readonly exercise?: string } }
+  const exercise = exercises.get(`exercise:${stage?.exercise}`)
+  if (!exercise) throw new Error(`${folder}/en.mdx: stage.exercise: there is no exercise "${stage?.exercise}"`)
+  const inherited = definitionOf(folder, exercise)
+  const own = yamlIn<Definition>(`${folder}/scene.yaml`, files['scene.yaml'])
+  const world = { ...inherited.world, ...own.world }
+  const { scene = {} } = own.sameAsExercise ? inherited : own
+  return {
+    'exercise.yaml': JSON.stringify({ id: pageIdOf(folder), world, scene, tasks: {} }),
+    ...sceneFilesOf(own.sameAsExercise ? exercise : files),
+  }
+}
+
+/** `files` are by path from the root of the repository. */
+export function sourcesFrom(files: Files): Sources {
+  const exercises: Sources = new Map(
+    foldersIn(files, 'exercises')
+      .filter(([, own]) => 'exercise.yaml' in own)
+      .map(([folder, own]) => [`exercise:${definitionOf(folder, own).id}`, only(own, EXERCISE_FILE)]),
+  )
+  const lessons = foldersIn(files, 'lessons')
+    .filter(([, own]) => 'en.mdx' in own)
+    .map(([folder, own]) => [`lesson:${pageIdOf(folder)}`, lessonSource(folder, own, exercises)] as const)
+  return new Map([...exercises, ...lessons])
+}
+
+export function loadScene(name: string, files: Files): LoadedExercise {
+  const exercise = readScene(files['exercise.yaml']!)
+  if (typeof exercise === 'string') throw new Error(`${name}: ${exercise}`)
+  return { exercise, files: sceneFilesOf(files) }
+}

@@ -1,0 +1,66 @@
+/**
+ * The versions of scenes. A session replays only on the scene that it was made with, so frozen.json keeps every
+ * earlier version, and digests.json detects a scene that has changed without a new version.
+ */
+import { createHash } from 'node:crypto'
+import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
+import { nameOf, presetOf, versionOf } from '../../lessons/site/worker/scene-names.ts'
+import { definitionOf, type Files, type Sources, sceneFilesOf } from './sources.ts'
+
+export interface Versions {
+  /** The packed files of earlier versions, by preset. */
+  readonly frozen: Readonly<Record<string, string>>
+  /** The digest of every recorded version, by preset. */
+  readonly digests: Readonly<Record<string, string>>
+}
+
+export const pack = (files: Files): string => brotliCompressSync(JSON.stringify(files)).toString('base64')
+
+export const unpack = (packed: string): Files =>
+  JSON.parse(brotliDecompressSync(Buffer.from(packed, 'base64')).toString()) as Files
+
+/** The version after the last frozen one. Version 1 is reserved for the scenes from before there were versions. */
+export function currentPreset(name: string, frozen: Versions['frozen']): string {
+  const earlier = Object.keys(frozen).filter((preset) => nameOf(preset) === name)
+  return presetOf(name, Math.max(1, ...earlier.map(versionOf)) + 1)
+}
+
+const sortKeys = (_key: string, value: unknown): unknown =>
+  value instanceof Object && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
+    : value
+
+/** Covers what a session depends on: the cluster, the files, and the task ids, which answers name. Checks and texts may change. */
+export function digestOf(name: string, files: Files): string {
+  const { world, scene, tasks = {} } = definitionOf(name, files)
+  const parts = [world ?? {}, { ...scene, verify: undefined }, sceneFilesOf(files), Object.keys(tasks).sort()]
+  return createHash('sha256').update(JSON.stringify(parts, sortKeys)).digest('hex').slice(0, 16)
+}
+
+const currentDigests = (sources: Sources, { frozen }: Versions): Versions['digests'] =>
+  Object.fromEntries([...sources].map(([name, files]) => [currentPreset(name, frozen), digestOf(name, files)]))
+
+/** The recorded versions that have changed or were removed, and are not frozen. */
+export function changedPresets(sources: Sources, versions: Versions): readonly string[] {
+  const now = currentDigests(sources, versions)
+  return Object.entries(versions.digests)
+    .filter(([preset, digest]) => !(preset in versions.frozen) && now[preset] !== digest)
+    .map(([preset]) => preset)
+}
+
+/** Adds the digests of new scenes and versions. It never replaces one. */
+export const record = (sources: Sources, versions: Versions): Versions => ({
+  ...versions,
+  digests: { ...currentDigests(sources, versions), ...versions.digests },
+})
+
+/** Freezes each changed scene as it is in `before`, which raises its version. Throws if that is not the recorded version. */
+export function freeze(sources: Sources, before: Sources, versions: Versions): Versions {
+  const added = changedPresets(sources, versions).map((preset) => {
+    const files = before.get(nameOf(preset))
+    if (!files || digestOf(preset, files) !== versions.digests[preset])
+      throw new Error(`${preset}: that commit does not have the recorded scene. Name a commit from before the change.`)
+    return [preset, pack(files)] as const
+  })
+  return record(sources, { ...versions, frozen: { ...versions.frozen, ...Object.fromEntries(added) } })
+}
