@@ -71,9 +71,10 @@ describe('packet-path', () => {
     expect([outcome, to]).toEqual(['answered', 'web:80'])
     expect(changes(request)).toEqual([
       'node-1 nat PREROUTING DNAT',
-      'node-1 eth0 encapsulate',
+      'node-1 flannel.1 encapsulate',
       'node-2 flannel.1 decapsulate',
     ])
+    expect(changes(reply).slice(0, 2)).toEqual(['node-2 flannel.1 encapsulate', 'node-1 flannel.1 decapsulate'])
     expect(request.find(({ tunnel }) => tunnel)).toMatchObject({
       tunnel: { name: 'VXLAN', outer: { protocol: 'UDP' } },
       header: { destination: `${it.get('pods', 'default/web')!.status!.podIP}:80` },

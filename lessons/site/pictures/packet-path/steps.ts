@@ -106,6 +106,16 @@ const tunnelAfter = (
   later: readonly ReturnType<typeof captureOf>[],
 ): Tunnel | undefined => (hop.hop === 'process' ? later.find(Boolean)?.tunnel : before)
 
+/**
+ * A tunnel device such as flannel.1 adds the outer header, although a capture on it still shows the inner packet. The
+ * header is first seen on the next interface of that node.
+ */
+function leavingCaptureOf(hop: Hop, next: Hop | undefined): ReturnType<typeof captureOf> {
+  const isHandedOn = hop.hop === 'interface' && next?.hop === 'interface' && next.node === hop.node
+  const after = isHandedOn ? captureOf(next) : undefined
+  return after?.tunnel ? after : captureOf(hop)
+}
+
 function changesOf(before: Header, wasTunnel: boolean, header: Header, isTunnel: boolean): readonly Change[] {
   const changes: readonly (Change | false)[] = [
     before.destination !== header.destination && 'DNAT',
@@ -119,7 +129,7 @@ function changesOf(before: Header, wasTunnel: boolean, header: Header, isTunnel:
 /** `sent` is the header to assume until a hop shows one. `arrived` is the header at the receiver, if it got there. */
 export function stepsOf(allHops: readonly Hop[], sent: Header, arrived?: Header): readonly Step[] {
   const hops = inPathOrder(allHops.filter(({ hop }) => hop !== 'arp'))
-  const captures = hops.map(captureOf)
+  const captures = hops.map((hop, index) => leavingCaptureOf(hop, hops[index + 1]))
   const steps: Step[] = []
   hops.forEach((hop, index) => {
     const previous = steps.at(-1)
