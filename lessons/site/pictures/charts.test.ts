@@ -140,6 +140,22 @@ describe('the rollout chart', () => {
     expect(draw(rollout, safe, { to: '2' }).samples).toEqual(draw(rollout, restarted).samples)
   })
 
+  it('is complete when kubectl rollout status says so, while old Pods still terminate', () => {
+    const container = { name: 'nginx', lifecycle: { preStop: { sleep: { seconds: 25 } } } }
+    const patch = JSON.stringify({ spec: { minReadySeconds: 2, template: { spec: { containers: [container] } } } })
+    const slow = play(
+      RUNNING,
+      `kubectl patch deployment web -p '${patch}'`,
+      20,
+      'kubectl rollout restart deploy web',
+      15,
+    )
+    const { samples, completedAt } = draw(rollout, slow)
+    expect(samples.at(-1)!.value).toMatchObject({ newReady: 4, terminating: 4, isComplete: true })
+    // The last Pod is available only after minReadySeconds.
+    expect(completedAt).toBeGreaterThan(samples.find(({ value }) => value.newReady === 4)!.at)
+  })
+
   it('shows a stalled rollout as incomplete', () => {
     const { samples, completedAt } = draw(
       rollout,

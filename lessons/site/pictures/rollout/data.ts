@@ -10,6 +10,7 @@ import {
   usesRecreate,
 } from '../../../../engine/controllers/deployment/deployment.ts'
 import { findNewReplicaSet } from '../../../../engine/controllers/deployment/revision.ts'
+import { isComplete } from '../../../../engine/controllers/deployment/status.ts'
 import type { ReplicaSet } from '../../../../engine/controllers/replicaset/replicaset.ts'
 import { getObject } from '../../../../engine/etcd/store.ts'
 import { type Millis, seconds } from '../../../../engine/std/time.ts'
@@ -28,6 +29,8 @@ export interface RolloutState {
   readonly newReady: number
   readonly newUnready: number
   readonly terminating: number
+  /** As `kubectl rollout status` judges it, which does not wait for terminating Pods. */
+  readonly isComplete: boolean
   /** Absent if no Service selects the Pods. */
   readonly traffic?: Traffic
 }
@@ -47,7 +50,7 @@ export interface RolloutData {
   /** Times are relative to the start of the rollout. */
   readonly samples: readonly Sample<RolloutState>[]
   readonly end: Millis
-  /** When the last old Pod was gone and every new one was ready. */
+  /** When the Deployment's status first reported the rollout as complete. */
   readonly completedAt: Millis | undefined
   /** How long some requests failed. */
   readonly failingFor: Millis
@@ -92,16 +95,16 @@ function stateOf(world: World, key: string): RolloutState | undefined {
     newReady: count(newPods, true),
     newUnready: count(newPods, false),
     terminating: [...oldPods, ...newPods].filter(isDeleting).length,
+    isComplete: isComplete(deployment, deployment.status ?? {}),
     ...(traffic && { traffic }),
   }
 }
 
-const isComplete = (state: RolloutState): boolean =>
-  state.newReady === state.replicas && state.oldReady + state.oldUnready + state.newUnready + state.terminating === 0
-
-/** Once kube-proxy has caught up with a complete rollout, later changes are no longer part of it. */
+/** Once the old Pods of a complete rollout are gone and kube-proxy has caught up, later changes are no longer part of it. */
 const isSettled = ({ value }: Sample<RolloutState>): boolean =>
-  isComplete(value) && (!value.traffic || (value.traffic.failing === 0 && value.traffic.endpoints >= value.replicas))
+  value.isComplete &&
+  value.terminating === 0 &&
+  (!value.traffic || (value.traffic.failing === 0 && value.traffic.endpoints >= value.replicas))
 
 /** A stalled rollout is drawn for this long after its last change. */
 const STALL_MARGIN: Millis = seconds(20)
@@ -122,7 +125,7 @@ function rolloutOf(series: readonly Sample<RolloutState>[], revision: number, no
   return {
     samples,
     end,
-    completedAt: samples.find(({ value }) => isComplete(value))?.at,
+    completedAt: samples.find(({ value }) => value.isComplete)?.at,
     failingFor: failures.reduce((sum, { share, length }) => sum + (share > 0 ? length : 0), 0),
     lostRequests: Math.round(failures.reduce((sum, { share, length }) => sum + share * length, 0) / REQUEST_INTERVAL),
   }
