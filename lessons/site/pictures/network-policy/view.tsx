@@ -53,10 +53,10 @@ function PeerName({
 }) {
   const detail = { pods: namespace === 'default' ? '' : namespace, dns: '53/UDP', external: '' }[kind]
   return (
-    <>
+    <span class="policy-peer">
       {kind === 'external' ? strings.external : name}
       {detail && <small>{detail}</small>}
-    </>
+    </span>
   )
 }
 
@@ -103,6 +103,22 @@ function Notices({ data, language }: ViewProps<Reachability>) {
       {data.omitted > 0 && <Banner tone="neutral">{strings.omitted(data.omitted)}</Banner>}
     </>
   )
+}
+
+/** Estimates in pixels, for the layout of network-policy.css. */
+const CHARACTER_WIDTH = 6.6
+const MIN_CELL_WIDTH = 29
+const MIN_WIDTH_FOR_TWO_PANES = 640
+
+/** Whether the matrix is wider than its pane unless the column headings are turned. */
+function isCrowded({ targets }: Reachability, width: number): boolean {
+  const headings = targets.map(({ kind, name, namespace }) =>
+    kind === 'pods' ? Math.max(name.length, namespace === 'default' ? 0 : namespace.length) : 'External'.length,
+  )
+  const columns = [Math.max(...headings), ...headings].map((length) =>
+    Math.max(MIN_CELL_WIDTH, length * CHARACTER_WIDTH + 3),
+  )
+  return columns.reduce((sum, column) => sum + column) > (width < MIN_WIDTH_FOR_TWO_PANES ? width : width * 0.58)
 }
 
 interface MatrixProps {
@@ -155,7 +171,7 @@ const Matrix = ({ data, strings, selected, select }: MatrixProps) => (
 )
 
 function Graphic(props: ViewProps<Reachability>) {
-  const { data, language } = props
+  const { data, language, width } = props
   const strings = STRINGS[language]
   const [chosen, select] = useState<string>()
   const all = connectionsOf(data)
@@ -168,13 +184,16 @@ function Graphic(props: ViewProps<Reachability>) {
     all.some(({ cell }) => cell.verdict === one),
   )
   return (
-    <div class="policy-picture">
-      <Notices {...props} />
+    <div
+      class={`policy-picture${isCrowded(data, width) ? ' is-crowded' : ''}`}
+      style={{ '--rows': data.sources.length }}
+    >
       <div class="policy-panes">
-        <div>
-          <Scroll label={strings.title}>
-            <Matrix {...{ data, strings, selected, select }} />
-          </Scroll>
+        <Scroll label={strings.title}>
+          <Matrix {...{ data, strings, selected, select }} />
+        </Scroll>
+        <div class="policy-side">
+          <Notices {...props} />
           <p class="picture-note policy-legend">
             {verdicts.map((verdict) => (
               <span key={verdict}>
@@ -185,8 +204,8 @@ function Graphic(props: ViewProps<Reachability>) {
               </span>
             ))}
           </p>
+          {selected && <Decision connection={selected} strings={strings} />}
         </div>
-        {selected && <Decision connection={selected} strings={strings} />}
       </div>
     </div>
   )

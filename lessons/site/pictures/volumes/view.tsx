@@ -11,6 +11,8 @@ interface Localized {
 }
 
 const MAX_PODS = 3
+/** More rows than these get cards of two lines, so that they fit on the stage. */
+const MAX_TALL_ROWS = 3
 
 const TONES: Readonly<Record<string, Tone>> = {
   ready: 'good',
@@ -127,7 +129,9 @@ const InlineRow = ({ volume, strings }: Localized & { readonly volume: InlineVol
 )
 
 const Graphic = ({ data, language }: ViewProps<Volumes>) => (
-  <div class="object-chains volume-chains">
+  <div
+    class={`object-chains volume-chains${data.chains.length + data.inline.length > MAX_TALL_ROWS ? ' is-compact' : ''}`}
+  >
     {data.chains.map((chain) => (
       <ChainRow key={`${chain.claim?.name} ${chain.volume?.name}`} chain={chain} strings={STRINGS[language]} />
     ))}
