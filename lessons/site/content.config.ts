@@ -23,6 +23,8 @@ const stage = z.object({
   exercise: z.string().optional(),
   /** The picture that the stage opens with. */
   picture: z.enum(PICTURE_NAMES).optional(),
+  /** The stage opens with the etcd members. */
+  etcd: z.boolean().optional(),
   /** A playground, in which the user selects the preset. */
   free: z.boolean().default(false),
 })

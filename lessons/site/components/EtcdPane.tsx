@@ -1,7 +1,8 @@
 /**
- * The etcd members: their connectivity, the leader, and the tail of each Raft log. Each entry shows its term, and
- * uncommitted entries have a different border.
+ * The etcd members: their connectivity, the leader, the votes, and the tail of each Raft log. Each entry shows its
+ * term, and uncommitted entries have a different border.
  */
+import { type Tally, talliesOf } from '../page/election.ts'
 import type { StringKey, Strings } from '../page/strings.ts'
 import { useScene } from '../page/use-ui-state.ts'
 import type { EntryView, MemberRole, MemberView } from '../worker/etcd-members.ts'
@@ -15,9 +16,20 @@ const positionOf = (at: number, count: number) => {
   return { x: WIDTH / 2 + RADIUS * 1.5 * Math.cos(angle), y: HEIGHT / 2 + 12 + RADIUS * Math.sin(angle) }
 }
 
-/** Decorative: the table below has the same information. */
-function Ring({ members }: { readonly members: readonly MemberView[] }) {
+type Point = ReturnType<typeof positionOf>
+
+/** An arrow on the link from a voter to its candidate. */
+function Vote({ from, to }: { readonly from: Point; readonly to: Point }) {
+  const end = Math.hypot(to.x - from.x, to.y - from.y) - 24
+  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
+  const transform = `translate(${from.x} ${from.y}) rotate(${degrees})`
+  return <path class="vote" transform={transform} d={`M23 0H${end}m-8-5 8 5-8 5`} />
+}
+
+/** Decorative: the text and the table have the same information. */
+function Ring({ members, tallies }: { readonly members: readonly MemberView[]; readonly tallies: readonly Tally[] }) {
   const positioned = members.map((member, at) => ({ member, ...positionOf(at, members.length) }))
+  const pointOf = (name: string): Point => positioned.find(({ member }) => member.name === name)!
   return (
     <svg class="member-ring" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
       {positioned.flatMap((one, at) =>
@@ -28,6 +40,11 @@ function Ring({ members }: { readonly members: readonly MemberView[] }) {
             <line key={name} x1={one.x} y1={one.y} x2={other.x} y2={other.y} class={isConnected ? 'whole' : 'cut'} />
           )
         }),
+      )}
+      {tallies.flatMap(({ candidate, voters }) =>
+        voters
+          .filter((voter) => voter !== candidate)
+          .map((voter) => <Vote key={voter} from={pointOf(voter)} to={pointOf(candidate)} />),
       )}
       {positioned.map(({ member, x, y }) => (
         <g key={member.name} class={`member ${member.role}`}>
@@ -59,6 +76,7 @@ function Row({ member, strings }: { readonly member: MemberView; readonly string
       <th scope="row">{member.name}</th>
       <td>{strings[ROLES[member.role]]}</td>
       <td>{member.term}</td>
+      <td>{member.votedFor ?? '–'}</td>
       {member.entries.map((entry) => (
         <td key={entry.index} class={`entry ${entryClass(entry)}`}>
           {entry.term}
@@ -69,19 +87,40 @@ function Row({ member, strings }: { readonly member: MemberView; readonly string
   )
 }
 
+function Votes({ tally, strings }: { readonly tally: Tally; readonly strings: Strings }) {
+  const { term, candidate, voters, quorum } = tally
+  return (
+    <dl class="votes">
+      <dt>{strings.term}</dt>
+      <dd>{term}</dd>
+      <dt>{strings.candidateName}</dt>
+      <dd>{candidate}</dd>
+      <dt>{strings.votes}</dt>
+      <dd>{`${voters.length} (${strings.quorum} ${quorum})`}</dd>
+    </dl>
+  )
+}
+
 export function EtcdPane({ strings }: { readonly strings: Strings }) {
   const members = useScene()?.members
   if (!members) return <p class="opening">{strings.opening}</p>
+  const tallies = talliesOf(members)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <section class="members" aria-label={strings.members} tabIndex={0}>
-      <Ring members={members} />
+      <div class="election">
+        <Ring members={members} tallies={tallies} />
+        {tallies.map((tally) => (
+          <Votes key={tally.candidate} tally={tally} strings={strings} />
+        ))}
+      </div>
       <table>
         <thead>
           <tr>
             <th scope="col">{strings.name}</th>
             <th scope="col">{strings.status}</th>
             <th scope="col">{strings.term}</th>
+            <th scope="col">{strings.votedFor}</th>
             {members[0]!.entries.map(({ index }) => (
               <th key={index} scope="col" class="index">
                 {index}

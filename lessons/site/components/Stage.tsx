@@ -19,6 +19,7 @@ import {
   showPane,
   showPicture,
   showSystem,
+  showUpperPane,
   startOver,
 } from '../page/connection.ts'
 import { sessionInUrl } from '../page/link.ts'
@@ -55,6 +56,8 @@ interface StageProps {
   readonly strict?: boolean
   /** The picture that the stage opens with. */
   readonly picture?: PictureName | undefined
+  /** The stage opens with the etcd members. */
+  readonly etcd?: boolean | undefined
 }
 
 const UPPER_PANES: readonly Pane[] = ['map', 'pictures', 'members', 'table', 'files', 'log', 'invariants']
@@ -208,11 +211,12 @@ function useShortcuts(help: () => void, strict: boolean): void {
   }, [])
 }
 
-async function openForPage({ name, origin, exam, picture }: StageProps): Promise<void> {
+async function openForPage({ name, origin, exam, picture, etcd }: StageProps): Promise<void> {
   Object.assign(globalThis, { kubefoldHash: () => queryWorker({ type: 'hash' }) })
   openStage({ name, origin }, exam ? undefined : await sessionInUrl(location.href))
   if (exam) dismissNotice()
   if (picture) showPicture({ name: picture }, true)
+  if (etcd) showUpperPane('members')
 }
 
 const PRESETS = [

@@ -151,6 +151,9 @@ export type Pane = 'lesson' | 'terminal' | 'map' | 'table' | 'files' | 'log' | '
 
 export const showPane = (pane: Pane): void => setState({ pane, upper: UPPER_PANES.has(pane) ? pane : state.upper })
 
+/** A narrow screen stays on its pane. */
+export const showUpperPane = (upper: Pane): void => setState({ upper })
+
 const UPPER_PANES: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'invariants', 'members', 'pictures'])
 
 const checkConflict = (): void => setState({ hasConflict: slot?.hasConflict() ?? false })

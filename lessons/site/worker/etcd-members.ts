@@ -1,8 +1,8 @@
-/** The view model of the etcd members: their Raft roles, their connectivity, and the tail of each log. */
+/** The view model of the etcd members: their Raft roles and votes, their connectivity, and the tail of each log. */
 
 import { linkName, type World } from '../../../engine/cluster/world.ts'
 import { lastIndex } from '../../../engine/etcd/raft/log.ts'
-import type { Member } from '../../../engine/etcd/raft/member.ts'
+import { type Member, quorumOf } from '../../../engine/etcd/raft/member.ts'
 import { getSorted, hasSorted, sortedValues } from '../../../engine/std/sorted.ts'
 
 export interface EntryView {
@@ -18,12 +18,16 @@ export interface MemberView {
   readonly name: string
   readonly role: MemberRole
   readonly term: number
+  /** The member that has its vote in `term`. */
+  readonly votedFor: string | undefined
+  /** The votes that it needs to win an election. */
+  readonly quorum: number
   readonly reachable: readonly string[]
   readonly entries: readonly EntryView[]
 }
 
 /** The number of log entries shown per member. */
-const ENTRIES_SHOWN = 12
+const ENTRIES_SHOWN = 10
 
 const isRunning = ({ controlPlane, faults }: World, name: string): boolean =>
   !hasSorted(faults.down, name) && getSorted(controlPlane!.running, name)?.etcd !== undefined
@@ -47,6 +51,8 @@ export function membersOf(world: World): readonly MemberView[] | undefined {
     name: member.name,
     role: roleOf(world, member),
     term: member.term,
+    votedFor: member.votedFor ?? undefined,
+    quorum: quorumOf(member.membership),
     reachable: members.map(({ name }) => name).filter((name) => canReach(member.name, name)),
     entries: indexes.map((index) => ({
       index,
