@@ -1,7 +1,7 @@
 /** Reads and validates the folder of an exercise. */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Exercise, readExercise } from '../../engine/check/grading/exercise.ts'
+import { type Exercise, readExercise, type Task } from '../../engine/check/grading/exercise.ts'
 import { frontMatterOf, type ProseFields } from '../../engine/check/grading/prose.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
 import { UsageError } from '../command.ts'
@@ -67,18 +67,37 @@ function readDefinition(root: string, scene: Files): Exercise {
   return exercise
 }
 
+/** An option without a text is shown as its id, which suits names such as `kubelet`. */
+function choiceProblems({ id, check }: Task, { options = {}, messages = {} }: ProseFields): readonly string[] {
+  const ids = 'choice' in check ? check.options : []
+  const unknown = Object.keys(options[id] ?? {}).filter((option) => !ids.includes(option))
+  const wrong = 'choice' in check && !check.message ? ids.filter((option) => option !== check.choice) : []
+  return [
+    ...unknown.map((option) => `options.${id}: ${unknownName('option', option, ids)}`),
+    ...wrong
+      .filter((option) => !messages[`${id}.${option}`])
+      .map((option) => `messages: missing "${id}.${option}", the feedback for this wrong option`),
+  ]
+}
+
 function readProse(root: string, name: string, { tasks }: Exercise): ProseFields {
   const file = join(root, name)
   const prose = frontMatterOf(read(root, name))
   if (typeof prose === 'string') throw new UsageError(`${file}: ${prose}`)
   reject(file, proseFieldProblems(prose))
   const ids = tasks.map(({ id }) => id)
-  const unknown = (field: 'tasks' | 'hints'): readonly string[] =>
+  const unknown = (field: 'tasks' | 'hints' | 'options'): readonly string[] =>
     Object.keys(prose[field] ?? {})
       .filter((id) => !ids.includes(id))
       .map((id) => `${field}: ${unknownName('task', id, ids)}`)
   const withoutText = ids.filter((id) => !prose.tasks?.[id]).map((id) => `tasks.${id}: missing the text of this task`)
-  reject(file, [...unknown('tasks'), ...unknown('hints'), ...withoutText])
+  reject(file, [
+    ...unknown('tasks'),
+    ...unknown('hints'),
+    ...unknown('options'),
+    ...withoutText,
+    ...tasks.flatMap((task) => choiceProblems(task, prose)),
+  ])
   return prose
 }
 

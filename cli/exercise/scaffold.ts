@@ -11,6 +11,7 @@ scene:
   verify:
     - object: { resource: deployments.apps, name: web }
       where: { status.readyReplicas: 1 }
+protect: true
 tasks:
   scale:
     check:

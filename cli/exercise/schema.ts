@@ -24,12 +24,27 @@ const fields = (shape: z.ZodRawShape): z.ZodType =>
 const subject = fields({ resource: text, namespace: text, name: text, labels: textMap })
 const where = z.record(text, scalar)
 
+const identity = fields({ user: text, group: text, serviceAccount: text, groups: texts }).refine(
+  (value) => ['user', 'group', 'serviceAccount'].filter((name) => name in (value as object)).length === 1,
+  'needs exactly one of user, group and serviceAccount',
+)
+const access = z.array(
+  fields({ namespace: text, verbs: texts, resources: texts, names: texts, clusterRole: text }).refine(
+    (value) => 'clusterRole' in (value as object) || ['verbs', 'resources'].every((name) => name in (value as object)),
+    'needs verbs and resources, or a clusterRole',
+  ),
+)
+
 const check: z.ZodType = z.lazy(() =>
   fields({
     ...{ object: subject, absent: subject, deleted: subject, count: subject, where, min: count, max: count },
     ...{ equals: subject, path: text, oneOf: texts, can: text, as: text, reach: text, from: subject },
     ...{ request: text, headers: textMap, command: text, contains: text, admits: z.looseObject({}) },
     ...{ finds: text, in: text, runs: count, skew: z.literal('kubelets'), availability: positive },
+    ...{ choice: text, options: texts, accept: texts, list: z.enum(['ordered', 'unordered']) },
+    ...{ permissions: identity, exactly: access, atLeast: access, atMost: access },
+    ...{ evicted: subject, mayChangeBudgets: flag, routes: subject, to: subject, port: count, targetPort: count },
+    ...{ container: subject, named: text, image: text, executes: z.union([text, texts]) },
     ...{ all: z.array(check), any: z.array(check), not: flag, message: text },
   }),
 )
@@ -61,10 +76,19 @@ const EXERCISE = fields({
     incidents: z.array(fields({ at: z.number(), command: text, fault: text, target: text, duration: positive })),
     verify: z.array(check),
   }),
+  protect: z.union([flag, fields({ except: z.array(subject) })], {
+    error: 'must be true, or a map with the list except',
+  }),
   tasks: z.record(text, task),
 })
 
-const PROSE = fields({ title: text, tasks: textMap, hints: z.record(text, texts), messages: textMap })
+const PROSE = fields({
+  title: text,
+  tasks: textMap,
+  hints: z.record(text, texts),
+  options: z.record(text, textMap),
+  messages: textMap,
+})
 
 const fieldPath = (path: readonly PropertyKey[]): string =>
   path.map((key, at) => (typeof key === 'number' ? `[${key}]` : `${at === 0 ? '' : '.'}${String(key)}`)).join('')
@@ -86,13 +110,14 @@ export const proseFieldProblems = problemsWith(PROSE)
 const REQUIRED_MODES: Readonly<Record<string, Mode>> = {
   equals: 'answer',
   oneOf: 'answer',
+  choice: 'answer',
   deleted: 'edge',
   skew: 'always',
 }
 
 /** The checks that a mode can evaluate, if it cannot evaluate all. */
 const ALLOWED_CHECKS: Partial<Record<Mode, readonly string[]>> = {
-  answer: ['equals', 'oneOf'],
+  answer: ['equals', 'oneOf', 'choice'],
   always: ['object', 'skew', 'all'],
 }
 

@@ -88,7 +88,7 @@ function isSubject({ kind, name, namespace }: Subject, user: User, bindingNamesp
   return kind === 'ServiceAccount' && user.name === serviceAccountName(namespace || bindingNamespace, name)
 }
 
-const bindsUser = ({ subjects = [], metadata }: BindingObject, user: User): boolean =>
+export const bindsUser = ({ subjects = [], metadata }: BindingObject, user: User): boolean =>
   subjects.some((subject) => isSubject(subject, user, metadata.namespace))
 
 const NO_RULES: readonly PolicyRule[] = []

@@ -1,20 +1,85 @@
 /** Compares a user's answer with the expected one, and ignores differences that do not change its meaning. */
+import type { Check } from './exercise.ts'
+import type { CheckFailure } from './grade.ts'
 
-/** Removes case, extra spaces, surrounding quotes and the final dot of a fully qualified domain name. */
-const normalize = (text: string): string =>
+/** Removes full-width forms, extra spaces, surrounding quotes, an article and a final dot. */
+const trimmed = (text: string): string =>
   text
+    .normalize('NFKC')
     .trim()
-    .toLowerCase()
-    .replace(/^(["'`])(.*)\1$/, '$2')
     .replace(/\s+/g, ' ')
-    .replace(/(?<=\w)\.$/, '')
+    .replace(/(?<=[^.\s])[.。]$/, '')
+    .replace(/^the /i, '')
+    .replace(/^["'`“‘](.*?)\.?["'`”’]$/, '$1')
 
-/** The prefix in `pod/web` and `deployment.apps/web`, which `kubectl get -o name` prints. */
-const RESOURCE_PREFIX = /^[a-z]+(\.[a-z0-9.]+)?\//
+/** The prefix in `pod/web` and `deployment.apps/web`, which `kubectl get -o name` prints, or in `Pod web`. */
+const RESOURCE_PREFIX = /^([a-z]+(\.[a-z0-9.]+)?\/|(pod|node|deployment|service|serviceaccount|namespace) )/
+
+const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten'.split(' ')
+
+const MULTIPLIERS: Readonly<Record<string, number>> = {
+  m: 1e-3,
+  k: 1e3,
+  M: 1e6,
+  G: 1e9,
+  Ki: 2 ** 10,
+  Mi: 2 ** 20,
+  Gi: 2 ** 30,
+}
+
+/** The value of `3`, `three`, `3 Pods`, `500m` or `1 GiB`. With `isCounted`, any other unit is ignored. */
+function amountOf(text: string, isCounted: boolean): number | undefined {
+  const digits = text.replace(/^[a-z]+/i, (word) =>
+    NUMBER_WORDS.includes(word.toLowerCase()) ? String(NUMBER_WORDS.indexOf(word.toLowerCase())) : word,
+  )
+  const [, number, unit = ''] = /^(\d+|\d*\.\d+) ?(\p{L}*)$/u.exec(digits) ?? []
+  if (number === undefined) return undefined
+  const multiplier = Object.entries(MULTIPLIERS).find(([name]) => unit === name || unit === `${name}B`)?.[1]
+  if (multiplier) return Number((Number(number) * multiplier).toPrecision(15))
+  return unit === '' || (isCounted && /^(s|B|[a-zA-Z]{3,}|\p{sc=Han}+)$/u.test(unit)) ? Number(number) : undefined
+}
 
 export function isSameAnswer(answer: string, expected: string): boolean {
-  const [actual, correct] = [normalize(answer), normalize(expected)]
+  const [given, wanted] = [trimmed(answer), trimmed(expected)]
+  const [actual, correct] = [given.toLowerCase(), wanted.toLowerCase()]
   if (actual === correct) return true
+  // A decimal such as the version 1.30 is not the number 1.3.
+  const amount = /^[1-9]\d*\.\d+$/.test(wanted) ? undefined : amountOf(wanted, false)
+  if (amount !== undefined && amount === amountOf(given, /^[\d.]+$/.test(wanted))) return true
   const isName = /^[a-z][a-z0-9.-]*$/.test(correct)
   return isName && actual.replace(RESOURCE_PREFIX, '') === correct
+}
+
+const itemsOf = (text: string): readonly string[] =>
+  text.split(/->|[\s,;，、→和]+/).filter((item) => item !== '' && item !== 'and')
+
+/** Compares lists, whatever separates their items. */
+export function isSameList(answer: string, expected: string, order: 'ordered' | 'unordered'): boolean {
+  const [given, wanted] = [itemsOf(answer), itemsOf(expected)]
+  return (
+    given.length === wanted.length &&
+    wanted.every((item, at) => (order === 'ordered' ? [given[at]!] : given).some((one) => isSameAnswer(one, item)))
+  )
+}
+
+/** Options are concepts, so `Kubernetes scheduler`, `kube scheduler` and `scheduler` all name `kube-scheduler`. */
+const conceptOf = (text: string): string =>
+  trimmed(text)
+    .toLowerCase()
+    .replace(/^(kubernetes|k8s|kube)[ -]/, '')
+    .replace(/[ _-]/g, '')
+
+/** The feedback for a wrong option has the message key `TASK.OPTION`. */
+export function checkChoice(
+  task: string,
+  { choice, options, accept = [] }: Extract<Check, { choice: unknown }>,
+  answer: string,
+): CheckFailure | undefined {
+  const isNamed = (text: string): boolean => isSameAnswer(answer, text) || conceptOf(answer) === conceptOf(text)
+  const chosen = options.find((option) => option === answer) ?? (accept.some(isNamed) ? choice : options.find(isNamed))
+  if (chosen === choice) return undefined
+  return {
+    says: chosen === undefined ? 'not-an-option' : `${task}.${chosen}`,
+    facts: { said: answer, options: options.join(', ') },
+  }
 }

@@ -35,6 +35,23 @@ export interface Subject {
 /** Expected values by path: a value, a glob with `*`, `>=4`, `absent` or `present`. */
 export type Where = Readonly<Record<string, string | number | boolean>>
 
+/** Exactly one of `user`, `group` and `serviceAccount` (`NAMESPACE/NAME`). `groups` are further groups of the user. */
+export interface Identity {
+  readonly user?: string
+  readonly group?: string
+  readonly serviceAccount?: string
+  readonly groups?: readonly string[]
+}
+
+/** Verbs on resources (`pods/log`, `deployments.apps`), or the rules of a ClusterRole. The namespace `*` is cluster-wide. */
+export interface Access {
+  readonly namespace?: string
+  readonly verbs?: readonly string[]
+  readonly resources?: readonly string[]
+  readonly names?: readonly string[]
+  readonly clusterRole?: string
+}
+
 export type Check =
   | { readonly object: Subject; readonly where?: Where; readonly message?: string }
   | { readonly absent: Subject; readonly where?: Where; readonly message?: string }
@@ -49,7 +66,45 @@ export type Check =
     }
   /** The expected answer: the value at a path of an object, or one of these strings. */
   | { readonly equals: Subject; readonly path: string; readonly message?: string }
-  | { readonly oneOf: readonly string[]; readonly message?: string }
+  | { readonly oneOf: readonly string[]; readonly list?: 'ordered' | 'unordered'; readonly message?: string }
+  /** The right one of the options. `accept` lists other wordings of it. */
+  | {
+      readonly choice: string
+      readonly options: readonly string[]
+      readonly accept?: readonly string[]
+      readonly message?: string
+    }
+  /** The effective RBAC permissions. `exactly` and `atLeast` are required; `exactly` and `atMost` forbid all others. */
+  | {
+      readonly permissions: Identity
+      readonly exactly?: readonly Access[]
+      readonly atLeast?: readonly Access[]
+      readonly atMost?: readonly Access[]
+      readonly message?: string
+    }
+  /** None of these Pods was removed in a way that bypasses a PodDisruptionBudget. */
+  | {
+      readonly evicted: Subject
+      readonly where?: Where
+      readonly mayChangeBudgets?: boolean
+      readonly message?: string
+    }
+  /** The ready endpoints of this Service are exactly the ready Pods of `to`. */
+  | {
+      readonly routes: Omit<Subject, 'resource'>
+      readonly to: Omit<Subject, 'resource'>
+      readonly port?: number
+      readonly targetPort?: number
+      readonly message?: string
+    }
+  /** A container of this Pod or workload has the image and runs the command, or one of the commands. */
+  | {
+      readonly container: Subject
+      readonly named?: string
+      readonly image?: string
+      readonly executes?: string | readonly string[]
+      readonly message?: string
+    }
   /**
    * Whether a user is authorized for an action (`list pods`, `update deployments.apps/scale`) in the namespace
    * `default`.
@@ -182,6 +237,8 @@ export interface Exercise {
   /** Checks that verify that the scene matches its description. */
   readonly verify: readonly Check[]
   readonly tasks: readonly Task[]
+  /** If set, the objects of the scene that no task is about must survive, apart from these. */
+  readonly protect?: { readonly except: readonly Subject[] }
 }
 
 const MODES: readonly string[] = ['level', 'edge', 'always', 'eventually', 'throughout', 'answer']
@@ -198,6 +255,11 @@ const CHECKS = [
   'count',
   'equals',
   'oneOf',
+  'choice',
+  'permissions',
+  'evicted',
+  'routes',
+  'container',
   'can',
   'reach',
   'request',
@@ -211,7 +273,19 @@ const CHECKS = [
 ]
 
 /** Checks that have no object selector. */
-const WITHOUT_SUBJECT = ['oneOf', 'can', 'request', 'command', 'admits', 'finds', 'skew', 'availability']
+const WITHOUT_SUBJECT = [
+  'oneOf',
+  'choice',
+  'permissions',
+  'evicted',
+  'can',
+  'request',
+  'command',
+  'admits',
+  'finds',
+  'skew',
+  'availability',
+]
 
 /** Thrown and caught within this file. */
 const exerciseError = (path: string, detail: string): { readonly exercise: string } => ({
@@ -250,7 +324,14 @@ function parseCheck(value: unknown, path: string): Check {
     throw exerciseError(path, 'missing required field contains (the expected text)')
   if (kinds[0] === 'finds' && typeof value.in !== 'string')
     throw exerciseError(path, 'missing required field in (a folder of manifests)')
-  if (kinds[0] === 'reach') validateSubject({ ...(value.from as Fields), resource: 'pods' }, `${path}.from`)
+  if (kinds[0] === 'choice' && !listAt(value.options, `${path}.options`).includes(value.choice))
+    throw exerciseError(`${path}.choice`, 'must be one of the options')
+  if (kinds[0] === 'permissions' && !(value.exactly || value.atLeast || value.atMost))
+    throw exerciseError(path, 'needs exactly, atLeast or atMost (a list of verbs and resources)')
+  if (kinds[0] === 'routes')
+    for (const field of ['routes', 'to'])
+      validateSubject({ ...(value[field] as Fields), resource: '' }, `${path}.${field}`)
+  else if (kinds[0] === 'reach') validateSubject({ ...(value.from as Fields), resource: 'pods' }, `${path}.from`)
   else if (!WITHOUT_SUBJECT.includes(kinds[0]!)) validateSubject(own(value, kinds[0]!), `${path}.${kinds[0]}`)
   return value as Check
 }
@@ -311,6 +392,12 @@ function parseExam(level: unknown, value: unknown): ExamQuestion | undefined {
   return { domain, points: Number(points), lesson }
 }
 
+function parseProtect(value: unknown): Pick<Exercise, 'protect'> {
+  if (value === undefined || value === false) return {}
+  if (value === true) return { protect: { except: [] } }
+  return { protect: { except: listAt((value as Fields | null)?.except, 'protect.except') as Subject[] } }
+}
+
 function parseExercise(value: unknown, needsTasks: boolean): Exercise {
   if (!isFields(value)) throw exerciseError('exercise.yaml', 'is not a map')
   const { id, level = 'do', minutes = 10, world = {}, scene = {}, tasks } = value
@@ -349,6 +436,7 @@ function parseExercise(value: unknown, needsTasks: boolean): Exercise {
     incidents: (incidents as unknown[]).map((incident, at) => parseIncident(incident, `scene.incidents[${at}]`)),
     verify: (verify as unknown[]).map((check, at) => parseCheck(check, `scene.verify[${at}]`)),
     tasks: Object.entries(tasks).map(([name, task]) => parseTask(name, task)),
+    ...parseProtect(value.protect),
   }
 }
 

@@ -6,14 +6,14 @@
  */
 
 import type { KubeObject } from '../../api/object.ts'
-import type { Pod } from '../../api/types.generated.ts'
+import type { Pod, Service } from '../../api/types.generated.ts'
 import { isAllowed } from '../../apiserver/authorizer.ts'
 import { groupsOf } from '../../apiserver/implicit-groups.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, type LoggedChange, listObjects } from '../../etcd/store.ts'
 import { own } from '../../std/own.ts'
 import { part } from '../../std/part.ts'
-import { isSameAnswer } from './answers.ts'
+import { checkChoice, isSameAnswer, isSameList } from './answers.ts'
 import { checkAvailability } from './background-activity.ts'
 import type { Check, Exercise, Subject, Task, Where } from './exercise.ts'
 import { checkExternalRequest } from './external-request.ts'
@@ -24,12 +24,22 @@ import { checkAdmission, checkCommandOutput, checkEventually, checkThroughout } 
 
 const network = part<typeof import('./reach.ts')>('network')
 
+const grading = part<
+  typeof import('./bystanders.ts') &
+    typeof import('./containers.ts') &
+    typeof import('./evictions.ts') &
+    typeof import('./permissions.ts') &
+    typeof import('./service-routes.ts')
+>('grading')
+
 const checks = part<typeof import('../spec/command.ts')>('checks')
 
 /** A failed check: `says` is a message key and `facts` holds its arguments. Stored exam results contain these keys. */
 export interface CheckFailure {
   readonly says: string
   readonly facts: Readonly<Record<string, string>>
+  /** No further command can repair it. */
+  readonly isFinal?: true
 }
 
 export interface TaskResult {
@@ -83,25 +93,35 @@ function mismatchFailure(object: KubeObject, where: Where): CheckFailure {
 }
 
 const withMessageKey = (failure: CheckFailure | undefined, says: string | undefined): CheckFailure | undefined =>
-  failure && says !== undefined ? { says, facts: failure.facts } : failure
+  failure && says !== undefined ? { ...failure, says } : failure
 
-function checkNow(world: World, check: Check): CheckFailure | undefined {
-  if ('all' in check) return check.all.map((part) => checkNow(world, part)).find((failure) => failure !== undefined)
+function checkNow(world: World, initial: World, check: Check): CheckFailure | undefined {
+  if ('all' in check)
+    return check.all.map((part) => checkNow(world, initial, part)).find((failure) => failure !== undefined)
   if ('any' in check) {
-    const failures = check.any.map((part) => checkNow(world, part))
+    const failures = check.any.map((part) => checkNow(world, initial, part))
     return failures.includes(undefined) ? undefined : withMessageKey(failures[0], check.message)
   }
-  return withMessageKey(checkSingle(world, check), check.message)
+  return withMessageKey(checkSingle(world, initial, check), check.message)
 }
 
 function checkSingle(
   world: World,
+  initial: World,
   check: Exclude<Check, { all: unknown } | { any: unknown }>,
 ): CheckFailure | undefined {
   if ('object' in check) return checkObject(world, check.object, check.where ?? {})
   if ('absent' in check) return checkAbsence(world, check.absent, check.where ?? {})
   if ('count' in check) return checkCount(world, check)
   if ('can' in check) return checkAuthorization(world, check)
+  if ('permissions' in check) return grading().checkPermissions(world, initial, check)
+  if ('evicted' in check) return grading().checkEvictions(world, initial, check)
+  if ('routes' in check)
+    return checkSome(world, { ...check.routes, resource: 'services' }, (service) =>
+      grading().checkRoutes(world, service as Service, check),
+    )
+  if ('container' in check)
+    return checkSome(world, check.container, (object) => grading().checkContainer(object, check))
   if ('reach' in check) return checkPodsReach(world, check)
   if ('request' in check) return checkExternalRequest(world, check)
   if ('command' in check) return checkCommandOutput(world, check)
@@ -109,6 +129,17 @@ function checkSingle(
   if ('finds' in check) return checks().unmetFinding(world, check)
   if ('availability' in check) return checkAvailability(world, check)
   return { says: 'not-yet', facts: {} }
+}
+
+/** Holds if one of the subject's objects passes. */
+function checkSome(
+  world: World,
+  subject: Subject,
+  check: (object: KubeObject) => CheckFailure | undefined,
+): CheckFailure | undefined {
+  const failures = objectsOf(world, subject).map(check)
+  if (failures.length === 0) return notFoundFailure(world, subject)
+  return failures.includes(undefined) ? undefined : failures[0]
 }
 
 function checkObject(world: World, subject: Subject, where: Where): CheckFailure | undefined {
@@ -172,13 +203,18 @@ const matches = (object: KubeObject | undefined, subject: Subject, where: Where 
   object !== undefined && isSubject(object, subject) && failingPaths(object, where).length === 0
 
 /** The parts of an `all` check may have held at different times. */
-function checkEver(world: World, changes: readonly LoggedChange[], check: Check): CheckFailure | undefined {
+function checkEver(
+  world: World,
+  initial: World,
+  changes: readonly LoggedChange[],
+  check: Check,
+): CheckFailure | undefined {
   if ('all' in check)
-    return check.all.map((part) => checkEver(world, changes, part)).find((failure) => failure !== undefined)
+    return check.all.map((part) => checkEver(world, initial, changes, part)).find((failure) => failure !== undefined)
   if (changes.some((change) => satisfiedBy(change, check))) return undefined
   if ('deleted' in check)
     return withMessageKey({ says: 'not-deleted', facts: { object: subjectName(check.deleted) } }, check.message)
-  return checkNow(world, check)
+  return checkNow(world, initial, check)
 }
 
 /** Reports the first change that violated the check. */
@@ -199,12 +235,13 @@ function checkAlways(changes: readonly LoggedChange[], check: Check): CheckFailu
 function checkAnswer(
   world: World,
   changes: readonly LoggedChange[],
-  check: Check,
+  { id, check }: Task,
   answer: string | undefined,
 ): CheckFailure | undefined {
   if (answer === undefined || answer.trim() === '') return { says: 'no-answer', facts: {} }
+  if ('choice' in check) return withMessageKey(checkChoice(id, check, answer), check.message)
   if ('oneOf' in check)
-    return check.oneOf.some((text) => isSameAnswer(answer, text))
+    return check.oneOf.some((text) => (check.list ? isSameList(answer, text, check.list) : isSameAnswer(answer, text)))
       ? undefined
       : withMessageKey({ says: 'wrong-answer', facts: { said: answer } }, check.message)
   if (!('equals' in check)) return { says: 'no-answer', facts: {} }
@@ -233,48 +270,65 @@ function checkTask(
   world: World,
   task: Task,
   changes: readonly LoggedChange[],
-  answers: Grading['answers'],
+  { initial, answers }: Grading,
 ): CheckFailure | undefined {
   switch (task.mode) {
     case 'level':
-      return checkNow(world, task.check)
+      return checkNow(world, initial, task.check)
     case 'edge':
-      return checkEver(world, changes, task.check)
+      return checkEver(world, initial, changes, task.check)
     case 'always':
       return checkAlways(changes, task.check)
     case 'eventually':
-      return checkEventually(world, task, (then) => checkNow(then, task.check))
+      return checkEventually(world, task, (then) => checkNow(then, initial, task.check))
     case 'throughout':
-      return checkThroughout(world, task, (then) => checkNow(then, task.check))
+      return checkThroughout(world, task, (then) => checkNow(then, initial, task.check))
     case 'answer':
-      return checkAnswer(world, changes, task.check, answers[task.id])
+      return checkAnswer(world, changes, task, answers[task.id])
   }
+}
+
+/** Damage to a bystander costs one task: the last one that is met, and preferably not a question. */
+function withBystanders(
+  exercise: Exercise,
+  initial: World,
+  world: World,
+  results: readonly TaskResult[],
+): readonly TaskResult[] {
+  const met = exercise.tasks.filter((_, at) => results[at]!.state === 'met')
+  const charged = met.findLast(({ mode }) => mode !== 'answer') ?? met.at(-1)
+  const unmet = exercise.protect && charged && grading().checkBystanders(exercise, initial, world)
+  return unmet
+    ? results.map((result) => (result.id === charged.id ? { id: result.id, state: 'pending', unmet } : result))
+    : results
 }
 
 export function gradeWorld(exercise: Exercise, world: World, { initial, answers }: Grading): GradeResult {
   const store = storeOf(world)
   const changes = changesSince(store, Math.max(storeOf(initial).revision, compactedTo(store))) ?? []
   const met = new Set<string>()
-  const tasks = exercise.tasks.map((task): TaskResult => {
+  const results = exercise.tasks.map((task): TaskResult => {
     const broken = checkKept(initial, world, task.keep)
     if (broken) return { id: task.id, state: broken.isFinal ? 'missed' : 'pending', unmet: broken.failure }
     const isBlocked = task.needs.some((id) => !met.has(id))
-    const failure = isBlocked
+    const failure: CheckFailure | undefined = isBlocked
       ? { says: 'first', facts: { task: task.needs.find((id) => !met.has(id))! } }
-      : checkTask(world, task, changes, answers)
+      : checkTask(world, task, changes, { initial, answers })
     if (!failure) met.add(task.id)
     return {
       id: task.id,
-      state: failure ? (task.mode === 'always' && !isBlocked ? 'missed' : 'pending') : 'met',
+      state: failure ? ((task.mode === 'always' && !isBlocked) || failure.isFinal ? 'missed' : 'pending') : 'met',
       ...(failure && { unmet: failure }),
     }
   })
+  const tasks = withBystanders(exercise, initial, world, results)
+  const isMet = ({ id }: Task): boolean => tasks.some((task) => task.id === id && task.state === 'met')
   const weightOf = (expected: (task: Task) => boolean) =>
     exercise.tasks.filter(expected).reduce((sum, { weight }) => sum + weight, 0)
-  const score = { got: weightOf(({ id }) => met.has(id)), of: weightOf(() => true) }
-  return { tasks, score, done: met.size === tasks.length }
+  const score = { got: weightOf(isMet), of: weightOf(() => true) }
+  return { tasks, score, done: exercise.tasks.every(isMet) }
 }
 
 /** Verifies the scene's `verify` checks and returns the first failure. */
 export const verifyScene = (exercise: Exercise, world: World): CheckFailure | undefined =>
-  exercise.verify.map((check) => checkNow(world, check)).find((failure) => failure !== undefined)
+  exercise.verify.map((check) => checkNow(world, world, check)).find((failure) => failure !== undefined)

@@ -6,6 +6,8 @@ export interface ProseFields {
   readonly title?: string
   readonly tasks?: Readonly<Record<string, string>>
   readonly hints?: Readonly<Record<string, readonly string[]>>
+  /** The texts of the options of a choice, by task and option. */
+  readonly options?: Readonly<Record<string, Readonly<Record<string, string>>>>
   readonly messages?: Readonly<Record<string, string>>
 }
 

@@ -88,25 +88,47 @@ function useProgress(
   return [progress, recordHint]
 }
 
+/** The answer is typed into the terminal, where characters such as `$`, `(` and `'` must stay text. */
+const shellWord = (text: string): string => (/^[\w./:-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`)
+
 /** Disabled until the cluster has loaded, because submitting earlier would reload the page. */
-function AnswerForm({ task, strings }: { readonly task: string; readonly strings: Strings }) {
+function AnswerForm({ task, strings }: { readonly task: TaskProse; readonly strings: Strings }) {
   const [text, setText] = useState('')
   const isOpen = useUiState(({ frame }) => frame !== undefined)
   const submit = (event: Event) => {
     event.preventDefault()
-    if (text.trim() !== '') sendCommand({ type: 'enter', lines: [`answer ${task} ${text.trim()}`] })
+    if (text.trim() !== '') sendCommand({ type: 'enter', lines: [`answer ${task.id} ${shellWord(text.trim())}`] })
   }
   return (
-    <form class="answer" onSubmit={submit}>
-      <input
-        value={text}
-        onInput={({ currentTarget }) => setText(currentTarget.value)}
-        aria-label={strings.answer}
-        placeholder={strings.answer}
-        disabled={!isOpen}
-        autocomplete="off"
-        spellcheck={false}
-      />
+    <form class={task.options ? 'answer choice' : 'answer'} onSubmit={submit}>
+      {task.options ? (
+        <fieldset aria-label={task.text.replaceAll('`', '')} disabled={!isOpen}>
+          {task.options.map((option) => (
+            <label key={option.id}>
+              <input
+                type="radio"
+                name={task.id}
+                required
+                checked={text === option.id}
+                onChange={() => setText(option.id)}
+              />
+              <span>
+                <InlineCode text={option.text} />
+              </span>
+            </label>
+          ))}
+        </fieldset>
+      ) : (
+        <input
+          value={text}
+          onInput={({ currentTarget }) => setText(currentTarget.value)}
+          aria-label={strings.answer}
+          placeholder={strings.answer}
+          disabled={!isOpen}
+          autocomplete="off"
+          spellcheck={false}
+        />
+      )}
       <button type="submit" disabled={!isOpen}>
         {strings.submit}
       </button>
@@ -139,7 +161,7 @@ export function Task({ task, state, feedback, opened = 0, openHint, strings }: T
             <InlineCode text={feedback} />
           </p>
         )}
-        {!isMet && task.answered && <AnswerForm task={task.id} strings={strings} />}
+        {!isMet && task.answered && <AnswerForm task={task} strings={strings} />}
         {task.hints.slice(0, opened).map((hint) => (
           <p key={hint} class="hint">
             <InlineCode text={hint} />
@@ -173,11 +195,12 @@ function Solution({ lines, strings }: { readonly lines: readonly string[]; reado
   )
 }
 
-/** Explains the first unmet task that is not blocked by another, and every task that can no longer be met. */
+/** Explains the first unmet task that is not blocked by another, every wrong answer, and every task that can no longer be met. */
 function feedbackFor(id: string, { tasks }: Graded, prose: ExerciseProse, language: Language): string | undefined {
   const next = tasks.find(({ state, unmet }) => state === 'pending' && unmet?.says !== 'first')
   const task = tasks.find((candidate) => candidate.id === id)
-  if (!task?.unmet || (task !== next && task.state !== 'missed')) return undefined
+  const isAnswered = task?.unmet?.facts.said !== undefined
+  if (!task?.unmet || (task !== next && task.state !== 'missed' && !isAnswered)) return undefined
   return formatCheckMessage(task.unmet.says, task.unmet.facts, language, prose.messages)
 }
 

@@ -9,6 +9,8 @@ export interface ExerciseProse {
     readonly id: string
     readonly text: string
     readonly answered: boolean
+    /** Set if the answer is a choice. */
+    readonly options?: readonly { readonly id: string; readonly text: string }[]
     readonly hints: readonly string[]
   }[]
   readonly messages: Readonly<Record<string, string>>
@@ -17,10 +19,16 @@ export interface ExerciseProse {
 
 export const exerciseProse = (exercise: Exercise, fields: ProseFields, solution: string): ExerciseProse => ({
   title: fields.title ?? exercise.id,
-  tasks: exercise.tasks.map(({ id, mode }) => ({
+  tasks: exercise.tasks.map(({ id, mode, check }) => ({
     id,
     text: String(fields.tasks?.[id] ?? id),
     answered: mode === 'answer',
+    ...('choice' in check && {
+      options: check.options.map((option) => ({
+        id: option,
+        text: String(fields.options?.[id]?.[option] ?? `\`${option}\``),
+      })),
+    }),
     hints: [fields.hints?.[id] ?? []].flat().map(String),
   })),
   messages: fields.messages ?? {},
