@@ -6,6 +6,7 @@ scene:
   apply: [scene/shop.yaml]
   verify:
     - { object: { resource: deployments.apps, name: shop }, where: { status.readyReplicas: 1 } }
+protect: true
 tasks:
   three-replicas:
     mode: level
@@ -22,8 +23,11 @@ tasks:
   chooses-node:
     mode: answer
     check:
-      oneOf: [kube-scheduler, scheduler, the scheduler, default-scheduler, kube-scheduler-control-plane, 调度器]
-      message: not-the-scheduler
+      choice: kube-scheduler
+      options: [kube-apiserver, kube-controller-manager, kube-scheduler, kubelet]
+      accept: [default-scheduler, kube-scheduler-control-plane, 调度器]
   starts-containers:
     mode: answer
-    check: { oneOf: [kubelet, the kubelet], message: not-the-agent }
+    check:
+      choice: kubelet
+      options: [kube-controller-manager, kube-proxy, kube-scheduler, kubelet]

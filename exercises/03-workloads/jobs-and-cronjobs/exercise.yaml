@@ -7,6 +7,7 @@ scene:
   verify:
     - { count: { resource: pods, labels: { order: cake } }, where: { status.phase: Failed }, min: 1 }
     - { object: { resource: jobs.batch, name: cake }, where: { status.succeeded: absent } }
+protect: true
 tasks:
   how-many:
     mode: answer
@@ -30,6 +31,7 @@ tasks:
         - { object: { resource: jobs.batch, name: rolls }, where: { spec.parallelism: 2 }, message: oven-size }
         - { object: { resource: jobs.batch, name: rolls }, where: { spec.completionMode: Indexed }, message: no-numbers }
         - { object: { resource: jobs.batch, name: rolls }, where: { spec.completions: 6, status.succeeded: 6 }, message: trays }
+        - { container: { resource: jobs.batch, name: rolls }, image: busybox }
   sweep:
     mode: level
     weight: 2
@@ -42,6 +44,7 @@ tasks:
         - object: { resource: cronjobs.batch, name: sweep }
           where: { spec.concurrencyPolicy: Forbid }
           message: two-brooms
+        - { container: { resource: cronjobs.batch, name: sweep }, image: busybox, executes: echo swept }
   swept:
     mode: edge
     needs: [sweep]

@@ -40,6 +40,7 @@ tasks:
     check:
       all:
         - { object: { resource: nodes, name: node-2 }, where: { spec.unschedulable: true }, message: door-open }
+        - { evicted: { resource: pods }, where: { spec.nodeName: node-2 } }
         - { absent: { resource: pods, labels: { app: check-in } }, where: { spec.nodeName: node-2 }, message: drain-blocked }
         - { absent: { resource: pods, labels: { app: souvenirs } }, where: { spec.nodeName: node-2 }, message: drain-blocked }
         - { object: { resource: deployments.apps, name: check-in }, where: { status.readyReplicas: 3 }, message: check-in-closed }

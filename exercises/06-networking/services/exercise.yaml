@@ -7,6 +7,7 @@ scene:
   verify:
     - { object: { resource: deployments.apps, name: shop }, where: { status.readyReplicas: 2 } }
     - { object: { resource: deployments.apps, name: cart }, where: { status.readyReplicas: 1 } }
+protect: true
 tasks:
   shop-answers:
     mode: level
@@ -14,26 +15,15 @@ tasks:
     keep:
       - { object: { resource: deployments.apps, name: shop }, paths: [spec.template.metadata.labels], message: relabelled }
       - { object: { resource: pods, labels: { app: shop } }, paths: [metadata.labels], replaceable: true, message: relabelled }
-    check:
-      object: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: shop } }
-      where: { "endpoints[0].targetRef.name": "shop-*", "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
-      message: shop-empty
+    check: { routes: { name: shop }, to: { labels: { app: shop } }, port: 80, targetPort: 80 }
   cart-answers:
     mode: level
     weight: 2
-    check:
-      object: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: cart } }
-      where: { "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
-      message: cart-port
+    check: { routes: { name: cart }, to: { labels: { app: cart } }, port: 80, targetPort: 80 }
   till:
     mode: level
     weight: 2
-    check:
-      all:
-        - { object: { resource: services, name: till }, where: { "spec.ports[0].port": 8080 } }
-        - object: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: till } }
-          where: { "endpoints[0].targetRef.name": "cart-*", "endpoints[0].conditions.ready": true, "ports[0].port": 80 }
-          message: till-port
+    check: { routes: { name: till }, to: { labels: { app: cart } }, port: 8080, targetPort: 80 }
   its-name:
     mode: answer
     check:

@@ -7,6 +7,7 @@ scene:
   verify:
     - { can: get secrets, as: "system:serviceaccount:default:bell" }
     - { can: list pods, as: mia, not: true }
+protect: true
 tasks:
   who-reads:
     mode: answer
@@ -17,34 +18,25 @@ tasks:
     mode: level
     weight: 2
     check:
-      all:
-        - { can: get secrets, as: "system:serviceaccount:default:bell", not: true, message: too-broad }
-        - { can: get configmaps, as: "system:serviceaccount:default:bell", message: missing-permission }
-        - { can: list secrets, as: "system:serviceaccount:default:bell", not: true, message: too-broad }
-        - { can: list pods, as: "system:serviceaccount:default:bell", not: true, message: too-broad }
-        - { can: update configmaps, as: "system:serviceaccount:default:bell", not: true, message: too-broad }
-        - { command: "kubectl auth can-i get configmaps -n kube-system --as=system:serviceaccount:default:bell", contains: "yes", not: true, message: cluster-wide }
+      permissions: { serviceAccount: default/bell }
+      exactly: [{ verbs: [get], resources: [configmaps] }]
   mia:
     mode: level
     weight: 2
     check:
-      all:
-        - { can: list pods, as: mia }
-        - { can: get pods/log, as: mia }
-        - { can: get pods, as: mia }
-        - { can: watch pods, as: mia }
-        - { can: delete pods, as: mia, not: true, message: not-read-only }
-        - { can: get secrets, as: mia, not: true, message: not-read-only }
-        - { can: create pods, as: mia, not: true, message: not-read-only }
-        - { can: patch pods, as: mia, not: true, message: not-read-only }
-        - { command: kubectl auth can-i list pods -n kube-system --as=mia, contains: "yes", not: true, message: cluster-wide }
+      permissions: { user: mia }
+      atLeast:
+        - { verbs: [get, list, watch], resources: [pods] }
+        - { verbs: [get], resources: [pods/log] }
+      atMost: [{ clusterRole: view }]
   caretaker:
     mode: level
     weight: 2
     check:
-      all:
-        - { can: patch deployments.apps/scale, as: otto }
-        - { can: get deployments.apps, as: otto }
-        - { can: update deployments.apps, as: otto, not: true, message: more-than-scale }
-        - { can: patch deployments.apps, as: otto, not: true, message: more-than-scale }
-        - { can: delete deployments.apps, as: otto, not: true, message: more-than-scale }
+      permissions: { user: otto }
+      atLeast:
+        - { verbs: [get], resources: [deployments.apps] }
+        - { verbs: [patch], resources: [deployments.apps/scale] }
+      atMost:
+        - { clusterRole: view }
+        - { verbs: ["*"], resources: [deployments.apps/scale] }

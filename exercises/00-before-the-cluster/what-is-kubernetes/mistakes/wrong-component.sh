@@ -1,3 +1,3 @@
 # catches: chooses-node
-# message: not-the-scheduler
+# message: chooses-node.kubelet
 answer chooses-node kubelet

@@ -1,4 +1,4 @@
 # catches: till
-# message: till-port
+# message: wrong-target-port
 kubectl expose deployment cart --name=till --port=8080
 sleep 5

@@ -1,4 +1,4 @@
 # catches: shop-answers
-# message: shop-empty
+# message: no-backend
 kubectl scale deployment shop --replicas=4
 kubectl rollout status deployment/shop

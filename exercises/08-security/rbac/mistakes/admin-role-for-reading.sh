@@ -1,3 +1,3 @@
 # catches: mia
-# message: not-read-only
+# message: permission-extra
 kubectl create rolebinding mia --clusterrole=admin --user=mia

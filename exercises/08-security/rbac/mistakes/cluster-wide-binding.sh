@@ -1,3 +1,3 @@
 # catches: mia
-# message: cluster-wide
+# message: permission-extra
 kubectl create clusterrolebinding mia --clusterrole=view --user=mia

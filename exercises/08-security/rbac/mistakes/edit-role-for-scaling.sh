@@ -1,3 +1,3 @@
 # catches: caretaker
-# message: more-than-scale
+# message: permission-extra
 kubectl create rolebinding otto-edits --clusterrole=edit --user=otto

@@ -1,3 +1,3 @@
 # catches: bell
-# message: missing-permission
+# message: permission-missing
 kubectl delete clusterrolebinding bell-is-important

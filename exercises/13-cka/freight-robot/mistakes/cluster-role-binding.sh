@@ -1,5 +1,5 @@
 # catches: only
-# message: more-than-asked
+# message: permission-extra
 kubectl create serviceaccount robot -n freight
 kubectl create clusterrole releases --verb=get,list,create,patch --resource=deployments.apps
 kubectl create clusterrolebinding robot-releases --clusterrole=releases --serviceaccount=freight:robot

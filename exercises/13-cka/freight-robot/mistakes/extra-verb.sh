@@ -1,5 +1,5 @@
 # catches: only
-# message: more-than-asked
+# message: permission-extra
 kubectl create serviceaccount robot -n freight
 kubectl create role releases -n freight --verb=get,list,create,patch,update --resource=deployments.apps
 kubectl create rolebinding robot-releases -n freight --role=releases --serviceaccount=freight:robot

@@ -1,0 +1,9 @@
+# catches: cart-answers
+# message: wrong-backend
+kubectl set selector service shop app=shop
+kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
+kubectl expose deployment cart --name=till --port=8080 --target-port=80
+sleep 5
+answer its-name till.default.svc.cluster.local
+kubectl set selector service cart app=shop
+sleep 5
