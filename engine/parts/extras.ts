@@ -1,8 +1,13 @@
 /**
  * Code that a first command rarely needs: most kubectl commands, kustomize, CEL, Go templates, Go's regular expressions, the
- * larger shell tools, podman, and kubectl inside a container.
+ * larger shell tools, podman, kubectl inside a container, and the larger checks of exercises.
  */
 import * as cel from '../api/expressions/entry-points.ts'
+import { checkBystanders } from '../check/grading/bystanders.ts'
+import { checkContainer } from '../check/grading/containers.ts'
+import { checkEvictions } from '../check/grading/evictions.ts'
+import { checkPermissions } from '../check/grading/permissions.ts'
+import { checkRoutes } from '../check/grading/service-routes.ts'
 import * as externalClient from '../cluster/external-client.ts'
 import * as podman from '../cluster/terminal/podman-command.ts'
 import * as scp from '../cluster/terminal/scp-command.ts'
@@ -27,4 +32,9 @@ registerPart('extras', {
   ...re2,
   ...regexCompiler,
   ...shellTools,
+  checkBystanders,
+  checkContainer,
+  checkEvictions,
+  checkPermissions,
+  checkRoutes,
 })

@@ -30,7 +30,7 @@ const grading = part<
     typeof import('./evictions.ts') &
     typeof import('./permissions.ts') &
     typeof import('./service-routes.ts')
->('grading')
+>('extras')
 
 const checks = part<typeof import('../spec/command.ts')>('checks')
 
