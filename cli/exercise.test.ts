@@ -47,6 +47,13 @@ test('a failing command is a warning, and fails the test with --strict unless it
   expect(proveStrictly().code).toBe(0)
 })
 
+test('a final sleep is a warning, and fails the test with --strict', () => {
+  const problem = 'solution.sh: ends with "sleep 20". Remove it'
+  edit('solution.sh', '\nkubectl rollout status deployment/web', '; sleep 20  # for the Pods')
+  expect(prove()).toEqual({ code: 0, out: expect.stringContaining(`warning: ${problem}`) })
+  expect(run('test', folder, '--seeds', '1', '--strict')).toEqual({ code: 1, out: expect.stringContaining(problem) })
+})
+
 test('a wrong command line is rejected, and nothing is overwritten', () => {
   expect(() => run('new', folder)).toThrow('is not empty')
   expect(() => run('new', join(folder, 'solution.sh'))).toThrow('cannot write to')

@@ -52,13 +52,14 @@ export const exercise: Subcommand = {
   details: `  new DIR   Writes a working example to DIR, which must be empty or not exist yet.
   test DIR  Proves that no task is met at the start, that solution.sh and each script in alternatives/ meet every task,
             and that each script in mistakes/ gets the feedback that it names.
-            Warns about each command of a solution that fails without a comment such as "# exit 1".
+            Warns about each command of a solution that fails without a comment such as "# exit 1", and about a
+            solution that ends with "sleep". Each script is graded after its cluster has settled.
 
 Exit codes: 0 all tests passed, 1 a test failed, 2 the command line or a file is invalid.
 The format is described in docs/teaching.md.`,
   flags: {
     seeds: { value: 'N', default: '5', help: 'Test the solution with this many seeds.' },
-    strict: { help: 'Fail instead of warning if an exit code differs from the "# exit" comment.' },
+    strict: { help: 'Fail instead of warning about an unexpected exit code or a final "sleep".' },
   },
   maxPositionals: 2,
   actions: [...ACTIONS.keys()],

@@ -1,9 +1,10 @@
 /** The tests of an exercise. `kubefold exercise test` and the tests of the course both run them. */
 import { exitCodeProblems, logFailures, type TypedCommand } from '../../engine/check/grading/exit-codes.ts'
-import { type GradeResult, gradeWorld, type TaskResult, verifyScene } from '../../engine/check/grading/grade.ts'
+import { type GradeResult, type TaskResult, verifyScene } from '../../engine/check/grading/grade.ts'
 import { CHECK_MESSAGES, formatCheckMessage } from '../../engine/check/grading/messages.ts'
 import { commandsOf, listedFilesOf } from '../../engine/check/grading/prose.ts'
-import { beginExercise, gradingOf, typeLine } from '../../engine/check/grading/setup.ts'
+import { settleAndGrade } from '../../engine/check/grading/settle.ts'
+import { beginExercise, typeLine } from '../../engine/check/grading/setup.ts'
 import { HOME_FILES } from '../../engine/cluster/presets/presets.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { lastKey, sortedValues } from '../../engine/std/sorted.ts'
@@ -14,7 +15,7 @@ import type { ExerciseFolder } from './folder.ts'
 /** Each entry names its file. */
 export interface Findings {
   readonly problems: readonly string[]
-  /** The commands whose exit codes differ from their `# exit` comments. */
+  /** Warnings: exit codes that differ from their `# exit` comments, and a `sleep` at the end of a solution. */
   readonly exitProblems?: readonly string[]
 }
 
@@ -63,7 +64,7 @@ interface Played extends GradeResult {
 function play(folder: ExerciseFolder, script: string, seed?: number): Played {
   const initial = initialWorld(folder, seed)
   const [world, exitProblems] = typeScript(initial, script)
-  const result = gradeWorld(folder.exercise, world, gradingOf(folder.exercise, initial, world))
+  const result = settleAndGrade(folder.exercise, initial, world)
   return { ...result, errors: errorsIn(world, initial), exitProblems }
 }
 
@@ -83,13 +84,21 @@ function startProblems(folder: ExerciseFolder): readonly string[] {
 
 const MAX_ERROR_LINES = 5
 
+/** A learner does not wait after the last command, so a solution that has to wait hides a fault of the grader. */
+function finalSleepProblems(script: string): readonly string[] {
+  const last = commandsOf(script).findLast((line) => !line.trim().startsWith('#')) ?? ''
+  const sleep = /(?:^|;|&&)\s*(sleep\s+[\d.]+[smhd]?)\s*;?\s*(?:#.*)?$/.exec(last)?.[1]
+  return sleep ? [`ends with "${sleep}". Remove it: the cluster is given time to settle before it is graded.`] : []
+}
+
 function testSolution(folder: ExerciseFolder, file: string, script: string, seed = folder.exercise.seed): Findings {
   const { tasks, errors, exitProblems } = play(folder, script, seed)
   const problems = tasks
     .filter(({ state }) => state !== 'met')
     .map(({ id, unmet }) => `${file}: task "${id}" is not met with seed ${seed}: ${feedbackOf(folder, unmet)}`)
   const printed = errors.slice(0, problems.length === 0 ? 0 : MAX_ERROR_LINES).map((line) => `${file} printed: ${line}`)
-  return { problems: [...problems, ...printed], exitProblems: exitProblems.map((problem) => `${file}: ${problem}`) }
+  const warnings = [...exitProblems, ...finalSleepProblems(script)]
+  return { problems: [...problems, ...printed], exitProblems: warnings.map((problem) => `${file}: ${problem}`) }
 }
 
 function testSolutionWithSeeds(folder: ExerciseFolder, seeds: number): Findings {

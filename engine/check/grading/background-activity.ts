@@ -2,7 +2,7 @@
  * Background activity during an exercise: client traffic and injected faults. Request results are recorded, so that a
  * check can grade availability.
  */
-import { act } from '../../cluster/run.ts'
+import { act, runUntil } from '../../cluster/run.ts'
 import { HOME, newTerminal } from '../../cluster/terminal/terminal.ts'
 import { atOf, terminalOf, type World, withTerminal } from '../../cluster/world.ts'
 import { isIdle } from '../../shell/state.ts'
@@ -14,6 +14,11 @@ import type { BackgroundTraffic, Check, Incident } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
 
 const TRAFFIC_TERMINAL = 'visitors'
+
+const INCIDENT_TERMINAL_PREFIX = 'somebody-'
+
+export const isBackgroundTerminal = (name: string): boolean =>
+  name === TRAFFIC_TERMINAL || name.startsWith(INCIDENT_TERMINAL_PREFIX)
 
 /** The traffic generator. Each request times out after one second. */
 function trafficCommand({ url, minutes, everySeconds }: BackgroundTraffic): string {
@@ -30,13 +35,20 @@ export const startTraffic = (world: World, traffic: BackgroundTraffic): World =>
     line: trafficCommand(traffic),
   })
 
+/** Runs until the last request has been sent. Each request may add its timeout to the interval. */
+export function finishTraffic(world: World, traffic: BackgroundTraffic | undefined): World {
+  if (!traffic) return world
+  const longest = minutes(traffic.minutes) * (1 + 2 / traffic.everySeconds)
+  return runUntil(world, (then) => isIdle(terminalOf(then, TRAFFIC_TERMINAL).shell), world.now + Math.ceil(longest))
+}
+
 /** Random jitter makes the time of a fault unpredictable. */
 const MAX_JITTER = minutes(1)
 
 function scheduleIncident(world: World, incident: Incident, index: number): World {
   const at = world.now + seconds(incident.at) + Math.round(MAX_JITTER * atOf(world).draw('trouble', index))
   if ('command' in incident) {
-    const terminal = `somebody-${index}`
+    const terminal = `${INCIDENT_TERMINAL_PREFIX}${index}`
     const line = { type: 'line/entered', terminal, line: incident.command } as const
     return { ...withNewTerminal(world, terminal), agenda: schedule(world.agenda, at, line) }
   }

@@ -12,4 +12,3 @@ END
 podman build -t docker.io/learner/lighthouse:1.0 .
 podman push docker.io/learner/lighthouse:1.0
 kubectl rollout restart deployment lighthouse
-sleep 10

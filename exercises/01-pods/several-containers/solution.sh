@@ -25,4 +25,3 @@ spec:
         - { name: desk, mountPath: /desk }
 END
 kubectl replace --force -f edition.yaml
-sleep 60

@@ -5,4 +5,3 @@ kubectl delete namespace cellar --wait=false
 sleep 5
 answer who-holds cellar.example/empty-the-bottles
 kubectl patch configmap wine -n cellar --type=merge -p '{"metadata":{"finalizers":null}}'
-sleep 10

@@ -5,4 +5,3 @@ kubectl get deployment summer -o yaml | sed 's/summer/winter/g; /resourceVersion
 kubectl rollout status deployment winter
 kubectl patch service menu -p '{"spec":{"selector":{"season":"winter"}}}'
 answer back selector
-sleep 10

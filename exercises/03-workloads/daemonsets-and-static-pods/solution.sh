@@ -6,4 +6,3 @@ kubectl run bell --image=nginx:1.27 --dry-run=client -o yaml | ssh node-2 'cat >
 sleep 10
 kubectl delete pod bell-node-2
 answer who kubelet
-sleep 10

@@ -7,4 +7,3 @@ sed -i 's/^spec:$/spec:\n  completions: 6\n  parallelism: 2\n  completionMode: I
 kubectl apply -f rolls.yaml
 kubectl create cronjob sweep --image=busybox --schedule='*/10 * * * *' -- echo swept
 kubectl patch cronjob sweep -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
-sleep 11m

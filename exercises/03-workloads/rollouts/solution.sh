@@ -2,4 +2,3 @@ kubectl patch deployment radio -p '{"spec":{"progressDeadlineSeconds":60,"strate
 kubectl rollout status deployment/radio
 kubectl set image deployment/radio studio=nginx:1.28
 kubectl rollout status deployment/radio
-sleep 10

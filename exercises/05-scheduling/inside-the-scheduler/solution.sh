@@ -4,4 +4,3 @@ kubectl patch deployment yacht --type=json -p '[{"op":"replace","path":"/spec/te
 sleep 20
 answer seaplane $(explain-scheduling seaplane | awk 'NR==1 { for (i = 1; i <= NF; i++) n[i] = $i } /^Total/ { best = 0; for (i = 2; i <= NF; i++) if ($i > best) { best = $i; who = n[i-1] } print who }')
 kubectl patch pod seaplane -p '{"spec":{"schedulingGates":null}}'
-sleep 5

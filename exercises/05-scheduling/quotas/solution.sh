@@ -11,4 +11,3 @@ spec:
 END
 kubectl delete pods -l app=cheese
 kubectl patch resourcequota square -p '{"spec":{"hard":{"services.loadbalancers":"0"}}}'
-sleep 20

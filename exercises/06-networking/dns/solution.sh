@@ -3,4 +3,3 @@ kubectl patch deployment crier -n village -p '{"spec":{"template":{"spec":{"dnsP
 sed -i 's/serviceName: twin$/serviceName: twins/' scene/village.yaml
 kubectl replace --force -f scene/village.yaml
 answer questions 5
-sleep 15

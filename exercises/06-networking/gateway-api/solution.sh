@@ -20,4 +20,3 @@ spec:
       backendRefs: [{ name: new-bread, port: 80 }]
     - backendRefs: [{ name: bread, port: 80, weight: 1 }, { name: new-bread, port: 80, weight: 1 }]
 END
-sleep 5

@@ -18,4 +18,3 @@ spec:
       - { path: /news, pathType: Prefix, backend: { service: { name: news, port: { number: 80 } } } }
       - { path: /orders, pathType: Prefix, backend: { service: { name: orders, port: { number: 80 } } } }
 END
-sleep 5

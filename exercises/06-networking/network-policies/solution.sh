@@ -36,4 +36,3 @@ spec:
     ports:
     - port: 6443
 END
-sleep 20

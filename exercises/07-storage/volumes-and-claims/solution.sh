@@ -8,4 +8,3 @@ kubectl logs look
 answer sign leeks
 kubectl patch pv rose-bed -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
 kubectl delete pvc roses
-sleep 20

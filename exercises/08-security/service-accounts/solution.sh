@@ -5,4 +5,3 @@ kubectl set serviceaccount deployment counter counter
 kubectl delete rolebinding now-it-works
 kubectl patch deployment sweeper -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":false}}}}'
 kubectl create token counter --duration=10m > inspector.txt
-sleep 15

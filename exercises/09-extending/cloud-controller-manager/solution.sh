@@ -2,4 +2,3 @@ kubectl patch deployment cloud-controller-manager -n kube-system --type=json -p 
 kubectl patch clusterrole system:cloud-controller-manager --type=json -p '[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["services/status"],"verbs":["patch"]}}]'
 kubectl rollout status deployment cloud-controller-manager -n kube-system
 cloud delete node-3
-sleep 120

@@ -4,4 +4,3 @@ ssh node-2 "sed -i 's,dockershim.sock,containerd/containerd.sock,' /var/lib/kube
 kubectl label node node-3 disks=yes
 sleep 10
 kubectl apply -f scene/plan.yaml
-sleep 30

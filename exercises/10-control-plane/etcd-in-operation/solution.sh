@@ -8,4 +8,3 @@ sh scene/etcd.sh alarm disarm
 sh scene/etcd.sh snapshot save /var/lib/etcd/tonight.db
 ssh control-plane 'crictl exec $(crictl ps -q --name etcd) etcdutl snapshot restore /var/lib/etcd/sunday.db --data-dir=/var/lib/etcd/restored'
 ssh control-plane "sed -i 's#path: /var/lib/etcd\$#path: /var/lib/etcd/restored#' /etc/kubernetes/manifests/etcd.yaml"
-sleep 60

@@ -35,4 +35,3 @@ sleep 970
 kubectl scale deployment umbrellas --replicas=3
 sleep 520
 kubectl rollout undo deployment umbrellas
-sleep 900

@@ -7,4 +7,3 @@ kubectl set env deployment ledger PGDATA=/var/lib/postgresql/data/pgdata
 kubectl rollout status deployment queue
 kubectl rollout status deployment signer
 kubectl rollout status deployment ledger
-sleep 10

@@ -1,3 +1,2 @@
 ssh node-2 systemctl enable --now containerd
 kubectl uncordon node-2
-sleep 25

@@ -18,4 +18,3 @@ spec:
   - from: [{ podSelector: {} }]
     ports: [{ port: 8080 }]
 END
-sleep 5

@@ -22,4 +22,3 @@ spec:
   - name: photos
     persistentVolumeClaim: { claimName: album }
 END
-sleep 20

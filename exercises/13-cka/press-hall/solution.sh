@@ -13,4 +13,3 @@ spec:
             labelSelector: { matchLabels: { app: archive } }
 END
 kubectl patch deployment archive -n press --patch-file archive.yaml
-sleep 20

@@ -28,4 +28,3 @@ spec:
         persistentVolumeClaim: { claimName: scrolls }
 END
 kubectl patch deployment scribe -n library --patch-file scribe.yaml
-sleep 30

@@ -1,4 +1,3 @@
 kubectl create service nodeport tickets -n circus --tcp=80:5678 --node-port=30123
 kubectl create service clusterip clowns -n circus --clusterip=None --tcp=80
 kubectl set selector service clowns -n circus app=clown
-sleep 15

@@ -19,4 +19,3 @@ spec:
 END
 kubectl patch deployment board -n bay --patch-file board.yaml
 kubectl rollout status deployment/board -n bay
-sleep 3

@@ -5,4 +5,3 @@ kubectl create role guard -n library --verb=list,delete --resource=pods
 kubectl create rolebinding guard -n library --role=guard --serviceaccount=library:guard
 kubectl rollout status deployment catalogue -n library
 kubectl rollout status deployment cleaner -n library
-sleep 3

@@ -18,4 +18,3 @@ spec:
   validationActions: [Deny]
   matchResources: { namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: harbour } } }
 END
-sleep 1

@@ -10,4 +10,3 @@ scheduling:
     runtime: gvisor
 END
 kubectl patch deployment snake -p '{"spec":{"template":{"spec":{"runtimeClassName":"glass"}}}}'
-sleep 5

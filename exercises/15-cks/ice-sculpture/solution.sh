@@ -12,4 +12,3 @@ spec:
         volumeMounts:
         - name: notes
           mountPath: /notes'
-sleep 5

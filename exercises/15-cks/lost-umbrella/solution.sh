@@ -1,3 +1,2 @@
 kubectl patch serviceaccount default -n station -p '{"automountServiceAccountToken":false}'
 kubectl rollout restart deployment kiosk -n station
-sleep 5

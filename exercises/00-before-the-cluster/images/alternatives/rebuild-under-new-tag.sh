@@ -14,4 +14,3 @@ sed -i 's/debian:bookworm-slim/busybox:1.36/; s/^COPY --from.*/USER 65534/' Dock
 podman build -t docker.io/learner/lighthouse:1.1 .
 podman push docker.io/learner/lighthouse:1.1
 kubectl set image deployment/lighthouse page=learner/lighthouse:1.1
-sleep 60

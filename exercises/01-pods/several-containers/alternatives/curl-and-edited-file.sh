@@ -2,4 +2,3 @@ kubectl patch deployment kiosk --type=json -p '[{"op":"add","path":"/spec/templa
 sed -i 's|^      - name: courier|      initContainers:\n&\n        restartPolicy: Always\n        volumeMounts: [{ name: desk, mountPath: /desk }]|' scene/edition.yaml
 kubectl delete job edition
 kubectl create -f scene/edition.yaml
-sleep 60

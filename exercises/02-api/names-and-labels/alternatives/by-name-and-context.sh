@@ -6,4 +6,3 @@ kubectl create namespace archive
 kubectl config set-context --current --namespace=archive
 sleep 2
 kubectl run atlas --image=nginx:1.27
-sleep 10

@@ -4,4 +4,3 @@ kubectl run bell --image=nginx:1.27 --dry-run=client -o json | ssh node-2 'cat >
 sleep 10
 kubectl delete pod bell-node-2
 answer who the kubelet on node-2
-sleep 10

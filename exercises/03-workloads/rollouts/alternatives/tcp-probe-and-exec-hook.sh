@@ -13,4 +13,3 @@ spec:
 END
 kubectl patch deployment radio --patch-file probe-and-hook.yaml
 kubectl rollout status deployment/radio
-sleep 10

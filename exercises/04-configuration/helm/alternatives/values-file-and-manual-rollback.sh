@@ -5,4 +5,3 @@ helm upgrade station scene/menu -f scene/station.yaml -f price.yaml --wait
 helm upgrade station scene/menu -f scene/station.yaml -f price.yaml --set-string tag=9.9
 sleep 5
 helm rollback station --wait
-sleep 5

@@ -12,4 +12,3 @@ patches:
 END
 kubectl kustomize scene/village | kubectl apply -f -
 kubectl kustomize scene/city | kubectl apply -f -
-sleep 15

@@ -4,4 +4,3 @@ kubectl set resources deployment lemonade --requests=cpu=50m
 kubectl delete hpa lemonade
 kubectl autoscale deployment lemonade --cpu=50% --min=1 --max=8
 kubectl get hpa lemonade -o json | jq '.spec.behavior.scaleDown.stabilizationWindowSeconds = 120' | kubectl replace -f -
-sleep 45

@@ -4,4 +4,3 @@ kubectl create pdb counters --selector=app=check-in --max-unavailable=1
 sleep 5
 kubectl cordon node-2
 kubectl drain node-2 --ignore-daemonsets
-sleep 10

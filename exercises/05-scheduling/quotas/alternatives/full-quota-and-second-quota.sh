@@ -11,4 +11,3 @@ spec:
 END
 kubectl delete pods -l app=cheese
 kubectl create quota no-load-balancers --hard=services.loadbalancers=0
-sleep 20

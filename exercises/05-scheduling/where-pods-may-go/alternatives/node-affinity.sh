@@ -14,4 +14,3 @@ spec:
         - matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node-3] }]
   containers: [{ name: guard, image: "nginx:1.27" }]
 END
-sleep 15

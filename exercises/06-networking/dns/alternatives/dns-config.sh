@@ -4,4 +4,3 @@ kubectl delete statefulset twin -n village
 sleep 5
 sed 's/serviceName: twin$/serviceName: twins/' scene/village.yaml | kubectl apply -f -
 answer questions five
-sleep 15

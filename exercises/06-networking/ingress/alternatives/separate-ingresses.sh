@@ -4,4 +4,3 @@ kubectl create secret tls bakery --cert=bakery.crt --key=bakery.key
 kubectl patch ingress bakery --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/pathType","value":"Prefix"}]'
 kubectl create ingress orders --class=generic --rule='bakery.example/orders*=orders:80,tls=bakery'
 kubectl create ingress other-hosts --class=generic --rule='/*=lost:80'
-sleep 5

@@ -5,4 +5,3 @@ policy db '{podSelector: {matchLabels: {app: db}}, ingress: [{from: [{podSelecto
 policy web '{podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}'
 policy monitor '{podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchLabels: {app: monitor}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: watch}}}]}]}'
 policy egress '{podSelector: {matchLabels: {app: api}}, policyTypes: [Egress], egress: [{to: [{podSelector: {matchLabels: {app: db}}}]}, {to: [{namespaceSelector: {}}], ports: [{port: 53, protocol: UDP}]}, {to: [{ipBlock: {cidr: 172.18.0.2/32}}]}]}'
-sleep 20

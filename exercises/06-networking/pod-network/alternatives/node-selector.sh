@@ -9,4 +9,3 @@ spec:
   nodeSelector: { kubernetes.io/hostname: node-2 }
   containers: [{ name: web, image: "nginx:1.27" }]
 END
-sleep 10

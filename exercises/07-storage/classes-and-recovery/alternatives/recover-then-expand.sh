@@ -5,4 +5,3 @@ poweroff node-2
 kubectl taint node node-2 node.kubernetes.io/out-of-service:NoExecute
 sleep 180
 kubectl get pvc log-keeper-0 -o json | jq '.spec.resources.requests.storage = "2048Mi"' | kubectl replace -f -
-sleep 30

@@ -6,4 +6,3 @@ claim newcomer 1Gi
 answer sign $(ssh node-1 cat /srv/corner/sign)
 kubectl get pv rose-bed -o yaml | sed 's/Policy: Delete/Policy: Retain/' | kubectl replace -f -
 kubectl delete pvc roses
-sleep 20

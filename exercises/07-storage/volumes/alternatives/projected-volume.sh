@@ -16,4 +16,3 @@ spec:
 END
 kubectl patch deployment hut --patch-file patch.yaml
 answer avalanche No
-sleep 15

@@ -18,4 +18,3 @@ kind: ValidatingAdmissionPolicyBinding
 metadata: { name: images }
 spec: { policyName: images, validationActions: [Deny] }
 END
-sleep 60

@@ -3,4 +3,3 @@ harden() { kubectl get deployment $1 -o json | jq --argjson dirs "$2" '.spec.tem
 harden periscope '{}'
 harden logbook '{"log": "/log"}'
 harden kitchen '{"cache": "/var/cache/nginx", "run": "/run"}'
-sleep 20

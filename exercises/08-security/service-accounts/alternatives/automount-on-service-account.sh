@@ -5,4 +5,3 @@ kubectl delete rolebinding now-it-works
 kubectl patch serviceaccount default -p '{"automountServiceAccountToken":false}'
 kubectl rollout restart deployment sweeper
 kubectl create token counter --duration=600s > inspector.txt
-sleep 15

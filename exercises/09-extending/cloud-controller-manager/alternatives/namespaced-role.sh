@@ -4,4 +4,3 @@ kubectl patch deployment cloud-controller-manager -n kube-system -p '{"spec":{"t
 sleep 40
 cloud delete node-3
 kubectl delete node node-3
-sleep 90

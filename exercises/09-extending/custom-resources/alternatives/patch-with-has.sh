@@ -17,4 +17,3 @@ cat > patch.yaml <<END
   value: [{ name: Recipient, type: string, jsonPath: .spec.to }]
 END
 kubectl patch crd parcels.post.example.com --type=json --patch-file patch.yaml
-sleep 3

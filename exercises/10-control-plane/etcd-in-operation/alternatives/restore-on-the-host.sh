@@ -6,4 +6,3 @@ ssh control-plane etcdutl snapshot restore /var/lib/etcd/sunday.db --data-dir=/v
 ssh control-plane "sed -i 's#/var/lib/etcd#/var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml"
 sleep 30
 ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
-sleep 60

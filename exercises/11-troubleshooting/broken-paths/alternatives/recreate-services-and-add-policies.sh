@@ -14,4 +14,3 @@ spec:
   - to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } } }]
     ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]
 END
-sleep 5

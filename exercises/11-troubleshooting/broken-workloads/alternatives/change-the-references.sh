@@ -5,4 +5,3 @@ kubectl get deployment harp -o yaml | sed 's/key: key/key: Key/' | kubectl repla
 kubectl create service clusterip conductor --tcp=80:80
 kubectl set env deployment viola PITCH=442
 kubectl patch deployment cello --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe","value":{"tcpSocket":{"port":80}}}]'
-sleep 40

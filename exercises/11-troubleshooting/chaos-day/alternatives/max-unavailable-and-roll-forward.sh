@@ -35,4 +35,3 @@ sleep 970
 kubectl scale deployment umbrellas --replicas=3
 sleep 520
 kubectl set env deployment umbrellas SHELF=umbrellas
-sleep 900

@@ -19,4 +19,3 @@ spec:
   - from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: museum } } }]
     ports: [{ port: 8080 }]
 END
-sleep 5

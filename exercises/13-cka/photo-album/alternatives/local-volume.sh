@@ -27,4 +27,3 @@ spec:
   - name: photos
     persistentVolumeClaim: { claimName: album }
 END
-sleep 20

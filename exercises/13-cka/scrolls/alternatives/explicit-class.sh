@@ -18,4 +18,3 @@ spec:
   resources: { requests: { storage: 1024Mi } }
 END
 kubectl patch deployment scribe -n library -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"scrolls"}}],"containers":[{"name":"desk","volumeMounts":[{"name":"data","mountPath":"/scrolls"}]}]}}}}'
-sleep 30

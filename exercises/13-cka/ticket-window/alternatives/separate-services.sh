@@ -15,4 +15,3 @@ spec:
   clusterIP: None
   selector: { app: clown }
 END
-sleep 15

@@ -3,4 +3,3 @@ sed -i 's/replicas: 8/replicas: 6/; s/maxSurge: 0/maxSurge: 10%/; s/50%/10%/' sc
 kubectl apply -f scene/kiosk.yaml
 sleep 10
 kubectl apply -f evening.yaml
-sleep 10

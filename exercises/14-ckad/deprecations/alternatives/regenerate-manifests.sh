@@ -4,4 +4,3 @@ kubectl create cronjob dusting --image=busybox:1.36 --schedule='0 6 * * *' --dry
 echo --- >> scene/museum.yaml
 kubectl autoscale deployment dinosaurs --min=1 --max=4 --cpu=70% --dry-run=client -o yaml >> scene/museum.yaml
 kubectl apply -f scene/museum.yaml
-sleep 3

@@ -10,4 +10,3 @@ spec:
 YAML
 kubectl patch deployment oven --patch-file patch.yaml
 kubectl rollout status deployment oven
-sleep 5

@@ -5,4 +5,3 @@ kubectl set serviceaccount deployment cleaner cleaner -n library
 kubectl create serviceaccount guard -n library
 kubectl create clusterrole guard --verb=list,delete --resource=pods
 kubectl create rolebinding guard -n library --clusterrole=guard --serviceaccount=library:guard
-sleep 15

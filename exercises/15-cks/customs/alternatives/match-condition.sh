@@ -19,4 +19,3 @@ spec:
   policyName: allowed-registry
   validationActions: [Deny]
 END
-sleep 1

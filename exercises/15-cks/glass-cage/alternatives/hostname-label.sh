@@ -7,4 +7,3 @@ handler: runsc
 scheduling: { nodeSelector: { kubernetes.io/hostname: node-2 } }
 END
 kubectl patch deployment snake -p '{"spec":{"template":{"spec":{"runtimeClassName":"glass"}}}}'
-sleep 5
