@@ -26,6 +26,9 @@ test('there are exercises', () => expect(paths.length).toBeGreaterThan(100))
 function prove(path: string): void {
   try {
     const folder = readExerciseFolder(join(ROOT, path))
+    if (folder.exercise.exam)
+      test(`${folder.exercise.id}: each task earns its points independently`, () =>
+        expect(folder.exercise.tasks.flatMap(({ needs }) => needs)).toEqual([]))
     for (const { title, run } of proofsOf(folder, seedsFor(folder.exercise)))
       test(`${folder.exercise.id}: ${title}`, () => {
         const { problems, exitProblems = [] } = run()

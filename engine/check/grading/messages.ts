@@ -55,6 +55,8 @@ export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, str
     'bystander-deleted': '{kind} {object} was deleted, which no task asks for. Restore it or start over.',
     'bystander-scaled': '{kind} {object} was scaled down, which no task asks for. Scale it back to {expected}.',
     'bystander-changed': '{kind} {object}: {path} was changed, which no task asks for. Change it back.',
+    'nothing-attempted':
+      'This task earns points only if the change that the question asks for is at least partly made.',
     first: 'Complete the task “{task}” first.',
   },
   'zh-cn': {
@@ -108,6 +110,7 @@ export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, str
     'bystander-deleted': '{kind} {object} 已被删除，但任务没有这样要求。请恢复它，或重新开始。',
     'bystander-scaled': '{kind} {object} 已被缩容，但任务没有这样要求。请把副本数改回 {expected}。',
     'bystander-changed': '{kind} {object} 的 {path} 已被修改，但任务没有这样要求。请改回原值。',
+    'nothing-attempted': '只有至少部分完成了题目要求的更改，这项任务才能得分。',
     first: '请先完成任务“{task}”。',
   },
 }

@@ -16,10 +16,8 @@ tasks:
       where: { "status.conditions[type=Ready].status": "True" }
       message: not-ready
   rack:
-    needs: [joined]
     check: { object: { resource: nodes, name: node-1 }, where: { metadata.labels.rack: north }, message: which-rack }
   watchman:
-    needs: [joined]
     weight: 2
     check:
       object: { resource: pods, name: watchman-node-1 }

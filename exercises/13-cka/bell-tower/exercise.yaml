@@ -14,7 +14,6 @@ tasks:
           message: not-two
         - { command: helm get manifest bells -n tower, contains: "replicas: 2\n", message: not-by-values }
   noon:
-    needs: [release]
     check: { command: helm get manifest bells -n tower, contains: 'value: "12"', message: not-at-noon }
   drawing:
     check:

@@ -16,11 +16,9 @@ tasks:
       where: { "status.conditions[type=Ready].status": "True" }
       message: not-ready
   tomorrow:
-    needs: [ready]
     check: { command: ssh node-2 systemctl is-enabled containerd kubelet | grep -cx enabled, contains: "2", message: until-tonight }
   actors:
     mode: eventually
-    needs: [ready]
     weight: 2
     within: 10
     when: 'kubectl run scheduling-test --image=nginx:1.27 --overrides=''{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-2"}}}'''

@@ -15,10 +15,11 @@ tasks:
         - permissions: { serviceAccount: freight/robot }
           atLeast: [{ namespace: freight, verbs: [get, list, create, patch], resources: [deployments.apps] }]
   only:
-    needs: [may]
     check:
-      permissions: { serviceAccount: freight/robot }
-      atMost: [{ namespace: freight, verbs: [get, list, create, patch], resources: [deployments.apps] }]
+      all:
+        - { command: "for v in get list create patch; do kubectl auth can-i $v deployments.apps -n freight --as=system:serviceaccount:freight:robot; done", contains: "yes", message: nothing-attempted }
+        - permissions: { serviceAccount: freight/robot }
+          atMost: [{ namespace: freight, verbs: [get, list, create, patch], resources: [deployments.apps] }]
   runs:
     check:
       object: { resource: pods, namespace: freight, name: crane }

@@ -35,6 +35,5 @@ tasks:
   desk:
     keep:
       - { object: { resource: pods, namespace: station, name: desk } }
-    needs: [shelf, names]
     weight: 2
     check: { command: kubectl exec -n station desk -- wget -qO- -T 2 http://shelf, contains: Welcome, message: no-umbrella }

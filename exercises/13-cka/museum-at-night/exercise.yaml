@@ -26,7 +26,6 @@ tasks:
         - { reach: "vault:80", from: { namespace: museum, name: guard } }
   shop:
     weight: 2
-    needs: [vault]
     check:
       all:
         - { reach: "shop.museum:80", from: { namespace: street, name: thief } }

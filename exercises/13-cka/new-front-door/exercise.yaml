@@ -21,7 +21,6 @@ tasks:
       - { object: { resource: services, namespace: hotel, name: rooms }, paths: [spec.selector, spec.ports] }
       - { object: { resource: services, namespace: hotel, name: kitchen }, paths: [spec.selector, spec.ports] }
     weight: 3
-    needs: [door]
     check:
       all:
         - { request: "http://hotel.example/", contains: welcome }
@@ -35,5 +34,4 @@ tasks:
           contains: hotel.example
           message: any-host
   old-door:
-    needs: [ways]
     check: { absent: { resource: ingresses.networking.k8s.io, namespace: hotel, name: hotel }, message: two-doors }

@@ -23,7 +23,6 @@ tasks:
         spec.claimRef.name: album
   album:
     weight: 3
-    needs: [volume]
     check:
       all:
         - { object: { resource: pods, namespace: family, name: album }, where: { "spec.containers[0].image": "*busybox:1.36" } }

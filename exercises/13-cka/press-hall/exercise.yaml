@@ -25,7 +25,6 @@ tasks:
           where: { "spec.template.spec.containers[0].resources.requests.cpu": 200m }
           message: share-of-what
   calm:
-    needs: [range]
     check:
       object: { resource: horizontalpodautoscalers.autoscaling, namespace: press, name: printer }
       where: { spec.behavior.scaleDown.stabilizationWindowSeconds: 30 }
@@ -44,8 +43,9 @@ tasks:
           min: 1
           message: together
   never:
+    keep:
+      - { object: { resource: deployments.apps, namespace: press, name: archive }, paths: [spec.replicas], replaceable: true }
     mode: eventually
-    needs: [apart]
     within: 15
     when: kubectl cordon node-1; kubectl delete pods -n press -l app=archive --wait=false
     check:

@@ -18,7 +18,6 @@ tasks:
           contains: "1\nvellum (default)"
           message: which-by-default
   scribe:
-    needs: [class]
     weight: 2
     check:
       all:

@@ -17,7 +17,6 @@ tasks:
     check: { command: 'echo "<$(kubectl get --raw /readyz)>"', contains: <ok>, message: no-answer }
   seats:
     mode: eventually
-    needs: [conductor]
     weight: 2
     within: 15
     when: kubectl run scheduling-test --image=nginx:1.27

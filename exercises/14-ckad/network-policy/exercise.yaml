@@ -18,9 +18,12 @@ tasks:
   walls:
     mode: level
     weight: 2
-    needs: [ways]
     check:
       all:
+        - any:
+            - { reach: "kitchen:80", from: { namespace: castle, name: cook } }
+            - { reach: "chest:80", from: { namespace: castle, name: kitchen } }
+          message: nothing-attempted
         - { reach: "chest:80", from: { namespace: castle, name: cook }, not: true }
         - { reach: "kitchen:80", from: { namespace: castle, name: chest }, not: true }
         - { reach: "kitchen:80", from: { namespace: castle, name: jester }, not: true }
@@ -29,8 +32,12 @@ tasks:
     keep:
       - { object: { resource: networkpolicies.networking.k8s.io, namespace: castle, labels: {} }, paths: [spec], message: other-rules }
     mode: level
-    needs: [ways]
     check:
-      count: { resource: networkpolicies.networking.k8s.io, namespace: castle, labels: {} }
-      max: 3
-      message: other-rules
+      all:
+        - any:
+            - { reach: "kitchen:80", from: { namespace: castle, name: cook } }
+            - { reach: "chest:80", from: { namespace: castle, name: kitchen } }
+          message: nothing-attempted
+        - count: { resource: networkpolicies.networking.k8s.io, namespace: castle, labels: {} }
+          max: 3
+          message: other-rules

@@ -17,11 +17,11 @@ tasks:
       message: still-sold
   others:
     mode: level
-    needs: [hole]
     keep:
       - { object: { resource: deployments.apps, name: brie }, paths: [spec.template] }
       - { object: { resource: deployments.apps, name: feta }, paths: [spec.template] }
     check:
       all:
+        - { absent: { resource: deployments.apps, name: gouda }, where: { spec.replicas: ">=1" }, message: nothing-attempted }
         - { object: { resource: deployments.apps, name: brie }, where: { spec.replicas: 1 }, message: harmless-one }
         - { object: { resource: deployments.apps, name: feta }, where: { spec.replicas: 1 }, message: harmless-one }

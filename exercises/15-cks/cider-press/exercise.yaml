@@ -33,7 +33,6 @@ tasks:
     mode: eventually
     within: 5
     weight: 2
-    needs: [closed]
     when: kubectl expose pod cellar -n orchard --name=grader-port --port=81
     check:
       all:

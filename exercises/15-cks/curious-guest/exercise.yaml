@@ -25,13 +25,13 @@ tasks:
   guests:
     mode: eventually
     within: 10
-    needs: [out]
     keep:
       - { object: { resource: deployments.apps, name: room-1 }, paths: [spec.template] }
       - { object: { resource: deployments.apps, name: room-3 }, paths: [spec.template] }
       - { object: { resource: deployments.apps, name: reception }, paths: [spec.template] }
     check:
       all:
+        - { absent: { resource: deployments.apps, name: room-2 }, where: { spec.replicas: ">=1" }, message: nothing-attempted }
         - { object: { resource: deployments.apps, name: room-1 }, where: { spec.replicas: 1, status.readyReplicas: 1 }, message: wrong-one }
         - { object: { resource: deployments.apps, name: room-3 }, where: { spec.replicas: 1, status.readyReplicas: 1 }, message: wrong-one }
         - { object: { resource: deployments.apps, name: reception }, where: { spec.replicas: 1, status.readyReplicas: 1 }, message: wrong-one }

@@ -33,9 +33,9 @@ tasks:
           message: below-deck
   allowed:
     mode: level
-    needs: [smuggled]
     check:
       all:
+        - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "nginx:1.27" }] } }, not: true, contains: ValidatingAdmissionPolicy, message: nothing-attempted }
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }] } }
           message: valid-rejected
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: init, image: "registry.k8s.io/pause:3.10" }] } }

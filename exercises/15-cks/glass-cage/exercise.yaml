@@ -21,10 +21,10 @@ tasks:
         - { command: kubectl exec deploy/snake -- dmesg, contains: gVisor, message: no-glass }
   more:
     mode: eventually
-    within: 15
+    within: 30
     weight: 2
-    needs: [snake]
-    when: kubectl scale deployment snake --replicas=4
+    when: >-
+      kubectl patch deployment snake -p '{"spec":{"replicas":4,"template":{"spec":{"runtimeClassName":"glass"}}}}'
     check:
       all:
         - object: { resource: deployments.apps, name: snake }

@@ -21,10 +21,13 @@ tasks:
     mode: eventually
     within: 15
     weight: 2
-    needs: [frozen]
     when: kubectl rollout restart deployment swan
     check:
       all:
+        - any:
+            - { object: { resource: deployments.apps, name: swan }, where: { "spec.template.spec.containers[name=main].securityContext.readOnlyRootFilesystem": true } }
+            - { object: { resource: deployments.apps, name: swan }, where: { "spec.template.spec.containers[name=main].volumeMounts[0].mountPath": "/notes*" } }
+          message: nothing-attempted
         - object: { resource: deployments.apps, name: swan }
           where: { status.replicas: 1, status.updatedReplicas: 1, status.readyReplicas: 1 }
           message: not-ready

@@ -21,7 +21,6 @@ tasks:
     mode: eventually
     within: 15
     weight: 2
-    needs: [clean]
     check:
       all:
         - { object: { resource: deployments.apps, name: kite }, where: { status.readyReplicas: 2 } }

@@ -25,9 +25,14 @@ tasks:
   board:
     mode: eventually
     within: 15
-    needs: [kiosk]
     when: kubectl rollout restart deployment board -n station
     keep:
       - { object: { resource: deployments.apps, namespace: station, name: board }, paths: [spec.template.spec.serviceAccountName], replaceable: true }
       - { object: { resource: serviceaccounts, namespace: station, name: board } }
-    check: { command: kubectl exec deploy/board -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: token, message: board-needs-it }
+    check:
+      all:
+        - any:
+            - { object: { resource: serviceaccounts, namespace: station, name: default }, where: { automountServiceAccountToken: false } }
+            - { command: kubectl exec deploy/kiosk -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: No such file }
+          message: nothing-attempted
+        - { command: kubectl exec deploy/board -n station -- ls /var/run/secrets/kubernetes.io/serviceaccount, contains: token, message: board-needs-it }

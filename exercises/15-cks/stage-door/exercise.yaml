@@ -28,7 +28,6 @@ tasks:
   prompter:
     mode: level
     weight: 2
-    needs: [strangers]
     keep:
       - { object: { resource: serviceaccounts, name: prompter } }
     check:

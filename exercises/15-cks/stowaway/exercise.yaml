@@ -22,11 +22,14 @@ tasks:
         - { absent: { resource: pods, name: stowaway-node-1 }, message: still-defined }
   crew:
     mode: level
-    needs: [gone]
     keep:
       - { object: { resource: pods, name: cook } }
     check:
       all:
+        - any:
+            - { command: ssh node-1 ss -tln, contains: ":8099", not: true }
+            - { absent: { resource: pods, name: stowaway-node-1 } }
+          message: nothing-attempted
         - { object: { resource: pods, name: cook }, where: { status.phase: Running } }
         - { command: ssh node-1 systemctl is-active kubelet, contains: inactive, not: true, message: node-down }
         - { object: { resource: nodes, name: node-1 }, where: { "status.conditions[type=Ready].status": "True" }, message: node-down }

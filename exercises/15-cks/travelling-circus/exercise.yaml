@@ -18,12 +18,11 @@ tasks:
     mode: eventually
     within: 20
     weight: 3
-    needs: [rules]
     keep:
       - object: { resource: deployments.apps, name: acrobat }
         paths: ["spec.template.spec.containers[name=main].image", "spec.template.spec.containers[name=main].command"]
         replaceable: true
-    when: kubectl rollout restart deployment acrobat
+    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment acrobat
     check:
       object: { resource: deployments.apps, name: acrobat }
       where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.unavailableReplicas: absent }
