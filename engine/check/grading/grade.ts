@@ -289,7 +289,7 @@ function checkTask(
 }
 
 /** Damage to a bystander costs one task: the last one that is met, and preferably not a question. */
-function withBystanders(
+export function withBystanders(
   exercise: Exercise,
   initial: World,
   world: World,

@@ -9,7 +9,7 @@ import { sortedEntries } from '../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { finishTraffic, isBackgroundTerminal } from './background-activity.ts'
 import type { Exercise, Task } from './exercise.ts'
-import { type GradeResult, gradeWorld, type TaskResult } from './grade.ts'
+import { type GradeResult, gradeWorld, type TaskResult, withBystanders } from './grade.ts'
 import { gradingOf } from './setup.ts'
 
 /** A running command is interrupted after this time, or after this many facts if it is a busy loop. */
@@ -84,7 +84,9 @@ function resultOf(exercise: Exercise, tasks: readonly TaskResult[]): GradeResult
  * Lets running commands and the exercise's traffic end, and grades a minute later. A task that is met then keeps its
  * points. The others are graded again for as long as a back-off can last, if the cluster is still changing.
  */
-export function settleAndGrade(exercise: Exercise, initial: World, left: World): GradeResult {
+export function settleAndGrade(whole: Exercise, initial: World, left: World): GradeResult {
+  // Bystanders are checked at the end, so that damage costs one task however often the tasks are graded.
+  const { protect: _, ...exercise } = whole
   const start = finishTraffic(finishCommands(left), exercise.traffic)
   let world = idleAt(start, start.now + FIRST_GRADING)
   let { tasks } = gradeWorld(exercise, world, gradingOf(exercise, initial, world))
@@ -101,5 +103,5 @@ export function settleAndGrade(exercise: Exercise, initial: World, left: World):
     world = idleAt(world, world.now + CONFIRMATION)
     tasks = regrade(exercise, initial, world, tasks).map((task, at) => (isMet(task) ? later[at]! : task))
   }
-  return resultOf(exercise, tasks)
+  return resultOf(exercise, withBystanders(whole, initial, world, tasks))
 }
