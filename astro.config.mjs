@@ -18,7 +18,6 @@ const STYLES = [
   'kubefold',
   'top',
   'text',
-  'landing',
   'lesson',
   'diagram',
   'quiz',

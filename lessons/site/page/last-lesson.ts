@@ -9,13 +9,9 @@ export function recordLesson(): void {
   if (id !== undefined) store('localStorage', KEY, id)
 }
 
-/** Points the home page's main link at that lesson. */
-export function offerToContinue(): void {
-  const cards = [...document.querySelectorAll<HTMLAnchorElement>('.lesson-card')]
+/** The link to that lesson, among the links to all lessons. Undefined if none was opened yet. */
+export function lessonToContinue(cards: readonly HTMLAnchorElement[]): HTMLAnchorElement | undefined {
   const last = cards.findIndex((card) => card.dataset.lesson === load<string>('localStorage', KEY))
-  const link = document.querySelector<HTMLAnchorElement>('.primary-action')
-  if (last < 0 || !link) return
-  const card = cards.slice(last).find(({ dataset }) => !progressIn(dataset.exercise ?? '').done) ?? cards[last]!
-  link.href = card.href
-  link.textContent = `${link.dataset.continue}${card.querySelector('strong')?.textContent}`
+  if (last < 0) return undefined
+  return cards.slice(last).find(({ dataset }) => !progressIn(dataset.exercise ?? '').done) ?? cards[last]
 }

@@ -234,5 +234,12 @@ function serveChecker(): void {
   addEventListener('message', async ({ data }) => (await checker).handleCheckerRequest(data))
 }
 
+function serveHome(): void {
+  const home = import('../home/serve.ts')
+  home.catch(reportError)
+  addEventListener('message', async ({ data }) => (await home).handleHomeCommand(data))
+}
+
 if (self.name === 'checker') serveChecker()
+else if (self.name === 'home') serveHome()
 else serveStage()

@@ -1,0 +1,51 @@
+/** Browser tests for the home page: its live cluster and its curriculum. */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { type Site, seriousViolations, startSite } from './site.ts'
+
+let site: Site
+
+beforeAll(async () => {
+  site = await startSite()
+})
+
+afterEach(() => site.closePages())
+
+afterAll(() => site.close())
+
+test('the cluster serves requests, replaces a Pod that a key deletes, and stops when paused or off screen', async () => {
+  const { page, complaints } = await site.open('/', { width: 390 })
+  const box = await page.locator('.live').boundingBox()
+  await page.locator('.live-dots i').first().waitFor()
+  await page.locator('.live-pod').first().press('Enter')
+  await page
+    .getByRole('status')
+    .getByText(/^kubectl delete pod web-/)
+    .waitFor()
+  await page.getByText('The replacement is ready').waitFor()
+  expect(await page.locator(':focus').textContent()).toBe('Delete a Pod')
+  expect(await page.locator('.live').boundingBox()).toEqual(box)
+  // The last dot is gone only if no further request is sent.
+  const lastDot = page.locator('.live-dots i').last()
+  await page.getByRole('button', { name: 'Pause' }).tap()
+  await lastDot.waitFor({ state: 'detached' })
+  await page.getByRole('button', { name: 'Cut off a node' }).tap()
+  await page.locator('.live-failed.is-bad').waitFor()
+  await page.locator('.module').last().scrollIntoViewIfNeeded()
+  await lastDot.waitFor({ state: 'detached' })
+  expect(await seriousViolations(page)).toEqual([])
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(3500)
+  expect(complaints).toEqual([])
+})
+
+test.each(['reduced motion', 'Save-Data'])('with %s the engine loads only when asked', async (preference) => {
+  const { page } = await site.open('/favicon.svg')
+  if (preference === 'reduced motion') await page.emulateMedia({ reducedMotion: 'reduce' })
+  else await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
+  await page.goto(`${site.address}zh-cn/`)
+  await page.locator('astro-island:not([ssr]) .live').waitFor()
+  await page.waitForTimeout(400)
+  expect(await page.locator('.live').getAttribute('data-state')).toBe('still')
+  expect(page.workers()).toEqual([])
+  await page.getByRole('button', { name: '滚动更新' }).click()
+  await page.getByText('Deployment 每次启动一个 nginx:1.28 Pod').waitFor()
+})
