@@ -2,21 +2,22 @@
 import '../engine/parts/index.ts'
 import { counted } from './check/report/wording.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
-import { readExerciseFolder } from './exercise/folder.ts'
+import { type ExerciseFolder, readExerciseFolder } from './exercise/folder.ts'
+import { mutateExercise, type Verdict } from './exercise/mutate/mutate.ts'
 import { proofsOf, standaloneProofsOf } from './exercise/proofs.ts'
 import { scaffold } from './exercise/scaffold.ts'
 import { shellWord } from './shell-word.ts'
 import { unknownName } from './suggest.ts'
 
-function create(path: string): number {
+function create([path = '', extra]: readonly string[]): number {
+  if (extra !== undefined) throw new UsageError(`unexpected argument "${extra}". "new" takes one folder`)
   console.log(`Wrote ${scaffold(path).join(', ')} to ${path}.`)
   console.log(`Edit them, then run: kubefold exercise test ${shellWord(path)}`)
   return EXIT.ok
 }
 
-function test(path: string, args: ParsedArgs): number {
+function prove(folder: ExerciseFolder, args: ParsedArgs): number {
   const seeds = args.number('seeds', { min: 1, max: 1000 })
-  const folder = readExerciseFolder(path)
   const proofs = [...standaloneProofsOf(folder), ...proofsOf(folder, seeds)]
   let failures = 0
   for (const { title, run } of proofs) {
@@ -31,37 +32,66 @@ function test(path: string, args: ParsedArgs): number {
   return failures === 0 ? EXIT.ok : EXIT.failed
 }
 
-const ACTIONS: ReadonlyMap<string, (path: string, args: ParsedArgs) => number> = new Map([
+const VERDICTS: readonly Verdict[] = ['survived', 'caught', 'equivalent', 'invalid', 'allowed']
+
+function mutate(folder: ExerciseFolder, path: string): number {
+  const { verdicts, problems } = mutateExercise(folder)
+  const counts = VERDICTS.map((verdict) => `${verdicts.filter((other) => other === verdict).length} ${verdict}`)
+  console.log(
+    `${problems.length === 0 ? 'PASS' : 'FAIL'}  ${path}: ${counted(verdicts.length, 'mutant')}: ${counts.join(', ')}`,
+  )
+  for (const problem of problems) console.log(problem.replace(/^/gm, '      '))
+  return problems.length === 0 ? EXIT.ok : EXIT.failed
+}
+
+const MUTATION_ADVICE = `
+A mutant that survived meets every task. Tighten the checks in exercise.yaml. If it is a correct solution,
+write "# allow-mutant ID because REASON" above the command in solution.sh, with the ID that is in brackets.`
+
+function test(paths: readonly string[], args: ParsedArgs): number {
+  const isMutating = args.isSet('mutate')
+  const codes = paths
+    .map(readExerciseFolder)
+    .map((folder, at) => (isMutating ? mutate(folder, paths[at]!) : prove(folder, args)))
+  if (!codes.includes(EXIT.failed)) return EXIT.ok
+  if (isMutating) console.log(MUTATION_ADVICE)
+  return EXIT.failed
+}
+
+const ACTIONS: ReadonlyMap<string, (paths: readonly string[], args: ParsedArgs) => number> = new Map([
   ['new', create],
   ['test', test],
 ])
 
 function run(args: ParsedArgs): number {
-  const [name, path] = args.positionals
+  const [name, ...paths] = args.positionals
   if (name === undefined) throw new UsageError('missing an action. Use "new DIR" or "test DIR"')
   const action = ACTIONS.get(name)
   if (!action) throw new UsageError(unknownName('action', name, [...ACTIONS.keys()]))
-  if (!path) throw new UsageError(`missing the folder of the exercise: kubefold exercise ${name} DIR`)
-  return action(path, args)
+  if (!paths[0]) throw new UsageError(`missing the folder of the exercise: kubefold exercise ${name} DIR`)
+  return action(paths, args)
 }
 
 export const exercise: Subcommand = {
   name: 'exercise',
-  usage: 'new|test DIR [flags]',
+  usage: 'new|test DIR... [flags]',
   summary: 'Creates a graded exercise for the <kube-fold> element, or tests one.',
   details: `  new DIR   Writes a working example to DIR, which must be empty or not exist yet.
   test DIR  Proves that no task is met at the start, that solution.sh and each script in alternatives/ meet every task,
             and that each script in mistakes/ gets the feedback that it names.
             Warns about each command of a solution that fails without a comment such as "# exit 1", and about a
             solution that ends with "sleep". Each script is graded after its cluster has settled.
+            With --mutate, it instead derives wrong solutions from solution.sh, and reports each that meets every task.
+            It accepts several folders.
 
 Exit codes: 0 all tests passed, 1 a test failed, 2 the command line or a file is invalid.
 The format is described in docs/teaching.md.`,
   flags: {
     seeds: { value: 'N', default: '5', help: 'Test the solution with this many seeds.' },
     strict: { help: 'Fail instead of warning about an unexpected exit code or a final "sleep".' },
+    mutate: { help: 'Test the checks with wrong variants of solution.sh.' },
   },
-  maxPositionals: 2,
+  maxPositionals: Number.POSITIVE_INFINITY,
   actions: [...ACTIONS.keys()],
   completion: 'folder',
   run,

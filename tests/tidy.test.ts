@@ -73,6 +73,7 @@ test('the engine has no clock, randomness, promise, class or locale', () => {
 
 /** The files that may build a JavaScript regular expression inside a function, and why that is safe. */
 const DYNAMIC_REGEXPS: Readonly<Record<string, string>> = {
+  'cli/exercise/mutate/wording.ts': 'escaped text',
   'engine/api/custom/formats.ts': 'constant sources',
   'engine/api/validate/formats.ts': 'constant sources',
   'engine/check/sources/classify.ts': 'constant keys',

@@ -20,6 +20,8 @@ export interface ExerciseFolder {
   readonly mistakes: Files
   /** By file name, such as `en.mdx`. */
   readonly prose: Readonly<Record<string, ProseFields>>
+  /** What the learner is asked to do: the texts of the tasks and the introduction, in English if there is an en.mdx. */
+  readonly statement: string
 }
 
 const PROSE_FILES = ['en.mdx', 'zh-cn.mdx']
@@ -108,12 +110,15 @@ export function readExerciseFolder(root: string): ExerciseFolder {
   const exercise = readDefinition(root, scene)
   const translations = PROSE_FILES.filter((name) => existsSync(join(root, name)))
   if (translations.length === 0) reject(root, [`missing the text of the tasks. Add ${PROSE_FILES.join(' or ')}`])
+  const prose = Object.fromEntries(translations.map((name) => [name, readProse(root, name, exercise)]))
+  const introduction = read(root, translations[0]!).replace(/^---\n[\s\S]*?\n---/, '')
   return {
     exercise,
     scene,
     solution: read(root, 'solution.sh'),
     alternatives: filesIn(root, 'alternatives'),
     mistakes: filesIn(root, 'mistakes'),
-    prose: Object.fromEntries(translations.map((name) => [name, readProse(root, name, exercise)])),
+    prose,
+    statement: [...Object.values(prose[translations[0]!]?.tasks ?? {}), introduction].join('\n'),
   }
 }

@@ -30,7 +30,7 @@ const begin = ({ exercise, scene }: ExerciseFolder, seed: number): World =>
 /** Worlds are immutable, so the proofs of an exercise share one initial state. Only the latest is kept. */
 let latest: { readonly folder: ExerciseFolder; readonly world: World } | undefined
 
-function initialWorld(folder: ExerciseFolder, seed = folder.exercise.seed): World {
+export function initialWorld(folder: ExerciseFolder, seed = folder.exercise.seed): World {
   if (seed !== folder.exercise.seed) return begin(folder, seed)
   if (latest?.folder !== folder) latest = { folder, world: begin(folder, seed) }
   return latest.world

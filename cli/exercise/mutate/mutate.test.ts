@@ -1,0 +1,77 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test, vi } from 'vitest'
+import { parseFlags } from '../../command.ts'
+import { exercise } from '../../exercise.ts'
+import { readExerciseFolder } from '../folder.ts'
+import { scaffold } from '../scaffold.ts'
+import { mutateExercise } from './mutate.ts'
+import { neighborOf } from './neighbors.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'kubefold-mutate-'))
+scaffold(root)
+const base = readExerciseFolder(root)
+afterAll(() => rmSync(root, { recursive: true }))
+
+/** Adds to the text and the solution, but not to the checks. */
+const problemsWith = (text: string, ...commands: string[]) =>
+  mutateExercise({ ...base, statement: `${base.statement} ${text}`, solution: base.solution + commands.join('\n') })
+    .problems
+
+const idsOf = (problems: readonly string[]) => problems.map((problem) => /\[(\S+)\]$/m.exec(problem)?.[1])
+
+test('the command accepts several folders, and passes if the checks catch every mutant', () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
+  expect(exercise.run(parseFlags(exercise, ['test', '--mutate', root, root]))).toBe(0)
+  expect(log.mock.calls.flat()).toEqual(Array(2).fill(expect.stringMatching(/^PASS.* 0 survived, 2 caught/)))
+  log.mockRestore()
+})
+
+test('an unchecked command and an unchecked value in a here-document are reported with their lines', () => {
+  const manifest = ['apiVersion: v1', 'kind: ConfigMap', 'metadata: { name: settings }', 'data: { mode: fast }']
+  expect(problemsWith('Store `fast` in a ConfigMap.', 'kubectl apply -f - <<END', ...manifest, 'END')).toEqual([
+    'solution.sh:3: without this command [drop]\n  - kubectl apply -f - <<END',
+    'solution.sh:7: fast2 instead of fast [value:fast]\n  - data: { mode: fast }\n  + data: { mode: fast2 }',
+  ])
+})
+
+test('a scratch file and a name that the text leaves free are not reported', () => {
+  expect(idsOf(problemsWith('', 'kubectl get deployment web > notes', 'kubectl create configmap web'))).toEqual([
+    'drop',
+  ])
+})
+
+test('further permissions, an unsafe drain and a repointed Service are reported', () => {
+  const problems = problemsWith(
+    '',
+    'kubectl create rolebinding jane --clusterrole=view --user=jane',
+    'kubectl expose deployment web --port=80',
+    'kubectl drain node-2 --ignore-daemonsets; sleep 20',
+  )
+  expect(idsOf(problems)).toEqual(
+    expect.arrayContaining(['unsafe', 'grant:jane:admin', 'grant:jane:group', 'bystander:Service/web:repoint']),
+  )
+})
+
+test('a marker allows one mutant, and is reported if it is malformed or not needed', () => {
+  const marker = '# allow-mutant drop because it is optional'
+  expect(problemsWith('', marker, 'kubectl create configmap notes', marker, '# allow-mutant drop', 'sleep 1')).toEqual([
+    expect.stringContaining('solution.sh:5: no surviving mutant matches "drop"'),
+    expect.stringContaining('solution.sh:6: invalid marker'),
+  ])
+})
+
+test('a solution that does not meet the tasks is not mutated', () => {
+  expect(mutateExercise({ ...base, solution: '' }).problems).toEqual([expect.stringContaining('"scale" is not met')])
+})
+
+test.each([
+  ['64Mi', '128Mi'],
+  ['8080', '8081'],
+  ['nginx:1.27', 'nginx:1.28'],
+  ['*/5 * * * *', '*/6 * * * *'],
+  ['10.244.0.0/16', '10.245.0.0/16'],
+  ['/etc/app.conf', '/etc/app2.conf'],
+  ['Retain', 'Delete'],
+])('the neighbor of %s is %s', (value, neighbor) => expect(neighborOf(value)).toBe(neighbor))

@@ -1,0 +1,93 @@
+/** Mutation testing of an exercise's checks: finds wrong variants of the solution that still meet every task. */
+import type { Task } from '../../../engine/check/grading/exercise.ts'
+import { settleAndGrade } from '../../../engine/check/grading/settle.ts'
+import { settle } from '../../../engine/cluster/run.ts'
+import type { World } from '../../../engine/cluster/world.ts'
+import { seconds } from '../../../engine/std/time.ts'
+import type { ExerciseFolder } from '../folder.ts'
+import { initialWorld } from '../proofs.ts'
+import { additionMutants } from './additions.ts'
+import { editMutants } from './edits.ts'
+import { allows, type Marker, markersIn } from './markers.ts'
+import { isSameOutcome, outcomeReader } from './outcome.ts'
+import { type Mutant, playMutant, playReference, type Reference } from './reference.ts'
+
+export type Verdict = 'caught' | 'equivalent' | 'invalid' | 'allowed' | 'survived'
+
+export interface MutationResult {
+  readonly verdicts: readonly Verdict[]
+  /** Each entry names its line of solution.sh. */
+  readonly problems: readonly string[]
+}
+
+const simulates = ({ mode }: Task): number => Number(mode === 'eventually' || mode === 'throughout')
+
+/**
+ * Grades one task at a time, the cheap ones first, and stops at the first unmet one. `needs` does not matter where all
+ * must be met. An exercise with traffic is graded whole, because each grading replays the rest of the traffic.
+ */
+function unmetTask({ exercise }: ExerciseFolder, initial: World, world: World): string | undefined {
+  const sorted = exercise.tasks.toSorted((one, other) => simulates(one) - simulates(other))
+  for (const tasks of exercise.traffic ? [exercise.tasks] : sorted.map((task) => [{ ...task, needs: [] }])) {
+    const unmet = settleAndGrade({ ...exercise, tasks }, initial, world).tasks.find(({ state }) => state !== 'met')
+    if (unmet) return unmet.id
+  }
+  return undefined
+}
+
+/** Lets controllers act on the last command before outcomes are compared. */
+const settled = (world: World): World => settle(world, world.now + seconds(30))
+
+const MAX_WIDTH = 140
+
+/** Shortens a long line to the part around `column`. */
+function excerpt(line: string, column = 0): string {
+  const start = line.length > MAX_WIDTH ? Math.max(0, column - MAX_WIDTH / 2) : 0
+  return `${start > 0 ? '…' : ''}${line.slice(start, start + MAX_WIDTH)}${line.length > start + MAX_WIDTH ? '…' : ''}`
+}
+
+function reportOf({ steps }: Reference, { id, description, at, lines }: Mutant): string {
+  const original = steps[at]?.lines
+  if (!original)
+    return [`solution.sh, at the end: ${description} [${id}]`, ...lines.map((line) => `  + ${line}`)].join('\n')
+  const row = original.findIndex(({ text }, index) => text !== lines[index])
+  const { number, text } = original[row]!
+  const column = text.split('').findIndex((character, index) => character !== lines[row]?.[index])
+  const added = lines.slice(row, row + 1).map((line) => `  + ${excerpt(line, column)}`)
+  return [`solution.sh:${number}: ${description} [${id}]`, `  - ${excerpt(text, column)}`, ...added].join('\n')
+}
+
+const markerProblem = ({ line, id }: Marker): string =>
+  id === undefined
+    ? `solution.sh:${line}: invalid marker. Write "# allow-mutant ID because REASON".`
+    : `solution.sh:${line}: no surviving mutant matches "${id}". Remove the marker, or move it above its command.`
+
+export function mutateExercise(folder: ExerciseFolder): MutationResult {
+  const { solution, statement: text } = folder
+  const initial = initialWorld(folder)
+  const reference = playReference(initial, solution)
+  const { steps, end } = reference
+  const unmet = unmetTask(folder, initial, end)
+  if (unmet) return { verdicts: [], problems: [`solution.sh: task "${unmet}" is not met. Fix the solution first.`] }
+  const outcomeOf = outcomeReader(initial, text)
+  const expected = outcomeOf(settled(end))
+  const markers = markersIn(solution, steps)
+  const unused = new Set(markers)
+  const judge = (mutant: Mutant): Verdict => {
+    const played = playMutant(reference, mutant)
+    if (!played) return 'invalid'
+    // An unsafe command is wrong even if it ends in the same state.
+    const isEdit = mutant.at < steps.length
+    if (isEdit && mutant.id !== 'unsafe' && isSameOutcome(expected, outcomeOf(settled(played)))) return 'equivalent'
+    if (unmetTask(folder, initial, played)) return 'caught'
+    const marker = markers.find((candidate) => allows(candidate, mutant, steps))
+    if (marker) unused.delete(marker)
+    return marker ? 'allowed' : 'survived'
+  }
+  const scene = Object.values(folder.scene).join('\n')
+  const mutants = [...editMutants(steps, text), ...additionMutants(reference, { text, scene, outcomeOf })]
+  const verdicts = mutants.map(judge)
+  const survivors = mutants.filter((_, at) => verdicts[at] === 'survived')
+  const reports = new Set(survivors.map((mutant) => reportOf(reference, mutant)))
+  return { verdicts, problems: [...reports, ...[...unused].map(markerProblem)] }
+}

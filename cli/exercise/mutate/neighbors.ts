@@ -1,0 +1,44 @@
+/** For a value, another one of the same type that is likely to be valid in its place. */
+
+/** Each word is replaced by the next one of its group. */
+const GROUPS = [
+  'true false',
+  'TCP UDP',
+  'Always IfNotPresent',
+  'Never OnFailure',
+  'ClusterIP NodePort LoadBalancer',
+  'ReadWriteOnce ReadWriteMany ReadOnlyMany',
+  'Retain Delete',
+  'Immediate WaitForFirstConsumer',
+  'NoSchedule PreferNoSchedule NoExecute',
+  'Forbid Replace Allow',
+  'RollingUpdate Recreate',
+  'Prefix Exact',
+  'Local Cluster',
+  'RuntimeDefault Unconfined',
+  'ALL NET_RAW NET_BIND_SERVICE NET_ADMIN',
+  'Metadata Request RequestResponse',
+  'Deny Warn Audit',
+  'restricted baseline privileged',
+  'get list watch',
+  'create update patch delete',
+  'view edit admin',
+  'date hostname',
+  'nginx httpd',
+  'busybox alpine',
+  'nginx:1.28 nginx:1.27',
+  'busybox:1.37 busybox:1.36',
+].map((group) => group.split(' '))
+
+const incremented = (digits: string): string => String(Number(digits) + 1).padStart(digits.length, '0')
+
+export function neighborOf(value: string): string {
+  const group = GROUPS.find((words) => words.includes(value))
+  if (group) return group[(group.indexOf(value) + 1) % group.length]!
+  if (/^\d+(?:[KMGT]i?|m)$/.test(value)) return value.replace(/\d+/, (digits) => String(Number(digits) * 2))
+  if (/^[\d.]+\/\d+$|^[\d*][\d*/, -]+$/.test(value) && /\D/.test(value))
+    return value.replace(/\d+(?=\.0|[ /]|$)/, incremented)
+  if (/\d$/.test(value)) return value.replace(/\d+$/, incremented)
+  if (/^\d+[a-z%]$/.test(value)) return value.replace(/\d+/, incremented)
+  return value.replace(/\w(?=\.[a-z]+$)|\w(?=\W*$)/, (last) => `${last}2`)
+}

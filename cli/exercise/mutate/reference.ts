@@ -1,0 +1,64 @@
+/** The reference solution, played once. It keeps the world before each command, so that a mutant can start there. */
+import { exitCodeProblems, logFailures } from '../../../engine/check/grading/exit-codes.ts'
+import { commandsOf } from '../../../engine/check/grading/prose.ts'
+import { typeLine } from '../../../engine/check/grading/setup.ts'
+import { terminalOf, type World } from '../../../engine/cluster/world.ts'
+
+export interface Line {
+  /** In solution.sh, from 1. */
+  readonly number: number
+  readonly text: string
+}
+
+/** One command with its continuation lines and here-documents. */
+export interface Step {
+  readonly lines: readonly Line[]
+  readonly before: World
+}
+
+export interface Reference {
+  readonly initial: World
+  readonly steps: readonly Step[]
+  readonly end: World
+}
+
+export interface Mutant {
+  /** What a marker calls it, such as `drop` or `value:nginx:1.27`. */
+  readonly id: string
+  readonly description: string
+  /** The index of the step that it replaces. It is the number of steps if the mutant adds commands at the end. */
+  readonly at: number
+  readonly lines: readonly string[]
+  /** Applies to all later commands. */
+  readonly rewrite?: (line: string) => string
+}
+
+export const textsOf = ({ lines }: Step): readonly string[] => lines.map(({ text }) => text)
+
+export function playReference(initial: World, script: string): Reference {
+  let world = logFailures(initial)
+  const steps: Step[] = []
+  for (const [index, text] of script.split('\n').entries()) {
+    if (commandsOf(text).length === 0) continue
+    const step = terminalOf(world, 'main').pending === '' ? { lines: [], before: world } : steps.pop()!
+    steps.push({ ...step, lines: [...step.lines, { number: index + 1, text }] })
+    world = typeLine(world, text)
+  }
+  return { initial, steps, end: world }
+}
+
+const failuresOf = (lines: readonly string[], world: World, after: World): number =>
+  exitCodeProblems([{ lines, world }], after).length
+
+/** Returns nothing if the mutated command fails, because its error message would tell a learner about the mistake. */
+export function playMutant({ steps, end }: Reference, { at, lines, rewrite }: Mutant): World | undefined {
+  const step = steps[at]
+  const before = step?.before ?? end
+  const after = lines.reduce(typeLine, before)
+  const tolerated = step ? failuresOf(textsOf(step), before, steps[at + 1]?.before ?? end) : 0
+  if (lines.length > 0 && failuresOf(lines, before, after) > tolerated) return undefined
+  return steps
+    .slice(at + 1)
+    .flatMap(textsOf)
+    .reduce((world, line) => typeLine(world, rewrite?.(line) ?? line), after)
+}
