@@ -1,6 +1,7 @@
 /** `npm run build`, which `prepare` also runs: builds what the package ships, and skips what is up to date. */
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { PAGES_IN_ROOT } from '../../lessons/site/manual/files.ts'
 import { command, descriptions, library } from './bundle.js'
 import { runNode } from './run-node.ts'
 import { fromRoot, type Target, update } from './targets.js'
@@ -23,6 +24,9 @@ const course = (verbose: boolean): Target => ({
     'engine',
     'exercises',
     'lessons',
+    'docs',
+    'README.md',
+    ...PAGES_IN_ROOT,
     'scripts/build',
     'astro.config.mjs',
     'ec.config.mjs',

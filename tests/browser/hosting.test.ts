@@ -8,7 +8,7 @@ import type { Serving } from '../../cli/course/site-server.ts'
 import { writeServiceWorker } from '../../scripts/build/site-files.ts'
 import { brotliSize, FIRST_LESSON, firstRequests } from './first-load.ts'
 import { basePath, hostSite, SITE } from './hosting.ts'
-import { launchBrowser, runCommand, waitForOutput, waitForPrompt } from './site.ts'
+import { launchBrowser, runCommand, seriousViolations, waitForOutput, waitForPrompt } from './site.ts'
 
 let browser: Browser
 let host: Serving
@@ -27,6 +27,37 @@ test('every root-relative link is under the base path and leads to a file', () =
       .map(([, path]) => `${page}: ${path}`),
   )
   expect(broken).toEqual([])
+})
+
+test('every link to an anchor leads to an element', () => {
+  const base = basePath()
+  const pages = new Map(
+    globSync('**/index.html', { cwd: SITE }).map((page) => [
+      base + page.replace(/index\.html$/, ''),
+      readFileSync(join(SITE, page), 'utf8'),
+    ]),
+  )
+  // A fragment with `=` is a share link.
+  const broken = [...pages].flatMap(([page, html]) =>
+    [...html.matchAll(/<a [^<>]*?\bhref="(\/[^"#]*|)#([^"=]+)"/g)]
+      .filter(([, path, id]) => !pages.get(path || page)?.includes(` id="${decodeURIComponent(id!)}"`))
+      .map(([, path, id]) => `${page}: ${path}#${id}`),
+  )
+  expect(broken).toEqual([])
+})
+
+test('a Chinese page leads to the English manual, which is accessible and can be searched', async () => {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+  await page.goto(`${host.address}zh-cn/glossary/`)
+  await page.getByRole('link', { name: '手册（英文）' }).click()
+  await page.getByRole('link', { name: 'Reports and exit codes' }).click()
+  await page.getByRole('navigation', { name: 'On this page' }).getByRole('link', { name: 'Coverage' }).click()
+  expect(page.url()).toBe(`${host.address}docs/reports/#coverage`)
+  expect(await seriousViolations(page)).toEqual([])
+  await page.locator('site-search button[data-open-modal]').click()
+  await page.locator('site-search input').fill('KUBEBUILDER_ASSETS')
+  expect(await page.locator('.pagefind-ui__result-link').first().getAttribute('href')).toContain(`${basePath()}docs/`)
+  await page.close()
 })
 
 test('a lesson answers its first command after at most 30 requests and 700 kB', async () => {

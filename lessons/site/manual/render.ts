@@ -1,0 +1,65 @@
+/** Renders a Markdown file of the manual. Code is not highlighted, which keeps the pages and the offline copy small. */
+import { readFileSync } from 'node:fs'
+import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri'
+import { type HastPluginDefinition, markdownToHtml } from 'satteri'
+import { sitePathOf, targetOf } from './files.ts'
+
+export interface Heading {
+  readonly depth: number
+  /** The same anchor as on a code host. */
+  readonly id: string
+  readonly text: string
+}
+
+export interface Page {
+  readonly title: string
+  /** Without the title. */
+  readonly html: string
+  readonly headings: readonly Heading[]
+}
+
+/** `base` is the site's base path. */
+export function hrefOnSite(from: string, href: string, base: string): string {
+  const target = targetOf(from, href)
+  if (!target || href.startsWith('#')) return href
+  const path = sitePathOf(target.file)
+  if (path === undefined)
+    throw new Error(`${from}: the link "${href}" leads to a file that is not in the manual. Write its path as code.`)
+  return `${base.replace(/\/$/, '')}/${path}${target.hash}`
+}
+
+const pagePlugin = (file: string, base: string, headings: Heading[]): HastPluginDefinition => ({
+  name: 'kubefold-manual',
+  element: [
+    {
+      filter: ['a'],
+      visit: (node, context) => context.setProperty(node, 'href', hrefOnSite(file, String(node.properties.href), base)),
+    },
+    // What scrolls sideways must be reachable by keyboard.
+    { filter: ['table', 'pre'], visit: (node, context) => context.setProperty(node, 'tabIndex', 0) },
+    {
+      filter: ['h1', 'h2', 'h3'],
+      visit(node, context) {
+        headings.push({
+          depth: Number(node.tagName[1]),
+          id: String(node.properties.id),
+          text: context.textContent(node),
+        })
+      },
+    },
+  ],
+})
+
+export async function renderPage(file: string, base: string): Promise<Page> {
+  const headings: Heading[] = []
+  const hastPlugins = [satteriHeadingIdsPlugin(), pagePlugin(file, base, headings)]
+  const { html } = await markdownToHtml(readFileSync(file, 'utf8'), { hastPlugins })
+  const [title, ...sections] = headings
+  if (title?.depth !== 1) throw new Error(`${file}: the page has no title. Start it with "# TITLE".`)
+  // The layout shows the title, and its anchor stays.
+  return {
+    title: title.text,
+    html: html.replace(/<h1[^>]*>.*?<\/h1>/s, `<span id="${title.id}"></span>`),
+    headings: sections,
+  }
+}
