@@ -110,10 +110,11 @@ export const startTimeOf = (history: History): Millis => firstSorted(history.kep
 /** The contents of a share link. `deeds` holds the user actions. */
 export interface Shared {
   /**
-   * Version 2 added the facts `machine/added` and `images/configured`, and version 3 `controllers` and more faults. Older
-   * records are valid as they are.
+   * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and
+   * version 4 the version of a scene, as in the preset `exercise:pods/probes@2`. Older records are valid as they are,
+   * because a scene without that suffix is version 1.
    */
-  readonly version: 3
+  readonly version: 4
   readonly preset: string
   readonly seed: number
   /** The controllers of a Check. They start before the first action. */
@@ -123,7 +124,7 @@ export interface Shared {
 }
 
 export const sharedFrom = ({ preset, seed, world, deeds: actions }: History): Shared => ({
-  version: 3,
+  version: 4,
   preset,
   seed,
   ...(world.userControllers && { controllers: world.userControllers.names }),
@@ -152,13 +153,13 @@ export function readShared(text: string): Shared | Unreadable {
   } catch {
     return 'cut'
   }
-  if (![1, 2, 3].includes(value.version as number)) return 'other-version'
+  if (![1, 2, 3, 4].includes(value.version as number)) return 'other-version'
   const { preset, seed, controllers, until, deeds: actions } = value
   const isValid = typeof preset === 'string' && typeof seed === 'number' && Number.isFinite(seed) && isInstant(until)
   if (!isValid || !Array.isArray(actions) || !actions.every(isUserAction)) return 'edited'
   if (actions.some(({ at }, index) => at < (actions[index - 1]?.at ?? 0))) return 'edited'
   if (controllers !== undefined && !Array.isArray(controllers)) return 'edited'
-  return { version: 3, preset, seed, ...(controllers && { controllers }), until, deeds: actions }
+  return { version: 4, preset, seed, ...(controllers && { controllers }), until, deeds: actions }
 }
 
 type FactValidator = (world: World, fact: Fact) => boolean

@@ -22,7 +22,7 @@ export interface Definition {
   readonly sameAsExercise?: boolean
 }
 
-const EXERCISE_FILE = /^(exercise\.yaml|en\.mdx|zh-cn\.mdx|solution\.sh|scene\/.*)$/
+const EXERCISE_FILE = /^(exercise\.yaml|formerly\.yaml|en\.mdx|zh-cn\.mdx|solution\.sh|scene\/.*)$/
 const SCENE_FILE = /^scene\//
 
 export function yamlIn<Value>(path: string, text: string | undefined): Partial<Value> {

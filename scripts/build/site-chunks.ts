@@ -44,7 +44,7 @@ export const WORKER_CHUNKS: readonly ChunkGroup[] = [
 export const PAGE_CHUNKS: readonly ChunkGroup[] = [
   group('stage', 1, [
     'lessons/site/components/Stage.tsx',
-    'lessons/site/components/ExercisePanel.tsx',
+    'lessons/site/components/LessonExercise.tsx',
     'lessons/site/page/line-editor.ts',
     'lessons/site/page/last-lesson.ts',
   ]),

@@ -62,7 +62,9 @@ test('a Chinese page leads to the English manual, which is accessible and can be
 
 test('a lesson answers its first command after at most 30 requests and 700 kB', async () => {
   const files = await firstRequests(browser, host.address, FIRST_LESSON)
-  expect(files.filter((file) => file.startsWith('exercises/'))).toEqual(['exercises/pods/your-first-pod.json'])
+  expect(files.filter((file) => file.startsWith('exercises/'))).toEqual([
+    'exercises/lessons/pods/your-first-pod@2.json',
+  ])
   expect(files.length).toBeLessThanOrEqual(30)
   expect(brotliSize(files)).toBeLessThanOrEqual(700_000)
 })
@@ -91,7 +93,7 @@ test('a lesson loads the search when it is opened', async () => {
 /** Two pages are enough, and are saved much faster than the whole course. */
 const SMALL_SITE = [
   ...['_astro', 'descriptions.json', 'favicon.svg', 'index.html'],
-  ...[FIRST_LESSON, 'exercises/pods/your-first-pod.json', 'zh-cn/playground'],
+  ...[FIRST_LESSON, 'exercises/lessons/pods', 'zh-cn/playground'],
 ]
 
 const cacheNames = (page: Page): Promise<string[]> => page.evaluate(() => caches.keys())

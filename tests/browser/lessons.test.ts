@@ -1,9 +1,11 @@
 /** Browser tests for lessons: one cluster per module must start, and exercises are graded from the cluster state. */
-import { globSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { linkFor } from '../../lessons/site/page/link.ts'
 import { STRINGS } from '../../lessons/site/page/strings.ts'
-import { runCommand, type Site, startSite, typeInto, waitForOutput, waitForPrompt } from './site.ts'
+import { runCommand, type Site, startSite, terminalText, typeInto, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -31,10 +33,17 @@ test.each(FIRST_LESSONS)('the cluster of %s starts and has a Ready node', async 
   expect(complaints).toEqual([])
 })
 
-test('an answer is graded immediately, and the lesson list marks the lesson as solved', async () => {
-  const { page } = await site.open('/networking/services/')
+async function startExercise(page: Page): Promise<void> {
   await waitForPrompt(page)
   await page.locator('.exercise h3').hover()
+  await page.getByRole('button', { name: STRINGS.en.startExercise }).click()
+  await page.locator('.exercise footer').waitFor()
+  await waitForPrompt(page)
+}
+
+test('an answer is graded immediately, and the lesson list marks the lesson as solved', async () => {
+  const { page } = await site.open('/networking/services/')
+  await startExercise(page)
   await typeInto(page.locator('.answer input'), 'till.default')
   await page.locator('.answer button').click()
   await page.locator('.task.met').waitFor()
@@ -46,12 +55,47 @@ test('an answer is graded immediately, and the lesson list marks the lesson as s
   await page.locator('.lesson-card .solved').waitFor()
 })
 
-test('the commands of a lesson complete a task of its exercise', async () => {
-  const { page } = await site.open('/pods/your-first-pod/')
+const clusterOf = (page: Page) => page.locator('.cluster-switch [aria-pressed=true]').textContent()
+
+test('a lesson and its exercise have separate clusters, sessions and links', async () => {
+  const { page, complaints } = await site.open('/pods/life-and-death/')
   await waitForPrompt(page)
-  await runCommand(page, 'kubectl run hello --image=nginx')
+  expect(await terminalText(page)).not.toContain('kubectl')
+  await runCommand(page, 'echo in-lesson')
+  await startExercise(page)
+  expect(await terminalText(page)).not.toMatch(/kubectl|in-lesson/)
+  await runCommand(page, 'echo in-exercise')
+  const saved = await page.evaluate(() => localStorage['kubefold.session.pods/life-and-death/exercise'])
+
+  await page.locator('.type-button').first().click()
+  await waitForOutput(page, /in-lesson[\s\S]*kubectl/)
+  expect(await clusterOf(page)).toBe(STRINGS.en.lessonCluster)
+
+  await page.goto(await linkFor(JSON.parse(saved), page.url()))
+  await page.reload()
+  await waitForOutput(page, /in-exercise/)
+  expect(await clusterOf(page)).toBe(STRINGS.en.exerciseCluster)
+  await page.locator('.time-bar').getByRole('button', { name: STRINGS.en.startOver }).click()
+  await page.getByRole('button', { name: STRINGS.en.lessonCluster }).click()
+  await waitForOutput(page, /in-lesson/)
+  expect(await page.evaluate(() => localStorage['kubefold.session.pods/life-and-death/exercise'])).toBeUndefined()
+  expect(complaints).toEqual([])
+})
+
+test('a session of an earlier scene goes on with its tasks, until the user starts over', async () => {
+  const fixture = join(import.meta.dirname, '../compatibility/testdata/browser-storage-1.json')
+  const { page, complaints } = await site.open('/left-out/')
+  const { sessionStorage: stored } = JSON.parse(readFileSync(fixture, 'utf8'))
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), stored)
+  await page.goto(`${site.address}pods/your-first-pod/`)
+  await waitForOutput(page, /pod\/hello-too created/)
   await page.locator('.exercise h3').hover()
-  await expect.poll(() => page.locator('.task.met').count()).toBe(1)
+  await page.locator('.task.met').first().waitFor()
+  await page.locator('.notice', { hasText: STRINGS.en.outdated }).getByText(STRINGS.en.startOver).click()
+  await page.getByRole('button', { name: STRINGS.en.startExercise }).waitFor()
+  await waitForPrompt(page)
+  expect(await terminalText(page)).not.toContain('hello-too')
+  expect(complaints).toEqual([])
 })
 
 test.each([
@@ -59,8 +103,7 @@ test.each([
   ['networking/network-policies/', 'kubectl apply -f add-ons/kube-network-policies.yaml'],
 ])('%s grades network connectivity', async (path, fixCommand) => {
   const { page, complaints } = await site.open(`/${path}`)
-  await waitForPrompt(page)
-  await page.locator('.exercise h3').hover()
+  await startExercise(page)
   await runCommand(page, fixCommand)
   await expect.poll(() => page.locator('.task.met').count()).toBe(1)
   expect(complaints).toEqual([])

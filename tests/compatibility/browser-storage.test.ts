@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { readShared } from '../../engine/cluster/history.ts'
 import { loadRun } from '../../lessons/site/page/exam.ts'
-import { progressIn } from '../../lessons/site/page/progress.ts'
+import { importProgress, progressIn } from '../../lessons/site/page/progress.ts'
 import { openSlot } from '../../lessons/site/page/saved-session.ts'
 import { memoryStorage } from '../memory-storage.ts'
 
@@ -25,6 +25,17 @@ test('course progress', () => {
   expect(progressIn('pods/your-first-pod').done).toBe(true)
 })
 
+test('progress carries over to renamed questions and tasks, also from an imported file', () => {
+  const old = { done: true, met: ['back', 'history', 'same'], hints: ['back/0'], answers: { back: 'free text' } }
+  expect(importProgress(JSON.stringify({ format: 'kubefold progress 1', exercises: { 'cka/ferry': old } }))).toBe(true)
+  expect(progressIn('cka/rollback', { ids: ['cka/ferry'], tasks: { back: 'undo', history: null } })).toMatchObject({
+    done: true,
+    met: ['undo', 'same'],
+    hints: ['undo/0'],
+    answers: { undo: 'free text' },
+  })
+})
+
 test('an exam of version 1 continues without strict mode, and outlives its tab', () => {
   const expected = { version: 2, strict: false, seed: 1, open: 'cka/tide-table', over: false }
   expect(loadRun('cka', QUESTIONS)).toMatchObject(expected)
@@ -40,6 +51,6 @@ test('an exam of version 2', () => {
 
 test('a terminal session', () => {
   const text = restore(1).sessionStorage!['kubefold.session.pods/your-first-pod']!
-  expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({ ...JSON.parse(text), version: 3 })
+  expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({ ...JSON.parse(text), version: 4 })
   expect(sessionStorage.length).toBe(0)
 })

@@ -33,7 +33,7 @@ const FACTS: readonly Fact[] = [
 ]
 
 const recordOf = (facts: readonly Fact[]) => ({
-  ...{ version: 3, preset: 'cloud', seed: 1, until: WORLD.now + 3000 },
+  ...{ version: 4, preset: 'cloud', seed: 1, until: WORLD.now + 3000 },
   deeds: facts.map((fact, index) => ({ at: WORLD.now + index * 100, happened: WORLD.happened + index, fact })),
 })
 

@@ -5,7 +5,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { formatCheckMessage } from '../../../engine/check/grading/messages.ts'
 import { queryWorker, sendCommand, startOver, suggestCommand } from '../page/connection.ts'
-import { type ExerciseProgress, progressIn, saveProgress } from '../page/progress.ts'
+import { type ExerciseProgress, type FormerIds, progressIn, saveProgress } from '../page/progress.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import type { Graded } from '../worker/exercise.ts'
@@ -71,20 +71,22 @@ function useGrade(exercise: string): Graded | undefined {
 function useProgress(
   exercise: string,
   graded: Graded | undefined,
+  former: FormerIds | undefined,
 ): readonly [ExerciseProgress, (hint: string) => void] {
   const [progress, setProgress] = useState<ExerciseProgress>(() => ({ done: false, met: [], hints: [], answers: {} }))
-  useEffect(() => setProgress(progressIn(exercise)), [])
+  const save = (change: Partial<ExerciseProgress>) => {
+    saveProgress(exercise, change)
+    setProgress(progressIn(exercise, former))
+  }
+  useEffect(() => setProgress(progressIn(exercise, former)), [])
   useEffect(() => {
     if (!graded?.loaded) return
     const met = graded.tasks.filter(({ state }) => state === 'met').map(({ id }) => id)
-    const before = progressIn(exercise)
+    const before = progressIn(exercise, former)
     if (met.some((id) => !before.met.includes(id)) || (graded.done && !before.done))
-      setProgress(
-        saveProgress(exercise, { done: before.done || graded.done, met: [...new Set([...before.met, ...met])] }),
-      )
+      save({ done: before.done || graded.done, met: [...new Set([...before.met, ...met])] })
   }, [graded])
-  const recordHint = (hint: string) =>
-    setProgress(saveProgress(exercise, { hints: [...new Set([...progressIn(exercise).hints, hint])] }))
+  const recordHint = (hint: string) => save({ hints: [...new Set([...progressIn(exercise, former).hints, hint])] })
   return [progress, recordHint]
 }
 
@@ -208,7 +210,7 @@ export function ExercisePanel({ exercise, language, prose, onGrade }: ExercisePa
   const strings = STRINGS[language]
   const graded = useGrade(exercise)
   useEffect(() => graded && onGrade?.(graded), [JSON.stringify(graded?.tasks.map(({ state }) => state))])
-  const [progress, noteHint] = useProgress(exercise, graded)
+  const [progress, noteHint] = useProgress(exercise, graded, prose?.former)
   const touched = useUiState((state) => state.frame?.undoable ?? false) || dependsOnTraffic(graded)
   if (!prose) return <p class="quiet">{strings.notLoaded}</p>
   const stateOf = (id: string) => graded?.tasks.find((task) => task.id === id)

@@ -3,15 +3,14 @@
  * simulated world, which runs in the web worker.
  */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
+import { closeClusters, openClusters } from '../page/clusters.ts'
 import {
-  closeStage,
   dismissNotice,
   getState,
   keepThisSession,
   lastSession,
   loadSavedSession,
   notify,
-  openStage,
   type Pane,
   queryWorker,
   reopenWithoutLast,
@@ -30,6 +29,7 @@ import { LazyPicturesPane } from '../pictures/LazyPicturesPane.tsx'
 import type { PictureName } from '../pictures/names.ts'
 import type { LoadError, StageOrigin } from '../worker/messages.ts'
 import { ClusterMap } from './ClusterMap.tsx'
+import { ClusterSwitch } from './ClusterSwitch.tsx'
 import { ClusterTables } from './ClusterTables.tsx'
 import { EtcdPane } from './EtcdPane.tsx'
 import { FetchNotice } from './FetchNotice.tsx'
@@ -48,6 +48,8 @@ interface StageProps {
   readonly name: string
   readonly language: Language
   readonly origin: StageOrigin
+  /** The second cluster of a lesson. */
+  readonly exercise?: StageOrigin | undefined
   /** Playground mode, in which the user can switch presets. */
   readonly free?: boolean
   /** Exam mode hides the invariants and disables share links. */
@@ -99,6 +101,7 @@ function Notices({ strings }: { readonly strings: Strings }) {
   const notice = useUiState((state) => state.notice)
   const loadError = useUiState((state) => state.loadError)
   const restored = useUiState((state) => state.restored)
+  const isOutdated = useUiState((state) => state.isOutdated)
   const crashed = useUiState((state) => state.crashed)
   if (crashed !== undefined)
     return (
@@ -117,13 +120,13 @@ function Notices({ strings }: { readonly strings: Strings }) {
         </button>
       </div>
     )
-  const message =
-    notice ?? (loadError ? strings[LOAD_ERROR_MESSAGES[loadError]] : restored ? strings.restored : undefined)
+  const aboutSession = isOutdated ? strings.outdated : restored ? strings.restored : undefined
+  const message = notice ?? (loadError ? strings[LOAD_ERROR_MESSAGES[loadError]] : aboutSession)
   if (message === undefined) return null
   return (
     <div class="notice" role="status">
       <p>{message}</p>
-      {restored && (
+      {(restored || isOutdated) && (
         <button type="button" onClick={() => startOver()}>
           {strings.startOver}
         </button>
@@ -211,12 +214,14 @@ function useShortcuts(help: () => void, strict: boolean): void {
   }, [])
 }
 
-async function openForPage({ name, origin, exam, picture, etcd }: StageProps): Promise<void> {
+async function openForPage({ name, origin, exercise, exam, picture, etcd }: StageProps): Promise<void> {
   Object.assign(globalThis, { kubefoldHash: () => queryWorker({ type: 'hash' }) })
-  openStage({ name, origin }, exam ? undefined : await sessionInUrl(location.href))
+  const onOpen = () => {
+    if (picture) showPicture({ name: picture }, true)
+    if (etcd) showUpperPane('members')
+  }
+  openClusters({ name, origin, exercise, onOpen }, exam ? undefined : await sessionInUrl(location.href))
   if (exam) dismissNotice()
-  if (picture) showPicture({ name: picture }, true)
-  if (etcd) showUpperPane('members')
 }
 
 const PRESETS = [
@@ -342,7 +347,7 @@ export function Stage(props: StageProps) {
   const isTerminalOnly = strict && !showsFiles
   useEffect(() => {
     void openForPage(props)
-    return closeStage
+    return closeClusters
   }, [])
   useEffect(() => {
     if (free && getState().pane === 'lesson') showPane('terminal')
@@ -354,6 +359,7 @@ export function Stage(props: StageProps) {
     <div class={`stage not-content${isTerminalOnly ? ' terminal-only' : ''}`}>
       <Splitter name="prose" label={strings.resizeProse} />
       <div class="notices">
+        <ClusterSwitch strings={strings} origin={props.origin} exercise={props.exercise} />
         <Notices strings={strings} />
         <FetchNotice strings={strings} />
         {!exam && <ConflictNotice strings={strings} />}

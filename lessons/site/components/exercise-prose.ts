@@ -1,6 +1,7 @@
 /** The text of an exercise, as the exercise panel shows it. */
 import type { Exercise } from '../../../engine/check/grading/exercise.ts'
 import { commandsOf, type ProseFields } from '../../../engine/check/grading/prose.ts'
+import type { FormerIds } from '../page/progress.ts'
 
 /** An exercise's text in one language. `messages` maps message keys to check messages. */
 export interface ExerciseProse {
@@ -15,6 +16,7 @@ export interface ExerciseProse {
   }[]
   readonly messages: Readonly<Record<string, string>>
   readonly solution: readonly string[]
+  readonly former?: FormerIds
 }
 
 export const exerciseProse = (exercise: Exercise, fields: ProseFields, solution: string): ExerciseProse => ({

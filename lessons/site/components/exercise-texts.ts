@@ -1,39 +1,50 @@
-/** Loads exercises at build time: their initial cluster, and their text in each language. */
+/** Loads exercises and the scenes of lessons at build time: their initial cluster, and their text in each language. */
 
 import type { ExamQuestion } from '../../../engine/check/grading/exercise.ts'
 import { frontMatterOf } from '../../../engine/check/grading/prose.ts'
+import frozen from '../../../exercises/versions/frozen.json' with { type: 'json' }
+import { type Files, loadScene, sourcesFrom, yamlIn } from '../../../exercises/versions/sources.ts'
+import { currentPreset, unpack } from '../../../exercises/versions/versions.ts'
+import type { FormerIds } from '../page/progress.ts'
 import type { Language } from '../page/strings.ts'
-import { exercisesFrom } from '../worker/exercise.ts'
-import { presetOfExercise } from '../worker/initial-world.ts'
 import type { StageOrigin } from '../worker/messages.ts'
+import { sitePathOf, versionOf } from '../worker/scene-names.ts'
 import { type ExerciseProse, exerciseProse } from './exercise-prose.ts'
 
-const FILES = import.meta.glob<string>('../../../exercises/*/*/*.{yaml,sh,mdx}', {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-})
+const FILES = import.meta.glob<string>(
+  [
+    '../../../exercises/*/*/*.{yaml,sh,mdx}',
+    '../../../exercises/*/*/scene/**',
+    '../../[0-9]*/*/{en.mdx,scene.yaml}',
+    '../../[0-9]*/*/scene/**',
+  ],
+  { query: '?raw', import: 'default', eager: true },
+)
 
-const EXERCISES = exercisesFrom(FILES)
+const fromRoot = (path: string): string => path.replace('../../../', '').replace('../../', 'lessons/')
+
+const SOURCES = sourcesFrom(Object.fromEntries(Object.entries(FILES).map(([path, text]) => [fromRoot(path), text])))
+
+const SCENES = new Map([...SOURCES].map(([name, files]) => [name, loadScene(name, files)]))
 
 export type { ExerciseProse }
 
-const folderOf = (id: string): string | undefined => {
-  const path = Object.keys(FILES).find(
-    (file) => file.endsWith('/exercise.yaml') && FILES[file]!.includes(`id: ${id}\n`),
-  )
-  return path?.slice(0, -'exercise.yaml'.length)
+function proseIn(name: string, files: Files, language: Language): ExerciseProse {
+  const text = files[`${language}.mdx`]
+  const fields = text === undefined ? {} : frontMatterOf(text)
+  if (typeof fields === 'string') throw new Error(`${name}: ${language}.mdx: ${fields}`)
+  return exerciseProse(loadScene(name, files).exercise, fields, files['solution.sh'] ?? '')
 }
 
-export function proseOf(id: string, language: Language): ExerciseProse | undefined {
-  const folder = folderOf(id)
-  const entry = EXERCISES.get(id)
-  if (folder === undefined || !entry) return undefined
-  const file = `${folder}${language}.mdx`
-  const fields = FILES[file] === undefined ? {} : frontMatterOf(FILES[file])
-  if (typeof fields === 'string') throw new Error(`${file}: ${fields}`)
-  return exerciseProse(entry.exercise, fields, FILES[`${folder}solution.sh`] ?? '')
+export function proseOf(id: string, language: Language): ExerciseProse {
+  const files = SOURCES.get(`exercise:${id}`)
+  if (!files) throw new Error(`There is no exercise "${id}". Use the id in its exercise.yaml.`)
+  const former = files['formerly.yaml']
+  return { ...proseIn(id, files, language), ...(former && { former: yamlIn<FormerIds>(id, former) }) }
 }
+
+/** The preset of the exercise's current version. */
+export const presetOfExercise = (id: string): string => currentPreset(`exercise:${id}`, frozen)
 
 /** An exam question, with its points and domain. */
 export interface Question extends ExamQuestion {
@@ -45,21 +56,59 @@ export interface Question extends ExamQuestion {
 
 /** The questions of an exam. For `cka`, those whose id starts with `cka/`. */
 export const questionsOf = (exam: string, language: Language): readonly Question[] =>
-  [...EXERCISES.values()].flatMap(({ exercise: { id, exam: scoring } }) =>
+  [...SCENES.values()].flatMap(({ exercise: { id, exam: scoring } }) =>
     scoring && id.startsWith(`${exam}/`)
-      ? [{ id, ...scoring, preset: presetOfExercise(id), prose: proseOf(id, language)! }]
+      ? [{ id, ...scoring, preset: presetOfExercise(id), prose: proseOf(id, language) }]
       : [],
   )
 
-/** The preset and seed that a page's cluster starts from. */
-export function originFor({
-  preset,
-  exercise,
-}: {
-  readonly preset?: string | undefined
-  readonly exercise?: string | undefined
-}): StageOrigin {
-  const entry = exercise === undefined ? undefined : EXERCISES.get(exercise)
-  if (entry) return { preset: presetOfExercise(entry.exercise.id), seed: entry.exercise.seed }
-  return { preset: preset ?? 'three-nodes', seed: 1 }
+function originOf(name: string): StageOrigin | undefined {
+  const scene = SCENES.get(name)?.exercise
+  if (!scene) return undefined
+  return {
+    preset: currentPreset(name, frozen),
+    seed: scene.seed,
+    hasObjects: scene.scene.length > 0 || scene.command !== '',
+  }
+}
+
+/** The cluster that a page opens with. A lesson has that of its exercise too; other pages have one. */
+export function clustersFor(
+  page: string,
+  stage: { readonly preset?: string | undefined; readonly exercise?: string | undefined },
+): { readonly origin: StageOrigin; readonly exercise?: StageOrigin | undefined } {
+  const [lesson, exercise] = [originOf(`lesson:${page}`), originOf(`exercise:${stage.exercise}`)]
+  if (lesson) return { origin: lesson, exercise }
+  return { origin: exercise ?? { preset: stage.preset ?? 'three-nodes', seed: 1 } }
+}
+
+/** What a page needs to show an earlier version of an exercise. */
+export interface FrozenTexts {
+  readonly id: string
+  readonly preset: string
+  readonly exam?: ExamQuestion | undefined
+  readonly prose: Readonly<Record<Language, ExerciseProse>>
+}
+
+function thaw(preset: string, packed: string): { readonly texts: FrozenTexts; readonly file: object } {
+  const files = unpack(packed)
+  const loaded = loadScene(preset, files)
+  const { id, exam } = loaded.exercise
+  const prose = { en: proseIn(preset, files, 'en'), 'zh-cn': proseIn(preset, files, 'zh-cn') }
+  const texts = { id, preset, exam, prose }
+  return { texts, file: { ...loaded, ...(versionOf(preset) === 1 && { showsSetup: true }), ...texts } }
+}
+
+/** The site's files under `exercises/`: every version of every scene, and each exam's questions of version 1. */
+export function sceneFiles(): readonly (readonly [path: string, content: object])[] {
+  const earlier = Object.entries(frozen).map(([preset, packed]) => thaw(preset, packed))
+  const questions = earlier.map(({ texts }) => texts).filter(({ exam, preset }) => exam && versionOf(preset) === 1)
+  const examOf = ({ id }: FrozenTexts): string => id.split('/')[0]!
+  return [
+    ...[...SCENES].map(([name, loaded]) => [sitePathOf(currentPreset(name, frozen))!, loaded] as const),
+    ...earlier.map(({ texts, file }) => [sitePathOf(texts.preset)!, file] as const),
+    ...[...new Set(questions.map(examOf))].map(
+      (exam) => [exam, questions.filter((one) => examOf(one) === exam)] as const,
+    ),
+  ]
 }

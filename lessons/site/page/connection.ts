@@ -17,6 +17,7 @@ import type {
   WorkerMessage,
 } from '../worker/messages.ts'
 import type { Scene } from '../worker/scene.ts'
+import { isScene } from '../worker/scene-names.ts'
 import { openSlot, type SessionSlot, sessionName } from './saved-session.ts'
 import { watchOtherTabs } from './storage.ts'
 
@@ -42,6 +43,8 @@ export interface UiState {
   readonly loadError: LoadError | undefined
   /** The session was restored from storage. */
   readonly restored: boolean
+  /** The session runs on an earlier version of the page's scene, and the user has not dismissed the notice. */
+  readonly isOutdated: boolean
   /** A different session is saved for this page, so this one is saved only for the lifetime of the tab. */
   readonly hasConflict: boolean
   /** The preset of the running cluster. */
@@ -74,6 +77,7 @@ export const INITIAL_STATE: UiState = {
   notice: undefined,
   loadError: undefined,
   restored: false,
+  isOutdated: false,
   hasConflict: false,
   preset: undefined,
   opening: true,
@@ -163,6 +167,8 @@ function onFrame(frame: Frame): void {
     savedSession = frame.shared
     slot?.save(frame.shared)
     checkConflict()
+    const { preset } = stage.origin
+    if (state.preset === undefined) setState({ isOutdated: isScene(preset) && frame.shared.preset !== preset })
   }
   if (frame.printed) print(frame.printed.pieces, frame.printed.replacesOutput)
   setState({
@@ -257,6 +263,13 @@ function removeLinkFromUrl(): void {
   if (location.hash.startsWith('#s=')) history.replaceState(undefined, '', location.pathname + location.search)
 }
 
+/** Closes the stage before the page opens another. Its link and the unsent command do not belong to that one. */
+export function leaveStage(): void {
+  closeStage()
+  removeLinkFromUrl()
+  for (const listener of commandListeners) listener('')
+}
+
 /** Resolves a conflict by opening the saved session. */
 export function loadSavedSession(): void {
   slot?.discardOwn()
@@ -313,7 +326,8 @@ export const showSystem = (system: boolean): void => setState({ system })
 
 export const select = (selected: Selection | undefined): void => setState({ selected })
 
-export const dismissNotice = (): void => setState({ notice: undefined, loadError: undefined, restored: false })
+export const dismissNotice = (): void =>
+  setState({ notice: undefined, loadError: undefined, restored: false, isOutdated: false })
 
 export const notify = (notice: string): void => setState({ notice })
 

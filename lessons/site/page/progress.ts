@@ -21,7 +21,30 @@ const NOT_STARTED: ExerciseProgress = { done: false, met: [], hints: [], answers
 
 export const loadProgress = (): Progress => load<Progress>('localStorage', 'progress') ?? NONE
 
-export const progressIn = (exercise: string): ExerciseProgress => loadProgress().exercises[exercise] ?? NOT_STARTED
+/** An exercise's formerly.yaml: its former ids, and the current id of each renamed task, or null for a removed one. */
+export interface FormerIds {
+  readonly ids?: readonly string[]
+  readonly tasks?: Readonly<Record<string, string | null>>
+}
+
+function renameTasks(progress: ExerciseProgress, tasks: NonNullable<FormerIds['tasks']>): ExerciseProgress {
+  const idsOf = (id: string): readonly string[] => (Object.hasOwn(tasks, id) ? [tasks[id] ?? []].flat() : [id])
+  const hintsOf = (hint: string) => idsOf(hint.split('/')[0]!).map((id) => id + hint.slice(hint.indexOf('/')))
+  const answers = Object.entries(progress.answers).flatMap(([task, text]) => idsOf(task).map((id) => [id, text]))
+  return {
+    ...progress,
+    met: union(progress.met.flatMap(idsOf), []),
+    hints: union(progress.hints.flatMap(hintsOf), []),
+    answers: Object.fromEntries(answers),
+  }
+}
+
+/** Includes what was saved or imported under former ids. That is merged on reading, because an old session still adds to it. */
+export function progressIn(exercise: string, { ids = [], tasks = {} }: FormerIds = {}): ExerciseProgress {
+  const { exercises } = loadProgress()
+  const earlier = ids.flatMap((id) => exercises[id] ?? [])
+  return renameTasks(earlier.reduce(mergeProgress, { ...NOT_STARTED, ...exercises[exercise] }), tasks)
+}
 
 /** Rereads the stored progress first, so that another tab's changes are preserved. */
 export function saveProgress(exercise: string, change: Partial<ExerciseProgress>): ExerciseProgress {

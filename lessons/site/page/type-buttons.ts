@@ -3,6 +3,7 @@
  * title gets one that saves it as a file, and a `+5s` line gets one that advances the cluster's clock.
  */
 import { parseDuration } from '../../../engine/std/duration.ts'
+import { switchCluster } from './clusters.ts'
 import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand, whenOpened } from './connection.ts'
 import { filesToSave, type LessonFile } from './lesson-files.ts'
 import { revealWhenRun } from './predictions.ts'
@@ -20,11 +21,12 @@ function commandAt(line: Element): string {
   return lines.join('\n')
 }
 
-/** A click takes effect once the cluster has started, and not while an earlier state is being viewed. */
+/** A click takes effect in the lesson's cluster, once it has started, and not while an earlier state is being viewed. */
 function newButton(className: string, text: string, title: string, action: () => void): HTMLButtonElement {
   const button = Object.assign(document.createElement('button'), { type: 'button', className, title })
   button.textContent = text
   button.addEventListener('click', async () => {
+    switchCluster('lesson')
     await whenOpened()
     if (getState().frame?.isViewingPast) notify(pageStrings().pastReadOnly)
     else action()

@@ -1,21 +1,21 @@
-/** The exercises that the worker has loaded. Each is fetched on first use, in the same way as a lazy part. */
+/** The scenes that the worker has loaded, by preset. Each is fetched on first use, in the same way as a lazy part. */
 import { part, registerPart } from '../../../engine/std/part.ts'
-import type { Exercises, LoadedExercise } from './exercise.ts'
+import type { LoadedExercise } from './exercise.ts'
+import { isScene, sceneUrl, sitePathOf } from './scene-names.ts'
 
-export const EXERCISE_PREFIX = 'exercise:'
+/** Undefined if the preset is not that of an exercise or a lesson. Throws `MissingPart` until it has been fetched. */
+export const exerciseOf = (preset: string): LoadedExercise | undefined =>
+  isScene(preset) ? part<{ readonly loaded: LoadedExercise | undefined }>(preset)().loaded : undefined
 
-/** Holds the exercise with this id, or nothing if there is none. Throws `MissingPart` until it has been fetched. */
-export const exercisesWith = (id: string): Exercises => part<Exercises>(EXERCISE_PREFIX + id)()
+export const registerExercise = (preset: string, loaded: LoadedExercise | undefined): void =>
+  registerPart(preset, { loaded })
 
-export const registerExercise = (id: string, loaded: LoadedExercise | undefined): void =>
-  registerPart(EXERCISE_PREFIX + id, new Map(loaded ? [[id, loaded]] : []))
-
-/** The id may come from a share link, so it is checked before it becomes part of a URL. */
-async function download(id: string): Promise<LoadedExercise | undefined> {
-  if (!/^[\w-]+\/[\w-]+$/.test(id)) return undefined
-  const response = await fetch(`${import.meta.env.BASE_URL.replace(/\/$/, '')}/exercises/${id}.json`)
+async function download(preset: string): Promise<LoadedExercise | undefined> {
+  const path = sitePathOf(preset)
+  if (path === undefined) return undefined
+  const response = await fetch(sceneUrl(path))
   if (response.status === 404) return undefined
   return (await response.json()) as LoadedExercise
 }
 
-export const fetchExercise = async (id: string): Promise<void> => registerExercise(id, await download(id))
+export const fetchExercise = async (preset: string): Promise<void> => registerExercise(preset, await download(preset))

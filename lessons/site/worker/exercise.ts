@@ -1,6 +1,6 @@
-/** Loads, starts and grades exercises. The caller supplies the files, so this runs both in the worker and in tests. */
+/** Starts and grades exercises. The caller supplies the files, so this runs both in the worker and in tests. */
 
-import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
+import type { Exercise } from '../../../engine/check/grading/exercise.ts'
 import { type GradeResult as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
 import { applyManifest, beginExercise, gradingOf, hideSetup } from '../../../engine/check/grading/setup.ts'
 import { HOME_FILES } from '../../../engine/cluster/presets/presets.ts'
@@ -17,30 +17,12 @@ export interface LoadedExercise {
   readonly showsSetup?: true
 }
 
-/** By id. */
-export type Exercises = ReadonlyMap<string, LoadedExercise>
-
 export interface Graded extends GradedWorld {
   /** False if the exercise is unknown, in which case the panel shows a notice. */
   readonly loaded: boolean
 }
 
 const NOT_LOADED: Graded = { loaded: false, tasks: [], score: { got: 0, of: 0 }, done: false }
-
-/** Parses exercises from file contents by path: each `exercise.yaml` and its `scene` folder. */
-export function exercisesFrom(texts: Readonly<Record<string, string>>): Exercises {
-  const found = new Map<string, LoadedExercise>()
-  for (const [path, text] of Object.entries(texts)) {
-    if (!path.endsWith('/exercise.yaml')) continue
-    const exercise = readExercise(text)
-    if (typeof exercise === 'string') throw new Error(`${path}: ${exercise}`)
-    const folder = path.slice(0, -'exercise.yaml'.length)
-    const files = Object.entries(texts).filter(([name]) => name.startsWith(`${folder}scene/`))
-    const named = files.map(([name, text]) => [name.slice(folder.length), text] as const)
-    found.set(exercise.id, { exercise, files: Object.fromEntries(named) })
-  }
-  return found
-}
 
 /** The initial world of an exercise or a lesson. */
 export function exerciseWorld({ exercise, files, showsSetup }: LoadedExercise, seed = exercise.seed): World {
@@ -56,8 +38,8 @@ export const withManifests = (world: World, manifests: readonly (readonly [name:
     world,
   )
 
-export function grade(exercises: Exercises, id: string, initial: World, world: World): Graded {
-  const entry = exercises.get(id)
-  if (!entry) return NOT_LOADED
+/** Grades only the exercise `id`, because the stage may have switched to another cluster. */
+export function grade(entry: LoadedExercise | undefined, id: string, initial: World, world: World): Graded {
+  if (entry?.exercise.id !== id) return NOT_LOADED
   return { loaded: true, ...gradeWorld(entry.exercise, world, gradingOf(entry.exercise, initial, world)) }
 }

@@ -16,6 +16,8 @@ import type { Scene } from './scene.ts'
 export interface StageOrigin {
   readonly preset: string
   readonly seed: number
+  /** Its scene creates objects before the user starts, which the stage mentions. */
+  readonly hasObjects?: boolean
   /** An exercise that is not part of the course. `preset` names it. */
   readonly exercise?: LoadedExercise
   /** Files for the home directory, which are applied in order before the user starts. */

@@ -5,7 +5,7 @@
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'
 import { type Graded, grade } from './exercise.ts'
-import { exercisesWith } from './exercise-store.ts'
+import { exerciseOf } from './exercise-store.ts'
 import type { Invariant } from './invariants.ts'
 import type { FileProblem } from './problems.ts'
 
@@ -20,5 +20,5 @@ export const problemsOf = (text: string): readonly FileProblem[] => editor().pro
 
 export const evaluateInvariants = (world: World): readonly Invariant[] => invariants().evaluateInvariants(world)
 
-export const gradeExercise = (id: string, initial: World, world: World): Graded =>
-  grade(exercisesWith(id), id, initial, world)
+export const gradeExercise = (preset: string, id: string, initial: World, world: World): Graded =>
+  grade(exerciseOf(preset), id, initial, world)

@@ -8,7 +8,7 @@ import { urlOfMissingPage, withInternet, withoutInternet } from '../../../engine
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { isValidFact } from '../../../engine/library/facts.ts'
-import { EXERCISE_PREFIX, fetchExercise, registerExercise } from './exercise-store.ts'
+import { fetchExercise, registerExercise } from './exercise-store.ts'
 import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
 import { initialWorldFor, initialWorldOf, queries } from './initial-world.ts'
@@ -17,6 +17,7 @@ import { fetchDescriptions } from './late-texts.ts'
 import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from './messages.ts'
 import { loadPart, withParts } from './parts.ts'
 import { isPicturePart, loadPicturePart, pictureDataOf } from './picture.ts'
+import { isScene } from './scene-names.ts'
 import {
   advance,
   advanceUntilIdle,
@@ -131,7 +132,7 @@ const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Quer
     invariants: ({ viewedWorld: seen }) => queries().evaluateInvariants(seen),
     picture: ({ viewedWorld, history }, { name, options }) => pictureDataOf(name)(viewedWorld, history, options),
     grade: ({ history }, { exercise }) =>
-      queries().gradeExercise(exercise, initialWorld!, withoutInternet(history.world)),
+      queries().gradeExercise(history.preset, exercise, initialWorld!, withoutInternet(history.world)),
   }
 
 function handleQuery(now: Session, id: number, query: Query): void {
@@ -153,8 +154,7 @@ function applyTransition(command: WorkerCommand): void {
 }
 
 function handleCommand(command: WorkerCommand): void {
-  const own = 'origin' in command ? command.origin.exercise : undefined
-  if (own) registerExercise(own.exercise.id, own)
+  if ('origin' in command && command.origin.exercise) registerExercise(command.origin.preset, command.origin.exercise)
   if (command.type === 'start') begin(command.origin)
   else if (command.type === 'open') open(command.text, command.origin)
   else if (command.type === 'suspend') setSuspended(command.isSuspended)
@@ -173,7 +173,7 @@ async function load(part: string): Promise<void> {
   const url = urlOfMissingPage(part)
   if (url !== undefined) await recordFetchedPage(url)
   else if (isPicturePart(part)) await loadPicturePart(part)
-  else if (part.startsWith(EXERCISE_PREFIX)) await fetchExercise(part.slice(EXERCISE_PREFIX.length))
+  else if (isScene(part)) await fetchExercise(part)
   else if (part !== DESCRIPTIONS) await loadPart(part)
   else if (!(await fetchDescriptions())) post({ type: 'refused', reason: 'no-texts' })
 }

@@ -1,17 +1,8 @@
-/** One JSON file for each exercise, so that a page downloads only the exercise that it runs. */
-import { exercisesFrom, type LoadedExercise } from '../../worker/exercise.ts'
-
-const FILES = import.meta.glob<string>(
-  ['../../../../exercises/*/*/exercise.yaml', '../../../../exercises/*/*/scene/**'],
-  {
-    query: '?raw',
-    import: 'default',
-    eager: true,
-  },
-)
+/** One JSON file for each version of each scene, so that a page downloads only the one that it runs. */
+import { sceneFiles } from '../../components/exercise-texts.ts'
 
 export const getStaticPaths = (): readonly object[] =>
-  [...exercisesFrom(FILES)].map(([id, loaded]) => ({ params: { id }, props: { loaded } }))
+  sceneFiles().map(([id, content]) => ({ params: { id }, props: { content } }))
 
-export const GET = ({ props }: { readonly props: { readonly loaded: LoadedExercise } }): Response =>
-  Response.json(props.loaded)
+export const GET = ({ props }: { readonly props: { readonly content: object } }): Response =>
+  Response.json(props.content)

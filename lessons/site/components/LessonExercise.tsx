@@ -1,0 +1,74 @@
+/** The exercise of a page. Until its cluster runs, it shows only the tasks and a button that starts it. */
+import { useEffect, useState } from 'preact/hooks'
+import { hasExerciseSession, switchCluster, useCluster } from '../page/clusters.ts'
+import { progressIn } from '../page/progress.ts'
+import { type Language, STRINGS } from '../page/strings.ts'
+import { useUiState } from '../page/use-ui-state.ts'
+import { nameOf } from '../worker/scene-names.ts'
+import { ExercisePanel } from './ExercisePanel.tsx'
+import type { ExerciseProse } from './exercise-prose.ts'
+import { InlineCode } from './InlineCode.tsx'
+import { ProgressMenu } from './ProgressMenu.tsx'
+
+interface LessonExerciseProps {
+  readonly exercise: string
+  /** The preset of its current version. */
+  readonly preset: string
+  readonly language: Language
+  readonly prose: ExerciseProse
+  /** The page has no other cluster. */
+  readonly isOnlyCluster: boolean
+}
+
+function Preview({ exercise, language, prose }: LessonExerciseProps) {
+  const strings = STRINGS[language]
+  const hasStage = useUiState(({ opening }) => !opening)
+  const [isSolved, setSolved] = useState(false)
+  useEffect(() => setSolved(progressIn(exercise).done), [])
+  return (
+    <section class="exercise not-content" aria-label={strings.exercise}>
+      <header>
+        <h3>{prose.title}</h3>
+        <ProgressMenu strings={strings} />
+      </header>
+      <p class="start-exercise">
+        <button type="button" disabled={!hasStage} onClick={() => switchCluster('exercise')}>
+          {hasStage && hasExerciseSession() ? strings.continueExercise : strings.startExercise}
+        </button>
+        <span>{strings.ownCluster}</span>
+      </p>
+      <ol class="tasks">
+        {prose.tasks.map(({ id, text }) => (
+          <li key={id} class="task">
+            <span class="task-sign" />
+            <p>
+              <InlineCode text={text} />
+            </p>
+          </li>
+        ))}
+      </ol>
+      <p class="verdict">{isSolved && strings.solvedBefore}</p>
+    </section>
+  )
+}
+
+/** An old session goes on with the tasks that it was made with. */
+function FrozenExercise({ exercise, preset, language }: Pick<LessonExerciseProps, 'exercise' | 'preset' | 'language'>) {
+  const [prose, setProse] = useState<ExerciseProse | 'failed' | undefined>(undefined)
+  useEffect(() => {
+    import('../page/frozen.ts')
+      .then(({ loadProse }) => loadProse(preset, language))
+      .then(setProse, () => setProse('failed'))
+  }, [])
+  if (prose === undefined) return null
+  return <ExercisePanel exercise={exercise} language={language} prose={prose === 'failed' ? undefined : prose} />
+}
+
+export function LessonExercise(props: LessonExerciseProps) {
+  const { exercise, preset, language, prose, isOnlyCluster } = props
+  const running = useUiState((state) => state.preset)
+  const isOn = useCluster() === 'exercise' || isOnlyCluster
+  if (running !== undefined && running !== preset && nameOf(running) === nameOf(preset))
+    return <FrozenExercise key={running} exercise={exercise} preset={running} language={language} />
+  return isOn ? <ExercisePanel exercise={exercise} language={language} prose={prose} /> : <Preview {...props} />
+}

@@ -1,0 +1,67 @@
+/** A lesson has two clusters, its own and its exercise's. Each has a saved session, and the stage runs one at a time. */
+import type { StageOrigin } from '../worker/messages.ts'
+import { versionOf } from '../worker/scene-names.ts'
+import { closeStage, dismissNotice, INITIAL_STATE, leaveStage, openStage, type Stage } from './connection.ts'
+import { sessionName } from './saved-session.ts'
+import { load, loadText, store } from './storage.ts'
+import { useUiState } from './use-ui-state.ts'
+
+export type ClusterName = 'lesson' | 'exercise'
+
+export interface PageClusters extends Stage {
+  readonly exercise?: StageOrigin | undefined
+  /** Called whenever the page's own cluster opens. */
+  readonly onOpen: () => void
+}
+
+let page: PageClusters | undefined
+let current: ClusterName = 'lesson'
+
+/** The cluster that runs. It changes together with the UI state, and the build renders the lesson's. */
+export const useCluster = (): ClusterName => useUiState((state) => (state === INITIAL_STATE ? 'lesson' : current))
+
+const exerciseSlot = (name: string): string => `${name}/exercise`
+
+/** The tab remembers its cluster, for a reload. */
+const choiceName = (name: string): string => `cluster.${name}`
+
+export const hasExerciseSession = (): boolean =>
+  page !== undefined && loadText('localStorage', sessionName(exerciseSlot(page.name))) !== undefined
+
+/** In version 1, a lesson ran in the cluster of its exercise, so such a link opens in the lesson's place. */
+function clusterOfLink(text: string): ClusterName {
+  try {
+    const { preset } = JSON.parse(text) as { readonly preset: string }
+    return preset.startsWith('exercise:') && versionOf(preset) > 1 ? 'exercise' : 'lesson'
+  } catch {
+    return 'lesson'
+  }
+}
+
+function open({ name, origin, exercise, onOpen }: PageClusters, cluster: ClusterName, linked?: string): void {
+  const isExercise = cluster === 'exercise' && exercise !== undefined
+  current = isExercise ? 'exercise' : 'lesson'
+  if (exercise) store('sessionStorage', choiceName(name), isExercise ? current : undefined)
+  openStage(isExercise ? { name: exerciseSlot(name), origin: exercise } : { name, origin }, linked)
+  if (!isExercise) onOpen()
+}
+
+/** Opens the cluster of the share link, or else the one that the tab last showed. */
+export function openClusters(opened: PageClusters, linked: string | undefined): void {
+  page = opened
+  const last = load<ClusterName>('sessionStorage', choiceName(opened.name)) ?? 'lesson'
+  open(opened, linked === undefined ? last : clusterOfLink(linked), linked)
+}
+
+export function closeClusters(): void {
+  page = undefined
+  closeStage()
+}
+
+export function switchCluster(cluster: ClusterName): void {
+  if (!page || cluster === current) return
+  leaveStage()
+  open(page, cluster)
+  // The user expects to find the session as they left it, so no notice says that it was restored.
+  dismissNotice()
+}

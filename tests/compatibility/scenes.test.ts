@@ -1,0 +1,51 @@
+/** A session replays on the version of the scene that it names. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { type History, openShared, readShared, type Shared } from '../../engine/cluster/history.ts'
+import { terminalOf } from '../../engine/cluster/world.ts'
+import { isValidFact } from '../../engine/library/facts.ts'
+import { sortedValues } from '../../engine/std/sorted.ts'
+import { sceneFiles } from '../../lessons/site/components/exercise-texts.ts'
+import { exerciseWorld } from '../../lessons/site/worker/exercise.ts'
+import { sitePathOf } from '../../lessons/site/worker/scene-names.ts'
+import '../../engine/parts/index.ts'
+
+const SITE = new Map(JSON.parse(JSON.stringify(sceneFiles())))
+
+const fixture = (name: string) => readFileSync(join(import.meta.dirname, 'testdata', name), 'utf8')
+
+function terminalAfter(text: string): string {
+  const shared = readShared(text) as Shared
+  const initial = exerciseWorld(SITE.get(sitePathOf(shared.preset)), shared.seed)
+  const { world } = openShared(shared, initial, isValidFact) as History
+  return sortedValues(terminalOf(world, 'main').printed)
+    .map(({ text }) => text)
+    .join('')
+}
+
+test('a session of version 1 replays on the frozen scene, whose setup is in the terminal', () => {
+  const text = JSON.parse(fixture('browser-storage-1.json')).sessionStorage['kubefold.session.exams/cka/tide-table']
+  expect(terminalAfter(text)).toMatch(/kubectl apply -f scene\/[\s\S]* created\n[\s\S]*echo work > mine.txt/)
+})
+
+test('a session of version 4 replays on a scene whose setup is hidden', () => {
+  expect(terminalAfter(fixture('session-4.json'))).toMatch(
+    /^.*kubectl create configmap note.*\nconfigmap\/note created\n$/,
+  )
+})
+
+test('the site keeps the 118 exercises and the three exams of version 1, with their texts', () => {
+  expect([...SITE.keys()].filter((path) => /^[\w-]+\/[\w-]+$/.test(path))).toHaveLength(118)
+  expect(['cka', 'ckad', 'cks'].map((exam) => SITE.get(exam).length)).toEqual([17, 16, 15])
+  const { prose } = SITE.get('cka/ferry')
+  expect(prose.en.tasks[0].text).toContain('`ferry` in the namespace `bay` is stuck')
+  expect(prose['zh-cn'].tasks[0].text).toContain('回滚')
+})
+
+test.each(['exercise:../a/b', 'lesson:a/b@2?x', 'exercise:a', 'three-nodes'])(
+  '%s names no file of the site',
+  (preset) => {
+    expect(sitePathOf(preset)).toBeUndefined()
+  },
+)
