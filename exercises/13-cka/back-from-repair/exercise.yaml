@@ -8,6 +8,7 @@ scene:
   command: kubectl delete node node-1
   verify:
     - { absent: { resource: nodes, name: node-1 } }
+protect: true
 tasks:
   joined:
     weight: 3
@@ -20,10 +21,11 @@ tasks:
   watchman:
     weight: 2
     check:
-      object: { resource: pods, name: watchman-node-1 }
-      where:
-        'metadata.annotations["kubernetes.io/config.source"]': file
-        "metadata.ownerReferences[kind=Node].name": node-1
-        "spec.containers[0].image": "*nginx:1.27"
-        status.phase: Running
-      message: no-watchman
+      all:
+        - object: { resource: pods, name: watchman-node-1 }
+          where:
+            'metadata.annotations["kubernetes.io/config.source"]': file
+            "metadata.ownerReferences[kind=Node].name": node-1
+            status.phase: Running
+          message: no-watchman
+        - { container: { resource: pods, name: watchman-node-1 }, image: "nginx:1.27", message: no-watchman }

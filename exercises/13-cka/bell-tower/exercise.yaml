@@ -3,6 +3,9 @@ level: exam
 exam: { domain: architecture, points: 6, lesson: configuration/helm }
 minutes: 7
 world: { nodes: 1 }
+scene:
+  files: [scene/bells/Chart.yaml, scene/bells/values.yaml, scene/bells/templates/tower.yaml]
+protect: true
 tasks:
   release:
     weight: 2
@@ -18,7 +21,9 @@ tasks:
   drawing:
     check:
       all:
-        - { command: cat storm.yaml, contains: "replicas: 5\n", message: no-drawing }
-        - { command: cat storm.yaml, contains: "name: storm\n", message: no-drawing }
+        - command: kubectl create --dry-run=client -f storm.yaml -o jsonpath='<{.kind}/{.metadata.name}={.spec.replicas}>'
+          contains: <Deployment/storm=5>
+          message: no-drawing
+        - { command: cat storm.yaml, contains: RINGS_AT, message: no-drawing }
         - { command: helm list -A, contains: storm, not: true, message: hung-already }
-        - { absent: { resource: deployments.apps, name: storm }, message: hung-already }
+        - { command: kubectl get deployments -A, contains: storm, not: true, message: hung-already }

@@ -8,6 +8,7 @@ scene:
   command: kubectl cordon node-2
   verify:
     - { absent: { resource: nodes, name: node-2 }, where: { "status.conditions[type=Ready].status": "True" } }
+protect: true
 tasks:
   ready:
     weight: 2

@@ -22,6 +22,8 @@ tasks:
           atMost: [{ namespace: freight, verbs: [get, list, create, patch], resources: [deployments.apps] }]
   runs:
     check:
-      object: { resource: pods, namespace: freight, name: crane }
-      where: { spec.serviceAccountName: robot, "spec.containers[0].image": "*nginx:1.27", status.phase: Running }
-      message: crane-alone
+      all:
+        - { container: { resource: pods, namespace: freight, name: crane }, image: "nginx:1.27" }
+        - object: { resource: pods, namespace: freight, name: crane }
+          where: { spec.serviceAccountName: robot, status.phase: Running }
+          message: crane-alone

@@ -10,12 +10,14 @@ scene:
     -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'; sleep 45
   verify:
     - { command: kubectl top pods -n kitchen, contains: oven }
+protect: true
 tasks:
   memory:
     weight: 2
     check:
       command: >-
-        echo $(cat hungry.txt) | grep -Eq '^(pod/)?fridge-[a-z0-9]+-[a-z0-9]{5}$' && echo matches
+        name=$(echo $(sed 's#^pod/##' hungry.txt));
+        echo "$name" | grep -Eq '^fridge-[a-z0-9]+-[a-z0-9]{5}$' && kubectl get pods,events -n kitchen | grep -q "$name" && echo matches
       contains: matches
       message: not-that-one
   cpu:

@@ -6,6 +6,7 @@ world: { nodes: 1 }
 scene:
   apply: [scene/namespaces.yaml, scene/station.yaml]
   command: kubectl scale deployment coredns -n kube-system --replicas=0; sleep 5
+protect: true
 tasks:
   shelf:
     keep:
@@ -15,14 +16,10 @@ tasks:
     weight: 2
     check:
       all:
-        - object: { resource: endpointslices.discovery.k8s.io, namespace: station, labels: { kubernetes.io/service-name: shelf } }
-          where: { "ports[0].port": 80 }
-          message: empty-shelf
-        - command: >-
-            kubectl get endpointslices -n station -l kubernetes.io/service-name=shelf
-            -o jsonpath='{range .items[*].endpoints[*]}{.conditions.ready}/{.targetRef.name} {end}'
-          contains: true/shelf-
-          message: empty-shelf
+        - { routes: { name: shelf, namespace: station }, to: { labels: { app: shelf } }, port: 80, targetPort: 80 }
+        - object: { resource: deployments.apps, namespace: station, name: shelf }
+          where: { status.readyReplicas: ">=1", status.unavailableReplicas: absent }
+          message: not-ready
         - object: { resource: deployments.apps, namespace: station, name: shelf }
           where: { "spec.template.spec.containers[0].readinessProbe": present }
           message: no-probe

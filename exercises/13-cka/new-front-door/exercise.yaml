@@ -5,6 +5,7 @@ minutes: 8
 world: { nodes: 1, addOns: [gateway-api, gateway-controller] }
 scene:
   apply: [scene/namespaces.yaml, scene/hotel.yaml]
+protect: true
 tasks:
   door:
     weight: 2
@@ -20,6 +21,9 @@ tasks:
       - { object: { resource: services, namespace: hotel, name: lobby }, paths: [spec.selector, spec.ports] }
       - { object: { resource: services, namespace: hotel, name: rooms }, paths: [spec.selector, spec.ports] }
       - { object: { resource: services, namespace: hotel, name: kitchen }, paths: [spec.selector, spec.ports] }
+      - { object: { resource: pods, namespace: hotel, name: lobby } }
+      - { object: { resource: pods, namespace: hotel, name: rooms } }
+      - { object: { resource: pods, namespace: hotel, name: kitchen } }
     weight: 3
     check:
       all:

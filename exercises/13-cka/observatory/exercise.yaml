@@ -7,6 +7,7 @@ scene:
   apply: [scene/namespaces.yaml, scene/observatory.yaml]
   verify:
     - { object: { resource: pods, namespace: hill, name: observatory }, where: { "status.containerStatuses[name=dome].restartCount": 1 } }
+protect: true
 tasks:
   comets:
     keep:

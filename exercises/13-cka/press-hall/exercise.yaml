@@ -5,6 +5,7 @@ minutes: 6
 world: { nodes: 2 }
 scene:
   apply: [scene/press.yaml]
+protect: true
 tasks:
   range:
     weight: 2
@@ -12,6 +13,7 @@ tasks:
       all:
         - object: { resource: horizontalpodautoscalers.autoscaling, namespace: press, name: printer }
           where:
+            spec.scaleTargetRef.apiVersion: apps/v1
             spec.scaleTargetRef.kind: Deployment
             spec.scaleTargetRef.name: printer
             spec.minReplicas: 2

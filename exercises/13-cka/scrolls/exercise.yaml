@@ -5,6 +5,7 @@ minutes: 6
 world: { nodes: 1, addOns: [local-path-storage] }
 scene:
   apply: [scene/library.yaml]
+protect: true
 tasks:
   class:
     keep:

@@ -11,6 +11,7 @@ scene:
       sed -i 's#etcd-servers=https://127.0.0.1:2379#etcd-servers=https://127.0.0.1:2397#' kube-apiserver.yaml
   verify:
     - { command: kubectl get nodes, contains: refused }
+protect: true
 tasks:
   conductor:
     weight: 3

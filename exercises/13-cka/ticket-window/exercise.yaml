@@ -5,16 +5,20 @@ minutes: 6
 world: { nodes: 1 }
 scene:
   apply: [scene/circus.yaml]
+protect: true
 tasks:
   inside:
     keep:
-      - { object: { resource: deployments.apps, namespace: circus, name: tickets }, paths: [spec.template] }
+      - { object: { resource: deployments.apps, namespace: circus, name: tickets }, paths: [spec.template, spec.replicas] }
+      - { object: { resource: pods, name: visitor } }
     weight: 2
     check:
       all:
+        - { routes: { name: tickets, namespace: circus }, to: { labels: { app: tickets } }, port: 80, targetPort: 5678 }
         - { reach: "tickets.circus:80", from: { name: visitor } }
-        - { command: kubectl exec visitor -- wget -qO- -T 2 http://tickets.circus, contains: two tickets, message: wrong-backend }
   outside:
+    keep:
+      - { object: { resource: deployments.apps, namespace: circus, name: tickets }, paths: [spec.template, spec.replicas] }
     weight: 2
     check:
       command: ssh node-1 curl -s -m 2 http://node-1:30123
@@ -22,7 +26,7 @@ tasks:
       message: window-shut
   names:
     keep:
-      - { object: { resource: statefulsets.apps, namespace: circus, name: clown }, paths: [spec.template] }
+      - { object: { resource: statefulsets.apps, namespace: circus, name: clown }, paths: [spec.template, spec.replicas] }
     weight: 2
     check:
       all:

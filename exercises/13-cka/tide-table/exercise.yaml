@@ -5,6 +5,8 @@ minutes: 6
 world: { nodes: 1 }
 scene:
   apply: [scene/board.yaml]
+  files: [scene/tides.txt]
+protect: true
 tasks:
   table:
     weight: 2
@@ -32,10 +34,16 @@ tasks:
           message: not-from-secret
   room:
     check:
-      object: { resource: pods, namespace: bay, labels: { app: board } }
-      where:
-        metadata.deletionTimestamp: absent
-        status.qosClass: Guaranteed
-        "spec.containers[0].resources.limits.cpu": 100m
-        "spec.containers[0].resources.limits.memory": 64Mi
-      message: not-guaranteed
+      all:
+        - object: { resource: deployments.apps, namespace: bay, name: board }
+          where:
+            "spec.template.spec.containers[0].resources.limits.cpu": 100m
+            "spec.template.spec.containers[0].resources.limits.memory": 64Mi
+          message: wrong-limits
+        - object: { resource: pods, namespace: bay, labels: { app: board } }
+          where:
+            metadata.deletionTimestamp: absent
+            status.qosClass: Guaranteed
+            "spec.containers[0].resources.limits.cpu": 100m
+            "spec.containers[0].resources.limits.memory": 64Mi
+          message: not-guaranteed

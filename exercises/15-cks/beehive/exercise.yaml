@@ -5,6 +5,7 @@ exam: { domain: system, points: 5, lesson: security/pod-security }
 world: { nodes: 1, seed: 6 }
 scene:
   apply: [scene/beehive.yaml]
+protect: true
 tasks:
   filtered:
     mode: eventually
@@ -12,7 +13,10 @@ tasks:
     weight: 2
     keep:
       - object: { resource: deployments.apps, name: beehive }
-        paths: ["spec.template.spec.containers[name=main].image", "spec.template.spec.containers[name=main].command"]
+        paths:
+          - "spec.template.spec.containers[name=main].image"
+          - "spec.template.spec.containers[name=main].command"
+          - "spec.template.spec.containers[name=main].args"
         replaceable: true
     check:
       all:
@@ -34,6 +38,13 @@ tasks:
     mode: eventually
     within: 10
     weight: 2
+    keep:
+      - object: { resource: deployments.apps, name: beehive }
+        paths:
+          - "spec.template.spec.containers[name=main].image"
+          - "spec.template.spec.containers[name=main].command"
+          - "spec.template.spec.containers[name=main].args"
+        replaceable: true
     check:
       all:
         - object: { resource: deployments.apps, name: beehive }

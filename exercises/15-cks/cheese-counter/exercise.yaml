@@ -5,6 +5,8 @@ exam: { domain: supply-chain, points: 5, lesson: security/supply-chain }
 world: { nodes: 1, seed: 10 }
 scene:
   apply: [scene/cheese.yaml]
+  files: [scene/brie.spdx.json, scene/feta.spdx.json, scene/gouda.spdx.json]
+protect: true
 tasks:
   hole:
     mode: level

@@ -11,6 +11,7 @@ scene:
     kubectl exec deploy/room-3 -- wget -qO- http://reception/;
     kubectl exec deploy/room-2 -- wget -qO- http://reception/master-key;
     kubectl exec deploy/room-2 -- wget -qO- http://reception/safe/combination
+protect: true
 tasks:
   out:
     mode: eventually
@@ -29,6 +30,7 @@ tasks:
       - { object: { resource: deployments.apps, name: room-1 }, paths: [spec.template] }
       - { object: { resource: deployments.apps, name: room-3 }, paths: [spec.template] }
       - { object: { resource: deployments.apps, name: reception }, paths: [spec.template] }
+      - { object: { resource: services, name: reception }, paths: [spec.selector, spec.ports] }
     check:
       all:
         - { absent: { resource: deployments.apps, name: room-2 }, where: { spec.replicas: ">=1" }, message: nothing-attempted }

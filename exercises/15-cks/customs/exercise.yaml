@@ -5,6 +5,7 @@ exam: { domain: supply-chain, points: 8, lesson: security/admission }
 world: { nodes: 1, seed: 11 }
 scene:
   apply: [scene/harbour.yaml]
+protect: true
 tasks:
   smuggled:
     mode: level
@@ -27,7 +28,7 @@ tasks:
           not: true
           contains: ValidatingAdmissionPolicy
           message: looks-alike
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: init, image: "nginx:1.27" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: i0, image: "registry.k8s.io/pause:3.10" }, { name: i1, image: "nginx:1.27" }] } }
           not: true
           contains: ValidatingAdmissionPolicy
           message: below-deck
@@ -38,7 +39,7 @@ tasks:
         - { admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "nginx:1.27" }] } }, not: true, contains: ValidatingAdmissionPolicy, message: nothing-attempted }
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }] } }
           message: valid-rejected
-        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: init, image: "registry.k8s.io/pause:3.10" }] } }
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: harbour }, spec: { containers: [{ name: c0, image: "registry.k8s.io/pause:3.10" }], initContainers: [{ name: init, image: "registry.k8s.io/e2e-test-images/busybox:1.36.1-1" }] } }
           message: valid-rejected
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: default }, spec: { containers: [{ name: c0, image: "nginx:1.27" }] } }
           message: other-namespace

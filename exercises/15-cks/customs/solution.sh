@@ -8,7 +8,7 @@ spec:
     - { apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE, UPDATE] }
   validations:
   - expression: "(object.spec.containers + object.spec.?initContainers.orValue([])).all(c, c.image.startsWith('registry.k8s.io/'))"
-    message: images must come from registry.k8s.io
+    message: images must come from the approved registry
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -5,13 +5,17 @@ exam: { domain: runtime, points: 6, lesson: security/pod-security }
 world: { nodes: 1, seed: 14 }
 scene:
   apply: [scene/ice.yaml]
+protect: true
 tasks:
   frozen:
     mode: level
     weight: 2
     keep:
       - object: { resource: deployments.apps, name: swan }
-        paths: ["spec.template.spec.containers[name=main].image", "spec.template.spec.containers[name=main].command"]
+        paths:
+          - "spec.template.spec.containers[name=main].image"
+          - "spec.template.spec.containers[name=main].command"
+          - "spec.template.spec.containers[name=main].args"
         replaceable: true
     check:
       object: { resource: deployments.apps, name: swan }
@@ -22,6 +26,13 @@ tasks:
     within: 15
     weight: 2
     when: kubectl rollout restart deployment swan
+    keep:
+      - object: { resource: deployments.apps, name: swan }
+        paths:
+          - "spec.template.spec.containers[name=main].image"
+          - "spec.template.spec.containers[name=main].command"
+          - "spec.template.spec.containers[name=main].args"
+        replaceable: true
     check:
       all:
         - any:

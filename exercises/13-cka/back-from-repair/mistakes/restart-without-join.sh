@@ -1,4 +1,3 @@
 # catches: joined
 # message: not-ready
 ssh node-1 systemctl restart kubelet
-sleep 20

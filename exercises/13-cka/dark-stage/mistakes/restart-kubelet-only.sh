@@ -2,4 +2,3 @@
 # message: not-ready
 ssh node-2 systemctl restart kubelet
 kubectl uncordon node-2
-sleep 30

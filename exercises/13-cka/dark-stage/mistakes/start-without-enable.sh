@@ -2,4 +2,3 @@
 # message: until-tonight
 ssh node-2 systemctl start containerd
 kubectl uncordon node-2
-sleep 25

@@ -1,5 +1,4 @@
 # catches: shelf
-# message: empty-shelf
+# message: no-backend
 kubectl set selector service shelf -n station app=shelf
 kubectl rollout restart deployment shelf -n station
-sleep 20

@@ -11,4 +11,3 @@ spec:
     - namespaceSelector: {}
       podSelector: { matchLabels: { role: guard } }
 END
-sleep 5

@@ -39,6 +39,13 @@ spec:
   containers: [{ name: broom, image: "nginx:1.27" }]
 ---
 apiVersion: v1
+kind: Service
+metadata: { name: cleaner, namespace: museum }
+spec:
+  selector: { role: cleaner }
+  ports: [{ port: 80 }]
+---
+apiVersion: v1
 kind: Pod
 metadata: { name: guard, namespace: street, labels: { role: guard } }
 spec:

@@ -21,4 +21,3 @@ spec:
   - backendRefs: [{ name: lobby, port: 80 }]
 END
 kubectl delete ingress hotel -n hotel
-sleep 8

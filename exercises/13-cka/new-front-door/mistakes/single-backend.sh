@@ -16,4 +16,3 @@ spec:
   rules:
   - backendRefs: [{ name: lobby, port: 80 }]
 END
-sleep 8

@@ -25,4 +25,3 @@ spec:
     persistentVolumeClaim: { claimName: album }
   - { name: host, hostPath: { path: /srv/photos } }
 END
-sleep 20

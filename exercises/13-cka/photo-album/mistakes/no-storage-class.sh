@@ -9,4 +9,3 @@ spec:
   accessModes: [ReadOnlyMany]
   hostPath: { path: /srv/photos }
 END
-sleep 20

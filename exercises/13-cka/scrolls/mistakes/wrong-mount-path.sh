@@ -19,4 +19,3 @@ spec:
   resources: { requests: { storage: 1Gi } }
 END
 kubectl patch deployment scribe -n library -p '{"spec":{"template":{"spec":{"volumes":[{"name":"scrolls","persistentVolumeClaim":{"claimName":"scrolls"}}],"containers":[{"name":"desk","volumeMounts":[{"name":"scrolls","mountPath":"/scrolls/data"}]}]}}}}'
-sleep 30

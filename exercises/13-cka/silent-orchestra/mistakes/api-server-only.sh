@@ -1,4 +1,3 @@
 # catches: seats
 # message: no-seat
 ssh control-plane "sed -i 's/2397/2379/' /etc/kubernetes/manifests/kube-apiserver.yaml"
-sleep 40

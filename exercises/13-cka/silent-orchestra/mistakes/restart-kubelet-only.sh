@@ -1,4 +1,3 @@
 # catches: conductor
 # message: no-answer
 ssh control-plane systemctl restart kubelet
-sleep 40

@@ -2,4 +2,3 @@
 # message: wrong-backend
 kubectl create service clusterip tickets -n circus --tcp=80
 kubectl set selector service tickets -n circus app=clown
-sleep 5

@@ -1,4 +1,3 @@
 # catches: inside
-# message: does-not-reach
+# message: wrong-target-port
 kubectl create service nodeport tickets -n circus --tcp=80 --node-port=30123
-sleep 5

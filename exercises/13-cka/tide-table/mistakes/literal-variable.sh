@@ -5,4 +5,3 @@ kubectl create secret generic radio -n bay --from-literal=key=keel
 kubectl patch deployment board -n bay -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tides","configMap":{"name":"tides"}}],"containers":[{"name":"web","volumeMounts":[{"name":"tides","mountPath":"/etc/tides"}],"env":[{"name":"RADIO_KEY","value":"keel"}]}]}}}}'
 kubectl set resources deployment board -n bay --requests=cpu=100m,memory=64Mi --limits=cpu=100m,memory=64Mi
 kubectl rollout status deployment/board -n bay
-sleep 3

@@ -10,7 +10,7 @@ spec:
     - { apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE, UPDATE] }
   validations:
   - expression: "(object.spec.containers + object.spec.?initContainers.orValue([])).exists(c, c.image.startsWith('registry.k8s.io/'))"
-    message: images must come from registry.k8s.io
+    message: images must come from the approved registry
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -20,4 +20,3 @@ spec:
   validationActions: [Deny]
   matchResources: { namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: harbour } } }
 END
-sleep 1

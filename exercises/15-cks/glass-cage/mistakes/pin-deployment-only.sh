@@ -8,4 +8,3 @@ metadata:
 handler: runsc
 END
 kubectl patch deployment snake -p '{"spec":{"template":{"spec":{"runtimeClassName":"glass","nodeName":"node-2"}}}}'
-sleep 5
