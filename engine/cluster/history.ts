@@ -111,8 +111,8 @@ export const startTimeOf = (history: History): Millis => firstSorted(history.kep
 export interface Shared {
   /**
    * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and
-   * version 4 the version of a scene, as in the preset `exercise:pods/probes@2`. Older records are valid as they are,
-   * because a scene without that suffix is version 1.
+   * version 4 the terminal `second` and the version of a scene, as in the preset `exercise:pods/probes@2`. Older records
+   * are valid as they are, because a scene without that suffix is version 1.
    */
   readonly version: 4
   readonly preset: string

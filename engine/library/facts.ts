@@ -1,6 +1,8 @@
 /** Validates a fact from a caller. The reducer trusts its facts, and ignores or trips over malformed ones. */
+
 import { migrateCloudOperation } from '../cluster/cloud-provider.ts'
 import type { Fact } from '../cluster/fact.ts'
+import { SECOND_TERMINAL } from '../cluster/terminal/second-terminal.ts'
 import type { World } from '../cluster/world.ts'
 import { sortedKeys } from '../std/sorted.ts'
 import {
@@ -148,7 +150,8 @@ const clientsOf = ({ controllers, cohorts, machines }: World): readonly string[]
 
 function requireTargets(call: string, world: World, fact: Fact): void {
   if ('machine' in fact) requireNode(call, world, fact.machine)
-  else if ('terminal' in fact) requireKnown(call, 'terminal', fact.terminal, sortedKeys(world.terminals))
+  else if ('terminal' in fact && fact.terminal !== SECOND_TERMINAL)
+    requireKnown(call, 'terminal', fact.terminal, sortedKeys(world.terminals))
   if ('client' in fact) requireKnown(call, 'client', fact.client, clientsOf(world))
   if (fact.type === 'informer/stalled' || fact.type === 'informer/resumed' || fact.type === 'cache/rewound')
     requireKnown(call, 'user-defined controller', fact.client, world.userControllers?.names ?? [])

@@ -120,7 +120,7 @@ export async function waitForPrompt(page: Page): Promise<void> {
 
 /** Clicks the terminal's first column, where the text is never a link to an object. */
 export const clickTerminal = (page: Page): Promise<void> =>
-  page.locator('.terminal-pane .screen').click({ position: { x: 3, y: 12 } })
+  page.locator('.screen.active').click({ position: { x: 3, y: 12 } })
 
 /** Clicks a text field and types into it. */
 export async function typeInto(field: Locator, text: string): Promise<void> {

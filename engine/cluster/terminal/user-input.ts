@@ -45,6 +45,7 @@ import { LAZY_ROUTES, networkPart } from '../lazy-routes.ts'
 import { atOf, scheduleFact, terminalOf, type World, withTerminal } from '../world.ts'
 import { helmCommand, kubectlCommand } from './api-clients.ts'
 import { attachToContainer, execInContainer } from './exec-attach.ts'
+import { inSecondTerminal, SECOND_TERMINAL } from './second-terminal.ts'
 import { sshCommand } from './ssh-command.ts'
 import { teachingCommands } from './teaching-commands.ts'
 import { borrowFiles, type PrintedText, promptOf, type Terminal, withPrinted } from './terminal.ts'
@@ -293,7 +294,7 @@ function onWoke(world: World, name: string): World {
   return resumeShell(world, name, { ...terminal, wakeAt: 0 }, { type: 'go' })
 }
 
-export function onUserFact(world: World, fact: UserFact): World {
+function applyUserFact(world: World, fact: UserFact): World {
   switch (fact.type) {
     case 'line/entered':
       return onLine(withPause(world, fact), fact.terminal, fact.line)
@@ -307,3 +308,8 @@ export function onUserFact(world: World, fact: UserFact): World {
       return onWoke(world, fact.terminal)
   }
 }
+
+export const onUserFact = (world: World, fact: UserFact): World =>
+  'terminal' in fact && fact.terminal === SECOND_TERMINAL
+    ? inSecondTerminal(world, (withFiles) => applyUserFact(withFiles, fact))
+    : applyUserFact(world, fact)

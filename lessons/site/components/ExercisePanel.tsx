@@ -43,7 +43,7 @@ const TRAFFIC_GRADING_INTERVAL = 10_000
 /** Grades the exercise again after every write or answer. */
 function useGrade(exercise: string): Graded | undefined {
   const revision = useUiState((state) => (state.frame?.isViewingPast ? -1 : (state.scene?.revision ?? -1)))
-  const busy = useUiState((state) => state.frame?.busy)
+  const busy = useUiState(({ frame }) => `${frame?.busy} ${frame?.second.busy}`)
   const actionCount = useUiState((state) => state.actionCount)
   const [graded, setGraded] = useState<Graded | undefined>(undefined)
   const time = useUiState(({ frame }) => Math.floor((frame?.now ?? 0) / TRAFFIC_GRADING_INTERVAL))

@@ -1,6 +1,6 @@
 /** The file editor. Saving writes the same files that `cat` and `kubectl apply -f` read in the terminal. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { notify, queryWorker, sendCommand, suggestCommand } from '../page/connection.ts'
+import { getState, notify, queryWorker, sendCommand, showPane, suggestCommand } from '../page/connection.ts'
 import { rejectLargePastes } from '../page/large-paste.ts'
 import { load, store } from '../page/storage.ts'
 import type { Strings } from '../page/strings.ts'
@@ -44,10 +44,12 @@ interface EditorState {
 }
 
 /** Lets the waiting terminal command continue. */
-const closeEditor = (): void => sendCommand({ type: 'press', press: 'endOfInput' })
+const closeEditor = (): void =>
+  sendCommand({ type: 'press', press: 'endOfInput', terminal: getState().frame?.editingIn ?? 'main' })
 
 /** Changes when a command or a button may have written files. */
-const useFileActivity = (): string => useUiState(({ actionCount, frame }) => `${actionCount} ${frame?.busy}`)
+const useFileActivity = (): string =>
+  useUiState(({ actionCount, frame }) => `${actionCount} ${frame?.busy} ${frame?.second.busy}`)
 
 /** Opens an editor for the file while the component is mounted. */
 function useEditor({ path, strings, waits, isVi }: FileEditorProps, usesVim: boolean): EditorState {
@@ -97,8 +99,7 @@ function useEditor({ path, strings, waits, isVi }: FileEditorProps, usesVim: boo
     }
   }, [path])
   useLayoutEffect(() => {
-    const messages = { unsaved: strings.vimUnsaved, noArguments: strings.vimNoArguments }
-    const host = { save, quit: closeEditor, isDirty: hasChanges, messages }
+    const host = { save, quit: closeEditor, isDirty: hasChanges, path }
     if (isOpen && waits) void switchKeys(editor.current!, usesVim ? host : undefined, strings)
   }, [isOpen, usesVim])
   useEffect(() => {
@@ -116,26 +117,40 @@ function useEditor({ path, strings, waits, isVi }: FileEditorProps, usesVim: boo
 const loadVim = () => import('../page/vim-mode.ts').catch(() => undefined)
 
 /** Focuses the editor only after its keys are in place, so that a Vim command is never inserted as text. */
-async function switchKeys(editor: YamlEditor, host: VimHost | undefined, strings: Strings): Promise<void> {
-  const keys = host && (await loadVim())?.vimMode(host)
+async function switchKeys(
+  editor: YamlEditor,
+  host: Omit<VimHost, 'vimrc'> | undefined,
+  strings: Strings,
+): Promise<void> {
+  const vimrc = (host && (await queryWorker({ type: 'file', path: '.vimrc' }))) ?? ''
+  const keys = host && (await loadVim())?.vimMode({ ...host, vimrc })
   if (host && !keys) notify(strings.vimNotLoaded)
-  editor.setKeys(keys ?? [])
+  editor.setKeys(keys)
   editor.focus()
 }
 
-const VIM_PREFERENCE = 'editor.vim'
-
-/** On by default, except on touch devices, whose keyboards have no Escape key. */
-function useVimPreference(): readonly [isOn: boolean, setOn: (isOn: boolean) => void] {
-  const [isOn, setOn] = useState(
-    () => load<boolean>('localStorage', VIM_PREFERENCE) ?? !matchMedia('(pointer: coarse)').matches,
-  )
+function usePreference(key: string, initial: boolean): readonly [isOn: boolean, setOn: (isOn: boolean) => void] {
+  const [isOn, setOn] = useState(() => load<boolean>('localStorage', key) ?? initial)
   const remember = (next: boolean) => {
-    store('localStorage', VIM_PREFERENCE, next)
+    store('localStorage', key, next)
     setOn(next)
   }
   return [isOn, remember]
 }
+
+interface SwitchProps {
+  readonly name: string
+  readonly label: string
+  readonly isOn: boolean
+  readonly setOn: (isOn: boolean) => void
+}
+
+const Switch = ({ name, label, isOn, setOn }: SwitchProps) => (
+  <label class={`editor-switch ${name}-switch`}>
+    <input type="checkbox" checked={isOn} onChange={({ currentTarget }) => setOn(currentTarget.checked)} />
+    {label}
+  </label>
+)
 
 const megabytes = (characters: number): string => (characters / 1024 / 1024).toFixed(1)
 
@@ -167,26 +182,25 @@ function FileEditorButtons({ path, strings, waits, save }: FileEditorProps & Pic
 
 function FileEditor(props: FileEditorProps) {
   const { path, strings, isVi } = props
-  const [prefersVim, setPrefersVim] = useVimPreference()
+  // The keyboards of touch devices have no Escape key.
+  const [prefersVim, setPrefersVim] = usePreference('editor.vim', !matchMedia('(pointer: coarse)').matches)
+  const [isFullHeight, setFullHeight] = usePreference('editor.fullHeight', false)
   const usesVim = isVi && prefersVim
   const { element, problems, isDirty, save } = useEditor(props, usesVim)
+  const resize = (next: boolean) => {
+    setFullHeight(next)
+    showPane('files')
+    element.current?.querySelector<HTMLElement>('.cm-content')?.focus()
+  }
   return (
-    <div class="editing">
+    <div class={isFullHeight ? 'editing full-height' : 'editing'}>
       <div class="editing-bar">
         <strong>{path}</strong>
         <span class="quiet" aria-live="polite">
           {isDirty ? strings.unsaved : ''}
         </span>
-        {isVi && (
-          <label class="vim-switch">
-            <input
-              type="checkbox"
-              checked={usesVim}
-              onChange={({ currentTarget }) => setPrefersVim(currentTarget.checked)}
-            />
-            {strings.vimMode}
-          </label>
-        )}
+        <Switch name="height" label={strings.fullHeight} isOn={isFullHeight} setOn={resize} />
+        {isVi && <Switch name="vim" label={strings.vimMode} isOn={usesVim} setOn={setPrefersVim} />}
         <FileEditorButtons {...props} save={save} />
         {usesVim && (
           <p class="vim-hint">
@@ -215,6 +229,7 @@ export function FilesPane({ strings }: { readonly strings: Strings }) {
   const [selectedPath, setSelectedPath] = useState<string | undefined>(undefined)
   const terminalEditPath = useUiState((state) => state.frame?.editing)
   const editorCommand = useUiState((state) => state.frame?.editor)
+  const editingIn = useUiState((state) => state.frame?.editingIn)
   const path = terminalEditPath ?? selectedPath ?? files[0]
   const add = (event: Event) => {
     event.preventDefault()
@@ -256,7 +271,7 @@ export function FilesPane({ strings }: { readonly strings: Strings }) {
       </nav>
       {path !== undefined && (
         <FileEditor
-          key={`${editorCommand} ${path}`}
+          key={`${editingIn} ${editorCommand} ${path}`}
           path={path}
           strings={strings}
           waits={terminalEditPath !== undefined}

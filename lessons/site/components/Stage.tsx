@@ -185,7 +185,7 @@ const focusPane = (pane: Pane, selector: string) => (): void => {
   requestAnimationFrame(focus)
 }
 
-const focusTerminal = focusPane('terminal', '.xterm-helper-textarea')
+const focusTerminal = focusPane('terminal', '.screen.active .xterm-helper-textarea')
 
 const ALT_KEYS: Readonly<Record<string, () => void>> = {
   Digit1: focusPane('lesson', '.lesson-page :is(h1, h2)'),

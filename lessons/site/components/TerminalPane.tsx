@@ -1,5 +1,5 @@
-/** The terminal, with a plain input line and extra keys for touch devices. */
-import { useEffect, useRef, useState } from 'preact/hooks'
+/** The workstation's two terminals, with a plain input line and extra keys for touch devices. */
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import {
   commandHistory,
   getState,
@@ -16,6 +16,7 @@ import type { Strings } from '../page/strings.ts'
 import type { TerminalScreen } from '../page/terminal-screen.ts'
 import { watchTheme } from '../page/theme.ts'
 import { useUiState } from '../page/use-ui-state.ts'
+import type { TerminalName } from '../worker/messages.ts'
 import type { Scene } from '../worker/scene.ts'
 
 function selectionFor(scene: Scene | undefined, word: string): { resource: string; key: string } | undefined {
@@ -35,44 +36,44 @@ function selectionFor(scene: Scene | undefined, word: string): { resource: strin
 }
 
 /** Input is rejected with a notice while the user is viewing the past. */
-function enter(lines: readonly string[], strings: Strings): boolean {
+function enter(terminal: TerminalName, lines: readonly string[], strings: Strings): boolean {
   const { frame } = getState()
   if (!frame) return false
   if (frame.isViewingPast) notify(strings.pastReadOnly)
-  else sendCommand({ type: 'enter', lines })
+  else sendCommand({ type: 'enter', lines, terminal })
   return !frame.isViewingPast
 }
 
-async function open(element: HTMLElement, strings: Strings): Promise<TerminalScreen> {
+async function open(element: HTMLElement, terminal: TerminalName, strings: Strings): Promise<TerminalScreen> {
   const { openTerminal } = await import('../page/terminal-screen.ts')
   return openTerminal(element, {
-    label: strings.terminalLabel,
+    label: terminal === 'main' ? strings.terminalLabel : strings.terminalLabel.replace(strings.terminal, '$& 2'),
     history: commandHistory(),
-    enter: (lines) => enter(lines, strings),
-    press: (press) => sendCommand({ type: 'press', press }),
+    enter: (lines) => enter(terminal, lines, strings),
+    press: (press) => sendCommand({ type: 'press', press, terminal }),
     refuse: (characters) => notify(strings.tooLong.replace('{size}', String(Math.round(characters / 1000)))),
-    complete: (line) => queryWorker({ type: 'completion', line }),
+    complete: (line) => queryWorker({ type: 'completion', line, terminal }),
     isObjectName: (word) => selectionFor(getState().scene, word) !== undefined,
     select: (word) => select(selectionFor(getState().scene, word)),
   })
 }
 
-function connect(screen: TerminalScreen): () => void {
-  const followPrompt = () => screen.setPrompt(getState().frame?.prompt ?? '')
-  const subscriptions = [
-    onPrinted(screen.print),
-    subscribe(followPrompt),
-    watchTheme(screen.setDark),
-    onCommandSuggested((command) => {
-      screen.propose(command)
-      if (parent === window && matchMedia('(pointer: fine)').matches) screen.focus()
-    }),
-  ]
+function connect(screen: TerminalScreen, terminal: TerminalName): () => void {
+  const followPrompt = () => {
+    const { frame } = getState()
+    screen.setPrompt((terminal === 'main' ? frame : frame?.second)?.prompt ?? '')
+  }
+  const subscriptions = [onPrinted(terminal, screen.print), subscribe(followPrompt), watchTheme(screen.setDark)]
   followPrompt()
   return () => {
     for (const stop of subscriptions) stop()
     screen.dispose()
   }
+}
+
+/** Focus would open the keyboard of a touch device, and scroll the page around an embedded cluster. */
+function focusWithMouse(screen: TerminalScreen | undefined): void {
+  if (parent === window && matchMedia('(pointer: fine)').matches) screen?.focus()
 }
 
 const TOUCH_KEYS: readonly (readonly [label: string, data: string])[] = [
@@ -87,7 +88,9 @@ const TOUCH_SYMBOLS = ['|', '-', '/', '"', '>'] as const
 function TouchLine({
   strings,
   screen,
+  terminal,
 }: {
+  readonly terminal: TerminalName
   readonly strings: Strings
   readonly screen: () => TerminalScreen | undefined
 }) {
@@ -95,7 +98,7 @@ function TouchLine({
   useEffect(() => onCommandSuggested(setText), [])
   const submit = (event: Event) => {
     event.preventDefault()
-    if (enter([text], strings)) setText('')
+    if (enter(terminal, [text], strings)) setText('')
   }
   return (
     <form class="touch-line" onSubmit={submit}>
@@ -104,7 +107,7 @@ function TouchLine({
           <button
             key={label}
             type="button"
-            onClick={() => (data === '\t' ? void completeTouch(text, setText) : screen()?.key(data))}
+            onClick={() => (data === '\t' ? void completeTouch(terminal, text, setText) : screen()?.key(data))}
           >
             {label}
           </button>
@@ -133,8 +136,8 @@ function TouchLine({
   )
 }
 
-async function completeTouch(text: string, setText: (text: string) => void): Promise<void> {
-  const { from, candidates, open: isPartial } = await queryWorker({ type: 'completion', line: text })
+async function completeTouch(terminal: TerminalName, text: string, setText: (text: string) => void): Promise<void> {
+  const { from, candidates, open: isPartial } = await queryWorker({ type: 'completion', line: text, terminal })
   const { commonPrefix } = await import('../page/line-editor.ts')
   if (candidates.length > 0)
     setText(text.slice(0, from) + commonPrefix(candidates) + (candidates.length === 1 && !isPartial ? ' ' : ''))
@@ -168,29 +171,112 @@ interface TerminalPaneProps {
   readonly free: boolean
 }
 
-export function TerminalPane({ strings, free }: TerminalPaneProps) {
+type Screens = { [name in TerminalName]?: TerminalScreen | undefined }
+
+interface ScreenProps {
+  readonly strings: Strings
+  readonly name: TerminalName
+  /** The open screens. This one is added while it is mounted. */
+  readonly screens: Screens
+  readonly isActive: boolean
+  readonly activate: (name: TerminalName) => void
+}
+
+function Screen({ strings, name, screens, isActive, activate }: ScreenProps) {
   const element = useRef<HTMLDivElement>(null)
-  const screen = useRef<TerminalScreen | undefined>(undefined)
+  const [screen, setScreen] = useState<TerminalScreen | undefined>(undefined)
   useEffect(() => {
     let stop = () => {}
     let isUnmounted = false
-    void open(element.current!, strings).then((opened) => {
+    void open(element.current!, name, strings).then((opened) => {
       if (isUnmounted) return opened.dispose()
-      screen.current = opened
-      stop = connect(opened)
-      Object.assign(globalThis, { kubefoldTerminal: opened })
+      stop = connect(opened, name)
+      screens[name] = opened
+      setScreen(opened)
+      if (isActive && name === 'second') focusWithMouse(opened)
     })
     return () => {
       isUnmounted = true
+      screens[name] = undefined
       stop()
-      Object.assign(globalThis, { kubefoldTerminal: undefined })
     }
   }, [])
+  useLayoutEffect(() => {
+    if (!isActive) return
+    Object.assign(globalThis, { kubefoldTerminal: screen })
+    return () => void (screens[name] || Object.assign(globalThis, { kubefoldTerminal: undefined }))
+  }, [isActive, screen])
+  return <div class={isActive ? 'screen active' : 'screen'} ref={element} onFocusIn={() => activate(name)} />
+}
+
+interface TerminalTabsProps {
+  readonly strings: Strings
+  readonly active: TerminalName
+  readonly hasSecond: boolean
+  readonly show: (name: TerminalName) => void
+  readonly hideSecond: () => void
+}
+
+function TerminalTabs({ strings, active, hasSecond, show, hideSecond }: TerminalTabsProps) {
+  return (
+    <div class="terminal-tabs">
+      {hasSecond && (
+        <button type="button" aria-pressed={active === 'main'} onClick={() => show('main')}>
+          {strings.terminal} 1
+        </button>
+      )}
+      <button type="button" aria-pressed={hasSecond ? active === 'second' : undefined} onClick={() => show('second')}>
+        {hasSecond ? `${strings.terminal} 2` : `+ ${strings.addTerminal}`}
+      </button>
+      {hasSecond && (
+        <button type="button" title={strings.hideTerminal} aria-label={strings.hideTerminal} onClick={hideSecond}>
+          ×
+        </button>
+      )}
+    </div>
+  )
+}
+
+export function TerminalPane({ strings, free }: TerminalPaneProps) {
+  const screens = useRef<Screens>({}).current
+  const [active, setActive] = useState<TerminalName>('main')
+  const [hasSecond, setHasSecond] = useState(false)
+  const isSecondUsed = useUiState(({ frame }) => frame?.second.isUsed)
+  const show = (name: TerminalName) => {
+    setActive(name)
+    if (name === 'second') setHasSecond(true)
+    focusWithMouse(screens[name])
+    // Where only one terminal fits, this one is hidden until the next frame.
+    requestAnimationFrame(() => hasSecond && focusWithMouse(screens[name]))
+  }
+  const hideSecond = () => {
+    setHasSecond(false)
+    show('main')
+  }
+  useEffect(() => void (isSecondUsed && setHasSecond(true)), [isSecondUsed])
+  useLayoutEffect(
+    () =>
+      onCommandSuggested((command) => {
+        screens[active]?.propose(command)
+        focusWithMouse(screens[active])
+        // A full-height editor covers the terminal until the next frame.
+        requestAnimationFrame(() => focusWithMouse(screens[active]))
+      }),
+    [active],
+  )
+  const names: readonly TerminalName[] = hasSecond ? ['main', 'second'] : ['main']
   return (
     <section class="terminal-pane" aria-label={strings.terminal}>
-      {free && <Starters strings={strings} />}
-      <div class="screen" ref={element} />
-      <TouchLine strings={strings} screen={() => screen.current} />
+      <div class="terminal-bar">
+        {free && <Starters strings={strings} />}
+        <TerminalTabs {...{ strings, active, hasSecond, show, hideSecond }} />
+      </div>
+      <div class="screens">
+        {names.map((name) => (
+          <Screen key={name} {...{ strings, name, screens }} isActive={name === active} activate={setActive} />
+        ))}
+      </div>
+      <TouchLine strings={strings} terminal={active} screen={() => screens[active]} />
     </section>
   )
 }

@@ -117,6 +117,7 @@ const EMPTY_FRAME: Frame = {
   factCount: 0,
   prompt: '',
   busy: false,
+  second: { prompt: '', busy: false, isUsed: false },
   editing: undefined,
   undoable: false,
   redoable: false,

@@ -13,6 +13,7 @@ import type {
   Query,
   QueryResults,
   StageOrigin,
+  TerminalName,
   WorkerCommand,
   WorkerMessage,
 } from '../worker/messages.ts'
@@ -94,7 +95,7 @@ let savedSession: Shared | undefined
 let slot: SessionSlot | undefined
 let stopWatchingTabs: (() => void) | undefined
 const listeners = new Set<Listener>()
-const printListeners = new Set<PrintListener>()
+const printListeners = { main: new Set<PrintListener>(), second: new Set<PrintListener>() }
 const commandListeners = new Set<(command: string) => void>()
 const pendingRequests = new Map<
   number,
@@ -126,17 +127,17 @@ export const whenOpened = (): Promise<void> =>
   })
 
 /** The output so far, for a terminal that mounts later. */
-let printed: readonly OutputChunk[] = []
+const printed: Record<TerminalName, readonly OutputChunk[]> = { main: [], second: [] }
 
-function print(pieces: readonly OutputChunk[], shouldClear: boolean): void {
-  printed = shouldClear ? pieces : [...printed, ...pieces]
-  for (const listener of printListeners) listener(pieces, shouldClear)
+function print(terminal: TerminalName, pieces: readonly OutputChunk[], shouldClear: boolean): void {
+  printed[terminal] = shouldClear ? pieces : [...printed[terminal], ...pieces]
+  for (const listener of printListeners[terminal]) listener(pieces, shouldClear)
 }
 
-export function onPrinted(listener: PrintListener): () => void {
-  printListeners.add(listener)
-  listener(printed, true)
-  return () => printListeners.delete(listener)
+export function onPrinted(terminal: TerminalName, listener: PrintListener): () => void {
+  printListeners[terminal].add(listener)
+  listener(printed[terminal], true)
+  return () => printListeners[terminal].delete(listener)
 }
 
 /** Subscribes to commands that the page suggests for the prompt. */
@@ -170,7 +171,8 @@ function onFrame(frame: Frame): void {
     const { preset } = stage.origin
     if (state.preset === undefined) setState({ isOutdated: isScene(preset) && frame.shared.preset !== preset })
   }
-  if (frame.printed) print(frame.printed.pieces, frame.printed.replacesOutput)
+  if (frame.printed) print('main', frame.printed.pieces, frame.printed.replacesOutput)
+  if (frame.second.printed) print('second', frame.second.printed.pieces, frame.second.printed.replacesOutput)
   setState({
     frame,
     opening: false,
@@ -233,7 +235,8 @@ function restart(first: WorkerCommand): void {
   worker?.terminate()
   pendingRequests.clear()
   worker = startWorker()
-  print([], true)
+  print('main', [], true)
+  print('second', [], true)
   sendCommand(first)
 }
 

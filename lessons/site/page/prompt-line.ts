@@ -16,6 +16,7 @@ import {
   searchPrompt,
   submitLine,
 } from './line-editor.ts'
+import { tableWidth, wrapExceptTables, wrapLines } from './wide-tables.ts'
 
 /** The callbacks that the terminal needs from the page. */
 export interface TerminalHost {
@@ -44,6 +45,10 @@ export interface PromptLine {
   rowsAbove: number
   /** The number of consecutive Tab presses. */
   tabs: number
+  /** The columns that fit the screen. The terminal has more while it holds a table that scrolls. */
+  columns: number
+  /** The output before `openText`, which is printed again when the wrapping changes. */
+  output: string
 }
 
 export const newPromptLine = (terminal: Terminal, host: TerminalHost): PromptLine => ({
@@ -54,6 +59,8 @@ export const newPromptLine = (terminal: Terminal, host: TerminalHost): PromptLin
   openText: '',
   rowsAbove: 0,
   tabs: 0,
+  columns: terminal.cols,
+  output: '',
 })
 
 /** A longer line would freeze the page, because it is redrawn on every key. */
@@ -86,23 +93,47 @@ function afterControl(text: string): number {
 
 const erase = ({ rowsAbove }: PromptLine): string => `${rowsAbove > 0 ? `\x1b[${rowsAbove}A` : ''}\r${CLEAR_BELOW}`
 
+const scrolls = ({ terminal, columns }: PromptLine): boolean => terminal.cols > columns
+
 /** Renders the prompt and the line, and positions the cursor. */
 function renderLine(at: PromptLine): string {
-  const { line, openText, terminal } = at
+  const { line, openText, columns } = at
   const leader = searchPrompt(line) ?? at.prompt
   const before = openText + leader
-  const end = cursorAfter(before + line.text, terminal.cols)
-  const cursor = cursorAfter(before + line.text.slice(0, line.cursor), terminal.cols)
+  const end = cursorAfter(before + line.text, columns)
+  const cursor = cursorAfter(before + line.text.slice(0, line.cursor), columns)
   at.rowsAbove = cursor.row
   const wraps = end.column === 0 && end.row > 0 && !line.text.endsWith('\n')
   const up = end.row - cursor.row
   const back = `${up > 0 ? `\x1b[${up}A` : ''}\r${cursor.column > 0 ? `\x1b[${cursor.column}C` : ''}`
-  return `${openText}\x1b[32m${leader}\x1b[0m${toCrlf(line.text)}${wraps ? '\r\n' : ''}${back}`
+  const text = `${openText}\x1b[32m${leader}\x1b[0m${toCrlf(line.text)}`
+  return `${scrolls(at) ? wrapLines(text, columns) : text}${wraps ? '\r\n' : ''}${back}`
 }
 
-export function redraw(at: PromptLine): void {
+function redraw(at: PromptLine): void {
   const start = erase(at)
   at.terminal.write(start + renderLine(at))
+}
+
+/** With fewer columns than this, tables scroll sideways instead of wrapping. */
+const NARROW_COLUMNS = 60
+const MAX_KEPT_OUTPUT = 500_000
+
+const columnsFor = (output: string, columns: number): number =>
+  columns < NARROW_COLUMNS ? Math.max(columns, tableWidth(output)) : columns
+
+const wrapped = (at: PromptLine, output: string): string =>
+  scrolls(at) ? wrapExceptTables(output, at.columns) : output
+
+/** Sizes the terminal for a screen, and for the tables in its output. */
+export function layOut(at: PromptLine, columns: number, rows: number, shouldReprint = false): void {
+  const isSameWidth = columns === at.columns
+  const didScroll = scrolls(at)
+  at.columns = columns
+  at.terminal.resize(columnsFor(at.output, columns), rows)
+  if (shouldReprint || (!isSameWidth && (didScroll || scrolls(at))))
+    at.terminal.write(CLEAR_SCREEN + wrapped(at, at.output) + renderLine(at))
+  else redraw(at)
 }
 
 /** Formats completion candidates in columns, like a shell. */
@@ -128,7 +159,7 @@ async function completeWord(at: PromptLine, again: boolean): Promise<void> {
   if (common.length > before.length - from || isOnly)
     at.line = replaceFrom(at.line, from, common + (isOnly && !open ? ' ' : ''))
   else if (again) {
-    at.terminal.write(`\r\n${toCrlf(formatColumns(words, at.terminal.cols))}`)
+    at.terminal.write(`\r\n${toCrlf(formatColumns(words, at.columns))}`)
     at.rowsAbove = 0
   }
   redraw(at)
@@ -147,8 +178,8 @@ const CONTROL: Readonly<Record<string, (at: PromptLine) => void>> = {
     at.host.press('interrupt')
   },
   'ctrl-l': (at) => {
-    at.rowsAbove = 0
-    at.terminal.write(CLEAR_SCREEN + renderLine(at))
+    at.output = ''
+    layOut(at, at.columns, at.terminal.rows, true)
   },
   tab: (at) => void completeWord(at, at.tabs > 1),
 }
@@ -186,7 +217,14 @@ export function print(at: PromptLine, pieces: readonly OutputChunk[], shouldClea
   const text = at.openText + pieces.map(coloured).join('')
   const end = Math.max(text.lastIndexOf('\n') + 1, afterControl(text))
   at.openText = text.slice(end)
-  at.terminal.write(start + text.slice(0, end) + renderLine(at))
+  const added = text.slice(0, end)
+  const isCleared = shouldClear || added.includes('\x1b[2J')
+  at.output = (isCleared ? added.slice(Math.max(0, added.lastIndexOf('\x1b[2J'))) : at.output + added).slice(
+    -MAX_KEPT_OUTPUT,
+  )
+  const needsLayout = (isCleared && scrolls(at)) || columnsFor(added, at.columns) > at.terminal.cols
+  if (needsLayout) layOut(at, at.columns, at.terminal.rows, true)
+  else at.terminal.write(start + wrapped(at, added) + renderLine(at))
 }
 
 export function setPrompt(at: PromptLine, prompt: string): void {

@@ -4,6 +4,8 @@ export type Language = 'en' | 'zh-cn'
 
 const EN = {
   terminal: 'Terminal',
+  addTerminal: 'Second terminal',
+  hideTerminal: 'Hide terminal 2. Its commands keep running.',
   terminalLabel: 'Terminal. Press Escape and then Tab to leave it.',
   map: 'Map',
   table: 'Table',
@@ -137,10 +139,9 @@ const EN = {
     'A different session is saved for this page, from another tab or an earlier visit. Which one do you want to keep?',
   loadSaved: 'Load the saved session',
   keepThis: 'Keep this session',
+  fullHeight: 'Full height',
   vimMode: 'Vim mode',
   vimHint: '`i` insert · `Esc` normal mode · `:w` save · `:wq` save and quit · `:q!` quit without saving',
-  vimUnsaved: 'E37: No write since last change. Use :wq to save, or :q! to discard the changes.',
-  vimNoArguments: 'File names are not supported here. Save with :w, then copy the file with cp.',
   vimNotLoaded: 'Vim mode could not be downloaded, so the editor uses standard keys. Check your network connection.',
   newFile: 'New file',
   fileName: 'File name',
@@ -212,6 +213,8 @@ export type Strings = Readonly<Record<StringKey, string>>
 
 const ZH_CN: Strings = {
   terminal: '终端',
+  addTerminal: '第二个终端',
+  hideTerminal: '隐藏终端 2，其中的命令会继续运行。',
   terminalLabel: '终端。先按 Esc 再按 Tab 可离开。',
   map: '地图',
   table: '表格',
@@ -342,10 +345,9 @@ const ZH_CN: Strings = {
   conflict: '本页面已保存了另一个会话（来自其他标签页或之前的访问）。请选择要保留的会话。',
   loadSaved: '加载已保存的会话',
   keepThis: '保留当前会话',
+  fullHeight: '占满高度',
   vimMode: 'Vim 模式',
   vimHint: '`i` 插入 · `Esc` 普通模式 · `:w` 保存 · `:wq` 保存并退出 · `:q!` 不保存退出',
-  vimUnsaved: 'E37：更改尚未保存。使用 :wq 保存，或使用 :q! 放弃更改。',
-  vimNoArguments: '此处不支持指定文件名。请先用 :w 保存，再用 cp 复制文件。',
   vimNotLoaded: '无法下载 Vim 模式，编辑器将使用标准按键。请检查网络连接。',
   newFile: '新文件',
   fileName: '文件名',

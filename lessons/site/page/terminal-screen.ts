@@ -8,10 +8,11 @@ import type { OutputChunk } from '../worker/messages.ts'
 import { rejectLargePastes } from './large-paste.ts'
 import {
   handleInput,
+  layOut,
   MAX_LINE_LENGTH,
   newPromptLine,
+  type PromptLine,
   print,
-  redraw,
   setCommand,
   setPrompt,
   type TerminalHost,
@@ -128,12 +129,16 @@ function textOf({ buffer: { active } }: Terminal): string {
 }
 
 /** Keeps the terminal as large as its element. */
-function fitTo(element: HTMLElement, terminal: Terminal): ResizeObserver {
+function fitTo(element: HTMLElement, promptLine: PromptLine): ResizeObserver {
   const fit = new FitAddon()
-  terminal.loadAddon(fit)
-  const observer = new ResizeObserver(() => fit.fit())
+  promptLine.terminal.loadAddon(fit)
+  const resize = () => {
+    const size = element.clientWidth > 0 ? fit.proposeDimensions() : undefined
+    if (size && size.cols > 0 && size.rows > 0) layOut(promptLine, size.cols, size.rows)
+  }
+  const observer = new ResizeObserver(resize)
   observer.observe(element)
-  fit.fit()
+  resize()
   return observer
 }
 
@@ -147,10 +152,12 @@ export function openTerminal(element: HTMLElement, host: TerminalHost): Terminal
   terminal.write(BRACKETED_PASTE)
   const promptLine = newPromptLine(terminal, host)
   terminal.onData((data) => handleInput(promptLine, data))
-  terminal.onResize(() => redraw(promptLine))
-  const observer = fitTo(element, terminal)
+  const observer = fitTo(element, promptLine)
   return {
-    print: (pieces, shouldClear) => print(promptLine, pieces, shouldClear),
+    print: (pieces, shouldClear) => {
+      if (pieces.some(({ stream }) => stream === 'typed')) element.scrollLeft = 0
+      print(promptLine, pieces, shouldClear)
+    },
     setPrompt: (prompt) => setPrompt(promptLine, prompt),
     propose: (command) => setCommand(promptLine, command),
     key: (data) => handleInput(promptLine, data),

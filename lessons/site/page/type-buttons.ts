@@ -8,6 +8,7 @@ import { getState, notify, savedVersions, sendCommand, subscribe, suggestCommand
 import { filesToSave, type LessonFile } from './lesson-files.ts'
 import { revealWhenRun } from './predictions.ts'
 import { STRINGS, type Strings } from './strings.ts'
+import { isTableRow } from './table-row.ts'
 
 const pageStrings = (): Strings => STRINGS[document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en']
 
@@ -103,7 +104,7 @@ function addWaitButton(line: Element): void {
 /** Output with aligned columns is hard to read when wrapped, so its font first shrinks a little. */
 function markTables(block: HTMLElement): void {
   const lines = [...block.querySelectorAll('.ec-line:not(.command, .pause)')]
-  const rows = lines.filter((line) => /^[^>].*?\S {2,}\S.*? {2,}\S/.test(textOf(line)))
+  const rows = lines.filter((line) => !textOf(line).startsWith('>') && isTableRow(textOf(line)))
   for (const row of rows) row.classList.add('table-row')
   block.style.setProperty('--columns', String(Math.max(1, ...rows.map((row) => textOf(row).length))))
 }

@@ -25,8 +25,8 @@ export interface YamlEditorHost {
 export interface YamlEditor {
   readonly text: () => string
   readonly setText: (text: string) => void
-  /** Replaces the key bindings that take precedence over the default ones. */
-  readonly setKeys: (keys: Extension) => void
+  /** Sets a mode, whose keys take precedence and which draws its own line numbers, or returns to the standard one. */
+  readonly setKeys: (keys: Extension | undefined) => void
   readonly focus: () => void
   readonly dispose: () => void
 }
@@ -49,6 +49,8 @@ const EDITOR_THEME = EditorView.theme({
   '&.cm-focused .cm-selectionBackground, .cm-selectionBackground': { backgroundColor: 'var(--selected) !important' },
   '.cm-tooltip': { backgroundColor: 'var(--panel)', color: 'var(--ink)', border: '1px solid var(--line)' },
 })
+
+const STANDARD_MODE: Extension = [lineNumbers(), highlightActiveLine()]
 
 const styleFor = (dark: boolean) => [
   syntaxHighlighting(dark ? DARK_STYLE : defaultHighlightStyle),
@@ -82,13 +84,11 @@ export function openYamlEditor(parent: HTMLElement, text: string, host: YamlEdit
     state: EditorState.create({
       doc: text,
       extensions: [
-        keys.of([]),
-        lineNumbers(),
+        keys.of(STANDARD_MODE),
         lintGutter(),
         history(),
         drawSelection(),
         bracketMatching(),
-        highlightActiveLine(),
         indentUnit.of('  '),
         yaml(),
         lint,
@@ -104,7 +104,7 @@ export function openYamlEditor(parent: HTMLElement, text: string, host: YamlEdit
   return {
     text: () => view.state.doc.toString(),
     setText: (next) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } }),
-    setKeys: (next) => view.dispatch({ effects: keys.reconfigure(next) }),
+    setKeys: (next) => view.dispatch({ effects: keys.reconfigure(next ?? STANDARD_MODE) }),
     focus: () => view.focus(),
     dispose: () => {
       stop()

@@ -5,7 +5,7 @@
 
 import { act } from '../../../engine/cluster/run.ts'
 import { borrowFiles } from '../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../../engine/cluster/world.ts'
+import { terminalOf, type World, withTerminal } from '../../../engine/cluster/world.ts'
 import { isFileError } from '../../../engine/images/file-tree.ts'
 import { NO_SPACE } from '../../../engine/kubectl/completion.ts'
 import { BUILTINS } from '../../../engine/shell/builtins.ts'
@@ -14,8 +14,8 @@ import { EDITORS } from '../../../engine/shell/commands/editors.ts'
 import { COMMANDS } from '../../../engine/shell/commands/index.ts'
 import { directoryOf, isIdle } from '../../../engine/shell/state.ts'
 import { lastKey, sortedValues } from '../../../engine/std/sorted.ts'
-import type { Completions } from './messages.ts'
-import { TERMINAL } from './session.ts'
+import type { Completions, TerminalName } from './messages.ts'
+import { TERMINAL, terminalIn } from './session.ts'
 
 /** Matches up to the last command separator. */
 const SEPARATOR = /^(.*)(?:\||&&|;|\$\(|`)\s*/s
@@ -101,7 +101,9 @@ function candidatesFor(world: World, words: readonly string[]): Candidates {
 }
 
 /** Returns the completions for the end of the line. */
-export function complete(world: World, line: string): Completions {
+export function complete(present: World, line: string, terminal: TerminalName = TERMINAL): Completions {
+  // In the discarded copy, the shell that asks takes the place of the main one.
+  const world = withTerminal(present, TERMINAL, { ...terminalIn(present, terminal), wakeAt: 0 })
   const { words, from } = wordsAt(line)
   if (!isIdle(terminalOf(world, TERMINAL).shell)) return { from, candidates: [], open: false }
   const candidates = candidatesFor(world, words)

@@ -6,23 +6,30 @@
 import { sharedFrom, startTimeOf } from '../../../engine/cluster/history.ts'
 import type { PrintedText, Terminal } from '../../../engine/cluster/terminal/terminal.ts'
 import { promptOf } from '../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World } from '../../../engine/cluster/world.ts'
+import type { World } from '../../../engine/cluster/world.ts'
 import { absolutePath } from '../../../engine/shell/command.ts'
 import { EDITORS, editedPath } from '../../../engine/shell/commands/editors.ts'
 import { isIdle, type Shell } from '../../../engine/shell/state.ts'
 import { getSorted, lastKey, sortedEntries } from '../../../engine/std/sorted.ts'
 import { activityOf } from './activity.ts'
-import type { Frame } from './messages.ts'
+import type { Frame, TerminalFrame, TerminalName } from './messages.ts'
 import { sceneOf } from './scene.ts'
-import { type Session, TERMINAL } from './session.ts'
+import { type Session, terminalIn } from './session.ts'
+
+/** The last output of a terminal that the page has received, and its sequence number. */
+interface SentOutput {
+  readonly printed?: PrintedText | undefined
+  readonly number: number
+}
 
 /** What the page has received so far. */
 export interface SentState {
   readonly store: World['server']['store'] | undefined
   readonly faults: World['faults'] | undefined
   readonly controlPlane: World['controlPlane']
-  readonly printed: PrintedText | undefined
-  readonly number: number
+  readonly main: SentOutput
+  readonly second: SentOutput
+  readonly editingIn?: TerminalName | undefined
   readonly actionCount: number
   /** The initial store revision. Earlier writes come from the preset, and are not shown as activity. */
   readonly from: number
@@ -32,8 +39,8 @@ export const initialSentState = (from: number): SentState => ({
   store: undefined,
   faults: undefined,
   controlPlane: undefined,
-  printed: undefined,
-  number: 0,
+  main: { number: 0 },
+  second: { number: 0 },
   actionCount: -1,
   from,
 })
@@ -49,11 +56,20 @@ function openEditor(shell: Shell): Pick<Frame, 'editing' | 'editor'> {
   return { editing: undefined }
 }
 
+type OpenEditor = Pick<Frame, 'editing' | 'editor' | 'editingIn'>
+
+/** If both terminals have an editor open, the one that is already shown stays, so that its unsaved text is kept. */
+function shownEditor(world: World, shown: TerminalName = 'main'): OpenEditor {
+  const editors = [shown, 'main', 'second'] as const
+  const open = editors.map((editingIn) => ({ ...openEditor(terminalIn(world, editingIn).shell), editingIn }))
+  return open.find(({ editing }) => editing !== undefined) ?? { editing: undefined }
+}
+
 const isSameOutput = (one: PrintedText | undefined, other: PrintedText | undefined): boolean =>
   one?.at === other?.at && one?.text === other?.text && one?.stream === other?.stream
 
 /** The new output. Returns all of it if the output already sent was undone. */
-function printedSince({ printed }: Terminal, sent: SentState): Frame['printed'] {
+function printedSince({ printed }: Terminal, sent: SentOutput): Frame['printed'] {
   const last = lastKey(printed) ?? 0
   const isContinuation = sent.number === 0 || isSameOutput(getSorted(printed, sent.number), sent.printed)
   if (isContinuation && last === sent.number) return undefined
@@ -61,14 +77,18 @@ function printedSince({ printed }: Terminal, sent: SentState): Frame['printed'] 
   return { replacesOutput: !isContinuation, pieces: entries.map(([, { stream, text }]) => ({ stream, text })) }
 }
 
-function promptFor(terminal: Terminal): string {
-  return isIdle(terminal.shell) ? promptOf(terminal) : ''
+function terminalFrame(terminal: Terminal, sent: SentOutput): readonly [TerminalFrame, SentOutput] {
+  const busy = !isIdle(terminal.shell)
+  const printed = printedSince(terminal, sent)
+  const number = lastKey(terminal.printed) ?? 0
+  const frame = { prompt: busy ? '' : promptOf(terminal), busy, ...(printed && { printed }) }
+  return [frame, { number, printed: getSorted(terminal.printed, number) }]
 }
 
 function baseFrame(
   { history, viewedWorld: seen, viewedTime: looking, speed, settling, undone }: Session,
-  terminal: Terminal,
-): Frame {
+  sent: SentState,
+): Omit<Frame, keyof TerminalFrame | 'second'> {
   return {
     now: seen.now,
     start: startTimeOf(history),
@@ -77,9 +97,7 @@ function baseFrame(
     speed,
     settling: settling !== undefined,
     factCount: seen.happened,
-    prompt: promptFor(terminal),
-    busy: !isIdle(terminal.shell),
-    ...(looking === undefined ? openEditor(terminal.shell) : { editing: undefined }),
+    ...(looking === undefined ? shownEditor(seen, sent.editingIn) : { editing: undefined }),
     undoable: history.deeds.length > 0,
     redoable: undone.length > 0,
   }
@@ -89,20 +107,22 @@ function baseFrame(
 export function frameOf(session: Session, sent: SentState, includeScene = true): readonly [Frame, SentState] {
   const { viewedWorld: seen, history, stepped } = session
   const { store } = seen.server
-  const terminal = terminalOf(seen, TERMINAL)
-  const printed = printedSince(terminal, sent)
+  const [mainFrame, main] = terminalFrame(terminalIn(seen, 'main'), sent.main)
+  const [secondFrame, second] = terminalFrame(terminalIn(seen, 'second'), sent.second)
   const { faults, controlPlane } = seen
   const isSceneCurrent = store === sent.store && faults === sent.faults && controlPlane === sent.controlPlane
   const changed = includeScene && !isSceneCurrent
   const frame: Frame = {
-    ...baseFrame(session, terminal),
+    ...baseFrame(session, sent),
+    ...mainFrame,
+    second: { ...secondFrame, isUsed: second.number > 0 },
     ...(changed && { scene: sceneOf(seen, activityOf(seen, sent.from)) }),
-    ...(printed && { printed }),
     ...(stepped !== undefined && { stepped }),
     ...(history.deeds.length !== sent.actionCount && { shared: sharedFrom(history) }),
   }
-  const number = lastKey(terminal.printed) ?? 0
   const sceneInputs = changed ? { store, faults, controlPlane } : {}
-  const printedLast = getSorted(terminal.printed, number)
-  return [frame, { ...sent, ...sceneInputs, printed: printedLast, number, actionCount: history.deeds.length }]
+  return [
+    frame,
+    { ...sent, ...sceneInputs, main, second, editingIn: frame.editingIn, actionCount: history.deeds.length },
+  ]
 }

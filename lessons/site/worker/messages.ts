@@ -24,11 +24,14 @@ export interface StageOrigin {
   readonly manifests?: readonly (readonly [name: string, text: string])[]
 }
 
+/** The two shells of the workstation. A message that names neither is for `main`. */
+export type TerminalName = 'main' | 'second'
+
 export type InspectionFormat = 'yaml' | 'describe'
 
 /** A query, which gets exactly one response with the same `id`. */
 export type Query =
-  | { readonly type: 'completion'; readonly line: string }
+  | { readonly type: 'completion'; readonly line: string; readonly terminal?: TerminalName }
   | { readonly type: 'inspection'; readonly resource: string; readonly key: string; readonly as: InspectionFormat }
   | { readonly type: 'link' }
   | { readonly type: 'hash' }
@@ -64,8 +67,8 @@ export type WorkerCommand =
   | { readonly type: 'start'; readonly origin: StageOrigin }
   /** Opens a session from a share link or storage. Falls back to `origin` if it is unreadable. */
   | { readonly type: 'open'; readonly text: string; readonly origin: StageOrigin }
-  | { readonly type: 'enter'; readonly lines: readonly string[] }
-  | { readonly type: 'press'; readonly press: 'interrupt' | 'endOfInput' }
+  | { readonly type: 'enter'; readonly lines: readonly string[]; readonly terminal?: TerminalName }
+  | { readonly type: 'press'; readonly press: 'interrupt' | 'endOfInput'; readonly terminal?: TerminalName }
   | { readonly type: 'save'; readonly path: string; readonly text: string }
   | { readonly type: 'inject'; readonly fact: Fact }
   | { readonly type: 'setSpeed'; readonly speed: number }
@@ -86,7 +89,16 @@ export interface OutputChunk {
   readonly text: string
 }
 
-export interface Frame {
+export interface TerminalFrame {
+  readonly prompt: string
+  /** A command is running in the terminal. */
+  readonly busy: boolean
+  /** Absent if there is no new output. */
+  readonly printed?: { readonly replacesOutput: boolean; readonly pieces: readonly OutputChunk[] }
+}
+
+/** The fields of `TerminalFrame` describe the main terminal. */
+export interface Frame extends TerminalFrame {
   readonly now: number
   /** The earliest time in the history. `end` is the present. */
   readonly start: number
@@ -96,18 +108,18 @@ export interface Frame {
   readonly settling: boolean
   /** The number of facts processed so far. */
   readonly factCount: number
-  readonly prompt: string
-  /** A command is running in the terminal. */
-  readonly busy: boolean
+  /** `isUsed`: it has received input. */
+  readonly second: TerminalFrame & { readonly isUsed: boolean }
   /** The file that a terminal editor command has open. */
   readonly editing: string | undefined
   /** The name of that command: `vi`, `vim` or `nano`. */
   readonly editor?: string | undefined
+  /** The terminal in which that command runs. */
+  readonly editingIn?: TerminalName
   readonly undoable: boolean
   readonly redoable: boolean
   /** Absent if unchanged since the last frame. */
   readonly scene?: Scene
-  readonly printed?: { readonly replacesOutput: boolean; readonly pieces: readonly OutputChunk[] }
   /** The fact that the last single step processed. */
   readonly stepped?: string
   /** The session for the page to save. Absent if there are no new actions. */

@@ -108,7 +108,7 @@ describe('a session', () => {
 
   it('queues pasted lines until the previous command ends', () => {
     const pasted = enter(begin(), ['sleep 2', 'echo done'])
-    expect(pasted.waiting).toEqual(['echo done'])
+    expect(pasted.waiting).toEqual([{ terminal: 'main', line: 'echo done' }])
     expect(advance(pasted, INITIAL_WORLD.now + 3000, never).waiting).toEqual([])
   })
 

@@ -12,14 +12,19 @@ import {
   worldAt,
 } from '../../../engine/cluster/history.ts'
 import { nextFact } from '../../../engine/cluster/run.ts'
-import { foregroundPrompt } from '../../../engine/cluster/terminal/terminal.ts'
+import { SECOND_TERMINAL, secondTerminalOf } from '../../../engine/cluster/terminal/second-terminal.ts'
+import { foregroundPrompt, type Terminal } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { isIdle, readsInput } from '../../../engine/shell/state.ts'
 import { nextDue } from '../../../engine/std/agenda.ts'
 import { type Millis, seconds } from '../../../engine/std/time.ts'
 import { formatFact } from './fact-text.ts'
+import type { TerminalName } from './messages.ts'
 
 export const TERMINAL = 'main'
+
+export const terminalIn = (world: World, name: TerminalName): Terminal =>
+  name === SECOND_TERMINAL ? secondTerminalOf(world) : terminalOf(world, name)
 
 /** The state of a run until idle: the last revision, when it was written, and the time limit. */
 interface IdleWait {
@@ -30,6 +35,11 @@ interface IdleWait {
   readonly idlePeriod: Millis
 }
 
+interface QueuedLine {
+  readonly terminal: TerminalName
+  readonly line: string
+}
+
 export interface Session {
   readonly history: History
   /** Simulated milliseconds per real millisecond. Zero means paused. */
@@ -38,8 +48,8 @@ export interface Session {
   readonly viewedTime: Millis | undefined
   readonly viewedWorld: World
   readonly settling: IdleWait | undefined
-  /** Input lines queued until the terminal is ready. */
-  readonly waiting: readonly string[]
+  /** Input lines queued until their terminal is ready. */
+  readonly waiting: readonly QueuedLine[]
   readonly undone: readonly History[]
   readonly stepped: string | undefined
 }
@@ -70,23 +80,24 @@ const withHistory = (session: Session, history: History): Session => ({
 const IDLE_PERIOD: Millis = seconds(10)
 const MAX_IDLE_WAIT: Millis = seconds(3600)
 
-function acceptsInput({ world }: History): boolean {
-  const terminal = terminalOf(world, TERMINAL)
+function acceptsInput({ world }: History, name: TerminalName): boolean {
+  const terminal = terminalIn(world, name)
   return isIdle(terminal.shell) || readsInput(terminal.shell) || foregroundPrompt(terminal) !== undefined
 }
 
-const lineEnteredFact = ({ speed }: Session, line: string): Fact => ({
+const lineEnteredFact = ({ speed }: Session, { terminal, line }: QueuedLine): Fact => ({
   type: 'line/entered',
-  terminal: TERMINAL,
+  terminal,
   line,
   ...(speed === 0 && { inPause: true }),
 })
 
 function drainQueuedLines(session: Session): Session {
   let { history, waiting } = session
-  while (waiting.length > 0 && acceptsInput(history)) {
-    history = doNow(history, lineEnteredFact(session, waiting[0]!))
-    waiting = waiting.slice(1)
+  const nextReady = () => waiting.findIndex(({ terminal }) => acceptsInput(history, terminal))
+  for (let at = nextReady(); at >= 0; at = nextReady()) {
+    history = doNow(history, lineEnteredFact(session, waiting[at]!))
+    waiting = waiting.toSpliced(at, 1)
   }
   return waiting === session.waiting ? session : { ...withHistory(session, history), waiting }
 }
@@ -98,18 +109,19 @@ export function applyAction(session: Session, fact: Fact): Session {
 }
 
 /** Queues typed or pasted lines. A single line goes directly to a running command. */
-export function enter(session: Session, lines: readonly string[]): Session {
-  const present: Session = { ...session, undone: [], stepped: undefined, waiting: [...session.waiting, ...lines] }
-  if (acceptsInput(present.history) || lines.length !== 1 || session.waiting.length > 0)
-    return drainQueuedLines(present)
-  return applyAction(session, lineEnteredFact(session, lines[0]!))
+export function enter(session: Session, lines: readonly string[], terminal: TerminalName = TERMINAL): Session {
+  const queued = lines.map((line) => ({ terminal, line }))
+  const present: Session = { ...session, undone: [], stepped: undefined, waiting: [...session.waiting, ...queued] }
+  const hasQueue = session.waiting.some((other) => other.terminal === terminal)
+  if (acceptsInput(present.history, terminal) || lines.length !== 1 || hasQueue) return drainQueuedLines(present)
+  return applyAction(session, lineEnteredFact(session, queued[0]!))
 }
 
-/** An interrupt also discards the queued lines. */
-export const press = (session: Session, key: 'interrupt' | 'endOfInput'): Session =>
+/** An interrupt also discards the terminal's queued lines. */
+export const press = (session: Session, key: 'interrupt' | 'endOfInput', terminal: TerminalName = TERMINAL): Session =>
   applyAction(
-    { ...session, waiting: key === 'interrupt' ? [] : session.waiting },
-    { type: 'key/pressed', terminal: TERMINAL, press: key },
+    { ...session, waiting: session.waiting.filter((queued) => key !== 'interrupt' || queued.terminal !== terminal) },
+    { type: 'key/pressed', terminal, press: key },
   )
 
 function updateIdleWait(settling: IdleWait, { server, now }: World): IdleWait | undefined {

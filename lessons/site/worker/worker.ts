@@ -106,8 +106,8 @@ type Transition = {
 }
 
 const TRANSITIONS: Transition = {
-  enter: (now, { lines }) => enter(now, lines),
-  press: (now, command) => press(now, command.press),
+  enter: (now, { lines, terminal }) => enter(now, lines, terminal),
+  press: (now, command) => press(now, command.press, command.terminal),
   save: (now, { path, text }) => applyAction(now, { type: 'file/saved', terminal: TERMINAL, path: pathOf(path), text }),
   inject: (now, { fact }) => applyAction(now, fact),
   setSpeed: (now, { speed }) => setSpeed(now, speed),
@@ -122,7 +122,7 @@ const TRANSITIONS: Transition = {
 
 const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Query, { type: K }>) => QueryResults[K] } =
   {
-    completion: (now, { line }) => queries().complete(now.history.world, line),
+    completion: (now, { line, terminal }) => queries().complete(now.history.world, line, terminal),
     inspection: ({ viewedWorld: seen }, { resource, key, as }) => queries().inspect(seen, resource, key, as),
     link: ({ history }) => sharedFrom(history),
     hash: ({ history }) => hashWorld(withoutInternet(history.world)),

@@ -1,0 +1,43 @@
+/** The second terminal, the full-height editor, Vim's options, and tables on a phone. */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { runCommand, type Site, startCommand, startSite, waitForOutput, waitForPrompt } from './site.ts'
+
+let site: Site
+
+beforeAll(async () => {
+  site = await startSite()
+})
+
+afterEach(() => site.closePages())
+
+afterAll(() => site.close())
+
+test('vi in the second terminal follows a vimrc from the first, and can take the full height', async () => {
+  const { page, complaints } = await site.open('/playground/')
+  await waitForPrompt(page)
+  await runCommand(page, "echo 'set sw=4 sts=3 cuc' > .vimrc")
+  await page.getByRole('button', { name: 'Second terminal' }).click()
+  await page.locator('.screen + .screen :focus').waitFor({ state: 'attached' })
+  await startCommand(page, "printf 'A\\na\\n' > f; vi f; tr ' \\t\\n' '_T,' < f; echo")
+  await page.getByText('~/.vimrc, line 1: "cuc" is not modelled').waitFor()
+  await page.getByRole('checkbox', { name: 'Full height' }).click()
+  expect(await page.locator('.terminal-pane').isVisible()).toBe(false)
+  for (const keys of [':%s/a/b/\nG>>oc\td', ':set paste list\no\te', ':set ic\n:%s/D/x/\n:wq\n']) {
+    await page.keyboard.type(keys.split('\t')[0]!)
+    if (!keys.includes('\t')) continue
+    await page.keyboard.press('Tab')
+    await page.keyboard.type(keys.split('\t')[1]!)
+    await page.keyboard.press('Escape')
+  }
+  await waitForOutput(page, /^A,____b,____c_x,Te,$/m)
+  expect(await page.locator('.screen:visible').count()).toBe(2)
+  expect(complaints).toEqual([])
+})
+
+test('on a phone, a table scrolls and other output wraps', async () => {
+  const { page } = await site.open('/playground/', { width: 390 })
+  await waitForPrompt(page)
+  await runCommand(page, 'kubectl get no -o wide; seq -s, 40')
+  expect(await waitForOutput(page, /^NAME .* CONTAINER-RUNTIME$/m)).not.toMatch(/^1,2,.*,40$/m)
+  expect(await page.locator('.screen').evaluate((screen) => screen.scrollWidth)).toBeGreaterThan(800)
+})
