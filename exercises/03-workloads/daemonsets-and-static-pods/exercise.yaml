@@ -6,6 +6,7 @@ scene:
   apply: [scene/hotel.yaml]
   verify:
     - { object: { resource: daemonsets.apps, name: watchman }, where: { status.desiredNumberScheduled: 2, status.numberReady: 2 } }
+protect: true
 tasks:
   every-floor:
     keep:
@@ -19,9 +20,11 @@ tasks:
     mode: level
     needs: [every-floor]
     check:
-      object: { resource: daemonsets.apps, name: watchman }
-      where: { "spec.template.spec.containers[0].image": "nginx:1.28", status.updatedNumberScheduled: 3, status.numberAvailable: 3 }
-      message: old-lamps
+      all:
+        - { container: { resource: daemonsets.apps, name: watchman }, image: "nginx:1.28" }
+        - object: { resource: daemonsets.apps, name: watchman }
+          where: { status.updatedNumberScheduled: 3, status.numberAvailable: 3 }
+          message: old-lamps
   bell:
     mode: level
     weight: 2
@@ -29,8 +32,9 @@ tasks:
       all:
         - object: { resource: pods, name: bell-node-2 }
         - object: { resource: pods, name: bell-node-2 }
-          where: { 'metadata.annotations["kubernetes.io/config.source"]': file, "spec.containers[0].image": "*nginx:1.27", status.phase: Running }
+          where: { 'metadata.annotations["kubernetes.io/config.source"]': file, status.phase: Running }
           message: not-from-a-file
+        - { container: { resource: pods, name: bell-node-2 }, image: "nginx:1.27" }
   stolen:
     mode: edge
     needs: [bell]
@@ -38,4 +42,7 @@ tasks:
   who:
     mode: answer
     needs: [stolen]
-    check: { oneOf: [kubelet, the kubelet, "kubelet of node-2", "the kubelet of node-2", "kubelet on node-2", "the kubelet on node-2", "node-2 kubelet", "node-2 上的 kubelet", "node-2 的 kubelet"], message: not-them }
+    check:
+      choice: kubelet
+      options: [daemonset, scheduler, kubelet, apiserver]
+      accept: [kubelet of node-2, kubelet on node-2, node-2 kubelet, node-2 上的 kubelet, node-2 的 kubelet]

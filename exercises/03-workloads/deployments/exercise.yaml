@@ -2,13 +2,16 @@ id: workloads/deployments
 level: do
 minutes: 15
 world: { nodes: 3, seed: 5 }
+protect: true
 tasks:
   four-replicas:
     mode: edge
     weight: 2
     check:
-      object: { resource: deployments.apps, name: web }
-      where: { spec.replicas: 4, status.readyReplicas: 4, "spec.template.spec.containers[0].image": "*nginx*" }
+      all:
+        - object: { resource: deployments.apps, name: web }
+          where: { spec.template.metadata.labels.app: web, spec.replicas: 4, status.readyReplicas: 4 }
+        - { container: { resource: deployments.apps, name: web }, image: nginx }
   six-replicas:
     mode: level
     weight: 2
@@ -32,16 +35,19 @@ tasks:
     mode: level
     needs: [six-replicas, pod-killed, node-lost]
     check:
-      count: { resource: pods, labels: { app: web } }
-      where: { "status.conditions[type=Ready].status": "True", metadata.deletionTimestamp: absent }
-      min: 6
-      message: not-healed
+      all:
+        - count: { resource: pods, labels: { app: web } }
+          where: { "status.conditions[type=Ready].status": "True", metadata.deletionTimestamp: absent }
+          min: 6
+          message: not-healed
+        - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 6 } }
   who-did-what:
     mode: answer
     check:
-      oneOf:
+      choice: in-order
+      options: [scheduler-first, kubelet-first, in-order, endpoints-first]
+      accept:
         - deployment replicaset scheduler kubelet endpointslice
         - deployment, replicaset, scheduler, kubelet, endpointslice
         - deployment,replicaset,scheduler,kubelet,endpointslice
         - deployment、replicaset、scheduler、kubelet、endpointslice
-      message: wrong-order

@@ -11,17 +11,19 @@ protect: true
 tasks:
   how-many:
     mode: answer
-    check: { oneOf: ["3", three, 三, 三个], message: count-again }
+    check: { oneOf: ["3", three, 三, 三个, 三个 Pod], message: count-again }
   cake:
     mode: eventually
     within: 60
     weight: 2
+    keep:
+      - { object: { resource: jobs.batch, name: cake }, paths: ["spec.template.spec.containers[0].command"], replaceable: true }
     check:
       all:
         - object: { resource: jobs.batch, name: cake }
           where: { "spec.template.spec.containers[0].env[name=SUGAR].value": "200" }
           message: too-sweet
-        - { object: { resource: jobs.batch, name: cake }, where: { status.succeeded: 1 }, message: not-baked }
+        - { object: { resource: jobs.batch, name: cake }, where: { status.succeeded: ">=1" }, message: not-baked }
   rolls:
     mode: eventually
     within: 120
@@ -37,10 +39,13 @@ tasks:
     weight: 2
     check:
       all:
-        - any:
-            - { object: { resource: cronjobs.batch, name: sweep }, where: { spec.schedule: "*/10 * * * *" } }
-            - { object: { resource: cronjobs.batch, name: sweep }, where: { spec.schedule: "0,10,20,30,40,50 * * * *" } }
+        # In `where`, the asterisks of a schedule would be wildcards.
+        - command: >-
+            kubectl get cronjob sweep -o jsonpath='{.spec.schedule}'
+            | grep -Eq '^((\*|0|0-5[0-9])/10|00?,10,20,30,40,50)( +(\*|\?|\*/1)){4} *$' && echo matches
+          contains: matches
           message: when
+        - { absent: { resource: cronjobs.batch, name: sweep }, where: { spec.suspend: true }, message: suspended }
         - object: { resource: cronjobs.batch, name: sweep }
           where: { spec.concurrencyPolicy: Forbid }
           message: two-brooms

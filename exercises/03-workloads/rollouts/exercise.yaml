@@ -7,6 +7,7 @@ scene:
   verify:
     - { object: { resource: deployments.apps, name: radio }, where: { status.readyReplicas: 4 } }
     - { object: { resource: pods, name: listener }, where: { status.phase: Running } }
+protect: true
 tasks:
   never-silent:
     mode: throughout
@@ -29,17 +30,18 @@ tasks:
     within: 90
     weight: 2
     check:
-      object: { resource: deployments.apps, name: radio }
-      where: { "status.conditions[type=Progressing].reason": ProgressDeadlineExceeded }
-      message: no-deadline
+      all:
+        - object: { resource: deployments.apps, name: radio }
+          where: { "status.conditions[type=Progressing].reason": ProgressDeadlineExceeded }
+          message: no-deadline
+        - { object: { resource: deployments.apps, name: radio }, where: { spec.progressDeadlineSeconds: 60 } }
   new-song:
     mode: level
     needs: [never-silent]
     check:
-      object: { resource: deployments.apps, name: radio }
-      where:
-        "spec.template.spec.containers[0].image": "*nginx:1.28*"
-        status.updatedReplicas: 4
-        status.readyReplicas: 4
-        status.replicas: 4
-      message: not-updated
+      all:
+        - { container: { resource: deployments.apps, name: radio }, image: "nginx:1.28" }
+        - object: { resource: deployments.apps, name: radio }
+          where: { status.updatedReplicas: 4, status.readyReplicas: 4, status.replicas: 4 }
+          message: not-updated
+        - { routes: { name: radio }, to: { labels: { app: radio } } }

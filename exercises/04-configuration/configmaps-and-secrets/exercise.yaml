@@ -6,6 +6,7 @@ scene:
   apply: [scene/menu.yaml]
   verify:
     - { object: { resource: deployments.apps, name: menu }, where: { spec.replicas: 2, status.readyReplicas: absent } }
+protect: true
 tasks:
   password:
     mode: level
@@ -23,7 +24,7 @@ tasks:
       message: no-language
   opens:
     keep:
-      - { object: { resource: deployments.apps, name: menu }, paths: ["spec.template.spec.containers[0].env", spec.template.spec.volumes], replaceable: true, message: references-changed }
+      - { object: { resource: deployments.apps, name: menu }, paths: ["spec.template.spec.containers[0].env", "spec.template.spec.containers[0].volumeMounts", spec.template.spec.volumes], replaceable: true, message: references-changed }
     mode: eventually
     within: 180
     weight: 2
@@ -32,5 +33,6 @@ tasks:
   who-notices:
     mode: answer
     check:
-      oneOf: [file, files, volume, volumes, the file, the volume, 文件, 卷]
-      message: not-that-one
+      choice: file
+      options: [env, file, both, neither]
+      accept: [files, volume, volumes, 文件, 卷]

@@ -2,6 +2,7 @@ id: configuration/helm
 level: do
 minutes: 20
 world: { nodes: 2, seed: 21 }
+protect: true
 tasks:
   chart:
     mode: level
@@ -15,6 +16,8 @@ tasks:
       all:
         - { command: helm status station, contains: "STATUS: deployed", message: not-open }
         - { object: { resource: deployments.apps, name: station }, where: { status.readyReplicas: 2 }, message: too-few }
+        - { command: helm get values station, contains: "replicas: 2", message: values-missing }
+        - { command: helm get values station, contains: "coffee:", message: values-missing }
   price:
     mode: level
     weight: 2
@@ -26,6 +29,8 @@ tasks:
           contains: Coffee 5
           message: old-price
         - { command: helm upgrade station scene/menu --reuse-values, contains: has been upgraded, message: by-hand }
+        - object: { resource: deployments.apps, name: station }
+          where: { "spec.template.spec.containers[0].env[name=MENU].value": Coffee 5 }
   trial:
     mode: level
     weight: 2

@@ -7,13 +7,16 @@ scene:
   verify:
     - object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }
       where: { "status.conditions[type=ScalingActive].status": "False" }
+protect: true
 tasks:
   measured:
     mode: level
     check:
-      object: { resource: deployments.apps, namespace: kube-system, name: metrics-server }
-      where: { status.readyReplicas: ">=1" }
-      message: no-metrics
+      all:
+        - object: { resource: deployments.apps, namespace: kube-system, name: metrics-server }
+          where: { status.readyReplicas: ">=1" }
+          message: no-metrics
+        - { command: kubectl top nodes, contains: CPU(cores), message: no-node-metrics }
   share:
     mode: level
     check:
@@ -22,7 +25,8 @@ tasks:
       message: share-of-what
   helpers:
     keep:
-      - { object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }, paths: [spec.minReplicas, "spec.metrics[0].resource.target.averageUtilization"], replaceable: true, message: hpa-changed }
+      - { object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }, paths: [spec.minReplicas, spec.scaleTargetRef.name, spec.metrics], replaceable: true, message: hpa-changed }
+      - { object: { resource: services, name: lemonade }, paths: [spec.selector] }
     mode: eventually
     within: 150
     weight: 2
@@ -33,7 +37,7 @@ tasks:
           where: { status.readyReplicas: ">=3" }
           message: still-alone
         - object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }
-          where: { status.desiredReplicas: ">=3" }
+          where: { status.desiredReplicas: ">=3", "status.conditions[type=ScalingActive].status": "True" }
           message: still-alone
   patience:
     mode: level

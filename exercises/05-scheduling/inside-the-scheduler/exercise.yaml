@@ -8,6 +8,7 @@ scene:
     - { object: { resource: pods, labels: { ship: ferry } }, where: { status.phase: Pending } }
     - { object: { resource: pods, labels: { ship: tanker } }, where: { status.phase: Pending } }
     - { count: { resource: pods, labels: { ship: yacht } }, where: { status.phase: Pending }, min: 1, max: 1 }
+protect: true
 tasks:
   ferry:
     mode: eventually
@@ -16,7 +17,7 @@ tasks:
     check:
       all:
         - { object: { resource: deployments.apps, name: ferry }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
-        - { object: { resource: deployments.apps, name: ferry }, where: { status.readyReplicas: 1 }, message: not-scheduled }
+        - { object: { resource: deployments.apps, name: ferry }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: not-scheduled }
   tanker:
     mode: eventually
     within: 20
@@ -24,7 +25,7 @@ tasks:
       all:
         - { object: { resource: deployments.apps, name: tanker }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
         - object: { resource: deployments.apps, name: tanker }
-          where: { "spec.template.spec.containers[0].resources.requests.memory": 40Mi, status.readyReplicas: 1 }
+          where: { "spec.template.spec.containers[0].resources.requests.memory": 40Mi, status.readyReplicas: 1, status.replicas: 1 }
           message: too-deep
   yacht:
     mode: eventually
@@ -37,9 +38,18 @@ tasks:
           where:
             "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey": kubernetes.io/hostname
           message: any-pier
-        - command: kubectl get deployment yacht -o jsonpath='{..podAffinityTerm.labelSelector}'
-          contains: '"yacht"'
+        - any:
+            - object: { resource: deployments.apps, name: yacht }
+              where:
+                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchLabels.ship": yacht
+            - object: { resource: deployments.apps, name: yacht }
+              where:
+                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchExpressions[key=ship].operator": In
+                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchExpressions[key=ship].values[0]": yacht
           message: any-pier
+        - object: { resource: deployments.apps, name: yacht }
+          where: { "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]": absent }
+        - { object: { resource: deployments.apps, name: yacht }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
   seaplane:
     mode: answer
     weight: 2

@@ -7,20 +7,23 @@ scene:
   verify:
     - { count: { resource: pods, labels: { app: tower } }, where: { status.phase: Pending }, min: 1 }
     - { count: { resource: pods, labels: { app: check-in } }, where: { spec.nodeName: node-2 }, min: 3 }
+protect: true
 tasks:
   tower:
     keep:
       - { object: { resource: deployments.apps, name: tower }, paths: ["spec.template.spec.containers[0].resources"], replaceable: true, message: requests-changed }
-      - { object: { resource: deployments.apps, name: souvenirs }, paths: ["spec.template.spec.containers[0].resources"], message: requests-changed }
-      - { object: { resource: deployments.apps, name: check-in }, paths: ["spec.template.spec.containers[0].resources"], message: requests-changed }
+      - { object: { resource: deployments.apps, name: souvenirs }, paths: ["spec.template.spec.containers[0].resources"], replaceable: true, message: requests-changed }
+      - { object: { resource: deployments.apps, name: check-in }, paths: ["spec.template.spec.containers[0].resources"], replaceable: true, message: requests-changed }
+      - { object: { resource: deployments.apps, name: tower }, paths: [spec.replicas], replaceable: true }
+      - { object: { resource: deployments.apps, name: check-in }, paths: [spec.replicas], replaceable: true }
     mode: level
     weight: 2
     check:
       all:
         - { object: { resource: deployments.apps, name: tower }, where: { status.readyReplicas: 1 }, message: no-tower }
         - { object: { resource: deployments.apps, name: souvenirs }, where: { spec.replicas: 10 }, message: by-hand }
-        - object: { resource: deployments.apps, name: tower }
-          where: { spec.template.spec.priorityClassName: present }
+        - object: { resource: pods, labels: { app: tower } }
+          where: { status.phase: Running, spec.priority: ">=1" }
           message: no-priority
         - { object: { resource: deployments.apps, name: check-in }, where: { status.readyReplicas: 3 }, message: check-in-closed }
   counters:
@@ -43,4 +46,6 @@ tasks:
         - { evicted: { resource: pods }, where: { spec.nodeName: node-2 } }
         - { absent: { resource: pods, labels: { app: check-in } }, where: { spec.nodeName: node-2 }, message: drain-blocked }
         - { absent: { resource: pods, labels: { app: souvenirs } }, where: { spec.nodeName: node-2 }, message: drain-blocked }
+        - { absent: { resource: pods, labels: { app: tower } }, where: { spec.nodeName: node-2 }, message: drain-blocked }
+        - { count: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.unschedulable: true }, max: 1, message: other-nodes }
         - { object: { resource: deployments.apps, name: check-in }, where: { status.readyReplicas: 3 }, message: check-in-closed }

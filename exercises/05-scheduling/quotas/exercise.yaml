@@ -6,6 +6,7 @@ scene:
   apply: [scene/rules.yaml, scene/cheese.yaml]
   verify:
     - { object: { resource: deployments.apps, name: cheese }, where: { status.readyReplicas: 2 } }
+protect: { except: [{ resource: limitranges }] }
 tasks:
   cheese:
     mode: eventually
@@ -14,10 +15,10 @@ tasks:
     check:
       all:
         - object: { resource: resourcequotas, name: square }
-          where: { 'spec.hard["requests.cpu"]': "1" }
+          where: { 'spec.hard["requests.cpu"]': "1", spec.scopes: absent, spec.scopeSelector: absent }
           message: square-grew
         - object: { resource: deployments.apps, name: cheese }
-          where: { "spec.template.spec.containers[0].resources.requests": absent }
+          where: { "spec.template.spec.containers[0].resources.requests": absent, "spec.template.spec.containers[0].resources.limits": absent }
           message: one-stall-only
         - { object: { resource: deployments.apps, name: cheese }, where: { status.readyReplicas: 5 }, message: not-all-open }
   giants:

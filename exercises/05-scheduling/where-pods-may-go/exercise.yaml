@@ -7,11 +7,14 @@ scene:
   verify:
     - { count: { resource: pods, labels: { app: paintings } }, where: { status.phase: Pending }, min: 2 }
     - { count: { resource: pods, labels: { app: dinosaur } }, where: { status.phase: Pending }, min: 1 }
+protect: true
 tasks:
   paintings:
     mode: eventually
     within: 60
     weight: 2
+    keep:
+      - { object: { resource: deployments.apps, name: paintings }, paths: [spec.template.spec.nodeSelector], replaceable: true, message: too-bright }
     check:
       all:
         - object: { resource: deployments.apps, name: paintings }
@@ -21,6 +24,7 @@ tasks:
         - object: { resource: deployments.apps, name: paintings }
           where: { status.readyReplicas: 2 }
           message: still-waiting
+        - { count: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { metadata.labels.light: dim }, max: 1, message: other-nodes }
   dinosaur:
     mode: eventually
     within: 60
@@ -51,7 +55,13 @@ tasks:
           where: { spec.nodeName: node-3, status.phase: Running }
           message: guard-elsewhere
         - any:
-            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[key=guards]": present } }
+            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[key=guards].value": only } }
+            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[key=guards].operator": Exists } }
             - object: { resource: pods, name: guard }
-              where: { "spec.tolerations[0].operator": Exists, "spec.tolerations[0].key": absent }
+              where: { "spec.tolerations[operator=Exists]": present, "spec.tolerations[operator=Exists].key": absent }
           message: no-toleration
+        - any:
+            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[key=guards].effect": absent } }
+            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[effect=NoSchedule]": present } }
+          message: no-toleration
+        - { container: { resource: pods, name: guard }, image: "nginx:1.27" }

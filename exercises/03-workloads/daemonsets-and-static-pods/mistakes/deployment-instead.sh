@@ -1,4 +1,3 @@
 # catches: every-floor
 # message: unguarded
 kubectl create deployment watchmen --image=nginx:1.27 --replicas=3
-sleep 20

@@ -1,4 +1,3 @@
 # catches: every-floor
 # message: taint-changed
 kubectl taint node node-3 node-role.kubernetes.io/control-plane-
-sleep 10

@@ -1,7 +1,6 @@
 # catches: who
-# message: not-them
+# message: who.daemonset
 kubectl run bell --image=nginx:1.27 --dry-run=client -o yaml | ssh node-2 'cat > /etc/kubernetes/manifests/bell.yaml'
 sleep 10
 kubectl delete pod bell-node-2
 answer who daemonset
-sleep 10

@@ -3,4 +3,3 @@
 kubectl scale statefulset room --replicas=3
 kubectl rollout status statefulset/room
 kubectl set image pod/room-2 web=nginx:1.28
-sleep 15

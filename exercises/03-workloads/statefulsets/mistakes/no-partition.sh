@@ -3,4 +3,3 @@
 kubectl scale statefulset room --replicas=3
 kubectl rollout status statefulset/room
 kubectl set image statefulset/room web=nginx:1.28
-sleep 30

@@ -6,4 +6,3 @@ helm upgrade station scene/menu --reuse-values --set coffee=5 --wait
 helm upgrade station scene/menu --reuse-values --set tag=9.9
 sleep 10
 helm rollback station 1 --wait
-sleep 5

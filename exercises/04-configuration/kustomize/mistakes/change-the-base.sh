@@ -11,4 +11,3 @@ END
 sed -i s/clowns/lions/ scene/base/kustomization.yaml
 kubectl apply -k scene/village
 kubectl apply -k scene/city
-sleep 15

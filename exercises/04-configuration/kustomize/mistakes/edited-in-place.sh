@@ -12,4 +12,3 @@ kubectl apply -k scene/village
 kubectl apply -k scene/city
 sleep 15
 kubectl get configmap -o name | grep city | xargs -I @ kubectl patch @ -p '{"data":{"SHOW":"lions"}}'
-sleep 5

@@ -21,4 +21,3 @@ configMapGenerator:
 END
 kubectl apply -k scene/village
 kubectl apply -k scene/city
-sleep 15

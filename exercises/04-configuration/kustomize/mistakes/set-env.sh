@@ -12,4 +12,3 @@ kubectl apply -k scene/village
 kubectl apply -k scene/city
 sleep 15
 kubectl set env deployment/city-tent SHOW=lions
-sleep 45

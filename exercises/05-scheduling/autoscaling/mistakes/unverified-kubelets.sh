@@ -2,4 +2,3 @@
 # message: no-metrics
 kubectl apply -f add-ons/metrics-server.yaml
 kubectl set resources deployment lemonade --requests=cpu=50m
-sleep 60

@@ -1,4 +1,3 @@
 # catches: yacht
 # message: one-at-sea
 kubectl scale deployment yacht --replicas=3
-sleep 10

@@ -6,4 +6,3 @@ kubectl rollout status deployment/tower
 kubectl create pdb check-in --selector=app=check-in --min-available=2
 sleep 5
 kubectl drain node-2 --ignore-daemonsets --disable-eviction
-sleep 10

@@ -1,4 +1,3 @@
 # catches: tower
 # message: requests-changed
 kubectl set resources deployment tower --requests=cpu=10m
-sleep 10

@@ -1,4 +1,3 @@
 # catches: tower
 # message: by-hand
 kubectl scale deployment souvenirs --replicas=5
-sleep 20

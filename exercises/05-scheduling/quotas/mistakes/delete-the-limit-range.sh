@@ -2,4 +2,3 @@
 # message: not-all-open
 kubectl delete limitrange stalls
 kubectl delete pods -l app=cheese
-sleep 20

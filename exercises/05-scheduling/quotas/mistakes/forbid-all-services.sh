@@ -1,4 +1,3 @@
 # catches: toll
 # message: free-one-refused
 kubectl patch resourcequota square -p '{"spec":{"hard":{"services":"0"}}}'
-sleep 5

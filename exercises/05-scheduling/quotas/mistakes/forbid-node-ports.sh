@@ -1,4 +1,3 @@
 # catches: toll
 # message: free-one-refused
 kubectl create quota ports --hard=services.nodeports=0
-sleep 5

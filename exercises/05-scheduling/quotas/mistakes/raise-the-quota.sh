@@ -1,4 +1,3 @@
 # catches: cheese
 # message: square-grew
 kubectl patch resourcequota square -p '{"spec":{"hard":{"requests.cpu":"4"}}}'
-sleep 30

@@ -1,4 +1,3 @@
 # catches: paintings
 # message: still-waiting
 kubectl label node node-1 light=dim
-sleep 15

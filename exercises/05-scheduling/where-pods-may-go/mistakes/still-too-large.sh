@@ -1,4 +1,3 @@
 # catches: dinosaur
 # message: too-large
 kubectl set resources deployment dinosaur --requests=cpu=4
-sleep 15
