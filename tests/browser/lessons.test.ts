@@ -91,7 +91,10 @@ test('a session of an earlier scene goes on with its tasks, until the user start
   await waitForOutput(page, /pod\/hello-too created/)
   await page.locator('.exercise h3').hover()
   await page.locator('.task.met').first().waitFor()
-  await page.locator('.notice', { hasText: STRINGS.en.outdated }).getByText(STRINGS.en.startOver).click()
+  await page
+    .locator('.notice', { hasText: STRINGS.en.outdated })
+    .getByRole('button', { name: STRINGS.en.startOver })
+    .click()
   await page.getByRole('button', { name: STRINGS.en.startExercise }).waitFor()
   await waitForPrompt(page)
   expect(await terminalText(page)).not.toContain('hello-too')
