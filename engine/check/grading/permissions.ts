@@ -56,12 +56,18 @@ function boundRules(store: Store, user: User): readonly BoundRules[] {
 
 const EVERYONE = ['system:authenticated', 'system:unauthenticated', 'system:serviceaccounts']
 
-/** What everyone had at the start. If the check is about everyone, only the built-in bindings are exempt. */
-function commonRules(initial: Store, user: User, { group = '' }: Identity): readonly ScopedRules[] {
+/**
+ * What everyone had at the start, through bindings that still apply to everyone. If the check is about everyone, only
+ * the built-in bindings are exempt.
+ */
+function commonRules(initial: Store, current: Store, user: User, { group = '' }: Identity): readonly ScopedRules[] {
   const isAboutEveryone = EVERYONE.includes(group) || user.name === 'system:anonymous'
-  return boundRules(initial, { name: '', groups: user.groups.filter((name) => EVERYONE.includes(name)) }).filter(
-    ({ binding }) => !isAboutEveryone || /^(system|kubeadm):/.test(binding.metadata.name),
-  )
+  const anyone = { name: '', groups: user.groups.filter((name) => EVERYONE.includes(name)) }
+  const keyOf = ({ namespace, binding }: BoundRules): string => `${namespace}/${binding.metadata.name}`
+  const remaining = new Set(boundRules(current, anyone).map(keyOf))
+  return boundRules(initial, anyone)
+    .filter((bound) => remaining.has(keyOf(bound)))
+    .filter(({ binding }) => !isAboutEveryone || /^(system|kubeadm):/.test(binding.metadata.name))
 }
 
 /** From `pods/log`, `deployments.apps/scale`, `*` or `/healthz`. */
@@ -119,7 +125,8 @@ export function checkPermissions(
   const user = userOf(identity)
   const who = identity.serviceAccount ?? identity.user ?? identity.group ?? ''
   const original = policyOf(initial)
-  const granted = boundRules(policyOf(world), user)
+  const current = policyOf(world)
+  const granted = boundRules(current, user)
   const required = [...(exactly ?? []), ...atLeast].map((access) => rulesIn(original, access))
   for (const { namespace, rules } of required) {
     const missing = rules.flatMap(permissionsOf).find((one) => !includes(granted, namespace, one, user))
@@ -127,7 +134,7 @@ export function checkPermissions(
   }
   if (!exactly && !atMost) return undefined
   const optional = (atMost ?? []).map((access) => rulesIn(original, access))
-  const allowed = [...required, ...optional, ...commonRules(original, user, identity)]
+  const allowed = [...required, ...optional, ...commonRules(original, current, user, identity)]
   for (const { namespace, rules, binding } of granted) {
     const extra = rules
       .flatMap(permissionsOf)
