@@ -7,13 +7,17 @@ scene:
   apply: [scene/lamps.yaml, scene/north.yaml]
   verify:
     - { command: kubectl get lamps, contains: north }
+protect: true
 tasks:
   kinds:
     mode: level
-    check: { command: echo = $(sort kinds.txt) =, contains: = Foghorn Lamp =, message: other-kinds }
+    check:
+      command: echo "=$(tr -d ' ' < kinds.txt | grep . | sort | tr '\n' ,)="
+      contains: =Foghorn,Lamp,=
+      message: other-kinds
   south:
     keep:
-      - { object: { resource: customresourcedefinitions.apiextensions.k8s.io, name: lamps.coast.example } }
+      - { object: { resource: customresourcedefinitions.apiextensions.k8s.io, labels: {} }, paths: [spec] }
     mode: level
     weight: 2
     check:
@@ -23,6 +27,8 @@ tasks:
     mode: level
     weight: 2
     check:
-      object: { resource: lamps.coast.example, name: north }
-      where: { spec.colour: white, spec.rhythm.flashes: 2, spec.rhythm.everySeconds: 5 }
-      message: other-north
+      all:
+        - { object: { resource: lamps.coast.example, name: north } }
+        - object: { resource: lamps.coast.example, name: north }
+          where: { spec.colour: white, spec.rhythm.flashes: 2, spec.rhythm.everySeconds: 5 }
+          message: other-north

@@ -4,7 +4,9 @@ minutes: 8
 exam: { domain: deployment, points: 7, lesson: configuration/kustomize }
 world: { nodes: 1, seed: 6 }
 scene:
-  command: kubectl create namespace winter; cp -r scene/stall /tmp/before
+  files: [scene/stall/kustomization.yaml, scene/stall/stall.yaml]
+  command: kubectl create namespace winter
+protect: true
 tasks:
   winter:
     mode: level
@@ -12,19 +14,21 @@ tasks:
     check:
       all:
         - object: { resource: deployments.apps, namespace: winter, name: stall }
-          where: { status.readyReplicas: 3, "spec.template.spec.containers[0].image": "nginx:1.27" }
+          where: { spec.replicas: 3, status.updatedReplicas: 3, status.readyReplicas: 3 }
+        - { container: { resource: deployments.apps, namespace: winter, name: stall }, image: "nginx:1.27" }
         - { command: echo =$(kubectl exec -n winter deploy/stall -- printenv TODAY)=, contains: =chestnuts=, message: other-fruit }
   overlay:
     mode: level
     weight: 3
     check:
       all:
+        # The digest of the base, without whitespace.
+        - command: cat scene/stall/kustomization.yaml scene/stall/stall.yaml | tr -d ' \n' | sha256sum
+          contains: "c923c2d8e48d7eae"
+          message: base-changed
         - { command: kubectl diff -k winter && echo the same, contains: the same, message: not-from-there }
-        - { command: kubectl kustomize scene/stall, contains: "TODAY: apples", message: base-changed }
-        - { command: kubectl kustomize scene/stall, contains: "nginx:1.26", message: base-changed }
-        - { command: "kubectl kustomize scene/stall | grep -E 'replicas|namespace'", contains: ":", not: true, message: base-changed }
         - command: >-
-            kubectl kustomize winter > built.yaml && grep -q 'namespace: winter' built.yaml && grep -q 'replicas: 3' built.yaml &&
+            kubectl kustomize winter > built.yaml && grep -q 'namespace: winter' built.yaml && grep -q 'replicas: 3$' built.yaml &&
             grep -q nginx:1.27 built.yaml && grep -q chestnuts built.yaml && echo complete
           contains: complete
           message: incomplete-overlay

@@ -10,15 +10,20 @@ scene:
     kubectl set env deployment announcer -n station VOICE=otto; sleep 50
   verify:
     - { command: kubectl top pods -n station, contains: luggage }
+protect: true
 tasks:
   why:
     mode: level
     weight: 2
     check:
       all:
-        - { command: cat why.txt, contains: the tape of otto has no numbers above 2, message: not-why }
+        - { command: cat why.txt, contains: ERROR the tape of otto has no numbers above 2, message: not-why }
         - { command: echo =$(grep -v ERROR why.txt | grep -c .)=, contains: =0=, message: too-much }
   back:
+    keep:
+      - object: { resource: deployments.apps, namespace: station, name: announcer }
+        paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"]
+        message: other-voice
     mode: level
     weight: 2
     check:
@@ -26,7 +31,6 @@ tasks:
         - object: { resource: deployments.apps, namespace: station, name: announcer }
           where: { status.updatedReplicas: 2, status.readyReplicas: 2, status.replicas: 2 }
           message: not-ready
-        - { command: kubectl logs -n station deploy/announcer, contains: platform 3, message: other-voice }
         - object: { resource: deployments.apps, namespace: station, name: announcer }
           where: { "spec.template.spec.containers[0].env[name=VOICE].value": anna }
           message: other-voice

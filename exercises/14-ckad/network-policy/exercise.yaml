@@ -5,16 +5,23 @@ exam: { domain: networking, points: 7, lesson: networking/network-policies }
 world: { nodes: 1, seed: 14, addOns: [kube-network-policies] }
 scene:
   apply: [scene/castle.yaml, scene/people.yaml]
+protect: true
 tasks:
   ways:
     keep:
-      - { object: { resource: services, namespace: castle, labels: {} }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: services, namespace: castle, labels: {} }, paths: [spec.selector, spec.ports], replaceable: true }
     mode: level
     weight: 4
     check:
       all:
         - { reach: "kitchen:80", from: { namespace: castle, name: cook } }
         - { reach: "chest:80", from: { namespace: castle, name: kitchen } }
+        - { routes: { namespace: castle, name: kitchen }, to: { name: kitchen } }
+        - { routes: { namespace: castle, name: chest }, to: { name: chest } }
+        - any:
+            - { object: { resource: pods, namespace: castle, name: cook }, where: { metadata.labels.apron: "yes" } }
+            - { object: { resource: pods, namespace: castle, name: cook }, where: { metadata.labels.room: kitchen } }
+          message: pods-unchanged
   walls:
     mode: level
     weight: 2

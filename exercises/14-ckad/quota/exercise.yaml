@@ -7,6 +7,7 @@ scene:
   apply: [scene/bees.yaml]
   verify:
     - { object: { resource: deployments.apps, namespace: meadow, name: hive }, where: { status.readyReplicas: absent } }
+protect: true
 tasks:
   hive:
     keep:
@@ -24,7 +25,10 @@ tasks:
   guests:
     keep:
       - { object: { resource: resourcequotas, namespace: meadow, name: flowers }, paths: [spec.hard], message: more-flowers }
-    mode: level
+    # Without the quota, which the learner's test Pods may have used up.
+    mode: eventually
+    when: kubectl delete resourcequota flowers -n meadow
+    within: 2
     weight: 3
     check:
       all:

@@ -5,6 +5,7 @@ exam: { domain: networking, points: 6, lesson: networking/services }
 world: { nodes: 1, seed: 15 }
 scene:
   apply: [scene/market.yaml]
+protect: true
 tasks:
   fish:
     keep:
@@ -14,15 +15,17 @@ tasks:
     weight: 3
     check:
       all:
+        - { routes: { namespace: market, name: fish }, to: { labels: { stall: fish } }, port: 80, targetPort: 7070 }
         - { command: "kubectl exec customer -- curl -s -m 2 http://fish.market", contains: fresh fish, message: no-fish }
-        - { command: "kubectl get endpointslices -n market -l kubernetes.io/service-name=fish -o jsonpath='={.items[*].endpoints[*].conditions.ready}='", contains: =true true=, message: one-stall }
   flowers:
     mode: level
     weight: 2
     check:
       all:
+        - { routes: { namespace: market, name: flowers }, to: { labels: { stall: flowers } }, port: 8080, targetPort: 5678 }
+        - object: { resource: services, namespace: market, name: flowers }
+          where: { spec.type: NodePort, "spec.ports[port=8080].nodePort": 30200 }
         - { command: "curl -s -m 2 http://172.18.0.3:30200", contains: red tulips, message: not-outside }
-        - { command: "kubectl exec customer -- curl -s -m 2 http://flowers.market:8080", contains: red tulips, message: not-inside }
   where:
     mode: level
     check:

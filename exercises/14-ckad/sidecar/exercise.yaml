@@ -7,14 +7,17 @@ scene:
   apply: [scene/shelf.yaml, scene/lighthouse.yaml]
   verify:
     - { command: kubectl exec deploy/keeper -- cat /logbook/night.txt, contains: the lamp is lit }
+protect: true
 tasks:
   kept:
+    keep:
+      - { object: { resource: deployments.apps, name: keeper }, paths: ["spec.template.spec.containers[name=keeper].command"], replaceable: true }
     mode: level
     weight: 3
     check:
       all:
         - object: { resource: persistentvolumeclaims, name: logbook }
-          where: { status.phase: Bound, spec.resources.requests.storage: 200Mi, "spec.accessModes[0]": ReadWriteOnce }
+          where: { status.phase: Bound, spec.resources.requests.storage: 200Mi, "spec.accessModes[0]": ReadWriteOnce, "spec.accessModes[1]": absent }
         - command: kubectl get deployment keeper -o json | jq -c '[.spec.template.spec.volumes[]?.persistentVolumeClaim.claimName]'
           contains: '"logbook"'
           message: claim-not-used
@@ -26,13 +29,17 @@ tasks:
   reader:
     keep:
       - { object: { resource: deployments.apps, name: keeper }, paths: ["spec.template.spec.containers[name=keeper].command"], replaceable: true }
-    mode: level
+    mode: eventually
+    when: kubectl exec deploy/keeper -c keeper -- sh -c 'echo a ship passed >> /logbook/night.txt'
+    within: 12
     weight: 3
     check:
       all:
-        - { command: kubectl logs deploy/keeper -c reader, contains: the lamp is lit, message: reads-nothing }
         - object: { resource: deployments.apps, name: keeper }
           where: { "spec.template.spec.initContainers[name=reader].restartPolicy": Always }
           message: no-sidecar
-        - object: { resource: deployments.apps, name: keeper }
-          where: { "spec.template.spec.initContainers[name=reader].image": "*busybox:1.36" }
+        - { container: { resource: deployments.apps, name: keeper }, named: reader, image: "busybox:1.36" }
+        - object: { resource: pods, labels: { app: keeper } }
+          where: { "status.initContainerStatuses[name=reader].state.running": present }
+          message: not-running
+        - { command: kubectl logs deploy/keeper -c reader, contains: a ship passed, message: reads-nothing }

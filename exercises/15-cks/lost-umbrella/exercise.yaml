@@ -5,6 +5,7 @@ exam: { domain: hardening, points: 7, lesson: security/service-accounts }
 world: { nodes: 1, seed: 4 }
 scene:
   apply: [scene/station.yaml]
+protect: true
 tasks:
   kiosk:
     mode: eventually

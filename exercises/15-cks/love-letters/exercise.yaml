@@ -7,20 +7,26 @@ scene:
   apply: [scene/namespace.yaml, scene/letters.yaml]
   verify:
     - { request: "http://letters.example/", contains: my dearest }
+protect: true
 tasks:
   sealed:
     mode: level
     weight: 3
     keep:
       - object: { resource: ingresses.networking.k8s.io, namespace: post, name: letters }
-        paths: ["spec.rules[0].host", "spec.rules[0].http.paths[0].path", "spec.rules[0].http.paths[0].backend.service.name"]
+        paths: [spec.rules]
         replaceable: true
-    check: { request: "https://letters.example/", contains: my dearest }
+    check:
+      all:
+        - { object: { resource: ingresses.networking.k8s.io, namespace: post, name: letters }, where: { spec.tls: present } }
+        - { request: "https://letters.example/", contains: my dearest }
   key:
     mode: level
     check:
       all:
         - { object: { resource: secrets, namespace: post, name: wax }, where: { type: kubernetes.io/tls } }
+        - { command: "kubectl get secret wax -n post -o jsonpath='{.data.tls\\.crt}' | base64 -d", contains: BEGIN CERTIFICATE, message: no-key-pair }
+        - { command: "kubectl get secret wax -n post -o jsonpath='{.data.tls\\.key}' | base64 -d", contains: PRIVATE KEY, message: no-key-pair }
         - object: { resource: ingresses.networking.k8s.io, namespace: post, name: letters }
           where: { "spec.tls[secretName=wax]": present }
           message: secret-unused

@@ -5,6 +5,7 @@ exam: { domain: microservices, points: 6, lesson: configuration/configmaps-and-s
 world: { nodes: 1, seed: 8 }
 scene:
   apply: [scene/kitchen.yaml]
+protect: true
 tasks:
   quiet:
     mode: eventually
@@ -24,6 +25,9 @@ tasks:
     weight: 2
     check:
       all:
+        - object: { resource: deployments.apps, name: kitchen }
+          where: { status.replicas: 1, status.updatedReplicas: 1, status.readyReplicas: 1 }
+          message: not-ready
         - { command: kubectl exec deploy/kitchen -- cat /etc/recipe/spice, contains: nutmeg, message: no-recipe }
         - command: kubectl get deployment kitchen -o json | jq '.spec.template.spec.volumes[]? | .secret.secretName, .projected.sources[]?.secret.name'
           contains: '"recipe"'

@@ -3,29 +3,39 @@ level: exam
 minutes: 8
 exam: { domain: runtime, points: 8, lesson: security/secrets-at-rest }
 world: { controlPlanes: 1, nodes: 1, seed: 13 }
+protect: true
 tasks:
   secrets:
     mode: eventually
-    within: 3
+    within: 6
     weight: 2
-    when: kubectl create secret generic grader-s --from-literal=heading=north; kubectl get secret grader-s; kubectl delete secret grader-s
+    when: >-
+      kubectl create secret generic grader-s -n kube-public --from-literal=heading=north; kubectl label secret grader-s -n kube-public a=b;
+      kubectl get secret grader-s -n kube-public -o yaml | kubectl replace -f -; timeout 1 kubectl get secrets -n kube-public --watch;
+      kubectl delete secret grader-s -n kube-public
     check:
       all:
-        - { command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-s, contains: '"verb":"create"', message: nothing-written }
-        - { command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-s, contains: '"verb":"get"', message: nothing-written }
-        - { command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-s, contains: '"verb":"delete"', message: nothing-written }
-        - { command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-s, contains: 'bm9ydGg=', not: true, message: too-much }
-        - command: kubectl get pod -n kube-system kube-apiserver-control-plane -o yaml
-          contains: /etc/kubernetes/pki/audit.yaml
+        - command: kubectl get pod -n kube-system kube-apiserver-control-plane -o json | jq -c '.spec.containers[0] | .command + .args | join("=") + "="'
+          contains: --audit-policy-file=/etc/kubernetes/pki/audit.yaml=
           message: policy-path
+        - command: echo "=$(kubectl logs -n kube-system kube-apiserver-control-plane | grep kube-public | grep '"resource":"secrets"' | jq -r .verb | sort -u | tr '\n' ,)="
+          contains: =create,delete,get,list,patch,update,watch,=
+          message: nothing-written
+        - command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-s
+          contains: '"level":"Request'
+          not: true
+          message: too-much
   deletions:
     mode: eventually
-    within: 3
+    within: 6
     weight: 2
-    when: kubectl create configmap grader-c; kubectl get configmap grader-c; kubectl label configmap grader-c a=b; kubectl delete configmap grader-c
+    when: >-
+      kubectl create configmap grader-c -n kube-public --from-literal=heading=north; kubectl label configmap grader-c -n kube-public a=b;
+      kubectl get configmap grader-c -n kube-public -o yaml | kubectl replace -f -; timeout 1 kubectl get configmaps -n kube-public --watch;
+      kubectl delete configmap grader-c -n kube-public
     check:
       all:
         - { command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-c, contains: '"verb":"delete"', message: no-deletion }
-        - { command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-c, contains: '"verb":"create"', not: true, message: chatter }
-        - { command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-c, contains: '"verb":"get"', not: true, message: chatter }
-        - { command: kubectl logs -n kube-system kube-apiserver-control-plane | grep grader-c, contains: '"verb":"patch"', not: true, message: chatter }
+        - command: echo "=$(kubectl logs -n kube-system kube-apiserver-control-plane | grep kube-public | grep '"resource":"configmaps"' | jq -r .verb | sort -u | tr '\n' ,)="
+          contains: =delete,=
+          message: chatter

@@ -7,42 +7,26 @@ scene:
   apply: [scene/theatre.yaml]
   verify:
     - { can: list secrets, as: "system:anonymous" }
+protect: true
 tasks:
   strangers:
     mode: level
     weight: 2
     keep:
-      - { object: { resource: clusterrolebindings.rbac.authorization.k8s.io, name: "system:discovery" }, paths: [subjects] }
-      - { object: { resource: clusterrolebindings.rbac.authorization.k8s.io, name: "system:public-info-viewer" }, paths: [subjects] }
+      - { object: { resource: clusterrolebindings.rbac.authorization.k8s.io, labels: { kubernetes.io/bootstrapping: rbac-defaults } }, paths: [subjects] }
+      - { object: { resource: clusterroles.rbac.authorization.k8s.io, labels: { kubernetes.io/bootstrapping: rbac-defaults } }, paths: [rules] }
     check:
       all:
-        - { can: list secrets, as: "system:anonymous", not: true }
-        - { can: create pods, as: "system:anonymous", not: true }
-        - { can: get configmaps, as: "system:anonymous", not: true }
-        - { can: list secrets, as: "system:serviceaccount:default:default", not: true }
-        - { can: create pods, as: "system:serviceaccount:default:default", not: true }
-        - { can: get configmaps, as: "system:serviceaccount:default:default", not: true }
-        - { can: list secrets, as: "jane", not: true }
-        - { can: create pods, as: "jane", not: true }
-        - { can: get configmaps, as: "jane", not: true }
+        - { permissions: { user: "system:anonymous" }, exactly: [{ namespace: "*", clusterRole: "system:public-info-viewer" }] }
+        - permissions: { group: "system:authenticated" }
+          exactly: [{ namespace: "*", clusterRole: "system:discovery" }, { namespace: "*", clusterRole: "system:basic-user" }]
+        - { permissions: { serviceAccount: default/default }, exactly: [{ namespace: "*", clusterRole: "system:discovery" }] }
   prompter:
-    mode: level
+    # The groups lose their access first, so that this task does not depend on the other.
+    mode: eventually
+    when: kubectl get clusterrolebinding open-rehearsal -o json | jq '.subjects |= map(select(.kind != "Group"))' | kubectl replace -f -
+    within: 2
     weight: 2
     keep:
       - { object: { resource: serviceaccounts, name: prompter } }
-    check:
-      all:
-        - { can: get configmaps, as: "system:serviceaccount:default:prompter" }
-        - { can: list configmaps, as: "system:serviceaccount:default:prompter", not: true }
-        - { can: watch configmaps, as: "system:serviceaccount:default:prompter", not: true }
-        - { can: create configmaps, as: "system:serviceaccount:default:prompter", not: true }
-        - { can: update configmaps, as: "system:serviceaccount:default:prompter", not: true }
-        - { can: patch configmaps, as: "system:serviceaccount:default:prompter", not: true }
-        - { can: delete configmaps, as: "system:serviceaccount:default:prompter", not: true }
-        - { can: get secrets, as: "system:serviceaccount:default:prompter", not: true }
-        - { can: list secrets, as: "system:serviceaccount:default:prompter", not: true }
-        - { can: get pods, as: "system:serviceaccount:default:prompter", not: true }
-        - command: kubectl auth can-i get configmaps -n kube-system --as=system:serviceaccount:default:prompter
-          contains: "yes"
-          not: true
-          message: other-namespaces
+    check: { permissions: { serviceAccount: default/prompter }, exactly: [{ verbs: [get], resources: [configmaps] }] }

@@ -10,6 +10,7 @@ scene:
       printf 'apiVersion: v1\nkind: Pod\nmetadata: { name: stowaway }\nspec:\n  hostNetwork: true\n  containers:\n  - { name: main, image: "busybox:1.36", command: [httpd, -f, -p, "8099"] }\n' > /etc/kubernetes/manifests/stowaway.yaml
   verify:
     - { count: { resource: pods, name: stowaway-node-1 }, min: 1 }
+protect: true
 tasks:
   gone:
     mode: eventually
@@ -20,6 +21,7 @@ tasks:
       all:
         - { command: ssh node-1 ss -tln, contains: ":8099", not: true, message: listens }
         - { absent: { resource: pods, name: stowaway-node-1 }, message: still-defined }
+        - { command: "ssh node-1 'cat /etc/kubernetes/manifests/*'", contains: "name: stowaway", not: true, message: still-defined }
   crew:
     mode: level
     keep:
@@ -31,5 +33,5 @@ tasks:
             - { absent: { resource: pods, name: stowaway-node-1 } }
           message: nothing-attempted
         - { object: { resource: pods, name: cook }, where: { status.phase: Running } }
-        - { command: ssh node-1 systemctl is-active kubelet, contains: inactive, not: true, message: node-down }
+        - { command: echo =$(ssh node-1 systemctl is-active kubelet)=, contains: =active=, message: node-down }
         - { object: { resource: nodes, name: node-1 }, where: { "status.conditions[type=Ready].status": "True" }, message: node-down }

@@ -5,6 +5,7 @@ exam: { domain: microservices, points: 7, lesson: security/pod-security }
 world: { nodes: 1, seed: 7 }
 scene:
   apply: [scene/circus.yaml]
+protect: true
 tasks:
   rules:
     mode: level
@@ -20,7 +21,7 @@ tasks:
     weight: 3
     keep:
       - object: { resource: deployments.apps, name: acrobat }
-        paths: ["spec.template.spec.containers[name=main].image", "spec.template.spec.containers[name=main].command"]
+        paths: ["spec.template.spec.containers[name=main].image", "spec.template.spec.containers[name=main].command", "spec.template.spec.containers[name=main].args"]
         replaceable: true
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment acrobat
     check:

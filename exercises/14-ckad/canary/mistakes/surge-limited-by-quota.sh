@@ -16,4 +16,3 @@ spec:
       - { name: paper, image: "hashicorp/http-echo:1.0", args: [-text=the evening paper] }
 YAML
 kubectl rollout status deployment kiosk-evening
-sleep 5

@@ -1,3 +1,3 @@
 # catches: running
-# message: does-not-match
+# message: wrong-image
 kubectl run ferry --image=busybox:1.36 -- sleep 1d

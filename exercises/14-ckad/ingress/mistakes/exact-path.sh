@@ -1,4 +1,3 @@
 # catches: penguins
 # message: shows-else
 kubectl create ingress zoo -n zoo --class=generic --rule='zoo.example/penguins=penguins:8080'
-sleep 3

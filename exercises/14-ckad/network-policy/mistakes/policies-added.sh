@@ -17,4 +17,3 @@ spec:
   ingress:
   - from: [{ podSelector: { matchLabels: { app: kitchen } } }]
 YAML
-sleep 3

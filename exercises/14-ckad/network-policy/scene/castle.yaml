@@ -17,6 +17,7 @@ spec:
   policyTypes: [Ingress]
   ingress:
   - from: [{ podSelector: { matchLabels: { apron: "yes" } } }]
+    ports: [{ port: 80 }]
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

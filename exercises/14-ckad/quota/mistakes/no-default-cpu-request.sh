@@ -1,5 +1,5 @@
 # catches: guests
-# message: guest-refused
+# message: other-portion
 kubectl set resources deployment hive -n meadow --requests=cpu=150m,memory=100Mi --limits=memory=200Mi
 kubectl apply -f - <<YAML
 apiVersion: v1
@@ -11,4 +11,3 @@ spec:
     defaultRequest: { memory: 50Mi }
     default: { memory: 100Mi }
 YAML
-sleep 8

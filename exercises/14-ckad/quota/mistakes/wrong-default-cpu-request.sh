@@ -12,4 +12,3 @@ spec:
     default: { memory: 100Mi }
 YAML
 kubectl rollout status deployment hive -n meadow
-sleep 2

@@ -2,4 +2,3 @@
 # message: too-mighty
 kubectl set serviceaccount deployment catalogue director -n library
 kubectl rollout status deployment catalogue -n library
-sleep 3

@@ -1,4 +1,3 @@
 # catches: fish
-# message: no-fish
+# message: no-backend
 kubectl patch service fish -n market -p '{"spec":{"ports":[{"port":80,"targetPort":7070}]}}'
-sleep 3

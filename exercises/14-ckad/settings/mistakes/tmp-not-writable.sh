@@ -23,4 +23,3 @@ spec:
 YAML
 kubectl patch deployment oven -n bakery --patch-file patch.yaml
 kubectl rollout status deployment oven -n bakery
-sleep 2

@@ -27,4 +27,3 @@ spec:
 YAML
 kubectl patch deployment keeper --patch-file patch.yaml
 kubectl rollout status deployment keeper
-sleep 6

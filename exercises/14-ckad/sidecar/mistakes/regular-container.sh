@@ -16,4 +16,3 @@ spec:
         emptyDir: {}
 YAML
 kubectl patch deployment keeper --patch-file patch.yaml
-sleep 15

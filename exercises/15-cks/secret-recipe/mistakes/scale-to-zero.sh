@@ -1,4 +1,3 @@
 # catches: quiet
 # message: not-ready
 kubectl scale deployment kitchen --replicas=0
-sleep 5

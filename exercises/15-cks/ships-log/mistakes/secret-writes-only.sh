@@ -15,4 +15,3 @@ rules:
 END
 cat audit.yaml | ssh control-plane 'cat > /etc/kubernetes/pki/audit.yaml'
 ssh control-plane "sed -i 's#^    - --allow-privileged=true#&\n    - --audit-log-path=-\n    - --audit-policy-file=/etc/kubernetes/pki/audit.yaml#' /etc/kubernetes/manifests/kube-apiserver.yaml"
-sleep 40

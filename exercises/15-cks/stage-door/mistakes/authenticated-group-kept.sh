@@ -1,3 +1,3 @@
 # catches: strangers
-# message: may
+# message: permission-extra
 kubectl patch clusterrolebinding open-rehearsal --type=json -p '[{"op":"remove","path":"/subjects/0"}]'

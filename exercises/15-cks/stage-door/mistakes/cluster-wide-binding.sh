@@ -1,5 +1,5 @@
 # catches: prompter
-# message: other-namespaces
+# message: permission-extra
 kubectl delete clusterrolebinding open-rehearsal
 kubectl create clusterrole prompter --verb=get --resource=configmaps
 kubectl create clusterrolebinding prompter --clusterrole=prompter --serviceaccount=default:prompter
