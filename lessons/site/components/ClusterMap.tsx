@@ -8,8 +8,9 @@ import type { Strings } from '../page/strings.ts'
 import { useScene, useUiState } from '../page/use-ui-state.ts'
 import type { ActivityEntry, Scene } from '../worker/scene.ts'
 import { Frame, type MapElementProps } from './Frame.tsx'
-import { ControlPlane, IngressBox, ServiceBox, Workload } from './MapCards.tsx'
-import { Chip, NodeFrame, Plugs, Wires } from './MapNodes.tsx'
+import { IngressBox, ServiceBox, Workload } from './MapCards.tsx'
+import { ControlPlane } from './MapControlPlane.tsx'
+import { Chip, hasRoomForAgents, NodeFrame, Plugs, Wires } from './MapNodes.tsx'
 
 function useSize() {
   const element = useRef<HTMLDivElement>(null)
@@ -70,6 +71,8 @@ type PictureProps = MapElementProps & { readonly layout: Layout; readonly scene:
 function EmptyState({ layout, scene, strings }: PictureProps) {
   const isIdle = layout.workloads.length + layout.ingresses.length + layout.services.length + scene.pods.length === 0
   const middle = layout.width / 2
+  const top = layout.control.y + layout.control.height
+  const bottom = layout.nodes[0]?.y ?? top + 40
   return (
     <g>
       {layout.nodes.length === 0 && (
@@ -78,7 +81,7 @@ function EmptyState({ layout, scene, strings }: PictureProps) {
         </text>
       )}
       {isIdle && (
-        <text x={middle} y={layout.control.y + layout.control.height + 27} class="empty" text-anchor="middle">
+        <text x={middle} y={(top + bottom) / 2 + 5} class="invitation" text-anchor="middle">
           {strings.noWorkloads}
         </text>
       )}
@@ -103,6 +106,7 @@ export function MapSvg(props: PictureProps) {
   const recent = recentActivity(scene, now)
   const fresh = new Set(recent.map(({ resource, key }) => `${resource} ${key}`))
   const related = relatedPods(scene, selected)
+  const showsAgents = layout.nodes.every(hasRoomForAgents)
   const wires = wiresOf(layout)
   const highlightedServices = selectedServices(scene, selected)
   return (
@@ -110,12 +114,12 @@ export function MapSvg(props: PictureProps) {
     <svg viewBox={`0 0 ${layout.width} ${layout.height}`} role="group" aria-label={strings.map}>
       <ControlPlane
         strings={strings}
-        components={scene.components}
+        scene={scene}
         box={layout.control}
         active={new Set(recent.map(({ actor: who }) => who))}
       />
       {layout.nodes.map((box) => (
-        <NodeFrame key={box.node.name} box={box} strings={strings} selected={selected} />
+        <NodeFrame key={box.node.name} box={box} showsAgents={showsAgents} strings={strings} selected={selected} />
       ))}
       <EmptyState {...props} />
       <Wires wires={wires} selected={highlightedServices} />

@@ -1,4 +1,4 @@
-/** The upper half of the cluster map: the control plane, workloads, Services and Ingresses. */
+/** The cards of the cluster map: workloads, Services and Ingresses. */
 import {
   type Box,
   type IngressCard,
@@ -7,57 +7,9 @@ import {
   truncateMiddle,
   type WorkloadCard,
 } from '../page/map-layout.ts'
-import type { Strings } from '../page/strings.ts'
-import type { ComponentView } from '../worker/scene.ts'
 import { Clickable } from './Clickable.tsx'
 import { Frame, type MapElementProps } from './Frame.tsx'
 import { StatusIcon } from './StatusIcon.tsx'
-
-interface ControlPlaneProps {
-  readonly strings: Strings
-  readonly components: readonly ComponentView[]
-  readonly box: Box
-  readonly active: ReadonlySet<string>
-}
-
-function componentPills(strings: Strings, parts: readonly ComponentView[], awake: ReadonlySet<string>) {
-  const state = (name: string) => parts.find((component) => component.name === name)?.state ?? 'up'
-  const broken = parts.some((component) => component.name !== 'kube-scheduler' && component.state !== 'up')
-  return [
-    { name: strings.apiserver, state: 'up', lit: awake.size > 0 },
-    { name: strings.etcd, state: 'up', lit: awake.size > 0 },
-    { name: strings.scheduler, state: state('kube-scheduler'), lit: awake.has('kube-scheduler') },
-    { name: strings.controllers, state: broken ? 'down' : 'up', lit: awake.has('kube-controller-manager') },
-  ]
-}
-
-/** The four control plane components. A dot lights up when one has just made a write. */
-export function ControlPlane({ strings, components: parts, box, active: awake }: ControlPlaneProps) {
-  const label = box.width > 620 ? 116 : 0
-  const width = (box.width - label - 8 * 5) / 4
-  return (
-    <g>
-      <Frame box={box} className="control" />
-      {label > 0 && (
-        <text x={box.x + 12} y={box.y + 26} class="caption">
-          {strings.controlPlane}
-        </text>
-      )}
-      {componentPills(strings, parts, awake).map((pill, at) => {
-        const x = box.x + label + 8 + at * (width + 8)
-        return (
-          <g key={pill.name} class={`part ${pill.state}${pill.lit ? ' lit' : ''}`}>
-            <rect x={x} y={box.y + 8} width={width} height={box.height - 16} rx={5} />
-            <circle cx={x + 13} cy={box.y + box.height / 2} r={3.5} />
-            <text x={x + 23} y={box.y + 25.5}>
-              {truncateEnd(pill.name, Math.floor((width - 24) / 5.8))}
-            </text>
-          </g>
-        )
-      })}
-    </g>
-  )
-}
 
 /** The number of name characters that fit next to a count. */
 const nameWidthIn = ({ width }: Box): number => Math.floor((width - 62) / 7.3)

@@ -140,7 +140,60 @@ function nodeState({ node }: NodeBox, strings: Strings): string {
   return node.cordoned ? strings.cordoned : ''
 }
 
-export function NodeFrame({ box, strings, selected }: MapElementProps & { readonly box: NodeBox }) {
+interface NodePartProps {
+  readonly box: NodeBox
+  readonly strings: Strings
+}
+
+/** The outline of a missing chip, on a node that accepts Pods. */
+function EmptyNode({ box, strings }: NodePartProps) {
+  const { node } = box
+  const isOpen = nodeState(box, strings) === '' && node.taints.every((taint) => taint.endsWith('PreferNoSchedule'))
+  if (box.width < 130 || !(isOpen || (node.isControlPlane && node.powered))) return null
+  const height = Math.min(CHIP_HEIGHT, box.height - 38)
+  const slot = { x: box.x + GUTTER, y: box.y + 30, width: box.width - 2 * GUTTER, height }
+  return (
+    <g>
+      {!node.isControlPlane && <Frame box={slot} radius={5} className="slot" />}
+      <text x={box.x + box.width / 2} y={slot.y + height / 2 + 4} class="role" text-anchor="middle">
+        {node.isControlPlane ? strings.hostsControlPlane : strings.emptyNode}
+      </text>
+    </g>
+  )
+}
+
+const AGENTS_HEIGHT = 30
+
+export const hasRoomForAgents = ({ y, width, height, pods }: NodeBox): boolean =>
+  width >= 140 && Math.max(y + 66, ...pods.map((chip) => chip.y + chip.height + 6)) <= y + height - AGENTS_HEIGHT
+
+/** The programs that run the Pods of every node. */
+function Agents({ box, strings }: NodePartProps) {
+  const width = (box.width - 2 * GUTTER - 6) / 2
+  const y = box.y + box.height - AGENTS_HEIGHT
+  return (
+    <g>
+      {['kubelet', strings.runtime].map((name, at) => {
+        const x = box.x + GUTTER + at * (width + 6)
+        return (
+          <g key={name}>
+            <Frame box={{ x, y, width, height: 20 }} radius={10} className="agent" />
+            <text x={x + width / 2} y={y + 14} class="role" text-anchor="middle">
+              {name}
+            </text>
+          </g>
+        )
+      })}
+    </g>
+  )
+}
+
+export function NodeFrame({
+  box,
+  showsAgents,
+  strings,
+  selected,
+}: MapElementProps & NodePartProps & { readonly showsAgents: boolean }) {
   const { node } = box
   const state = nodeState(box, strings)
   const hasRoom = node.name.length * CHAR_WIDTH + node.address.length * SMALL_CHAR_WIDTH < box.width - 40
@@ -152,7 +205,7 @@ export function NodeFrame({ box, strings, selected }: MapElementProps & { readon
       resource="nodes"
       key_={node.name}
       selected={selected}
-      className={`node ${kind}`}
+      className={`node ${kind}${node.isControlPlane ? ' hosts-control' : ''}`}
       label={`${strings.node} ${node.name}${state ? `, ${state}` : ''}, ${box.pods.length} ${strings.pods}`}
     >
       <Frame box={box} radius={9} className="frame" />
@@ -167,11 +220,8 @@ export function NodeFrame({ box, strings, selected }: MapElementProps & { readon
       >
         {state || (hasRoom ? node.address : '')}
       </text>
-      {box.pods.length === 0 && (
-        <text x={box.x + box.width / 2} y={box.y + Math.min(62, box.height - 16)} class="empty" text-anchor="middle">
-          {strings.emptyNode}
-        </text>
-      )}
+      {box.pods.length === 0 && <EmptyNode box={box} strings={strings} />}
+      {kind !== 'down' && showsAgents && <Agents box={box} strings={strings} />}
     </Clickable>
   )
 }

@@ -24,6 +24,7 @@ import {
 import { sessionInUrl } from '../page/link.ts'
 import { copyLink } from '../page/share.ts'
 import { type Language, STRINGS, type StringKey, type Strings } from '../page/strings.ts'
+import { type HiddenTabs, useHiddenTabs } from '../page/use-hidden-tabs.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import { LazyPicturesPane } from '../pictures/LazyPicturesPane.tsx'
 import type { PictureName } from '../pictures/names.ts'
@@ -56,6 +57,8 @@ interface StageProps {
   readonly exam?: boolean
   /** A strict exam has only the terminal and the editor, and its time only runs forwards. */
   readonly strict?: boolean
+  /** The tabs that only later lessons need. */
+  readonly laterTabs?: readonly Pane[]
   /** The picture that the stage opens with. */
   readonly picture?: PictureName | undefined
   /** The stage opens with the etcd members. */
@@ -260,18 +263,24 @@ function PresetSelect({ strings, preset }: { readonly strings: Strings; readonly
   )
 }
 
-type SectionProps = StageProps & { readonly strings: Strings }
+type SectionProps = StageProps & HiddenTabs & { readonly strings: Strings }
 
-function UpperSection({ strings, ...props }: SectionProps) {
+function UpperSection({ strings, hiddenTabs, showAllTabs, ...props }: SectionProps) {
   const upper = useUiState((state) => state.upper)
   const system = useUiState((state) => state.system)
   const hasMembers = useUiState((state) => state.scene?.members !== undefined)
+  const tabs = UPPER_PANES.filter(
+    (tab) => (tab !== 'members' || hasMembers) && !(props.exam && (tab === 'invariants' || tab === 'pictures')),
+  )
+  const shown = tabs.filter((tab) => !hiddenTabs.includes(tab))
+  const showMore = ({ currentTarget }: { readonly currentTarget: HTMLElement }) => {
+    currentTarget.parentElement!.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus()
+    showAllTabs()
+  }
   return (
     <section class="upper" aria-label={strings[upper as 'map']}>
       <div class="tabs">
-        {UPPER_PANES.filter(
-          (tab) => (tab !== 'members' || hasMembers) && !(props.exam && (tab === 'invariants' || tab === 'pictures')),
-        ).map((tab) => (
+        {shown.map((tab) => (
           <button
             key={tab}
             type="button"
@@ -282,6 +291,11 @@ function UpperSection({ strings, ...props }: SectionProps) {
             {strings[tab]}
           </button>
         ))}
+        {shown.length < tabs.length && (
+          <button type="button" class="more" title={strings.moreTabsHint} onClick={showMore}>
+            {strings.moreTabs}…
+          </button>
+        )}
         <label class="system">
           <input type="checkbox" checked={system} onChange={({ currentTarget }) => showSystem(currentTarget.checked)} />
           {strings.system}
@@ -320,9 +334,13 @@ function StrictSection({ strings, isOpen }: { readonly strings: Strings; readonl
 }
 
 /** The tabs of the narrow layout. */
-function PaneBar({ strings, free, exam, strict }: SectionProps) {
+function PaneBar({ strings, free, exam, strict, hiddenTabs }: SectionProps) {
   const pane = useUiState((state) => state.pane)
-  const tabs = strict ? STRICT_PANES : free ? NARROW_PANES.slice(1) : NARROW_PANES
+  const tabs = strict
+    ? STRICT_PANES
+    : free
+      ? NARROW_PANES.slice(1)
+      : NARROW_PANES.filter((tab) => !hiddenTabs.includes(tab))
   return (
     <nav class="pane-bar" aria-label={strings.lesson}>
       {tabs.map((tab) => (
@@ -344,6 +362,7 @@ export function Stage(props: StageProps) {
   const strings = STRINGS[props.language]
   const [isHelpOpen, setHelpOpen] = useState(false)
   const showsFiles = useUiState(({ pane, frame }) => pane === 'files' || frame?.editing !== undefined)
+  const section = { ...props, ...useHiddenTabs(props.laterTabs), strings }
   const isTerminalOnly = strict && !showsFiles
   useEffect(() => {
     void openForPage(props)
@@ -365,11 +384,11 @@ export function Stage(props: StageProps) {
         {!exam && <ConflictNotice strings={strings} />}
         <StorageNotice strings={strings} page={props.name} />
       </div>
-      {strict ? <StrictSection strings={strings} isOpen={showsFiles} /> : <UpperSection {...props} strings={strings} />}
+      {strict ? <StrictSection strings={strings} isOpen={showsFiles} /> : <UpperSection {...section} />}
       {!isTerminalOnly && <Splitter name="upper" label={strings.resizeUpper} />}
       <TerminalPane strings={strings} free={free} />
       <TimeBar strings={strings} help={() => setHelpOpen(true)} exam={exam} strict={strict} />
-      <PaneBar {...props} strings={strings} />
+      <PaneBar {...section} />
       <KeyboardHelp strings={strings} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
     </div>
   )

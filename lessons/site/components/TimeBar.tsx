@@ -167,6 +167,7 @@ function PlaybackControls({ strings, frame, isReady, strict }: ControlsProps) {
       <BarButton
         icon="quiet"
         label={strings.quiet}
+        showsLabel
         hint={strings.quietHint}
         onClick={() => sendCommand({ type: 'settle' })}
         pressed={frame.settling}
@@ -183,6 +184,7 @@ function HistoryControls({ strings, frame, isReady, exam }: ControlsProps) {
       <BarButton
         icon="undo"
         label={strings.undo}
+        showsLabel
         hint={strings.undoHint}
         onClick={() => sendCommand({ type: 'undo' })}
         disabled={!frame.undoable}
@@ -202,7 +204,7 @@ function HistoryControls({ strings, frame, isReady, exam }: ControlsProps) {
           disabled={!isReady}
         />
       )}
-      <BarButton icon="reset" label={strings.startOver} onClick={() => startOver()} />
+      <BarButton icon="reset" label={strings.startOver} showsLabel onClick={() => startOver()} />
     </>
   )
 }

@@ -51,3 +51,8 @@ test("a Pod's chip grows to list its claims", () => {
   expect(db!.pod.claims).toEqual([{ name: 'data', isBound: false }])
   expect(db!.height).toBeGreaterThan(web!.height)
 })
+
+test('the control plane is described only while there is room', () => {
+  expect(layoutOf(sceneWith(2, 0, 0), WIDTH, HEIGHT).control.isDescribed).toBe(true)
+  expect(layoutOf(sceneWith(2, 0, 0), WIDTH, 200).control.isDescribed).toBe(false)
+})

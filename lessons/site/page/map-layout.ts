@@ -63,7 +63,7 @@ export interface NodeBox extends Box {
 export interface Layout {
   readonly width: number
   readonly height: number
-  readonly control: Box
+  readonly control: Box & { readonly isDescribed: boolean }
   readonly workloads: readonly WorkloadCard[]
   readonly ingresses: readonly IngressCard[]
   readonly services: readonly ServiceCard[]
@@ -79,10 +79,13 @@ interface Density {
   readonly minNodeWidth: number
   /** Below 1, the map is laid out on a larger area and scaled down. */
   readonly zoom: number
+  /** Says what each control plane component does. */
+  readonly describesControl?: boolean
 }
 
 /** From the most detailed to the most compact. */
 const DENSITIES: readonly Density[] = [
+  { chips: 'full', sets: 'recent', minNodeWidth: 142, zoom: 1, describesControl: true },
   { chips: 'full', sets: 'recent', minNodeWidth: 142, zoom: 1 },
   { chips: 'full', sets: 'recent', minNodeWidth: 142, zoom: 0.9 },
   { chips: 'line', sets: 'recent', minNodeWidth: 142, zoom: 1 },
@@ -98,6 +101,14 @@ const MIN_FITTED_WIDTH = 480
 
 const GAP = 12
 const CONTROL_HEIGHT = 42
+/** With a heading, and a line under each component that says what it does. */
+const DESCRIBED_CONTROL_HEIGHT = 84
+/** The second row of components, on a narrow map. */
+const CONTROL_ROW_HEIGHT = 54
+/** Below this width, the four components need two rows. */
+export const MIN_CONTROL_ROW_WIDTH = 620
+/** The space for the invitation, while there are no workloads. */
+const IDLE_GAP = 52
 const TITLE_HEIGHT = 42
 const ROW_HEIGHT = 38
 const DOT_SIZE = 15
@@ -312,14 +323,23 @@ function trayFor(scene: Scene, y: number, total: number, density: Density): Layo
   return { x: GAP, y, width: total - 2 * GAP, height: bottom - y + 2, pods: chips }
 }
 
+function controlBox(total: number, { describesControl: isDescribed = false }: Density): Layout['control'] {
+  const width = total - 2 * GAP
+  const height = DESCRIBED_CONTROL_HEIGHT + (width < MIN_CONTROL_ROW_WIDTH ? CONTROL_ROW_HEIGHT : 0)
+  return { x: GAP, y: GAP, width, height: isDescribed ? height : CONTROL_HEIGHT, isDescribed }
+}
+
 function layoutAt(scene: Scene, width: number, height: number, density: Density): Layout {
-  const control = { x: GAP, y: GAP, width: width - 2 * GAP, height: CONTROL_HEIGHT }
+  const control = controlBox(width, density)
   const cursor: Cursor = { x: GAP, y: control.y + control.height + GAP, rowHeight: 0 }
   const workloads = workloadCards(scene, cursor, width, density)
   const nextCard = (): Box => placeBox(cursor, SERVICE_WIDTH, SERVICE_HEIGHT, width)
   const ingresses = scene.ingresses.map((ingress) => ({ ingress, ...nextCard() }))
   const services = scene.services.map((service) => ({ service, ...nextCard() }))
-  const belowCards = cursor.rowHeight > 0 ? cursor.y + cursor.rowHeight + BUS : cursor.y + 26
+  const belowCards =
+    cursor.rowHeight > 0
+      ? cursor.y + cursor.rowHeight + BUS
+      : cursor.y + (control.isDescribed && scene.pods.length === 0 ? IDLE_GAP : 26)
   const tray = trayFor(scene, belowCards, width, density)
   const top = tray ? tray.y + tray.height + BUS : belowCards
   const nodes = nodeBoxes(scene, top, width, Math.max(0, height - top - GAP), density)
@@ -330,7 +350,7 @@ function layoutAt(scene: Scene, width: number, height: number, density: Density)
 /** The most detailed layout that fits the available size. If none does, the map grows beyond the height. */
 export function layoutOf(scene: Scene, width: number, height: number): Layout {
   let layout: Layout | undefined
-  for (const density of width < MIN_FITTED_WIDTH ? DENSITIES.slice(0, 1) : DENSITIES) {
+  for (const density of width < MIN_FITTED_WIDTH ? DENSITIES.slice(0, 2) : DENSITIES) {
     const available = Math.floor(height / density.zoom)
     layout = layoutAt(scene, Math.ceil(width / density.zoom), available, density)
     if (layout.height <= available) break

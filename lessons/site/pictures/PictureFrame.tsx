@@ -91,6 +91,8 @@ export function PictureFrame({ name, language, options: initial, caption, choose
   const [asText, setAsText] = useState(false)
   const options = { ...chosen, system: useUiState((state) => state.system) }
   const isPast = useUiState((state) => state.frame?.isViewingPast ?? false)
+  const isOnStage =
+    useUiState(({ upper, picture }) => upper === 'pictures' && (picture?.name ?? 'timeline') === name) && !chooser
   const view = useView(name, isVisible)
   const { result, error } = usePictureData(name, options, isVisible && view !== 'failed')
   const setOptions = (change: PictureOptions) => setChosen((before) => ({ ...before, ...change }))
@@ -99,7 +101,11 @@ export function PictureFrame({ name, language, options: initial, caption, choose
   // The stage is short of height, so its selector shares the row of the chooser.
   const isSelectorInHead = chooser !== undefined && width >= MIN_WIDTH_FOR_ONE_ROW
   return (
-    <figure class="picture not-content" data-picture={name} aria-label={strings.titles[name]}>
+    <figure
+      class={`picture not-content${isOnStage ? ' on-stage' : ''}`}
+      data-picture={name}
+      aria-label={strings.titles[name]}
+    >
       <div class="picture-head">
         {chooser ?? <strong>{strings.titles[name]}</strong>}
         {content && isSelectorInHead && <SubjectSelect {...content} />}
@@ -116,9 +122,10 @@ export function PictureFrame({ name, language, options: initial, caption, choose
             type="button"
             class="picture-open"
             title={strings.openOnStage}
-            aria-label={strings.openOnStage}
+            aria-label={isOnStage ? strings.onStage : strings.openOnStage}
             onClick={() => showPicture({ name, options: chosen })}
           >
+            <span>{strings.onStage}</span>
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
               <path d="M6 2H2v10h10V8M8.5 1.5h4v4M12.5 1.5 6.5 7.5" />
             </svg>

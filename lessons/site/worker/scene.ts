@@ -18,7 +18,7 @@ import type { World } from '../../../engine/cluster/world.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../../../engine/etcd/store.ts'
 import { podStatusText } from '../../../engine/kinds/core/pod/table.ts'
 import { memoize } from '../../../engine/std/cache.ts'
-import { hasSorted, sortedKeys } from '../../../engine/std/sorted.ts'
+import { hasSorted, sortedEntries, sortedKeys } from '../../../engine/std/sorted.ts'
 import { instantOf } from '../../../engine/std/time.ts'
 import { type MemberView, membersOf } from './etcd-members.ts'
 import { claimNamesOf } from './pod-claims.ts'
@@ -62,6 +62,7 @@ export interface NodeView {
   readonly powered: boolean
   readonly address: string
   readonly taints: readonly string[]
+  readonly isControlPlane: boolean
 }
 
 export interface ReplicaSetView {
@@ -241,6 +242,7 @@ function nodeView(node: Node, world: World): NodeView {
   return {
     name,
     ready: node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false,
+    isControlPlane: node.metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined,
     cordoned: node.spec?.unschedulable ?? false,
     powered: !hasSorted(world.faults.down, name),
     address: node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
@@ -296,10 +298,21 @@ function componentState(world: World, name: string): ComponentView['state'] {
   return hasSorted(world.faults.stalled, name) ? 'stalled' : 'up'
 }
 
-/** The components that can be stopped, by their fault target name. The API server and etcd are not among them. */
+const STATIC_PODS = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'] as const
+
+/** The components of a control plane on machines that no machine runs. */
+function stoppedComponents({ controlPlane, faults }: World): readonly ComponentView[] {
+  if (!controlPlane) return []
+  const machines = sortedEntries(controlPlane.running).filter(([name]) => !hasSorted(faults.down, name))
+  const stopped = STATIC_PODS.filter((name) => machines.every(([, running]) => running[name] === undefined))
+  return stopped.map((name) => ({ name, state: 'down' }))
+}
+
+/** The stopped static Pods, and then the scheduler and the controllers by their fault target name. */
 function componentsOf(world: World): readonly ComponentView[] {
   const scheduler = SHARED_INFORMERS.filter((name) => name === 'kube-scheduler')
-  return [...scheduler, ...sortedKeys(world.controllers)].map((name) => ({ name, state: componentState(world, name) }))
+  const targets = [...scheduler, ...sortedKeys(world.controllers)]
+  return [...stoppedComponents(world), ...targets.map((name) => ({ name, state: componentState(world, name) }))]
 }
 
 /** The built-in `kubernetes` Service is hidden. */

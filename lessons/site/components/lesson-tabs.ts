@@ -1,0 +1,16 @@
+/** Which tabs of the stage a lesson shows. The others are behind a button. */
+import type { Pane } from '../page/connection.ts'
+
+/** The number of the first lesson that needs each tab. */
+const FIRST_LESSON: readonly (readonly [Pane, number])[] = [
+  ['files', 1],
+  ['pictures', 3],
+  ['table', 8],
+  ['log', 10],
+  ['members', 48],
+  ['invariants', 60],
+]
+
+/** A page that is not a lesson has all tabs. */
+export const laterTabs = (lesson: number | undefined): readonly Pane[] =>
+  FIRST_LESSON.filter(([, first]) => lesson !== undefined && lesson < first).map(([pane]) => pane)

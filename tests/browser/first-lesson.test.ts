@@ -1,0 +1,49 @@
+/** What a new reader meets: the map, few tabs, and a prediction whose answer is hidden. */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { runCommand, type Site, startSite, waitForPrompt } from './site.ts'
+
+let site: Site
+beforeAll(async () => {
+  site = await startSite()
+})
+afterEach(() => site.closePages())
+afterAll(() => site.close())
+
+const LESSON = '/before-the-cluster/what-is-kubernetes/'
+
+test('lesson 0 opens on the map, and reveals an answer once its commands have run', async () => {
+  const { page, complaints } = await site.open(LESSON)
+  await waitForPrompt(page)
+  expect(await page.locator('.map .part.up .label').allTextContents()).toEqual([
+    'API server',
+    'etcd',
+    'Scheduler',
+    'Controller manager',
+  ])
+  expect(await page.locator('.tabs > button').allTextContents()).toEqual(['Map', 'More…'])
+  expect(await page.locator('.bar-button.worded').allTextContents()).toEqual(['Run until idle', 'Undo', 'Start over'])
+
+  await runCommand(page, 'kubectl get pods -l app=web')
+  await runCommand(page, 'k delete pods -l app=web')
+  expect(await page.locator('.prediction[open]').count()).toBe(0)
+  await runCommand(page, 'k get pods -l app=web')
+  await page.locator('.prediction[open]').waitFor()
+
+  await page.getByRole('button', { name: 'More…' }).click()
+  await page.getByRole('button', { name: 'Pictures' }).click()
+  await page.locator('[data-inline-picture]').scrollIntoViewIfNeeded()
+  await page.locator('.prose .picture-body').waitFor({ state: 'hidden' })
+  expect(complaints).toEqual([])
+})
+
+test.each(['', '/zh-cn'])('an answer in %j is hidden and can be opened without JavaScript', async (locale) => {
+  const { context } = await site.open('/no-such-page/')
+  const page = await context.browser()!.newPage({ javaScriptEnabled: false })
+  await page.goto(new URL(`.${locale}${LESSON}`, site.address).href)
+  const block = page.locator('.expressive-code:has(+ .prediction)')
+  const output = block.locator('.ec-line', { hasText: 'Running' }).first()
+  expect(await block.locator('.ec-line', { hasText: 'delete pods' }).isVisible()).toBe(true)
+  expect(await output.isVisible()).toBe(false)
+  await page.locator('.prediction summary').press('Enter')
+  expect(await output.isVisible()).toBe(true)
+})
