@@ -24,12 +24,15 @@ const simulates = ({ mode }: Task): number => Number(mode === 'eventually' || mo
 
 /**
  * Grades one task at a time, the cheap ones first, and stops at the first unmet one. `needs` does not matter where all
- * must be met. An exercise with traffic is graded whole, because each grading replays the rest of the traffic.
+ * must be met. Which objects are bystanders depends on all tasks, so a protected exercise is then graded whole. One with
+ * traffic is only graded whole, because each grading replays the rest of the traffic.
  */
 function unmetTask({ exercise }: ExerciseFolder, initial: World, world: World): string | undefined {
+  const { protect, ...unprotected } = exercise
   const sorted = exercise.tasks.toSorted((one, other) => simulates(one) - simulates(other))
-  for (const tasks of exercise.traffic ? [exercise.tasks] : sorted.map((task) => [{ ...task, needs: [] }])) {
-    const unmet = settleAndGrade({ ...exercise, tasks }, initial, world).tasks.find(({ state }) => state !== 'met')
+  const singles = exercise.traffic ? [] : sorted.map((task) => ({ ...unprotected, tasks: [{ ...task, needs: [] }] }))
+  for (const part of [...singles, ...(protect || exercise.traffic ? [exercise] : [])]) {
+    const unmet = settleAndGrade(part, initial, world).tasks.find(({ state }) => state !== 'met')
     if (unmet) return unmet.id
   }
   return undefined
