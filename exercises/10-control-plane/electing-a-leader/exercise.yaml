@@ -3,8 +3,10 @@ level: explain
 minutes: 25
 world: { controlPlanes: 3, nodes: 1, seed: 55 }
 scene:
+  files: [scene/etcd.sh, scene/members.sh]
   verify:
     - { count: { resource: members.etcd, labels: { role: leader } }, min: 1, max: 1 }
+protect: true
 tasks:
   in-vain:
     mode: level
@@ -26,10 +28,10 @@ tasks:
           message: not-all-follow
   hopeless:
     mode: answer
-    check: { oneOf: [A, member A], message: would-win }
+    check: { choice: A, options: [A, B, C], accept: [member A] }
   five:
     mode: answer
-    check: { oneOf: ["2", two, 两, 二, 两个, 2 个], message: count-again }
+    check: { choice: "2", options: ["1", "2", "3", "4"], accept: [两, 二, 两个] }
   four:
     mode: answer
-    check: { oneOf: ["1", one, 一, 一个, 1 个], message: no-safer }
+    check: { choice: "1", options: ["0", "1", "2", "3"], accept: [一, 一个] }

@@ -3,6 +3,7 @@ level: fix
 minutes: 25
 world: { controlPlanes: 1, nodes: 1, seed: 52 }
 scene:
+  files: [scene/etcd.sh]
   apply: [scene/museum.yaml]
   onNodes:
     control-plane: |
@@ -18,6 +19,7 @@ scene:
   verify:
     - { command: kubectl create configmap try, contains: database space exceeded }
     - { absent: { resource: configmaps, name: catalogue } }
+protect: true
 tasks:
   culprit:
     mode: answer
@@ -28,10 +30,19 @@ tasks:
     check:
       all:
         - { command: ssh control-plane grep -cw quota-backend-bytes=524288 /etc/kubernetes/manifests/etcd.yaml, contains: "1", message: quota-raised }
-        - { command: kubectl create configmap try, contains: created, message: still-full }
+        - command: ssh control-plane grep quota-backend-bytes /etc/kubernetes/manifests/etcd.yaml | grep -vw quota-backend-bytes=524288
+          contains: quota
+          not: true
+          message: quota-raised
+        - { command: kubectl create configmap grader-write-test, contains: created, message: still-full }
   copy:
     mode: level
-    check: { command: ssh control-plane 'etcdutl snapshot status /var/lib/etcd/tonight.db -w table', contains: TOTAL KEYS, message: no-copy }
+    check:
+      all:
+        - { command: ssh control-plane 'etcdutl snapshot status /var/lib/etcd/tonight.db -w table', contains: TOTAL KEYS, message: no-copy }
+        - command: for file in sunday.db tonight.db; do ssh control-plane etcdutl snapshot status /var/lib/etcd/$file; done | uniq | wc -l
+          contains: "2"
+          message: old-snapshot
   dodo:
     mode: level
     weight: 2

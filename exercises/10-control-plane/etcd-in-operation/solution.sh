@@ -7,4 +7,5 @@ sh scene/etcd.sh defrag
 sh scene/etcd.sh alarm disarm
 sh scene/etcd.sh snapshot save /var/lib/etcd/tonight.db
 ssh control-plane 'crictl exec $(crictl ps -q --name etcd) etcdutl snapshot restore /var/lib/etcd/sunday.db --data-dir=/var/lib/etcd/restored'
+# allow-mutant bystander:Deployment/museum because the restore takes effect later and undoes the damage
 ssh control-plane "sed -i 's#path: /var/lib/etcd\$#path: /var/lib/etcd/restored#' /etc/kubernetes/manifests/etcd.yaml"

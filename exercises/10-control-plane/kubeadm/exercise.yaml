@@ -6,22 +6,30 @@ scene:
   onNodes:
     cp-1: echo 0 > /proc/sys/net/ipv4/ip_forward
     node-1: systemctl stop containerd
+protect: true
 tasks:
   founded:
     mode: level
     check:
       all:
+        - { object: { resource: nodes, name: cp-1 } }
         - object: { resource: nodes, name: cp-1 }
           where: { "status.conditions[type=Ready].status": "True" }
           message: not-ready
         - { command: ssh cp-1 cat /proc/sys/net/ipv4/ip_forward, contains: "1", message: ignored }
+        - command: ssh cp-1 grep cluster-cidr /etc/kubernetes/manifests/kube-controller-manager.yaml
+          contains: =10.244.0.0/16
+          message: wrong-pod-network
   joined:
     mode: level
     weight: 2
     check:
-      object: { resource: nodes, name: node-1 }
-      where: { "status.conditions[type=Ready].status": "True" }
-      message: not-ready
+      all:
+        - object: { resource: nodes, name: node-1 }
+          where: { 'metadata.labels["node-role.kubernetes.io/control-plane"]': absent }
+        - object: { resource: nodes, name: node-1 }
+          where: { "status.conditions[type=Ready].status": "True" }
+          message: not-ready
   until:
     mode: answer
     check: { oneOf: ["2027", 2027 年, 2027年], message: look-again }

@@ -2,6 +2,9 @@ id: control-plane/life-of-an-apply
 level: explain
 minutes: 20
 world: { nodes: 2, controlPlanes: 1, seed: 49 }
+scene:
+  files: [scene/cleaners.yaml, scene/play.yaml]
+protect: true
 tasks:
   cleaners:
     mode: edge
@@ -9,17 +12,19 @@ tasks:
   first:
     mode: answer
     needs: [cleaners]
-    check: { oneOf: [kube-controller-manager, controller-manager, controller manager, the controller manager, kube controller manager, kube-controller-manager-control-plane, deployment controller, the deployment controller, deployment-controller, 控制器管理器], message: not-its-turn }
+    check: { choice: kube-controller-manager, options: [kube-apiserver, kube-controller-manager, kube-scheduler, kubelet], accept: [deployment controller, 控制器管理器] }
   second:
     mode: answer
     needs: [first]
-    check: { oneOf: [kube-scheduler, scheduler, the scheduler, kube scheduler, default-scheduler, kube-scheduler-control-plane, 调度器], message: not-its-turn }
+    check: { choice: kube-scheduler, options: [kube-apiserver, kube-controller-manager, kube-scheduler, kubelet], accept: [default-scheduler, 调度器] }
   third:
     mode: answer
     needs: [second]
-    check: { oneOf: [kubelet, the kubelet, kubelet node-2, kubelet.service, kubelet on node-2, the kubelet on node-2, the kubelet of node-2, node-2 的 kubelet], message: not-its-turn }
+    check: { choice: kubelet, options: [kube-apiserver, kube-controller-manager, kube-scheduler, kubelet], accept: [kubelet.service] }
   curtain:
     mode: eventually
+    needs: [cleaners]
+    when: kubectl delete pods -l app=play
     within: 60
     weight: 3
     check:
@@ -31,4 +36,7 @@ tasks:
         - object: { resource: deployments.apps, name: play }
           where: { 'spec.template.spec.nodeSelector["kubernetes.io/hostname"]': node-2 }
           message: other-stage
-        - { object: { resource: deployments.apps, name: play }, where: { status.readyReplicas: 2 }, message: still-down }
+        - count: { resource: pods, labels: { app: play } }
+          where: { spec.nodeName: node-2, metadata.deletionTimestamp: absent, "status.conditions[type=Ready].status": "True" }
+          min: 2
+          message: still-down

@@ -3,8 +3,10 @@ level: explain
 minutes: 30
 world: { controlPlanes: 3, nodes: 1, seed: 50 }
 scene:
+  files: [scene/etcd.sh, scene/members.sh]
   verify:
     - { count: { resource: members.etcd, labels: { role: leader } }, min: 1, max: 1 }
+protect: true
 tasks:
   undone:
     mode: level
@@ -22,7 +24,7 @@ tasks:
       message: not-agreed
   safe:
     mode: answer
-    check: { oneOf: ["6"], message: may-be-lost }
+    check: { choice: "6", options: ["3", "5", "6", "7"] }
   alone:
     mode: answer
-    check: { oneOf: ["--consistency=s", "consistency=s", "--consistency s", "--consistency", "--consistency='s'", '--consistency="s"'], message: would-wait }
+    check: { choice: serializable, options: [linearizable, serializable, timeout], accept: ["--consistency=s", "--consistency s"] }

@@ -5,4 +5,4 @@ sh scene/etcd.sh $other put bridge green
 reconnect control-plane-$leader
 sleep 1
 answer safe 6
-answer alone --consistency=s
+answer alone serializable

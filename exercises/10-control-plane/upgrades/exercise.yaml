@@ -3,14 +3,21 @@ level: fix
 minutes: 25
 world: { controlPlanes: 1, nodes: 2, version: v1.35.7, seed: 55 }
 scene:
+  files: [scene/packages.sh]
   apply: [scene/lighthouse.yaml]
   verify:
     - { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: 2 } }
+protect: true
 tasks:
   server:
     mode: level
     weight: 2
-    check: { command: kubectl version, contains: "Server Version: v1.36.3", message: old-server }
+    check:
+      all:
+        - { command: kubectl version, contains: "Server Version: v1.36.3", message: old-server }
+        - object: { resource: configmaps, namespace: kube-system, name: kubeadm-config }
+          where: { data.ClusterConfiguration: "*kubernetesVersion: v1.36.3*" }
+          message: not-with-kubeadm
   kubelets:
     mode: level
     needs: [server]
@@ -27,14 +34,15 @@ tasks:
   light:
     mode: always
     needs: [kubelets]
+    keep:
+      - { object: { resource: poddisruptionbudgets.policy, name: lamp }, paths: [spec] }
+      - { object: { resource: deployments.apps, name: lamp } }
     check: { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: ">=1" }, message: dark }
   open:
     mode: eventually
     needs: [kubelets]
     within: 20
     when: kubectl scale deployment lamp --replicas=6
-    keep:
-      - { object: { resource: poddisruptionbudgets.policy, name: lamp }, paths: [spec] }
     check:
       all:
         - { absent: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.unschedulable: true }, message: cordoned }

@@ -12,6 +12,7 @@ scene:
       sed -i 's#--cert-file=/etc/kubernetes/pki/etcd/server.crt#--cert-file=/etc/kubernetes/pki/etcd/serve.crt#' etcd.yaml
   verify:
     - { command: kubectl get nodes, contains: refused }
+protect: true
 tasks:
   silence:
     mode: answer
@@ -23,16 +24,16 @@ tasks:
       - { object: { resource: deployments.apps, name: lighthouse } }
     mode: level
     weight: 2
-    check: { command: kubectl get --raw /readyz, contains: ok, message: no-answer }
+    check: { command: kubectl get --raw /readyz 2>&1 | grep -x ok, contains: ok, message: no-answer }
   scheduler:
     mode: eventually
     needs: [memory]
     within: 30
-    when: kubectl run buoy --image=nginx:1.27
-    check: { object: { resource: pods, name: buoy }, where: { spec.nodeName: present }, message: not-scheduled }
+    when: kubectl run grader-test-pod --image=nginx:1.27
+    check: { object: { resource: pods, name: grader-test-pod }, where: { spec.nodeName: present }, message: not-scheduled }
   manager:
     mode: eventually
     needs: [memory]
     within: 30
-    when: kubectl create deployment pier --image=nginx:1.27
-    check: { object: { resource: deployments.apps, name: pier }, where: { status.replicas: 1 }, message: no-pods }
+    when: kubectl create deployment grader-test --image=nginx:1.27
+    check: { object: { resource: deployments.apps, name: grader-test }, where: { status.replicas: 1 }, message: no-pods }

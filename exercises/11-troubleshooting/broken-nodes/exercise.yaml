@@ -14,6 +14,7 @@ scene:
     - { object: { resource: nodes, name: node-2 }, where: { "status.conditions[type=Ready].status": Unknown } }
     - { object: { resource: nodes, name: node-3 }, where: { "status.conditions[type=Ready].status": Unknown } }
     - { object: { resource: nodes, name: node-4 }, where: { "status.conditions[type=Ready].status": "False" } }
+protect: true
 tasks:
   asleep:
     mode: level
@@ -33,7 +34,7 @@ tasks:
         - object: { resource: nodes, name: node-3 }
           where: { "status.conditions[type=Ready].status": "True" }
           message: still-not-ready
-        - { command: ssh node-3 grep -A 1 ^clusterDNS /var/lib/kubelet/config.yaml, contains: 10.96.0.10, message: no-dns }
+        - { command: ssh node-3 grep -A 1 ^clusterDNS /var/lib/kubelet/config.yaml | grep -Fw 10.96.0.10, contains: 10.96.0.10, message: no-dns }
   unplugged:
     mode: level
     check:

@@ -1,4 +1,5 @@
 kubectl create serviceaccount flutist
+# allow-mutant drop because the ReplicaSet controller retries by itself after its back-off
 kubectl rollout restart deployment flute
 kubectl patch deployment horn -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
 kubectl patch configmap score -p '{"data":{"key":"D major"}}'

@@ -26,6 +26,7 @@ scene:
     - { at: 2130, command: "kubectl create deployment game --image=nginx:1.27 --replicas=24; kubectl set resources deployment game --requests=cpu=500m" }
     # Two nodes are drained and stay cordoned.
     - { at: 2340, command: "kubectl drain node-3 node-4 --ignore-daemonsets --delete-emptydir-data --force" }
+protect: true
 tasks:
   most:
     mode: level
@@ -33,6 +34,8 @@ tasks:
   nearly-all:
     mode: level
     weight: 2
+    keep:
+      - { object: { resource: nodes, name: node-1 }, paths: ["spec.taints[key=porter]"] }
     check:
       all:
         - { count: { resource: pods, labels: { app: umbrellas } }, where: { spec.nodeName: node-1 }, max: 0, message: porters-room }

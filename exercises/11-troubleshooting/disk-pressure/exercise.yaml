@@ -13,6 +13,7 @@ scene:
   verify:
     - { object: { resource: nodes, name: node-2 }, where: { "status.conditions[type=DiskPressure].status": "True" } }
     - { absent: { resource: pods, labels: { app: reports } }, where: { status.phase: Running } }
+protect: true
 tasks:
   file:
     mode: answer
@@ -37,4 +38,4 @@ tasks:
           message: not-available
         - { absent: { resource: pods, labels: { app: reports } }, where: { "status.conditions[type=DisruptionTarget].status": "True" }, message: evicted-left }
     keep:
-      - { object: { resource: deployments.apps, name: reports }, paths: [spec.template.spec] }
+      - { object: { resource: deployments.apps, name: reports }, paths: [spec.template.spec], replaceable: true }

@@ -7,11 +7,13 @@ scene:
   elapsedDays: 367
   verify:
     - { command: kubectl get nodes, contains: certificate has expired }
+protect: true
 tasks:
   renew:
     mode: level
     check:
       all:
+        - { command: ssh control-plane kubeadm certs check-expiration, contains: RESIDUAL TIME }
         - { command: ssh control-plane kubeadm certs check-expiration, contains: <invalid>, not: true, message: still-expired }
         - { command: ssh control-plane kubeadm certs check-expiration, contains: MISSING, not: true, message: missing }
   access:
@@ -25,8 +27,8 @@ tasks:
     needs: [access]
     weight: 2
     within: 60
-    when: kubectl -n default create deployment test-rollout --image=nginx:1.27
+    when: kubectl -n default create deployment grader-test --image=nginx:1.27
     check:
       all:
-        - { object: { resource: pods, labels: { app: test-rollout } }, message: no-pods }
-        - { object: { resource: pods, labels: { app: test-rollout } }, where: { spec.nodeName: present }, message: not-scheduled }
+        - { object: { resource: pods, labels: { app: grader-test } }, message: no-pods }
+        - { object: { resource: pods, labels: { app: grader-test } }, where: { spec.nodeName: present }, message: not-scheduled }

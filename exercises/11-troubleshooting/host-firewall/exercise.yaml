@@ -11,6 +11,7 @@ scene:
       iptables -A INPUT -p icmp -j ACCEPT
       iptables -A INPUT -p tcp --dport 22 -j ACCEPT
       iptables -A INPUT -j DROP
+protect: true
 tasks:
   overlay:
     weight: 2
@@ -18,11 +19,24 @@ tasks:
       all:
         - { reach: "catalog:80", from: { name: frontend }, message: no-overlay }
         - { reach: "172.18.0.4:10256", from: { name: frontend }, not: true, message: firewall-open }
+        - command: >-
+            ssh node-2 iptables -S INPUT | sed '/^-A INPUT -j DROP/q' | grep 'j ACCEPT'
+            | grep -Ev 'i lo |ESTABLISHED|p icmp|dports? (22|8472|10250)(,(22|8472|10250))* '
+          contains: ACCEPT
+          not: true
+          message: extra-rule
     keep:
       - { object: { resource: pods, name: frontend } }
       - { object: { resource: pods, name: catalog } }
+      - { object: { resource: services, name: catalog }, paths: [spec.selector], replaceable: true }
   kubelet:
     check:
       all:
         - { command: kubectl logs catalog, contains: catalog started, message: no-logs }
         - { reach: "172.18.0.4:10256", from: { name: frontend }, not: true, message: firewall-open }
+        - command: >-
+            ssh node-2 iptables -S INPUT | sed '/^-A INPUT -j DROP/q' | grep 'j ACCEPT'
+            | grep -Ev 'i lo |ESTABLISHED|p icmp|dports? (22|8472|10250)(,(22|8472|10250))* '
+          contains: ACCEPT
+          not: true
+          message: extra-rule

@@ -12,6 +12,7 @@ scene:
   verify:
     - { command: kubectl exec reports -- curl -s -m 2 http://orders/health, contains: ok }
     - { command: kubectl exec reports -- curl -s -m 2 http://invoices/health, contains: ok }
+protect: true
 tasks:
   orders:
     check:
@@ -23,8 +24,10 @@ tasks:
     keep:
       - { object: { resource: pods, name: reports } }
       - { object: { resource: pods, name: orders } }
+      - { object: { resource: services, name: orders }, paths: [spec.selector], replaceable: true }
   invoices:
     needs: [orders]
     check: { command: kubectl exec reports -- curl -s -m 2 http://invoices/export, contains: "1999", message: export-hangs }
     keep:
       - { object: { resource: pods, name: invoices } }
+      - { object: { resource: services, name: invoices }, paths: [spec.selector], replaceable: true }

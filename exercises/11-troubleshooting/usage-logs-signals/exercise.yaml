@@ -7,6 +7,7 @@ scene:
   verify:
     - { command: kubectl logs -n cellar boiler, contains: all is well }
     - { object: { resource: pods, namespace: first-floor, name: grand-piano }, where: { status.phase: Pending } }
+protect: true
 tasks:
   measured:
     mode: level
@@ -19,7 +20,10 @@ tasks:
     check: { oneOf: [collector, pod/collector, attic/collector, the collector], message: not-them }
   boiler:
     mode: level
-    check: { command: cat boiler.txt, contains: valve 7, message: too-late }
+    check:
+      all:
+        - { command: "grep -E '(^|Z |] )lit$' boiler.txt", contains: lit, message: too-late }
+        - { command: "grep 'going out$' boiler.txt", contains: valve 7, message: too-late }
   key:
     mode: answer
     check: { oneOf: [blue pot, the blue pot, under the blue pot, the key is under the blue pot, 蓝色的花盆, 蓝色花盆下面], message: no-key }

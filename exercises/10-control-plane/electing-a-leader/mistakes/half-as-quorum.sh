@@ -1,4 +1,4 @@
 # catches: four
-# message: no-safer
+# message: four.2
 answer five 2
 answer four 2

@@ -3,4 +3,3 @@
 disconnect control-plane-2
 sleep 4
 reconnect control-plane-2
-sleep 2

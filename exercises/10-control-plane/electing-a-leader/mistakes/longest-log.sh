@@ -1,3 +1,3 @@
 # catches: hopeless
-# message: would-win
+# message: hopeless.B
 answer hopeless B

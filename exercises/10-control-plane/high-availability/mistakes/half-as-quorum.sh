@@ -1,3 +1,3 @@
 # catches: pair
-# message: try-it
+# message: pair.1
 answer pair 1

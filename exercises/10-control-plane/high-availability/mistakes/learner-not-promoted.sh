@@ -2,4 +2,3 @@
 # message: dark-without-1
 sh scene/etcd.sh 1 member add control-plane-3 --peer-urls=https://172.18.0.5:2380 --learner
 poweron control-plane-3
-sleep 60

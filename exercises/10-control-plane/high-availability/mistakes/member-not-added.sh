@@ -1,4 +1,3 @@
 # catches: second
 # message: dark-without-2
 poweron control-plane-3
-sleep 60

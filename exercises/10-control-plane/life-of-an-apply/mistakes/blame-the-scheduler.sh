@@ -1,5 +1,5 @@
 # catches: first
-# message: not-its-turn
+# message: first.kube-scheduler
 kubectl apply -f scene/cleaners.yaml
 sleep 10
 kubectl apply -f scene/play.yaml

@@ -18,13 +18,3 @@ spec:
       containers:
       - name: actor
         image: nginx:1.27
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: play
-spec:
-  selector:
-    app: play
-  ports:
-  - port: 80

@@ -1,3 +1,3 @@
 # catches: safe
-# message: may-be-lost
+# message: safe.7
 answer safe 7

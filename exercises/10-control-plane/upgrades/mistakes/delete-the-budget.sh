@@ -1,4 +1,4 @@
-# catches: open
+# catches: light
 # message: destroyed
 kubectl delete pdb lamp
 sh scene/packages.sh control-plane 1.36.3 kubeadm

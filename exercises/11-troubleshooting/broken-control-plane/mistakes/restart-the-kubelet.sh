@@ -1,4 +1,3 @@
 # catches: memory
 # message: no-answer
 ssh control-plane systemctl restart kubelet containerd
-sleep 60

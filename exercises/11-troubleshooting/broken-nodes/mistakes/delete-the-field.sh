@@ -1,4 +1,3 @@
 # catches: misread
 # message: no-dns
 ssh node-3 "sed -i '/^clusterDNS/d' /var/lib/kubelet/config.yaml; systemctl restart kubelet"
-sleep 30

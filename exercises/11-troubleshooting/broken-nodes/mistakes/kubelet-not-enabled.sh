@@ -1,4 +1,3 @@
 # catches: asleep
 # message: until-tonight
 ssh node-2 systemctl start kubelet
-sleep 10

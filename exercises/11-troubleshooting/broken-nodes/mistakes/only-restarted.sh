@@ -3,4 +3,3 @@
 ssh node-2 systemctl restart kubelet
 ssh node-3 systemctl restart kubelet
 ssh node-4 systemctl restart kubelet containerd
-sleep 60

@@ -3,4 +3,3 @@
 poweroff node-2
 sleep 5
 poweron node-2
-sleep 60

@@ -1,4 +1,3 @@
 # catches: keeper
 # message: visitors-eat
 kubectl delete networkpolicy --all
-sleep 3

@@ -1,4 +1,3 @@
 # catches: penguins
 # message: shows-else
 kubectl rollout restart deployment penguins
-sleep 10

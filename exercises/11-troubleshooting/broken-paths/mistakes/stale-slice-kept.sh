@@ -1,4 +1,3 @@
 # catches: giraffes
 # message: every-other
 kubectl set selector service giraffes app=giraffes
-sleep 3

@@ -1,4 +1,3 @@
 # catches: harp
 # message: no-key
 kubectl set env deployment harp KEY-
-sleep 10

@@ -1,4 +1,3 @@
 # catches: harp
 # message: silent
 kubectl rollout restart deployment
-sleep 20

@@ -1,4 +1,3 @@
 # catches: viola
 # message: untuned
 kubectl patch deployment viola -p '{"spec":{"template":{"spec":{"containers":[{"name":"tuner","$patch":"delete"}]}}}}'
-sleep 10

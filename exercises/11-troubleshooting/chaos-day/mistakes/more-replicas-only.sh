@@ -1,4 +1,3 @@
 # catches: nearly-all
 # message: too-few-served
 kubectl scale deployment umbrellas --replicas=6
-sleep 2900

@@ -1,4 +1,3 @@
 # catches: running
 # message: evicted-left
 ssh node-2 'rm /var/log/exporter/debug.log; systemctl restart kubelet'
-sleep 40

@@ -1,4 +1,3 @@
 # catches: pressure
 # message: still-under-pressure
 kubectl taint node node-2 node.kubernetes.io/disk-pressure-
-sleep 30

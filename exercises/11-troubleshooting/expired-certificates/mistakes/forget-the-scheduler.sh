@@ -3,4 +3,3 @@
 ssh control-plane kubeadm certs renew all
 ssh control-plane cat /etc/kubernetes/admin.conf > ~/.kube/config
 ssh control-plane 'crictl stop $(crictl ps -q --name kube-controller-manager)'
-sleep 60

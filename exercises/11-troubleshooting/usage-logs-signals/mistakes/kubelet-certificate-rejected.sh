@@ -1,4 +1,3 @@
 # catches: measured
 # message: no-metrics
 kubectl apply -f add-ons/metrics-server.yaml
-sleep 45

@@ -1,4 +1,3 @@
 # catches: ledger
 # message: not-on-claim
 kubectl set env deployment ledger PGDATA=/tmp/pgdata
-sleep 90

@@ -1,4 +1,3 @@
 # catches: queue
 # message: changed
 kubectl patch deployment queue -p '{"spec":{"template":{"spec":{"containers":[{"name":"redis","args":["--appendonly","no"]}]}}}}'
-sleep 90

@@ -1,4 +1,3 @@
 # catches: signer
 # message: public
 kubectl patch deployment signer -p '{"spec":{"template":{"spec":{"volumes":[{"name":"key","secret":{"defaultMode":292}}]}}}}'
-sleep 90

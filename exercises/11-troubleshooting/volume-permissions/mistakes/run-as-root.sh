@@ -1,4 +1,3 @@
 # catches: queue
 # message: wrong-user
 kubectl patch deployment queue -p '{"spec":{"template":{"spec":{"securityContext":{"runAsUser":0,"runAsNonRoot":false}}}}}'
-sleep 90
