@@ -6,12 +6,18 @@ scene:
   apply: [scene/guard.yaml, scene/toys.yaml]
   verify:
     - { object: { resource: deployments.apps, name: toys }, where: { status.replicas: absent } }
+protect: true
 tasks:
   toys:
+    keep:
+      - { object: { resource: deployments.apps, name: toys }, paths: ["spec.replicas", "spec.template.spec.containers[0].image"], replaceable: true }
     mode: eventually
     within: 60
     weight: 2
-    check: { object: { resource: deployments.apps, name: toys }, where: { status.readyReplicas: 2 }, message: not-ready }
+    check:
+      all:
+        - { absent: { resource: validatingwebhookconfigurations.admissionregistration.k8s.io, name: guard }, message: not-removed }
+        - { object: { resource: deployments.apps, name: toys }, where: { status.readyReplicas: 2 }, message: not-ready }
   versions:
     mode: level
     needs: [toys]
@@ -28,6 +34,12 @@ tasks:
           message: no-version
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }] } }
           message: valid-rejected
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "redis:7-alpine" }, { name: side, image: "busybox:1.36" }] } }
+          message: valid-rejected
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "nginx:1.27" }, { name: side, image: "busybox:latest" }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: second-latest
   house-rules:
     mode: level
     needs: [versions]

@@ -6,6 +6,7 @@ scene:
   apply: [scene/observatory.yaml]
   verify:
     - { command: kubectl get csr, contains: Pending }
+protect: true
 tasks:
   stranger:
     keep:
@@ -17,13 +18,14 @@ tasks:
       message: not-denied
   ben:
     mode: answer
-    check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01, dec 2025, december 2025, 12 月], message: wrong-month }
+    check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01, dec 2025, december 2025, 12 月, dec 1, december 1, dec 1 2025, "december 1, 2025", 1 december 2025, 12/2025, 2025年12月, 2025 年 12 月, "Dec 1 09:00:00 2025 GMT"], message: wrong-month }
   dana:
     mode: level
     weight: 3
     check:
       all:
-        - { command: kubectl --kubeconfig dana.conf auth whoami, contains: "Username    dana", message: wrong-user }
-        - { command: kubectl --kubeconfig dana.conf auth whoami, contains: astronomers, message: not-in-the-group }
+        - { command: "kubectl --kubeconfig dana.conf auth whoami -o json | jq -c '.status.userInfo | {username}'", contains: '"username":"dana"', message: wrong-user }
+        - { command: kubectl --kubeconfig dana.conf auth whoami -o json, contains: '"astronomers"', message: not-in-the-group }
         - { command: kubectl --kubeconfig dana.conf get pods -n default, contains: telescope, message: cannot-list }
         - { command: kubectl --kubeconfig dana.conf auth can-i delete pods -n default, contains: "no", message: too-permissive }
+        - { permissions: { user: dana, groups: [astronomers] }, atMost: [{ clusterRole: view }] }

@@ -13,16 +13,17 @@ scene:
     https://172.18.0.2:6443/api/v1/namespaces/default/configmaps/tide-table
   verify:
     - { absent: { resource: configmaps, name: tide-table } }
+protect: true
 tasks:
   who:
     mode: answer
-    check: { oneOf: ["system:serviceaccount:default:seagull", "default:seagull", seagull], message: wrong-user }
+    check: { oneOf: ["system:serviceaccount:default:seagull", "default:seagull", default/seagull, seagull], message: wrong-user }
   fresh:
     mode: eventually
     weight: 2
     within: 1
-    when: kubectl create secret generic fresh --from-literal=word=neptune
-    check: { command: sh scene/etcd.sh get /registry/secrets/default/fresh, contains: "k8s:enc:", message: not-encrypted }
+    when: kubectl create secret generic graded-secret --from-literal=word=neptune
+    check: { command: sh scene/etcd.sh get /registry/secrets/default/graded-secret, contains: "k8s:enc:", message: not-encrypted }
   old:
     keep:
       - { object: { resource: secrets, name: safe }, paths: [data], replaceable: true }
@@ -33,11 +34,11 @@ tasks:
     mode: eventually
     weight: 2
     within: 1
-    when: kubectl create secret generic fresh --from-literal=word=neptune
+    when: kubectl create secret generic graded-secret --from-literal=word=neptune
     check:
       all:
-        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: '"verb":"create"', message: not-audited }
-        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep fresh', contains: bmVwdHVuZQ==, not: true, message: contents-logged }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep graded-secret', contains: '"verb":"create"', message: not-audited }
+        - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep graded-secret', contains: bmVwdHVuZQ==, not: true, message: contents-logged }
   benchmark:
     mode: level
     check:
@@ -49,6 +50,6 @@ tasks:
     check:
       command: >-
         kubectl create --dry-run=client -f confined.yaml -o json |
-        jq -r '.spec | .containers[0].securityContext.appArmorProfile // .securityContext.appArmorProfile | "\(.type)/\(.localhostProfile)."'
+        jq -r 'select(.kind == "Pod" and (.spec.containers | length) == 1) | .spec | .containers[0].securityContext.appArmorProfile // .securityContext.appArmorProfile | "\(.type)/\(.localhostProfile)."'
       contains: Localhost/k8s-deny-write.
       message: no-profile

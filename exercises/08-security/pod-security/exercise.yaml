@@ -8,10 +8,11 @@ scene:
     - { object: { resource: deployments.apps, name: kitchen }, where: { status.readyReplicas: 1 } }
     - { object: { resource: deployments.apps, name: logbook }, where: { status.readyReplicas: 1 } }
     - { object: { resource: deployments.apps, name: periscope }, where: { status.readyReplicas: 1 } }
+protect: true
 tasks:
   periscope:
     keep:
-      - { object: { resource: deployments.apps, name: periscope }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
+      - { object: { resource: deployments.apps, name: periscope }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment periscope
     within: 30
@@ -22,7 +23,7 @@ tasks:
       message: not-ready
   logbook:
     keep:
-      - { object: { resource: deployments.apps, name: logbook }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
+      - { object: { resource: deployments.apps, name: logbook }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment logbook
     within: 30
@@ -35,9 +36,10 @@ tasks:
         - object: { resource: deployments.apps, name: logbook }
           where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
           message: not-ready
+        - { command: "kubectl exec deploy/logbook -- sh -c 'touch /log/graded && echo is-writable'", contains: is-writable, message: not-writable }
   kitchen:
     keep:
-      - { object: { resource: deployments.apps, name: kitchen }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
+      - { object: { resource: deployments.apps, name: kitchen }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
     when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment kitchen
     within: 30

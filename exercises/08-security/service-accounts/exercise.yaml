@@ -7,8 +7,11 @@ scene:
   verify:
     - { can: delete pods, as: "system:serviceaccount:default:default" }
     - { command: kubectl logs deploy/counter --tail=1, contains: 2 robots at work }
+protect: true
 tasks:
   counter:
+    keep:
+      - { object: { resource: deployments.apps, name: counter }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     within: 15
     weight: 3
@@ -18,19 +21,16 @@ tasks:
           where: { spec.template.spec.serviceAccountName: counter }
           message: wrong-account
         - { command: kubectl logs deploy/counter --tail=1, contains: robots at work, message: cannot-list }
-        - { can: delete pods, as: "system:serviceaccount:default:counter", not: true, message: too-permissive }
-        - { can: list secrets, as: "system:serviceaccount:default:counter", not: true, message: too-permissive }
-        - { can: get secrets, as: "system:serviceaccount:default:counter", not: true, message: too-permissive }
-        - { can: create pods, as: "system:serviceaccount:default:counter", not: true, message: too-permissive }
+        - permissions: { serviceAccount: default/counter }
+          atLeast: [{ verbs: [list], resources: [pods] }]
+          atMost: [{ clusterRole: view }]
   default:
     mode: level
     weight: 2
-    check:
-      all:
-        - { can: get secrets, as: "system:serviceaccount:default:default", not: true, message: default-has-access }
-        - { can: list pods, as: "system:serviceaccount:default:default", not: true, message: default-has-access }
-        - { can: delete pods, as: "system:serviceaccount:default:default", not: true, message: default-has-access }
+    check: { permissions: { serviceAccount: default/default }, exactly: [] }
   sweeper:
+    keep:
+      - { object: { resource: deployments.apps, name: sweeper }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     within: 15
     check:
@@ -42,7 +42,7 @@ tasks:
     needs: [counter]
     check:
       all:
-        - { command: kubectl auth whoami --token=$(cat inspector.txt), contains: "system:serviceaccount:default:counter", message: invalid-token }
-        - command: cut -d. -f2 inspector.txt | base64 -d 2>/dev/null | jq '"valid for \(.exp - .iat) seconds"'
-          contains: valid for 600 seconds
+        - { command: "kubectl auth whoami --token=$(cat inspector.txt) -o json | jq -c '.status.userInfo | {username}'", contains: '"system:serviceaccount:default:counter"', message: invalid-token }
+        - command: cut -d. -f2 inspector.txt | tr _- /+ | jq -Rr '@base64d | fromjson | "exp - iat = \(.exp - .iat)s"'
+          contains: = 600s
           message: wrong-lifetime

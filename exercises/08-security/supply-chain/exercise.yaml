@@ -17,6 +17,7 @@ scene:
     exec deploy/tickets -- sh -c 'echo Tuesday, 2 am, the blue diamond > /tmp/plan'
   verify:
     - { count: { resource: pods, labels: { app: tickets } }, min: 2, max: 2 }
+protect: true
 tasks:
   guide:
     mode: answer
@@ -38,7 +39,19 @@ tasks:
           message: valid-rejected
         - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-system }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
           message: system-not-exempt
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { initContainers: [{ name: first, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }], containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }] } }
+          message: valid-rejected
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial }, spec: { containers: [{ name: main, image: "busybox@sha256:c73a40daa8cfa31f7d2f0dcf1a7db972cf94f3e580d7ec9a77c51e522fdc9090" }, { name: side, image: "busybox:1.36" }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: tag-allowed
+        - admits: { apiVersion: v1, kind: Pod, metadata: { name: trial, namespace: kube-public }, spec: { containers: [{ name: main, image: "busybox:1.36" }] } }
+          not: true
+          contains: ValidatingAdmissionPolicy
+          message: too-narrow
   intruder:
+    keep:
+      - { object: { resource: deployments.apps, name: tickets }, paths: ["spec.replicas"], replaceable: true }
     mode: level
     weight: 3
     check:
@@ -48,6 +61,10 @@ tasks:
           message: evidence-gone
         - command: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/plan && wget -qO- -T 1 http://$TICKETS_SERVICE_HOST'; done"
           contains: One ticket
+          not: true
+          message: egress-open
+        - command: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/plan && timeout 2 nslookup kubernetes.default.svc.cluster.local'; done"
+          contains: "Name:"
           not: true
           message: egress-open
         - command: "kubectl exec deploy/workshop -- sh -c 'for i in 1 2 3 4 5 6 7 8; do wget -qO- -T 1 http://tickets || echo nobody; done'"
@@ -61,6 +78,8 @@ tasks:
           not: true
           message: ingress-open
   workshop:
+    keep:
+      - { object: { resource: deployments.apps, name: workshop }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     within: 20
     weight: 2
@@ -73,14 +92,14 @@ tasks:
     check:
       all:
         - { command: "grep -E '^ *cosign +verify ' verify.sh", contains: cosign, message: not-verified }
-        - { command: "grep -E -e '--key[= ]+[^ ]*cosign.pub' verify.sh", contains: cosign.pub, message: not-verified }
-        - { command: cat verify.sh, contains: "registry.example.com/web:1.0", message: not-verified }
+        - { command: "grep -E -e '--key[= ]+[^ ]*cosign.pub\\b' verify.sh", contains: cosign.pub, message: not-verified }
+        - { command: "grep -v '^ *#' verify.sh | tr -d '\\042\\047' | grep -E '(^|[ =])registry.example.com/web:1.0( |;|$)'", contains: "registry.example.com/web:1.0", message: not-verified }
   mtls:
     mode: level
     check:
-      all:
-        - { command: "grep -E '^[^#]*apiVersion\\W+security.istio.io' mtls.yaml", contains: security.istio.io, message: not-strict }
-        - { command: "grep -E '^[^#]*kind\\W+PeerAuthentication' mtls.yaml", contains: PeerAuthentication, message: not-strict }
-        - { command: "grep -E '^[^#]*namespace\\W+payments' mtls.yaml", contains: payments, message: not-strict }
-        - { command: "grep -E '^[^#]*mode\\W+STRICT' mtls.yaml", contains: STRICT, message: not-strict }
-        - { command: "grep -E '^[^#]*selector' mtls.yaml", contains: selector, not: true, message: not-strict }
+      command: >-
+        yq -o json mtls.yaml |
+        jq -r 'select((.apiVersion == "security.istio.io/v1" or .apiVersion == "security.istio.io/v1beta1") and .kind == "PeerAuthentication"
+        and .metadata.name != null and (.spec.selector.matchLabels // {}) == {}) | "=\(.metadata.namespace)/\(.spec.mtls.mode)."'
+      contains: =payments/STRICT.
+      message: not-strict

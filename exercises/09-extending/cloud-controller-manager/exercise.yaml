@@ -13,6 +13,7 @@ scene:
       min: 1
     - object: { resource: services, namespace: fair, name: carousel }
       where: { status.loadBalancer.ingress: absent }
+protect: true
 tasks:
   greeted:
     mode: level
@@ -33,7 +34,10 @@ tasks:
         - command: curl -s --max-time 2 http://$(kubectl get service carousel -n fair -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
           contains: round and round
           message: no-entrance
-        - { can: delete secrets, as: "system:serviceaccount:kube-system:cloud-controller-manager", not: true, message: too-powerful }
+        - permissions: { serviceAccount: kube-system/cloud-controller-manager }
+          atMost:
+            - { namespace: "*", clusterRole: "system:cloud-controller-manager" }
+            - { namespace: "*", verbs: ["*"], resources: [services, services/status] }
   thrift:
     keep:
       - { object: { resource: nodes, name: node-1 } }

@@ -7,8 +7,11 @@ scene:
   verify:
     - { object: { resource: customresourcedefinitions.apiextensions.k8s.io, name: parcels.post.example.com } }
     - { object: { resource: parcels.post.example.com, name: for-anna } }
+protect: true
 tasks:
   address:
+    keep:
+      - { object: { resource: parcels.post.example.com, name: for-anna }, paths: [spec.to, spec.grams], replaceable: true }
     mode: level
     weight: 2
     check:
@@ -16,10 +19,14 @@ tasks:
         - { object: { resource: parcels.post.example.com, name: for-anna }, message: missing }
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { grams: 500 } }
           not: true
-          contains: spec.to
+          contains: spec
           message: to-not-required
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500 } }
           message: valid-rejected
+        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: 42, grams: 500 } }
+          not: true
+          contains: spec
+          message: not-a-string
   weight:
     mode: level
     weight: 2
@@ -27,18 +34,24 @@ tasks:
       all:
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: a lot } }
           not: true
-          contains: spec.grams
+          contains: spec
           message: not-an-integer
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 0 } }
           not: true
-          contains: spec.grams
+          contains: spec
           message: no-minimum
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20001 } }
           not: true
-          contains: spec.grams
+          contains: spec
           message: no-maximum
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20000 } }
           message: valid-rejected
+        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 1 } }
+          message: valid-rejected
+        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 1.5 } }
+          not: true
+          contains: spec
+          message: not-an-integer
   express:
     mode: level
     needs: [weight]
@@ -53,6 +66,12 @@ tasks:
           message: valid-rejected
         - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000 } }
           message: valid-rejected
+        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000, express: false } }
+          message: valid-rejected
+        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500, express: overnight } }
+          not: true
+          contains: spec
+          message: not-a-boolean
   columns:
     mode: level
     check: { command: kubectl get parcels, contains: Anna, message: no-column }

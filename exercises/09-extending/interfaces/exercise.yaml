@@ -13,20 +13,26 @@ scene:
     - { object: { resource: nodes, name: node-1 }, where: { "status.conditions[type=Ready].status": "True" } }
     - { object: { resource: nodes, name: node-2 }, where: { "status.conditions[type=Ready].status": Unknown } }
     - { object: { resource: csinodes.storage.k8s.io, name: node-3 }, where: { "spec.drivers[0].name": absent } }
+protect: true
 tasks:
   order:
     mode: answer
-    check: { oneOf: [csi cri cni, "csi, cri, cni", csi-cri-cni, "csi,cri,cni", csi、cri、cni, "csi，cri，cni", csi -> cri -> cni], message: wrong-order }
+    check:
+      choice: csi-cri-cni
+      options: [cni-cri-csi, cri-cni-csi, csi-cri-cni, csi-cni-cri]
+      accept: [csi cri cni, "csi, cri, cni", "csi,cri,cni", csi、cri、cni, "csi，cri，cni", csi -> cri -> cni]
   house-1:
     mode: level
-    check: { object: { resource: pods, name: house-1 }, where: { status.phase: Running, spec.nodeName: node-1, spec.hostNetwork: absent }, message: not-running }
+    check: { object: { resource: pods, name: house-1 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-1, spec.hostNetwork: absent }, message: not-running }
   house-2:
     mode: level
-    check: { object: { resource: pods, name: house-2 }, where: { status.phase: Running, spec.nodeName: node-2 }, message: not-running }
+    check: { object: { resource: pods, name: house-2 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-2, spec.hostNetwork: absent }, message: not-running }
   house-3:
+    keep:
+      - { object: { resource: persistentvolumeclaims, name: well } }
     mode: level
     check:
       all:
-        - { object: { resource: pods, name: house-3 }, where: { status.phase: Running, spec.nodeName: node-3 }, message: not-running }
-        - { command: kubectl exec house-3 -- mount, contains: /water, message: no-volume }
+        - { object: { resource: pods, name: house-3 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-3 }, message: not-running }
+        - { command: kubectl exec house-3 -- mount, contains: "/water ", message: no-volume }
         - { object: { resource: pods, name: house-3 }, where: { "spec.volumes[name=water].persistentVolumeClaim.claimName": well }, message: no-volume }

@@ -1,4 +1,4 @@
-answer order csi cri cni
+answer order csi-cri-cni
 ssh node-1 mv /opt/cni/flannel /opt/cni/bin/
 ssh node-2 "sed -i 's,dockershim.sock,containerd/containerd.sock,' /var/lib/kubelet/config.yaml; systemctl restart kubelet"
 kubectl label node node-3 disks=yes

@@ -5,6 +5,7 @@ world: { nodes: 2, seed: 46 }
 scene:
   verify:
     - { command: ls scene/laws, contains: "closes.yaml\nopens.yaml\ntells.yaml" }
+protect: true
 tasks:
   opens:
     mode: level

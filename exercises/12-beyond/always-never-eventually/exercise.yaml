@@ -5,6 +5,7 @@ world: { nodes: 2, seed: 62 }
 scene:
   verify:
     - { command: ls scene/banks, contains: "eager.yaml\ntidy.yaml" }
+protect: true
 tasks:
   twice:
     mode: level
@@ -24,8 +25,8 @@ tasks:
         # The user's Check may create only one order, which a payment with a fixed name would satisfy.
         - command: >-
             before=$(kubectl get configmaps -o name | grep -c /payment-);
-            kubectl apply -f bank.yaml > /dev/null;
-            for order in graded-a graded-b; do kubectl create configmap $order; kubectl label configmap $order order=open; done > /dev/null;
+            kubectl apply -f bank.yaml;
+            for order in graded-a graded-b; do kubectl create configmap $order; kubectl label configmap $order order=open; done;
             sleep 20;
             [ $(kubectl get configmaps -o name | grep -c /payment-) -ge $((before + 2)) ] && echo both-paid
           contains: both-paid

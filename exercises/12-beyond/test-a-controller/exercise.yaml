@@ -7,6 +7,7 @@ scene:
   files: [scene/reconcile.sh, scene/sync.sh]
   verify:
     - { command: kubectl api-resources --api-group=example.com, contains: databases }
+protect: true
 tasks:
   crash:
     mode: level
@@ -15,11 +16,11 @@ tasks:
         # Deleting one object leaves the state of a crash before its creation, whatever the order of the writes.
         - command: >-
             create() { echo "{apiVersion: example.com/v1, kind: Database, metadata: {name: $1}}" | kubectl create -f -; };
-            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1 > /dev/null 2>&1; };
+            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1; };
             create crash-a; run crash-a; kubectl delete service crash-a; run crash-a;
             create crash-b; run crash-b; kubectl delete secret crash-b; run crash-b;
-            kubectl get secret/crash-a secret/crash-b service/crash-a service/crash-b && echo passed
-          contains: passed
+            kubectl get secret/crash-a secret/crash-b service/crash-a service/crash-b && echo grader-verdict-ok
+          contains: grader-verdict-ok
           message: incomplete
   stale:
     mode: level
@@ -27,11 +28,11 @@ tasks:
       all:
         - command: >-
             create() { echo "{apiVersion: example.com/v1, kind: Database, metadata: {name: $1}}" | kubectl create -f -; };
-            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1 > /dev/null 2>&1; };
-            for name in stale-a stale-b; do create $name; run $name; sh reconcile.sh $name > /dev/null 2>&1; run $name; done;
+            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1; };
+            for name in stale-a stale-b; do create $name; run $name; sh reconcile.sh $name; run $name; done;
             count() { kubectl get jobs -o name | grep -c /$1-init; };
-            [ $(count stale-a) = 1 ] && [ $(count stale-b) = 1 ] && echo passed
-          contains: passed
+            [ $(count stale-a) = 1 ] && [ $(count stale-b) = 1 ] && echo grader-verdict-ok
+          contains: grader-verdict-ok
           message: job-count
   delete:
     mode: level
@@ -40,24 +41,24 @@ tasks:
       all:
         - command: >-
             create() { echo "{apiVersion: example.com/v1, kind: Database, metadata: {name: $1}}" | kubectl create -f -; };
-            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1 > /dev/null 2>&1; };
+            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1; };
             create kept; run kept; uid() { kubectl get configmap kept -n backups -o jsonpath={.metadata.uid}; };
-            before=$(uid); : > cache; sh reconcile.sh kept > /dev/null 2>&1; sleep 3;
-            [ -n "$before" ] && [ "$(uid)" = "$before" ] && echo passed
-          contains: passed
+            before=$(uid); : > cache; sh reconcile.sh kept; sleep 3;
+            [ -n "$before" ] && [ "$(uid)" = "$before" ] && echo grader-verdict-ok
+          contains: grader-verdict-ok
           message: entry-lost
         - command: >-
             create() { echo "{apiVersion: example.com/v1, kind: Database, metadata: {name: $1}}" | kubectl create -f -; };
-            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1 > /dev/null 2>&1; };
+            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1; };
             create gone; run gone; kubectl delete database gone --wait=false;
             kubectl get database gone && run gone;
-            kubectl get configmap gone -n backups || echo passed
-          contains: passed
+            kubectl get configmap gone -n backups || echo grader-verdict-ok
+          contains: grader-verdict-ok
           message: entry-left
         - command: >-
             create() { echo "{apiVersion: example.com/v1, kind: Database, metadata: {name: $1}}" | kubectl create -f -; };
-            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1 > /dev/null 2>&1; };
+            run() { kubectl get databases,secrets,services,jobs -o name > cache; sh reconcile.sh $1; };
             create gone; run gone; kubectl delete database gone --wait=false; run gone;
-            kubectl get database gone || echo passed
-          contains: passed
+            kubectl get database gone || echo grader-verdict-ok
+          contains: grader-verdict-ok
           message: stuck

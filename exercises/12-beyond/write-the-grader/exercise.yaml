@@ -5,11 +5,15 @@ world: { nodes: 1, seed: 61 }
 scene:
   verify:
     - { command: ls scene, contains: "few\ngood\nsilent\nstuck" }
+protect: true
 tasks:
   silence:
     mode: level
     weight: 2
-    check: { finds: licence.yaml, in: scene/silent, runs: 1 }
+    check:
+      all:
+        - { finds: licence.yaml, in: scene/silent, runs: 1 }
+        - { command: "grep -E '^[^#]*nginx:1[.]28\\b' licence.yaml", contains: "nginx:1.28", message: other-image }
   studios:
     mode: level
     weight: 2

@@ -20,4 +20,3 @@ kind: ValidatingAdmissionPolicyBinding
 metadata: { name: images }
 spec: { policyName: images, validationActions: [Deny] }
 END
-sleep 60

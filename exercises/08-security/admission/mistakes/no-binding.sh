@@ -13,4 +13,3 @@ spec:
   - expression: "object.spec.containers.all(c, c.image.contains(':') && !c.image.endsWith(':latest'))"
     message: an image must say which version it is
 END
-sleep 60

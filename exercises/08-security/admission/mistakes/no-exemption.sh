@@ -20,4 +20,3 @@ spec:
   policyName: versions
   validationActions: [Deny]
 END
-sleep 60

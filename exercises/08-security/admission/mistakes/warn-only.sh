@@ -24,4 +24,3 @@ spec:
       matchExpressions:
       - { key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system] }
 END
-sleep 60

@@ -1,4 +1,3 @@
 # catches: discreet
 # message: not-audited
 ssh control-plane sed -i /audit-/d /etc/kubernetes/manifests/kube-apiserver.yaml
-sleep 40

@@ -1,4 +1,3 @@
 # catches: kitchen
 # message: not-ready
 kubectl patch deployment kitchen -p '{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":true,"seccompProfile":{"type":"RuntimeDefault"}},"containers":[{"name":"stove","securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]}}}}'
-sleep 20

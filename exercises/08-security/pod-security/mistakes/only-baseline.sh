@@ -1,4 +1,3 @@
 # catches: hatch
 # message: not-enforced
 kubectl label namespace default pod-security.kubernetes.io/enforce=baseline pod-security.kubernetes.io/warn=restricted
-sleep 5

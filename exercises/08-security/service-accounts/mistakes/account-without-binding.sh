@@ -2,4 +2,3 @@
 # message: cannot-list
 kubectl create serviceaccount counter
 kubectl set serviceaccount deployment counter counter
-sleep 15

@@ -1,6 +1,5 @@
 # catches: default
-# message: default-has-access
+# message: permission-extra
 kubectl delete rolebinding now-it-works
 kubectl create role counts --verb=list --resource=pods
 kubectl create rolebinding counter --role=counts --serviceaccount=default:default
-sleep 10

@@ -5,4 +5,3 @@ kubectl create role counts --verb=list --resource=pods
 kubectl create rolebinding counter --role=counts --serviceaccount=default:counter
 kubectl set serviceaccount deployment counter counter
 kubectl create token counter --duration=8760h > inspector.txt
-sleep 15

@@ -3,4 +3,3 @@
 pod=$(kubectl logs -n kube-system kube-apiserver-control-plane | grep /exec | grep cleaner | jq -r .objectRef.name)
 kubectl label pod $pod app- quarantine=yes
 printf 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: quarantine }\nspec:\n  podSelector: { matchLabels: { quarantine: "yes" } }\n  policyTypes: [Egress]\n' | kubectl apply -f -
-sleep 5

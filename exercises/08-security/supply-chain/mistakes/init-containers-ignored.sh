@@ -23,4 +23,3 @@ spec:
       matchExpressions:
       - { key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system] }
 END
-sleep 1

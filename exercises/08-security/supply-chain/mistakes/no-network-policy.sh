@@ -2,4 +2,3 @@
 # message: egress-open
 pod=$(kubectl logs -n kube-system kube-apiserver-control-plane | grep /exec | grep cleaner | jq -r .objectRef.name)
 kubectl label pod $pod app- quarantine=yes
-sleep 5

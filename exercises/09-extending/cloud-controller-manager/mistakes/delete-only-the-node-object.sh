@@ -1,4 +1,3 @@
 # catches: thrift
 # message: still-paid
 kubectl delete node node-3
-sleep 60

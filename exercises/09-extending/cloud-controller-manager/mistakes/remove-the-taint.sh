@@ -1,4 +1,3 @@
 # catches: greeted
 # message: stranger
 kubectl taint nodes --all node.cloudprovider.kubernetes.io/uninitialized-
-sleep 60

@@ -2,4 +2,3 @@
 # message: missing
 kubectl delete -f scene/parcels.yaml
 kubectl apply -f scene/parcels.yaml
-sleep 3

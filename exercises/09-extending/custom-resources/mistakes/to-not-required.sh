@@ -26,4 +26,3 @@ spec:
               express: { type: boolean, default: false }
 END
 kubectl apply -f parcels.yaml
-sleep 3

@@ -1,3 +1,3 @@
 # catches: order
-# message: wrong-order
-answer order cni cri csi
+# message: order.cni-cri-csi
+answer order cni-cri-csi

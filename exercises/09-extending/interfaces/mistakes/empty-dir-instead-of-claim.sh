@@ -1,4 +1,3 @@
 # catches: house-3
 # message: no-volume
 sed 's/persistentVolumeClaim.*/emptyDir: {}/' scene/plan.yaml | kubectl apply -f -
-sleep 20

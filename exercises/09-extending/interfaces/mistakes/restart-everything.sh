@@ -4,4 +4,3 @@ ssh node-1 systemctl restart kubelet containerd
 ssh node-2 systemctl restart kubelet containerd
 ssh node-3 systemctl restart kubelet containerd
 kubectl apply -f scene/plan.yaml
-sleep 30
