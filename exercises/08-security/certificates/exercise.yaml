@@ -4,6 +4,7 @@ minutes: 20
 world: { nodes: 1, seed: 38 }
 scene:
   apply: [scene/observatory.yaml]
+  files: [scene/ben.yaml]
   verify:
     - { command: kubectl get csr, contains: Pending }
 protect: true

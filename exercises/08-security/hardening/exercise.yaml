@@ -4,6 +4,7 @@ minutes: 30
 world: { controlPlanes: 1, nodes: 1, seed: 43 }
 scene:
   apply: [scene/harbour.yaml]
+  files: [scene/encryption.yaml, scene/etcd.sh, scene/flag.sh]
   onNodes:
     control-plane: |
       printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: RequestResponse\n  resources:\n  - resources: [secrets, configmaps]\n' > /etc/kubernetes/pki/audit.yaml

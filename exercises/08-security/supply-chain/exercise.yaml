@@ -4,6 +4,7 @@ minutes: 30
 world: { controlPlanes: 1, nodes: 1, seed: 44, addOns: [kube-network-policies] }
 scene:
   apply: [scene/museum.yaml]
+  files: [scene/lyrebird.spdx.json, scene/magpie.spdx.json, scene/parrot.spdx.json]
   onNodes:
     control-plane: |
       printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n  resources:\n  - resources: [pods/exec]\n' > /etc/kubernetes/pki/audit.yaml

@@ -4,6 +4,7 @@ minutes: 20
 world: { nodes: 3, seed: 47, addOns: [disk-driver] }
 scene:
   apply: [scene/plumbers.yaml, scene/well.yaml]
+  files: [scene/plan.yaml]
   onNodes:
     node-1: mv /opt/cni/bin/flannel /opt/cni
     node-2: |

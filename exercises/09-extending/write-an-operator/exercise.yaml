@@ -3,6 +3,11 @@ level: build
 minutes: 40
 world: { nodes: 2, seed: 46 }
 scene:
+  files:
+    - scene/laws/closes.yaml
+    - scene/laws/opens.yaml
+    - scene/laws/tells.yaml
+    - scene/operator.yaml
   verify:
     - { command: ls scene/laws, contains: "closes.yaml\nopens.yaml\ntells.yaml" }
 protect: true

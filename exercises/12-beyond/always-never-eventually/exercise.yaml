@@ -3,6 +3,7 @@ level: explain
 minutes: 30
 world: { nodes: 2, seed: 62 }
 scene:
+  files: [scene/banks/eager.yaml, scene/banks/tidy.yaml, scene/post.yaml]
   verify:
     - { command: ls scene/banks, contains: "eager.yaml\ntidy.yaml" }
 protect: true

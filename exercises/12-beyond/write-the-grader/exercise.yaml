@@ -3,6 +3,17 @@ level: build
 minutes: 25
 world: { nodes: 1, seed: 61 }
 scene:
+  files:
+    - scene/few/chess.yaml
+    - scene/few/whale.yaml
+    - scene/good/classic.yaml
+    - scene/good/jazz.yaml
+    - scene/good/news.yaml
+    - scene/silent/echo.yaml
+    - scene/silent/opera.yaml
+    - scene/silent/sports.yaml
+    - scene/stuck/thunder.yaml
+    - scene/stuck/tower.yaml
   verify:
     - { command: ls scene, contains: "few\ngood\nsilent\nstuck" }
 protect: true
