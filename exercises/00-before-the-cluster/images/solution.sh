@@ -11,4 +11,5 @@ CMD ["httpd", "-f", "-p", "8080", "-h", "/www"]
 END
 podman build -t docker.io/learner/lighthouse:1.0 .
 podman push docker.io/learner/lighthouse:1.0
+# allow-mutant drop because the kubelet also retries the pull by itself
 kubectl rollout restart deployment lighthouse

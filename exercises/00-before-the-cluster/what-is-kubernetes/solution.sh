@@ -1,4 +1,5 @@
 kubectl scale deployment shop --replicas=3
+# allow-mutant value:1 because deleting more Pods shows the same replacement
 kubectl delete $(kubectl get pods -l app=shop -o name | head -n 1)
 sleep 10
 answer chooses-node kube-scheduler

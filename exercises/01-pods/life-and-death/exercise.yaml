@@ -7,6 +7,7 @@ scene:
   verify:
     - { object: { resource: pods, name: letter }, where: { status.phase: Succeeded } }
     - { object: { resource: deployments.apps, name: clock }, where: { spec.replicas: 1 } }
+protect: true
 tasks:
   what-is-missing:
     mode: answer
@@ -19,7 +20,7 @@ tasks:
       - { object: { resource: deployments.apps, name: clock }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
     check:
       all:
-        - { object: { resource: deployments.apps, name: clock }, where: { status.readyReplicas: ">=1" }, message: variable-missing }
+        - { object: { resource: deployments.apps, name: clock }, where: { status.readyReplicas: ">=1", status.unavailableReplicas: absent }, message: variable-missing }
         - { command: 'kubectl exec deployment/clock -- sh -c ''echo "${ZONE:+zone-is-set}"''', contains: zone-is-set, message: variable-missing }
   bell-rings:
     mode: eventually
@@ -28,11 +29,11 @@ tasks:
     check:
       all:
         - object: { resource: deployments.apps, name: bell }
-          where: { status.readyReplicas: ">=1", "spec.template.spec.containers[0].image": "*nginx*" }
+          where: { status.readyReplicas: ">=1", status.unavailableReplicas: absent, "spec.template.spec.containers[0].image": "*nginx*" }
           message: image-invalid
         - absent: { resource: deployments.apps, name: bell }
           where: { "spec.template.spec.containers[0].image": "*:1.72" }
           message: image-invalid
   letter-kept:
     mode: answer
-    check: { oneOf: ["no", "n", "false", 没有, 不是, 否, 没有失败], message: pod-succeeded }
+    check: { choice: "no", options: ["yes", "no"], accept: ["n", "false", 没有, 不是, 否, 没有失败] }

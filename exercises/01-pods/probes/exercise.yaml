@@ -7,14 +7,17 @@ scene:
   verify:
     - { object: { resource: deployments.apps, name: cakes }, where: { status.readyReplicas: 1 } }
     - { object: { resource: deployments.apps, name: coffee }, where: { spec.replicas: 1 } }
+protect: true
 tasks:
   coffee-lives:
     mode: eventually
+    when: kubectl rollout restart deployment/coffee
     within: 150
     weight: 3
     keep:
       - { object: { resource: deployments.apps, name: coffee }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
       - { object: { resource: deployments.apps, name: coffee }, paths: ["spec.template.spec.containers[0].livenessProbe.exec"], replaceable: true, message: probe-gone }
+      - { object: { resource: deployments.apps, name: coffee }, paths: ["spec.template.spec.containers[0].readinessProbe.exec"], replaceable: true, message: probe-gone }
     check:
       all:
         - object: { resource: deployments.apps, name: coffee }
@@ -27,6 +30,7 @@ tasks:
             "status.containerStatuses[0].started": true
             "status.conditions[type=Ready].status": "True"
           message: still-killed
+        - { object: { resource: deployments.apps, name: coffee }, where: { status.unavailableReplicas: absent }, message: still-killed }
   cakes-asked:
     mode: level
     weight: 2
@@ -36,8 +40,11 @@ tasks:
           where: { "spec.template.spec.containers[0].readinessProbe": present }
           message: no-readiness-probe
         - object: { resource: deployments.apps, name: cakes }
-          where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
+          where: { status.updatedReplicas: ">=1", status.readyReplicas: ">=1", status.unavailableReplicas: absent }
           message: probe-fails
+        - command: kubectl get deployment cakes -o jsonpath='{.spec.template.spec.containers[*].readinessProbe}' | grep -Eq 'httpGet|tcpSocket|curl|wget|nc[ "]|/dev/tcp' && echo connects
+          contains: connects
+          message: no-connection
   which-one:
     mode: answer
-    check: { oneOf: [readiness, readinessProbe, readiness probe, the readiness probe, 就绪, 就绪探针], message: not-that }
+    check: { choice: readiness, options: [liveness, readiness, startup], accept: [readinessProbe, readiness probe, 就绪, 就绪探针] }

@@ -8,6 +8,7 @@ scene:
     - object: { resource: pods, labels: { app: painter } }
       where: { "status.containerStatuses[0].lastState.terminated.reason": OOMKilled }
     - { object: { resource: pods, labels: { app: sculptor } }, where: { status.phase: Pending } }
+protect: true
 tasks:
   painter:
     mode: eventually
@@ -29,16 +30,21 @@ tasks:
             "status.conditions[type=Ready].status": "True"
             "status.containerStatuses[0].restartCount": 0
           message: still-killed
+        - { object: { resource: deployments.apps, name: painter }, where: { status.unavailableReplicas: absent }, message: still-killed }
   sculptor:
     mode: eventually
     within: 30
     weight: 2
     check:
       all:
-        - { object: { resource: deployments.apps, name: sculptor }, where: { status.readyReplicas: 1 }, message: not-scheduled }
+        - { object: { resource: deployments.apps, name: sculptor }, where: { status.readyReplicas: ">=1", status.unavailableReplicas: absent }, message: not-scheduled }
         - object: { resource: pods, labels: { app: sculptor } }
           where: { metadata.deletionTimestamp: absent, status.phase: Running, status.qosClass: Guaranteed }
           message: no-guarantee
+        - command: kubectl get deployment sculptor -o jsonpath='{.spec.template.spec.containers[0].resources.limits.cpu}' | grep -Eq '^([1-4]?[0-9]?[0-9]|500)m$' && echo fits
+          contains: fits
+          message: too-much-cpu
+        - { object: { resource: deployments.apps, name: poet }, where: { spec.replicas: ">=1" } }
   first-to-go:
     mode: answer
-    check: { oneOf: [poet, the poet, 诗人], message: not-that-one }
+    check: { choice: poet, options: [painter, sculptor, poet] }

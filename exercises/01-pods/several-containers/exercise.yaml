@@ -8,6 +8,7 @@ scene:
     - { object: { resource: jobs.batch, name: edition }, where: { status.active: 1 } }
     - object: { resource: pods, labels: { app: kiosk } }
       where: { "status.containerStatuses[0].restartCount": ">=1" }
+protect: true
 tasks:
   kiosk:
     mode: eventually
@@ -16,19 +17,25 @@ tasks:
     weight: 2
     keep:
       - { object: { resource: deployments.apps, name: kiosk }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
-      - { object: { resource: deployments.apps, name: archive }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
+      - { object: { resource: deployments.apps, name: archive }, paths: [spec.replicas, spec.strategy, spec.template.spec], replaceable: true, message: dependency-changed }
+      - { object: { resource: services, name: archive }, paths: [spec.selector, spec.ports], replaceable: true }
     check:
-      object: { resource: pods, labels: { app: kiosk } }
-      where:
-        metadata.deletionTimestamp: absent
-        "status.conditions[type=Ready].status": "True"
-        "status.containerStatuses[0].restartCount": 0
-      message: restarted
+      all:
+        - object: { resource: pods, labels: { app: kiosk } }
+          where:
+            metadata.deletionTimestamp: absent
+            "status.conditions[type=Ready].status": "True"
+            "status.containerStatuses[0].restartCount": 0
+          message: restarted
+        - { object: { resource: deployments.apps, name: kiosk }, where: { status.unavailableReplicas: absent }, message: restarted }
+        - command: kubectl get deployment kiosk -o json | jq -c '.spec.template.spec.initContainers[]? | [.command, .args, .env, .startupProbe]'
+          contains: archive
+          message: no-request
   same-desk:
     mode: eventually
     within: 30
     weight: 2
-    check: { command: "kubectl logs job/edition -c courier", contains: page 4, message: file-not-shared }
+    check: { command: "kubectl logs job/edition -c courier", contains: "page 1\npage 2\npage 3\npage 4", message: file-not-shared }
   edition:
     mode: eventually
     within: 30
@@ -40,3 +47,4 @@ tasks:
         - object: { resource: jobs.batch, name: edition }
           where: { "spec.template.spec.initContainers[name=courier].restartPolicy": Always }
           message: no-sidecar
+        - { container: { resource: jobs.batch, name: edition }, named: printer }

@@ -1,4 +1,5 @@
 kubectl patch deployment kiosk -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-archive","image":"busybox:1.36","command":["sh","-c","until wget -q -T 2 -O /dev/null http://archive; do sleep 1; done"]}]}}}}'
+# allow-mutant value:edition because the sidecar is restarted until the file exists
 cat > edition.yaml <<'END'
 apiVersion: batch/v1
 kind: Job

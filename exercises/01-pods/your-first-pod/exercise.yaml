@@ -2,16 +2,21 @@ id: pods/your-first-pod
 level: follow
 minutes: 10
 world: { nodes: 2, seed: 3 }
+protect: true
 tasks:
   by-command:
     mode: edge
     weight: 2
     check:
-      object: { resource: pods, name: hello }
-      where:
-        metadata.ownerReferences: absent
-        "spec.containers[0].image": "*nginx*"
-        status.phase: Running
+      all:
+        - object: { resource: pods, name: hello }
+          where:
+            metadata.ownerReferences: absent
+            "spec.containers[0].image": "*nginx*"
+            status.phase: Running
+        - object: { resource: pods, name: hello }
+          where: { "metadata.managedFields[manager=kubectl-run].manager": present }
+          message: not-by-command
   by-manifest:
     mode: edge
     weight: 2

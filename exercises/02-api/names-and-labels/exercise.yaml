@@ -7,10 +7,11 @@ scene:
   verify:
     - { count: { resource: pods, labels: { state: worn } }, where: { status.phase: Running }, min: 3, max: 3 }
     - { count: { resource: pods, labels: { state: new } }, where: { status.phase: Running }, min: 4, max: 4 }
+protect: true
 tasks:
   how-many:
     mode: answer
-    check: { oneOf: ["3", three, 三], message: count-again }
+    check: { oneOf: ["3", 三, 三个], message: count-again }
   on-loan:
     mode: level
     weight: 2
@@ -36,4 +37,4 @@ tasks:
     check:
       all:
         - { object: { resource: pods, namespace: archive, name: atlas }, where: { status.phase: Running }, message: no-second-atlas }
-        - { object: { resource: pods, name: atlas } }
+        - { container: { resource: pods, namespace: archive, name: atlas }, image: "nginx:1.27" }

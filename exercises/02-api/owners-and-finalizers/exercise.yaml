@@ -7,28 +7,31 @@ scene:
   verify:
     - { object: { resource: deployments.apps, name: lamps }, where: { status.readyReplicas: 2 } }
     - { object: { resource: configmaps, namespace: cellar, name: wine }, where: { "metadata.finalizers[0]": present } }
+protect: { except: [{ resource: serviceaccounts, namespace: cellar }] }
 tasks:
   plan-gone:
     mode: level
     check: { absent: { resource: deployments.apps, name: lamps }, message: deployment-exists }
   lamps-burn:
-    mode: always
+    mode: level
     weight: 2
     needs: [plan-gone]
-    check:
-      object: { resource: pods, labels: { app: lamps } }
-      where: { metadata.deletionTimestamp: absent }
-      message: pod-deleted
+    keep:
+      - { object: { resource: pods, labels: { app: lamps } } }
+    check: { count: { resource: pods, labels: { app: lamps } }, where: { status.phase: Running }, min: 2 }
   receipt:
-    mode: edge
+    mode: level
     weight: 2
     check:
       all:
+        - { object: { resource: configmaps, name: sofa }, message: configmap-missing }
+        - { object: { resource: configmaps, name: receipt }, message: configmap-missing }
         - object: { resource: configmaps, name: receipt }
           where: { "metadata.ownerReferences[name=sofa].uid": present }
           message: no-owner
-        - { deleted: { resource: configmaps, name: sofa }, message: sofa-there }
-        - { deleted: { resource: configmaps, name: receipt }, message: receipt-there }
+        - command: kubectl delete configmap sofa && sleep 5 && kubectl get configmap receipt
+          contains: '"receipt" not found'
+          message: not-collected
   who-holds:
     mode: answer
     check:

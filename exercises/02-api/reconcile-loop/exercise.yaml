@@ -3,8 +3,10 @@ level: build
 minutes: 30
 world: { nodes: 2, seed: 11 }
 scene:
+  files: [scene/keeper.yaml, scene/laws/fewer.yaml, scene/laws/more.yaml, scene/laws/trouble.yaml]
   verify:
     - { command: ls scene/laws, contains: "fewer.yaml\nmore.yaml\ntrouble.yaml" }
+protect: true
 tasks:
   fewer:
     mode: level

@@ -1,4 +1,4 @@
 kubectl get configmap nest -o json | jq '.data.twigs = "soft"' | kubectl replace -f -
 answer most five
 answer next 4711
-answer gone '(B)'
+answer gone relist

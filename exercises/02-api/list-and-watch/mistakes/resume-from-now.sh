@@ -1,3 +1,3 @@
 # catches: next
-# message: leaves-a-gap
+# message: next.now
 answer next now

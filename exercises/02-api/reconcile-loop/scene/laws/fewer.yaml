@@ -6,9 +6,9 @@ spec:
   duration: 5s
   runs: 1
   steps:
-  - { after: 1s, run: kubectl create configmap lighthouse --from-literal=lamps=3 }
+  - { after: 1s, run: kubectl create configmap lighthouse --from-literal=lamps=4 }
   expect:
-  - eventually: pods.labelled('app=lamp').ready().size() == 3
+  - eventually: pods.labelled('app=lamp').ready().size() == 4
     within: 1m
     for: 10s
-    because: the controller creates Pods until the desired count of three is reached
+    because: the controller creates Pods until the desired count of four is reached

@@ -1,3 +1,0 @@
-# catches: receipt
-# message: no-owner
-kubectl delete configmap sofa receipt
