@@ -41,6 +41,35 @@ const SOLUTION = readFileSync(join(EXERCISES, 'observatory/solution.sh'), 'utf8'
   .split('\n')
   .filter((line) => line !== '' && !line.startsWith('#'))
 
+test('a fix counts although the question is left at once, also if the time runs out in a closed tab', async () => {
+  const { page: first, context, complaints } = await site.open('/exams/cka/')
+  await first.getByRole('button', { name: 'Start the exam' }).click()
+  await openQuestion(first, 'dark-stage')
+  await runCommand(first, 'ssh node-2 systemctl enable --now containerd; kubectl uncordon node-2')
+  await waitForOutput(first, /uncordoned/)
+  await first.getByRole('button', { name: 'Pause' }).first().click()
+  await first.getByRole('heading', { name: 'Paused' }).waitFor()
+  await first.evaluate(() => {
+    const run = JSON.parse(localStorage['kubefold.exam.cka'])
+    const seen = [...new Set([...run.seen, 'cka/scrolls'])]
+    localStorage['kubefold.exam.cka'] = JSON.stringify({ ...run, seen, until: Date.now() })
+    localStorage['kubefold.session.exams/cka/scrolls'] = '{"damaged'
+  })
+  const url = first.url()
+  await first.close()
+
+  const page = await context.newPage()
+  await page.goto(url)
+  await page.getByRole('progressbar', { name: 'Grading the exam' }).waitFor()
+  await page.screenshot({ path: join(SCREENSHOT_DIR, 'exam-grading.png') })
+  await page.getByRole('heading', { name: 'Not passed: 6 of 100 points' }).waitFor()
+  expect(await page.locator('.exam-ungraded li').count()).toBe(1)
+  expect(await page.locator('.question-result > summary').nth(placeOf('scrolls')).textContent()).toContain('Not graded')
+  expect(await seriousViolations(page)).toEqual([])
+  await page.screenshot({ path: join(SCREENSHOT_DIR, 'exam-ungraded.png') })
+  expect(complaints).toEqual([])
+})
+
 test('a strict exam can be started, continued in another tab, and reviewed', async () => {
   const { page: first, context, complaints } = await site.open('/exams/cka/')
   await first.getByRole('button', { name: 'Start the exam' }).click()
@@ -76,6 +105,9 @@ test('a strict exam can be started, continued in another tab, and reviewed', asy
   await page.screenshot({ path: join(SCREENSHOT_DIR, 'exam-review.png'), fullPage: true })
   await missed.getByRole('button', { name: 'Practise this question' }).click()
   await page.locator('.map').waitFor()
+  await page.getByRole('button', { name: 'Grade as in an exam' }).click()
+  await page.getByText(/^Score: 0 \/ \d+$/).waitFor()
+  await page.screenshot({ path: join(SCREENSHOT_DIR, 'exam-practice.png') })
   await page.getByRole('button', { name: 'Back to the result' }).click()
   await page.getByRole('checkbox', { name: 'Strict mode' }).click()
   await page.getByRole('button', { name: 'Retake the exam' }).click()

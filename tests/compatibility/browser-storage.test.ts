@@ -2,20 +2,18 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { readShared } from '../../engine/cluster/history.ts'
-import { loadRun } from '../../lessons/site/page/exam.ts'
+import { endRun, loadRun, scoresByDomain, totalOf } from '../../lessons/site/page/exam.ts'
 import { importProgress, progressIn } from '../../lessons/site/page/progress.ts'
 import { openSlot } from '../../lessons/site/page/saved-session.ts'
 import { memoryStorage } from '../memory-storage.ts'
 
-function restore(version: number): Record<string, Record<string, string>> {
+function restore(version: number | string): Record<string, Record<string, string>> {
   const stored = JSON.parse(
     readFileSync(new URL(`./testdata/browser-storage-${version}.json`, import.meta.url), 'utf8'),
   )
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage(stored[area]))
   return stored
 }
-
-const QUESTIONS = [{ id: 'cka/tide-table', points: 4, domain: 'workloads' }]
 
 beforeEach(() => void restore(1))
 
@@ -37,16 +35,32 @@ test('progress carries over to renamed questions and tasks, also from an importe
 })
 
 test('an exam of version 1 continues without strict mode, and outlives its tab', () => {
-  const expected = { version: 2, strict: false, seed: 1, open: 'cka/tide-table', over: false }
-  expect(loadRun('cka', QUESTIONS)).toMatchObject(expected)
+  const expected = { version: 3, presets: 'first', strict: false, seed: 1, open: 'cka/tide-table', over: false }
+  expect(loadRun('cka')).toMatchObject(expected)
   vi.stubGlobal('sessionStorage', memoryStorage())
-  expect(loadRun('cka', QUESTIONS)).toMatchObject(expected)
+  expect(loadRun('cka')).toMatchObject(expected)
   expect(openSlot('exams/cka/tide-table').text).toContain('echo work > mine.txt')
 })
 
 test('an exam of version 2', () => {
   restore(2)
-  expect(loadRun('cka', QUESTIONS)).toMatchObject({ strict: true, flagged: ['cka/tide-table'] })
+  expect(loadRun('cka')).toMatchObject({ strict: true, flagged: ['cka/tide-table'] })
+})
+
+test('an exam that began in an earlier version is graded when it ends', () => {
+  expect(endRun(loadRun('cka')!)).toMatchObject({ over: true, ungraded: ['cka/tide-table'] })
+})
+
+test('a finished exam of version 2 keeps its score', () => {
+  restore('exam-2-finished')
+  const run = loadRun('cka')!
+  expect(run).toMatchObject({ version: 3, presets: 'first', over: true, ungraded: [] })
+  expect(totalOf(scoresByDomain([{ id: 'cka/dark-stage', points: 6, domain: 'troubleshooting' }], run))).toBe(3)
+})
+
+test('an exam of version 3 whose grading was interrupted', () => {
+  restore('exam-3')
+  expect(loadRun('cka')).toMatchObject({ presets: ['exercise:cka/dark-stage@2'], ungraded: ['cka/dark-stage'] })
 })
 
 test('a terminal session', () => {

@@ -3,66 +3,51 @@
  * until the end.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { getState, queryWorker, showPane, whenOpened } from '../page/connection.ts'
+import { getState, queryWorker, sendCommand, showPane } from '../page/connection.ts'
 import {
   type ExamRun,
+  endRun,
   formatTime,
   isPaused,
-  isTouched,
   openQuestion,
   pause,
   remainingTime,
   resume,
-  scoresByDomain,
   shuffleQuestions,
   toggleFlag,
-  totalOf,
 } from '../page/exam.ts'
 import type { Translate } from '../page/exam-strings.ts'
-import { progressIn, saveProgress } from '../page/progress.ts'
 import { STRINGS } from '../page/strings.ts'
-import type { Graded } from '../worker/exercise.ts'
 import { type Exam, type ExamProps, QuestionStage } from './ExamRoom.tsx'
 import { Task } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
 import { StorageNotice } from './StorageNotice.tsx'
 
-/** Grades the open question. Keeps the previous result if the cluster crashed or never loaded. */
-async function gradeOpenQuestion({ open, found }: ExamRun): Promise<Graded | undefined> {
-  if (isTouched(open)) await whenOpened()
-  const { frame, crashed } = getState()
-  if (!frame || crashed !== undefined) return found[open]
-  return frame.undoable ? queryWorker({ type: 'grade', exercise: open }).catch(() => found[open]) : undefined
+const MAX_LEAVING_MILLIS = 15_000
+
+/** Pasted lines may still be waiting for the terminal. They are saved with the session only once they are entered. */
+async function finishInput(): Promise<void> {
+  const { frame, crashed, requestedUrl } = getState()
+  if (!frame || crashed !== undefined || requestedUrl !== undefined) return
+  sendCommand({ type: 'finishInput' })
+  // The worker answers in order, so by then the page has the last frame. A failed query changes nothing about that.
+  const saved = Promise.allSettled([queryWorker({ type: 'files' })])
+  await Promise.race([saved, new Promise((resolve) => setTimeout(resolve, MAX_LEAVING_MILLIS))])
 }
 
-function saveResult({ id, pass, questions }: Exam, run: ExamRun): void {
-  const points = totalOf(scoresByDomain(questions, run))
-  const before = progressIn(id)
-  const met = questions.filter((question) => run.found[question.id]?.done).map((question) => question.id)
-  saveProgress(id, {
-    done: before.done || points >= pass,
-    met: [...new Set([...before.met, ...met])],
-    points: Math.max(points, before.points ?? 0),
-  })
-}
-
-/** Grades the open question before leaving it. The controls are disabled meanwhile. */
-function useLeaveQuestion({ exam, run, change }: ExamProps) {
+/** Saves the open question before leaving it. The controls are disabled meanwhile. */
+function useLeaveQuestion({ change }: ExamProps) {
   const [isLeaving, setLeaving] = useState(false)
   const leave = async (next: (run: ExamRun) => ExamRun) => {
     setLeaving(true)
-    const found = isPaused(run) ? run.found[run.open] : await gradeOpenQuestion(run)
-    change((now) => {
-      const after = next({ ...now, found: { ...now.found, [run.open]: found } })
-      if (after.over) saveResult(exam, after)
-      return after
-    })
+    await finishInput()
+    change(next)
     setLeaving(false)
   }
   return { isLeaving, leave }
 }
 
-/** The remaining time. The exam ends at zero, but not while a question is being graded. */
+/** The remaining time. The exam ends at zero, but not while a question is being saved. */
 function useClock(run: ExamRun, isLeaving: boolean, end: () => void): number {
   const [remaining, setRemaining] = useState(() => remainingTime(run))
   useEffect(() => {
@@ -255,7 +240,7 @@ export function ExamAttempt(props: ExamProps) {
   const { exam, run, strings } = props
   const { isLeaving, leave } = useLeaveQuestion(props)
   const stop = (now: ExamRun) => pause(now, remainingTime(now))
-  const end = () => void leave((now) => ({ ...stop(now), over: true }))
+  const end = () => void leave(endRun)
   const remaining = useClock(run, isLeaving, end)
   const questions = shuffleQuestions(exam.questions, run.seed)
   const go = (id: string) => {

@@ -16,6 +16,7 @@ const formatPoints = (points: number): string => String(Number(points.toFixed(1)
 interface ResultProps {
   readonly question: Question
   readonly found: Graded | undefined
+  readonly isUngraded: boolean
   readonly language: Language
   readonly lesson: LessonLink | undefined
   readonly practise: () => void
@@ -32,17 +33,19 @@ function reasonFor(id: string, { found, question: { prose }, language }: ResultP
 }
 
 function QuestionResult(props: ResultProps) {
-  const { question, found, language, lesson, practise, strings } = props
+  const { question, found, isUngraded, language, lesson, practise, strings } = props
   const { prose, points } = question
   return (
     <details class="question-result">
       <summary>
         <span>{prose.title}</span>
         <b class={found?.done ? 'met' : ''}>
-          {strings('part', { got: formatPoints(pointsFor(question, found)), of: points })}
+          {isUngraded && !found
+            ? strings('ungraded')
+            : strings('part', { got: formatPoints(pointsFor(question, found)), of: points })}
         </b>
       </summary>
-      {!found && <p class="quiet">{strings('untouched')}</p>}
+      {!found && !isUngraded && <p class="quiet">{strings('untouched')}</p>}
       <ol class="tasks">
         {prose.tasks.map((task) => (
           <Task
@@ -70,7 +73,28 @@ function QuestionResult(props: ResultProps) {
   )
 }
 
-export function ExamResult({ exam, run, change, begin, strings }: ExamProps) {
+type ResultPageProps = ExamProps & { readonly gradeAgain: () => void }
+
+function UngradedNotice({ exam, run, strings, gradeAgain }: ResultPageProps) {
+  const questions = exam.questions.filter(({ id }) => run.ungraded.includes(id))
+  if (questions.length === 0) return null
+  return (
+    <div class="exam-ungraded" role="alert">
+      <p>{strings('ungradedHelp')}</p>
+      <ul>
+        {questions.map(({ id, prose }) => (
+          <li key={id}>{prose.title}</li>
+        ))}
+      </ul>
+      <button type="button" onClick={gradeAgain}>
+        {strings('gradeAgain')}
+      </button>
+    </div>
+  )
+}
+
+export function ExamResult(props: ResultPageProps) {
+  const { exam, run, change, begin, strings } = props
   const scores = scoresByDomain(exam.questions, run)
   const points = totalOf(scores)
   const hasPassed = points >= exam.pass
@@ -83,6 +107,7 @@ export function ExamResult({ exam, run, change, begin, strings }: ExamProps) {
         {strings(hasPassed ? 'passed' : 'failed', { points })}
       </h2>
       <p class="quiet">{strings('passMark', { pass: exam.pass })}</p>
+      <UngradedNotice {...props} />
       <table>
         <thead>
           <tr>
@@ -104,6 +129,7 @@ export function ExamResult({ exam, run, change, begin, strings }: ExamProps) {
           key={question.id}
           question={question}
           found={run.found[question.id]}
+          isUngraded={run.ungraded.includes(question.id)}
           language={exam.language}
           lesson={exam.lessons[question.lesson ?? '']}
           practise={() => change((now) => ({ ...now, practised: question.id }))}

@@ -5,16 +5,17 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { getState, subscribe } from '../page/connection.ts'
-import { type ExamRun, loadRun, newRun, runName, saveRun, stageName } from '../page/exam.ts'
+import { discardSessions, type ExamRun, loadRun, newRun, runName, saveRun, stageName } from '../page/exam.ts'
 import { examTranslator, type Translate } from '../page/exam-strings.ts'
 import { progressIn } from '../page/progress.ts'
 import { sessionName } from '../page/saved-session.ts'
 import { readArea, store, watchOtherTabs } from '../page/storage.ts'
 import type { Language } from '../page/strings.ts'
 import { ExamAttempt } from './ExamAttempt.tsx'
-import { ExamResult } from './ExamResult.tsx'
+import { ExamGrading } from './ExamGrading.tsx'
 import { ExamStart } from './ExamStart.tsx'
 import { ExercisePanel } from './ExercisePanel.tsx'
+import { useAttemptedQuestions } from './exam-questions.ts'
 import type { Question } from './exercise-texts.ts'
 import { Stage } from './Stage.tsx'
 import '../styles/exam.css'
@@ -44,8 +45,10 @@ export interface ExamProps {
 }
 
 /** The attempt. A tab stops taking part as soon as another one changes the attempt or the open question's cluster. */
-function useRun({ id, questions, minutes }: Exam) {
+function useRun(exam: Exam) {
+  const { id, questions, minutes } = exam
   const [run, setRun] = useState<ExamRun | undefined>(undefined)
+  const attempted = useAttemptedQuestions(exam, run)
   const [isElsewhere, setElsewhere] = useState(false)
   const latest = useRef<{ readonly run: ExamRun | undefined; readonly stored: string | undefined }>()
   const stored = () => readArea('localStorage', runName(id))
@@ -54,7 +57,7 @@ function useRun({ id, questions, minutes }: Exam) {
     setRun(next)
     setElsewhere(false)
   }
-  const reload = () => show(loadRun(id, questions))
+  const reload = () => show(loadRun(id))
   useLayoutEffect(reload, [])
   useLayoutEffect(() => watchOtherTabs(runName(id), () => setElsewhere(true)), [])
   useLayoutEffect(
@@ -68,12 +71,19 @@ function useRun({ id, questions, minutes }: Exam) {
     show(after)
   }
   const continueHere = () => {
-    const names = [runName(id), ...questions.map((question) => sessionName(stageName(question.id, false)))]
+    const names = [
+      runName(id),
+      ...(attempted.questions ?? questions).map((question) => sessionName(stageName(question.id, false))),
+    ]
     for (const name of names) if (readArea('localStorage', name) !== undefined) store('sessionStorage', name, undefined)
     reload()
   }
-  const begin = (strict: boolean) => change((before) => newRun(questions, (before?.seed ?? 0) + 1, minutes, strict))
-  return { run, isElsewhere, continueHere, change, begin }
+  const begin = (strict: boolean) =>
+    change((before) => {
+      discardSessions([...questions, ...(attempted.questions ?? [])])
+      return newRun(questions, (before?.seed ?? 0) + 1, minutes, strict)
+    })
+  return { run, attempted, isElsewhere, continueHere, change, begin }
 }
 
 const isRunning = (run: ExamRun | undefined): boolean => run !== undefined && !run.over
@@ -84,6 +94,13 @@ const Elsewhere = ({ continueHere, strings }: { readonly continueHere: () => voi
     <button type="button" class="main" onClick={continueHere}>
       {strings('continueHere')}
     </button>
+  </div>
+)
+
+const QuestionsMissing = ({ begin, strings }: Pick<ExamProps, 'begin' | 'strings'>) => (
+  <div class="exam-intro not-content">
+    <p role="alert">{strings('questionsMissing')}</p>
+    <ExamStart label={strings('retake')} begin={begin} strings={strings} />
   </div>
 )
 
@@ -124,7 +141,7 @@ function Practice({ exam, run, change, strings }: ExamProps) {
         </button>
       </header>
       <div class="prose">
-        <ExercisePanel exercise={question.id} language={exam.language} prose={question.prose} />
+        <ExercisePanel exercise={question.id} language={exam.language} prose={question.prose} isExam />
       </div>
       <QuestionStage question={question} run={run} exam={exam} />
     </div>
@@ -132,7 +149,7 @@ function Practice({ exam, run, change, strings }: ExamProps) {
 }
 
 export function ExamRoom({ exam, children }: { readonly exam: Exam; readonly children?: ComponentChildren }) {
-  const { run, isElsewhere, continueHere, change, begin } = useRun(exam)
+  const { run, attempted, isElsewhere, continueHere, change, begin } = useRun(exam)
   const strings = examTranslator(exam.language)
   if (isElsewhere) return <Elsewhere continueHere={continueHere} strings={strings} />
   if (!run)
@@ -142,6 +159,15 @@ export function ExamRoom({ exam, children }: { readonly exam: Exam; readonly chi
         <ExamIntro exam={exam} begin={begin} strings={strings} />
       </>
     )
-  const Screen = run.practised !== undefined ? Practice : run.over ? ExamResult : ExamAttempt
-  return <Screen exam={exam} run={run} change={change} begin={begin} strings={strings} />
+  if (!attempted.questions) return attempted.hasFailed ? <QuestionsMissing begin={begin} strings={strings} /> : null
+  const Screen = run.practised !== undefined ? Practice : run.over ? ExamGrading : ExamAttempt
+  return (
+    <Screen
+      exam={{ ...exam, questions: attempted.questions }}
+      run={run}
+      change={change}
+      begin={begin}
+      strings={strings}
+    />
+  )
 }

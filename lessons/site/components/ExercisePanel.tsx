@@ -10,6 +10,7 @@ import { type Language, STRINGS, type Strings } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'
 import type { Graded } from '../worker/exercise.ts'
 import type { ExerciseProse } from './exercise-texts.ts'
+import { FinalGrade, type FinalResult } from './FinalGrade.tsx'
 import { InlineCode } from './InlineCode.tsx'
 import { ICONS } from './icons.tsx'
 import { ProgressMenu } from './ProgressMenu.tsx'
@@ -18,6 +19,8 @@ interface ExercisePanelProps {
   readonly exercise: string
   readonly language: Language
   readonly prose: ExerciseProse | undefined
+  /** Also offers the grading of an exam. */
+  readonly isExam?: boolean
   readonly onGrade?: (graded: Graded) => void
 }
 
@@ -206,9 +209,14 @@ function feedbackFor(id: string, { tasks }: Graded, prose: ExerciseProse, langua
   return formatCheckMessage(task.unmet.says, task.unmet.facts, language, prose.messages)
 }
 
-export function ExercisePanel({ exercise, language, prose, onGrade }: ExercisePanelProps) {
+export function ExercisePanel({ exercise, language, prose, isExam, onGrade }: ExercisePanelProps) {
   const strings = STRINGS[language]
-  const graded = useGrade(exercise)
+  const live = useGrade(exercise)
+  const [result, setResult] = useState<FinalResult | undefined>(undefined)
+  const actionCount = useUiState((state) => state.actionCount)
+  useEffect(() => setResult(undefined), [actionCount])
+  const final = result?.actionCount === actionCount ? result.graded : undefined
+  const graded = final ?? live
   useEffect(() => graded && onGrade?.(graded), [JSON.stringify(graded?.tasks.map(({ state }) => state))])
   const [progress, noteHint] = useProgress(exercise, graded, prose?.former)
   const touched = useUiState((state) => state.frame?.undoable ?? false) || dependsOnTraffic(graded)
@@ -238,6 +246,9 @@ export function ExercisePanel({ exercise, language, prose, onGrade }: ExercisePa
       <p class="verdict" role="status" aria-live="polite">
         {graded?.done ? strings.solved : progress.done ? strings.solvedBefore : ''}
       </p>
+      {isExam && live?.loaded && (
+        <FinalGrade exercise={exercise} graded={final} onResult={setResult} strings={strings} />
+      )}
       <footer>
         <Solution lines={prose.solution} strings={strings} />
         <button type="button" class="quiet-button" onClick={() => startOver()} disabled={!touched}>

@@ -70,5 +70,9 @@ export function LessonExercise(props: LessonExerciseProps) {
   const isOn = useCluster() === 'exercise' || isOnlyCluster
   if (running !== undefined && running !== preset && nameOf(running) === nameOf(preset))
     return <FrozenExercise key={running} exercise={exercise} preset={running} language={language} />
-  return isOn ? <ExercisePanel exercise={exercise} language={language} prose={prose} /> : <Preview {...props} />
+  return isOn ? (
+    <ExercisePanel exercise={exercise} language={language} prose={prose} isExam={isOnlyCluster} />
+  ) : (
+    <Preview {...props} />
+  )
 }

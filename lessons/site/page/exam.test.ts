@@ -25,7 +25,9 @@ const questionsIn = (folder: string): readonly ScoredQuestion[] =>
   })
 
 const RUN: ExamRun = {
-  version: 2,
+  version: 3,
+  presets: [],
+  ungraded: [],
   strict: true,
   seed: 1,
   leftMillis: 0,

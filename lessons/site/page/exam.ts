@@ -8,8 +8,10 @@ import { sessionName } from './saved-session.ts'
 import { load, loadText, migrateTabStorage, store } from './storage.ts'
 
 export interface ExamRun {
-  /** Version 1 has no `version` and no `strict`. */
-  readonly version: 2
+  /** Version 1 has no `version` and no `strict`. Version 2 has no `presets` and no `ungraded`. */
+  readonly version: 3
+  /** The preset of each question, which names its scene's version. `first` stands for the first version of the exam. */
+  readonly presets: readonly string[] | 'first'
   /** Hides everything that the real exam does not offer, such as the map and undo. */
   readonly strict: boolean
   /** Seeds the clusters and the question order. */
@@ -22,9 +24,11 @@ export interface ExamRun {
   readonly open: string
   readonly seen: readonly string[]
   readonly flagged: readonly string[]
-  /** Each question's grade when it was last left. Absent if it was not attempted. */
+  /** Each question's grade. Absent if it was not attempted, or has not been graded yet. */
   readonly found: Readonly<Record<string, Graded | undefined>>
   readonly over: boolean
+  /** The attempted questions that have not been graded since the exam ended. */
+  readonly ungraded: readonly string[]
   /** The question being practised after the exam. */
   readonly practised?: string
 }
@@ -42,42 +46,71 @@ export const runName = (exam: string): string => `exam.${exam}`
 /** The storage key of a question's session. */
 export const stageName = (id: string, practised: boolean): string => `exams/${practised ? 'practice/' : ''}${id}`
 
-/** Whether the user has done anything in the question's cluster during this attempt. */
-export const isTouched = (id: string): boolean =>
-  loadText('localStorage', sessionName(stageName(id, false))) !== undefined
+/** Undefined if the user has done nothing in the question's cluster during this attempt. */
+export const savedSessionOf = (id: string): string | undefined =>
+  loadText('localStorage', sessionName(stageName(id, false)))
 
 export const shuffleQuestions = <T extends { readonly id: string }>(
   questions: readonly T[],
   seed: number,
 ): readonly T[] => questions.toSorted((a, b) => draw(seed, 'question', a.id) - draw(seed, 'question', b.id))
 
-/** An attempt that began before strict mode existed continues without it. */
-const migrate = (run: Partial<ExamRun>): Partial<ExamRun> =>
-  run.version === undefined ? { ...run, version: 2, strict: false } : run
+type StoredRun = Partial<Omit<ExamRun, 'version'>> & { readonly version?: number }
 
-const isRun = (run: Partial<ExamRun>): run is ExamRun =>
-  run.version === 2 &&
+/**
+ * An attempt that began before strict mode existed continues without it. One that has ended keeps its grades, and one
+ * that has not is graded anew when it ends.
+ */
+function migrate(run: StoredRun): StoredRun {
+  if (run.version === undefined) return migrate({ ...run, version: 2, strict: false })
+  return run.version === 2 ? { ...run, version: 3, presets: 'first', ungraded: [] } : run
+}
+
+const isRun = (run: StoredRun): run is ExamRun =>
+  run.version === 3 &&
+  typeof run.open === 'string' &&
   [run.seed, run.leftMillis].every(Number.isFinite) &&
-  [run.seen, run.flagged].every(Array.isArray) &&
+  [run.seen, run.flagged, run.ungraded].every(Array.isArray) &&
+  (run.presets === 'first' || Array.isArray(run.presets)) &&
   run.found instanceof Object
 
-/** The saved attempt. Undefined if there is none, if it is unreadable, or if it belongs to other questions. */
-export function loadRun(exam: string, questions: readonly ScoredQuestion[]): ExamRun | undefined {
+/** The saved attempt. Undefined if there is none, or if it is unreadable. */
+export function loadRun(exam: string): ExamRun | undefined {
   migrateTabStorage()
-  const run = migrate(load<Partial<ExamRun>>('localStorage', runName(exam)) ?? {})
-  return isRun(run) && questions.some(({ id }) => id === run.open) ? run : undefined
+  const run = migrate(load<StoredRun>('localStorage', runName(exam)) ?? {})
+  return isRun(run) ? run : undefined
 }
 
 export const saveRun = (exam: string, run: ExamRun): boolean => store('localStorage', runName(exam), run)
 
-/** Starts an attempt, discarding the clusters of the previous one. */
-export function newRun(questions: readonly ScoredQuestion[], seed: number, minutes: number, strict: boolean): ExamRun {
+/** Discards the clusters of the questions, and those of their practice. */
+export function discardSessions(questions: readonly { readonly id: string }[]): void {
   for (const { id } of questions)
     for (const practised of [true, false]) store('localStorage', sessionName(stageName(id, practised)), undefined)
+}
+
+export function newRun(
+  questions: readonly { readonly id: string; readonly preset: string }[],
+  seed: number,
+  minutes: number,
+  strict: boolean,
+): ExamRun {
   const { id } = shuffleQuestions(questions, seed)[0]!
   const leftMillis = minutes * MINUTE_MILLIS
-  const until = Date.now() + leftMillis
-  return { version: 2, strict, seed, until, leftMillis, open: id, seen: [id], flagged: [], found: {}, over: false }
+  return {
+    version: 3,
+    presets: questions.map(({ preset }) => preset),
+    strict,
+    seed,
+    until: Date.now() + leftMillis,
+    leftMillis,
+    open: id,
+    seen: [id],
+    flagged: [],
+    found: {},
+    over: false,
+    ungraded: [],
+  }
 }
 
 export const remainingTime = ({ until, leftMillis }: ExamRun): number =>
@@ -90,6 +123,18 @@ export function pause({ until: _, ...run }: ExamRun, leftMillis: number): ExamRu
 }
 
 export const resume = (run: ExamRun): ExamRun => ({ ...run, until: Date.now() + run.leftMillis })
+
+/** Ends the attempt. The grades that an earlier release made along the way count only until they are replaced. */
+export function endRun(run: ExamRun): ExamRun {
+  const ungraded = run.seen.filter((id) => savedSessionOf(id) !== undefined)
+  return { ...pause(run, remainingTime(run)), over: true, ungraded }
+}
+
+export const withGrade = (run: ExamRun, id: string, graded: Graded): ExamRun => ({
+  ...run,
+  found: { ...run.found, [id]: graded },
+  ungraded: run.ungraded.filter((other) => other !== id),
+})
 
 export const openQuestion = (run: ExamRun, id: string): ExamRun => ({
   ...run,

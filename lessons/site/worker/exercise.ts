@@ -2,6 +2,7 @@
 
 import type { Exercise } from '../../../engine/check/grading/exercise.ts'
 import { type GradeResult as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
+import { settleAndGrade } from '../../../engine/check/grading/settle.ts'
 import { applyManifest, beginExercise, gradingOf, hideSetup } from '../../../engine/check/grading/setup.ts'
 import { HOME_FILES } from '../../../engine/cluster/presets/presets.ts'
 import { act } from '../../../engine/cluster/run.ts'
@@ -39,7 +40,14 @@ export const withManifests = (world: World, manifests: readonly (readonly [name:
   )
 
 /** Grades only the exercise `id`, because the stage may have switched to another cluster. */
-export function grade(entry: LoadedExercise | undefined, id: string, initial: World, world: World): Graded {
+export function grade(
+  entry: LoadedExercise | undefined,
+  id: string,
+  initial: World,
+  world: World,
+  settled = false,
+): Graded {
   if (entry?.exercise.id !== id) return NOT_LOADED
+  if (settled) return { loaded: true, ...settleAndGrade(entry.exercise, initial, world) }
   return { loaded: true, ...gradeWorld(entry.exercise, world, gradingOf(entry.exercise, initial, world)) }
 }

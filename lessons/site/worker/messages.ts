@@ -40,7 +40,8 @@ export type Query =
   | { readonly type: 'problems'; readonly text: string }
   | { readonly type: 'invariants' }
   | { readonly type: 'picture'; readonly name: PictureName; readonly options: PictureOptions }
-  | { readonly type: 'grade'; readonly exercise: string }
+  /** With `settled`, a copy of the cluster first gets time to settle, as at the end of an exam. */
+  | { readonly type: 'grade'; readonly exercise: string; readonly settled?: boolean }
 
 export interface Completions {
   /** The offset of the word being completed. */
@@ -73,6 +74,8 @@ export type WorkerCommand =
   | { readonly type: 'inject'; readonly fact: Fact }
   | { readonly type: 'setSpeed'; readonly speed: number }
   | { readonly type: 'step' }
+  /** Advances time until the queued lines have been entered. */
+  | { readonly type: 'finishInput' }
   | { readonly type: 'settle' }
   /** Advances the cluster's clock as fast as possible. */
   | { readonly type: 'wait'; readonly millis: number }

@@ -20,5 +20,5 @@ export const problemsOf = (text: string): readonly FileProblem[] => editor().pro
 
 export const evaluateInvariants = (world: World): readonly Invariant[] => invariants().evaluateInvariants(world)
 
-export const gradeExercise = (preset: string, id: string, initial: World, world: World): Graded =>
-  grade(exerciseOf(preset), id, initial, world)
+export const gradeExercise = (preset: string, id: string, initial: World, world: World, settled = false): Graded =>
+  grade(exerciseOf(preset), id, initial, world, settled)

@@ -15,6 +15,7 @@ import {
   branch,
   enter,
   fastForward,
+  finishInput,
   redo,
   type Session,
   seek,
@@ -155,5 +156,17 @@ describe('problems of a manifest', () => {
     expect(problemsOf(text)).toEqual([{ line: 8, message: 'unknown field "spec.containers[0].imge"' }])
     expect(problemsOf('a: b\n')).toEqual([{ line: 1, message: 'apiVersion not set' }])
     expect(problemsOf(`${text.replace('imge', 'image')}---\nkind: [\n`)[0]?.line).toBeGreaterThanOrEqual(10)
+  })
+})
+
+describe('finishing the input', () => {
+  it('enters the lines that wait behind a running command', () => {
+    const pasted = enter(begin(), ['sleep 60', 'kubectl create namespace shop'])
+    expect(pasted.waiting).toHaveLength(1)
+    expect(finishInput(pasted).history.deeds).toHaveLength(2)
+  })
+
+  it('gives up behind an endless command', () => {
+    expect(finishInput(enter(begin(), ['sleep infinity', 'true'])).waiting).toMatchObject([{ line: 'true' }])
   })
 })

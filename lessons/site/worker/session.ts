@@ -149,6 +149,19 @@ export function advance(session: Session, until: Millis, shouldYield: () => bool
   return next
 }
 
+const MAX_INPUT_WAIT: Millis = seconds(300)
+const MAX_INPUT_FACTS = 20_000
+
+/** Advances time until the queued lines have been entered, unless they wait behind an endless command. */
+export function finishInput(session: Session): Session {
+  const { now, happened } = session.history.world
+  const limit = now + MAX_INPUT_WAIT
+  const canGoOn = ({ world }: History): boolean => world.now < limit && world.happened < happened + MAX_INPUT_FACTS
+  let next = session
+  while (next.waiting.length > 0 && canGoOn(next.history)) next = advanceOne(next, limit)
+  return next
+}
+
 /** Advances time until the cluster is idle, or until `shouldYield` returns true. */
 export function advanceUntilIdle(session: Session, shouldYield: () => boolean): Session {
   let next = session

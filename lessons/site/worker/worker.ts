@@ -26,6 +26,7 @@ import {
   branch,
   enter,
   fastForward,
+  finishInput,
   newSession,
   press,
   redo,
@@ -112,6 +113,7 @@ const TRANSITIONS: Transition = {
   inject: (now, { fact }) => applyAction(now, fact),
   setSpeed: (now, { speed }) => setSpeed(now, speed),
   step: stepOnce,
+  finishInput,
   settle: runUntilIdle,
   wait: (now, { millis }) => fastForward(now, millis),
   seek: (now, { at }) => seek(now, at),
@@ -131,8 +133,8 @@ const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Quer
     problems: (_now, { text }) => queries().problemsOf(text),
     invariants: ({ viewedWorld: seen }) => queries().evaluateInvariants(seen),
     picture: ({ viewedWorld, history }, { name, options }) => pictureDataOf(name)(viewedWorld, history, options),
-    grade: ({ history }, { exercise }) =>
-      queries().gradeExercise(history.preset, exercise, initialWorld!, withoutInternet(history.world)),
+    grade: ({ history }, { exercise, settled }) =>
+      queries().gradeExercise(history.preset, exercise, initialWorld!, withoutInternet(history.world), settled),
   }
 
 function handleQuery(now: Session, id: number, query: Query): void {

@@ -1,0 +1,41 @@
+/** Grades an exercise as an exam question is graded at the end: on a copy of the cluster that has settled. */
+import { useState } from 'preact/hooks'
+import { getState, queryWorker } from '../page/connection.ts'
+import type { Strings } from '../page/strings.ts'
+import type { Graded } from '../worker/exercise.ts'
+
+/** It is valid until the user's next action. */
+export interface FinalResult {
+  readonly graded: Graded
+  readonly actionCount: number
+}
+
+interface FinalGradeProps {
+  readonly exercise: string
+  readonly graded: Graded | undefined
+  readonly onResult: (result: FinalResult) => void
+  readonly strings: Strings
+}
+
+export function FinalGrade({ exercise, graded, onResult, strings }: FinalGradeProps) {
+  const [state, setState] = useState<'idle' | 'grading' | 'gradingFailed'>('idle')
+  const grade = async () => {
+    const { actionCount } = getState()
+    setState('grading')
+    try {
+      onResult({ graded: await queryWorker({ type: 'grade', exercise, settled: true }), actionCount })
+      setState('idle')
+    } catch {
+      setState('gradingFailed')
+    }
+  }
+  const score = graded ? `${strings.finalScore} ${graded.score.got} / ${graded.score.of}` : strings.finalGradeHelp
+  return (
+    <p class="start-exercise">
+      <button type="button" onClick={grade}>
+        {strings.finalGrade}
+      </button>
+      <span role="status">{state === 'idle' ? score : strings[state]}</span>
+    </p>
+  )
+}
