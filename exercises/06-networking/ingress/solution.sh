@@ -1,6 +1,8 @@
 kubectl set selector service news app=news
 openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=bakery.example -addext subjectAltName=DNS:bakery.example -keyout bakery.key -out bakery.crt
+# allow-mutant value:bakery because the Secret may have any name
 kubectl create secret tls bakery --cert=bakery.crt --key=bakery.key
+# allow-mutant value:bakery because the rules may be in a second Ingress
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1
 kind: Ingress

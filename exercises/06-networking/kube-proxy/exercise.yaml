@@ -6,13 +6,18 @@ scene:
   apply: [scene/dentists.yaml]
   verify:
     - { command: kubectl exec patient -- wget -qO- http://dentist/hostname, contains: dentist- }
+protect: true
 tasks:
   chance:
     mode: answer
-    check: { oneOf: ["0.2", ".2", "0.20", "0.200", "0.20000000019", "0.20000000000", 20%, 1/5], message: other-odds }
+    check: { oneOf: ["0.2", "0.20000000019", 20%, 20 %, 1/5], message: other-odds }
   sticky:
     mode: level
-    check: { object: { resource: services, name: dentist }, where: { spec.sessionAffinity: None }, message: always-the-same }
+    check:
+      all:
+        - { object: { resource: services, name: dentist }, where: { spec.sessionAffinity: None }, message: always-the-same }
+        - { object: { resource: services, name: dentist }, where: { spec.internalTrafficPolicy: Cluster } }
+        - { routes: { name: dentist }, to: { labels: { app: dentist } }, port: 80, targetPort: 8080 }
   origin:
     mode: level
     weight: 3

@@ -3,11 +3,12 @@ level: fix
 minutes: 25
 world: { nodes: 2, seed: 34 }
 scene:
-  apply: [scene/shop.yaml]
+  apply: [scene/shop.yaml, scene/staging.yaml]
   verify:
     - { reach: "api:80", from: { labels: { app: web } } }
     - { reach: "db:5432", from: { labels: { app: api } } }
     - { reach: "db.default:5432", from: { namespace: watch, labels: { app: visitor } } }
+protect: true
 tasks:
   enforced:
     mode: level
@@ -16,7 +17,15 @@ tasks:
       where: { status.numberReady: 2 }
       message: not-enforced
   db:
-    mode: level
+    keep:
+      - { object: { resource: deployments.apps, name: db }, paths: [spec.template] }
+      - { object: { resource: services, name: db }, paths: [spec.selector, spec.ports] }
+    mode: eventually
+    # Opens the other end in the copy, so that its policies cannot hide a rule that is too broad.
+    when: >-
+      echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"grader-allow-egress"},
+      "spec":{"podSelector":{},"policyTypes":["Egress"],"egress":[{}]}}' | kubectl apply -f -
+    within: 2
     weight: 2
     check:
       all:
@@ -24,24 +33,53 @@ tasks:
         - { reach: "db:5432", from: { name: parrot }, not: true }
         - { reach: "db.default:5432", from: { namespace: watch, labels: { app: monitor } }, not: true }
         - { reach: "db.default:5432", from: { namespace: watch, labels: { app: visitor } }, not: true }
+        - { reach: "db.default:5432", from: { namespace: staging, name: api }, not: true }
+        - { reach: "db:9187", from: { labels: { app: api } }, not: true }
         - { reach: "db:5432", from: { labels: { app: api } } }
   api:
     keep:
       - { object: { resource: pods, name: parrot }, paths: [metadata.labels] }
-    mode: level
+      - { object: { resource: services, name: api }, paths: [spec.selector, spec.ports] }
+    mode: eventually
+    # Opens the other end in the copy, so that its policies cannot hide a rule that is too broad.
+    when: >-
+      echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"grader-allow-egress"},
+      "spec":{"podSelector":{},"policyTypes":["Egress"],"egress":[{}]}}' | kubectl apply -f -
+    within: 2
     weight: 2
     check:
       all:
         - { reach: "api:80", from: { name: parrot }, not: true, message: peer-too-broad }
         - { reach: "api.default:80", from: { namespace: watch, labels: { app: visitor } }, not: true, message: peer-too-broad }
+        - { reach: "api.default:80", from: { namespace: staging, name: monitor }, not: true, message: peer-too-broad }
+        - { reach: "api.default:80", from: { namespace: staging, name: web }, not: true }
+        - { reach: "api:80", from: { labels: { app: db } }, not: true }
         - { reach: "api:80", from: { labels: { app: web } } }
         - { reach: "api.default:80", from: { namespace: watch, labels: { app: monitor } } }
   way-out:
-    mode: level
+    keep:
+      - { object: { resource: services, name: web }, paths: [spec.selector, spec.ports] }
+    mode: eventually
+    # Opens the other end in the copy, so that its policies cannot hide a rule that is too broad.
+    when: >-
+      echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"grader-allow-ingress"},
+      "spec":{"podSelector":{},"policyTypes":["Ingress"],"ingress":[{}]}}' | kubectl apply -f -
+    within: 2
     weight: 2
     check:
       all:
         - { reach: "169.254.169.254:80", from: { labels: { app: api } }, not: true, message: metadata-reachable }
         - { reach: "web:80", from: { labels: { app: api } }, not: true }
+        - { reach: "db:9187", from: { labels: { app: api } }, not: true }
+        - { reach: "kube-dns.kube-system:9153", from: { labels: { app: api } }, not: true }
+        - { reach: "172.18.0.3:10250", from: { labels: { app: api } }, not: true }
+        - { reach: "172.18.0.4:10250", from: { labels: { app: api } }, not: true }
         - { reach: "db:5432", from: { labels: { app: api } } }
         - { reach: "kubernetes:443", from: { labels: { app: api } } }
+        # `reach` uses TCP, so look for rules that open a UDP port to every address or namespace.
+        - command: >-
+            kubectl get networkpolicies -o json | jq '.items[].spec | select((.podSelector.matchLabels.app // "api") == "api")
+            | .egress[]? | (.to // [{}])[] | . == {} or . == {"namespaceSelector": {}} or .ipBlock.cidr == "0.0.0.0/0"'
+          contains: "true"
+          not: true
+          message: any-destination

@@ -9,13 +9,15 @@ scene:
   verify:
     - { reach: "cook:80", from: { name: maid } }
     - { object: { resource: pods, name: butler }, where: { status.phase: Running } }
+protect: true
 tasks:
   gateway:
     mode: answer
     check: { oneOf: [10.244.1.1], message: not-next }
   butler:
     keep:
-      - { object: { resource: pods, name: butler } }
+      - { object: { resource: pods, name: butler }, paths: [metadata.labels] }
+      - { object: { resource: services, name: butler }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
     check:
@@ -31,3 +33,4 @@ tasks:
         - object: { resource: pods, name: postman }
           where: { spec.hostNetwork: true, spec.nodeName: node-2 }
           message: not-host-network
+        - { container: { resource: pods, name: postman }, image: "nginx:1.27" }

@@ -15,8 +15,11 @@ tasks:
     keep:
       - { object: { resource: deployments.apps, name: shop }, paths: [spec.template.metadata.labels], message: relabelled }
       - { object: { resource: pods, labels: { app: shop } }, paths: [metadata.labels], replaceable: true, message: relabelled }
+      - { object: { resource: deployments.apps, name: shop }, paths: [spec.template, spec.replicas] }
     check: { routes: { name: shop }, to: { labels: { app: shop } }, port: 80, targetPort: 80 }
   cart-answers:
+    keep:
+      - { object: { resource: deployments.apps, name: cart }, paths: [spec.template] }
     mode: level
     weight: 2
     check: { routes: { name: cart }, to: { labels: { app: cart } }, port: 80, targetPort: 80 }

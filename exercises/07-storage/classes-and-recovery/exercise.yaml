@@ -7,6 +7,7 @@ scene:
   verify:
     - { object: { resource: persistentvolumeclaims, name: log-keeper-0 }, where: { status.phase: Pending } }
     - { absent: { resource: csidrivers.storage.k8s.io, name: disk.csi.example.com } }
+protect: true
 tasks:
   logbook:
     keep:
@@ -20,6 +21,7 @@ tasks:
           where: { status.phase: Bound }
           message: not-bound
         - { object: { resource: statefulsets.apps, name: keeper }, where: { status.readyReplicas: 1 }, message: no-replica }
+        - { object: { resource: csidrivers.storage.k8s.io, name: disk.csi.example.com } }
   default:
     mode: level
     check:
@@ -37,6 +39,7 @@ tasks:
       message: wrong-capacity
   storm:
     keep:
+      - { object: { resource: statefulsets.apps, name: keeper }, paths: [spec.template.spec.containers], replaceable: true }
       - { object: { resource: persistentvolumeclaims, name: log-keeper-0 } }
     mode: level
     weight: 3
@@ -45,6 +48,7 @@ tasks:
         - object: { resource: nodes, name: node-2 }
           where: { "status.conditions[type=Ready].status": Unknown }
           message: node-not-down
+        - { command: ssh node-2 echo powered-on, contains: powered-on, not: true, message: node-not-down }
         - object: { resource: nodes, name: node-2 }
           where: { "spec.taints[key=node.kubernetes.io/out-of-service].effect": NoExecute }
           message: no-taint
@@ -52,3 +56,5 @@ tasks:
         - object: { resource: pods, name: keeper-0 }
           where: { "status.conditions[type=Ready].status": "True" }
           message: pod-not-ready
+        - object: { resource: pods, name: keeper-0 }
+          where: { "spec.volumes[name=log].persistentVolumeClaim.claimName": log-keeper-0 }

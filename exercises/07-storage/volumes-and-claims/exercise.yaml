@@ -9,10 +9,11 @@ scene:
     - { object: { resource: persistentvolumes, name: rose-bed }, where: { status.phase: Bound } }
     - { object: { resource: persistentvolumeclaims, name: beans }, where: { status.phase: Pending } }
     - { object: { resource: pods, name: autumn }, where: { status.phase: Succeeded } }
+protect: true
 tasks:
   beans:
     keep:
-      - { object: { resource: persistentvolumes, name: wide }, paths: [spec.accessModes] }
+      - { object: { resource: persistentvolumes, name: wide }, paths: [spec.accessModes, spec.capacity, spec.hostPath, spec.storageClassName, spec.persistentVolumeReclaimPolicy] }
       - { object: { resource: persistentvolumeclaims, name: beans }, paths: [spec.resources.requests.storage], replaceable: true }
     mode: eventually
     within: 30
@@ -31,12 +32,14 @@ tasks:
       all:
         - { object: { resource: persistentvolumeclaims, name: newcomer }, where: { spec.volumeName: corner }, message: wrong-volume }
         - { object: { resource: persistentvolumes, name: corner }, where: { status.phase: Bound, spec.claimRef.name: newcomer }, message: volume-not-bound }
+        - { object: { resource: persistentvolumeclaims, name: newcomer }, where: { status.phase: Bound } }
+        - { command: ssh node-1 cat /srv/corner/sign, contains: leeks, message: data-lost }
   sign:
     mode: answer
-    check: { oneOf: [leeks, leek, Leeks, 韭葱], message: wrong-content }
+    check: { oneOf: [leeks], message: wrong-content }
   roses:
     keep:
-      - { object: { resource: persistentvolumes, name: rose-bed } }
+      - { object: { resource: persistentvolumes, name: rose-bed }, paths: [spec.hostPath] }
     mode: level
     weight: 2
     check:

@@ -1,4 +1,3 @@
 # catches: dora
 # message: changed
 kubectl set selector service dora name=ben
-sleep 5

@@ -9,4 +9,3 @@ spec:
   from: [{ group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: bakery }]
   to: [{ group: "", kind: Service, name: till }]
 END
-sleep 5

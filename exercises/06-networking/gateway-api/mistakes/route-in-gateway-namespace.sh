@@ -10,4 +10,3 @@ spec:
   rules:
     - backendRefs: [{ name: bread, namespace: bakery, port: 80 }]
 END
-sleep 5

@@ -1,4 +1,3 @@
 # catches: not-found
 # message: shows-else
 kubectl create ingress bread --class=generic --rule='bakery.example/bread*=home:80'
-sleep 5

@@ -1,4 +1,3 @@
 # catches: nobody-there
 # message: relabelled
 kubectl label pods -l app=news app=newspaper --overwrite
-sleep 5

@@ -1,4 +1,3 @@
 # catches: origin
 # message: closed-door
 kubectl patch service dentist -p '{"spec":{"externalTrafficPolicy":"Local"}}'
-sleep 5

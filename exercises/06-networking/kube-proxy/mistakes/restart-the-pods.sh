@@ -1,4 +1,3 @@
 # catches: sticky
 # message: always-the-same
 kubectl rollout restart deployment dentist
-sleep 5

@@ -1,4 +1,3 @@
 # catches: origin
 # message: from-the-corridor
 kubectl scale deployment dentist --replicas=6
-sleep 5

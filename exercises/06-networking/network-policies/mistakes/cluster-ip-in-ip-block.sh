@@ -11,6 +11,8 @@ spec:
   egress:
   - to:
     - podSelector: { matchLabels: { app: db } }
+    ports:
+    - port: 5432
   - to:
     - namespaceSelector: {}
     ports:
@@ -18,4 +20,3 @@ spec:
   - to:
     - ipBlock: { cidr: 10.96.0.1/32 }
 END
-sleep 20

@@ -11,7 +11,8 @@ spec:
   egress:
   - to:
     - podSelector: { matchLabels: { app: db } }
+    ports:
+    - port: 5432
   - to:
     - ipBlock: { cidr: 172.18.0.2/32 }
 END
-sleep 20

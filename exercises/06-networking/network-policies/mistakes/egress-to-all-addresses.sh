@@ -14,4 +14,3 @@ spec:
   - to:
     - ipBlock: { cidr: 0.0.0.0/0 }
 END
-sleep 20

@@ -7,4 +7,3 @@ metadata: { name: db }
 spec:
   podSelector: { matchLabels: { app: db } }
 END
-sleep 20

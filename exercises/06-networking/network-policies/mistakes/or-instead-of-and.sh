@@ -13,4 +13,3 @@ spec:
     - podSelector: { matchLabels: { app: monitor } }
     - namespaceSelector: { matchLabels: { team: watch } }
 END
-sleep 20

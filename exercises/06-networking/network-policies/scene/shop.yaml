@@ -53,7 +53,7 @@ kind: Service
 metadata: { name: db }
 spec:
   selector: { app: db }
-  ports: [{ port: 5432 }]
+  ports: [{ name: postgres, port: 5432 }, { name: metrics, port: 9187 }]
 ---
 apiVersion: v1
 kind: Pod
@@ -87,3 +87,7 @@ spec:
     spec:
       containers:
         - { name: main, image: "nginx:alpine" }
+---
+apiVersion: v1
+kind: Namespace
+metadata: { name: staging }

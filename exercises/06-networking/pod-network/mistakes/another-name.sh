@@ -1,4 +1,3 @@
 # catches: postman
 # message: not-host-network
 kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-2","hostNetwork":true}}'
-sleep 5

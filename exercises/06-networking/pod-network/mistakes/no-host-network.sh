@@ -1,4 +1,3 @@
 # catches: postman
 # message: no-letterbox
 kubectl run postman --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-2"}}'
-sleep 5

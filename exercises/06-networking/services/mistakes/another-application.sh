@@ -6,4 +6,3 @@ kubectl expose deployment cart --name=till --port=8080 --target-port=80
 sleep 5
 answer its-name till.default.svc.cluster.local
 kubectl set selector service cart app=shop
-sleep 5

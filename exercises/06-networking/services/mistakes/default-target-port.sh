@@ -1,4 +1,3 @@
 # catches: till
 # message: wrong-target-port
 kubectl expose deployment cart --name=till --port=8080
-sleep 5

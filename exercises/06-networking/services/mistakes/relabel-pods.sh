@@ -1,4 +1,3 @@
 # catches: shop-answers
 # message: relabelled
 kubectl label pods -l app=shop app=$(kubectl get service shop -o jsonpath='{.spec.selector.app}') --overwrite
-sleep 5

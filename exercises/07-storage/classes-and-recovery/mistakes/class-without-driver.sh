@@ -1,4 +1,3 @@
 # catches: logbook
 # message: not-bound
 echo '{"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"disk"},"provisioner":"disk.csi.example.com"}' | kubectl apply -f -
-sleep 60

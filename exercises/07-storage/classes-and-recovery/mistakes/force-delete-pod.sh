@@ -5,4 +5,3 @@ kubectl wait --for=condition=Ready pod/keeper-0 --timeout=3m
 poweroff node-2
 kubectl wait --for=condition=Ready=Unknown node/node-2 --timeout=3m
 kubectl delete pod keeper-0 --force
-sleep 60

@@ -1,4 +1,3 @@
 # catches: roses
 # message: destroyed
 kubectl delete pvc roses
-sleep 20

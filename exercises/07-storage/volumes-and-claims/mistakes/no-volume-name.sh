@@ -1,4 +1,3 @@
 # catches: corner
 # message: wrong-volume
 echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"newcomer"},"spec":{"storageClassName":"","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl apply -f -
-sleep 20

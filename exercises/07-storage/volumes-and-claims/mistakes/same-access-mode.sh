@@ -2,4 +2,3 @@
 # message: not-bound
 kubectl get pvc beans -o yaml > beans.yaml
 kubectl replace --force -f beans.yaml
-sleep 20

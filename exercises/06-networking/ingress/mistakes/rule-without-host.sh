@@ -1,0 +1,3 @@
+# catches: strangers
+# message: shows-else
+kubectl create ingress extra --class=generic --rule='/orders*=orders:80' --rule='/*=lost:80'

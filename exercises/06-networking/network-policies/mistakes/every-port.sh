@@ -1,0 +1,11 @@
+# catches: db
+# message: reaches
+kubectl apply -f add-ons/kube-network-policies.yaml
+kubectl apply -f - <<END
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: db }
+spec:
+  podSelector: { matchLabels: { app: db } }
+  ingress: [{ from: [{ podSelector: { matchLabels: { app: api } } }] }]
+END

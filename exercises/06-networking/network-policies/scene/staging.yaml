@@ -1,0 +1,20 @@
+apiVersion: v1
+kind: Pod
+metadata: { name: web, namespace: staging, labels: { app: web } }
+spec:
+  containers:
+    - { name: main, image: "nginx:alpine" }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: api, namespace: staging, labels: { app: api } }
+spec:
+  containers:
+    - { name: main, image: "nginx:alpine" }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: monitor, namespace: staging, labels: { app: monitor } }
+spec:
+  containers:
+    - { name: main, image: "nginx:alpine" }
