@@ -1,7 +1,7 @@
-kubectl scale deployment vanilla --replicas=9
-kubectl get deployment vanilla -o yaml | sed 's/vanilla/mint/g; s/replicas: 9/replicas: 1/; /resourceVersion/d; /uid/d' | kubectl create -f -
-kubectl patch service menu -p '{"spec":{"selector":{"season":"summer"}}}'
-kubectl get deployment summer -o yaml | sed 's/summer/winter/g; /resourceVersion/d; /uid/d' | kubectl create -f -
-kubectl rollout status deployment winter
-kubectl patch service menu -p '{"spec":{"selector":{"season":"winter"}}}'
-answer back selector
+kubectl scale deployment search-stable --replicas=9
+kubectl get deployment search-stable -o yaml | sed 's/stable/canary/g; s/replicas: 9/replicas: 1/; /resourceVersion/d; /uid/d' | kubectl create -f -
+kubectl patch service checkout -p '{"spec":{"selector":{"slot":"blue"}}}'
+kubectl get deployment checkout-blue -o yaml | sed 's/blue/green/g; /resourceVersion/d; /uid/d' | kubectl create -f -
+kubectl rollout status deployment checkout-green
+kubectl patch service checkout -p '{"spec":{"selector":{"slot":"green"}}}'
+answer rollback-field selector

@@ -3,45 +3,45 @@ level: do
 minutes: 15
 world: { nodes: 3, seed: 16 }
 scene:
-  apply: [scene/hotel.yaml]
+  apply: [scene/edge-proxy.yaml]
   verify:
-    - { object: { resource: daemonsets.apps, name: watchman }, where: { status.desiredNumberScheduled: 2, status.numberReady: 2 } }
+    - { object: { resource: daemonsets.apps, name: edge-proxy }, where: { status.desiredNumberScheduled: 2, status.numberReady: 2 } }
 protect: true
 tasks:
-  every-floor:
+  all-nodes:
     keep:
       - { object: { resource: nodes, name: node-3 }, paths: ["spec.taints[key=node-role.kubernetes.io/control-plane].effect"], message: taint-changed }
     mode: level
     check:
-      object: { resource: daemonsets.apps, name: watchman }
+      object: { resource: daemonsets.apps, name: edge-proxy }
       where: { status.desiredNumberScheduled: 3, status.numberReady: 3 }
-      message: unguarded
-  new-lamps:
+      message: not-on-all-nodes
+  update-image:
     mode: level
-    needs: [every-floor]
+    needs: [all-nodes]
     check:
       all:
-        - { container: { resource: daemonsets.apps, name: watchman }, image: "nginx:1.28" }
-        - object: { resource: daemonsets.apps, name: watchman }
+        - { container: { resource: daemonsets.apps, name: edge-proxy }, image: "nginx:1.28" }
+        - object: { resource: daemonsets.apps, name: edge-proxy }
           where: { status.updatedNumberScheduled: 3, status.numberAvailable: 3 }
-          message: old-lamps
-  bell:
+          message: not-updated
+  static-pod:
     mode: level
     weight: 2
     check:
       all:
-        - object: { resource: pods, name: bell-node-2 }
-        - object: { resource: pods, name: bell-node-2 }
+        - object: { resource: pods, name: status-page-node-2 }
+        - object: { resource: pods, name: status-page-node-2 }
           where: { 'metadata.annotations["kubernetes.io/config.source"]': file, status.phase: Running }
           message: not-from-a-file
-        - { container: { resource: pods, name: bell-node-2 }, image: "nginx:1.27" }
-  stolen:
+        - { container: { resource: pods, name: status-page-node-2 }, image: "nginx:1.27" }
+  delete-mirror-pod:
     mode: edge
-    needs: [bell]
-    check: { deleted: { resource: pods, name: bell-node-2 } }
-  who:
+    needs: [static-pod]
+    check: { deleted: { resource: pods, name: status-page-node-2 } }
+  recreated-by:
     mode: answer
-    needs: [stolen]
+    needs: [delete-mirror-pod]
     check:
       choice: kubelet
       options: [daemonset, scheduler, kubelet, apiserver]

@@ -41,7 +41,7 @@ tasks:
           min: 6
           message: not-healed
         - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 6 } }
-  who-did-what:
+  component-order:
     mode: answer
     check:
       choice: in-order

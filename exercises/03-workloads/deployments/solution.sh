@@ -8,4 +8,4 @@ sleep 60
 kubectl get nodes
 sleep 330
 kubectl get pods -o wide
-answer who-did-what in-order
+answer component-order in-order

@@ -1,7 +1,7 @@
-kubectl create service clusterip hotel --clusterip=None --tcp=80
-kubectl scale statefulset room --replicas=3
-kubectl rollout status statefulset/room
-kubectl patch statefulset room -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":2}}}}'
-kubectl set image statefulset/room web=nginx:1.28
+kubectl create service clusterip media --clusterip=None --tcp=80
+kubectl scale statefulset media --replicas=3
+kubectl rollout status statefulset/media --timeout=60s
+kubectl patch statefulset media -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":2}}}}'
+kubectl set image statefulset/media web=nginx:1.28
 sleep 15
-answer luggage wardrobe-room-1
+answer retained-claim data-media-1

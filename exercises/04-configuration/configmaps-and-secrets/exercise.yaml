@@ -3,34 +3,34 @@ level: fix
 minutes: 15
 world: { nodes: 2, seed: 6 }
 scene:
-  apply: [scene/menu.yaml]
+  apply: [scene/billing.yaml]
   verify:
-    - { object: { resource: deployments.apps, name: menu }, where: { spec.replicas: 2, status.readyReplicas: absent } }
+    - { object: { resource: deployments.apps, name: billing }, where: { spec.replicas: 2, status.readyReplicas: absent } }
 protect: true
 tasks:
   password:
     mode: level
     weight: 2
     check:
-      object: { resource: secrets, name: till }
-      where: { data.password: c3dvcmRmaXNo }
+      object: { resource: secrets, name: billing-db }
+      where: { data.password: azktVHI0Y2sy }
       message: wrong-password
   language:
     mode: level
     weight: 2
     check:
-      object: { resource: configmaps, name: menu-settings }
+      object: { resource: configmaps, name: billing-settings }
       where: { data.language: present }
       message: no-language
-  opens:
+  ready:
     keep:
-      - { object: { resource: deployments.apps, name: menu }, paths: ["spec.template.spec.containers[0].env", "spec.template.spec.containers[0].volumeMounts", spec.template.spec.volumes], replaceable: true, message: references-changed }
+      - { object: { resource: deployments.apps, name: billing }, paths: ["spec.template.spec.containers[0].env", "spec.template.spec.containers[0].volumeMounts", spec.template.spec.volumes], replaceable: true, message: references-changed }
     mode: eventually
     within: 180
     weight: 2
     needs: [password, language]
-    check: { object: { resource: deployments.apps, name: menu }, where: { status.readyReplicas: 2 } }
-  who-notices:
+    check: { object: { resource: deployments.apps, name: billing }, where: { status.readyReplicas: 2 } }
+  live-update:
     mode: answer
     check:
       choice: file

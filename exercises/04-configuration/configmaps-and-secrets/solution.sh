@@ -1,4 +1,4 @@
-kubectl create secret generic till --from-literal=password=swordfish
-kubectl create configmap menu-settings --from-literal=language=en
-kubectl rollout status deployment/menu
-answer who-notices file
+kubectl create secret generic billing-db --from-literal=password=k9-Tr4ck2
+kubectl create configmap billing-settings --from-literal=language=en
+kubectl rollout status deployment/billing
+answer live-update file

@@ -2,46 +2,53 @@ id: configuration/helm
 level: do
 minutes: 20
 world: { nodes: 2, seed: 21 }
+scene:
+  files:
+    - scene/frontend/Chart.yaml
+    - scene/frontend/templates/_helpers.tpl
+    - scene/frontend/templates/deployment.yaml
+    - scene/frontend/values.yaml
+    - scene/shop-values.yaml
 protect: true
 tasks:
   chart:
     mode: level
     weight: 2
-    check: { command: helm template cafe scene/menu --set coffee=7, contains: Coffee 7, message: no-price }
-  station:
+    check: { command: helm template test scene/frontend --set maxAge=7, contains: max-age=7, message: not-rendered }
+  install:
     mode: level
     weight: 2
     needs: [chart]
     check:
       all:
-        - { command: helm status station, contains: "STATUS: deployed", message: not-open }
-        - { object: { resource: deployments.apps, name: station }, where: { status.readyReplicas: 2 }, message: too-few }
-        - { command: helm get values station, contains: "replicas: 2", message: values-missing }
-        - { command: helm get values station, contains: "coffee:", message: values-missing }
-  price:
+        - { command: helm status shop, contains: "STATUS: deployed", message: not-deployed }
+        - { object: { resource: deployments.apps, name: shop }, where: { status.readyReplicas: 2 }, message: too-few }
+        - { command: helm get values shop, contains: "replicas: 2", message: values-missing }
+        - { command: helm get values shop, contains: "maxAge:", message: values-missing }
+  change-value:
     mode: level
     weight: 2
-    needs: [station]
+    needs: [install]
     check:
       all:
         - command: >-
-            kubectl exec $(kubectl get pods -l cafe=station --field-selector=status.phase=Running -o name | head -1) -- printenv MENU
-          contains: Coffee 5
-          message: old-price
-        - { command: helm upgrade station scene/menu --reuse-values, contains: has been upgraded, message: by-hand }
-        - object: { resource: deployments.apps, name: station }
-          where: { "spec.template.spec.containers[0].env[name=MENU].value": Coffee 5 }
-  trial:
+            kubectl exec $(kubectl get pods -l release=shop --field-selector=status.phase=Running -o name | head -1) -- printenv CACHE_CONTROL
+          contains: max-age=300
+          message: old-value
+        - { command: helm upgrade shop scene/frontend --reuse-values, contains: has been upgraded, message: by-hand }
+        - object: { resource: deployments.apps, name: shop }
+          where: { "spec.template.spec.containers[0].env[name=CACHE_CONTROL].value": max-age=300 }
+  rollback:
     mode: level
     weight: 2
-    needs: [price]
+    needs: [change-value]
     check:
       all:
-        - count: { resource: replicasets.apps, labels: { cafe: station } }
+        - count: { resource: replicasets.apps, labels: { release: shop } }
           where: { "spec.template.spec.containers[0].image": nginx:9.9 }
           min: 1
           message: not-tried
-        - object: { resource: deployments.apps, name: station }
+        - object: { resource: deployments.apps, name: shop }
           where: { "spec.template.spec.containers[0].image": nginx:1.27 }
-          message: still-there
-        - { command: helm history station, contains: Rollback to, message: no-trace }
+          message: not-rolled-back
+        - { command: helm history shop, contains: Rollback to, message: no-rollback }

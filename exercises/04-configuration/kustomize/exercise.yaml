@@ -2,50 +2,55 @@ id: configuration/kustomize
 level: do
 minutes: 20
 world: { nodes: 2, seed: 20 }
+scene:
+  files:
+    - scene/base/deployment.yaml
+    - scene/base/kustomization.yaml
+    - scene/staging/kustomization.yaml
 protect: true
 tasks:
-  city:
+  overlay:
     mode: level
     weight: 2
     check:
       all:
-        - { command: kubectl kustomize scene/city, contains: "name: city-tent\n", message: no-city }
-        - { command: kubectl kustomize scene/city, contains: "replicas: 3\n", message: too-small }
-        - { command: kubectl kustomize scene/city, contains: "image: nginx:1.28\n", message: old-canvas }
+        - { command: kubectl kustomize scene/prod, contains: "name: prod-catalog\n", message: no-overlay }
+        - { command: kubectl kustomize scene/prod, contains: "replicas: 3\n", message: wrong-replicas }
+        - { command: kubectl kustomize scene/prod, contains: "image: nginx:1.28\n", message: old-image }
         - { command: kubectl kustomize scene/base, contains: "replicas: 1\n", message: base-changed }
         - { command: kubectl kustomize scene/base, contains: "image: nginx:1.27\n", message: base-changed }
   no-copy:
     mode: level
     weight: 2
-    needs: [city]
+    needs: [overlay]
     check:
       command: >-
-        sed -i 's/^      containers:/      hostname: sawdust\n      containers:/' scene/base/tent.yaml; kubectl kustomize scene/city
-      contains: sawdust
+        sed -i 's/^      containers:/      hostname: inherited\n      containers:/' scene/base/deployment.yaml; kubectl kustomize scene/prod
+      contains: inherited
       message: copied
-  tour:
+  apply:
     mode: level
-    needs: [city]
+    needs: [overlay]
     check:
       all:
-        - { object: { resource: deployments.apps, name: city-tent }, message: not-there-yet }
-        - object: { resource: deployments.apps, name: city-tent }
-          where: { spec.selector.matchLabels.place: city }
-          message: whose-artists
-        - { object: { resource: deployments.apps, name: city-tent }, where: { status.readyReplicas: 3 }, message: not-there-yet }
-        - { object: { resource: deployments.apps, name: village-tent }, where: { status.readyReplicas: 1 }, message: not-there-yet }
-        - { container: { resource: deployments.apps, name: city-tent }, image: "nginx:1.28" }
-        - { command: kubectl kustomize scene/city, contains: "place: city\n", message: label-not-in-overlay }
-  lions:
+        - { object: { resource: deployments.apps, name: prod-catalog }, message: not-there-yet }
+        - object: { resource: deployments.apps, name: prod-catalog }
+          where: { spec.selector.matchLabels.env: prod }
+          message: no-selector-label
+        - { object: { resource: deployments.apps, name: prod-catalog }, where: { status.readyReplicas: 3 }, message: not-there-yet }
+        - { object: { resource: deployments.apps, name: staging-catalog }, where: { status.readyReplicas: 1 }, message: not-there-yet }
+        - { container: { resource: deployments.apps, name: prod-catalog }, image: "nginx:1.28" }
+        - { command: kubectl kustomize scene/prod, contains: "env: prod\n", message: label-not-in-overlay }
+  override-config:
     mode: level
     weight: 2
-    needs: [tour]
+    needs: [apply]
     check:
       all:
-        - { command: kubectl exec deploy/city-tent -- printenv SHOW, contains: lions, message: still-clowns }
-        - { command: kubectl exec deploy/village-tent -- printenv SHOW, contains: clowns, message: lions-in-the-village }
-        - object: { resource: deployments.apps, name: city-tent }
-          where: { "spec.template.spec.containers[0].envFrom[0].configMapRef.name": city-programme* }
-          message: no-new-name
-        - { command: kubectl kustomize scene/city, contains: "SHOW: lions\n", message: no-new-name }
-        - { command: kubectl kustomize scene/village, contains: "SHOW: clowns\n", message: lions-in-the-village }
+        - { command: kubectl exec deploy/prod-catalog -- printenv LOG_LEVEL, contains: warn, message: old-value }
+        - { command: kubectl exec deploy/staging-catalog -- printenv LOG_LEVEL, contains: debug, message: staging-affected }
+        - object: { resource: deployments.apps, name: prod-catalog }
+          where: { "spec.template.spec.containers[0].envFrom[0].configMapRef.name": prod-settings* }
+          message: not-generated
+        - { command: kubectl kustomize scene/prod, contains: "LOG_LEVEL: warn\n", message: not-generated }
+        - { command: kubectl kustomize scene/staging, contains: "LOG_LEVEL: debug\n", message: staging-affected }

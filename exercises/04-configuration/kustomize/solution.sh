@@ -1,22 +1,22 @@
-mkdir scene/city
-cat > scene/city/kustomization.yaml <<END
+mkdir scene/prod
+cat > scene/prod/kustomization.yaml <<END
 resources:
 - ../base
-namePrefix: city-
+namePrefix: prod-
 labels:
-- pairs: { place: city }
+- pairs: { env: prod }
   includeSelectors: true
 replicas:
-- name: tent
+- name: catalog
   count: 3
 images:
 - name: nginx
   newTag: "1.28"
 configMapGenerator:
-- name: programme
+- name: settings
   behavior: merge
   literals:
-  - SHOW=lions
+  - LOG_LEVEL=warn
 END
-kubectl apply -k scene/village
-kubectl apply -k scene/city
+kubectl apply -k scene/staging
+kubectl apply -k scene/prod

@@ -3,13 +3,13 @@ level: fix
 minutes: 25
 world: { nodes: 2, seed: 26 }
 scene:
-  apply: [scene/lemonade.yaml]
+  apply: [scene/image-resizer.yaml]
   verify:
-    - object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }
+    - object: { resource: horizontalpodautoscalers.autoscaling, name: image-resizer }
       where: { "status.conditions[type=ScalingActive].status": "False" }
 protect: true
 tasks:
-  measured:
+  metrics-server:
     mode: level
     check:
       all:
@@ -17,31 +17,31 @@ tasks:
           where: { status.readyReplicas: ">=1" }
           message: no-metrics
         - { command: kubectl top nodes, contains: CPU(cores), message: no-node-metrics }
-  share:
+  cpu-request:
     mode: level
     check:
-      object: { resource: deployments.apps, name: lemonade }
+      object: { resource: deployments.apps, name: image-resizer }
       where: { "spec.template.spec.containers[0].resources.requests.cpu": 50m }
-      message: share-of-what
-  helpers:
+      message: no-request
+  scale-up:
     keep:
-      - { object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }, paths: [spec.minReplicas, spec.scaleTargetRef.name, spec.metrics], replaceable: true, message: hpa-changed }
-      - { object: { resource: services, name: lemonade }, paths: [spec.selector] }
+      - { object: { resource: horizontalpodautoscalers.autoscaling, name: image-resizer }, paths: [spec.minReplicas, spec.scaleTargetRef.name, spec.metrics], replaceable: true, message: hpa-changed }
+      - { object: { resource: services, name: image-resizer }, paths: [spec.selector] }
     mode: eventually
     within: 150
     weight: 2
-    needs: [measured, share]
+    needs: [metrics-server, cpu-request]
     check:
       all:
-        - object: { resource: deployments.apps, name: lemonade }
+        - object: { resource: deployments.apps, name: image-resizer }
           where: { status.readyReplicas: ">=3" }
-          message: still-alone
-        - object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }
+          message: not-scaled
+        - object: { resource: horizontalpodautoscalers.autoscaling, name: image-resizer }
           where: { status.desiredReplicas: ">=3", "status.conditions[type=ScalingActive].status": "True" }
-          message: still-alone
-  patience:
+          message: not-scaled
+  scale-down-window:
     mode: level
     check:
-      object: { resource: horizontalpodautoscalers.autoscaling, name: lemonade }
+      object: { resource: horizontalpodautoscalers.autoscaling, name: image-resizer }
       where: { spec.behavior.scaleDown.stabilizationWindowSeconds: 120 }
-      message: sent-home
+      message: wrong-window

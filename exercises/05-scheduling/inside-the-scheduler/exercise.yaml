@@ -3,54 +3,54 @@ level: explain
 minutes: 25
 world: { nodes: 3, seed: 22 }
 scene:
-  apply: [scene/harbour.yaml]
+  apply: [scene/workloads.yaml]
   verify:
-    - { object: { resource: pods, labels: { ship: ferry } }, where: { status.phase: Pending } }
-    - { object: { resource: pods, labels: { ship: tanker } }, where: { status.phase: Pending } }
-    - { count: { resource: pods, labels: { ship: yacht } }, where: { status.phase: Pending }, min: 1, max: 1 }
+    - { object: { resource: pods, labels: { app: orders-api } }, where: { status.phase: Pending } }
+    - { object: { resource: pods, labels: { app: indexer } }, where: { status.phase: Pending } }
+    - { count: { resource: pods, labels: { app: frontend } }, where: { status.phase: Pending }, min: 1, max: 1 }
 protect: true
 tasks:
-  ferry:
+  scheduler-name:
     mode: eventually
     within: 20
     weight: 2
     check:
       all:
-        - { object: { resource: deployments.apps, name: ferry }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
-        - { object: { resource: deployments.apps, name: ferry }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: not-scheduled }
-  tanker:
+        - { object: { resource: deployments.apps, name: orders-api }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
+        - { object: { resource: deployments.apps, name: orders-api }, where: { status.readyReplicas: 1, status.replicas: 1 }, message: not-scheduled }
+  memory-request:
     mode: eventually
     within: 20
     check:
       all:
-        - { object: { resource: deployments.apps, name: tanker }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
-        - object: { resource: deployments.apps, name: tanker }
+        - { object: { resource: deployments.apps, name: indexer }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
+        - object: { resource: deployments.apps, name: indexer }
           where: { "spec.template.spec.containers[0].resources.requests.memory": 40Mi, status.readyReplicas: 1, status.replicas: 1 }
-          message: too-deep
-  yacht:
+          message: wrong-request
+  anti-affinity:
     mode: eventually
     within: 20
     weight: 2
     check:
       all:
-        - { object: { resource: deployments.apps, name: yacht }, where: { status.readyReplicas: 4, status.replicas: 4 }, message: one-at-sea }
-        - object: { resource: deployments.apps, name: yacht }
+        - { object: { resource: deployments.apps, name: frontend }, where: { status.readyReplicas: 4, status.replicas: 4 }, message: not-four }
+        - object: { resource: deployments.apps, name: frontend }
           where:
             "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey": kubernetes.io/hostname
-          message: any-pier
+          message: no-preference
         - any:
-            - object: { resource: deployments.apps, name: yacht }
+            - object: { resource: deployments.apps, name: frontend }
               where:
-                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchLabels.ship": yacht
-            - object: { resource: deployments.apps, name: yacht }
+                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchLabels.app": frontend
+            - object: { resource: deployments.apps, name: frontend }
               where:
-                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchExpressions[key=ship].operator": In
-                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchExpressions[key=ship].values[0]": yacht
-          message: any-pier
-        - object: { resource: deployments.apps, name: yacht }
+                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchExpressions[key=app].operator": In
+                "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.labelSelector.matchExpressions[key=app].values[0]": frontend
+          message: no-preference
+        - object: { resource: deployments.apps, name: frontend }
           where: { "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]": absent }
-        - { object: { resource: deployments.apps, name: yacht }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
-  seaplane:
+        - { object: { resource: deployments.apps, name: frontend }, where: { spec.template.spec.nodeName: absent }, message: by-hand }
+  predict-node:
     mode: answer
     weight: 2
-    check: { equals: { resource: pods, name: seaplane }, path: spec.nodeName, message: elsewhere }
+    check: { equals: { resource: pods, name: report }, path: spec.nodeName, message: elsewhere }

@@ -1,6 +1,6 @@
-kubectl create priorityclass safety --value=1000
-kubectl patch deployment tower -p '{"spec":{"template":{"spec":{"priorityClassName":"safety"}}}}'
-kubectl rollout status deployment/tower
-kubectl create pdb check-in --selector=app=check-in --min-available=2
+kubectl create priorityclass business-critical --value=1000
+kubectl patch deployment payments -p '{"spec":{"template":{"spec":{"priorityClassName":"business-critical"}}}}'
+kubectl rollout status deployment/payments
+kubectl create pdb checkout --selector=app=checkout --min-available=2
 sleep 5
 kubectl drain node-2 --ignore-daemonsets

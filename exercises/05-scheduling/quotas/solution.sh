@@ -1,7 +1,7 @@
 kubectl apply -f - <<END
 apiVersion: v1
 kind: LimitRange
-metadata: { name: stalls }
+metadata: { name: defaults }
 spec:
   limits:
   - type: Container
@@ -9,5 +9,5 @@ spec:
     default: { cpu: 300m }
     max: { cpu: 300m }
 END
-kubectl delete pods -l app=cheese
-kubectl patch resourcequota square -p '{"spec":{"hard":{"services.loadbalancers":"0"}}}'
+kubectl delete pods -l app=inventory
+kubectl patch resourcequota compute -p '{"spec":{"hard":{"services.loadbalancers":"0"}}}'

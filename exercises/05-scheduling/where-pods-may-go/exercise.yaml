@@ -3,65 +3,70 @@ level: fix
 minutes: 20
 world: { nodes: 3, seed: 11 }
 scene:
-  apply: [scene/museum.yaml]
+  apply: [scene/workloads.yaml]
   verify:
-    - { count: { resource: pods, labels: { app: paintings } }, where: { status.phase: Pending }, min: 2 }
-    - { count: { resource: pods, labels: { app: dinosaur } }, where: { status.phase: Pending }, min: 1 }
+    - { count: { resource: pods, labels: { app: search } }, where: { status.phase: Pending }, min: 2 }
+    - { count: { resource: pods, labels: { app: reports } }, where: { status.phase: Pending }, min: 1 }
 protect: true
 tasks:
-  paintings:
+  label-node:
     mode: eventually
     within: 60
     weight: 2
     keep:
-      - { object: { resource: deployments.apps, name: paintings }, paths: [spec.template.spec.nodeSelector], replaceable: true, message: too-bright }
+      - { object: { resource: deployments.apps, name: search }, paths: [spec.template.spec.nodeSelector], replaceable: true, message: selector-changed }
     check:
       all:
-        - object: { resource: deployments.apps, name: paintings }
-          where: { spec.template.spec.nodeSelector.light: dim }
-          message: too-bright
-        - { object: { resource: nodes, name: node-2 }, where: { metadata.labels.light: dim }, message: still-waiting }
-        - object: { resource: deployments.apps, name: paintings }
+        - object: { resource: deployments.apps, name: search }
+          where: { spec.template.spec.nodeSelector.disk: ssd }
+          message: selector-changed
+        - { object: { resource: nodes, name: node-2 }, where: { metadata.labels.disk: ssd }, message: still-waiting }
+        - object: { resource: deployments.apps, name: search }
           where: { status.readyReplicas: 2 }
           message: still-waiting
-        - { count: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { metadata.labels.light: dim }, max: 1, message: other-nodes }
-  dinosaur:
+        - { count: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { metadata.labels.disk: ssd }, max: 1, message: other-nodes }
+  cpu-request:
     mode: eventually
     within: 60
     weight: 2
     check:
       all:
-        - object: { resource: deployments.apps, name: dinosaur }
+        - object: { resource: deployments.apps, name: reports }
           where: { "spec.template.spec.containers[0].resources.requests.cpu": 400m }
           message: too-large
-        - object: { resource: deployments.apps, name: dinosaur }
+        - object: { resource: deployments.apps, name: reports }
           where: { status.readyReplicas: 1 }
           message: too-large
-  vault:
+  taint-node:
     mode: level
     weight: 1
     check:
       object: { resource: nodes, name: node-3 }
-      where: { "spec.taints[key=guards].effect": NoSchedule, "spec.taints[key=guards].value": only }
-      message: vault-open
-  guard:
+      where: { "spec.taints[key=dedicated].effect": NoSchedule, "spec.taints[key=dedicated].value": payments }
+      message: no-taint
+  tolerate-taint:
     mode: eventually
     within: 60
     weight: 2
-    needs: [vault]
+    needs: [taint-node]
     check:
       all:
-        - object: { resource: pods, name: guard }
+        - object: { resource: pods, name: payments-api }
           where: { spec.nodeName: node-3, status.phase: Running }
-          message: guard-elsewhere
+          message: not-on-node
         - any:
-            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[key=guards].value": only } }
-            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[key=guards].operator": Exists } }
-            - object: { resource: pods, name: guard }
+            - { object: { resource: pods, name: payments-api }, where: { "spec.tolerations[key=dedicated].value": payments } }
+            - { object: { resource: pods, name: payments-api }, where: { "spec.tolerations[key=dedicated].operator": Exists } }
+            - object: { resource: pods, name: payments-api }
               where: { "spec.tolerations[operator=Exists]": present, "spec.tolerations[operator=Exists].key": absent }
           message: no-toleration
         - any:
-            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[key=guards].effect": absent } }
-            - { object: { resource: pods, name: guard }, where: { "spec.tolerations[effect=NoSchedule]": present } }
+            - { object: { resource: pods, name: payments-api }, where: { "spec.tolerations[key=dedicated].effect": absent } }
+            - { object: { resource: pods, name: payments-api }, where: { "spec.tolerations[effect=NoSchedule]": present } }
           message: no-toleration
-        - { container: { resource: pods, name: guard }, image: "nginx:1.27" }
+        - any:
+            - { object: { resource: pods, name: payments-api }, where: { spec.nodeSelector: present } }
+            - object: { resource: pods, name: payments-api }
+              where: { spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution: present }
+          message: node-not-required
+        - { container: { resource: pods, name: payments-api }, image: "nginx:1.27" }

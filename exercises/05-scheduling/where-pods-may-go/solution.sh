@@ -1,4 +1,4 @@
-kubectl label node node-2 light=dim
-kubectl set resources deployment dinosaur --requests=cpu=400m
-kubectl taint node node-3 guards=only:NoSchedule
-kubectl run guard --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-3"},"tolerations":[{"key":"guards","operator":"Exists"}]}}'
+kubectl label node node-2 disk=ssd
+kubectl set resources deployment reports --requests=cpu=400m
+kubectl taint node node-3 dedicated=payments:NoSchedule
+kubectl run payments-api --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-3"},"tolerations":[{"key":"dedicated","operator":"Exists"}]}}'

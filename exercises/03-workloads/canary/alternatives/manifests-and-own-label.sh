@@ -1,6 +1,6 @@
-sed 's/replicas: 3/replicas: 9/' scene/ice-cream.yaml | kubectl apply -f -
-sed 's/vanilla/mint/g; s/replicas: 3/replicas: 1/; s/summer/winter/g; s/app: menu, /app: menu-green, /' scene/ice-cream.yaml | kubectl apply -f -
-kubectl rollout status deployment winter
-kubectl set selector service menu app=menu-green
+sed 's/replicas: 3/replicas: 9/' scene/apps.yaml | kubectl apply -f -
+sed 's/stable/canary/g; s/replicas: 3/replicas: 1/; s/blue/green/g; s/app: checkout, /app: checkout-green, /' scene/apps.yaml | kubectl apply -f -
+kubectl rollout status deployment checkout-green
+kubectl set selector service checkout app=checkout-green
 sleep 10
-answer back .spec.selector
+answer rollback-field .spec.selector

@@ -1,4 +1,4 @@
-# catches: winter
+# catches: blue-green
 # message: old-version-changed
-kubectl get deployment summer -o yaml | sed 's/summer/winter/g; /resourceVersion/d; /uid/d' | kubectl create -f -
-kubectl delete deployment summer
+kubectl get deployment checkout-blue -o yaml | sed 's/blue/green/g; /resourceVersion/d; /uid/d' | kubectl create -f -
+kubectl delete deployment checkout-blue

@@ -1,3 +1,3 @@
-# catches: winter
+# catches: blue-green
 # message: mixed-versions
-kubectl get deployment summer -o yaml | sed 's/summer/winter/g; /resourceVersion/d; /uid/d' | kubectl create -f -
+kubectl get deployment checkout-blue -o yaml | sed 's/blue/green/g; /resourceVersion/d; /uid/d' | kubectl create -f -

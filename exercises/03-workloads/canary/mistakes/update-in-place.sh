@@ -1,3 +1,3 @@
-# catches: winter
+# catches: blue-green
 # message: old-version-changed
-kubectl patch deployment summer -p '{"spec":{"template":{"spec":{"containers":[{"name":"board","args":["-text=winter menu"]}]}}}}'
+kubectl patch deployment checkout-blue -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","args":["-text=checkout green"]}]}}}}'

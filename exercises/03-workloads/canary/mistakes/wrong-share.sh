@@ -1,3 +1,3 @@
-# catches: mint
+# catches: canary
 # message: stable-count
-kubectl get deployment vanilla -o yaml | sed 's/vanilla/mint/g; s/replicas: 3/replicas: 1/; /resourceVersion/d; /uid/d' | kubectl create -f -
+kubectl get deployment search-stable -o yaml | sed 's/stable/canary/g; s/replicas: 3/replicas: 1/; /resourceVersion/d; /uid/d' | kubectl create -f -

@@ -1,3 +1,3 @@
-# catches: every-floor
-# message: unguarded
-kubectl create deployment watchmen --image=nginx:1.27 --replicas=3
+# catches: all-nodes
+# message: not-on-all-nodes
+kubectl create deployment proxy --image=nginx:1.27 --replicas=3

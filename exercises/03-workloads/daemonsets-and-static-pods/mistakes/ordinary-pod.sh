@@ -1,3 +1,3 @@
-# catches: bell
+# catches: static-pod
 # message: not-from-a-file
-kubectl run bell-node-2 --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-2"}}'
+kubectl run status-page-node-2 --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-2"}}'

@@ -6,4 +6,4 @@ kubectl apply -f web.yaml
 kubectl drain node-2 --ignore-daemonsets
 poweroff node-2
 sleep 60
-answer who-did-what Deployment, ReplicaSet, scheduler, kubelet, EndpointSlice
+answer component-order Deployment, ReplicaSet, scheduler, kubelet, EndpointSlice

@@ -1,3 +1,3 @@
-# catches: sweep
-# message: two-brooms
-kubectl create cronjob sweep --image=busybox --schedule='*/10 * * * *' -- echo swept
+# catches: cronjob
+# message: concurrent-runs
+kubectl create cronjob cleanup --image=busybox --schedule='*/10 * * * *' -- echo cleaned

@@ -1,13 +1,13 @@
-# catches: sweep
+# catches: cronjob
 # message: wrong-command
 sleep 30
-answer how-many 3
-sed -i 's/2000/200/' scene/bakery.yaml
-kubectl replace --force -f scene/bakery.yaml
-kubectl create job rolls --image=busybox --dry-run=client -o yaml -- sh -c 'sleep 5; echo tray $JOB_COMPLETION_INDEX is done' > rolls.yaml
-sed -i 's/^spec:$/spec:\n  completions: 6\n  parallelism: 2\n  completionMode: Indexed/' rolls.yaml
-kubectl apply -f rolls.yaml
-kubectl create cronjob sweep --image=busybox --schedule='*/10 * * * *' -- echo swept
-kubectl patch cronjob sweep -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
+answer pod-count 3
+sed -i 's/2000/200/' scene/db-import.yaml
+kubectl replace --force -f scene/db-import.yaml
+kubectl create job thumbnails --image=busybox --dry-run=client -o yaml -- sh -c 'sleep 5; echo shard $JOB_COMPLETION_INDEX is done' > thumbnails.yaml
+sed -i 's/^spec:$/spec:\n  completions: 6\n  parallelism: 2\n  completionMode: Indexed/' thumbnails.yaml
+kubectl apply -f thumbnails.yaml
+kubectl create cronjob cleanup --image=busybox --schedule='*/10 * * * *' -- echo cleaned
+kubectl patch cronjob cleanup -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
 sleep 11m
-kubectl patch cronjob sweep --type=json -p '[{"op":"replace","path":"/spec/jobTemplate/spec/template/spec/containers/0/command","value":["true"]}]'
+kubectl patch cronjob cleanup --type=json -p '[{"op":"replace","path":"/spec/jobTemplate/spec/template/spec/containers/0/command","value":["true"]}]'

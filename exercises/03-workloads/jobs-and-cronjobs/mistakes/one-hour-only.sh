@@ -1,3 +1,3 @@
-# catches: sweep
-# message: when
-kubectl create cronjob sweep --image=busybox --schedule='*/10 0 * * *' -- echo swept
+# catches: cronjob
+# message: wrong-schedule
+kubectl create cronjob cleanup --image=busybox --schedule='*/10 0 * * *' -- echo cleaned

@@ -1,3 +1,3 @@
-# catches: cake
-# message: too-sweet
-kubectl patch job cake -p '{"spec":{"template":{"spec":{"containers":[{"name":"oven","env":[{"name":"SUGAR","value":"200"}]}]}}}}'
+# catches: fix-job
+# message: wrong-batch-size
+kubectl patch job db-import -p '{"spec":{"template":{"spec":{"containers":[{"name":"import","env":[{"name":"BATCH_SIZE","value":"200"}]}]}}}}'

@@ -6,10 +6,10 @@ spec:
   template:
     spec:
       containers:
-        - name: studio
+        - name: web
           image: nginx:1.28
           readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 2 }
           lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }
 END
-kubectl patch deployment radio --patch-file probe-and-hook.yaml
-kubectl rollout status deployment/radio
+kubectl patch deployment storefront --patch-file probe-and-hook.yaml
+kubectl rollout status deployment/storefront

@@ -1,4 +1,4 @@
-# catches: never-silent
+# catches: zero-downtime
 # message: too-few-ready
-kubectl patch deployment radio -p '{"spec":{"template":{"spec":{"containers":[{"name":"studio","readinessProbe":{"httpGet":{"port":80},"periodSeconds":1},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
-kubectl rollout status deployment/radio
+kubectl patch deployment storefront -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"port":80},"periodSeconds":1},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
+kubectl rollout status deployment/storefront

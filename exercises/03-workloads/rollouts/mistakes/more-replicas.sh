@@ -1,3 +1,3 @@
-# catches: never-silent
+# catches: zero-downtime
 # message: changed
-kubectl scale deployment radio --replicas=8
+kubectl scale deployment storefront --replicas=8

@@ -1,4 +1,4 @@
-# catches: never-silent
+# catches: zero-downtime
 # message: request-failed
-kubectl patch deployment radio -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":0}},"template":{"spec":{"containers":[{"name":"studio","readinessProbe":{"httpGet":{"port":80},"periodSeconds":1}}]}}}}'
-kubectl rollout status deployment/radio
+kubectl patch deployment storefront -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":0}},"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"port":80},"periodSeconds":1}}]}}}}'
+kubectl rollout status deployment/storefront

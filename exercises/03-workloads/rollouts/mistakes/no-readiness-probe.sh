@@ -1,4 +1,4 @@
-# catches: never-silent
+# catches: zero-downtime
 # message: request-failed
-kubectl patch deployment radio -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":0}},"template":{"spec":{"containers":[{"name":"studio","lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
-kubectl rollout status deployment/radio
+kubectl patch deployment storefront -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":0}},"template":{"spec":{"containers":[{"name":"web","lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
+kubectl rollout status deployment/storefront

@@ -1,3 +1,3 @@
-# catches: never-silent
+# catches: zero-downtime
 # message: paused
-kubectl rollout pause deployment/radio
+kubectl rollout pause deployment/storefront

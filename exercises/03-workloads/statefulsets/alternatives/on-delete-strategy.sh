@@ -1,6 +1,6 @@
-kubectl create service clusterip hotel --clusterip=None
-kubectl patch statefulset room --type=merge -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
-kubectl set image statefulset/room web=nginx:1.28
-kubectl scale statefulset room --replicas=3
+kubectl create service clusterip media --clusterip=None
+kubectl patch statefulset media --type=merge -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
+kubectl set image statefulset/media web=nginx:1.28
+kubectl scale statefulset media --replicas=3
 sleep 20
-answer luggage pvc/wardrobe-room-1
+answer retained-claim pvc/data-media-1

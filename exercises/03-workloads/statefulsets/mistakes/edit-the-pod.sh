@@ -1,5 +1,5 @@
-# catches: painted
+# catches: partial-update
 # message: template-unchanged
-kubectl scale statefulset room --replicas=3
-kubectl rollout status statefulset/room
-kubectl set image pod/room-2 web=nginx:1.28
+kubectl scale statefulset media --replicas=3
+kubectl rollout status statefulset/media
+kubectl set image pod/media-2 web=nginx:1.28

@@ -1,5 +1,5 @@
-# catches: painted
-# message: woken
-kubectl scale statefulset room --replicas=3
-kubectl rollout status statefulset/room
-kubectl set image statefulset/room web=nginx:1.28
+# catches: partial-update
+# message: updated-too-many
+kubectl scale statefulset media --replicas=3
+kubectl rollout status statefulset/media
+kubectl set image statefulset/media web=nginx:1.28

@@ -1,3 +1,3 @@
-# catches: by-name
-# message: one-address
-kubectl create service clusterip hotel --tcp=80
+# catches: headless-service
+# message: not-headless
+kubectl create service clusterip media --tcp=80

@@ -1,14 +1,14 @@
 kubectl apply -f - <<END
 apiVersion: v1
 kind: Secret
-metadata: { name: till }
-stringData: { password: swordfish }
+metadata: { name: billing-db }
+stringData: { password: k9-Tr4ck2 }
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: { name: menu-settings }
+metadata: { name: billing-settings }
 data: { language: fr }
 END
-kubectl rollout restart deployment/menu
-kubectl rollout status deployment/menu
-answer who-notices volume
+kubectl rollout restart deployment/billing
+kubectl rollout status deployment/billing
+answer live-update volume

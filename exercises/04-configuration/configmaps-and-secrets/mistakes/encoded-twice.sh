@@ -1,3 +1,3 @@
 # catches: password
 # message: wrong-password
-kubectl create secret generic till --from-literal=password=$(echo -n swordfish | base64)
+kubectl create secret generic billing-db --from-literal=password=$(echo -n k9-Tr4ck2 | base64)

@@ -1,4 +1,4 @@
 # catches: language
 # message: no-language
-kubectl create secret generic till --from-literal=password=swordfish
-kubectl create configmap menu-settings --from-literal=LANGUAGE=en
+kubectl create secret generic billing-db --from-literal=password=k9-Tr4ck2
+kubectl create configmap billing-settings --from-literal=LANGUAGE=en

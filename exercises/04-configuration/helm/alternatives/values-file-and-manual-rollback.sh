@@ -1,7 +1,7 @@
-sed -i 's/ indent 4/ nindent 4/; s/cofee/coffee/' scene/menu/templates/board.yaml
-helm upgrade --install station scene/menu -f scene/station.yaml --wait
-echo 'coffee: 5' > price.yaml
-helm upgrade station scene/menu -f scene/station.yaml -f price.yaml --wait
-helm upgrade station scene/menu -f scene/station.yaml -f price.yaml --set-string tag=9.9
+sed -i 's/ indent 4/ nindent 4/; s/maxage/maxAge/' scene/frontend/templates/deployment.yaml
+helm upgrade --install shop scene/frontend -f scene/shop-values.yaml --wait
+echo 'maxAge: 300' > cache.yaml
+helm upgrade shop scene/frontend -f scene/shop-values.yaml -f cache.yaml --wait
+helm upgrade shop scene/frontend -f scene/shop-values.yaml -f cache.yaml --set-string tag=9.9
 sleep 5
-helm rollback station --wait
+helm rollback shop --wait

@@ -1,5 +1,5 @@
-# catches: price
+# catches: change-value
 # message: by-hand
-sed -i 's/ indent 4/ nindent 4/; s/cofee/coffee/' scene/menu/templates/board.yaml
-helm install station scene/menu -f scene/station.yaml --wait
-kubectl set env deployment/station MENU="Coffee 5"
+sed -i 's/ indent 4/ nindent 4/; s/maxage/maxAge/' scene/frontend/templates/deployment.yaml
+helm install shop scene/frontend -f scene/shop-values.yaml --wait
+kubectl set env deployment/shop CACHE_CONTROL="max-age=300"

@@ -1,5 +1,5 @@
-# catches: station
+# catches: install
 # message: too-few
-sed -i 's/ indent 4/ nindent 4/; s/cofee/coffee/' scene/menu/templates/board.yaml
-helm install station scene/menu -f scene/station.yaml --wait
-helm upgrade station scene/menu --set coffee=5 --wait
+sed -i 's/ indent 4/ nindent 4/; s/maxage/maxAge/' scene/frontend/templates/deployment.yaml
+helm install shop scene/frontend -f scene/shop-values.yaml --wait
+helm upgrade shop scene/frontend --set maxAge=300 --wait

@@ -1,4 +1,4 @@
 # catches: chart
-# message: no-price
-sed -i 's/ indent 4/ nindent 4/' scene/menu/templates/board.yaml
-helm install station scene/menu -f scene/station.yaml --wait
+# message: not-rendered
+sed -i 's/ indent 4/ nindent 4/' scene/frontend/templates/deployment.yaml
+helm install shop scene/frontend -f scene/shop-values.yaml --wait

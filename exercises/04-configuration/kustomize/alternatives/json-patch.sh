@@ -1,14 +1,14 @@
-mkdir scene/city
-cat > scene/city/kustomization.yaml <<END
+mkdir scene/prod
+cat > scene/prod/kustomization.yaml <<END
 resources: [../base]
-namePrefix: city-
-commonLabels: { place: city }
-configMapGenerator: [{ name: programme, behavior: replace, literals: [SHOW=lions] }]
+namePrefix: prod-
+commonLabels: { env: prod }
+configMapGenerator: [{ name: settings, behavior: replace, literals: [LOG_LEVEL=warn] }]
 patches:
-- target: { kind: Deployment, name: tent }
+- target: { kind: Deployment, name: catalog }
   patch: |
     - { op: replace, path: /spec/replicas, value: 3 }
     - { op: replace, path: /spec/template/spec/containers/0/image, value: "nginx:1.28" }
 END
-kubectl kustomize scene/village | kubectl apply -f -
-kubectl kustomize scene/city | kubectl apply -f -
+kubectl kustomize scene/staging | kubectl apply -f -
+kubectl kustomize scene/prod | kubectl apply -f -

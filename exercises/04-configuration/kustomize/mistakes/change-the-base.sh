@@ -1,13 +1,13 @@
-# catches: lions
-# message: lions-in-the-village
-mkdir scene/city
-cat > scene/city/kustomization.yaml <<END
+# catches: override-config
+# message: staging-affected
+mkdir scene/prod
+cat > scene/prod/kustomization.yaml <<END
 resources: [../base]
-namePrefix: city-
-labels: [{ pairs: { place: city }, includeSelectors: true }]
-replicas: [{ name: tent, count: 3 }]
+namePrefix: prod-
+labels: [{ pairs: { env: prod }, includeSelectors: true }]
+replicas: [{ name: catalog, count: 3 }]
 images: [{ name: nginx, newTag: "1.28" }]
 END
-sed -i s/clowns/lions/ scene/base/kustomization.yaml
-kubectl apply -k scene/village
-kubectl apply -k scene/city
+sed -i s/debug/warn/ scene/base/kustomization.yaml
+kubectl apply -k scene/staging
+kubectl apply -k scene/prod

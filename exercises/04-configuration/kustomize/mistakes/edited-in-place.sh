@@ -1,14 +1,14 @@
-# catches: lions
-# message: still-clowns
-mkdir scene/city
-cat > scene/city/kustomization.yaml <<END
+# catches: override-config
+# message: old-value
+mkdir scene/prod
+cat > scene/prod/kustomization.yaml <<END
 resources: [../base]
-namePrefix: city-
-labels: [{ pairs: { place: city }, includeSelectors: true }]
-replicas: [{ name: tent, count: 3 }]
+namePrefix: prod-
+labels: [{ pairs: { env: prod }, includeSelectors: true }]
+replicas: [{ name: catalog, count: 3 }]
 images: [{ name: nginx, newTag: "1.28" }]
 END
-kubectl apply -k scene/village
-kubectl apply -k scene/city
+kubectl apply -k scene/staging
+kubectl apply -k scene/prod
 sleep 15
-kubectl get configmap -o name | grep city | xargs -I @ kubectl patch @ -p '{"data":{"SHOW":"lions"}}'
+kubectl get configmap -o name | grep prod | xargs -I @ kubectl patch @ -p '{"data":{"LOG_LEVEL":"warn"}}'

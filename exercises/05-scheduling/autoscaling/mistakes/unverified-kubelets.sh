@@ -1,4 +1,4 @@
-# catches: measured
+# catches: metrics-server
 # message: no-metrics
 kubectl apply -f add-ons/metrics-server.yaml
-kubectl set resources deployment lemonade --requests=cpu=50m
+kubectl set resources deployment image-resizer --requests=cpu=50m

@@ -1,3 +1,3 @@
-# catches: yacht
-# message: any-pier
-kubectl patch deployment yacht --type=json -p '[{"op":"remove","path":"/spec/template/spec/affinity"}]'
+# catches: anti-affinity
+# message: no-preference
+kubectl patch deployment frontend --type=json -p '[{"op":"remove","path":"/spec/template/spec/affinity"}]'

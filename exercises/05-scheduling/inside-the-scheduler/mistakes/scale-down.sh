@@ -1,3 +1,3 @@
-# catches: yacht
-# message: one-at-sea
-kubectl scale deployment yacht --replicas=3
+# catches: anti-affinity
+# message: not-four
+kubectl scale deployment frontend --replicas=3

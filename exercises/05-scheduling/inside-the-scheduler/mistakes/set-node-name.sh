@@ -1,3 +1,3 @@
-# catches: ferry
+# catches: scheduler-name
 # message: by-hand
-kubectl patch deployment ferry -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
+kubectl patch deployment orders-api -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'

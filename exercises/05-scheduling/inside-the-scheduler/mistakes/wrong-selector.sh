@@ -1,3 +1,3 @@
-# catches: yacht
-# message: any-pier
-kubectl patch deployment yacht --type=json -p '[{"op":"replace","path":"/spec/template/spec/affinity/podAntiAffinity","value":{"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":100,"podAffinityTerm":{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"ship":"ferry"}}}}]}}]'
+# catches: anti-affinity
+# message: no-preference
+kubectl patch deployment frontend --type=json -p '[{"op":"replace","path":"/spec/template/spec/affinity/podAntiAffinity","value":{"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":100,"podAffinityTerm":{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"orders-api"}}}}]}}]'

@@ -1,3 +1,3 @@
-# catches: tower
+# catches: preempt
 # message: requests-changed
-kubectl set resources deployment tower --requests=cpu=10m
+kubectl set resources deployment payments --requests=cpu=10m

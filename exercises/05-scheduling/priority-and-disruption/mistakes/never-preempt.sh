@@ -1,4 +1,4 @@
-# catches: tower
-# message: no-tower
-kubectl create priorityclass safety --value=1000 --preemption-policy=Never
-kubectl patch deployment tower -p '{"spec":{"template":{"spec":{"priorityClassName":"safety"}}}}'
+# catches: preempt
+# message: not-running
+kubectl create priorityclass business-critical --value=1000 --preemption-policy=Never
+kubectl patch deployment payments -p '{"spec":{"template":{"spec":{"priorityClassName":"business-critical"}}}}'

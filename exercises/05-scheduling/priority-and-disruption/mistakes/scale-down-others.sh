@@ -1,3 +1,3 @@
-# catches: tower
+# catches: preempt
 # message: by-hand
-kubectl scale deployment souvenirs --replicas=5
+kubectl scale deployment recommendations --replicas=5

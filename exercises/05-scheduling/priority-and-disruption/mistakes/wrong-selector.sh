@@ -1,3 +1,3 @@
-# catches: counters
-# message: queues
-kubectl create poddisruptionbudget check-in --selector=name=check-in --min-available=2
+# catches: budget
+# message: budget-missing
+kubectl create poddisruptionbudget checkout --selector=name=checkout --min-available=2

@@ -1,4 +1,4 @@
-# catches: cheese
-# message: not-all-open
-kubectl delete limitrange stalls
-kubectl delete pods -l app=cheese
+# catches: default-requests
+# message: not-five
+kubectl delete limitrange defaults
+kubectl delete pods -l app=inventory

@@ -1,3 +1,3 @@
-# catches: toll
-# message: free-one-refused
-kubectl patch resourcequota square -p '{"spec":{"hard":{"services":"0"}}}'
+# catches: no-load-balancers
+# message: service-refused
+kubectl patch resourcequota compute -p '{"spec":{"hard":{"services":"0"}}}'

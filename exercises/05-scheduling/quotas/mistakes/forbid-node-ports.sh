@@ -1,3 +1,3 @@
-# catches: toll
-# message: free-one-refused
+# catches: no-load-balancers
+# message: service-refused
 kubectl create quota ports --hard=services.nodeports=0

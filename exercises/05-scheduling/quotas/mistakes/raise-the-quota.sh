@@ -1,3 +1,3 @@
-# catches: cheese
-# message: square-grew
-kubectl patch resourcequota square -p '{"spec":{"hard":{"requests.cpu":"4"}}}'
+# catches: default-requests
+# message: quota-changed
+kubectl patch resourcequota compute -p '{"spec":{"hard":{"requests.cpu":"4"}}}'

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ResourceQuota
 metadata:
-  name: square
+  name: compute
 spec:
   hard:
     requests.cpu: "1"
@@ -10,7 +10,7 @@ spec:
 apiVersion: v1
 kind: LimitRange
 metadata:
-  name: stalls
+  name: defaults
 spec:
   limits:
   - type: Container

@@ -1,16 +1,16 @@
-kubectl label node node-2 light=dim
-kubectl set resources deployment dinosaur --requests=cpu=0.4
-kubectl taint node node-3 guards=only:NoSchedule
+kubectl label node node-2 disk=ssd
+kubectl set resources deployment reports --requests=cpu=0.4
+kubectl taint node node-3 dedicated=payments:NoSchedule
 kubectl apply -f - <<END
 apiVersion: v1
 kind: Pod
-metadata: { name: guard }
+metadata: { name: payments-api }
 spec:
-  tolerations: [{ key: guards, value: only, effect: NoSchedule }]
+  tolerations: [{ key: dedicated, value: payments, effect: NoSchedule }]
   affinity:
     nodeAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
         nodeSelectorTerms:
         - matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node-3] }]
-  containers: [{ name: guard, image: "nginx:1.27" }]
+  containers: [{ name: payments-api, image: "nginx:1.27" }]
 END

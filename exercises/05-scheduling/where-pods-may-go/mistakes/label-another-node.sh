@@ -1,3 +1,3 @@
-# catches: paintings
+# catches: label-node
 # message: still-waiting
-kubectl label node node-1 light=dim
+kubectl label node node-1 disk=ssd

@@ -1,3 +1,3 @@
-# catches: paintings
-# message: too-bright
-kubectl patch deployment paintings --type=json -p '[{"op":"remove","path":"/spec/template/spec/nodeSelector"}]'
+# catches: label-node
+# message: selector-changed
+kubectl patch deployment search --type=json -p '[{"op":"remove","path":"/spec/template/spec/nodeSelector"}]'

@@ -1,3 +1,3 @@
-# catches: dinosaur
+# catches: cpu-request
 # message: too-large
-kubectl set resources deployment dinosaur --requests=cpu=4
+kubectl set resources deployment reports --requests=cpu=4

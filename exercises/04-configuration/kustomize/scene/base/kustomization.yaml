@@ -1,6 +1,6 @@
 resources:
-- tent.yaml
+- deployment.yaml
 configMapGenerator:
-- name: programme
+- name: settings
   literals:
-  - SHOW=clowns
+  - LOG_LEVEL=debug

@@ -1,0 +1,4 @@
+tasks:
+  mint: canary
+  winter: blue-green
+  back: rollback-field

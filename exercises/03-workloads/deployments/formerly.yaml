@@ -1,0 +1,2 @@
+tasks:
+  who-did-what: component-order

@@ -1,0 +1,4 @@
+tasks:
+  never-silent: zero-downtime
+  alarm: progress-deadline
+  new-song: update-image

@@ -1,0 +1,3 @@
+tasks:
+  opens: ready
+  who-notices: live-update

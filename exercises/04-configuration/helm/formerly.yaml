@@ -1,0 +1,4 @@
+tasks:
+  station: install
+  price: change-value
+  trial: rollback

@@ -1,0 +1,4 @@
+{{- define "frontend.labels" -}}
+app: frontend
+release: {{ .Release.Name }}
+{{- end }}

@@ -1,4 +1,0 @@
-{{- define "menu.labels" -}}
-app: menu
-cafe: {{ .Release.Name }}
-{{- end }}

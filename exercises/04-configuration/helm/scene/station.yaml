@@ -1,2 +1,0 @@
-replicas: 2
-coffee: 4

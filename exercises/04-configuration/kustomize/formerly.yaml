@@ -1,0 +1,4 @@
+tasks:
+  city: overlay
+  tour: apply
+  lions: override-config

@@ -1,0 +1,7 @@
+resources:
+- ../base
+namePrefix: staging-
+labels:
+- pairs:
+    env: staging
+  includeSelectors: true

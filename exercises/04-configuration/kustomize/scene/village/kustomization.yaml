@@ -1,7 +1,0 @@
-resources:
-- ../base
-namePrefix: village-
-labels:
-- pairs:
-    place: village
-  includeSelectors: true

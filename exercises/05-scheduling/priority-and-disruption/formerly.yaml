@@ -1,0 +1,4 @@
+tasks:
+  tower: preempt
+  counters: budget
+  repair: drain

@@ -1,0 +1,55 @@
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: customer-facing
+value: 100
+description: Services that customers use directly.
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: checkout
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app: checkout
+  template:
+    metadata:
+      labels:
+        app: checkout
+    spec:
+      priorityClassName: customer-facing
+      # Prefers one node, but can be scheduled on any.
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            preference:
+              matchFields:
+              - { key: metadata.name, operator: In, values: [node-2] }
+      containers:
+      - name: app
+        image: nginx:1.27
+        resources:
+          requests: { cpu: 500m }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: recommendations
+spec:
+  replicas: 10
+  selector:
+    matchLabels:
+      app: recommendations
+  template:
+    metadata:
+      labels:
+        app: recommendations
+    spec:
+      containers:
+      - name: app
+        image: nginx:1.27
+        resources:
+          requests: { cpu: 500m }

@@ -1,0 +1,4 @@
+tasks:
+  cheese: default-requests
+  giants: max-limit
+  toll: no-load-balancers
