@@ -12,6 +12,7 @@ import * as externalClient from '../cluster/external-client.ts'
 import * as podman from '../cluster/terminal/podman-command.ts'
 import * as scp from '../cluster/terminal/scp-command.ts'
 import * as containerKubectl from '../images/kubectl.ts'
+import { tar } from '../images/tar-command.ts'
 import * as kubectlCommands from '../kubectl/commands/index.ts'
 import * as kustomize from '../kubectl/kustomize/build.ts'
 import * as templates from '../lang/go-template/template.ts'
@@ -32,6 +33,7 @@ registerPart('extras', {
   ...re2,
   ...regexCompiler,
   ...shellTools,
+  tar,
   checkBystanders,
   checkContainer,
   checkEvictions,

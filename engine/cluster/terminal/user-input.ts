@@ -17,7 +17,6 @@ import type { FileTree } from '../../images/file-tree.ts'
 import { explanationSuffix, GO_DIAL_ERRORS, parseUrl } from '../../images/http-clients.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { toShellFiles } from '../../images/shell-files-adapter.ts'
-import { tar } from '../../images/tar-command.ts'
 import type { HttpRequest, HttpResponse } from '../../kubectl/client.ts'
 import { encodeQuery } from '../../kubectl/query.ts'
 import { bodyText } from '../../kubectl/session.ts'
@@ -53,6 +52,7 @@ import { hintForMissingCommand, notModelledMessage, workstationCommands } from '
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
 const externalClient = part<typeof import('../external-client.ts')>('extras')
+const archives = part<typeof import('../../images/tar-command.ts')>('extras')
 const podman = part<typeof import('./podman-command.ts')>('extras')
 
 const EXTERNAL_COMMANDS: readonly ExternalCommand[] = ['curl', 'wget', 'nslookup', 'ping', 'nc']
@@ -183,7 +183,10 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
     docker: lazyCommand(() => podman().podmanCommand(ctx)),
     podman: lazyCommand(() => podman().podmanCommand(ctx)),
     ssh: sshCommand(ctx) as Command,
-    tar: { ...tar({ files: () => tree }), description: 'Create or extract an archive.' },
+    tar: lazyCommand(() => ({
+      ...archives().tar({ files: () => tree }),
+      description: 'Create or extract an archive.',
+    })),
     helm: helmCommand(send, person),
     kubectl,
     k: kubectl,

@@ -31,14 +31,9 @@ import type { PictureName } from '../pictures/names.ts'
 import type { LoadError, StageOrigin } from '../worker/messages.ts'
 import { ClusterMap } from './ClusterMap.tsx'
 import { ClusterSwitch } from './ClusterSwitch.tsx'
-import { ClusterTables } from './ClusterTables.tsx'
-import { EtcdPane } from './EtcdPane.tsx'
 import { FetchNotice } from './FetchNotice.tsx'
-import { FilesPane } from './FilesPane.tsx'
-import { Inspector } from './Inspector.tsx'
-import { InvariantsPane } from './InvariantsPane.tsx'
 import { KeyboardHelp } from './KeyboardHelp.tsx'
-import { LogPane } from './LogPane.tsx'
+import { LaterPane } from './LaterPane.tsx'
 import { Splitter } from './Splitter.tsx'
 import { StorageNotice } from './StorageNotice.tsx'
 import { TerminalPane } from './TerminalPane.tsx'
@@ -70,20 +65,13 @@ const NARROW_PANES: readonly Pane[] = ['lesson', 'map', 'terminal', 'files', 'lo
 const STRICT_PANES: readonly Pane[] = ['lesson', 'terminal', 'files']
 
 function UpperPane({ pane, strings }: { readonly pane: Pane; readonly strings: Strings }) {
-  switch (pane) {
-    case 'table':
-      return <ClusterTables strings={strings} />
-    case 'files':
-      return <FilesPane strings={strings} />
-    case 'log':
-      return <LogPane strings={strings} />
-    case 'members':
-      return <EtcdPane strings={strings} />
-    case 'invariants':
-      return <InvariantsPane strings={strings} />
-    default:
-      return <ClusterMap strings={strings} />
-  }
+  const isLater = pane === 'table' || pane === 'files' || pane === 'log' || pane === 'members' || pane === 'invariants'
+  return isLater ? <LaterPane name={pane} strings={strings} /> : <ClusterMap strings={strings} />
+}
+
+function Inspector({ strings }: { readonly strings: Strings }) {
+  const hasSelection = useUiState((state) => state.selected !== undefined)
+  return <LaterPane name="inspector" strings={strings} isWanted={hasSelection} />
 }
 
 const LOAD_ERROR_MESSAGES: Readonly<Record<LoadError, StringKey>> = {

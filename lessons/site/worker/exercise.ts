@@ -1,9 +1,8 @@
-/** Starts and grades exercises. The caller supplies the files, so this runs both in the worker and in tests. */
+/** Starts exercises. The caller supplies the files, so this runs both in the worker and in tests. */
 
 import type { Exercise } from '../../../engine/check/grading/exercise.ts'
-import { type GradeResult as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
-import { settleAndGrade } from '../../../engine/check/grading/settle.ts'
-import { applyManifest, beginExercise, gradingOf, hideSetup } from '../../../engine/check/grading/setup.ts'
+import type { GradeResult as GradedWorld } from '../../../engine/check/grading/grade.ts'
+import { applyManifest, beginExercise, hideSetup } from '../../../engine/check/grading/setup.ts'
 import { HOME_FILES } from '../../../engine/cluster/presets/presets.ts'
 import { act } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
@@ -23,8 +22,6 @@ export interface Graded extends GradedWorld {
   readonly loaded: boolean
 }
 
-const NOT_LOADED: Graded = { loaded: false, tasks: [], score: { got: 0, of: 0 }, done: false }
-
 /** The initial world of an exercise or a lesson. */
 export function exerciseWorld({ exercise, files, showsSetup }: LoadedExercise, seed = exercise.seed): World {
   const world = beginExercise(exercise, { ...HOME_FILES, ...files }, seed)
@@ -38,16 +35,3 @@ export const withManifests = (world: World, manifests: readonly (readonly [name:
       applyManifest(act(next, { type: 'file/saved', terminal: TERMINAL, path: pathOf(name), text }), name),
     world,
   )
-
-/** Grades only the exercise `id`, because the stage may have switched to another cluster. */
-export function grade(
-  entry: LoadedExercise | undefined,
-  id: string,
-  initial: World,
-  world: World,
-  settled = false,
-): Graded {
-  if (entry?.exercise.id !== id) return NOT_LOADED
-  if (settled) return { loaded: true, ...settleAndGrade(entry.exercise, initial, world) }
-  return { loaded: true, ...gradeWorld(entry.exercise, world, gradingOf(entry.exercise, initial, world)) }
-}

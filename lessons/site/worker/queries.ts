@@ -4,7 +4,7 @@
  */
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'
-import { type Graded, grade } from './exercise.ts'
+import type { Graded } from './exercise.ts'
 import { exerciseOf } from './exercise-store.ts'
 import type { Invariant } from './invariants.ts'
 import type { FileProblem } from './problems.ts'
@@ -14,6 +14,7 @@ export { exerciseWorld, withManifests } from './exercise.ts'
 export { inspect } from './inspect.ts'
 
 const editor = part<typeof import('./problems.ts')>('editor')
+const grading = part<typeof import('./grade.ts')>('grading')
 const invariants = part<typeof import('./invariants.ts')>('invariants')
 
 export const problemsOf = (text: string): readonly FileProblem[] => editor().problemsOf(text)
@@ -21,4 +22,4 @@ export const problemsOf = (text: string): readonly FileProblem[] => editor().pro
 export const evaluateInvariants = (world: World): readonly Invariant[] => invariants().evaluateInvariants(world)
 
 export const gradeExercise = (preset: string, id: string, initial: World, world: World, settled = false): Graded =>
-  grade(exerciseOf(preset), id, initial, world, settled)
+  grading().grade(exerciseOf(preset), id, initial, world, settled)

@@ -1,0 +1,21 @@
+/** Grades an exercise. It is loaded when one is started, because a lesson needs none of it. */
+import { gradeWorld } from '../../../engine/check/grading/grade.ts'
+import { settleAndGrade } from '../../../engine/check/grading/settle.ts'
+import { gradingOf } from '../../../engine/check/grading/setup.ts'
+import type { World } from '../../../engine/cluster/world.ts'
+import type { Graded, LoadedExercise } from './exercise.ts'
+
+const NOT_LOADED: Graded = { loaded: false, tasks: [], score: { got: 0, of: 0 }, done: false }
+
+/** Grades only the exercise `id`, because the stage may have switched to another cluster. */
+export function grade(
+  entry: LoadedExercise | undefined,
+  id: string,
+  initial: World,
+  world: World,
+  settled = false,
+): Graded {
+  if (entry?.exercise.id !== id) return NOT_LOADED
+  if (settled) return { loaded: true, ...settleAndGrade(entry.exercise, initial, world) }
+  return { loaded: true, ...gradeWorld(entry.exercise, world, gradingOf(entry.exercise, initial, world)) }
+}
