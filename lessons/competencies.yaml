@@ -8,7 +8,7 @@ cka:
       - en: RBAC
         zh-cn: 基于角色的访问控制（RBAC）
         lessons: [security/certificates, security/rbac]
-        tasks: [security/rbac, cka/freight-robot]
+        tasks: [security/rbac, cka/grant-service-account]
       - en: Preparing machines for a cluster
         zh-cn: 为集群准备机器
         lessons: [extending/interfaces, control-plane/kubeadm]
@@ -16,7 +16,7 @@ cka:
       - en: Creating and managing clusters with kubeadm
         zh-cn: 使用 kubeadm 创建和管理集群
         lessons: [control-plane/kubeadm, control-plane/high-availability]
-        tasks: [control-plane/kubeadm, cka/back-from-repair]
+        tasks: [control-plane/kubeadm, cka/join-worker-node]
       - en: 'Cluster lifecycle: upgrades, maintenance and backups'
         zh-cn: 集群生命周期：升级、维护与备份
         lessons: [scheduling/priority-and-disruption, control-plane/etcd-in-operation, control-plane/upgrades]
@@ -28,7 +28,7 @@ cka:
       - en: Installing components with Helm and Kustomize
         zh-cn: 使用 Helm 和 Kustomize 安装组件
         lessons: [configuration/kustomize, configuration/helm]
-        tasks: [configuration/kustomize, cka/bell-tower]
+        tasks: [configuration/kustomize, cka/install-helm-chart]
       - en: 'Extension interfaces: CRI, CNI and CSI'
         zh-cn: 扩展接口：CRI、CNI 和 CSI
         lessons: [networking/pod-network, extending/interfaces]
@@ -36,7 +36,7 @@ cka:
       - en: CRDs and operators
         zh-cn: CRD 与 Operator
         lessons: [extending/custom-resources, extending/write-an-operator]
-        tasks: [extending/write-an-operator, cka/lanterns]
+        tasks: [extending/write-an-operator, cka/inspect-crds]
   - en: Workloads and scheduling
     zh-cn: 工作负载与调度
     weight: 15
@@ -44,15 +44,15 @@ cka:
       - en: Deployments, rolling updates and rollbacks
         zh-cn: Deployment、滚动更新与回滚
         lessons: [workloads/deployments, workloads/rollouts]
-        tasks: [workloads/rollouts, cka/ferry]
+        tasks: [workloads/rollouts, cka/roll-back-deployment]
       - en: ConfigMaps and Secrets
         zh-cn: ConfigMap 与 Secret
         lessons: [configuration/configmaps-and-secrets]
-        tasks: [configuration/configmaps-and-secrets, cka/tide-table]
+        tasks: [configuration/configmaps-and-secrets, cka/configure-deployment]
       - en: Workload autoscaling
         zh-cn: 工作负载自动扩缩
         lessons: [scheduling/autoscaling]
-        tasks: [scheduling/autoscaling, cka/press-hall]
+        tasks: [scheduling/autoscaling, cka/autoscale-and-spread-pods]
       - en: Self-healing workloads
         zh-cn: 可自愈的工作负载
         lessons: [pods/life-and-death, pods/probes, api/reconcile-loop, workloads/deployments, workloads/daemonsets-and-static-pods]
@@ -60,7 +60,7 @@ cka:
       - en: Pod admission and scheduling
         zh-cn: Pod 准入与调度
         lessons: [pods/resources, scheduling/inside-the-scheduler, scheduling/where-pods-may-go, scheduling/quotas]
-        tasks: [scheduling/where-pods-may-go, cka/press-hall]
+        tasks: [scheduling/where-pods-may-go, cka/autoscale-and-spread-pods]
   - en: Services and networking
     zh-cn: 服务与网络
     weight: 20
@@ -72,15 +72,15 @@ cka:
       - en: NetworkPolicies
         zh-cn: 网络策略
         lessons: [networking/network-policies]
-        tasks: [networking/network-policies, cka/museum-at-night]
+        tasks: [networking/network-policies, cka/restrict-ingress-traffic]
       - en: Service types and endpoints
         zh-cn: Service 类型与端点
         lessons: [networking/services, networking/kube-proxy, extending/cloud-controller-manager]
-        tasks: [networking/services, cka/ticket-window]
+        tasks: [networking/services, cka/expose-services]
       - en: Gateway API
         zh-cn: Gateway API
         lessons: [networking/gateway-api]
-        tasks: [networking/gateway-api, cka/new-front-door]
+        tasks: [networking/gateway-api, cka/migrate-ingress-to-gateway]
       - en: Ingress resources and controllers
         zh-cn: Ingress 资源与控制器
         lessons: [networking/ingress]
@@ -88,7 +88,7 @@ cka:
       - en: CoreDNS
         zh-cn: CoreDNS
         lessons: [networking/dns]
-        tasks: [networking/dns, cka/lost-property]
+        tasks: [networking/dns, cka/fix-service-and-dns]
   - en: Storage
     zh-cn: 存储
     weight: 10
@@ -96,15 +96,15 @@ cka:
       - en: StorageClasses and dynamic provisioning
         zh-cn: StorageClass 与动态制备
         lessons: [storage/classes-and-recovery]
-        tasks: [storage/classes-and-recovery, cka/scrolls]
+        tasks: [storage/classes-and-recovery, cka/create-default-storage-class]
       - en: Volume types, access modes and reclaim policies
         zh-cn: 卷类型、访问模式与回收策略
         lessons: [storage/volumes, storage/volumes-and-claims]
-        tasks: [storage/volumes, cka/photo-album]
+        tasks: [storage/volumes, cka/bind-persistent-volume]
       - en: PersistentVolumes and claims
         zh-cn: PersistentVolume 与 PVC
         lessons: [storage/volumes-and-claims, storage/classes-and-recovery]
-        tasks: [storage/volumes-and-claims, cka/photo-album]
+        tasks: [storage/volumes-and-claims, cka/bind-persistent-volume]
   - en: Troubleshooting
     zh-cn: 故障排查
     weight: 30
@@ -112,23 +112,23 @@ cka:
       - en: Clusters and nodes
         zh-cn: 集群与节点
         lessons: [troubleshooting/broken-nodes]
-        tasks: [troubleshooting/broken-nodes, troubleshooting/disk-pressure, cka/dark-stage]
+        tasks: [troubleshooting/broken-nodes, troubleshooting/disk-pressure, cka/fix-notready-node]
       - en: Control plane components
         zh-cn: 控制平面组件
         lessons: [control-plane/life-of-an-apply, control-plane/etcd-in-operation, troubleshooting/broken-control-plane]
-        tasks: [troubleshooting/broken-control-plane, cka/silent-orchestra]
+        tasks: [troubleshooting/broken-control-plane, cka/fix-control-plane]
       - en: Resource usage
         zh-cn: 资源用量
         lessons: [pods/resources, troubleshooting/usage-logs-signals]
-        tasks: [troubleshooting/usage-logs-signals, cka/hungry-kitchen]
+        tasks: [troubleshooting/usage-logs-signals, cka/find-top-pods]
       - en: Container output and logs
         zh-cn: 容器输出与日志
         lessons: [pods/life-and-death, troubleshooting/broken-workloads, troubleshooting/usage-logs-signals]
-        tasks: [troubleshooting/broken-workloads, cka/observatory]
+        tasks: [troubleshooting/broken-workloads, cka/collect-container-logs]
       - en: Services and networking
         zh-cn: 服务与网络
         lessons: [networking/services, networking/dns, troubleshooting/broken-paths]
-        tasks: [troubleshooting/broken-paths, troubleshooting/host-firewall, troubleshooting/mtu-mismatch, cka/lost-property]
+        tasks: [troubleshooting/broken-paths, troubleshooting/host-firewall, troubleshooting/mtu-mismatch, cka/fix-service-and-dns]
 ckad:
   - en: Application design and build
     zh-cn: 应用设计与构建
@@ -254,7 +254,7 @@ cks:
       - en: Restricting traffic with NetworkPolicies
         zh-cn: 使用网络策略限制流量
         lessons: [networking/network-policies]
-        tasks: [cks/cider-press]
+        tasks: [cks/default-deny-traffic]
       - en: Reviewing components against the CIS benchmark
         zh-cn: 对照 CIS 基准检查组件配置
         lessons: [security/secrets-at-rest]
@@ -310,7 +310,7 @@ cks:
       - en: AppArmor and seccomp
         zh-cn: AppArmor 与 seccomp
         lessons: [security/pod-security, security/secrets-at-rest]
-        tasks: [security/hardening, cks/beehive]
+        tasks: [security/hardening, cks/restrict-syscalls]
   - en: Microservice vulnerabilities
     zh-cn: 微服务漏洞防护
     weight: 20
@@ -326,7 +326,7 @@ cks:
       - en: 'Isolation: tenants and sandboxed containers'
         zh-cn: 隔离：多租户与沙箱容器
         lessons: [scheduling/quotas, security/supply-chain]
-        tasks: [security/supply-chain, cks/glass-cage]
+        tasks: [security/supply-chain, cks/run-in-sandbox]
       - en: Pod-to-Pod encryption
         zh-cn: Pod 间通信加密
         lessons: [security/supply-chain]
@@ -342,11 +342,11 @@ cks:
       - en: SBOMs and the supply chain
         zh-cn: SBOM 与供应链
         lessons: [security/supply-chain]
-        tasks: [security/supply-chain, cks/cheese-counter]
+        tasks: [security/supply-chain, cks/find-vulnerable-package]
       - en: Permitted registries and signed artifacts
         zh-cn: 限定镜像仓库与制品签名
         lessons: [security/admission, security/supply-chain]
-        tasks: [security/supply-chain, cks/customs]
+        tasks: [security/supply-chain, cks/restrict-image-registries]
       - en: Static analysis of workloads
         zh-cn: 工作负载的静态分析
         lessons: [security/supply-chain, beyond/write-the-grader]
@@ -358,7 +358,7 @@ cks:
       - en: Detecting malicious behaviour
         zh-cn: 检测恶意行为
         lessons: [security/supply-chain]
-        tasks: [cks/curious-guest]
+        tasks: [cks/find-malicious-workload]
       - en: Detecting threats in hosts, networks and workloads
         zh-cn: 检测主机、网络和工作负载中的威胁
         lessons: [security/supply-chain, troubleshooting/usage-logs-signals]
@@ -366,11 +366,11 @@ cks:
       - en: Investigating an attack
         zh-cn: 调查攻击
         lessons: [security/supply-chain, troubleshooting/usage-logs-signals]
-        tasks: [security/supply-chain, cks/curious-guest]
+        tasks: [security/supply-chain, cks/find-malicious-workload]
       - en: Immutable containers
         zh-cn: 不可变容器
         lessons: [security/pod-security]
-        tasks: [cks/ice-sculpture]
+        tasks: [cks/make-container-immutable]
       - en: Audit logs
         zh-cn: 审计日志
         lessons: [security/secrets-at-rest]

@@ -37,23 +37,23 @@ async function openQuestion(page: Page, name: string): Promise<void> {
 }
 
 /** The commands of the reference solution. */
-const SOLUTION = readFileSync(join(EXERCISES, 'observatory/solution.sh'), 'utf8')
+const SOLUTION = readFileSync(join(EXERCISES, 'collect-container-logs/solution.sh'), 'utf8')
   .split('\n')
   .filter((line) => line !== '' && !line.startsWith('#'))
 
 test('a fix counts although the question is left at once, also if the time runs out in a closed tab', async () => {
   const { page: first, context, complaints } = await site.open('/exams/cka/')
   await first.getByRole('button', { name: 'Start the exam' }).click()
-  await openQuestion(first, 'dark-stage')
+  await openQuestion(first, 'fix-notready-node')
   await runCommand(first, 'ssh node-2 systemctl enable --now containerd; kubectl uncordon node-2')
   await waitForOutput(first, /uncordoned/)
   await first.getByRole('button', { name: 'Pause' }).first().click()
   await first.getByRole('heading', { name: 'Paused' }).waitFor()
   await first.evaluate(() => {
     const run = JSON.parse(localStorage['kubefold.exam.cka'])
-    const seen = [...new Set([...run.seen, 'cka/scrolls'])]
+    const seen = [...new Set([...run.seen, 'cka/create-default-storage-class'])]
     localStorage['kubefold.exam.cka'] = JSON.stringify({ ...run, seen, until: Date.now() })
-    localStorage['kubefold.session.exams/cka/scrolls'] = '{"damaged'
+    localStorage['kubefold.session.exams/cka/create-default-storage-class'] = '{"damaged'
   })
   const url = first.url()
   await first.close()
@@ -64,7 +64,9 @@ test('a fix counts although the question is left at once, also if the time runs 
   await page.screenshot({ path: join(SCREENSHOT_DIR, 'exam-grading.png') })
   await page.getByRole('heading', { name: 'Not passed: 6 of 100 points' }).waitFor()
   expect(await page.locator('.exam-ungraded li').count()).toBe(1)
-  expect(await page.locator('.question-result > summary').nth(placeOf('scrolls')).textContent()).toContain('Not graded')
+  expect(
+    await page.locator('.question-result > summary').nth(placeOf('create-default-storage-class')).textContent(),
+  ).toContain('Not graded')
   expect(await seriousViolations(page)).toEqual([])
   await page.screenshot({ path: join(SCREENSHOT_DIR, 'exam-ungraded.png') })
   expect(complaints).toEqual([])
@@ -73,7 +75,7 @@ test('a fix counts although the question is left at once, also if the time runs 
 test('a strict exam can be started, continued in another tab, and reviewed', async () => {
   const { page: first, context, complaints } = await site.open('/exams/cka/')
   await first.getByRole('button', { name: 'Start the exam' }).click()
-  await openQuestion(first, 'observatory')
+  await openQuestion(first, 'collect-container-logs')
   await runCommand(first, SOLUTION[0]!)
   await first.getByRole('button', { name: 'Flag' }).click()
   await first.keyboard.press('Alt+2')
@@ -81,7 +83,7 @@ test('a strict exam can be started, continued in another tab, and reviewed', asy
   expect(await first.getByRole('button', { name: /^(Map|Table|Pictures|Activity|Undo)$/ }).count()).toBe(0)
   expect(await seriousViolations(first)).toEqual([])
   await first.screenshot({ path: join(SCREENSHOT_DIR, 'exam-strict.png') })
-  await openQuestion(first, 'scrolls')
+  await openQuestion(first, 'create-default-storage-class')
 
   const page = await context.newPage()
   await page.goto(first.url())
@@ -97,7 +99,7 @@ test('a strict exam can be started, continued in another tab, and reviewed', asy
   await page.getByRole('button', { name: 'End the exam and see the result' }).click()
   await page.getByRole('heading', { name: /^Not passed: [1-9] of 100 points/ }).waitFor()
   expect(await page.locator('.question-result > summary .met').count()).toBe(1)
-  const missed = page.locator('.question-result').nth(placeOf('ticket-window'))
+  const missed = page.locator('.question-result').nth(placeOf('expose-services'))
   await missed.locator('> summary').click()
   expect(await missed.getByRole('link').getAttribute('href')).toBe('/networking/services/')
   expect(await missed.locator('pre:visible').textContent()).toContain('kubectl')

@@ -1,0 +1,3 @@
+# catches: required-rule
+# message: not-required
+kubectl patch deployment cache -n search -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'

@@ -1,5 +1,0 @@
-# catches: watchman
-# message: no-watchman
-ssh node-1 "$(ssh control-plane kubeadm token create --print-join-command)" | tail -n 2
-sleep 10
-kubectl run watchman-node-1 --image=nginx:1.27

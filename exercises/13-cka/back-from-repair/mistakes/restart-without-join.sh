@@ -1,3 +1,0 @@
-# catches: joined
-# message: not-ready
-ssh node-1 systemctl restart kubelet

@@ -1,6 +1,0 @@
-# catches: watchman
-# message: no-watchman
-ssh node-1 "$(ssh control-plane kubeadm token create --print-join-command)" | tail -n 2
-kubectl run watchman --image=nginx:1.26 --dry-run=client -o yaml | ssh node-1 "cat > /etc/kubernetes/manifests/watchman.yaml"
-sleep 20
-kubectl label node node-1 rack=north

@@ -1,2 +1,0 @@
-helm install bells scene/bells -n tower --create-namespace --set bells=2,noon=12 --wait
-helm template storm scene/bells --set bells=5 > storm.yaml

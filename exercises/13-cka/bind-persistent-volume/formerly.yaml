@@ -1,0 +1,3 @@
+ids: [cka/photo-album]
+tasks:
+  album: pod

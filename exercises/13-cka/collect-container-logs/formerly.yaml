@@ -1,0 +1,4 @@
+ids: [cka/observatory]
+tasks:
+  comets: errors
+  dome: previous

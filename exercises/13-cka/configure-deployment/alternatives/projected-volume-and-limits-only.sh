@@ -1,0 +1,5 @@
+kubectl create configmap app-config -n billing --from-file=scene/app.properties
+kubectl create secret generic tax-api -n billing --from-literal=key=k7f3a9c2
+kubectl patch deployment invoices -n billing -p '{"spec":{"template":{"spec":{"volumes":[{"name":"app-config","projected":{"sources":[{"configMap":{"name":"app-config"}}]}}],"containers":[{"name":"web","volumeMounts":[{"name":"app-config","mountPath":"/etc/app"}],"env":[{"name":"API_KEY","valueFrom":{"secretKeyRef":{"name":"tax-api","key":"key"}}}]}]}}}}'
+kubectl set resources deployment invoices -n billing --limits=cpu=0.1,memory=64Mi
+kubectl rollout status deployment/invoices -n billing

@@ -1,0 +1,5 @@
+ids: [cka/tide-table]
+tasks:
+  table: configmap
+  key: secret
+  room: resources

@@ -1,0 +1,33 @@
+id: cka/create-default-storage-class
+level: exam
+exam: { domain: storage, points: 5, lesson: storage/classes-and-recovery }
+minutes: 6
+world: { nodes: 1, addOns: [local-path-storage] }
+scene:
+  apply: [scene/wiki.yaml]
+protect: true
+tasks:
+  class:
+    keep:
+      - { object: { resource: storageclasses.storage.k8s.io, name: local-path } }
+    weight: 2
+    check:
+      all:
+        - object: { resource: storageclasses.storage.k8s.io, name: local-retain }
+          where: { provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer, reclaimPolicy: Retain }
+        - command: kubectl get storageclass | grep -c '(default)'; kubectl get storageclass local-retain --no-headers
+          contains: "1\nlocal-retain (default)"
+          message: not-only-default
+  claim:
+    weight: 2
+    check:
+      all:
+        - object: { resource: persistentvolumeclaims, namespace: intranet, name: uploads }
+          where: { status.phase: Bound, spec.storageClassName: local-retain, spec.resources.requests.storage: 1Gi }
+          message: wrong-claim
+        - command: >-
+            volume=$(kubectl get deployment wiki -n intranet -o jsonpath='{.spec.template.spec.volumes[?(@.persistentVolumeClaim.claimName=="uploads")].name}');
+            kubectl get deployment wiki -n intranet -o jsonpath='{range .spec.template.spec.containers[*].volumeMounts[*]}<{.name}={.mountPath}>{end}' | grep -Eq "<$volume=/uploads/?>" && echo mounted
+          contains: mounted
+          message: not-mounted
+        - { command: kubectl exec -n intranet deploy/wiki -- test -d /uploads && echo mounted, contains: mounted, message: not-mounted }

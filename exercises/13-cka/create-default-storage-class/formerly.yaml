@@ -1,0 +1,3 @@
+ids: [cka/scrolls]
+tasks:
+  scribe: claim

@@ -1,4 +1,0 @@
-# catches: tomorrow
-# message: until-tonight
-ssh node-2 systemctl start containerd
-kubectl uncordon node-2

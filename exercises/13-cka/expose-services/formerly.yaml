@@ -1,0 +1,5 @@
+ids: [cka/ticket-window]
+tasks:
+  inside: cluster-ip
+  outside: node-port
+  names: headless

@@ -1,0 +1,1 @@
+ids: [cka/hungry-kitchen]

@@ -1,0 +1,4 @@
+ids: [cka/silent-orchestra]
+tasks:
+  conductor: api-server
+  seats: scheduling

@@ -1,0 +1,3 @@
+# catches: api-server
+# message: not-ready
+ssh control-plane systemctl restart kubelet

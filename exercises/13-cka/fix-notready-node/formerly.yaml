@@ -1,0 +1,4 @@
+ids: [cka/dark-stage]
+tasks:
+  tomorrow: persistent
+  actors: schedulable

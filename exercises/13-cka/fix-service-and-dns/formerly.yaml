@@ -1,0 +1,5 @@
+ids: [cka/lost-property]
+tasks:
+  shelf: endpoints
+  names: dns
+  desk: request

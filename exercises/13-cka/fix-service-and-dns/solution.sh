@@ -1,0 +1,3 @@
+kubectl set selector service catalog -n retail app=catalog
+kubectl patch deployment catalog -n retail -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"port":80}}}]}}}}'
+kubectl scale deployment coredns -n kube-system --replicas=2

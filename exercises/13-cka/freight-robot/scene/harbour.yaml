@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: Namespace
-metadata: { name: freight }
----
-apiVersion: v1
-kind: Namespace
-metadata: { name: passengers }

@@ -1,0 +1,5 @@
+ids: [cka/freight-robot]
+tasks:
+  may: permissions
+  only: least-privilege
+  runs: pod

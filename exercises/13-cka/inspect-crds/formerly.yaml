@@ -1,0 +1,5 @@
+ids: [cka/lanterns]
+tasks:
+  kinds: list
+  meaning: explain
+  lantern: create

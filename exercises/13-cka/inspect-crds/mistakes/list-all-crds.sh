@@ -1,0 +1,3 @@
+# catches: list
+# message: wrong-list
+kubectl get crd -o name > crds.txt

@@ -1,0 +1,4 @@
+ids: [cka/bell-tower]
+tasks:
+  noon: value
+  drawing: render

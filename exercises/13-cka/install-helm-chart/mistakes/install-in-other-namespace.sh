@@ -1,0 +1,5 @@
+# catches: render
+# message: installed
+helm install storefront scene/storefront -n shop --create-namespace --set replicaCount=2,workers=12 --wait
+helm template preview scene/storefront --set replicaCount=5 > preview.yaml
+helm install preview scene/storefront -n shop

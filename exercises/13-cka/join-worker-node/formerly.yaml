@@ -1,0 +1,5 @@
+ids: [cka/back-from-repair]
+tasks:
+  joined: join
+  rack: label
+  watchman: static-pod

@@ -1,3 +1,0 @@
-# catches: kinds
-# message: other-kinds
-kubectl get crd -o name > kinds.txt

@@ -1,3 +1,0 @@
-# catches: vault
-# message: changed
-kubectl label pod guard -n street role-

@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: Namespace
-metadata: { name: museum }
----
-apiVersion: v1
-kind: Namespace
-metadata: { name: street }

@@ -1,0 +1,50 @@
+id: cka/restrict-ingress-traffic
+level: exam
+exam: { domain: networking, points: 7, lesson: networking/network-policies }
+minutes: 7
+world: { nodes: 1, addOns: [kube-network-policies] }
+scene:
+  apply: [scene/namespaces.yaml, scene/apps.yaml]
+  verify:
+    - { reach: "ledger.payments:80", from: { namespace: marketing, name: newsletter } }
+protect: true
+tasks:
+  ledger:
+    keep:
+      - { object: { resource: pods, namespace: payments, name: ledger }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: payments, name: checkout }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: payments, name: billing }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: payments, name: reports }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: marketing, name: billing }, paths: [metadata.labels] }
+      - { object: { resource: pods, namespace: marketing, name: newsletter }, paths: [metadata.labels] }
+      - { object: { resource: services, namespace: payments, name: ledger }, paths: [spec.selector, spec.ports] }
+      - { object: { resource: services, namespace: payments, name: checkout }, paths: [spec.selector, spec.ports] }
+      - { object: { resource: services, namespace: payments, name: reports }, paths: [spec.selector, spec.ports] }
+    weight: 3
+    check:
+      all:
+        - { reach: "ledger:80", from: { namespace: payments, name: reports }, not: true }
+        - { reach: "ledger:80", from: { namespace: payments, name: checkout }, not: true }
+        - { reach: "ledger.payments:80", from: { namespace: marketing, name: newsletter }, not: true, message: other-namespace }
+        - { reach: "ledger.payments:80", from: { namespace: marketing, name: billing }, not: true, message: other-namespace }
+        - { reach: "ledger:80", from: { namespace: payments, name: billing } }
+        - { reach: "reports.payments:80", from: { namespace: marketing, name: newsletter } }
+        - { reach: "reports:80", from: { namespace: payments, name: ledger } }
+  checkout:
+    keep:
+      - { object: { resource: pods, namespace: payments, name: checkout }, paths: [metadata.labels] }
+    weight: 2
+    check:
+      all:
+        - { reach: "checkout.payments:80", from: { namespace: marketing, name: newsletter } }
+        - { reach: "checkout.payments:8080", from: { namespace: marketing, name: newsletter }, not: true, message: admin-port-open }
+        - { reach: "checkout.payments:8080", from: { namespace: marketing, name: billing }, not: true, message: admin-port-open }
+        - { reach: "checkout:80", from: { namespace: payments, name: reports } }
+        - { reach: "checkout:8080", from: { namespace: payments, name: reports } }
+        - { reach: "checkout:8080", from: { namespace: payments, name: billing } }
+        - { reach: "reports:80", from: { namespace: payments, name: checkout } }
+        - command: >-
+            kubectl get networkpolicies -n payments -o json
+            | jq '[.items[].spec.ingress[]? | select((.from // []) == [] or any(.from[]; .ipBlock.cidr == "0.0.0.0/0"))] != []'
+          contains: "true"
+          message: pods-only

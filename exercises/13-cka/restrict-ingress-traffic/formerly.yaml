@@ -1,0 +1,4 @@
+ids: [cka/museum-at-night]
+tasks:
+  vault: ledger
+  shop: checkout

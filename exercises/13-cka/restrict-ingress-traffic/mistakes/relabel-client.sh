@@ -1,0 +1,3 @@
+# catches: ledger
+# message: changed
+kubectl label pod billing -n marketing role-

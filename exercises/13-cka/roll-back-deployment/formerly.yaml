@@ -1,0 +1,4 @@
+ids: [cka/ferry]
+tasks:
+  back: rollback
+  always-three: min-available

@@ -1,3 +1,0 @@
-# catches: seats
-# message: no-seat
-ssh control-plane "sed -i 's/2397/2379/' /etc/kubernetes/manifests/kube-apiserver.yaml"

@@ -1,3 +1,0 @@
-# catches: conductor
-# message: no-answer
-ssh control-plane systemctl restart kubelet

@@ -1,1 +1,0 @@
-kubectl get deployment beehive -o json | jq '.spec.template.spec.containers[0].securityContext = {"seccompProfile":{"type":"RuntimeDefault"},"capabilities":{"drop":["NET_RAW","ALL"]}}' | kubectl replace -f -

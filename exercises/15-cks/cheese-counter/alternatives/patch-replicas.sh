@@ -1,1 +1,0 @@
-kubectl patch deployment gouda -p '{"spec":{"replicas":0}}'

@@ -1,3 +1,0 @@
-# catches: others
-# message: harmless-one
-kubectl scale deployment gouda feta --replicas=0

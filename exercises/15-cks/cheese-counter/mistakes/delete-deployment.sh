@@ -1,3 +1,0 @@
-# catches: hole
-# message: destroyed
-kubectl delete deployment gouda

@@ -1,1 +1,0 @@
-kubectl get deployment room-2 -o json | jq '.spec.replicas = 0' | kubectl replace -f -

@@ -1,3 +1,0 @@
-# catches: out
-# message: destroyed
-kubectl delete deployment room-2

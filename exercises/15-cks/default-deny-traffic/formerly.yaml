@@ -1,0 +1,4 @@
+ids: [cks/cider-press]
+tasks:
+  closed: default-deny
+  press: exception

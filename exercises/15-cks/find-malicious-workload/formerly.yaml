@@ -1,0 +1,4 @@
+ids: [cks/curious-guest]
+tasks:
+  out: scale-down
+  guests: others

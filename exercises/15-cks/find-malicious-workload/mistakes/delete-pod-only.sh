@@ -1,0 +1,3 @@
+# catches: scale-down
+# message: not-scaled-down
+kubectl delete pod -l app=pricing --now

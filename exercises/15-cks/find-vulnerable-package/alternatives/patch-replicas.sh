@@ -1,0 +1,1 @@
+kubectl patch deployment shipping -p '{"spec":{"replicas":0}}'

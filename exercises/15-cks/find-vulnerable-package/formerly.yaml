@@ -1,0 +1,3 @@
+ids: [cks/cheese-counter]
+tasks:
+  hole: scale-down

@@ -1,0 +1,3 @@
+# catches: others
+# message: unaffected-scaled
+kubectl scale deployment shipping orders --replicas=0

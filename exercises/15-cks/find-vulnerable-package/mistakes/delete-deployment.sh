@@ -1,0 +1,3 @@
+# catches: scale-down
+# message: destroyed
+kubectl delete deployment shipping

@@ -1,9 +1,0 @@
-kubectl apply -f - <<END
-apiVersion: node.k8s.io/v1
-kind: RuntimeClass
-metadata:
-  name: glass
-handler: runsc
-scheduling: { nodeSelector: { kubernetes.io/hostname: node-2 } }
-END
-kubectl patch deployment snake -p '{"spec":{"template":{"spec":{"runtimeClassName":"glass"}}}}'

@@ -1,1 +1,0 @@
-kubectl get deployment swan -o json | jq '.spec.template.spec.volumes = [{"name":"tmp","emptyDir":{"medium":"Memory"}}] | .spec.template.spec.containers[0] += {"securityContext":{"readOnlyRootFilesystem":true},"volumeMounts":[{"name":"tmp","mountPath":"/notes"}]}' | kubectl replace -f -

@@ -1,0 +1,1 @@
+kubectl get deployment event-recorder -o json | jq '.spec.template.spec.volumes = [{"name":"tmp","emptyDir":{"medium":"Memory"}}] | .spec.template.spec.containers[0] += {"securityContext":{"readOnlyRootFilesystem":true},"volumeMounts":[{"name":"tmp","mountPath":"/data"}]}' | kubectl replace -f -

@@ -1,0 +1,4 @@
+ids: [cks/ice-sculpture]
+tasks:
+  frozen: read-only
+  notes: writable-path

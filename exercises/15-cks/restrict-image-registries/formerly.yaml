@@ -1,0 +1,4 @@
+ids: [cks/customs]
+tasks:
+  smuggled: reject
+  allowed: admit

@@ -1,0 +1,1 @@
+kubectl get deployment thumbnailer -o json | jq '.spec.template.spec.containers[0].securityContext = {"seccompProfile":{"type":"RuntimeDefault"},"capabilities":{"drop":["NET_RAW","ALL"]}}' | kubectl replace -f -

@@ -1,0 +1,4 @@
+ids: [cks/beehive]
+tasks:
+  filtered: seccomp
+  powers: capabilities

@@ -1,0 +1,10 @@
+kubectl patch deployment thumbnailer -p '
+spec:
+  template:
+    spec:
+      securityContext:
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+      - name: main
+        securityContext:
+          capabilities: { drop: [ALL] }'

@@ -1,0 +1,4 @@
+ids: [cks/glass-cage]
+tasks:
+  snake: runtime-class
+  more: scheduling
