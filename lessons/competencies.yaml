@@ -137,15 +137,15 @@ ckad:
       - en: Building and changing container images
         zh-cn: 构建和修改容器镜像
         lessons: [before-the-cluster/images]
-        tasks: [before-the-cluster/images, ckad/image]
+        tasks: [before-the-cluster/images, ckad/build-image]
       - en: Choosing a workload resource
         zh-cn: 选择工作负载资源
         lessons: [pods/your-first-pod, workloads/deployments, workloads/daemonsets-and-static-pods, workloads/jobs-and-cronjobs, workloads/statefulsets]
-        tasks: [workloads/jobs-and-cronjobs, ckad/cronjob]
+        tasks: [workloads/jobs-and-cronjobs, ckad/create-cronjob]
       - en: Multi-container Pods
         zh-cn: 多容器 Pod
         lessons: [pods/several-containers]
-        tasks: [pods/several-containers, ckad/sidecar]
+        tasks: [pods/several-containers, ckad/add-volume-and-sidecar]
       - en: Persistent and ephemeral volumes
         zh-cn: 持久卷与临时卷
         lessons: [storage/volumes, storage/volumes-and-claims]
@@ -157,7 +157,7 @@ ckad:
       - en: Blue-green and canary releases
         zh-cn: 蓝绿发布与金丝雀发布
         lessons: [workloads/canary]
-        tasks: [workloads/canary, ckad/canary]
+        tasks: [workloads/canary, ckad/canary-release]
       - en: Deployments and rolling updates
         zh-cn: Deployment 与滚动更新
         lessons: [workloads/deployments, workloads/rollouts]
@@ -165,11 +165,11 @@ ckad:
       - en: Helm
         zh-cn: Helm
         lessons: [configuration/helm]
-        tasks: [configuration/helm, ckad/helm]
+        tasks: [configuration/helm, ckad/manage-helm-releases]
       - en: Kustomize
         zh-cn: Kustomize
         lessons: [configuration/kustomize]
-        tasks: [configuration/kustomize, ckad/kustomize]
+        tasks: [configuration/kustomize, ckad/create-kustomize-overlay]
   - en: Application observability and maintenance
     zh-cn: 应用可观测性与维护
     weight: 15
@@ -177,11 +177,11 @@ ckad:
       - en: API deprecations
         zh-cn: API 弃用
         lessons: [api/apply]
-        tasks: [ckad/deprecations]
+        tasks: [ckad/migrate-api-versions]
       - en: Probes and health checks
         zh-cn: 探针与健康检查
         lessons: [pods/probes]
-        tasks: [pods/probes, ckad/probes]
+        tasks: [pods/probes, ckad/configure-probes]
       - en: Monitoring with the command-line tools
         zh-cn: 使用命令行工具监控应用
         lessons: [before-the-cluster/terminal, api/names-and-labels, troubleshooting/usage-logs-signals]
@@ -189,7 +189,7 @@ ckad:
       - en: Container logs
         zh-cn: 容器日志
         lessons: [pods/life-and-death, troubleshooting/broken-workloads, troubleshooting/usage-logs-signals]
-        tasks: [ckad/logs]
+        tasks: [ckad/inspect-logs-and-roll-back]
       - en: Debugging
         zh-cn: 调试
         lessons: [pods/life-and-death, troubleshooting/broken-workloads]
@@ -201,7 +201,7 @@ ckad:
       - en: CRDs and operators
         zh-cn: CRD 与 Operator
         lessons: [extending/custom-resources, extending/write-an-operator]
-        tasks: [extending/custom-resources, ckad/custom-resource]
+        tasks: [extending/custom-resources, ckad/use-custom-resources]
       - en: Authentication, authorization and admission control
         zh-cn: 身份认证、鉴权与准入控制
         lessons: [security/certificates, security/rbac, security/admission]
@@ -209,7 +209,7 @@ ckad:
       - en: Requests, limits and quotas
         zh-cn: 资源请求、限制与配额
         lessons: [pods/resources, scheduling/quotas]
-        tasks: [scheduling/quotas, ckad/quota]
+        tasks: [scheduling/quotas, ckad/set-requests-and-limits]
       - en: Resource requirements of containers
         zh-cn: 容器的资源需求
         lessons: [pods/resources]
@@ -217,15 +217,15 @@ ckad:
       - en: ConfigMaps
         zh-cn: ConfigMap
         lessons: [configuration/configmaps-and-secrets]
-        tasks: [configuration/configmaps-and-secrets, ckad/settings]
+        tasks: [configuration/configmaps-and-secrets, ckad/configure-application]
       - en: Secrets
         zh-cn: Secret
         lessons: [configuration/configmaps-and-secrets]
-        tasks: [configuration/configmaps-and-secrets, ckad/settings]
+        tasks: [configuration/configmaps-and-secrets, ckad/configure-application]
       - en: ServiceAccounts
         zh-cn: ServiceAccount
         lessons: [security/service-accounts]
-        tasks: [security/service-accounts, ckad/service-account]
+        tasks: [security/service-accounts, ckad/configure-service-accounts]
       - en: Security contexts and capabilities
         zh-cn: 安全上下文与权能
         lessons: [security/pod-security]
@@ -237,15 +237,15 @@ ckad:
       - en: NetworkPolicies
         zh-cn: 网络策略
         lessons: [networking/network-policies]
-        tasks: [networking/network-policies, ckad/network-policy]
+        tasks: [networking/network-policies, ckad/work-with-network-policies]
       - en: Exposing and troubleshooting Services
         zh-cn: 暴露 Service 并排查故障
         lessons: [networking/services, networking/dns, troubleshooting/broken-paths]
-        tasks: [networking/services, ckad/services]
+        tasks: [networking/services, ckad/fix-and-create-services]
       - en: Ingress rules
         zh-cn: Ingress 规则
         lessons: [networking/ingress]
-        tasks: [networking/ingress, ckad/ingress]
+        tasks: [networking/ingress, ckad/create-and-fix-ingress]
 cks:
   - en: Cluster setup
     zh-cn: 集群设置
@@ -262,7 +262,7 @@ cks:
       - en: Ingress with TLS
         zh-cn: 为 Ingress 配置 TLS
         lessons: [networking/ingress]
-        tasks: [cks/love-letters]
+        tasks: [cks/enable-ingress-tls]
       - en: Protecting node metadata and endpoints
         zh-cn: 保护节点元数据和端点
         lessons: [networking/network-policies]
@@ -278,15 +278,15 @@ cks:
       - en: Least privilege with RBAC
         zh-cn: 通过 RBAC 实现最小权限
         lessons: [security/rbac]
-        tasks: [security/rbac, cks/stage-door]
+        tasks: [security/rbac, cks/remove-excessive-permissions]
       - en: Safe use of ServiceAccounts
         zh-cn: 安全地使用 ServiceAccount
         lessons: [security/service-accounts]
-        tasks: [security/service-accounts, cks/lost-umbrella]
+        tasks: [security/service-accounts, cks/disable-token-automount]
       - en: Restricting access to the API
         zh-cn: 限制对 API 的访问
         lessons: [security/certificates, security/rbac, security/secrets-at-rest]
-        tasks: [cks/stage-door]
+        tasks: [cks/remove-excessive-permissions]
       - en: Upgrading to avoid vulnerabilities
         zh-cn: 通过升级消除漏洞
         lessons: [control-plane/upgrades]
@@ -298,15 +298,15 @@ cks:
       - en: A minimal host
         zh-cn: 精简主机系统
         lessons: [workloads/daemonsets-and-static-pods, security/secrets-at-rest]
-        tasks: [cks/stowaway]
+        tasks: [cks/remove-unauthorized-listener]
       - en: Least-privilege identities
         zh-cn: 最小权限的身份管理
         lessons: [security/certificates, security/rbac]
-        tasks: [security/certificates, cks/stage-door]
+        tasks: [security/certificates, cks/remove-excessive-permissions]
       - en: Minimal network exposure
         zh-cn: 减少对外的网络暴露
         lessons: [networking/network-policies, security/secrets-at-rest, security/supply-chain]
-        tasks: [networking/network-policies, cks/stowaway]
+        tasks: [networking/network-policies, cks/remove-unauthorized-listener]
       - en: AppArmor and seccomp
         zh-cn: AppArmor 与 seccomp
         lessons: [security/pod-security, security/secrets-at-rest]
@@ -318,11 +318,11 @@ cks:
       - en: Pod Security Standards
         zh-cn: Pod 安全性标准
         lessons: [security/pod-security]
-        tasks: [security/pod-security, cks/travelling-circus]
+        tasks: [security/pod-security, cks/enforce-pod-security]
       - en: Managing Secrets
         zh-cn: 管理 Secret
         lessons: [configuration/configmaps-and-secrets, security/secrets-at-rest]
-        tasks: [security/hardening, cks/secret-recipe]
+        tasks: [security/hardening, cks/mount-secret-as-file]
       - en: 'Isolation: tenants and sandboxed containers'
         zh-cn: 隔离：多租户与沙箱容器
         lessons: [scheduling/quotas, security/supply-chain]
@@ -350,7 +350,7 @@ cks:
       - en: Static analysis of workloads
         zh-cn: 工作负载的静态分析
         lessons: [security/supply-chain, beyond/write-the-grader]
-        tasks: [cks/kite-stall]
+        tasks: [cks/fix-static-analysis-findings]
   - en: Monitoring, logging and runtime security
     zh-cn: 监控、日志与运行时安全
     weight: 20
@@ -362,7 +362,7 @@ cks:
       - en: Detecting threats in hosts, networks and workloads
         zh-cn: 检测主机、网络和工作负载中的威胁
         lessons: [security/supply-chain, troubleshooting/usage-logs-signals]
-        tasks: [cks/stowaway]
+        tasks: [cks/remove-unauthorized-listener]
       - en: Investigating an attack
         zh-cn: 调查攻击
         lessons: [security/supply-chain, troubleshooting/usage-logs-signals]
@@ -374,4 +374,4 @@ cks:
       - en: Audit logs
         zh-cn: 审计日志
         lessons: [security/secrets-at-rest]
-        tasks: [security/hardening, cks/ships-log]
+        tasks: [security/hardening, cks/configure-audit-logging]

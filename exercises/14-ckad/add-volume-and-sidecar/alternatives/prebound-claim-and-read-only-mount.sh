@@ -1,0 +1,28 @@
+kubectl apply -f - <<YAML
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: order-logs }
+spec:
+  volumeName: local-disk
+  accessModes: [ReadWriteOnce]
+  resources: { requests: { storage: 200Mi } }
+YAML
+cat > patch.yaml <<YAML
+spec:
+  template:
+    spec:
+      initContainers:
+      - name: log-shipper
+        image: busybox:1.36
+        restartPolicy: Always
+        command: [sh, -c, "tail -n +1 -F /logs/orders.log"]
+        volumeMounts: [{ name: order-logs, mountPath: /logs, readOnly: true }]
+      containers:
+      - name: orders
+        volumeMounts: [{ name: order-logs, mountPath: /logs }]
+      volumes:
+      - name: order-logs
+        persistentVolumeClaim: { claimName: order-logs }
+YAML
+kubectl patch deployment orders --patch-file patch.yaml
+kubectl rollout status deployment orders

@@ -1,0 +1,4 @@
+ids: [ckad/sidecar]
+tasks:
+  kept: volume
+  reader: sidecar

@@ -1,0 +1,5 @@
+ids: [ckad/image]
+tasks:
+  built: build
+  saved: export
+  running: run

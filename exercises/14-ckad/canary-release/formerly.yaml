@@ -1,0 +1,4 @@
+ids: [ckad/canary]
+tasks:
+  share: canary
+  gently: strategy

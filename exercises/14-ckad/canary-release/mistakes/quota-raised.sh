@@ -1,0 +1,3 @@
+# catches: canary
+# message: changed
+kubectl patch quota pod-limit -p '{"spec":{"hard":{"pods":"20"}}}'

@@ -1,3 +1,0 @@
-# catches: share
-# message: changed
-kubectl patch quota square -p '{"spec":{"hard":{"pods":"20"}}}'

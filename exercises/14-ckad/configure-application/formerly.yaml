@@ -1,0 +1,5 @@
+ids: [ckad/settings]
+tasks:
+  recipe: configmap
+  yeast: secret
+  careful: security-context

@@ -1,0 +1,5 @@
+ids: [ckad/probes]
+tasks:
+  hot: start
+  customers: readiness
+  fire: liveness

@@ -1,0 +1,5 @@
+ids: [ckad/service-account]
+tasks:
+  catalogue: choose-account
+  cleaner: no-token
+  guard: create-account

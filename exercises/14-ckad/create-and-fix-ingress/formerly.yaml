@@ -1,0 +1,4 @@
+ids: [ckad/ingress]
+tasks:
+  penguins: create
+  tickets: fix

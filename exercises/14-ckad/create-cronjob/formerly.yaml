@@ -1,0 +1,5 @@
+ids: [ckad/cronjob]
+tasks:
+  measures: cronjob
+  patience: deadline
+  now: manual-job

@@ -1,0 +1,3 @@
+ids: [ckad/kustomize]
+tasks:
+  winter: deployment

@@ -1,0 +1,4 @@
+resources: [deployment.yaml]
+configMapGenerator:
+- name: web-config
+  literals: [LOG_LEVEL=info]

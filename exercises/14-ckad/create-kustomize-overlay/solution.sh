@@ -1,0 +1,15 @@
+mkdir staging
+cat > staging/kustomization.yaml <<YAML
+namespace: staging
+resources: [../scene/base]
+images:
+- { name: nginx, newTag: "1.27" }
+replicas:
+- { name: web, count: 3 }
+configMapGenerator:
+- name: web-config
+  behavior: merge
+  literals: [LOG_LEVEL=debug]
+YAML
+kubectl apply -k staging
+kubectl rollout status deployment web -n staging

@@ -1,3 +1,0 @@
-# catches: kinds
-# message: other-kinds
-printf 'Foghorn\nGull\nLamp\n' > kinds.txt

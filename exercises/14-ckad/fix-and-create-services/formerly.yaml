@@ -1,0 +1,5 @@
+ids: [ckad/services]
+tasks:
+  fish: fix
+  flowers: node-port
+  where: cluster-ip

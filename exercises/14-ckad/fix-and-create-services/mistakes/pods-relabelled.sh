@@ -1,0 +1,3 @@
+# catches: fix
+# message: workload-changed
+kubectl label pods -n shop -l app=cart stable=true --overwrite

@@ -1,3 +1,0 @@
-# catches: rumour
-# message: still-told
-kubectl delete secret -n town -l owner=helm,name=rumour

@@ -1,4 +1,0 @@
-FROM busybox:1.36
-COPY timetable.txt /www/index.html
-EXPOSE 8080
-CMD ["httpd", "-f", "-p", "8080", "-h", "/www"]

@@ -1,0 +1,5 @@
+ids: [ckad/logs]
+tasks:
+  why: error-line
+  back: rollback
+  heavy: top-pod

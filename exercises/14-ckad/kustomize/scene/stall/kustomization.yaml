@@ -1,4 +1,0 @@
-resources: [stall.yaml]
-configMapGenerator:
-- name: board
-  literals: [TODAY=apples]

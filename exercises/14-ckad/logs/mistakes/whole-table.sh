@@ -1,3 +1,0 @@
-# catches: heavy
-# message: not-that
-kubectl top pods -n station > heavy.txt

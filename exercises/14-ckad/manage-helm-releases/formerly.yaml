@@ -1,0 +1,5 @@
+ids: [ckad/helm]
+tasks:
+  newer: upgrade
+  market: install
+  rumour: uninstall

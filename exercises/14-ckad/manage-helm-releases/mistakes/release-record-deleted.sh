@@ -1,0 +1,3 @@
+# catches: uninstall
+# message: still-installed
+kubectl delete secret -n web -l owner=helm,name=preview

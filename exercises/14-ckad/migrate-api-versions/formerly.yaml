@@ -1,0 +1,5 @@
+ids: [ckad/deprecations]
+tasks:
+  file: manifest
+  way: ingress
+  rest: cronjob-and-hpa

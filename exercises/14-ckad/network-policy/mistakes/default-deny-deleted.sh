@@ -1,3 +1,0 @@
-# catches: rules
-# message: destroyed
-kubectl delete networkpolicy nobody -n castle

@@ -1,3 +1,0 @@
-# catches: hive
-# message: destroyed
-kubectl delete quota flowers -n meadow

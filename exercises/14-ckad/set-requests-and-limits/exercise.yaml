@@ -1,0 +1,45 @@
+id: ckad/set-requests-and-limits
+level: exam
+minutes: 6
+exam: { domain: environment, points: 6, lesson: scheduling/quotas }
+world: { nodes: 1, seed: 12 }
+scene:
+  apply: [scene/web.yaml]
+  verify:
+    - { object: { resource: deployments.apps, namespace: team-a, name: web }, where: { status.readyReplicas: absent } }
+protect: true
+tasks:
+  resources:
+    keep:
+      - { object: { resource: resourcequotas, namespace: team-a, name: compute }, paths: [spec.hard], message: quota-changed }
+    mode: level
+    weight: 3
+    check:
+      all:
+        - object: { resource: deployments.apps, namespace: team-a, name: web }
+          where:
+            "spec.template.spec.containers[0].resources.requests.cpu": 150m
+            "spec.template.spec.containers[0].resources.requests.memory": 100Mi
+            "spec.template.spec.containers[0].resources.limits.memory": 200Mi
+        - { object: { resource: deployments.apps, namespace: team-a, name: web }, where: { status.readyReplicas: 4, status.updatedReplicas: 4, status.replicas: 4 }, message: not-ready }
+  defaults:
+    keep:
+      - { object: { resource: resourcequotas, namespace: team-a, name: compute }, paths: [spec.hard], message: quota-changed }
+    # Without the quota, which the learner's test Pods may have used up.
+    mode: eventually
+    when: kubectl delete resourcequota compute -n team-a
+    within: 2
+    weight: 3
+    check:
+      all:
+        - admits:
+            apiVersion: v1
+            kind: Pod
+            metadata: { name: grader, namespace: team-a }
+            spec: { containers: [{ name: main, image: nginx }] }
+          message: pod-rejected
+        - command: >-
+            kubectl run grader -n team-a --image=nginx --dry-run=server -o jsonpath='requests.cpu={.spec.containers[0].resources.requests.cpu}
+            requests.memory={.spec.containers[0].resources.requests.memory} limits.memory={.spec.containers[0].resources.limits.memory}'
+          contains: requests.cpu=50m requests.memory=50Mi limits.memory=100Mi
+          message: wrong-defaults

@@ -1,0 +1,4 @@
+ids: [ckad/quota]
+tasks:
+  hive: resources
+  guests: defaults

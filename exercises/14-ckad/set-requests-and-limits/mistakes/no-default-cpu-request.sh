@@ -1,0 +1,13 @@
+# catches: defaults
+# message: wrong-defaults
+kubectl set resources deployment web -n team-a --requests=cpu=150m,memory=100Mi --limits=memory=200Mi
+kubectl apply -f - <<YAML
+apiVersion: v1
+kind: LimitRange
+metadata: { name: defaults, namespace: team-a }
+spec:
+  limits:
+  - type: Container
+    defaultRequest: { memory: 50Mi }
+    default: { memory: 100Mi }
+YAML

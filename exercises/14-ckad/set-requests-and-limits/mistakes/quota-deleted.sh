@@ -1,0 +1,3 @@
+# catches: resources
+# message: destroyed
+kubectl delete quota compute -n team-a

@@ -1,0 +1,4 @@
+ids: [ckad/custom-resource]
+tasks:
+  south: create
+  north: update

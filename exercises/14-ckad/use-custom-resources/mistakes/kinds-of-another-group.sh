@@ -1,0 +1,3 @@
+# catches: kinds
+# message: wrong-kinds
+printf 'BackupLocation\nBackupPolicy\nDashboard\n' > kinds.txt

@@ -1,0 +1,5 @@
+ids: [ckad/network-policy]
+tasks:
+  ways: allow
+  walls: block
+  rules: keep-policies

@@ -1,0 +1,3 @@
+# catches: keep-policies
+# message: destroyed
+kubectl delete networkpolicy default-deny -n shop

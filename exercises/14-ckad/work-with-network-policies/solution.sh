@@ -1,0 +1,3 @@
+kubectl label pod frontend -n shop api-access=yes
+kubectl label pod api -n shop tier=backend
+kubectl label pod inventory -n shop zone=internal

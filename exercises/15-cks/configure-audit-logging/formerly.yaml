@@ -1,0 +1,1 @@
+ids: [cks/ships-log]

@@ -1,0 +1,3 @@
+# catches: no-token
+# message: has-token
+kubectl patch serviceaccount default -n shop -p '{"automountServiceAccountToken":false}'

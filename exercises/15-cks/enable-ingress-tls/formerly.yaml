@@ -1,0 +1,4 @@
+ids: [cks/love-letters]
+tasks:
+  sealed: https
+  key: secret

@@ -1,0 +1,5 @@
+# catches: https
+# message: wrong-certificate
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=portal.example -addext subjectAltName=DNS:portal.example -keyout portal-tls.key -out portal-tls.crt
+kubectl create secret tls portal-tls --cert=portal-tls.crt --key=portal-tls.key
+kubectl patch ingress portal -n customers --type=merge -p '{"spec":{"tls":[{"hosts":["portal.example"],"secretName":"portal-tls"}]}}'

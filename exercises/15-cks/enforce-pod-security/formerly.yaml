@@ -1,0 +1,4 @@
+ids: [cks/travelling-circus]
+tasks:
+  rules: enforce
+  acrobat: deployment

@@ -1,0 +1,3 @@
+# catches: enforce
+# message: not-enforced
+kubectl label namespace default pod-security.kubernetes.io/warn=restricted

@@ -1,0 +1,4 @@
+ids: [cks/kite-stall]
+tasks:
+  clean: manifest
+  stall: apply

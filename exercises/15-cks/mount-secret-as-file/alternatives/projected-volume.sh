@@ -1,0 +1,1 @@
+kubectl get deployment billing -o json | jq 'del(.spec.template.spec.containers[0].env) | .spec.template.spec.volumes = [{"name":"v","projected":{"sources":[{"secret":{"name":"payment-provider","items":[{"key":"api-key","path":"api-key","mode":256}]}}]}}] | .spec.template.spec.containers[0].volumeMounts = [{"name":"v","mountPath":"/etc/credentials"}]' | kubectl replace -f -

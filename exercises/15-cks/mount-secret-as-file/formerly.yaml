@@ -1,0 +1,4 @@
+ids: [cks/secret-recipe]
+tasks:
+  quiet: remove-variable
+  file: mount

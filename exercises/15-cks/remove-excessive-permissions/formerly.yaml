@@ -1,0 +1,4 @@
+ids: [cks/stage-door]
+tasks:
+  strangers: revoke
+  prompter: grant

@@ -1,0 +1,1 @@
+ssh node-1 mv /etc/kubernetes/manifests/debug-server.yaml /root/

@@ -1,0 +1,4 @@
+ids: [cks/stowaway]
+tasks:
+  gone: remove
+  crew: keep-workload

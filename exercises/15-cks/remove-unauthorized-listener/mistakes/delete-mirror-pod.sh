@@ -1,0 +1,3 @@
+# catches: remove
+# message: listens
+kubectl delete pod debug-server-node-1 --now

@@ -1,1 +1,0 @@
-kubectl get deployment kitchen -o json | jq 'del(.spec.template.spec.containers[0].env) | .spec.template.spec.volumes = [{"name":"v","projected":{"sources":[{"secret":{"name":"recipe","items":[{"key":"spice","path":"spice","mode":256}]}}]}}] | .spec.template.spec.containers[0].volumeMounts = [{"name":"v","mountPath":"/etc/recipe"}]' | kubectl replace -f -

@@ -1,3 +1,0 @@
-# catches: quiet
-# message: not-ready
-kubectl scale deployment kitchen --replicas=0

@@ -1,1 +1,0 @@
-ssh node-1 mv /etc/kubernetes/manifests/stowaway.yaml /root/

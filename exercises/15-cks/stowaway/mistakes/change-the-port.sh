@@ -1,3 +1,0 @@
-# catches: gone
-# message: still-defined
-ssh node-1 sed -i s/8099/8100/ /etc/kubernetes/manifests/stowaway.yaml

@@ -1,3 +1,0 @@
-# catches: gone
-# message: listens
-kubectl delete pod stowaway-node-1 --now

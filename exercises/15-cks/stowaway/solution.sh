@@ -1,3 +1,0 @@
-ssh node-1 ss -tlnp
-ssh node-1 grep -r 8099 /etc/kubernetes/manifests
-ssh node-1 rm /etc/kubernetes/manifests/stowaway.yaml
