@@ -3,24 +3,24 @@ level: do
 minutes: 10
 world: { nodes: 2, seed: 1 }
 scene:
-  apply: [scene/aquarium.yaml]
+  apply: [scene/pods.yaml]
   verify:
-    - { object: { resource: pods, name: giant-pacific-octopus-called-marguerite }, where: { status.phase: Running } }
+    - { object: { resource: pods, name: notification-dispatcher-eu-central-1 }, where: { status.phase: Running } }
 protect: true
 tasks:
-  octopus:
+  add-label:
     mode: level
     check:
       all:
-        - object: { resource: pods, name: giant-pacific-octopus-called-marguerite }
-          where: { metadata.labels.hungry: "yes" }
+        - object: { resource: pods, name: notification-dispatcher-eu-central-1 }
+          where: { metadata.labels.track: canary }
           message: label-missing
-        - { count: { resource: pods, labels: { hungry: "yes" } }, max: 1, message: too-many }
+        - { count: { resource: pods, labels: { track: canary } }, max: 1, message: too-many }
   list:
     mode: level
     check:
       all:
-        - command: for pod in $(kubectl get pods -o name --field-selector spec.nodeName=node-2,metadata.name!=shark -l tank); do grep -q "${pod#pod/}" node-2.txt || echo missing; done
+        - command: for pod in $(kubectl get pods -o name --field-selector spec.nodeName=node-2,metadata.name!=dashboard -l tier); do grep -q "${pod#pod/}" node-2.txt || echo missing; done
           contains: missing
           not: true
           message: some-missing
@@ -31,27 +31,27 @@ tasks:
   address:
     mode: level
     keep:
-      - { object: { resource: pods, name: eel } }
+      - { object: { resource: pods, name: inventory } }
     check:
-      command: '[ "$(cat address.txt)" = "$(kubectl get pod eel -o jsonpath={.status.podIP})" ] && echo exact'
+      command: '[ "$(cat address.txt)" = "$(kubectl get pod inventory -o jsonpath={.status.podIP})" ] && echo exact'
       contains: exact
       message: not-exact
-  shark:
+  write-manifest:
     mode: level
     check:
-      command: kubectl apply --dry-run=server -f shark.yaml -o jsonpath='{.kind} {.metadata.name} {.spec.containers[*].image};' | sed 's|docker.io/||; s|library/||'
-      contains: Pod shark nginx:1.27;
+      command: kubectl apply --dry-run=server -f dashboard.yaml -o jsonpath='{.kind} {.metadata.name} {.spec.containers[*].image};' | sed 's|docker.io/||; s|library/||'
+      contains: Pod dashboard nginx:1.27;
       message: invalid-manifest
-  open-sea:
+  create-pod:
     mode: level
-    needs: [shark]
+    needs: [write-manifest]
     check:
       all:
-        - { object: { resource: pods, name: shark }, where: { metadata.labels.tank: open }, message: pod-missing }
-        - command: kubectl create --dry-run=client -f shark.yaml -o jsonpath='tank={.metadata.labels.tank};'
-          contains: tank=open;
+        - { object: { resource: pods, name: dashboard }, where: { metadata.labels.tier: frontend }, message: pod-missing }
+        - command: kubectl create --dry-run=client -f dashboard.yaml -o jsonpath='tier={.metadata.labels.tier};'
+          contains: tier=frontend;
           message: not-in-file
-        - { container: { resource: pods, name: shark }, image: "nginx:1.27" }
-        - absent: { resource: pods, name: shark }
+        - { container: { resource: pods, name: dashboard }, image: "nginx:1.27" }
+        - absent: { resource: pods, name: dashboard }
           where: { "metadata.managedFields[manager=kubectl-run].manager": present }
           message: not-from-file

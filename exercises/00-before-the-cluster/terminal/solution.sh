@@ -1,6 +1,6 @@
-kubectl label pod giant-pacific-octopus-called-marguerite hungry=yes
+kubectl label pod notification-dispatcher-eu-central-1 track=canary
 kubectl get pods -o wide | grep node-2 > node-2.txt
-kubectl get pod eel -o jsonpath='{.status.podIP}' > address.txt
-kubectl run shark --image=nginx:1.27 --dry-run=client -o yaml > shark.yaml
-sed -i 's/run: shark/tank: open/' shark.yaml
-kubectl apply -f shark.yaml
+kubectl get pod inventory -o jsonpath='{.status.podIP}' > address.txt
+kubectl run dashboard --image=nginx:1.27 --dry-run=client -o yaml > dashboard.yaml
+sed -i 's/run: dashboard/tier: frontend/' dashboard.yaml
+kubectl apply -f dashboard.yaml

@@ -1,7 +1,7 @@
-answer what-is-missing ZONE
-kubectl set env deployment/clock ZONE=UTC
-kubectl set image deployment/bell bell=nginx:1.27
-kubectl rollout status deployment/clock
-kubectl rollout status deployment/bell
-# allow-mutant bystander:Pod/letter because a completed Pod may be cleaned up
-answer letter-kept no
+answer missing-variable SMTP_HOST
+kubectl set env deployment/mailer SMTP_HOST=smtp.example.com
+kubectl set image deployment/storefront storefront=nginx:1.27
+kubectl rollout status deployment/mailer
+kubectl rollout status deployment/storefront
+# allow-mutant bystander:Pod/db-migrate because a completed Pod may be cleaned up
+answer has-failed no

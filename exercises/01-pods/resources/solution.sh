@@ -1,3 +1,3 @@
-kubectl set resources deployment painter --limits=memory=300Mi
-kubectl set resources deployment sculptor --requests=cpu=500m,memory=64Mi --limits=cpu=500m,memory=64Mi
-answer first-to-go poet
+kubectl set resources deployment thumbnailer --limits=memory=300Mi
+kubectl set resources deployment checkout --requests=cpu=500m,memory=64Mi --limits=cpu=500m,memory=64Mi
+answer evicted-first docs

@@ -3,48 +3,48 @@ level: do
 minutes: 20
 world: { nodes: 2, seed: 5 }
 scene:
-  apply: [scene/newspaper.yaml, scene/edition.yaml]
+  apply: [scene/shop.yaml, scene/sales-report.yaml]
   verify:
-    - { object: { resource: jobs.batch, name: edition }, where: { status.active: 1 } }
-    - object: { resource: pods, labels: { app: kiosk } }
+    - { object: { resource: jobs.batch, name: sales-report }, where: { status.active: 1 } }
+    - object: { resource: pods, labels: { app: storefront } }
       where: { "status.containerStatuses[0].restartCount": ">=1" }
 protect: true
 tasks:
-  kiosk:
+  init-container:
     mode: eventually
-    when: kubectl rollout restart deployment/archive deployment/kiosk
+    when: kubectl rollout restart deployment/catalog deployment/storefront
     within: 60
     weight: 2
     keep:
-      - { object: { resource: deployments.apps, name: kiosk }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
-      - { object: { resource: deployments.apps, name: archive }, paths: [spec.replicas, spec.strategy, spec.template.spec], replaceable: true, message: dependency-changed }
-      - { object: { resource: services, name: archive }, paths: [spec.selector, spec.ports], replaceable: true }
+      - { object: { resource: deployments.apps, name: storefront }, paths: ["spec.template.spec.containers[0].command"], replaceable: true, message: command-changed }
+      - { object: { resource: deployments.apps, name: catalog }, paths: [spec.replicas, spec.strategy, spec.template.spec], replaceable: true, message: dependency-changed }
+      - { object: { resource: services, name: catalog }, paths: [spec.selector, spec.ports], replaceable: true }
     check:
       all:
-        - object: { resource: pods, labels: { app: kiosk } }
+        - object: { resource: pods, labels: { app: storefront } }
           where:
             metadata.deletionTimestamp: absent
             "status.conditions[type=Ready].status": "True"
             "status.containerStatuses[0].restartCount": 0
           message: restarted
-        - { object: { resource: deployments.apps, name: kiosk }, where: { status.unavailableReplicas: absent }, message: restarted }
-        - command: kubectl get deployment kiosk -o json | jq -c '.spec.template.spec.initContainers[]? | [.command, .args, .env, .startupProbe]'
-          contains: archive
+        - { object: { resource: deployments.apps, name: storefront }, where: { status.unavailableReplicas: absent }, message: restarted }
+        - command: kubectl get deployment storefront -o json | jq -c '.spec.template.spec.initContainers[]? | [.command, .args, .env, .startupProbe]'
+          contains: catalog
           message: no-request
-  same-desk:
+  shared-volume:
     mode: eventually
     within: 30
     weight: 2
-    check: { command: "kubectl logs job/edition -c courier", contains: "page 1\npage 2\npage 3\npage 4", message: file-not-shared }
-  edition:
+    check: { command: "kubectl logs job/sales-report -c log-forwarder", contains: "page 1\npage 2\npage 3\npage 4", message: file-not-shared }
+  sidecar:
     mode: eventually
     within: 30
     weight: 2
-    needs: [same-desk]
+    needs: [shared-volume]
     check:
       all:
-        - { object: { resource: jobs.batch, name: edition }, where: { status.succeeded: 1 }, message: job-incomplete }
-        - object: { resource: jobs.batch, name: edition }
-          where: { "spec.template.spec.initContainers[name=courier].restartPolicy": Always }
+        - { object: { resource: jobs.batch, name: sales-report }, where: { status.succeeded: 1 }, message: job-incomplete }
+        - object: { resource: jobs.batch, name: sales-report }
+          where: { "spec.template.spec.initContainers[name=log-forwarder].restartPolicy": Always }
           message: no-sidecar
-        - { container: { resource: jobs.batch, name: edition }, named: printer }
+        - { container: { resource: jobs.batch, name: sales-report }, named: generator }

@@ -1,28 +1,27 @@
-kubectl patch deployment kiosk -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-archive","image":"busybox:1.36","command":["sh","-c","until wget -q -T 2 -O /dev/null http://archive; do sleep 1; done"]}]}}}}'
-# allow-mutant value:edition because the sidecar is restarted until the file exists
-cat > edition.yaml <<'END'
+kubectl patch deployment storefront -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-catalog","image":"busybox:1.36","command":["sh","-c","until wget -q -T 2 -O /dev/null http://catalog; do sleep 1; done"]}]}}}}'
+cat > sales-report.yaml <<'END'
 apiVersion: batch/v1
 kind: Job
-metadata: { name: edition }
+metadata: { name: sales-report }
 spec:
   template:
     spec:
       restartPolicy: Never
       terminationGracePeriodSeconds: 2
       volumes:
-      - { name: desk, emptyDir: {} }
+      - { name: logs, emptyDir: {} }
       initContainers:
-      - name: courier
+      - name: log-forwarder
         restartPolicy: Always
         image: busybox:1.36
-        command: [sh, -c, 'touch /desk/edition; tail -f /desk/edition']
+        command: [sh, -c, 'touch /logs/report.log; tail -f /logs/report.log']
         volumeMounts:
-        - { name: desk, mountPath: /desk }
+        - { name: logs, mountPath: /logs }
       containers:
-      - name: printer
+      - name: generator
         image: busybox:1.36
-        command: [sh, -c, 'for page in 1 2 3 4; do echo "page $page" >> /desk/edition; sleep 1; done']
+        command: [sh, -c, 'for page in 1 2 3 4; do echo "page $page" >> /logs/report.log; sleep 1; done']
         volumeMounts:
-        - { name: desk, mountPath: /desk }
+        - { name: logs, mountPath: /logs }
 END
-kubectl replace --force -f edition.yaml
+kubectl replace --force -f sales-report.yaml

@@ -23,12 +23,12 @@ tasks:
     check:
       all:
         - any:
-            - object: { resource: pods, name: hello-too }
+            - object: { resource: pods, name: frontend }
               where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': present }
-            - { object: { resource: pods, name: hello-too }, where: { "metadata.managedFields[operation=Apply].manager": present } }
-            - { object: { resource: pods, name: hello-too }, where: { "metadata.managedFields[manager=kubectl-create].manager": present } }
+            - { object: { resource: pods, name: frontend }, where: { "metadata.managedFields[operation=Apply].manager": present } }
+            - { object: { resource: pods, name: frontend }, where: { "metadata.managedFields[manager=kubectl-create].manager": present } }
           message: not-applied
-        - object: { resource: pods, name: hello-too }
+        - object: { resource: pods, name: frontend }
           where: { metadata.ownerReferences: absent, "spec.containers[0].image": "*nginx*", status.phase: Running }
           message: not-running
   which-node:
@@ -41,7 +41,7 @@ tasks:
     mode: edge
     needs: [by-command]
     check: { deleted: { resource: pods, name: hello }, where: { metadata.ownerReferences: absent } }
-  stays-gone:
+  not-replaced:
     mode: level
     needs: [deleted]
     check: { absent: { resource: pods, name: hello }, message: recreated }

@@ -3,26 +3,26 @@ level: explain
 minutes: 20
 world: { nodes: 1, seed: 10 }
 scene:
-  apply: [scene/tree.yaml, scene/april.yaml, scene/may.yaml, scene/june.yaml]
-  files: [scene/note.yaml]
+  apply: [scene/region-config.yaml, scene/worker-config-v1.yaml, scene/worker-config-v2.yaml, scene/worker-config-v3.yaml]
+  files: [scene/stale-copy.yaml]
   verify:
-    - { object: { resource: configmaps, name: nest }, where: { data.eggs: "3" } }
+    - { object: { resource: configmaps, name: worker-config }, where: { data.concurrency: "3" } }
 protect: true
 tasks:
-  most:
+  highest-value:
     mode: answer
     weight: 2
-    check: { oneOf: ["5", 五, 五个], message: miscounted }
-  next:
+    check: { oneOf: ["5", 五, 五个], message: not-highest }
+  resume-version:
     mode: answer
     check: { choice: "4711", options: ["4710", "4711", "4712", now] }
-  gone:
+  watch-expired:
     mode: answer
     check: { choice: relist, options: [watch-from-now, retry, relist] }
-  twigs:
+  resolve-conflict:
     mode: level
     weight: 2
     check:
       all:
-        - { object: { resource: configmaps, name: nest }, where: { data.twigs: soft }, message: no-twigs }
-        - { object: { resource: configmaps, name: nest }, where: { data.eggs: "3" }, message: eggs-gone }
+        - { object: { resource: configmaps, name: worker-config }, where: { data.logLevel: debug }, message: entry-missing }
+        - { object: { resource: configmaps, name: worker-config }, where: { data.concurrency: "3" }, message: value-overwritten }

@@ -1,5 +1,5 @@
-kubectl get --raw "/api/v1/namespaces/default/configmaps?watch=true&timeoutSeconds=1&resourceVersion=$(kubectl get configmap tree -o jsonpath='{.metadata.resourceVersion}')"
-answer most 5
-answer next 4711
-answer gone relist
-kubectl patch configmap nest -p '{"data":{"twigs":"soft"}}'
+kubectl get --raw "/api/v1/namespaces/default/configmaps?watch=true&timeoutSeconds=1&resourceVersion=$(kubectl get configmap region-config -o jsonpath='{.metadata.resourceVersion}')"
+answer highest-value 5
+answer resume-version 4711
+answer watch-expired relist
+kubectl patch configmap worker-config -p '{"data":{"logLevel":"debug"}}'

@@ -1,7 +1,7 @@
 answer how-many 3
-kubectl label pod novel poems loan=yes
-kubectl delete pods -l state=worn
-kubectl create namespace archive
+kubectl label pod cart invoices monitored=yes
+kubectl delete pods -l env=test
+kubectl create namespace staging
 sleep 2
-kubectl run atlas --image=nginx:1.27 -n archive
-kubectl wait --for=condition=Ready pod/atlas -n archive --timeout=60s
+kubectl run search-api --image=nginx:1.27 -n staging
+kubectl wait --for=condition=Ready pod/search-api -n staging --timeout=60s

@@ -3,45 +3,45 @@ level: fix
 minutes: 15
 world: { nodes: 2, seed: 14 }
 scene:
-  apply: [scene/house.yaml]
+  apply: [scene/objects.yaml]
   verify:
-    - { object: { resource: deployments.apps, name: lamps }, where: { status.readyReplicas: 2 } }
-    - { object: { resource: configmaps, namespace: cellar, name: wine }, where: { "metadata.finalizers[0]": present } }
-protect: { except: [{ resource: serviceaccounts, namespace: cellar }] }
+    - { object: { resource: deployments.apps, name: storefront }, where: { status.readyReplicas: 2 } }
+    - { object: { resource: configmaps, namespace: legacy-billing, name: invoice-bucket }, where: { "metadata.finalizers[0]": present } }
+protect: { except: [{ resource: serviceaccounts, namespace: legacy-billing }] }
 tasks:
-  plan-gone:
+  delete-deployment:
     mode: level
-    check: { absent: { resource: deployments.apps, name: lamps }, message: deployment-exists }
-  lamps-burn:
+    check: { absent: { resource: deployments.apps, name: storefront }, message: deployment-exists }
+  keep-pods:
     mode: level
     weight: 2
-    needs: [plan-gone]
+    needs: [delete-deployment]
     keep:
-      - { object: { resource: pods, labels: { app: lamps } } }
-    check: { count: { resource: pods, labels: { app: lamps } }, where: { status.phase: Running }, min: 2 }
-  receipt:
+      - { object: { resource: pods, labels: { app: storefront } } }
+    check: { count: { resource: pods, labels: { app: storefront } }, where: { status.phase: Running }, min: 2 }
+  set-owner:
     mode: level
     weight: 2
     check:
       all:
-        - { object: { resource: configmaps, name: sofa }, message: configmap-missing }
-        - { object: { resource: configmaps, name: receipt }, message: configmap-missing }
-        - object: { resource: configmaps, name: receipt }
-          where: { "metadata.ownerReferences[name=sofa].uid": present }
+        - { object: { resource: configmaps, name: feature-flags }, message: configmap-missing }
+        - { object: { resource: configmaps, name: flags-cache }, message: configmap-missing }
+        - object: { resource: configmaps, name: flags-cache }
+          where: { "metadata.ownerReferences[name=feature-flags].uid": present }
           message: no-owner
-        - command: kubectl delete configmap sofa && sleep 5 && kubectl get configmap receipt
-          contains: '"receipt" not found'
+        - command: kubectl delete configmap feature-flags && sleep 5 && kubectl get configmap flags-cache
+          contains: '"flags-cache" not found'
           message: not-collected
-  who-holds:
+  find-finalizer:
     mode: answer
     check:
-      equals: { resource: configmaps, namespace: cellar, name: wine }
+      equals: { resource: configmaps, namespace: legacy-billing, name: invoice-bucket }
       path: "metadata.finalizers[0]"
-      message: not-that
-  cellar-gone:
+      message: wrong-finalizer
+  delete-namespace:
     mode: level
     weight: 2
     check:
       all:
-        - { absent: { resource: namespaces, name: cellar }, message: cellar-there }
-        - { absent: { resource: configmaps, namespace: cellar, name: wine }, message: wine-left }
+        - { absent: { resource: namespaces, name: legacy-billing }, message: namespace-exists }
+        - { absent: { resource: configmaps, namespace: legacy-billing, name: invoice-bucket }, message: object-left }

@@ -1,6 +1,6 @@
-kubectl delete deployment lamps --cascade=orphan
-kubectl patch configmap receipt -p "{\"metadata\":{\"ownerReferences\":[{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"name\":\"sofa\",\"uid\":\"$(kubectl get configmap sofa -o jsonpath='{.metadata.uid}')\"}]}}"
-kubectl delete namespace cellar --wait=false
+kubectl delete deployment storefront --cascade=orphan
+kubectl patch configmap flags-cache -p "{\"metadata\":{\"ownerReferences\":[{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"name\":\"feature-flags\",\"uid\":\"$(kubectl get configmap feature-flags -o jsonpath='{.metadata.uid}')\"}]}}"
+kubectl delete namespace legacy-billing --wait=false
 sleep 5
-answer who-holds cellar.example/empty-the-bottles
-kubectl patch configmap wine -n cellar --type=merge -p '{"metadata":{"finalizers":null}}'
+answer find-finalizer storage.example.com/delete-bucket
+kubectl patch configmap invoice-bucket -n legacy-billing --type=merge -p '{"metadata":{"finalizers":null}}'

@@ -3,22 +3,22 @@ level: build
 minutes: 30
 world: { nodes: 2, seed: 11 }
 scene:
-  files: [scene/keeper.yaml, scene/laws/fewer.yaml, scene/laws/more.yaml, scene/laws/trouble.yaml]
+  files: [scene/edge-triggered.yaml, scene/checks/scale-up.yaml, scene/checks/scale-down.yaml, scene/checks/recovery.yaml]
   verify:
-    - { command: ls scene/laws, contains: "fewer.yaml\nmore.yaml\ntrouble.yaml" }
+    - { command: ls scene/checks, contains: "recovery.yaml\nscale-down.yaml\nscale-up.yaml" }
 protect: true
 tasks:
-  fewer:
+  scale-up:
     mode: level
     weight: 2
-    check: { finds: scene/laws/fewer.yaml, in: keeper.yaml, not: true }
-  more:
+    check: { finds: scene/checks/scale-up.yaml, in: controller.yaml, not: true }
+  scale-down:
     mode: level
     weight: 2
-    needs: [fewer]
-    check: { finds: scene/laws/more.yaml, in: keeper.yaml, not: true }
-  trouble:
+    needs: [scale-up]
+    check: { finds: scene/checks/scale-down.yaml, in: controller.yaml, not: true }
+  recovery:
     mode: level
     weight: 3
-    needs: [more]
-    check: { finds: scene/laws/trouble.yaml, in: keeper.yaml, not: true }
+    needs: [scale-down]
+    check: { finds: scene/checks/recovery.yaml, in: controller.yaml, not: true }

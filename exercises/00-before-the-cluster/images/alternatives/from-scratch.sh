@@ -1,4 +1,4 @@
-cd scene/lighthouse
+cd scene/status-page
 bash make.sh
 cat > Dockerfile <<END
 FROM scratch
@@ -7,6 +7,6 @@ COPY out /www
 USER 65534
 CMD ["/bin/httpd", "-f", "-p", "8080", "-h", "/www"]
 END
-podman build -t docker.io/learner/lighthouse:1.0 .
-podman push docker.io/learner/lighthouse:1.0
-kubectl rollout restart deployment lighthouse
+podman build -t docker.io/learner/status-page:1.0 .
+podman push docker.io/learner/status-page:1.0
+kubectl rollout restart deployment status-page

@@ -1,6 +1,6 @@
-# catches: nobody
+# catches: non-root
 # message: is-root
-cd scene/lighthouse
+cd scene/status-page
 cat > Dockerfile <<END
 FROM debian:bookworm-slim AS build
 WORKDIR /src
@@ -10,7 +10,6 @@ FROM busybox:1.36
 COPY --from=build /src/out /www
 CMD ["httpd", "-f", "-p", "8080", "-h", "/www"]
 END
-podman build -t docker.io/learner/lighthouse:1.0 .
-podman push docker.io/learner/lighthouse:1.0
-kubectl rollout restart deployment lighthouse
-sleep 10
+podman build -t docker.io/learner/status-page:1.0 .
+podman push docker.io/learner/status-page:1.0
+kubectl rollout restart deployment status-page

@@ -1,5 +1,5 @@
-# catches: open-sea
+# catches: create-pod
 # message: not-in-file
-kubectl run shark --image=nginx:1.27 --dry-run=client -o yaml > shark.yaml
-kubectl apply -f shark.yaml
-kubectl label pod shark tank=open
+kubectl run dashboard --image=nginx:1.27 --dry-run=client -o yaml > dashboard.yaml
+kubectl apply -f dashboard.yaml
+kubectl label pod dashboard tier=frontend

@@ -1,3 +1,3 @@
-# catches: shark
+# catches: write-manifest
 # message: invalid-manifest
-kubectl run shark --image=nginx:1.27
+kubectl run dashboard --image=nginx:1.27

@@ -1,3 +1,3 @@
 # catches: address
 # message: not-exact
-kubectl get pod eel -o wide > address.txt
+kubectl get pod inventory -o wide > address.txt

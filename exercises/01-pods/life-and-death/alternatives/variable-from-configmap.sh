@@ -1,6 +1,6 @@
-kubectl create configmap clock --from-literal=ZONE=Europe/Paris
-kubectl set env deployment/clock --from=configmap/clock
-kubectl patch deployment bell -p '{"spec":{"template":{"spec":{"containers":[{"name":"bell","image":"nginx:1.28"}]}}}}'
+kubectl create configmap mailer --from-literal=SMTP_HOST=mail.example.com
+kubectl set env deployment/mailer --from=configmap/mailer
+kubectl patch deployment storefront -p '{"spec":{"template":{"spec":{"containers":[{"name":"storefront","image":"nginx:1.28"}]}}}}'
 sleep 30
-answer what-is-missing zone
-answer letter-kept No
+answer missing-variable smtp_host
+answer has-failed No

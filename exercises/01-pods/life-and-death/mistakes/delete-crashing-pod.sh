@@ -1,4 +1,3 @@
-# catches: clock-goes
+# catches: set-variable
 # message: variable-missing
-kubectl delete pod -l app=clock
-sleep 60
+kubectl delete pod -l app=mailer

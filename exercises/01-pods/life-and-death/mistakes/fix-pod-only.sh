@@ -1,4 +1,3 @@
-# catches: bell-rings
+# catches: fix-image
 # message: image-invalid
-kubectl set image pod -l app=bell bell=nginx:1.27
-sleep 60
+kubectl set image pod -l app=storefront storefront=nginx:1.27

@@ -1,4 +1,3 @@
-# catches: bell-rings
+# catches: fix-image
 # message: image-invalid
-kubectl set image deployment/bell bell=ngnix:1.27
-sleep 30
+kubectl set image deployment/storefront storefront=ngnix:1.27

@@ -1,3 +1,3 @@
-# catches: clock-goes
+# catches: set-variable
 # message: command-changed
-kubectl patch deployment clock -p '{"spec":{"template":{"spec":{"containers":[{"name":"clock","command":["sleep","1d"]}]}}}}'
+kubectl patch deployment mailer -p '{"spec":{"template":{"spec":{"containers":[{"name":"mailer","command":["sleep","1d"]}]}}}}'

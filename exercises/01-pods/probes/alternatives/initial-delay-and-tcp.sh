@@ -1,4 +1,4 @@
-kubectl patch deployment coffee -p '{"spec":{"template":{"spec":{"containers":[{"name":"machine","livenessProbe":{"initialDelaySeconds":60}}]}}}}'
-kubectl patch deployment cakes -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"tcpSocket":{"port":80}}}]}}}}'
+kubectl patch deployment search -p '{"spec":{"template":{"spec":{"containers":[{"name":"indexer","livenessProbe":{"initialDelaySeconds":60}}]}}}}'
+kubectl patch deployment catalog -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"tcpSocket":{"port":80}}}]}}}}'
 sleep 90
-answer which-one readinessProbe
+answer which-probe readinessProbe

@@ -1,3 +1,3 @@
-# catches: coffee-lives
+# catches: slow-start
 # message: probe-gone
-kubectl patch deployment coffee -p '{"spec":{"template":{"spec":{"containers":[{"name":"machine","livenessProbe":{"exec":{"command":["true"]}}}]}}}}'
+kubectl patch deployment search -p '{"spec":{"template":{"spec":{"containers":[{"name":"indexer","livenessProbe":{"exec":{"command":["true"]}}}]}}}}'

@@ -1,4 +1,3 @@
-# catches: coffee-lives
+# catches: slow-start
 # message: still-killed
-kubectl patch deployment coffee -p '{"spec":{"template":{"spec":{"containers":[{"name":"machine","livenessProbe":{"initialDelaySeconds":10}}]}}}}'
-sleep 60
+kubectl patch deployment search -p '{"spec":{"template":{"spec":{"containers":[{"name":"indexer","livenessProbe":{"initialDelaySeconds":10}}]}}}}'

@@ -1,4 +1,3 @@
-# catches: coffee-lives
+# catches: slow-start
 # message: probe-gone
-kubectl patch deployment coffee --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
-sleep 60
+kubectl patch deployment search --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'

@@ -1,4 +1,3 @@
-# catches: cakes-asked
+# catches: readiness-probe
 # message: probe-fails
-kubectl patch deployment cakes -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"path":"/","port":8080}}}]}}}}'
-sleep 30
+kubectl patch deployment catalog -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"path":"/","port":8080}}}]}}}}'

@@ -1,4 +1,4 @@
-sed -i "s/memory: 100Mi/memory: 512Mi/; s/requests: { cpu: '4'/limits: { cpu: 250m/" scene/studio.yaml
-kubectl replace -f scene/studio.yaml
+sed -i "s/memory: 100Mi/memory: 512Mi/; s/requests: { cpu: '4'/limits: { cpu: 250m/" scene/apps.yaml
+kubectl replace -f scene/apps.yaml
 sleep 30
-answer first-to-go deployment/poet
+answer evicted-first deployment/docs

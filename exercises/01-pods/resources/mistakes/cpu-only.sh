@@ -1,4 +1,3 @@
-# catches: sculptor
+# catches: guaranteed
 # message: no-guarantee
-kubectl set resources deployment sculptor --requests=cpu=500m --limits=cpu=500m
-sleep 20
+kubectl set resources deployment checkout --requests=cpu=500m --limits=cpu=500m

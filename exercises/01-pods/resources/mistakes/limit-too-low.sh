@@ -1,4 +1,3 @@
-# catches: painter
+# catches: memory-limit
 # message: still-killed
-kubectl set resources deployment painter --limits=memory=200Mi
-sleep 20
+kubectl set resources deployment thumbnailer --limits=memory=200Mi

@@ -1,4 +1,3 @@
-# catches: painter
+# catches: memory-limit
 # message: no-limit
-kubectl set resources deployment painter --limits=memory=0
-sleep 20
+kubectl set resources deployment thumbnailer --limits=memory=0

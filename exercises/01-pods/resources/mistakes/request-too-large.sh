@@ -1,4 +1,3 @@
-# catches: sculptor
+# catches: guaranteed
 # message: not-scheduled
-kubectl set resources deployment sculptor --requests=cpu=2,memory=64Mi --limits=cpu=2,memory=64Mi
-sleep 20
+kubectl set resources deployment checkout --requests=cpu=2,memory=64Mi --limits=cpu=2,memory=64Mi

@@ -1,3 +1,3 @@
-# catches: painter
+# catches: memory-limit
 # message: command-changed
-kubectl patch deployment painter -p '{"spec":{"template":{"spec":{"containers":[{"name":"painter","command":["sleep","1d"]}]}}}}'
+kubectl patch deployment thumbnailer -p '{"spec":{"template":{"spec":{"containers":[{"name":"thumbnailer","command":["sleep","1d"]}]}}}}'

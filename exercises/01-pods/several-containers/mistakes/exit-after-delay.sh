@@ -1,5 +1,4 @@
-# catches: edition
+# catches: sidecar
 # message: no-sidecar
-sed -i 's|^        - touch /desk/edition; tail -f /desk/edition|        - sleep 6; cat /desk/edition\n        volumeMounts:\n        - { name: desk, mountPath: /desk }|' scene/edition.yaml
-kubectl replace --force -f scene/edition.yaml
-sleep 20
+sed -i 's|^        - touch /logs/report.log; tail -f /logs/report.log|        - sleep 6; cat /logs/report.log\n        volumeMounts:\n        - { name: logs, mountPath: /logs }|' scene/sales-report.yaml
+kubectl replace --force -f scene/sales-report.yaml

@@ -1,4 +1,3 @@
-# catches: kiosk
+# catches: init-container
 # message: restarted
-kubectl patch deployment kiosk -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-archive","image":"busybox:1.36","command":["sh","-c","sleep 5"]}]}}}}'
-sleep 20
+kubectl patch deployment storefront -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-catalog","image":"busybox:1.36","command":["sh","-c","sleep 5"]}]}}}}'

@@ -1,3 +1,3 @@
-# catches: kiosk
+# catches: init-container
 # message: no-request
-kubectl patch deployment kiosk -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-archive","image":"busybox:1.36","command":["sleep","30"]}]}}}}'
+kubectl patch deployment storefront -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-catalog","image":"busybox:1.36","command":["sleep","30"]}]}}}}'

@@ -1,22 +1,21 @@
-# catches: same-desk
+# catches: shared-volume
 # message: file-not-shared
-cat > edition.yaml <<'END'
+cat > sales-report.yaml <<'END'
 apiVersion: batch/v1
 kind: Job
-metadata: { name: edition }
+metadata: { name: sales-report }
 spec:
   template:
     spec:
       restartPolicy: Never
       initContainers:
-      - name: courier
+      - name: log-forwarder
         restartPolicy: Always
         image: busybox:1.36
-        command: [sh, -c, 'mkdir -p /desk; touch /desk/edition; tail -f /desk/edition']
+        command: [sh, -c, 'mkdir -p /logs; touch /logs/report.log; tail -f /logs/report.log']
       containers:
-      - name: printer
+      - name: generator
         image: busybox:1.36
-        command: [sh, -c, 'mkdir -p /desk; for page in 1 2 3 4; do echo "page $page" >> /desk/edition; sleep 1; done']
+        command: [sh, -c, 'mkdir -p /logs; for page in 1 2 3 4; do echo "page $page" >> /logs/report.log; sleep 1; done']
 END
-kubectl replace --force -f edition.yaml
-sleep 20
+kubectl replace --force -f sales-report.yaml

@@ -1,5 +1,4 @@
-# catches: edition
+# catches: sidecar
 # message: job-incomplete
-sed -i 's|^        - touch /desk/edition; tail -f /desk/edition|&\n        volumeMounts:\n        - { name: desk, mountPath: /desk }|' scene/edition.yaml
-kubectl replace --force -f scene/edition.yaml
-sleep 20
+sed -i 's|^        - touch /logs/report.log; tail -f /logs/report.log|&\n        volumeMounts:\n        - { name: logs, mountPath: /logs }|' scene/sales-report.yaml
+kubectl replace --force -f scene/sales-report.yaml

@@ -1,3 +1,3 @@
-# catches: kiosk
+# catches: init-container
 # message: command-changed
-kubectl patch deployment kiosk -p '{"spec":{"template":{"spec":{"containers":[{"name":"window","command":["sleep","1d"]}]}}}}'
+kubectl patch deployment storefront -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":["sleep","1d"]}]}}}}'

@@ -1,4 +1,3 @@
 # catches: by-manifest
 # message: not-applied
-kubectl run hello-too --image=nginx
-sleep 10
+kubectl run frontend --image=nginx

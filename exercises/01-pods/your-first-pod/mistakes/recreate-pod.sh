@@ -1,4 +1,4 @@
-# catches: stays-gone
+# catches: not-replaced
 # message: recreated
 kubectl run hello --image=nginx
 kubectl wait --for=condition=Ready pod/hello --timeout=120s

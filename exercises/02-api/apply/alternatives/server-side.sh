@@ -1,4 +1,4 @@
-sed -i '/replicas: 1/d; s/^        app: choir/        app: choir\n        robe: red/' scene/choir.yaml
-kubectl apply --server-side -f scene/choir.yaml
-sed -i 's/v1beta1/v1/' scene/poster.yaml
-kubectl create -f scene/poster.yaml
+sed -i '/replicas: 1/d; s/^        app: checkout/        app: checkout\n        team: payments/' scene/checkout.yaml
+kubectl apply --server-side -f scene/checkout.yaml
+sed -i 's/v1beta1/v1/' scene/daily-report.yaml
+kubectl create -f scene/daily-report.yaml

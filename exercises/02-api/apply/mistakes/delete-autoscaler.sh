@@ -1,6 +1,5 @@
-# catches: singers
+# catches: release-replicas
 # message: no-autoscaler
-kubectl delete hpa conductor
-sed -i 's/replicas: 1/replicas: 3/' scene/choir.yaml
-kubectl apply -f scene/choir.yaml
-sleep 10
+kubectl delete hpa checkout-hpa
+sed -i 's/replicas: 1/replicas: 3/' scene/checkout.yaml
+kubectl apply -f scene/checkout.yaml

@@ -1,3 +1,3 @@
-# catches: singers
+# catches: release-replicas
 # message: scaled-down
-sed -i '/replicas: 1/d' scene/choir.yaml
+sed -i '/replicas: 1/d' scene/checkout.yaml

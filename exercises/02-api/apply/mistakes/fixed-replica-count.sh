@@ -1,5 +1,4 @@
-# catches: singers
+# catches: release-replicas
 # message: fixed-replicas
-sed -i 's/replicas: 1/replicas: 3/' scene/choir.yaml
-kubectl apply -f scene/choir.yaml
-sleep 10
+sed -i 's/replicas: 1/replicas: 3/' scene/checkout.yaml
+kubectl apply -f scene/checkout.yaml

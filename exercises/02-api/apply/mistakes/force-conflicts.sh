@@ -1,4 +1,3 @@
-# catches: singers
+# catches: release-replicas
 # message: fixed-replicas
-kubectl apply --server-side --force-conflicts -f scene/choir.yaml
-sleep 30
+kubectl apply --server-side --force-conflicts -f scene/checkout.yaml

@@ -1,6 +1,6 @@
-# catches: robes
+# catches: add-label
 # message: not-in-template
-sed -i '/replicas: 1/d' scene/choir.yaml
-kubectl apply -f scene/choir.yaml
+sed -i '/replicas: 1/d' scene/checkout.yaml
+kubectl apply -f scene/checkout.yaml
 sleep 40
-kubectl label pods -l app=choir robe=red
+kubectl label pods -l app=checkout team=payments

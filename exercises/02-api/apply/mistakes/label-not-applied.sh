@@ -1,3 +1,3 @@
-# catches: robes
+# catches: add-label
 # message: not-applied
-sed -i 's/^        app: choir/&\n        robe: red/' scene/choir.yaml
+sed -i 's/^        app: checkout/&\n        team: payments/' scene/checkout.yaml

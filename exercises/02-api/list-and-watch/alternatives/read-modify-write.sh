@@ -1,4 +1,4 @@
-kubectl get configmap nest -o json | jq '.data.twigs = "soft"' | kubectl replace -f -
-answer most five
-answer next 4711
-answer gone relist
+kubectl get configmap worker-config -o json | jq '.data.logLevel = "debug"' | kubectl replace -f -
+answer highest-value five
+answer resume-version 4711
+answer watch-expired relist

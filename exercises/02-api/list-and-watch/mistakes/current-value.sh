@@ -1,3 +1,3 @@
-# catches: most
-# message: miscounted
-answer most 3
+# catches: highest-value
+# message: not-highest
+answer highest-value 3

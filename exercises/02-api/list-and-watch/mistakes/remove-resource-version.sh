@@ -1,4 +1,4 @@
-# catches: twigs
-# message: eggs-gone
-sed -i '/resourceVersion/d' scene/note.yaml
-kubectl replace -f scene/note.yaml
+# catches: resolve-conflict
+# message: value-overwritten
+sed -i '/resourceVersion/d' scene/stale-copy.yaml
+kubectl replace -f scene/stale-copy.yaml

@@ -1,3 +1,3 @@
-# catches: next
-# message: next.now
-answer next now
+# catches: resume-version
+# message: resume-version.now
+answer resume-version now

@@ -1,3 +1,3 @@
-# catches: twigs
-# message: no-twigs
-kubectl replace -f scene/note.yaml
+# catches: resolve-conflict
+# message: entry-missing
+kubectl replace -f scene/stale-copy.yaml

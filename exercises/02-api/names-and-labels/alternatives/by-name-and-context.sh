@@ -1,8 +1,8 @@
 answer how-many three
-kubectl label pods --all loan=yes
-kubectl label pod atlas sagas loan-
-kubectl delete pod fables globe songs
-kubectl create namespace archive
-kubectl config set-context --current --namespace=archive
+kubectl label pods --all monitored=yes
+kubectl label pod search-api checkout monitored-
+kubectl delete pod wishlist indexer refunds
+kubectl create namespace staging
+kubectl config set-context --current --namespace=staging
 sleep 2
-kubectl run atlas --image=nginx:1.27
+kubectl run search-api --image=nginx:1.27

@@ -1,3 +1,3 @@
-# catches: on-loan
+# catches: add-label
 # message: too-many
-kubectl label pods --all loan=yes
+kubectl label pods --all monitored=yes

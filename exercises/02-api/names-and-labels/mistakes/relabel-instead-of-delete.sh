@@ -1,3 +1,3 @@
-# catches: worn-gone
-# message: some-worn
-kubectl label pods -l state=worn state=new --overwrite
+# catches: delete-by-label
+# message: test-pod-left
+kubectl label pods -l env=test env=prod --overwrite

@@ -1,3 +1,3 @@
-# catches: worn-gone
-# message: new-gone
-kubectl delete pods -l 'shelf in (maps,stories,verse)'
+# catches: delete-by-label
+# message: prod-pod-missing
+kubectl delete pods -l 'team in (search,shop,billing)'

@@ -1,6 +1,6 @@
-kubectl delete deployment lamps --cascade=orphan
-kubectl delete replicasets -l app=lamps --cascade=orphan
-kubectl get configmap receipt -o json | jq --arg uid $(kubectl get configmap sofa -o jsonpath='{.metadata.uid}') '.metadata.ownerReferences = [{apiVersion: "v1", kind: "ConfigMap", name: "sofa", uid: $uid}]' | kubectl replace -f -
-answer who-holds $(kubectl get configmap wine -n cellar -o jsonpath='{.metadata.finalizers[0]}')
-kubectl patch configmap wine -n cellar --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'
-kubectl delete namespace cellar
+kubectl delete deployment storefront --cascade=orphan
+kubectl delete replicasets -l app=storefront --cascade=orphan
+kubectl get configmap flags-cache -o json | jq --arg uid $(kubectl get configmap feature-flags -o jsonpath='{.metadata.uid}') '.metadata.ownerReferences = [{apiVersion: "v1", kind: "ConfigMap", name: "feature-flags", uid: $uid}]' | kubectl replace -f -
+answer find-finalizer $(kubectl get configmap invoice-bucket -n legacy-billing -o jsonpath='{.metadata.finalizers[0]}')
+kubectl patch configmap invoice-bucket -n legacy-billing --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'
+kubectl delete namespace legacy-billing

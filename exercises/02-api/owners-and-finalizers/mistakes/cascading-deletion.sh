@@ -1,5 +1,4 @@
-# catches: lamps-burn
+# catches: keep-pods
 # message: destroyed
-kubectl delete deployment lamps
-kubectl run lamps --image=nginx:1.27 --labels=app=lamps
-sleep 10
+kubectl delete deployment storefront
+kubectl run storefront --image=nginx:1.27 --labels=app=storefront

@@ -1,4 +1,3 @@
-# catches: cellar-gone
-# message: cellar-there
-kubectl delete namespace cellar --force --grace-period=0 --wait=false
-sleep 30
+# catches: delete-namespace
+# message: namespace-exists
+kubectl delete namespace legacy-billing --force --grace-period=0 --wait=false

@@ -1,4 +1,4 @@
-cat > keeper.yaml <<'END'
+cat > controller.yaml <<'END'
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: controller }
@@ -21,12 +21,12 @@ spec:
       args:
         - |
           while sleep 3; do
-            desired=$(kubectl get configmap lighthouse -o jsonpath='{.data.lamps}') || continue
-            actual=$(kubectl get pods -l app=lamp -o name | wc -l)
+            desired=$(kubectl get configmap worker-pool -o jsonpath='{.data.replicas}') || continue
+            actual=$(kubectl get pods -l app=worker -o name | wc -l)
             for n in $(seq $((desired - actual))); do
-              kubectl run lamp-$RANDOM --labels=app=lamp --image=nginx:1.27
+              kubectl run worker-$RANDOM --labels=app=worker --image=nginx:1.27
             done
-            for pod in $(kubectl get pods -l app=lamp -o name | tail -n +$((desired + 1))); do
+            for pod in $(kubectl get pods -l app=worker -o name | tail -n +$((desired + 1))); do
               kubectl delete $pod
             done
           done

@@ -1,3 +1,3 @@
-# catches: fewer
+# catches: scale-up
 # message: too-strict
-cp scene/keeper.yaml keeper.yaml
+cp scene/edge-triggered.yaml controller.yaml

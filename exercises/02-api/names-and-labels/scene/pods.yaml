@@ -1,83 +1,83 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  name: atlas
+  name: search-api
   labels:
-    shelf: maps
-    state: new
+    team: search
+    env: prod
 spec:
   containers:
-  - name: book
+  - name: app
     image: nginx:1.27
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: globe
+  name: indexer
   labels:
-    shelf: maps
-    state: worn
+    team: search
+    env: test
 spec:
   containers:
-  - name: book
+  - name: app
     image: nginx:1.27
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: novel
+  name: cart
   labels:
-    shelf: stories
-    state: new
+    team: shop
+    env: prod
 spec:
   containers:
-  - name: book
+  - name: app
     image: nginx:1.27
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: fables
+  name: wishlist
   labels:
-    shelf: stories
-    state: worn
+    team: shop
+    env: test
 spec:
   containers:
-  - name: book
+  - name: app
     image: nginx:1.27
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: sagas
+  name: checkout
   labels:
-    shelf: stories
-    state: new
+    team: shop
+    env: prod
 spec:
   containers:
-  - name: book
+  - name: app
     image: nginx:1.27
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: poems
+  name: invoices
   labels:
-    shelf: verse
-    state: new
+    team: billing
+    env: prod
 spec:
   containers:
-  - name: book
+  - name: app
     image: nginx:1.27
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: songs
+  name: refunds
   labels:
-    shelf: verse
-    state: worn
+    team: billing
+    env: test
 spec:
   containers:
-  - name: book
+  - name: app
     image: nginx:1.27

@@ -1,30 +1,30 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: edition
+  name: sales-report
 spec:
   template:
     metadata:
       labels:
-        job: edition
+        job: sales-report
     spec:
       restartPolicy: Never
       terminationGracePeriodSeconds: 2
       volumes:
-      - name: desk
+      - name: logs
         emptyDir: {}
       containers:
-      - name: printer
+      - name: generator
         image: busybox:1.36
         command:
         - sh
         - -c
-        - for page in 1 2 3 4; do echo "page $page" >> /desk/edition; sleep 1; done
+        - for page in 1 2 3 4; do echo "page $page" >> /logs/report.log; sleep 1; done
         volumeMounts:
-        - { name: desk, mountPath: /desk }
-      - name: courier
+        - { name: logs, mountPath: /logs }
+      - name: log-forwarder
         image: busybox:1.36
         command:
         - sh
         - -c
-        - touch /desk/edition; tail -f /desk/edition
+        - touch /logs/report.log; tail -f /logs/report.log

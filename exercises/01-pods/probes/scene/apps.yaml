@@ -1,41 +1,41 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: coffee
+  name: search
 spec:
   selector:
     matchLabels:
-      app: coffee
+      app: search
   template:
     metadata:
       labels:
-        app: coffee
+        app: search
     spec:
       containers:
-      - name: machine
+      - name: indexer
         image: busybox
-        command: [sh, -c, 'sleep 40; touch /tmp/hot; sleep 1d']
+        command: [sh, -c, 'sleep 40; touch /tmp/healthy; sleep 1d']
         readinessProbe:
           exec:
-            command: [cat, /tmp/hot]
+            command: [cat, /tmp/healthy]
           periodSeconds: 5
         livenessProbe:
           exec:
-            command: [cat, /tmp/hot]
+            command: [cat, /tmp/healthy]
           periodSeconds: 5
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: cakes
+  name: catalog
 spec:
   selector:
     matchLabels:
-      app: cakes
+      app: catalog
   template:
     metadata:
       labels:
-        app: cakes
+        app: catalog
     spec:
       containers:
       - name: web

@@ -1,6 +1,6 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: nest
+  name: worker-config
 data:
-  eggs: "5"
+  concurrency: "3"

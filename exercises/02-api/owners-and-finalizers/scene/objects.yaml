@@ -1,46 +1,46 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: lamps
+  name: storefront
 spec:
   replicas: 2
   selector:
     matchLabels:
-      app: lamps
+      app: storefront
   template:
     metadata:
       labels:
-        app: lamps
+        app: storefront
     spec:
       containers:
-      - name: bulb
+      - name: nginx
         image: nginx:1.27
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sofa
+  name: feature-flags
 data:
-  seats: "3"
+  newCheckout: "true"
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: receipt
+  name: flags-cache
 data:
-  paid: "480"
+  enabled: newCheckout
 ---
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: cellar
+  name: legacy-billing
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: wine
-  namespace: cellar
+  name: invoice-bucket
+  namespace: legacy-billing
   finalizers:
-  - cellar.example/empty-the-bottles
+  - storage.example.com/delete-bucket
 data:
-  bottles: "12"
+  bucket: invoices-2023

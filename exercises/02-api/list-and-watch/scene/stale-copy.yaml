@@ -1,8 +1,8 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: nest
+  name: worker-config
   resourceVersion: "300"
 data:
-  eggs: "1"
-  twigs: soft
+  concurrency: "1"
+  logLevel: debug

@@ -1,20 +1,20 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: archive
+  name: catalog
 spec:
   strategy:
     type: Recreate
   selector:
     matchLabels:
-      app: archive
+      app: catalog
   template:
     metadata:
       labels:
-        app: archive
+        app: catalog
     spec:
       containers:
-      - name: shelves
+      - name: nginx
         image: nginx:1.27
         command: [sh, -c, 'sleep 12; exec nginx -g "daemon off;"']
         readinessProbe:
@@ -24,34 +24,34 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: archive
+  name: catalog
 spec:
   selector:
-    app: archive
+    app: catalog
   ports:
   - port: 80
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: kiosk
+  name: storefront
 spec:
   selector:
     matchLabels:
-      app: kiosk
+      app: storefront
   template:
     metadata:
       labels:
-        app: kiosk
+        app: storefront
     spec:
       containers:
-      - name: window
+      - name: app
         image: busybox:1.36
         command:
         - sh
         - -c
         - |
-          wget -q -T 2 -O /dev/null http://archive || { echo "nobody at the archive, I give up"; exit 1; }
-          echo open
+          wget -q -T 2 -O /dev/null http://catalog || { echo "cannot connect to catalog, exiting"; exit 1; }
+          echo started
           trap exit TERM
           while true; do sleep 1; done

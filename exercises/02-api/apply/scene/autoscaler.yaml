@@ -1,12 +1,12 @@
-# The conductor requires at least three replicas.
+# The autoscaler keeps at least three replicas.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
-  name: conductor
+  name: checkout-hpa
 spec:
   scaleTargetRef:
     apiVersion: apps/v1
     kind: Deployment
-    name: choir
+    name: checkout
   minReplicas: 3
   maxReplicas: 8

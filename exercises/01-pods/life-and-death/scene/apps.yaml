@@ -1,48 +1,48 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: clock
+  name: mailer
 spec:
   selector:
     matchLabels:
-      app: clock
+      app: mailer
   template:
     metadata:
       labels:
-        app: clock
+        app: mailer
     spec:
       containers:
-      - name: clock
+      - name: mailer
         image: busybox
         command:
         - sh
         - -c
-        - 'if [ -z "$ZONE" ]; then echo "clock: ZONE is not set"; exit 1; fi; while true; do date; sleep 10; done'
+        - 'if [ -z "$SMTP_HOST" ]; then echo "mailer: SMTP_HOST is not set"; exit 1; fi; while true; do echo "queue is empty"; sleep 10; done'
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: bell
+  name: storefront
 spec:
   selector:
     matchLabels:
-      app: bell
+      app: storefront
   template:
     metadata:
       labels:
-        app: bell
+        app: storefront
     spec:
       containers:
-      - name: bell
+      - name: storefront
         image: nginx:1.72
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: letter
+  name: db-migrate
 spec:
   restartPolicy: Never
   containers:
-  - name: letter
+  - name: db-migrate
     image: busybox
-    command: [echo, the tower is open]
+    command: [echo, 3 migrations applied]

@@ -1,17 +1,17 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: choir
+  name: checkout
 spec:
   replicas: 1
   selector:
     matchLabels:
-      app: choir
+      app: checkout
   template:
     metadata:
       labels:
-        app: choir
+        app: checkout
     spec:
       containers:
-      - name: singer
+      - name: nginx
         image: nginx:1.27

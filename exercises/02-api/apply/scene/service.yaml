@@ -1,9 +1,9 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: choir
+  name: checkout
 spec:
   selector:
-    app: choir
+    app: checkout
   ports:
   - port: 80

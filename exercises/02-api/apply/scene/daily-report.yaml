@@ -1,7 +1,7 @@
 apiVersion: batch/v1beta1
 kind: CronJob
 metadata:
-  name: poster
+  name: daily-report
 spec:
   schedule: 0 18 * * *
   jobTemplate:
@@ -10,6 +10,6 @@ spec:
         spec:
           restartPolicy: Never
           containers:
-          - name: bell
+          - name: report
             image: busybox:1.36
-            command: [echo, 'Tonight: the choir']
+            command: [echo, 'Report sent']

@@ -1,18 +1,18 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: painter
+  name: thumbnailer
 spec:
   selector:
     matchLabels:
-      app: painter
+      app: thumbnailer
   template:
     metadata:
       labels:
-        app: painter
+        app: thumbnailer
     spec:
       containers:
-      - name: painter
+      - name: thumbnailer
         image: polinux/stress
         command: [stress, --vm, '1', --vm-bytes, 250M]
         resources:
@@ -21,18 +21,18 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: sculptor
+  name: checkout
 spec:
   selector:
     matchLabels:
-      app: sculptor
+      app: checkout
   template:
     metadata:
       labels:
-        app: sculptor
+        app: checkout
     spec:
       containers:
-      - name: sculptor
+      - name: checkout
         image: nginx:1.27
         resources:
           requests: { cpu: '4', memory: 64Mi }
@@ -40,16 +40,16 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: poet
+  name: docs
 spec:
   selector:
     matchLabels:
-      app: poet
+      app: docs
   template:
     metadata:
       labels:
-        app: poet
+        app: docs
     spec:
       containers:
-      - name: poet
+      - name: docs
         image: nginx:1.27

@@ -1,19 +1,19 @@
 # The image that this manifest refers to has not been built and pushed yet.
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: lighthouse }
+metadata: { name: status-page }
 spec:
-  selector: { matchLabels: { app: lighthouse } }
+  selector: { matchLabels: { app: status-page } }
   template:
-    metadata: { labels: { app: lighthouse } }
+    metadata: { labels: { app: status-page } }
     spec:
       containers:
-        - { name: page, image: "learner/lighthouse:1.0" }
+        - { name: httpd, image: "learner/status-page:1.0" }
 ---
 apiVersion: v1
 kind: Service
-metadata: { name: lighthouse }
+metadata: { name: status-page }
 spec:
   type: NodePort
-  selector: { app: lighthouse }
+  selector: { app: status-page }
   ports: [{ port: 80, targetPort: 8080, nodePort: 30100 }]

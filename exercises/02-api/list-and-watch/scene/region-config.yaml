@@ -1,6 +1,6 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: tree
+  name: region-config
 data:
-  kind: beech
+  region: eu-central-1

@@ -1,0 +1,4 @@
+tasks:
+  shines: serve-page
+  small: image-size
+  nobody: non-root

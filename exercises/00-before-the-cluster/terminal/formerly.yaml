@@ -1,0 +1,4 @@
+tasks:
+  octopus: add-label
+  shark: write-manifest
+  open-sea: create-pod

@@ -1,0 +1,4 @@
+tasks:
+  coffee-lives: slow-start
+  cakes-asked: readiness-probe
+  which-one: which-probe

@@ -1,0 +1,4 @@
+tasks:
+  painter: memory-limit
+  sculptor: guaranteed
+  first-to-go: evicted-first

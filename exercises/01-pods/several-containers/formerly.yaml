@@ -1,0 +1,4 @@
+tasks:
+  kiosk: init-container
+  same-desk: shared-volume
+  edition: sidecar

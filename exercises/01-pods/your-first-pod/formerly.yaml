@@ -1,0 +1,2 @@
+tasks:
+  stays-gone: not-replaced

@@ -1,0 +1,4 @@
+tasks:
+  singers: release-replicas
+  robes: add-label
+  poster: migrate-api

@@ -1,0 +1,5 @@
+tasks:
+  most: highest-value
+  next: resume-version
+  gone: watch-expired
+  twigs: resolve-conflict

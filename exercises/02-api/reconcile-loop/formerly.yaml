@@ -1,0 +1,4 @@
+tasks:
+  fewer: scale-up
+  more: scale-down
+  trouble: recovery
