@@ -46,3 +46,13 @@ test('a vimrc applies what is modelled, and names the lines of the rest', () => 
   ])
   expect(readVimrc(vimrc, 'notes.txt', strings).options.shiftwidth).toBe(2)
 })
+
+test.each([
+  'if 0 | set list | endif',
+  'autocmd FileType python setlocal ts=4 | setlocal sw=8',
+  'fun! Wide()\n set sw=8\nendfun',
+])('a vimrc skips the settings that belong to %j', (text) => {
+  const { options, messages } = readVimrc(`${text}\nset nonu`, 'pod.yaml', strings)
+  expect(options).toEqual({ ...DEFAULT_OPTIONS, number: false })
+  expect(messages).toHaveLength(1)
+})

@@ -149,17 +149,26 @@ const normalize = (command: string): string =>
     .replace(/\s+/g, ' ')
     .trim()
 
-/** Runs `set`, `syntax` and `filetype` commands, which `|` separates. A `"` starts a comment. */
-export const runOptionCommands = (options: VimOptions, line: string, strings: VimStrings): Outcome =>
-  line
+const isModelled = (command: string): boolean => SET.test(command) || otherCommand(command) !== 'notModelled'
+
+/**
+ * Runs `set`, `syntax` and `filetype` commands, which `|` separates. A `"` starts a comment. Any other command ends the
+ * line, because the rest may belong to it, as with `if` or `autocmd`.
+ */
+export function runOptionCommands(options: VimOptions, line: string, strings: VimStrings): Outcome {
+  const commands = line
     .split('"')[0]!
     .split('|')
     .map(normalize)
     .filter((command) => command !== '')
+  const other = commands.findIndex((command) => !isModelled(command))
+  return commands
+    .slice(0, other < 0 ? undefined : other + 1)
     .reduce((outcome: Outcome, command) => runCommand(outcome, command, strings), { options, messages: [] })
+}
 
 const YAML_AUTOCOMMAND = /^au(?:tocmd)?!? filetype (?:\S+,)?yaml(?:,\S+)? /i
-const BLOCK_START = /^(if|for|while|try|fu(nc(tion)?)?)\b(?!.*\| ?end)/
+const BLOCK_START = /^(if|for|while|try|fu(n|nc|nction)?)\b(?!.*\| ?end)/
 const BLOCK_END = /^end/
 
 /** The options for a file. A block such as `if` is reported once, and its contents are skipped. */
