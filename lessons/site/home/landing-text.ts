@@ -53,7 +53,7 @@ const ZH: typeof EN = {
       title: '学习 Kubernetes',
       text: '运行 kubectl，还可以暂停、单步执行和回退集群。课程配有自动评分的练习以及 CKA、CKAD 和 CKS 模拟考试。',
       command: 'kubectl get pods --watch',
-      links: { 'study-paths': '学习路线', 'docs/teaching': '用于教学（英文）' },
+      links: { 'study-paths': '备考路线', 'docs/teaching': '用于教学（英文）' },
     },
     {
       title: '检查变更',
