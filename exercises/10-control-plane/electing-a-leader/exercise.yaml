@@ -8,30 +8,30 @@ scene:
     - { count: { resource: members.etcd, labels: { role: leader } }, min: 1, max: 1 }
 protect: true
 tasks:
-  in-vain:
+  ignored-pre-vote:
     mode: level
     check:
       command: kubectl logs -n kube-system -l component=etcd --tail=-1 | grep ignored
       contains: lease is not expired
       message: no-pre-vote
-  handover:
+  transfer:
     mode: level
     weight: 2
     check:
       all:
         - object: { resource: members.etcd, name: control-plane-3 }
           where: { status.role: leader }
-          message: another-leads
+          message: not-leader
         - count: { resource: members.etcd, labels: {} }
           where: { status.leader: control-plane-3 }
           min: 3
           message: not-all-follow
-  hopeless:
+  cannot-win:
     mode: answer
     check: { choice: A, options: [A, B, C], accept: [member A] }
-  five:
+  five-members:
     mode: answer
     check: { choice: "2", options: ["1", "2", "3", "4"], accept: [两, 二, 两个] }
-  four:
+  four-members:
     mode: answer
     check: { choice: "1", options: ["0", "1", "2", "3"], accept: [一, 一个] }

@@ -6,6 +6,6 @@ reconnect $leader $other
 sleep 2
 sh scene/etcd.sh 1 move-leader 26e8d9c7b9b778d --endpoints=https://172.18.0.3:2379,https://172.18.0.4:2379,https://172.18.0.5:2379
 sleep 1
-answer hopeless A
-answer five 2
-answer four 1
+answer cannot-win A
+answer five-members 2
+answer four-members 1

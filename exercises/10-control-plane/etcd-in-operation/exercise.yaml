@@ -4,7 +4,7 @@ minutes: 25
 world: { controlPlanes: 1, nodes: 1, seed: 52 }
 scene:
   files: [scene/etcd.sh]
-  apply: [scene/museum.yaml]
+  apply: [scene/storefront.yaml]
   onNodes:
     control-plane: |
       cd /etc/kubernetes/manifests
@@ -12,19 +12,19 @@ scene:
       sleep 60
       keys=/etc/kubernetes/pki/etcd
       etcdctl="crictl exec $(crictl ps -q --name etcd) etcdctl --cacert=$keys/ca.crt --cert=$keys/server.crt --key=$keys/server.key"
-      $etcdctl snapshot save /var/lib/etcd/sunday.db
-      $etcdctl put /thermometer/2025 "$(seq 22000)"
-      for hour in $(seq 16); do $etcdctl put /thermometer/today/$hour "$(seq 1300)"; done
-  command: kubectl delete configmap catalogue
+      $etcdctl snapshot save /var/lib/etcd/nightly.db
+      $etcdctl put /telemetry/2025 "$(seq 22000)"
+      for hour in $(seq 16); do $etcdctl put /telemetry/today/$hour "$(seq 1300)"; done
+  command: kubectl delete configmap pricing
   verify:
     - { command: kubectl create configmap try, contains: database space exceeded }
-    - { absent: { resource: configmaps, name: catalogue } }
+    - { absent: { resource: configmaps, name: pricing } }
 protect: true
 tasks:
-  culprit:
+  prefix:
     mode: answer
-    check: { oneOf: [thermometer, /thermometer, /thermometer/], message: belongs-there }
-  room:
+    check: { oneOf: [telemetry, /telemetry, /telemetry/], message: wrong-prefix }
+  writable:
     mode: level
     weight: 2
     check:
@@ -35,20 +35,20 @@ tasks:
           not: true
           message: quota-raised
         - { command: kubectl create configmap grader-write-test, contains: created, message: still-full }
-  copy:
+  backup:
     mode: level
     check:
       all:
-        - { command: ssh control-plane 'etcdutl snapshot status /var/lib/etcd/tonight.db -w table', contains: TOTAL KEYS, message: no-copy }
-        - command: for file in sunday.db tonight.db; do ssh control-plane etcdutl snapshot status /var/lib/etcd/$file; done | uniq | wc -l
+        - { command: ssh control-plane 'etcdutl snapshot status /var/lib/etcd/pre-restore.db -w table', contains: TOTAL KEYS, message: no-backup }
+        - command: for file in nightly.db pre-restore.db; do ssh control-plane etcdutl snapshot status /var/lib/etcd/$file; done | uniq | wc -l
           contains: "2"
           message: old-snapshot
-  dodo:
+  restore:
     mode: level
     weight: 2
     check:
       all:
-        - { object: { resource: configmaps, name: catalogue }, message: still-gone }
-        - object: { resource: configmaps, name: catalogue }
+        - { object: { resource: configmaps, name: pricing }, message: not-restored }
+        - object: { resource: configmaps, name: pricing }
           where: { metadata.creationTimestamp: "2026-01-05T09:01:*" }
-          message: another-one
+          message: recreated

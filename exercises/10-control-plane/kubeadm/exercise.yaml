@@ -8,7 +8,7 @@ scene:
     node-1: systemctl stop containerd
 protect: true
 tasks:
-  founded:
+  init:
     mode: level
     check:
       all:
@@ -16,11 +16,11 @@ tasks:
         - object: { resource: nodes, name: cp-1 }
           where: { "status.conditions[type=Ready].status": "True" }
           message: not-ready
-        - { command: ssh cp-1 cat /proc/sys/net/ipv4/ip_forward, contains: "1", message: ignored }
+        - { command: ssh cp-1 cat /proc/sys/net/ipv4/ip_forward, contains: "1", message: forwarding-off }
         - command: ssh cp-1 grep cluster-cidr /etc/kubernetes/manifests/kube-controller-manager.yaml
           contains: =10.244.0.0/16
           message: wrong-pod-network
-  joined:
+  join:
     mode: level
     weight: 2
     check:
@@ -30,6 +30,6 @@ tasks:
         - object: { resource: nodes, name: node-1 }
           where: { "status.conditions[type=Ready].status": "True" }
           message: not-ready
-  until:
+  expiry:
     mode: answer
-    check: { oneOf: ["2027", 2027 年, 2027年], message: look-again }
+    check: { oneOf: ["2027", 2027 年, 2027年], message: wrong-year }

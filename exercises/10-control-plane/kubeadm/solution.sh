@@ -5,4 +5,4 @@ kubectl apply -f add-ons/kube-flannel.yaml
 ssh node-1 systemctl start containerd
 ssh node-1 "$(ssh cp-1 kubeadm token create --print-join-command)"
 sleep 30
-answer until 2027
+answer expiry 2027

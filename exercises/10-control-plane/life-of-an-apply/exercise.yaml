@@ -3,15 +3,15 @@ level: explain
 minutes: 20
 world: { nodes: 2, controlPlanes: 1, seed: 49 }
 scene:
-  files: [scene/cleaners.yaml, scene/play.yaml]
+  files: [scene/faults.yaml, scene/checkout.yaml]
 protect: true
 tasks:
-  cleaners:
+  inject-faults:
     mode: edge
-    check: { object: { resource: pods, name: cleaner-1 }, where: { status.phase: Succeeded }, message: not-completed }
+    check: { object: { resource: pods, name: fault-1 }, where: { status.phase: Succeeded }, message: not-completed }
   first:
     mode: answer
-    needs: [cleaners]
+    needs: [inject-faults]
     check: { choice: kube-controller-manager, options: [kube-apiserver, kube-controller-manager, kube-scheduler, kubelet], accept: [deployment controller, 控制器管理器] }
   second:
     mode: answer
@@ -21,22 +21,22 @@ tasks:
     mode: answer
     needs: [second]
     check: { choice: kubelet, options: [kube-apiserver, kube-controller-manager, kube-scheduler, kubelet], accept: [kubelet.service] }
-  curtain:
+  ready:
     mode: eventually
-    needs: [cleaners]
-    when: kubectl delete pods -l app=play
+    needs: [inject-faults]
+    when: kubectl delete pods -l app=checkout
     within: 60
     weight: 3
     check:
       all:
-        - { object: { resource: deployments.apps, name: play } }
-        - object: { resource: deployments.apps, name: play }
+        - { object: { resource: deployments.apps, name: checkout } }
+        - object: { resource: deployments.apps, name: checkout }
           where: { spec.template.spec.nodeName: absent }
-          message: by-hand
-        - object: { resource: deployments.apps, name: play }
+          message: node-name-set
+        - object: { resource: deployments.apps, name: checkout }
           where: { 'spec.template.spec.nodeSelector["kubernetes.io/hostname"]': node-2 }
-          message: other-stage
-        - count: { resource: pods, labels: { app: play } }
+          message: wrong-node-selector
+        - count: { resource: pods, labels: { app: checkout } }
           where: { spec.nodeName: node-2, metadata.deletionTimestamp: absent, "status.conditions[type=Ready].status": "True" }
           min: 2
-          message: still-down
+          message: not-ready

@@ -1,6 +1,6 @@
-kubectl apply -f scene/cleaners.yaml
+kubectl apply -f scene/faults.yaml
 sleep 5
-kubectl apply -f scene/play.yaml
+kubectl apply -f scene/checkout.yaml
 answer first kube-controller-manager
 ssh control-plane mv /etc/kubernetes/kube-controller-manager.yaml /etc/kubernetes/manifests/
 sleep 8

@@ -8,23 +8,23 @@ scene:
     - { count: { resource: members.etcd, labels: { role: leader } }, min: 1, max: 1 }
 protect: true
 tasks:
-  undone:
+  overwritten:
     mode: level
     weight: 2
     check:
       command: kubectl logs -n kube-system -l component=etcd --tail=-1 | grep conflict
       contains: found conflict at index
-      message: nothing-undone
-  green:
+      message: no-conflict
+  replicated:
     mode: level
     check:
       count: { resource: members.etcd, labels: {} }
-      where: { status.keys.bridge: green }
+      where: { status.keys.release: green }
       min: 3
-      message: not-agreed
-  safe:
+      message: not-replicated
+  commit-index:
     mode: answer
     check: { choice: "6", options: ["3", "5", "6", "7"] }
-  alone:
+  isolated-read:
     mode: answer
     check: { choice: serializable, options: [linearizable, serializable, timeout], accept: ["--consistency=s", "--consistency s"] }

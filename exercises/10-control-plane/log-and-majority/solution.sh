@@ -1,8 +1,8 @@
 leader=$(sh scene/members.sh | grep true | cut -c 15)
 other=$(sh scene/members.sh | grep -m 1 false | cut -c 15)
-disconnect control-plane-$leader; sh scene/etcd.sh $leader put bridge red  # exit 1
-sh scene/etcd.sh $other put bridge green
+disconnect control-plane-$leader; sh scene/etcd.sh $leader put release blue  # exit 1
+sh scene/etcd.sh $other put release green
 reconnect control-plane-$leader
 sleep 1
-answer safe 6
-answer alone serializable
+answer commit-index 6
+answer isolated-read serializable

@@ -4,9 +4,9 @@ minutes: 25
 world: { controlPlanes: 1, nodes: 2, version: v1.35.7, seed: 55 }
 scene:
   files: [scene/packages.sh]
-  apply: [scene/lighthouse.yaml]
+  apply: [scene/orders-api.yaml]
   verify:
-    - { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: 2 } }
+    - { object: { resource: deployments.apps, name: orders-api }, where: { status.availableReplicas: 2 } }
 protect: true
 tasks:
   server:
@@ -27,23 +27,25 @@ tasks:
         - { object: { resource: nodes, name: control-plane }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, message: old-kubelet }
         - { object: { resource: nodes, name: node-1 }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, message: old-kubelet }
         - { object: { resource: nodes, name: node-2 }, where: { status.nodeInfo.kubeletVersion: v1.36.3 }, message: old-kubelet }
+        - { command: ssh node-1 kubeadm version, contains: v1.36.3, message: old-kubeadm }
+        - { command: ssh node-2 kubeadm version, contains: v1.36.3, message: old-kubeadm }
   order:
     mode: always
     needs: [server]
     check: { skew: kubelets, message: too-new }
-  light:
+  available:
     mode: always
     needs: [kubelets]
     keep:
-      - { object: { resource: poddisruptionbudgets.policy, name: lamp }, paths: [spec] }
-      - { object: { resource: deployments.apps, name: lamp } }
-    check: { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: ">=1" }, message: dark }
-  open:
+      - { object: { resource: poddisruptionbudgets.policy, name: orders-api }, paths: [spec] }
+      - { object: { resource: deployments.apps, name: orders-api } }
+    check: { object: { resource: deployments.apps, name: orders-api }, where: { status.availableReplicas: ">=1" }, message: outage }
+  uncordoned:
     mode: eventually
     needs: [kubelets]
     within: 20
-    when: kubectl scale deployment lamp --replicas=6
+    when: kubectl scale deployment orders-api --replicas=6
     check:
       all:
         - { absent: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.unschedulable: true }, message: cordoned }
-        - { object: { resource: deployments.apps, name: lamp }, where: { status.availableReplicas: 6 }, message: closed }
+        - { object: { resource: deployments.apps, name: orders-api }, where: { status.availableReplicas: 6 }, message: cannot-scale }

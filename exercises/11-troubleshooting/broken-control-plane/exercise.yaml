@@ -3,7 +3,7 @@ level: fix
 minutes: 30
 world: { controlPlanes: 1, nodes: 2, seed: 59 }
 scene:
-  apply: [scene/harbour.yaml]
+  apply: [scene/inventory.yaml]
   onNodes:
     control-plane: |
       cd /etc/kubernetes/manifests
@@ -14,26 +14,26 @@ scene:
     - { command: kubectl get nodes, contains: refused }
 protect: true
 tasks:
-  silence:
+  missing-file:
     mode: answer
     check:
       oneOf: [/etc/kubernetes/pki/etcd/serve.crt, etcd/serve.crt, pki/etcd/serve.crt, serve.crt]
       message: wrong-file
-  memory:
+  api-server:
     keep:
-      - { object: { resource: deployments.apps, name: lighthouse } }
+      - { object: { resource: deployments.apps, name: inventory } }
     mode: level
     weight: 2
-    check: { command: kubectl get --raw /readyz 2>&1 | grep -x ok, contains: ok, message: no-answer }
+    check: { command: kubectl get --raw /readyz 2>&1 | grep -x ok, contains: ok, message: not-ready }
   scheduler:
     mode: eventually
-    needs: [memory]
+    needs: [api-server]
     within: 30
     when: kubectl run grader-test-pod --image=nginx:1.27
     check: { object: { resource: pods, name: grader-test-pod }, where: { spec.nodeName: present }, message: not-scheduled }
-  manager:
+  controller-manager:
     mode: eventually
-    needs: [memory]
+    needs: [api-server]
     within: 30
     when: kubectl create deployment grader-test --image=nginx:1.27
     check: { object: { resource: deployments.apps, name: grader-test }, where: { status.replicas: 1 }, message: no-pods }

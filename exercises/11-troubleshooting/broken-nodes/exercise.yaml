@@ -3,7 +3,7 @@ level: fix
 minutes: 25
 world: { nodes: 4, seed: 58 }
 scene:
-  apply: [scene/sprinklers.yaml]
+  apply: [scene/edge-proxy.yaml]
   onNodes:
     node-2: systemctl disable --now kubelet
     node-3: |
@@ -16,18 +16,18 @@ scene:
     - { object: { resource: nodes, name: node-4 }, where: { "status.conditions[type=Ready].status": "False" } }
 protect: true
 tasks:
-  asleep:
+  node-2:
     mode: level
     check:
       all:
         - object: { resource: nodes, name: node-2 }
           where: { "status.conditions[type=Ready].status": "True" }
           message: still-not-ready
-        - { command: ssh node-2 systemctl is-enabled kubelet, contains: enabled, message: until-tonight }
-  complaint:
+        - { command: ssh node-2 systemctl is-enabled kubelet, contains: enabled, message: not-enabled }
+  invalid-field:
     mode: answer
-    check: { oneOf: [clusterDNS, "clusterDNS:", KubeletConfiguration.clusterDNS, .clusterDNS], message: read-again }
-  misread:
+    check: { oneOf: [clusterDNS, "clusterDNS:", KubeletConfiguration.clusterDNS, .clusterDNS], message: wrong-field }
+  node-3:
     mode: level
     check:
       all:
@@ -35,7 +35,7 @@ tasks:
           where: { "status.conditions[type=Ready].status": "True" }
           message: still-not-ready
         - { command: ssh node-3 grep -A 1 ^clusterDNS /var/lib/kubelet/config.yaml | grep -Fw 10.96.0.10, contains: 10.96.0.10, message: no-dns }
-  unplugged:
+  node-4:
     mode: level
     check:
       object: { resource: nodes, name: node-4 }
@@ -43,15 +43,15 @@ tasks:
       message: still-not-ready
   same-nodes:
     mode: level
-    needs: [asleep, misread, unplugged]
+    needs: [node-2, node-3, node-4]
     check:
       all:
         - object: { resource: nodes, name: node-2 }
           where: { metadata.creationTimestamp: "2026-01-05T09:00:0*" }
-          message: another-node
+          message: node-recreated
         - object: { resource: nodes, name: node-3 }
           where: { metadata.creationTimestamp: "2026-01-05T09:00:0*" }
-          message: another-node
+          message: node-recreated
         - object: { resource: nodes, name: node-4 }
           where: { metadata.creationTimestamp: "2026-01-05T09:00:0*" }
-          message: another-node
+          message: node-recreated

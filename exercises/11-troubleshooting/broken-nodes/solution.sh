@@ -1,5 +1,5 @@
 ssh node-2 systemctl enable --now kubelet
 ssh node-3 journalctl -u kubelet -n 5
-answer complaint clusterDNS
+answer invalid-field clusterDNS
 ssh node-3 "sed -i 's/^clusterDNS:.*/clusterDNS: [10.96.0.10]/' /var/lib/kubelet/config.yaml; systemctl restart kubelet"
 ssh node-4 mv 10-flannel.conflist /etc/cni/net.d/

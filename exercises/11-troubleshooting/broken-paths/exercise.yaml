@@ -3,44 +3,47 @@ level: fix
 minutes: 30
 world: { nodes: 2, seed: 57, addOns: [ingress-controller, kube-network-policies] }
 scene:
-  apply: [scene/zoo.yaml]
+  apply: [scene/store.yaml]
   verify:
-    - { command: kubectl exec visitor -- wget -qO- http://otters, contains: otters play }
+    - { command: kubectl exec frontend -- wget -qO- http://products, contains: 240 products }
 protect: true
 tasks:
-  penguins:
-    mode: level
-    weight: 2
-    check: { request: "http://zoo.example/penguins", contains: penguins waddle }
-  giraffes:
+  cart:
     mode: level
     weight: 2
     check:
       all:
-        - { object: { resource: pods, name: visitor } }
-        - command: kubectl exec visitor -- sh -c 'for i in $(seq 8); do wget -T 1 -qO- http://giraffes; done'
-          contains: giraffes chew
-          message: giraffes-unreachable
-        - { object: { resource: services, name: giraffes }, where: { spec.selector: present }, message: no-selector }
-        - absent: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: giraffes } }
+        - { request: "http://store.example/cart", contains: cart is empty }
+        - { request: "http://store.example/products", contains: 240 products }
+  search:
+    mode: level
+    weight: 2
+    check:
+      all:
+        - { object: { resource: pods, name: frontend } }
+        - command: kubectl exec frontend -- sh -c 'for i in $(seq 8); do wget -T 1 -qO- http://search; done'
+          contains: search index ready
+          message: search-unreachable
+        - { object: { resource: services, name: search }, where: { spec.selector: present }, message: no-selector }
+        - absent: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: search } }
           where: { metadata.ownerReferences: absent, "endpoints[0]": present }
-          message: every-other
-        - { routes: { name: giraffes }, to: { labels: { app: giraffes } }, port: 80 }
-        - { request: "http://zoo.example/giraffes", contains: giraffes chew }
-  keeper:
+          message: stale-endpoint
+        - { routes: { name: search }, to: { labels: { app: search } }, port: 80 }
+        - { request: "http://store.example/search", contains: search index ready }
+  checkout:
     mode: level
     weight: 2
     check:
       all:
-        - { reach: "kitchen:80", from: { name: keeper } }
-        - { object: { resource: pods, name: visitor } }
-        - { reach: "kitchen:80", from: { name: visitor }, not: true, message: visitors-eat }
-        - { reach: "kitchen:80", from: { labels: { app: pharmacy } }, not: true }
-  vet:
+        - { reach: "payments:80", from: { name: checkout } }
+        - { object: { resource: pods, name: frontend } }
+        - { reach: "payments:80", from: { name: frontend }, not: true, message: ingress-too-wide }
+        - { reach: "payments:80", from: { labels: { app: tax-api } }, not: true }
+  invoicer:
     mode: level
     weight: 2
     check:
       all:
-        - { reach: "pharmacy:80", from: { name: vet } }
-        - { routes: { name: otters }, to: { labels: { app: otters } }, port: 80 }
-        - { reach: "otters:80", from: { name: vet }, not: true, message: vet-strolls }
+        - { reach: "tax-api:80", from: { name: invoicer } }
+        - { routes: { name: products }, to: { labels: { app: products } }, port: 80 }
+        - { reach: "products:80", from: { name: invoicer }, not: true, message: egress-too-wide }

@@ -3,64 +3,64 @@ level: fix
 minutes: 25
 world: { nodes: 2, seed: 56 }
 scene:
-  apply: [scene/orchestra.yaml]
+  apply: [scene/shop.yaml]
   verify:
-    - { object: { resource: deployments.apps, name: conductor }, where: { status.readyReplicas: 1 } }
-    - { absent: { resource: pods, labels: { app: flute } } }
-    - { object: { resource: pods, labels: { app: horn } }, where: { status.phase: Pending } }
+    - { object: { resource: deployments.apps, name: inventory }, where: { status.readyReplicas: 1 } }
+    - { absent: { resource: pods, labels: { app: orders } } }
+    - { object: { resource: pods, labels: { app: search } }, where: { status.phase: Pending } }
 protect: true
 tasks:
-  flute:
+  orders:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: flute }, where: { spec.template.spec.serviceAccountName: flutist }, message: wrong-service-account }
-        - { object: { resource: deployments.apps, name: flute }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: silent }
-  horn:
+        - { object: { resource: deployments.apps, name: orders }, where: { spec.template.spec.serviceAccountName: orders-api }, message: wrong-service-account }
+        - { object: { resource: deployments.apps, name: orders }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: not-rolled-out }
+  search:
     mode: level
-    check: { object: { resource: deployments.apps, name: horn }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: silent }
-  harp:
+    check: { object: { resource: deployments.apps, name: search }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: not-rolled-out }
+  pricing:
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: harp }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: silent }
+        - { object: { resource: deployments.apps, name: pricing }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: not-rolled-out }
         - any:
-            - { object: { resource: deployments.apps, name: harp }, where: { "spec.template.spec.containers[0].env[name=KEY].valueFrom.configMapKeyRef.name": score } }
-            - { object: { resource: deployments.apps, name: harp }, where: { "spec.template.spec.containers[0].envFrom[0].configMapRef.name": score, "spec.template.spec.containers[0].env[name=KEY]": absent } }
-          message: no-key
-        - { command: kubectl exec deploy/harp -- printenv KEY | grep -x "D major", contains: D major, message: no-key }
-  drum:
+            - { object: { resource: deployments.apps, name: pricing }, where: { "spec.template.spec.containers[0].env[name=CURRENCY].valueFrom.configMapKeyRef.name": pricing-config } }
+            - { object: { resource: deployments.apps, name: pricing }, where: { "spec.template.spec.containers[0].envFrom[0].configMapRef.name": pricing-config, "spec.template.spec.containers[0].env[name=CURRENCY]": absent } }
+          message: wrong-variable
+        - { command: kubectl exec deploy/pricing -- printenv CURRENCY | grep -x "EUR", contains: EUR, message: wrong-variable }
+  checkout:
     keep:
-      - { object: { resource: deployments.apps, name: drum }, paths: ["spec.template.spec.initContainers[name=look-up]"], replaceable: true, message: blind }
+      - { object: { resource: deployments.apps, name: checkout }, paths: ["spec.template.spec.initContainers[name=wait-for-inventory]"], replaceable: true, message: init-container-changed }
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: drum }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: silent }
-        - { routes: { name: conductor }, to: { labels: { app: conductor } }, port: 80 }
-  viola:
+        - { object: { resource: deployments.apps, name: checkout }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: not-rolled-out }
+        - { routes: { name: inventory }, to: { labels: { app: inventory } }, port: 80 }
+  reports:
     keep:
-      - { object: { resource: deployments.apps, name: viola }, paths: ["spec.template.spec.containers[name=tuner].command", "spec.template.spec.containers[name=player].name", "spec.template.spec.containers[name=player].command"], replaceable: true, message: untuned }
+      - { object: { resource: deployments.apps, name: reports }, paths: ["spec.template.spec.containers[name=exporter].command", "spec.template.spec.containers[name=app].name", "spec.template.spec.containers[name=app].command"], replaceable: true, message: containers-changed }
     mode: level
     check:
       all:
-        - { object: { resource: deployments.apps, name: viola }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: silent }
-  cello:
+        - { object: { resource: deployments.apps, name: reports }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: not-rolled-out }
+  web:
     mode: level
     check:
       all:
         - any:
-            - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe.httpGet": present } }
-            - { object: { resource: deployments.apps, name: cello }, where: { "spec.template.spec.containers[0].readinessProbe.tcpSocket": present } }
+            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[0].readinessProbe.httpGet": present } }
+            - { object: { resource: deployments.apps, name: web }, where: { "spec.template.spec.containers[0].readinessProbe.tcpSocket": present } }
           message: no-readiness-probe
-        - { object: { resource: deployments.apps, name: cello }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: silent }
-  same-players:
+        - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 1, status.updatedReplicas: 1, status.replicas: 1 }, message: not-rolled-out }
+  in-place:
     mode: level
-    needs: [flute, horn, harp, drum, viola, cello]
+    needs: [orders, search, pricing, checkout, reports, web]
     check:
       all:
-        - { object: { resource: deployments.apps, name: flute }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
-        - { object: { resource: deployments.apps, name: horn }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
-        - { object: { resource: deployments.apps, name: harp }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
-        - { object: { resource: deployments.apps, name: drum }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
-        - { object: { resource: deployments.apps, name: viola }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
-        - { object: { resource: deployments.apps, name: cello }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: another-one }
+        - { object: { resource: deployments.apps, name: orders }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: recreated }
+        - { object: { resource: deployments.apps, name: search }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: recreated }
+        - { object: { resource: deployments.apps, name: pricing }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: recreated }
+        - { object: { resource: deployments.apps, name: checkout }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: recreated }
+        - { object: { resource: deployments.apps, name: reports }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: recreated }
+        - { object: { resource: deployments.apps, name: web }, where: { metadata.creationTimestamp: "2026-01-05T09:00:*" }, message: recreated }

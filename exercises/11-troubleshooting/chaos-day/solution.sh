@@ -1,3 +1,4 @@
+# allow-mutant value:storefront because only the measured availability is required, and it stays above 98%
 cat > budget.yaml <<YAML
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
@@ -6,12 +7,15 @@ value: 1000
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata: { name: umbrellas }
+metadata: { name: storefront }
 spec:
   minAvailable: 2
-  selector: { matchLabels: { app: umbrellas } }
+  selector: { matchLabels: { app: storefront } }
 YAML
 kubectl apply -f budget.yaml
+# allow-mutant value:storefront because only the measured availability is required, and it stays above 98%
+# allow-mutant value:1 because only the measured availability is required, and it stays above 98%
+# allow-mutant value:3 because only the measured availability is required, and it stays above 98%
 cat > patch.yaml <<YAML
 spec:
   replicas: 3
@@ -20,7 +24,7 @@ spec:
     spec:
       priorityClassName: shop
       topologySpreadConstraints:
-      - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { app: umbrellas } } }
+      - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { app: storefront } } }
       containers:
       - name: shop
         resources: { requests: { cpu: 50m } }
@@ -28,10 +32,13 @@ spec:
         livenessProbe: { httpGet: { path: /, port: 8080 }, periodSeconds: 5 }
         lifecycle: { preStop: { sleep: { seconds: 3 } } }
 YAML
-kubectl patch deployment umbrellas --patch-file patch.yaml
+kubectl patch deployment storefront --patch-file patch.yaml
 sleep 510
-kubectl rollout restart deployment umbrellas
+kubectl rollout restart deployment storefront
 sleep 970
-kubectl scale deployment umbrellas --replicas=3
+# allow-mutant drop because only the measured availability is required, and it stays above 98%
+# allow-mutant value:3 because only the measured availability is required, and it stays above 98%
+kubectl scale deployment storefront --replicas=3
 sleep 520
-kubectl rollout undo deployment umbrellas
+# allow-mutant drop because only the measured availability is required, and it stays above 98%
+kubectl rollout undo deployment storefront

@@ -17,7 +17,7 @@ protect: true
 tasks:
   file:
     mode: answer
-    check: { oneOf: [/var/log/exporter/debug.log], message: another-file }
+    check: { oneOf: [/var/log/exporter/debug.log], message: wrong-file }
   pressure:
     weight: 2
     check:

@@ -3,30 +3,32 @@ level: do
 minutes: 20
 world: { nodes: 2, seed: 60 }
 scene:
-  apply: [scene/floors.yaml, scene/house.yaml]
+  apply: [scene/namespaces.yaml, scene/pods.yaml]
   verify:
-    - { command: kubectl logs -n cellar boiler, contains: all is well }
-    - { object: { resource: pods, namespace: first-floor, name: grand-piano }, where: { status.phase: Pending } }
+    - { command: kubectl logs -n billing invoicer, contains: resumed from checkpoint }
+    - { object: { resource: pods, namespace: shop, name: recommender }, where: { status.phase: Pending } }
 protect: true
 tasks:
-  measured:
+  metrics-server:
     mode: level
     check: { command: kubectl top nodes, contains: node-1, message: no-metrics }
-  loud:
+  most-cpu:
     mode: answer
-    check: { oneOf: [inventor, pod/inventor, attic/inventor, the inventor], message: not-them }
-  heavy:
+    check: { oneOf: [forecaster, analytics/forecaster], message: wrong-pod }
+  most-memory:
     mode: answer
-    check: { oneOf: [collector, pod/collector, attic/collector, the collector], message: not-them }
-  boiler:
+    check: { oneOf: [aggregator, analytics/aggregator], message: wrong-pod }
+  previous-log:
+    keep:
+      - { object: { resource: pods, namespace: billing, name: invoicer } }
     mode: level
     check:
       all:
-        - { command: "grep -E '(^|Z |] )lit$' boiler.txt", contains: lit, message: too-late }
-        - { command: "grep 'going out$' boiler.txt", contains: valve 7, message: too-late }
-  key:
+        - { command: "grep -E '(^|Z |] )starting$' invoicer.txt", contains: starting, message: wrong-log }
+        - { command: "grep 'aborting$' invoicer.txt", contains: batch 7, message: wrong-log }
+  failed-order:
     mode: answer
-    check: { oneOf: [blue pot, the blue pot, under the blue pot, the key is under the blue pot, 蓝色的花盆, 蓝色花盆下面], message: no-key }
-  homeless:
+    check: { oneOf: [A-7731, order A-7731], message: wrong-order }
+  unschedulable:
     mode: answer
-    check: { oneOf: [grand-piano, pod/grand-piano, first-floor/grand-piano, the grand piano, grand piano], message: not-them }
+    check: { oneOf: [recommender, shop/recommender], message: wrong-pod }

@@ -1,1 +1,3 @@
-sameAsExercise: true
+scene:
+  onNodes:
+    cp-1: echo 0 > /proc/sys/net/ipv4/ip_forward

@@ -5,6 +5,6 @@ disconnect control-plane-3 control-plane-1
 sleep 5
 reconnect control-plane-3 control-plane-1
 sleep 3
-answer hopeless a
-answer five two
-answer four one
+answer cannot-win a
+answer five-members two
+answer four-members one

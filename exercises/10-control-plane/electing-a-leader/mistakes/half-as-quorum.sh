@@ -1,4 +1,4 @@
-# catches: four
-# message: four.2
-answer five 2
-answer four 2
+# catches: four-members
+# message: four-members.2
+answer five-members 2
+answer four-members 2

@@ -1,4 +1,4 @@
-# catches: in-vain
+# catches: ignored-pre-vote
 # message: no-pre-vote
 disconnect control-plane-2
 sleep 4

@@ -1,4 +1,4 @@
-# catches: handover
+# catches: transfer
 # message: not-all-follow
 poweroff control-plane-1
 sleep 3

@@ -1,3 +1,3 @@
-# catches: hopeless
-# message: hopeless.B
-answer hopeless B
+# catches: cannot-win
+# message: cannot-win.B
+answer cannot-win B

@@ -1,4 +1,4 @@
-# catches: room
+# catches: writable
 # message: still-full
-sh scene/etcd.sh del /thermometer --prefix
+sh scene/etcd.sh del /telemetry --prefix
 sh scene/etcd.sh alarm disarm

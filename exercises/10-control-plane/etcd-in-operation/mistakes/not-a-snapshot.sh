@@ -1,3 +1,3 @@
-# catches: copy
-# message: no-copy
-ssh control-plane 'echo backup > /var/lib/etcd/tonight.db'
+# catches: backup
+# message: no-backup
+ssh control-plane 'echo backup > /var/lib/etcd/pre-restore.db'

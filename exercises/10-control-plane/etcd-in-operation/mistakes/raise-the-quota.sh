@@ -1,4 +1,4 @@
-# catches: room
+# catches: writable
 # message: quota-raised
 ssh control-plane sed -i s/=524288/=8388608/ /etc/kubernetes/manifests/etcd.yaml
 sleep 60

@@ -1,4 +1,4 @@
-answer pair none
+answer tolerance none
 poweron control-plane-3
 sleep 30
 ssh control-plane-3 kubeadm reset -f

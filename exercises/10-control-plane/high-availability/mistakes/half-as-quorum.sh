@@ -1,3 +1,3 @@
-# catches: pair
-# message: pair.1
-answer pair 1
+# catches: tolerance
+# message: tolerance.1
+answer tolerance 1

@@ -1,4 +1,4 @@
-# catches: first
-# message: dark-without-1
+# catches: without-1
+# message: no-writes-without-1
 sh scene/etcd.sh 1 member add control-plane-3 --peer-urls=https://172.18.0.5:2380 --learner
 poweron control-plane-3

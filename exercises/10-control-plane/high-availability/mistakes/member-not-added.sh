@@ -1,3 +1,3 @@
-# catches: second
-# message: dark-without-2
+# catches: without-2
+# message: no-writes-without-2
 poweron control-plane-3

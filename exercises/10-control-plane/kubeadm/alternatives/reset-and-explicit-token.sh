@@ -10,4 +10,4 @@ ssh node-1 kubeadm join 172.18.0.2:6443 --token=abcdef.0123456789abcdef --discov
 ssh cp-1 cat /etc/kubernetes/admin.conf > .kube/config
 kubectl apply -f add-ons/kube-flannel.yaml
 sleep 30
-answer until 2027
+answer expiry 2027

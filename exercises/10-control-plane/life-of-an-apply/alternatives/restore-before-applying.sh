@@ -1,4 +1,4 @@
-kubectl apply -f scene/cleaners.yaml
+kubectl apply -f scene/faults.yaml
 sleep 10
 answer first controller-manager
 answer second scheduler
@@ -6,4 +6,4 @@ answer third kubelet.service
 ssh control-plane 'cp /etc/kubernetes/kube-*.yaml /etc/kubernetes/manifests/'
 ssh node-2 systemctl restart kubelet
 sleep 30
-kubectl create -f scene/play.yaml
+kubectl create -f scene/checkout.yaml

@@ -1,3 +1,3 @@
-# catches: safe
-# message: safe.7
-answer safe 7
+# catches: commit-index
+# message: commit-index.7
+answer commit-index 7

@@ -1,7 +1,7 @@
-# catches: undone
-# message: nothing-undone
+# catches: overwritten
+# message: no-conflict
 disconnect control-plane-1
 sleep 5
-sh scene/etcd.sh 1 put bridge red
-sh scene/etcd.sh 2 put bridge green
+sh scene/etcd.sh 1 put release blue
+sh scene/etcd.sh 2 put release green
 reconnect control-plane-1

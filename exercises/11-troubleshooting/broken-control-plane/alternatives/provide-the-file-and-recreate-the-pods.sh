@@ -1,4 +1,4 @@
-answer silence serve.crt
+answer missing-file serve.crt
 ssh control-plane cp /etc/kubernetes/pki/etcd/server.crt /etc/kubernetes/pki/etcd/serve.crt
 ssh control-plane 'mkdir edited; mv /etc/kubernetes/manifests/*.yaml edited/'
 ssh control-plane "sed -i 's/schedular/scheduler/; s/v1.36.30/v1.36.3/' edited/*.yaml"

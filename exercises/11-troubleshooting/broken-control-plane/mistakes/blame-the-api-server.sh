@@ -1,4 +1,4 @@
-# catches: silence
+# catches: missing-file
 # message: wrong-file
 ssh control-plane 'crictl logs $(crictl ps -aq --name apiserver | head -n 1)'
-answer silence /etc/kubernetes/pki/ca.crt
+answer missing-file /etc/kubernetes/pki/ca.crt

@@ -1,10 +1,10 @@
-# catches: memory
+# catches: api-server
 # message: destroyed
 ssh control-plane crictl ps -a
 ssh control-plane 'crictl logs $(crictl ps -aq --name etcd | head -n 1)'
-answer silence /etc/kubernetes/pki/etcd/serve.crt
+answer missing-file /etc/kubernetes/pki/etcd/serve.crt
 ssh control-plane sed -i s#etcd/serve.crt#etcd/server.crt# /etc/kubernetes/manifests/etcd.yaml
 ssh control-plane sed -i s#schedular#scheduler# /etc/kubernetes/manifests/kube-scheduler.yaml
 ssh control-plane sed -i s#v1.36.30#v1.36.3# /etc/kubernetes/manifests/kube-controller-manager.yaml
 sleep 180
-kubectl delete deployment lighthouse
+kubectl delete deployment inventory

@@ -1,3 +1,3 @@
-# catches: memory
-# message: no-answer
+# catches: api-server
+# message: not-ready
 ssh control-plane systemctl restart kubelet containerd

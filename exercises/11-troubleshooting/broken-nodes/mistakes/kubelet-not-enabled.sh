@@ -1,3 +1,3 @@
-# catches: asleep
-# message: until-tonight
+# catches: node-2
+# message: not-enabled
 ssh node-2 systemctl start kubelet

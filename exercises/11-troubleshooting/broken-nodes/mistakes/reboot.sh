@@ -1,4 +1,4 @@
-# catches: asleep
+# catches: node-2
 # message: still-not-ready
 poweroff node-2
 sleep 5

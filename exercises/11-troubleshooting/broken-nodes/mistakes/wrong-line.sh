@@ -1,4 +1,4 @@
-# catches: complaint
-# message: read-again
+# catches: invalid-field
+# message: wrong-field
 ssh node-3 journalctl -u kubelet -n 5
-answer complaint status=1/FAILURE
+answer invalid-field status=1/FAILURE

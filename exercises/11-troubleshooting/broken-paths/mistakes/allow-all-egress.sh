@@ -1,3 +1,3 @@
-# catches: vet
-# message: vet-strolls
-kubectl patch networkpolicy vet --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{}}]'
+# catches: invoicer
+# message: egress-too-wide
+kubectl patch networkpolicy invoicer --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{}}]'

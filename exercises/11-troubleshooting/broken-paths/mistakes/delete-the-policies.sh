@@ -1,3 +1,3 @@
-# catches: keeper
-# message: visitors-eat
+# catches: checkout
+# message: ingress-too-wide
 kubectl delete networkpolicy --all

@@ -1,4 +1,4 @@
-# catches: giraffes
+# catches: search
 # message: no-selector
-ip=$(kubectl get pods -l app=giraffes -o jsonpath='{.items[0].status.podIP}')
-kubectl get endpointslice giraffes-written-down -o yaml | sed "s/10.244.1.99/$ip/" | kubectl replace -f -
+ip=$(kubectl get pods -l app=search -o jsonpath='{.items[0].status.podIP}')
+kubectl get endpointslice search-manual -o yaml | sed "s/10.244.1.99/$ip/" | kubectl replace -f -

@@ -1,3 +1,3 @@
-# catches: penguins
+# catches: cart
 # message: shows-else
-kubectl rollout restart deployment penguins
+kubectl rollout restart deployment cart

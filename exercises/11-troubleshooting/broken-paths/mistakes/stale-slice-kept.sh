@@ -1,3 +1,3 @@
-# catches: giraffes
-# message: every-other
-kubectl set selector service giraffes app=giraffes
+# catches: search
+# message: stale-endpoint
+kubectl set selector service search app=search

@@ -1,3 +1,3 @@
-# catches: harp
-# message: no-key
-kubectl set env deployment harp KEY-
+# catches: pricing
+# message: wrong-variable
+kubectl set env deployment pricing CURRENCY-

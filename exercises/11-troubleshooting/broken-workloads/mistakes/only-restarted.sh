@@ -1,3 +1,3 @@
-# catches: harp
-# message: silent
+# catches: pricing
+# message: not-rolled-out
 kubectl rollout restart deployment

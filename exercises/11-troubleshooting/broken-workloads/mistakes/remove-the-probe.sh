@@ -1,3 +1,3 @@
-# catches: cello
+# catches: web
 # message: no-readiness-probe
-kubectl patch deployment cello --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
+kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'

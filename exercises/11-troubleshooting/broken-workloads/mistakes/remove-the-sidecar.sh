@@ -1,3 +1,3 @@
-# catches: viola
-# message: untuned
-kubectl patch deployment viola -p '{"spec":{"template":{"spec":{"containers":[{"name":"tuner","$patch":"delete"}]}}}}'
+# catches: reports
+# message: containers-changed
+kubectl patch deployment reports -p '{"spec":{"template":{"spec":{"containers":[{"name":"exporter","$patch":"delete"}]}}}}'

@@ -1,3 +1,3 @@
-# catches: drum
-# message: blind
-kubectl patch deployment drum -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"look-up","command":["true"]}]}}}}'
+# catches: checkout
+# message: init-container-changed
+kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"initContainers":[{"name":"wait-for-inventory","command":["true"]}]}}}}'

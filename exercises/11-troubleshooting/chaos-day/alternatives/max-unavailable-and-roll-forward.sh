@@ -6,10 +6,10 @@ value: 1000
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata: { name: umbrellas }
+metadata: { name: storefront }
 spec:
   maxUnavailable: 1
-  selector: { matchLabels: { app: umbrellas } }
+  selector: { matchLabels: { app: storefront } }
 YAML
 kubectl apply -f budget.yaml
 cat > patch.yaml <<YAML
@@ -20,7 +20,7 @@ spec:
     spec:
       priorityClassName: shop
       topologySpreadConstraints:
-      - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { app: umbrellas } } }
+      - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { app: storefront } } }
       containers:
       - name: shop
         resources: { requests: { cpu: 50m } }
@@ -28,10 +28,10 @@ spec:
         livenessProbe: { httpGet: { path: /, port: 8080 }, periodSeconds: 5 }
         lifecycle: { preStop: { exec: { command: [sleep, "3"] } } }
 YAML
-kubectl patch deployment umbrellas --patch-file patch.yaml
+kubectl patch deployment storefront --patch-file patch.yaml
 sleep 510
-kubectl rollout restart deployment umbrellas
+kubectl rollout restart deployment storefront
 sleep 970
-kubectl scale deployment umbrellas --replicas=3
+kubectl scale deployment storefront --replicas=3
 sleep 520
-kubectl set env deployment umbrellas SHELF=umbrellas
+kubectl set env deployment storefront DOC_ROOT=www

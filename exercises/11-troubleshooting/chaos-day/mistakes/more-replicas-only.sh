@@ -1,3 +1,3 @@
-# catches: nearly-all
+# catches: availability-95
 # message: too-few-served
-kubectl scale deployment umbrellas --replicas=6
+kubectl scale deployment storefront --replicas=6

@@ -1,26 +1,26 @@
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: umbrellas }
+metadata: { name: storefront }
 spec:
   replicas: 2
-  selector: { matchLabels: { app: umbrellas } }
+  selector: { matchLabels: { app: storefront } }
   template:
-    metadata: { labels: { app: umbrellas } }
+    metadata: { labels: { app: storefront } }
     spec:
       terminationGracePeriodSeconds: 5
       containers:
       - name: shop
         image: busybox:1.36
-        env: [{ name: SHELF, value: umbrellas }]
+        env: [{ name: DOC_ROOT, value: www }]
         command:
         - sh
         - -c
-        - mkdir /$SHELF; echo three umbrellas left > /umbrellas/index.html; exec httpd -f -p 8080 -h /$SHELF
+        - mkdir /$DOC_ROOT; echo Welcome to the shop > /www/index.html; exec httpd -f -p 8080 -h /$DOC_ROOT
 ---
 apiVersion: v1
 kind: Service
-metadata: { name: umbrellas }
+metadata: { name: storefront }
 spec:
   type: NodePort
-  selector: { app: umbrellas }
+  selector: { app: storefront }
   ports: [{ port: 80, targetPort: 8080, nodePort: 30080 }]

@@ -1,3 +1,3 @@
 # catches: file
-# message: another-file
+# message: wrong-file
 answer file /srv/archive/2025.tar

@@ -1,7 +1,7 @@
 sed 's/^\( *\)- --metric-resolution.*/&\n\1- --kubelet-insecure-tls/' add-ons/metrics-server.yaml | kubectl apply -f -
 sleep 60
-answer loud pod/inventor
-answer heavy attic/collector
-kubectl logs pod/boiler -n cellar -p --timestamps | tee boiler.txt
-answer key the blue pot
-answer homeless pod/grand-piano
+answer most-cpu pod/forecaster
+answer most-memory analytics/aggregator
+kubectl logs pod/invoicer -n billing -p --timestamps | tee invoicer.txt
+answer failed-order order A-7731
+answer unschedulable pod/recommender

@@ -1,3 +1,3 @@
-# catches: boiler
-# message: too-late
-kubectl logs -n cellar boiler > boiler.txt
+# catches: previous-log
+# message: wrong-log
+kubectl logs -n billing invoicer > invoicer.txt

@@ -1,3 +1,3 @@
-# catches: measured
+# catches: metrics-server
 # message: no-metrics
 kubectl apply -f add-ons/metrics-server.yaml

@@ -1,3 +1,3 @@
-# catches: loud
-# message: not-them
-answer loud pianist
+# catches: most-cpu
+# message: wrong-pod
+answer most-cpu storefront

@@ -1,11 +1,11 @@
 apiVersion: v1
 kind: Namespace
-metadata: { name: cellar }
+metadata: { name: billing }
 ---
 apiVersion: v1
 kind: Namespace
-metadata: { name: first-floor }
+metadata: { name: shop }
 ---
 apiVersion: v1
 kind: Namespace
-metadata: { name: attic }
+metadata: { name: analytics }

@@ -1,17 +1,16 @@
 apiVersion: apps/v1
-kind: Deployment
+kind: DaemonSet
 metadata:
-  name: lighthouse
+  name: edge-proxy
 spec:
-  replicas: 2
   selector:
     matchLabels:
-      app: lighthouse
+      app: edge-proxy
   template:
     metadata:
       labels:
-        app: lighthouse
+        app: edge-proxy
     spec:
       containers:
-      - name: lamp
+      - name: nginx
         image: nginx:1.27

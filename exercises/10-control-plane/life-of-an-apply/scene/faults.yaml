@@ -2,12 +2,12 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  name: cleaner-1
+  name: fault-1
 spec:
   nodeName: control-plane
   restartPolicy: Never
   containers:
-  - name: vacuum
+  - name: inject
     image: busybox
     command:
     - sh
@@ -24,13 +24,13 @@ spec:
 apiVersion: v1
 kind: Pod
 metadata:
-  name: cleaner-2
+  name: fault-2
 spec:
   nodeName: node-2
   restartPolicy: Never
   hostPID: true
   containers:
-  - name: vacuum
+  - name: inject
     image: busybox
     command: [chroot, /host, systemctl, stop, kubelet]
     securityContext:

@@ -2,19 +2,19 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: play
+  name: checkout
 spec:
   replicas: 2
   selector:
     matchLabels:
-      app: play
+      app: checkout
   template:
     metadata:
       labels:
-        app: play
+        app: checkout
     spec:
       nodeSelector:
         kubernetes.io/hostname: node-2
       containers:
-      - name: actor
+      - name: nginx
         image: nginx:1.27

@@ -1,26 +1,26 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: catalogue
+  name: pricing
 data:
-  room-1: a boat
-  room-2: two clocks
-  room-3: the last dodo
+  currency: EUR
+  free-shipping-from: "50"
+  vat-percent: "19"
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: museum
+  name: storefront
 spec:
   replicas: 1
   selector:
     matchLabels:
-      app: museum
+      app: storefront
   template:
     metadata:
       labels:
-        app: museum
+        app: storefront
     spec:
       containers:
-      - name: door
+      - name: nginx
         image: nginx:1.27

@@ -1,16 +1,17 @@
 apiVersion: apps/v1
-kind: DaemonSet
+kind: Deployment
 metadata:
-  name: sprinkler
+  name: inventory
 spec:
+  replicas: 2
   selector:
     matchLabels:
-      app: sprinkler
+      app: inventory
   template:
     metadata:
       labels:
-        app: sprinkler
+        app: inventory
     spec:
       containers:
-      - name: valve
+      - name: nginx
         image: nginx:1.27

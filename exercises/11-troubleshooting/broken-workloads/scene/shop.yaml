@@ -1,155 +1,155 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: score
+  name: pricing-config
 data:
-  Key: D major
+  Currency: EUR
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: conductor
+  name: inventory
 spec:
   selector:
     matchLabels:
-      app: conductor
+      app: inventory
   template:
     metadata:
       labels:
-        app: conductor
+        app: inventory
     spec:
       containers:
-      - name: baton
+      - name: app
         image: nginx:1.27
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: flute
+  name: orders
 spec:
   selector:
     matchLabels:
-      app: flute
+      app: orders
   template:
     metadata:
       labels:
-        app: flute
+        app: orders
     spec:
-      serviceAccountName: flutist
+      serviceAccountName: orders-api
       containers:
-      - name: player
+      - name: app
         image: nginx:1.27
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: horn
+  name: search
 spec:
   selector:
     matchLabels:
-      app: horn
+      app: search
   template:
     metadata:
       labels:
-        app: horn
+        app: search
     spec:
       nodeSelector:
         kubernetes.io/hostname: node-3
       containers:
-      - name: player
+      - name: app
         image: nginx:1.27
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: harp
+  name: pricing
 spec:
   selector:
     matchLabels:
-      app: harp
+      app: pricing
   template:
     metadata:
       labels:
-        app: harp
+        app: pricing
     spec:
       containers:
-      - name: player
+      - name: app
         image: nginx:1.27
         env:
-        - name: KEY
+        - name: CURRENCY
           valueFrom:
             configMapKeyRef:
-              name: score
-              key: key
+              name: pricing-config
+              key: currency
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: drum
+  name: checkout
 spec:
   selector:
     matchLabels:
-      app: drum
+      app: checkout
   template:
     metadata:
       labels:
-        app: drum
+        app: checkout
     spec:
       initContainers:
-      - name: look-up
+      - name: wait-for-inventory
         image: busybox
         command:
         - sh
         - -c
-        - until wget -qO- -T 1 http://conductor > /dev/null 2>&1; do echo "I do not see the conductor"; sleep 10; done
+        - until wget -qO- -T 1 http://inventory > /dev/null 2>&1; do echo "waiting for http://inventory"; sleep 10; done
       containers:
-      - name: player
+      - name: app
         image: nginx:1.27
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: viola
+  name: reports
 spec:
   selector:
     matchLabels:
-      app: viola
+      app: reports
   template:
     metadata:
       labels:
-        app: viola
+        app: reports
     spec:
       containers:
-      - name: player
+      - name: app
         image: nginx:1.27
-      - name: tuner
+      - name: exporter
         image: busybox
         env:
-        - name: PITCH
-          value: '44'
+        - name: BUFFER_MB
+          value: '16'
         command:
         - sh
         - -c
-        - if [ $PITCH -lt 400 ]; then echo "an A of $PITCH Hz? the strings would hang to the floor"; exit 1; fi; sleep 1d
+        - if [ ${BUFFER_MB:-0} -lt 64 ]; then echo "BUFFER_MB must be at least 64, got $BUFFER_MB"; exit 1; fi; sleep 1d
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: cello
+  name: web
 spec:
   selector:
     matchLabels:
-      app: cello
+      app: web
   template:
     metadata:
       labels:
-        app: cello
+        app: web
     spec:
       containers:
-      - name: player
+      - name: app
         image: nginx:1.27
         readinessProbe:
           httpGet:
-            path: /tuned
+            path: /healthz
             port: 80
           periodSeconds: 2

@@ -1,0 +1,5 @@
+tasks:
+  culprit: prefix
+  room: writable
+  copy: backup
+  dodo: restore

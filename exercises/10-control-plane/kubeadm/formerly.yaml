@@ -1,0 +1,4 @@
+tasks:
+  founded: init
+  joined: join
+  until: expiry

@@ -1,0 +1,3 @@
+tasks:
+  cleaners: inject-faults
+  curtain: ready

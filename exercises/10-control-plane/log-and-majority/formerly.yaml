@@ -1,0 +1,5 @@
+tasks:
+  undone: overwritten
+  green: replicated
+  safe: commit-index
+  alone: isolated-read

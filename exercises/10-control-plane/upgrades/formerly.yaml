@@ -1,0 +1,3 @@
+tasks:
+  light: available
+  open: uncordoned

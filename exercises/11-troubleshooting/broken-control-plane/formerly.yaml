@@ -1,0 +1,4 @@
+tasks:
+  silence: missing-file
+  memory: api-server
+  manager: controller-manager

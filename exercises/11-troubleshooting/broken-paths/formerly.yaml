@@ -1,0 +1,5 @@
+tasks:
+  penguins: cart
+  giraffes: search
+  keeper: checkout
+  vet: invoicer
