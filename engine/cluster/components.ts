@@ -8,6 +8,7 @@ import { watchEventsFor } from '../client/informer.ts'
 import { viewOf } from '../client/view.ts'
 import { keysByIndex, type LoggedChange, type Store, withoutHistory } from '../etcd/store.ts'
 import type { MachineFact } from '../node/fact.ts'
+import { isNodeLeaseDeletion } from '../node/heartbeat.ts'
 import { isRelevantToKubelets } from '../node/kubelet/pod-watch.ts'
 import { withStatusPatch } from '../node/kubelet/status/status-manager.ts'
 import { machine } from '../node/machine.ts'
@@ -102,6 +103,7 @@ const NO_MACHINES: readonly string[] = []
 /** The nodes whose kubelets are affected by a change. */
 function machinesFor(change: LoggedChange, store: Store): readonly string[] {
   if (change.resource === 'nodes') return [change.key]
+  if (isNodeLeaseDeletion(change)) return [change.before!.metadata.name]
   if (change.resource === 'configmaps' || change.resource === 'secrets') return machinesUsing(change, store)
   if (change.resource !== 'pods' || !isRelevantToKubelets(change)) return NO_MACHINES
   // After a relist, one change can replace a Pod with another of the same name, on another node or on none.

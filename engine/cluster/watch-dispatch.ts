@@ -16,6 +16,8 @@ import {
 import { viewOf } from '../client/view.ts'
 import { controllers } from '../controllers/index.ts'
 import type { LoggedChange, Store } from '../etcd/store.ts'
+import { LEASES } from '../kinds/core/node/node.ts'
+import { isNodeLeaseDeletion } from '../node/heartbeat.ts'
 import { isRelevantToKubelets } from '../node/kubelet/pod-watch.ts'
 import { isSchedulerEvent, SCHEDULER_WATCHES } from '../scheduler/scheduler.ts'
 import { schedule } from '../std/agenda.ts'
@@ -28,7 +30,7 @@ import { atOf, storeOf, type World, withController } from './world.ts'
 /** The resources that each shared informer watches. */
 const SHARED_INFORMER_WATCHES: Readonly<Record<string, readonly ResourceName[]>> = {
   'kube-scheduler': SCHEDULER_WATCHES,
-  kubelets: ['pods', 'nodes', 'configmaps', 'secrets', 'persistentvolumeclaims', 'persistentvolumes'],
+  kubelets: ['pods', 'nodes', 'configmaps', 'secrets', 'persistentvolumeclaims', 'persistentvolumes', LEASES],
   'kube-proxies': ['services', 'endpointslices.discovery.k8s.io', 'nodes'],
   coredns: ['services', 'endpointslices.discovery.k8s.io', 'namespaces', 'configmaps'],
 }
@@ -74,10 +76,13 @@ function matchingControllers(watchers: Watchers, changeMask: number, { collectio
 
 /**
  * Whether the change needs a delivery now. Most Pod changes are status updates that the kubelets and the scheduler
- * ignore; they receive those with the next relevant event.
+ * ignore; they receive those with the next relevant event. A Lease matters only if it is deleted while its Node exists.
  */
-const needsDelivery = (cohort: string, change: LoggedChange): boolean =>
-  change.resource !== 'pods' || (cohort === 'kubelets' ? isRelevantToKubelets(change) : isSchedulerEvent(change))
+function needsDelivery(cohort: string, change: LoggedChange, view: View): boolean {
+  if (change.resource === LEASES)
+    return isNodeLeaseDeletion(change) && view.get('nodes', change.before!.metadata.name) !== undefined
+  return change.resource !== 'pods' || (cohort === 'kubelets' ? isRelevantToKubelets(change) : isSchedulerEvent(change))
+}
 
 const isReachable = ({ faults }: World, client: string): boolean =>
   !hasSorted(faults.down, client) && !hasSorted(faults.stalled, client)
@@ -144,7 +149,8 @@ function dispatchChange(
     )
       next = sendToController(next, controller.name, state, cached)
   }
-  for (const cohort of watchers.cohorts) if (needsDelivery(cohort, change)) next = sendToSharedInformer(next, cohort)
+  for (const cohort of watchers.cohorts)
+    if (needsDelivery(cohort, change, view)) next = sendToSharedInformer(next, cohort)
   return next
 }
 

@@ -6,12 +6,18 @@
  * Left out: renewal jitter.
  */
 import type { Lease, Node } from '../api/types.generated.ts'
+import type { Change } from '../client/controller.ts'
+import { LEASE_NAMESPACE, LEASES } from '../kinds/core/node/node.ts'
 import { type Millis, microTimestamp, minutes, seconds, timestamp } from '../std/time.ts'
 import type { Machine } from './machine-state.ts'
 
 export const LEASE_RENEW_INTERVAL: Millis = seconds(10)
 export const LEASE_SECONDS = 40
 const STATUS_REPORT_INTERVAL: Millis = minutes(5)
+
+/** Renewals are not written, so a kubelet learns from this change that its Lease is missing. */
+export const isNodeLeaseDeletion = ({ resource, before, after }: Change): boolean =>
+  resource === LEASES && !after && before?.metadata.namespace === LEASE_NAMESPACE
 
 /** The time of the latest heartbeat up to `now`, or undefined before the first. */
 function lastHeartbeat({ kubelet }: Machine, period: Millis, now: Millis): Millis | undefined {

@@ -7,6 +7,7 @@
 
 import type { ClientContext, ClientFact, Component } from '../client/component.ts'
 import type { MachineFact } from './fact.ts'
+import { isNodeLeaseDeletion } from './heartbeat.ts'
 import { host } from './host-part.ts'
 import { containerExited, signalContainer } from './kubelet/container-process.ts'
 import { evictionManager } from './kubelet/eviction/state.ts'
@@ -30,6 +31,7 @@ import type { Machine } from './machine-state.ts'
 import { newTurn } from './new-turn.ts'
 import { deleteRecord, type NodeContext, recordOf, storeRecord } from './node-context.ts'
 import {
+  ensureLease,
   kubeletReconnected,
   kubeletStarted,
   kubeletStopped,
@@ -136,6 +138,7 @@ function onPodFact(ctx: NodeContext, fact: PodFact): void {
 function onWatchEvents(ctx: NodeContext, { changes }: Extract<ClientFact, { type: 'changes/delivered' }>): void {
   for (const change of changes) {
     if (change.resource === 'nodes') onNodeChange(ctx, change)
+    if (isNodeLeaseDeletion(change)) ensureLease(ctx)
     if (!canSyncPods(ctx)) continue
     if (change.resource === 'pods') onPodChange(ctx, change)
     if (change.resource === 'configmaps' || change.resource === 'secrets') refreshVolumes(ctx, change)

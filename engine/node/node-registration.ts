@@ -10,6 +10,7 @@ import type { Node, Pod, PodStatus } from '../api/types.generated.ts'
 import type { PrecomputedStatus } from '../apiserver/request.ts'
 import type { ClientFact } from '../client/component.ts'
 import type { ApiRequest, Change } from '../client/controller.ts'
+import { LEASE_NAMESPACE, LEASES } from '../kinds/core/node/node.ts'
 import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
 import { sortedKeys, visitSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
@@ -196,8 +197,6 @@ function withoutAddress({ podIP: _, ...status }: PodStatus): PodStatus {
   return status
 }
 
-const LEASE_NAMESPACE = 'kube-node-lease'
-
 /**
  * Sets or clears the Lease's renewTime. A Lease that is being renewed is stored without it, to avoid a write every ten
  * seconds; it is set when renewal stops.
@@ -205,7 +204,7 @@ const LEASE_NAMESPACE = 'kube-node-lease'
 export const leasePatch = (name: string, renewedAt: Millis | undefined): ApiRequest => ({
   verb: 'patch',
   patchType: 'merge',
-  resource: 'leases.coordination.k8s.io',
+  resource: LEASES,
   namespace: LEASE_NAMESPACE,
   name,
   body: { spec: { renewTime: renewedAt === undefined ? null : microTimestamp(renewedAt) } },
@@ -220,7 +219,14 @@ export function leaseCreation(node: KubeObject): ApiRequest {
     metadata: { name, namespace: LEASE_NAMESPACE, ownerReferences: [owner] },
     spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS },
   }
-  return { verb: 'create', resource: 'leases.coordination.k8s.io', namespace: LEASE_NAMESPACE, name, body }
+  return { verb: 'create', resource: LEASES, namespace: LEASE_NAMESPACE, name, body }
+}
+
+/** Recreates a missing Lease, such as one that was garbage-collected with an earlier Node of the same name. */
+export function ensureLease({ machine, at, effects }: NodeContext): void {
+  const node = at.view.get<Node>('nodes', machine.name)
+  if (node && machine.kubelet.running && !at.view.get(LEASES, `${LEASE_NAMESPACE}/${machine.name}`))
+    effects.push({ do: 'ask', ask: leaseCreation(node) })
 }
 
 /** The tag of the request that creates the Node. */
@@ -238,6 +244,7 @@ export function onNodeCreateResponse(
   if (object) ctx.effects.push({ do: 'ask', ask: leaseCreation(object) })
   else {
     ctx.effects.push({ do: 'ask', ask: leasePatch(ctx.machine.name, undefined) })
+    ensureLease(ctx)
     recordReboot(ctx)
     updateNodeStatus(ctx)
   }
