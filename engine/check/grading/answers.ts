@@ -12,8 +12,8 @@ const trimmed = (text: string): string =>
     .replace(/^the /i, '')
     .replace(/^["'`“‘](.*?)\.?["'`”’]$/, '$1')
 
-/** The prefix in `pod/web` and `deployment.apps/web`, which `kubectl get -o name` prints, or in `Pod web`. */
-const RESOURCE_PREFIX = /^([a-z]+(\.[a-z0-9.]+)?\/|(pod|node|deployment|service|serviceaccount|namespace) )/
+/** The prefix in `pod/web` and `deployment.apps/web`, which `kubectl get -o name` prints, in `kube-system/web`, or in `Pod web`. */
+const RESOURCE_PREFIX = /^([a-z][a-z0-9.-]*\/|(pod|node|deployment|service|serviceaccount|namespace) )/
 
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten'.split(' ')
 
@@ -42,7 +42,9 @@ function amountOf(text: string, isCounted: boolean): number | undefined {
 export function isSameAnswer(answer: string, expected: string): boolean {
   const [given, wanted] = [trimmed(answer), trimmed(expected)]
   const [actual, correct] = [given.toLowerCase(), wanted.toLowerCase()]
-  if (actual === correct) return true
+  if (actual === '') return false
+  // Case matters in a unit: 500M is not 500m.
+  if (actual === correct) return !/^[\d.]+m$/.test(correct) || given === wanted
   // A decimal such as the version 1.30 is not the number 1.3.
   const amount = /^[1-9]\d*\.\d+$/.test(wanted) ? undefined : amountOf(wanted, false)
   if (amount !== undefined && amount === amountOf(given, /^[\d.]+$/.test(wanted))) return true

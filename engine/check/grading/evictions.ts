@@ -1,6 +1,6 @@
 /** Checks that Pods left their nodes through the Eviction API, with their PodDisruptionBudgets in place. */
 import { equalJson } from '../../api/equal.ts'
-import type { KubeObject } from '../../api/object.ts'
+import { controllerOf, type KubeObject } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -33,16 +33,24 @@ const startsDeletion = ({ resource, before, after }: LoggedChange): boolean =>
   before.metadata.deletionTimestamp === undefined &&
   (!after || after.metadata.deletionTimestamp !== undefined)
 
-/** A drain leaves DaemonSet and mirror Pods alone, and a rollout deletes the Pods of the ReplicaSet that it shrinks. */
-function isManagedDeletion({ metadata }: Pod, earlier: readonly LoggedChange[]): boolean {
-  const owner = metadata.ownerReferences?.find(({ controller }) => controller)
+const wasEvicted = (pod: KubeObject): boolean =>
+  valueAt(pod, 'status.conditions[type=DisruptionTarget].status') === 'True'
+
+const replicasOf = (object: KubeObject): number => Number(valueAt(object, 'spec.replicas') ?? 0)
+
+/** A drain leaves DaemonSet and mirror Pods alone, and a controller deletes one Pod for each replica that it loses. */
+function isManagedDeletion(pod: Pod, earlier: readonly LoggedChange[]): boolean {
+  const owner = controllerOf(pod)
   if (!owner) return false
   if (owner.kind === 'DaemonSet' || owner.kind === 'Node') return true
-  const replicas = (object: KubeObject | undefined): number => Number(object && valueAt(object, 'spec.replicas'))
-  const scaled = earlier.findLast(
-    ({ before, after }) => before && after?.metadata.uid === owner.uid && replicas(before) !== replicas(after),
-  )
-  return scaled !== undefined && replicas(scaled.after) < replicas(scaled.before)
+  let surplus = 0
+  for (const change of earlier) {
+    const { before, after } = change
+    if (before && after?.metadata.uid === owner.uid) surplus += replicasOf(before) - replicasOf(after)
+    else if (startsDeletion(change) && controllerOf(before!)?.uid === owner.uid && !wasEvicted(before!)) surplus--
+    surplus = Math.max(0, surplus)
+  }
+  return surplus > 0
 }
 
 function checkRemoval(
@@ -57,8 +65,7 @@ function checkRemoval(
   const isDraining = objectsAfter(initial, earlier, 'nodes').some(
     (node) => node.metadata.name === pod.spec.nodeName && valueAt(node, 'spec.unschedulable') === true,
   )
-  const isEvicted = valueAt(pod, 'status.conditions[type=DisruptionTarget].status') === 'True'
-  if (!isEvicted && (isDraining || budgets.length > 0))
+  if (!wasEvicted(pod) && (isDraining || budgets.length > 0))
     return { says: 'not-evicted', facts: { object: name }, isFinal: true }
   const bypassed = budgetsOf(pod, listObjects(storeOf(initial), BUDGETS)).find(
     (original) => !budgets.some(({ spec }) => mayChangeBudgets || equalJson(spec, original.spec)),

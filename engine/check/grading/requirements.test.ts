@@ -64,6 +64,8 @@ test.each([
   [DRAIN, /^met/],
   ['kubectl cordon node-1; kubectl rollout restart deployment web; sleep 30', /^met/],
   [`${DRAIN} --disable-eviction`, /deleted instead of evicted/],
+  ['kubectl scale deployment web --replicas=1; sleep 5', /^met/],
+  ['kubectl scale deployment web --replicas=1; sleep 5; kubectl delete pods -l app=web', /deleted instead of evicted/],
   [
     `kubectl delete pdb web; ${DRAIN}; kubectl create pdb web --selector=app=web --min-available=1`,
     /PodDisruptionBudget web/,
@@ -116,6 +118,10 @@ test.each([
   ['3 or 4', '3', false],
   ['5Mi', '5', false],
   ['1.3', '1.30', false],
+  ['500M', '500m', false],
+  ['128mi', '128Mi', true],
+  ['""', '', false],
+  ['kube-system/etcd', 'etcd', true],
 ])('the answer %j for %j is accepted: %s', (answer, expected, isSame) =>
   expect(isSameAnswer(answer, expected)).toBe(isSame),
 )
