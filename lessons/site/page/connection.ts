@@ -166,7 +166,8 @@ const checkConflict = (): void => setState({ hasConflict: slot?.hasConflict() ??
 function onFrame(frame: Frame): void {
   if (frame.shared && stage) {
     savedSession = frame.shared
-    slot?.save(frame.shared)
+    // A fresh cluster may stand in for a saved session that could not be opened, which is kept until the user acts.
+    if (state.preset !== undefined || frame.shared.deeds.length > 0) slot?.save(frame.shared)
     checkConflict()
     const { preset } = stage.origin
     if (state.preset === undefined) setState({ isOutdated: isScene(preset) && frame.shared.preset !== preset })

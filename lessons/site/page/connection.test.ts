@@ -1,0 +1,47 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { closeStage, openStage } from './connection.ts'
+import { sessionName } from './saved-session.ts'
+import { load, store } from './storage.ts'
+
+function memoryStorage() {
+  const items = new Map<string, string>()
+  return {
+    get length() {
+      return items.size
+    },
+    key: (at: number) => [...items.keys()][at] ?? null,
+    getItem: (name: string) => items.get(name) ?? null,
+    setItem: (name: string, text: string) => items.set(name, text),
+    removeItem: (name: string) => items.delete(name),
+  }
+}
+
+afterEach(() => {
+  closeStage()
+  vi.unstubAllGlobals()
+})
+
+test('a session that cannot be opened is kept until the user acts in the fresh cluster', () => {
+  const worker = Object.assign(new EventTarget(), { postMessage: vi.fn(), terminate: vi.fn() })
+  const globals = {
+    Worker: new Proxy(EventTarget, { construct: () => worker }),
+    localStorage: memoryStorage(),
+    sessionStorage: memoryStorage(),
+    addEventListener: vi.fn(),
+    removeEventListener: vi.fn(),
+  }
+  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
+  const sessionOf = (preset: string, ...lines: string[]) => {
+    const deeds = lines.map((line) => ({ at: 1, happened: 1, fact: { type: 'line/entered', terminal: 'main', line } }))
+    return { version: 4, preset, seed: 1, until: 1, deeds }
+  }
+  const receive = (shared: object) =>
+    worker.dispatchEvent(new MessageEvent('message', { data: { type: 'frame', frame: { shared, second: {} } } }))
+  const saved = sessionOf('lesson:a/b@9', 'ls')
+  store('localStorage', sessionName('page'), saved)
+  openStage({ name: 'page', origin: { preset: 'lesson:a/b@2', seed: 1 } }, undefined)
+  receive(sessionOf('lesson:a/b@2'))
+  expect(load('localStorage', sessionName('page'))).toEqual(saved)
+  receive(sessionOf('lesson:a/b@2', 'pwd'))
+  expect(load('localStorage', sessionName('page'))).toEqual(sessionOf('lesson:a/b@2', 'pwd'))
+})
