@@ -51,7 +51,10 @@ function Grading({ exam, run, change, strings, finish }: ExamProps & { readonly 
 export function ExamGrading(props: ExamProps) {
   const { exam, run } = props
   const [isGrading, setGrading] = useState(run.ungraded.length > 0)
-  useEffect(() => saveResult(exam, run), [run.found])
+  // The best score only rises, so it must not include a grade that is about to be replaced.
+  useEffect(() => {
+    if (!isGrading) saveResult(exam, run)
+  }, [isGrading, run.found])
   if (isGrading) return <Grading {...props} finish={() => setGrading(false)} />
   return <ExamResult {...props} gradeAgain={() => setGrading(true)} />
 }
