@@ -44,12 +44,12 @@ async function startExercise(page: Page): Promise<void> {
 test('an answer is graded immediately, and the lesson list marks the lesson as solved', async () => {
   const { page } = await site.open('/networking/services/')
   await startExercise(page)
-  await typeInto(page.locator('.answer input'), 'till.default')
+  await typeInto(page.locator('.answer input'), 'cart-api.default')
   await page.locator('.answer button').click()
   await page.locator('.task.met').waitFor()
   await runCommand(page, 'kubectl set selector service shop app=shop')
   await runCommand(page, `kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'`)
-  await runCommand(page, 'kubectl expose deployment cart --name=till --port=8080 --target-port=80')
+  await runCommand(page, 'kubectl expose deployment cart --name=cart-api --port=8080 --target-port=80')
   await page.getByText(STRINGS.en.solved).waitFor()
   await page.goto(site.address)
   await page.locator('.lesson-card .solved').waitFor()
@@ -102,7 +102,7 @@ test('a session of an earlier scene goes on with its tasks, until the user start
 })
 
 test.each([
-  ['networking/ingress/', 'kubectl set selector service news app=news'],
+  ['networking/ingress/', 'kubectl set selector service blog app=blog'],
   ['networking/network-policies/', 'kubectl apply -f add-ons/kube-network-policies.yaml'],
 ])('%s grades network connectivity', async (path, fixCommand) => {
   const { page, complaints } = await site.open(`/${path}`)

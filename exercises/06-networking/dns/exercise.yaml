@@ -3,51 +3,51 @@ level: fix
 minutes: 20
 world: { nodes: 2, seed: 31 }
 scene:
-  apply: [scene/places.yaml, scene/village.yaml, scene/post.yaml]
+  apply: [scene/namespaces.yaml, scene/shop.yaml, scene/clients.yaml]
   verify:
-    - { command: kubectl logs -n town deploy/postman --tail=1, contains: nobody called baker }
-    - { command: kubectl logs -n village deploy/crier --tail=1, contains: "what does bread cost?" }
-    - { command: kubectl exec -n village aunt -- wget -qO- http://baker, contains: Welcome }
+    - { command: kubectl logs -n billing deploy/invoicer --tail=1, contains: cannot reach catalog }
+    - { command: kubectl logs -n shop deploy/storefront --tail=1, contains: "price lookup failed" }
+    - { command: kubectl exec -n shop debug -- wget -qO- http://catalog, contains: Welcome }
 protect: true
 tasks:
-  postman:
+  cross-namespace:
     keep:
-      - { object: { resource: deployments.apps, namespace: town, name: postman }, paths: ["spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true, message: command-changed }
+      - { object: { resource: deployments.apps, namespace: billing, name: invoicer }, paths: ["spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true, message: command-changed }
     mode: eventually
     within: 15
     weight: 2
     check:
       all:
-        - { command: kubectl logs -n town deploy/postman --tail=1, contains: delivered, message: lost-letters }
-        - object: { resource: deployments.apps, namespace: town, name: postman }
+        - { command: kubectl logs -n billing deploy/invoicer --tail=1, contains: synced, message: invoicer-fails }
+        - object: { resource: deployments.apps, namespace: billing, name: invoicer }
           where: { spec.template.spec.hostAliases: absent }
-          message: note-on-the-wall
-        - { command: kubectl exec -n town deploy/postman -- printenv TO | tr A-Z a-z, contains: baker.village, message: house-number }
-  crier:
+          message: host-aliases
+        - { command: kubectl exec -n billing deploy/invoicer -- printenv CATALOG_HOST | tr A-Z a-z, contains: catalog.shop, message: not-service-name }
+  cluster-dns:
     keep:
-      - { object: { resource: deployments.apps, namespace: village, name: crier }, paths: ["spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true, message: command-changed }
+      - { object: { resource: deployments.apps, namespace: shop, name: storefront }, paths: ["spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true, message: command-changed }
     mode: eventually
     within: 15
     weight: 2
     check:
       all:
-        - { command: kubectl logs -n village deploy/crier --tail=1, contains: two pennies, message: no-price }
-        - object: { resource: deployments.apps, namespace: village, name: crier }
+        - { command: kubectl logs -n shop deploy/storefront --tail=1, contains: prices loaded, message: storefront-fails }
+        - object: { resource: deployments.apps, namespace: shop, name: storefront }
           where: { spec.template.spec.hostAliases: absent }
-          message: note-on-the-wall
-  twins:
+          message: host-aliases
+  pod-records:
     keep:
-      - { object: { resource: pods, namespace: village, name: aunt }, paths: [spec.hostAliases], replaceable: true }
-      - { object: { resource: services, namespace: village, name: baker }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: pods, namespace: shop, name: debug }, paths: [spec.hostAliases], replaceable: true }
+      - { object: { resource: services, namespace: shop, name: catalog }, paths: [spec.selector], replaceable: true }
     mode: eventually
     within: 15
     weight: 2
     check:
       all:
-        - { command: kubectl exec -n village aunt -- wget -qO- -T 2 http://twin-0.twins, contains: Welcome, message: which-twin }
-        - { command: kubectl exec -n village aunt -- wget -qO- -T 2 http://twin-1.twins, contains: Welcome, message: which-twin }
-        - { object: { resource: statefulsets.apps, namespace: village, name: twin }, where: { spec.serviceName: twins } }
-        - { routes: { name: twins, namespace: village }, to: { labels: { app: twin } } }
-  questions:
+        - { command: kubectl exec -n shop debug -- wget -qO- -T 2 http://cache-0.cache-headless, contains: Welcome, message: pod-name-fails }
+        - { command: kubectl exec -n shop debug -- wget -qO- -T 2 http://cache-1.cache-headless, contains: Welcome, message: pod-name-fails }
+        - { object: { resource: statefulsets.apps, namespace: shop, name: cache }, where: { spec.serviceName: cache-headless } }
+        - { routes: { name: cache-headless, namespace: shop }, to: { labels: { app: cache } } }
+  lookup-count:
     mode: answer
-    check: { oneOf: ["5", 五, 五个], message: count-again }
+    check: { oneOf: ["5", 五, 五个], message: wrong-count }

@@ -1,5 +1,5 @@
-kubectl set env deployment/postman -n town TO=baker.village
-kubectl patch deployment crier -n village -p '{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirst"}}}}'
-sed -i 's/serviceName: twin$/serviceName: twins/' scene/village.yaml
-kubectl replace --force -f scene/village.yaml
-answer questions 5
+kubectl set env deployment/invoicer -n billing CATALOG_HOST=catalog.shop
+kubectl patch deployment storefront -n shop -p '{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirst"}}}}'
+sed -i 's/serviceName: cache$/serviceName: cache-headless/' scene/shop.yaml
+kubectl replace --force -f scene/shop.yaml
+answer lookup-count 5

@@ -3,33 +3,33 @@ level: fix
 minutes: 30
 world: { nodes: 4, seed: 28 }
 scene:
-  apply: [scene/islands.yaml, scene/storm.yaml]
+  apply: [scene/shop.yaml, scene/node-annotations.yaml]
   verify:
-    - { reach: "ben:80", from: { name: anna } }
+    - { reach: "catalog:80", from: { name: frontend } }
 protect: true
 tasks:
-  envelope:
+  outer-address:
     mode: answer
-    check: { equals: { resource: nodes, name: node-2 }, path: "status.addresses[type=InternalIP].address", message: inner }
-  paper:
+    check: { equals: { resource: nodes, name: node-2 }, path: "status.addresses[type=InternalIP].address", message: wrong-address }
+  mtu:
     mode: answer
-    check: { oneOf: ["1450"], message: too-long }
-  carla:
+    check: { oneOf: ["1450"], message: wrong-mtu }
+  repair-node-3:
     keep:
-      - { object: { resource: pods, name: anna } }
-      - { object: { resource: pods, name: carla }, paths: [metadata.labels] }
-      - { object: { resource: services, name: carla }, paths: [spec.selector] }
-      - { object: { resource: services, name: anna }, paths: [spec.selector] }
-      - { object: { resource: pods, name: ben }, paths: [metadata.labels] }
+      - { object: { resource: pods, name: frontend } }
+      - { object: { resource: pods, name: checkout }, paths: [metadata.labels] }
+      - { object: { resource: services, name: checkout }, paths: [spec.selector] }
+      - { object: { resource: services, name: frontend }, paths: [spec.selector] }
+      - { object: { resource: pods, name: catalog }, paths: [metadata.labels] }
     mode: level
     weight: 2
-    check: { reach: "carla:80", from: { name: anna } }
-  dora:
+    check: { reach: "checkout:80", from: { name: frontend } }
+  repair-node-4:
     keep:
-      - { object: { resource: pods, name: anna } }
-      - { object: { resource: pods, name: dora }, paths: [metadata.labels] }
-      - { object: { resource: services, name: dora }, paths: [spec.selector] }
-      - { object: { resource: pods, name: ben }, paths: [metadata.labels] }
+      - { object: { resource: pods, name: frontend } }
+      - { object: { resource: pods, name: payments }, paths: [metadata.labels] }
+      - { object: { resource: services, name: payments }, paths: [spec.selector] }
+      - { object: { resource: pods, name: catalog }, paths: [metadata.labels] }
     mode: level
     weight: 2
-    check: { reach: "dora:80", from: { name: anna } }
+    check: { reach: "payments:80", from: { name: frontend } }

@@ -3,83 +3,83 @@ level: fix
 minutes: 25
 world: { nodes: 2, seed: 33, addOns: [gateway-api, gateway-controller] }
 scene:
-  apply: [scene/hall.yaml, scene/stall.yaml]
+  apply: [scene/infra.yaml, scene/storefront.yaml]
   verify:
-    - object: { resource: gateways.gateway.networking.k8s.io, namespace: hall, name: door }
+    - object: { resource: gateways.gateway.networking.k8s.io, namespace: infra, name: public }
       where: { "status.conditions[1].status": "True" }
 protect: true
 tasks:
-  let-in:
+  attach-route:
     keep:
-      - { object: { resource: httproutes.gateway.networking.k8s.io, namespace: alley, name: pickpocket }, paths: [spec] }
-      - { object: { resource: namespaces, name: alley }, paths: [metadata.labels] }
+      - { object: { resource: httproutes.gateway.networking.k8s.io, namespace: sandbox, name: catch-all }, paths: [spec] }
+      - { object: { resource: namespaces, name: sandbox }, paths: [metadata.labels] }
     mode: level
     weight: 2
     check:
       all:
         - command: >-
-            ADDRESS=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
-            curl -sS -f -H 'Host: bakery.market.example' http://$ADDRESS/
-          contains: bread
+            ADDRESS=$(kubectl get gateway public -n infra -o jsonpath='{.status.addresses[0].value}');
+            curl -sS -f -H 'Host: shop.apps.example' http://$ADDRESS/
+          contains: storefront version
           message: route-not-served
-        - object: { resource: httproutes.gateway.networking.k8s.io, namespace: alley, name: pickpocket }
+        - object: { resource: httproutes.gateway.networking.k8s.io, namespace: sandbox, name: catch-all }
           where: { "status.parents[0].conditions[type=Accepted].status": "False" }
           message: other-route-accepted
-        - object: { resource: httproutes.gateway.networking.k8s.io, namespace: bakery, name: stall }
+        - object: { resource: httproutes.gateway.networking.k8s.io, namespace: shop, name: storefront }
           where: { "status.parents[0].conditions[type=Accepted].status": "True" }
   pay:
     keep:
-      - { object: { resource: deployments.apps, namespace: bank, name: till }, paths: [spec.template] }
-      - { object: { resource: services, namespace: bank, name: till }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: deployments.apps, namespace: payments, name: payments-api }, paths: [spec.template] }
+      - { object: { resource: services, namespace: payments, name: payments-api }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
     check:
       all:
         - command: >-
-            ADDRESS=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
-            curl -sS -H 'Host: bakery.market.example' http://$ADDRESS/pay
-          contains: thank you
+            ADDRESS=$(kubectl get gateway public -n infra -o jsonpath='{.status.addresses[0].value}');
+            curl -sS -H 'Host: shop.apps.example' http://$ADDRESS/pay
+          contains: payment accepted
           message: pay-not-served
         # Without the Service, the request must fail. Otherwise a copy of the application answers it.
         - command: >-
-            ADDRESS=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
-            kubectl delete service till -n bank; sleep 2;
-            curl -sS -H 'Host: bakery.market.example' http://$ADDRESS/pay
-          contains: thank you
+            ADDRESS=$(kubectl get gateway public -n infra -o jsonpath='{.status.addresses[0].value}');
+            kubectl delete service payments-api -n payments; sleep 2;
+            curl -sS -H 'Host: shop.apps.example' http://$ADDRESS/pay
+          contains: payment accepted
           not: true
           message: other-backend
-  regulars:
+  header-rule:
     keep:
-      - { object: { resource: deployments.apps, namespace: bakery, name: new-bread }, paths: [spec.template] }
-      - { object: { resource: services, namespace: bakery, name: new-bread }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: deployments.apps, namespace: shop, name: web-v2 }, paths: [spec.template] }
+      - { object: { resource: services, namespace: shop, name: web-v2 }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
-    needs: [let-in]
+    needs: [attach-route]
     check:
       command: >-
-        ADDRESS=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
-        for i in $(seq 12); do curl -s -H 'Host: bakery.market.example' -H 'Taste: new' http://$ADDRESS/; done | grep -c walnuts
+        ADDRESS=$(kubectl get gateway public -n infra -o jsonpath='{.status.addresses[0].value}');
+        for i in $(seq 12); do curl -s -H 'Host: shop.apps.example' -H 'X-Canary: always' http://$ADDRESS/; done | grep -c version-2
       contains: "12"
       message: header-not-routed
-  half:
+  equal-split:
     keep:
-      - { object: { resource: deployments.apps, namespace: bakery, name: bread }, paths: [spec.template] }
-      - { object: { resource: services, namespace: bakery, name: bread }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: deployments.apps, namespace: shop, name: web-v1 }, paths: [spec.template] }
+      - { object: { resource: services, namespace: shop, name: web-v1 }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
-    needs: [let-in]
+    needs: [attach-route]
     check:
       all:
         - command: >-
-            ADDRESS=$(kubectl get gateway door -n hall -o jsonpath='{.status.addresses[0].value}');
-            NEW=$(for i in $(seq 60); do curl -s -H 'Host: bakery.market.example' http://$ADDRESS/; done | grep -c walnuts);
+            ADDRESS=$(kubectl get gateway public -n infra -o jsonpath='{.status.addresses[0].value}');
+            NEW=$(for i in $(seq 60); do curl -s -H 'Host: shop.apps.example' http://$ADDRESS/; done | grep -c version-2);
             [ $NEW -gt 14 ] && [ $NEW -lt 46 ] && echo half; echo $NEW
           contains: half
           message: uneven-split
         # A sample cannot tell 50:50 from 60:40, so compare the weights.
         - command: >-
-            kubectl get httproutes -n bakery -o json | jq '.items[].spec.rules[] | [.backendRefs[]? | select(.weight != 0)]
-            | (map(.name) | sort) == ["bread", "new-bread"] and (map(.weight // 1) | unique | length) == 1'
+            kubectl get httproutes -n shop -o json | jq '.items[].spec.rules[] | [.backendRefs[]? | select(.weight != 0)]
+            | (map(.name) | sort) == ["web-v1", "web-v2"] and (map(.weight // 1) | unique | length) == 1'
           contains: "true"
           message: unequal-weights
-        - { routes: { name: bread, namespace: bakery }, to: { labels: { app: bread } }, port: 80, targetPort: 5678 }
+        - { routes: { name: web-v1, namespace: shop }, to: { labels: { app: web-v1 } }, port: 80, targetPort: 5678 }

@@ -1,22 +1,22 @@
-kubectl label namespace bakery stall=rented
+kubectl label namespace shop gateway-access=granted
 kubectl apply -f - <<END
 apiVersion: gateway.networking.k8s.io/v1
 kind: ReferenceGrant
-metadata: { name: stalls, namespace: bank }
+metadata: { name: shop-routes, namespace: payments }
 spec:
-  from: [{ group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: bakery }]
-  to: [{ group: "", kind: Service, name: till }]
+  from: [{ group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop }]
+  to: [{ group: "", kind: Service, name: payments-api }]
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
-metadata: { name: stall, namespace: bakery }
+metadata: { name: storefront, namespace: shop }
 spec:
-  parentRefs: [{ name: door, namespace: hall }]
-  hostnames: [bakery.market.example]
+  parentRefs: [{ name: public, namespace: infra }]
+  hostnames: [shop.apps.example]
   rules:
     - matches: [{ path: { value: /pay } }]
-      backendRefs: [{ name: till, namespace: bank, port: 80 }]
-    - matches: [{ headers: [{ name: Taste, value: new }] }]
-      backendRefs: [{ name: new-bread, port: 80 }]
-    - backendRefs: [{ name: bread, port: 80, weight: 1 }, { name: new-bread, port: 80, weight: 1 }]
+      backendRefs: [{ name: payments-api, namespace: payments, port: 80 }]
+    - matches: [{ headers: [{ name: X-Canary, value: always }] }]
+      backendRefs: [{ name: web-v2, port: 80 }]
+    - backendRefs: [{ name: web-v1, port: 80, weight: 1 }, { name: web-v2, port: 80, weight: 1 }]
 END

@@ -3,31 +3,31 @@ level: fix
 minutes: 20
 world: { nodes: 2, seed: 32, addOns: [ingress-controller] }
 scene:
-  apply: [scene/bakery.yaml]
+  apply: [scene/shop.yaml]
   verify:
-    - { request: "http://bakery.example/", contains: this is home }
+    - { request: "http://shop.example/", contains: response from storefront }
 protect: true
 tasks:
-  not-found:
+  other-paths:
     keep:
-      - { object: { resource: deployments.apps, name: home }, paths: [spec.template] }
-      - { object: { resource: services, name: home }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: deployments.apps, name: storefront }, paths: [spec.template] }
+      - { object: { resource: services, name: storefront }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
     check:
       all:
-        - { request: "http://bakery.example/bread/rye", contains: this is home }
-        - { request: "http://bakery.example/cakes", contains: this is home }
-        - { request: "http://bakery.example/", contains: this is home }
-        - { request: "http://bakery.example/orders-archive/7", contains: this is home }
-  nobody-there:
+        - { request: "http://shop.example/products/42", contains: response from storefront }
+        - { request: "http://shop.example/about", contains: response from storefront }
+        - { request: "http://shop.example/", contains: response from storefront }
+        - { request: "http://shop.example/orders-archive/7", contains: response from storefront }
+  fix-503:
     keep:
-      - { object: { resource: deployments.apps, name: news }, paths: [spec.template.metadata.labels], message: relabelled }
-      - { object: { resource: pods, labels: { app: news } }, paths: [metadata.labels], replaceable: true, message: relabelled }
-      - { object: { resource: deployments.apps, name: news }, paths: [spec.template, spec.replicas] }
+      - { object: { resource: deployments.apps, name: blog }, paths: [spec.template.metadata.labels], message: relabelled }
+      - { object: { resource: pods, labels: { app: blog } }, paths: [metadata.labels], replaceable: true, message: relabelled }
+      - { object: { resource: deployments.apps, name: blog }, paths: [spec.template, spec.replicas] }
     mode: level
     weight: 2
-    check: { request: "http://bakery.example/news", contains: this is news }
+    check: { request: "http://shop.example/blog", contains: response from blog }
   orders:
     keep:
       - { object: { resource: deployments.apps, name: orders }, paths: [spec.template] }
@@ -36,21 +36,21 @@ tasks:
     weight: 2
     check:
       all:
-        - { request: "http://bakery.example/orders", contains: this is orders }
-        - { request: "http://bakery.example/orders/7", contains: this is orders }
-        - { request: "http://bakery.example/orders/7/items", contains: this is orders }
-  strangers:
+        - { request: "http://shop.example/orders", contains: response from orders }
+        - { request: "http://shop.example/orders/7", contains: response from orders }
+        - { request: "http://shop.example/orders/7/items", contains: response from orders }
+  other-hosts:
     keep:
-      - { object: { resource: deployments.apps, name: lost }, paths: [spec.template] }
-      - { object: { resource: services, name: lost }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: deployments.apps, name: fallback }, paths: [spec.template] }
+      - { object: { resource: services, name: fallback }, paths: [spec.selector], replaceable: true }
     mode: level
     check:
       all:
-        - { request: "http://butcher.example/ham", contains: this is lost }
-        - { request: "http://butcher.example/orders", contains: this is lost }
-        - { request: "http://www.example.org/", contains: this is lost }
-        - { request: "http://www.example.org/news", contains: this is lost }
+        - { request: "http://other.example/help", contains: response from fallback }
+        - { request: "http://other.example/orders", contains: response from fallback }
+        - { request: "http://www.example.org/", contains: response from fallback }
+        - { request: "http://www.example.org/blog", contains: response from fallback }
   certificate:
     mode: level
     weight: 2
-    check: { request: "https://bakery.example/", contains: this is home }
+    check: { request: "https://shop.example/", contains: response from storefront }

@@ -1,22 +1,22 @@
-kubectl set selector service news app=news
-openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=bakery.example -addext subjectAltName=DNS:bakery.example -keyout bakery.key -out bakery.crt
-# allow-mutant value:bakery because the Secret may have any name
-kubectl create secret tls bakery --cert=bakery.crt --key=bakery.key
-# allow-mutant value:bakery because the rules may be in a second Ingress
+kubectl set selector service blog app=blog
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=shop.example -addext subjectAltName=DNS:shop.example -keyout shop.key -out shop.crt
+# allow-mutant value:shop because the Secret may have any name
+kubectl create secret tls shop --cert=shop.crt --key=shop.key
+# allow-mutant value:shop because the rules may be in a second Ingress
 kubectl apply -f - <<END
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: { name: bakery }
+metadata: { name: shop }
 spec:
   ingressClassName: generic
-  defaultBackend: { service: { name: lost, port: { number: 80 } } }
+  defaultBackend: { service: { name: fallback, port: { number: 80 } } }
   tls:
-  - { hosts: [bakery.example], secretName: bakery }
+  - { hosts: [shop.example], secretName: shop }
   rules:
-  - host: bakery.example
+  - host: shop.example
     http:
       paths:
-      - { path: /, pathType: Prefix, backend: { service: { name: home, port: { number: 80 } } } }
-      - { path: /news, pathType: Prefix, backend: { service: { name: news, port: { number: 80 } } } }
+      - { path: /, pathType: Prefix, backend: { service: { name: storefront, port: { number: 80 } } } }
+      - { path: /blog, pathType: Prefix, backend: { service: { name: blog, port: { number: 80 } } } }
       - { path: /orders, pathType: Prefix, backend: { service: { name: orders, port: { number: 80 } } } }
 END

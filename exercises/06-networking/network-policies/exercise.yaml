@@ -7,7 +7,7 @@ scene:
   verify:
     - { reach: "api:80", from: { labels: { app: web } } }
     - { reach: "db:5432", from: { labels: { app: api } } }
-    - { reach: "db.default:5432", from: { namespace: watch, labels: { app: visitor } } }
+    - { reach: "db.default:5432", from: { namespace: monitoring, labels: { app: grafana } } }
 protect: true
 tasks:
   enforced:
@@ -30,15 +30,15 @@ tasks:
     check:
       all:
         - { reach: "db:5432", from: { labels: { app: web } }, not: true }
-        - { reach: "db:5432", from: { name: parrot }, not: true }
-        - { reach: "db.default:5432", from: { namespace: watch, labels: { app: monitor } }, not: true }
-        - { reach: "db.default:5432", from: { namespace: watch, labels: { app: visitor } }, not: true }
+        - { reach: "db:5432", from: { name: debug }, not: true }
+        - { reach: "db.default:5432", from: { namespace: monitoring, labels: { app: prometheus } }, not: true }
+        - { reach: "db.default:5432", from: { namespace: monitoring, labels: { app: grafana } }, not: true }
         - { reach: "db.default:5432", from: { namespace: staging, name: api }, not: true }
         - { reach: "db:9187", from: { labels: { app: api } }, not: true }
         - { reach: "db:5432", from: { labels: { app: api } } }
   api:
     keep:
-      - { object: { resource: pods, name: parrot }, paths: [metadata.labels] }
+      - { object: { resource: pods, name: debug }, paths: [metadata.labels] }
       - { object: { resource: services, name: api }, paths: [spec.selector, spec.ports] }
     mode: eventually
     # Opens the other end in the copy, so that its policies cannot hide a rule that is too broad.
@@ -49,14 +49,14 @@ tasks:
     weight: 2
     check:
       all:
-        - { reach: "api:80", from: { name: parrot }, not: true, message: peer-too-broad }
-        - { reach: "api.default:80", from: { namespace: watch, labels: { app: visitor } }, not: true, message: peer-too-broad }
-        - { reach: "api.default:80", from: { namespace: staging, name: monitor }, not: true, message: peer-too-broad }
+        - { reach: "api:80", from: { name: debug }, not: true, message: peer-too-broad }
+        - { reach: "api.default:80", from: { namespace: monitoring, labels: { app: grafana } }, not: true, message: peer-too-broad }
+        - { reach: "api.default:80", from: { namespace: staging, name: prometheus }, not: true, message: peer-too-broad }
         - { reach: "api.default:80", from: { namespace: staging, name: web }, not: true }
         - { reach: "api:80", from: { labels: { app: db } }, not: true }
         - { reach: "api:80", from: { labels: { app: web } } }
-        - { reach: "api.default:80", from: { namespace: watch, labels: { app: monitor } } }
-  way-out:
+        - { reach: "api.default:80", from: { namespace: monitoring, labels: { app: prometheus } } }
+  api-egress:
     keep:
       - { object: { resource: services, name: web }, paths: [spec.selector, spec.ports] }
     mode: eventually

@@ -20,8 +20,8 @@ spec:
   ingress:
   - from:
     - podSelector: { matchLabels: { app: web } }
-    - podSelector: { matchLabels: { app: monitor } }
-      namespaceSelector: { matchLabels: { team: watch } }
+    - podSelector: { matchLabels: { app: prometheus } }
+      namespaceSelector: { matchLabels: { team: monitoring } }
   egress:
   - to:
     - podSelector: { matchLabels: { app: db } }

@@ -3,34 +3,34 @@ level: explain
 minutes: 25
 world: { nodes: 2, seed: 27 }
 scene:
-  apply: [scene/house.yaml, scene/butler.yaml]
+  apply: [scene/shop.yaml, scene/checkout.yaml]
   onNodes:
     node-1: ip link set $(ip -br link | tail -n 1 | cut -d@ -f1) down
   verify:
-    - { reach: "cook:80", from: { name: maid } }
-    - { object: { resource: pods, name: butler }, where: { status.phase: Running } }
+    - { reach: "catalog:80", from: { name: frontend } }
+    - { object: { resource: pods, name: checkout }, where: { status.phase: Running } }
 protect: true
 tasks:
   gateway:
     mode: answer
-    check: { oneOf: [10.244.1.1], message: not-next }
-  butler:
+    check: { oneOf: [10.244.1.1], message: wrong-gateway }
+  repair-link:
     keep:
-      - { object: { resource: pods, name: butler }, paths: [metadata.labels] }
-      - { object: { resource: services, name: butler }, paths: [spec.selector], replaceable: true }
+      - { object: { resource: pods, name: checkout }, paths: [metadata.labels] }
+      - { object: { resource: services, name: checkout }, paths: [spec.selector], replaceable: true }
     mode: level
     weight: 2
     check:
       all:
-        - { reach: "butler:80", from: { name: maid } }
-        - { reach: "butler:80", from: { name: gardener } }
-  postman:
+        - { reach: "checkout:80", from: { name: frontend } }
+        - { reach: "checkout:80", from: { name: worker } }
+  host-network:
     mode: level
     weight: 2
     check:
       all:
-        - { command: curl -s -m 1 http://172.18.0.4, contains: Welcome to nginx, message: no-letterbox }
-        - object: { resource: pods, name: postman }
+        - { command: curl -s -m 1 http://172.18.0.4, contains: Welcome to nginx, message: no-response }
+        - object: { resource: pods, name: edge-proxy }
           where: { spec.hostNetwork: true, spec.nodeName: node-2 }
           message: not-host-network
-        - { container: { resource: pods, name: postman }, image: "nginx:1.27" }
+        - { container: { resource: pods, name: edge-proxy }, image: "nginx:1.27" }

@@ -9,7 +9,7 @@ scene:
     - { object: { resource: deployments.apps, name: cart }, where: { status.readyReplicas: 1 } }
 protect: true
 tasks:
-  shop-answers:
+  fix-shop:
     mode: level
     weight: 2
     keep:
@@ -17,18 +17,18 @@ tasks:
       - { object: { resource: pods, labels: { app: shop } }, paths: [metadata.labels], replaceable: true, message: relabelled }
       - { object: { resource: deployments.apps, name: shop }, paths: [spec.template, spec.replicas] }
     check: { routes: { name: shop }, to: { labels: { app: shop } }, port: 80, targetPort: 80 }
-  cart-answers:
+  fix-cart:
     keep:
       - { object: { resource: deployments.apps, name: cart }, paths: [spec.template] }
     mode: level
     weight: 2
     check: { routes: { name: cart }, to: { labels: { app: cart } }, port: 80, targetPort: 80 }
-  till:
+  second-service:
     mode: level
     weight: 2
-    check: { routes: { name: till }, to: { labels: { app: cart } }, port: 8080, targetPort: 80 }
-  its-name:
+    check: { routes: { name: cart-api }, to: { labels: { app: cart } }, port: 8080, targetPort: 80 }
+  dns-name:
     mode: answer
     check:
-      oneOf: [till.default, till.default.svc, till.default.svc.cluster.local]
+      oneOf: [cart-api.default, cart-api.default.svc, cart-api.default.svc.cluster.local]
       message: wrong-name

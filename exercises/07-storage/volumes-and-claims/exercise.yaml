@@ -3,46 +3,46 @@ level: fix
 minutes: 20
 world: { nodes: 1, seed: 36 }
 scene:
-  apply: [scene/allotment.yaml]
+  apply: [scene/storage.yaml]
   verify:
-    - { object: { resource: persistentvolumes, name: corner }, where: { status.phase: Released } }
-    - { object: { resource: persistentvolumes, name: rose-bed }, where: { status.phase: Bound } }
-    - { object: { resource: persistentvolumeclaims, name: beans }, where: { status.phase: Pending } }
-    - { object: { resource: pods, name: autumn }, where: { status.phase: Succeeded } }
+    - { object: { resource: persistentvolumes, name: pv-archive }, where: { status.phase: Released } }
+    - { object: { resource: persistentvolumes, name: pv-reports }, where: { status.phase: Bound } }
+    - { object: { resource: persistentvolumeclaims, name: uploads }, where: { status.phase: Pending } }
+    - { object: { resource: pods, name: export }, where: { status.phase: Succeeded } }
 protect: true
 tasks:
-  beans:
+  bind-claim:
     keep:
-      - { object: { resource: persistentvolumes, name: wide }, paths: [spec.accessModes, spec.capacity, spec.hostPath, spec.storageClassName, spec.persistentVolumeReclaimPolicy] }
-      - { object: { resource: persistentvolumeclaims, name: beans }, paths: [spec.resources.requests.storage], replaceable: true }
+      - { object: { resource: persistentvolumes, name: pv-large }, paths: [spec.accessModes, spec.capacity, spec.hostPath, spec.storageClassName, spec.persistentVolumeReclaimPolicy] }
+      - { object: { resource: persistentvolumeclaims, name: uploads }, paths: [spec.resources.requests.storage], replaceable: true }
     mode: eventually
     within: 30
     weight: 2
     check:
-      object: { resource: persistentvolumeclaims, name: beans }
-      where: { status.phase: Bound, spec.volumeName: wide }
+      object: { resource: persistentvolumeclaims, name: uploads }
+      where: { status.phase: Bound, spec.volumeName: pv-large }
       message: not-bound
-  corner:
+  reuse-volume:
     keep:
-      - { object: { resource: persistentvolumes, name: corner }, paths: [spec.hostPath.path], replaceable: true }
+      - { object: { resource: persistentvolumes, name: pv-archive }, paths: [spec.hostPath.path], replaceable: true }
     mode: eventually
     within: 30
     weight: 2
     check:
       all:
-        - { object: { resource: persistentvolumeclaims, name: newcomer }, where: { spec.volumeName: corner }, message: wrong-volume }
-        - { object: { resource: persistentvolumes, name: corner }, where: { status.phase: Bound, spec.claimRef.name: newcomer }, message: volume-not-bound }
-        - { object: { resource: persistentvolumeclaims, name: newcomer }, where: { status.phase: Bound } }
-        - { command: ssh node-1 cat /srv/corner/sign, contains: leeks, message: data-lost }
-  sign:
+        - { object: { resource: persistentvolumeclaims, name: archive }, where: { spec.volumeName: pv-archive }, message: wrong-volume }
+        - { object: { resource: persistentvolumes, name: pv-archive }, where: { status.phase: Bound, spec.claimRef.name: archive }, message: volume-not-bound }
+        - { object: { resource: persistentvolumeclaims, name: archive }, where: { status.phase: Bound } }
+        - { command: ssh node-1 cat /srv/pv-archive/owner, contains: finance, message: data-lost }
+  read-file:
     mode: answer
-    check: { oneOf: [leeks], message: wrong-content }
-  roses:
+    check: { oneOf: [finance], message: wrong-content }
+  retain-volume:
     keep:
-      - { object: { resource: persistentvolumes, name: rose-bed }, paths: [spec.hostPath] }
+      - { object: { resource: persistentvolumes, name: pv-reports }, paths: [spec.hostPath] }
     mode: level
     weight: 2
     check:
       all:
-        - { absent: { resource: persistentvolumeclaims, name: roses }, message: claim-exists }
-        - { object: { resource: persistentvolumes, name: rose-bed }, where: { status.phase: Released, spec.persistentVolumeReclaimPolicy: Retain }, message: not-retained }
+        - { absent: { resource: persistentvolumeclaims, name: reports }, message: claim-exists }
+        - { object: { resource: persistentvolumes, name: pv-reports }, where: { status.phase: Released, spec.persistentVolumeReclaimPolicy: Retain }, message: not-retained }

@@ -1,10 +1,10 @@
-kubectl get pvc beans -o yaml | sed 's/ReadWriteMany/ReadWriteOnce/' > beans.yaml
-kubectl replace --force -f beans.yaml
-kubectl patch pv corner --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
-echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"newcomer"},"spec":{"storageClassName":"","volumeName":"corner","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl apply -f -
-kubectl run look --image=busybox --restart=Never --overrides='{"spec":{"containers":[{"name":"look","image":"busybox","command":["cat","/plot/sign"],"volumeMounts":[{"name":"plot","mountPath":"/plot"}]}],"volumes":[{"name":"plot","persistentVolumeClaim":{"claimName":"newcomer"}}]}}'
+kubectl get pvc uploads -o yaml | sed 's/ReadWriteMany/ReadWriteOnce/' > uploads.yaml
+kubectl replace --force -f uploads.yaml
+kubectl patch pv pv-archive --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
+echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"archive"},"spec":{"storageClassName":"","volumeName":"pv-archive","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl apply -f -
+kubectl run reader --image=busybox --restart=Never --overrides='{"spec":{"containers":[{"name":"reader","image":"busybox","command":["cat","/data/owner"],"volumeMounts":[{"name":"data","mountPath":"/data"}]}],"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"archive"}}]}}'
 sleep 10
-kubectl logs look
-answer sign leeks
-kubectl patch pv rose-bed -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
-kubectl delete pvc roses
+kubectl logs reader
+answer read-file finance
+kubectl patch pv pv-reports -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+kubectl delete pvc reports

@@ -3,41 +3,41 @@ level: do
 minutes: 15
 world: { nodes: 2, seed: 35 }
 scene:
-  apply: [scene/hut.yaml]
+  apply: [scene/api.yaml]
   verify:
-    - { command: kubectl exec deploy/hut -- cat /book/guests, contains: opens the book }
+    - { command: kubectl exec deploy/api -- cat /data/access.log, contains: server started }
 protect: true
 tasks:
-  guests:
+  survive-restart:
     keep:
-      - { object: { resource: deployments.apps, name: hut }, paths: ["spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args", "spec.template.spec.containers[0].image"], replaceable: true }
+      - { object: { resource: deployments.apps, name: api }, paths: ["spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args", "spec.template.spec.containers[0].image"], replaceable: true }
     mode: eventually
-    when: kubectl exec deploy/hut -- sh -c 'echo Anna was here >> /book/guests; kill 1'
+    when: kubectl exec deploy/api -- sh -c 'echo GET /orders >> /data/access.log; kill 1'
     within: 20
     weight: 2
     check:
       all:
-        - { command: kubectl exec deploy/hut -- cat /book/guests, contains: Anna was here, message: data-lost }
+        - { command: kubectl exec deploy/api -- cat /data/access.log, contains: GET /orders, message: data-lost }
         - command: >-
-            kubectl get deployment hut -o json | jq '.spec.template.spec
-            | [.containers[].volumeMounts[]? | select(.mountPath | startswith("/book")) | .name][0] as $name
+            kubectl get deployment api -o json | jq '.spec.template.spec
+            | [.containers[].volumeMounts[]? | select(.mountPath | startswith("/data")) | .name][0] as $name
             | .volumes[]? | select(.name == $name) | has("emptyDir")'
           contains: "true"
           message: host-path
-  secret:
+  in-memory:
     mode: level
     weight: 2
     check:
       all:
-        - { command: kubectl exec deploy/hut -- mount, contains: tmpfs on /recipe type, message: not-in-memory }
-        - { command: kubectl exec deploy/hut -- sh -c 'touch /recipe/probe && echo writable', contains: writable, message: read-only }
-  height:
+        - { command: kubectl exec deploy/api -- mount, contains: tmpfs on /tokens type, message: not-in-memory }
+        - { command: kubectl exec deploy/api -- sh -c 'touch /tokens/probe && echo writable', contains: writable, message: read-only }
+  pod-labels:
     mode: level
     weight: 2
     check:
       all:
-        - { command: kubectl exec deploy/hut -- cat /about/labels, contains: 'height="2400m"', message: no-labels-file }
-        - { command: kubectl exec deploy/hut -- cat /about/labels, contains: pod-template-hash=, message: no-labels-file }
-  avalanche:
+        - { command: kubectl exec deploy/api -- cat /podinfo/labels, contains: 'tier="backend"', message: no-labels-file }
+        - { command: kubectl exec deploy/api -- cat /podinfo/labels, contains: pod-template-hash=, message: no-labels-file }
+  pod-replaced:
     mode: answer
     check: { choice: "no", options: ["yes", "no"], accept: ["n", not, 否, 不会, 不在, 没有, 不, 没了] }

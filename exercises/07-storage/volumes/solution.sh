@@ -1,3 +1,3 @@
-kubectl patch deployment hut -p '{"spec":{"template":{"spec":{"volumes":[{"name":"book","emptyDir":{}},{"name":"recipe","emptyDir":{"medium":"Memory"}},{"name":"about","downwardAPI":{"items":[{"path":"labels","fieldRef":{"fieldPath":"metadata.labels"}}]}}],"containers":[{"name":"keeper","volumeMounts":[{"name":"book","mountPath":"/book"},{"name":"recipe","mountPath":"/recipe"},{"name":"about","mountPath":"/about"}]}]}}}}'
-kubectl rollout status deployment/hut
-answer avalanche no
+kubectl patch deployment api -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","emptyDir":{}},{"name":"tokens","emptyDir":{"medium":"Memory"}},{"name":"podinfo","downwardAPI":{"items":[{"path":"labels","fieldRef":{"fieldPath":"metadata.labels"}}]}}],"containers":[{"name":"app","volumeMounts":[{"name":"data","mountPath":"/data"},{"name":"tokens","mountPath":"/tokens"},{"name":"podinfo","mountPath":"/podinfo"}]}]}}}}'
+kubectl rollout status deployment/api
+answer pod-replaced no

@@ -1,4 +1,4 @@
-# catches: postman
-# message: note-on-the-wall
-BAKER=$(kubectl get service baker -n village -o jsonpath='{.spec.clusterIP}')
-kubectl patch deployment postman -n town -p "{\"spec\":{\"template\":{\"spec\":{\"hostAliases\":[{\"ip\":\"$BAKER\",\"hostnames\":[\"baker\"]}]}}}}"
+# catches: cross-namespace
+# message: host-aliases
+BAKER=$(kubectl get service catalog -n shop -o jsonpath='{.spec.clusterIP}')
+kubectl patch deployment invoicer -n billing -p "{\"spec\":{\"template\":{\"spec\":{\"hostAliases\":[{\"ip\":\"$BAKER\",\"hostnames\":[\"catalog\"]}]}}}}"

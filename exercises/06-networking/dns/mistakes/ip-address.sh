@@ -1,3 +1,3 @@
-# catches: postman
-# message: house-number
-kubectl set env deployment/postman -n town TO=$(kubectl get service baker -n village -o jsonpath='{.spec.clusterIP}')
+# catches: cross-namespace
+# message: not-service-name
+kubectl set env deployment/invoicer -n billing CATALOG_HOST=$(kubectl get service catalog -n shop -o jsonpath='{.spec.clusterIP}')

@@ -1,4 +1,4 @@
-# catches: twins
-# message: which-twin
-kubectl delete service twins -n village
-kubectl expose statefulset twin -n village --name=twins --port=80
+# catches: pod-records
+# message: pod-name-fails
+kubectl delete service cache-headless -n shop
+kubectl expose statefulset cache -n shop --name=cache-headless --port=80

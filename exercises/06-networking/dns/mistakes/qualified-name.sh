@@ -1,4 +1,4 @@
-# catches: crier
+# catches: cluster-dns
 # message: command-changed
-sed -i 's|http://baker |http://baker.village.svc.cluster.local |' scene/post.yaml
-kubectl apply -f scene/post.yaml
+sed -i 's|http://catalog |http://catalog.shop.svc.cluster.local |' scene/clients.yaml
+kubectl apply -f scene/clients.yaml

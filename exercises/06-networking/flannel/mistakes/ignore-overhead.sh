@@ -1,3 +1,3 @@
-# catches: paper
-# message: too-long
-answer paper 1500
+# catches: mtu
+# message: wrong-mtu
+answer mtu 1500

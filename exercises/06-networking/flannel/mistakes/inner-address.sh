@@ -1,3 +1,3 @@
-# catches: envelope
-# message: inner
-answer envelope 10.244.1.3
+# catches: outer-address
+# message: wrong-address
+answer outer-address 10.244.1.3

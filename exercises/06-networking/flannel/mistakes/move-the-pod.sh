@@ -1,4 +1,4 @@
-# catches: carla
+# catches: repair-node-3
 # message: destroyed
-kubectl delete pod carla
-kubectl run carla --image=nginx:1.27 -l name=carla --overrides='{"spec":{"nodeName":"node-1"}}'
+kubectl delete pod checkout
+kubectl run checkout --image=nginx:1.27 -l name=checkout --overrides='{"spec":{"nodeName":"node-1"}}'

@@ -1,3 +1,3 @@
-# catches: dora
+# catches: repair-node-4
 # message: changed
-kubectl set selector service dora name=ben
+kubectl set selector service payments name=catalog

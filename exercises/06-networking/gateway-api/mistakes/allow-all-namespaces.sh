@@ -1,3 +1,3 @@
-# catches: let-in
+# catches: attach-route
 # message: other-route-accepted
-kubectl patch gateway door -n hall --type=json -p '[{"op": "replace", "path": "/spec/listeners/0/allowedRoutes", "value": {"namespaces": {"from": "All"}}}]'
+kubectl patch gateway public -n infra --type=json -p '[{"op": "replace", "path": "/spec/listeners/0/allowedRoutes", "value": {"namespaces": {"from": "All"}}}]'

@@ -1,3 +1,3 @@
-# catches: let-in
+# catches: attach-route
 # message: destroyed
-kubectl delete httproute pickpocket -n alley
+kubectl delete httproute catch-all -n sandbox

@@ -1,12 +1,12 @@
-# catches: let-in
+# catches: attach-route
 # message: route-not-served
 kubectl apply -f - <<END
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
-metadata: { name: stall, namespace: hall }
+metadata: { name: storefront, namespace: infra }
 spec:
-  parentRefs: [{ name: door }]
-  hostnames: [bakery.market.example]
+  parentRefs: [{ name: public }]
+  hostnames: [shop.apps.example]
   rules:
-    - backendRefs: [{ name: bread, namespace: bakery, port: 80 }]
+    - backendRefs: [{ name: web-v1, namespace: shop, port: 80 }]
 END

@@ -1,4 +1,4 @@
-# catches: half
+# catches: equal-split
 # message: unequal-weights
-kubectl label namespace bakery stall=rented
-kubectl patch httproute stall -n bakery --type=json -p '[{"op":"replace","path":"/spec/rules/1/backendRefs","value":[{"name":"bread","port":80,"weight":55},{"name":"new-bread","port":80,"weight":45}]}]'
+kubectl label namespace shop gateway-access=granted
+kubectl patch httproute storefront -n shop --type=json -p '[{"op":"replace","path":"/spec/rules/1/backendRefs","value":[{"name":"web-v1","port":80,"weight":55},{"name":"web-v2","port":80,"weight":45}]}]'

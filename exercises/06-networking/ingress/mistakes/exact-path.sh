@@ -1,3 +1,3 @@
 # catches: orders
 # message: shows-else
-kubectl create ingress orders --class=generic --rule=bakery.example/orders=orders:80
+kubectl create ingress orders --class=generic --rule=shop.example/orders=orders:80

@@ -1,3 +1,3 @@
-# catches: not-found
+# catches: other-paths
 # message: shows-else
-kubectl create ingress bread --class=generic --rule='bakery.example/bread*=home:80'
+kubectl create ingress products --class=generic --rule='shop.example/products*=storefront:80'

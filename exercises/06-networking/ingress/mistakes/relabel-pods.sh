@@ -1,3 +1,3 @@
-# catches: nobody-there
+# catches: fix-503
 # message: relabelled
-kubectl label pods -l app=news app=newspaper --overwrite
+kubectl label pods -l app=blog app=weblog --overwrite

@@ -1,3 +1,3 @@
-# catches: strangers
+# catches: other-hosts
 # message: shows-else
-kubectl create ingress extra --class=generic --rule='/orders*=orders:80' --rule='/*=lost:80'
+kubectl create ingress extra --class=generic --rule='/orders*=orders:80' --rule='/*=fallback:80'

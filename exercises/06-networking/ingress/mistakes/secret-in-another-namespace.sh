@@ -1,6 +1,6 @@
 # catches: certificate
 # message: wrong-certificate
-kubectl create namespace safe
-openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=bakery.example -keyout bakery.key -out bakery.crt
-kubectl create secret tls bakery -n safe --cert=bakery.crt --key=bakery.key
-kubectl patch ingress bakery -p '{"spec": {"tls": [{"hosts": ["bakery.example"], "secretName": "bakery"}]}}'
+kubectl create namespace certs
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=shop.example -keyout shop.key -out shop.crt
+kubectl create secret tls shop -n certs --cert=shop.crt --key=shop.key
+kubectl patch ingress shop -p '{"spec": {"tls": [{"hosts": ["shop.example"], "secretName": "shop"}]}}'

@@ -1,5 +1,5 @@
 # catches: certificate
 # message: wrong-certificate
-openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=www.bakery.example -keyout bakery.key -out bakery.crt
-kubectl create secret tls bakery --cert=bakery.crt --key=bakery.key
-kubectl patch ingress bakery -p '{"spec": {"tls": [{"hosts": ["bakery.example"], "secretName": "bakery"}]}}'
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=www.shop.example -keyout shop.key -out shop.crt
+kubectl create secret tls shop --cert=shop.crt --key=shop.key
+kubectl patch ingress shop -p '{"spec": {"tls": [{"hosts": ["shop.example"], "secretName": "shop"}]}}'

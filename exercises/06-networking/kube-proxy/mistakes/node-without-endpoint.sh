@@ -1,3 +1,3 @@
-# catches: origin
-# message: closed-door
-kubectl patch service dentist -p '{"spec":{"externalTrafficPolicy":"Local"}}'
+# catches: source-address
+# message: node-not-responding
+kubectl patch service booking -p '{"spec":{"externalTrafficPolicy":"Local"}}'

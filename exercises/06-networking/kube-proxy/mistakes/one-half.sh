@@ -1,3 +1,3 @@
-# catches: chance
-# message: other-odds
-answer chance 0.5
+# catches: probability
+# message: wrong-probability
+answer probability 0.5

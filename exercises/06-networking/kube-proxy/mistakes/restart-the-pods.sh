@@ -1,3 +1,3 @@
-# catches: sticky
-# message: always-the-same
-kubectl rollout restart deployment dentist
+# catches: no-affinity
+# message: has-affinity
+kubectl rollout restart deployment booking

@@ -1,3 +1,3 @@
-# catches: origin
-# message: from-the-corridor
-kubectl scale deployment dentist --replicas=6
+# catches: source-address
+# message: address-not-preserved
+kubectl scale deployment booking --replicas=6

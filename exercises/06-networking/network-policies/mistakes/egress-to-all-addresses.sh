@@ -1,4 +1,4 @@
-# catches: way-out
+# catches: api-egress
 # message: metadata-reachable
 kubectl apply -f add-ons/kube-network-policies.yaml
 kubectl apply -f - <<END

@@ -10,6 +10,6 @@ spec:
   ingress:
   - from:
     - podSelector: { matchLabels: { app: web } }
-    - podSelector: { matchLabels: { app: monitor } }
-    - namespaceSelector: { matchLabels: { team: watch } }
+    - podSelector: { matchLabels: { app: prometheus } }
+    - namespaceSelector: { matchLabels: { team: monitoring } }
 END

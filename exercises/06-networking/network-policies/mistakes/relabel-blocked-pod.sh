@@ -1,3 +1,3 @@
 # catches: api
 # message: changed
-kubectl label pod parrot app=other --overwrite
+kubectl label pod debug app=other --overwrite

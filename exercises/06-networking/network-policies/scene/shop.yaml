@@ -57,33 +57,33 @@ spec:
 ---
 apiVersion: v1
 kind: Pod
-metadata: { name: parrot, labels: { app: monitor } }
+metadata: { name: debug, labels: { app: prometheus } }
 spec:
   containers:
     - { name: main, image: "nginx:alpine" }
 ---
 apiVersion: v1
 kind: Namespace
-metadata: { name: watch, labels: { team: watch } }
+metadata: { name: monitoring, labels: { team: monitoring } }
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: monitor, namespace: watch }
+metadata: { name: prometheus, namespace: monitoring }
 spec:
-  selector: { matchLabels: { app: monitor } }
+  selector: { matchLabels: { app: prometheus } }
   template:
-    metadata: { labels: { app: monitor } }
+    metadata: { labels: { app: prometheus } }
     spec:
       containers:
         - { name: main, image: "nginx:alpine" }
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: visitor, namespace: watch }
+metadata: { name: grafana, namespace: monitoring }
 spec:
-  selector: { matchLabels: { app: visitor } }
+  selector: { matchLabels: { app: grafana } }
   template:
-    metadata: { labels: { app: visitor } }
+    metadata: { labels: { app: grafana } }
     spec:
       containers:
         - { name: main, image: "nginx:alpine" }

@@ -14,7 +14,7 @@ spec:
 ---
 apiVersion: v1
 kind: Pod
-metadata: { name: monitor, namespace: staging, labels: { app: monitor } }
+metadata: { name: prometheus, namespace: staging, labels: { app: prometheus } }
 spec:
   containers:
     - { name: main, image: "nginx:alpine" }

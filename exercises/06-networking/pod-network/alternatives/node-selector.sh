@@ -1,9 +1,9 @@
-answer gateway $(kubectl exec gardener -- ip route | awk '/default/ {print $3}')
+answer gateway $(kubectl exec worker -- ip route | awk '/default/ {print $3}')
 for veth in $(ssh node-1 ip -br link | grep veth | cut -d@ -f1); do ssh node-1 ip link set $veth up; done
 kubectl apply -f - <<END
 apiVersion: v1
 kind: Pod
-metadata: { name: postman }
+metadata: { name: edge-proxy }
 spec:
   hostNetwork: true
   nodeSelector: { kubernetes.io/hostname: node-2 }

@@ -1,3 +1,3 @@
 # catches: gateway
-# message: not-next
+# message: wrong-gateway
 answer gateway 172.18.0.4

@@ -1,4 +1,4 @@
-# catches: butler
+# catches: repair-link
 # message: destroyed
-kubectl get pod butler -o yaml | sed 's/^spec:/spec:\n  hostNetwork: true/' > butler.yaml
-kubectl replace --force -f butler.yaml
+kubectl get pod checkout -o yaml | sed 's/^spec:/spec:\n  hostNetwork: true/' > checkout.yaml
+kubectl replace --force -f checkout.yaml

@@ -1,3 +1,3 @@
-# catches: till
+# catches: second-service
 # message: wrong-target-port
-kubectl expose deployment cart --name=till --port=8080
+kubectl expose deployment cart --name=cart-api --port=8080

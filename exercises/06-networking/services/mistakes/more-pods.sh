@@ -1,4 +1,4 @@
-# catches: shop-answers
+# catches: fix-shop
 # message: changed
 kubectl scale deployment shop --replicas=4
 kubectl rollout status deployment/shop

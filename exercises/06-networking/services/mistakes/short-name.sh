@@ -1,3 +1,3 @@
-# catches: its-name
+# catches: dns-name
 # message: wrong-name
-answer its-name till
+answer dns-name cart-api

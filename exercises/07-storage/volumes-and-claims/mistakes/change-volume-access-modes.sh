@@ -1,3 +1,3 @@
-# catches: beans
+# catches: bind-claim
 # message: changed
-kubectl patch pv wide -p '{"spec":{"accessModes":["ReadWriteMany"]}}'
+kubectl patch pv pv-large -p '{"spec":{"accessModes":["ReadWriteMany"]}}'

@@ -1,3 +1,3 @@
-# catches: roses
+# catches: retain-volume
 # message: destroyed
-kubectl delete pvc roses
+kubectl delete pvc reports

@@ -1,4 +1,4 @@
-# catches: beans
+# catches: bind-claim
 # message: not-bound
-kubectl get pvc beans -o yaml > beans.yaml
-kubectl replace --force -f beans.yaml
+kubectl get pvc uploads -o yaml > uploads.yaml
+kubectl replace --force -f uploads.yaml

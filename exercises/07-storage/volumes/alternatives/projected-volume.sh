@@ -3,16 +3,16 @@ spec:
   template:
     spec:
       containers:
-      - name: keeper
+      - name: app
         volumeMounts:
-        - { name: memory, mountPath: /recipe }
-        - { name: data, mountPath: /book }
-        - { name: info, mountPath: /about }
+        - { name: memory, mountPath: /tokens }
+        - { name: data, mountPath: /data }
+        - { name: info, mountPath: /podinfo }
       volumes:
       - { name: memory, emptyDir: { medium: Memory, sizeLimit: 8Mi } }
       - { name: data, emptyDir: {} }
       - name: info
         projected: { sources: [{ downwardAPI: { items: [{ path: labels, fieldRef: { fieldPath: metadata.labels } }] } }] }
 END
-kubectl patch deployment hut --patch-file patch.yaml
-answer avalanche No
+kubectl patch deployment api --patch-file patch.yaml
+answer pod-replaced No

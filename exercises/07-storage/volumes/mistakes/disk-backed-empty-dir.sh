@@ -1,4 +1,4 @@
-# catches: secret
+# catches: in-memory
 # message: not-in-memory
-kubectl patch deployment hut -p '{"spec":{"template":{"spec":{"volumes":[{"name":"recipe","emptyDir":{}}],"containers":[{"name":"keeper","volumeMounts":[{"name":"recipe","mountPath":"/recipe"}]}]}}}}'
-kubectl rollout status deployment/hut
+kubectl patch deployment api -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tokens","emptyDir":{}}],"containers":[{"name":"app","volumeMounts":[{"name":"tokens","mountPath":"/tokens"}]}]}}}}'
+kubectl rollout status deployment/api

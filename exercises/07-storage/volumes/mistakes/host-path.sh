@@ -1,4 +1,4 @@
-# catches: guests
+# catches: survive-restart
 # message: host-path
-kubectl patch deployment hut -p '{"spec":{"template":{"spec":{"volumes":[{"name":"book","hostPath":{"path":"/srv/book","type":"DirectoryOrCreate"}}],"containers":[{"name":"keeper","volumeMounts":[{"name":"book","mountPath":"/book"}]}]}}}}'
-kubectl rollout status deployment/hut
+kubectl patch deployment api -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","hostPath":{"path":"/srv/data","type":"DirectoryOrCreate"}}],"containers":[{"name":"app","volumeMounts":[{"name":"data","mountPath":"/data"}]}]}}}}'
+kubectl rollout status deployment/api

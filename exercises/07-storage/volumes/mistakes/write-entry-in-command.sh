@@ -1,3 +1,3 @@
-# catches: guests
+# catches: survive-restart
 # message: changed
-kubectl patch deployment hut -p '{"spec":{"template":{"spec":{"containers":[{"name":"keeper","command":["sh","-c","mkdir /book; echo Anna was here > /book/guests; sleep 1d"]}]}}}}'
+kubectl patch deployment api -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":["sh","-c","mkdir /data; echo GET /orders > /data/access.log; sleep 1d"]}]}}}}'

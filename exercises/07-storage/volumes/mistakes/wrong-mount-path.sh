@@ -1,4 +1,4 @@
-# catches: guests
+# catches: survive-restart
 # message: data-lost
-kubectl patch deployment hut -p '{"spec":{"template":{"spec":{"volumes":[{"name":"book","emptyDir":{}}],"containers":[{"name":"keeper","volumeMounts":[{"name":"book","mountPath":"/books"}]}]}}}}'
-kubectl rollout status deployment/hut
+kubectl patch deployment api -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","emptyDir":{}}],"containers":[{"name":"app","volumeMounts":[{"name":"data","mountPath":"/logs"}]}]}}}}'
+kubectl rollout status deployment/api

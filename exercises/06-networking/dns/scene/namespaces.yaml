@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: Namespace
-metadata: { name: village }
+metadata: { name: shop }
 ---
 apiVersion: v1
 kind: Namespace
-metadata: { name: town }
+metadata: { name: billing }

@@ -1,62 +1,62 @@
 apiVersion: v1
 kind: PersistentVolume
 metadata:
-  name: narrow
+  name: pv-small
 spec:
   capacity:
     storage: 2Gi
   accessModes: [ReadWriteOnce]
   hostPath:
-    path: /srv/narrow
+    path: /srv/pv-small
 ---
 apiVersion: v1
 kind: PersistentVolume
 metadata:
-  name: wide
+  name: pv-large
 spec:
   capacity:
     storage: 5Gi
   accessModes: [ReadWriteOnce]
   hostPath:
-    path: /srv/wide
+    path: /srv/pv-large
 ---
 apiVersion: v1
 kind: PersistentVolume
 metadata:
-  name: corner
+  name: pv-archive
 spec:
   capacity:
     storage: 1Gi
   accessModes: [ReadWriteOnce]
   hostPath:
-    path: /srv/corner
+    path: /srv/pv-archive
   claimRef:
     namespace: default
-    name: berg-family
+    name: old-archive
     uid: 6d1b1c5e-0f5b-4d67-9d3a-2f0f6e1a7c36
 ---
 apiVersion: v1
 kind: PersistentVolume
 metadata:
-  name: rose-bed
+  name: pv-reports
 spec:
   capacity:
     storage: 1Gi
   accessModes: [ReadWriteOnce]
   persistentVolumeReclaimPolicy: Delete
   hostPath:
-    path: /tmp/rose-bed
+    path: /tmp/pv-reports
   claimRef:
     namespace: default
-    name: roses
+    name: reports
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
-  name: roses
+  name: reports
 spec:
   storageClassName: ""
-  volumeName: rose-bed
+  volumeName: pv-reports
   accessModes: [ReadWriteOnce]
   resources:
     requests:
@@ -65,7 +65,7 @@ spec:
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
-  name: beans
+  name: uploads
 spec:
   storageClassName: ""
   accessModes: [ReadWriteMany]
@@ -76,17 +76,17 @@ spec:
 apiVersion: v1
 kind: Pod
 metadata:
-  name: autumn
+  name: export
 spec:
   restartPolicy: Never
   containers:
-  - name: berg
+  - name: export
     image: busybox
-    command: [sh, -c, "echo leeks > /plot/sign"]
+    command: [sh, -c, "echo finance > /data/owner"]
     volumeMounts:
-    - name: plot
-      mountPath: /plot
+    - name: data
+      mountPath: /data
   volumes:
-  - name: plot
+  - name: data
     hostPath:
-      path: /srv/corner
+      path: /srv/pv-archive

@@ -1,17 +1,17 @@
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: keeper
+  name: ledger
 spec:
-  serviceName: keeper
+  serviceName: ledger
   replicas: 1
   selector:
     matchLabels:
-      app: keeper
+      app: ledger
   template:
     metadata:
       labels:
-        app: keeper
+        app: ledger
     spec:
       affinity:
         nodeAffinity:
@@ -23,15 +23,15 @@ spec:
                 operator: In
                 values: [node-2]
       containers:
-      - name: keeper
+      - name: ledger
         image: busybox
-        command: [sh, -c, "echo the lamp is lit >> /log/book; sleep infinity"]
+        command: [sh, -c, "echo started >> /data/journal; sleep infinity"]
         volumeMounts:
-        - name: log
-          mountPath: /log
+        - name: data
+          mountPath: /data
   volumeClaimTemplates:
   - metadata:
-      name: log
+      name: data
     spec:
       storageClassName: disk
       accessModes: [ReadWriteOnce]

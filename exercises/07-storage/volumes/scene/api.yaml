@@ -1,25 +1,25 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: hut
+  name: api
 spec:
   selector:
     matchLabels:
-      app: hut
+      app: api
   template:
     metadata:
       labels:
-        app: hut
-        height: 2400m
+        app: api
+        tier: backend
     spec:
       terminationGracePeriodSeconds: 2
       containers:
-      - name: keeper
+      - name: app
         image: busybox:1.36
         command:
         - sh
         - -c
         - |
-          mkdir -p /book; echo "the keeper opens the book" >> /book/guests
+          mkdir -p /data; echo "server started" >> /data/access.log
           trap 'exit 1' TERM
           while true; do sleep 1; done

@@ -1,31 +1,31 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: dentist
+  name: booking
 spec:
   replicas: 2
   selector:
     matchLabels:
-      app: dentist
+      app: booking
   template:
     metadata:
       labels:
-        app: dentist
+        app: booking
     spec:
       containers:
-      - name: chair
+      - name: app
         image: registry.k8s.io/e2e-test-images/agnhost:2.53
         args: [netexec]
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: dentist
+  name: booking
 spec:
   type: NodePort
   sessionAffinity: ClientIP
   selector:
-    app: dentist
+    app: booking
   ports:
   - port: 80
     targetPort: 8080
@@ -34,9 +34,9 @@ spec:
 apiVersion: v1
 kind: Pod
 metadata:
-  name: patient
+  name: frontend
 spec:
   containers:
-  - name: tooth
+  - name: client
     image: busybox:1.36
     command: [sleep, 100d]

@@ -1,0 +1,5 @@
+tasks:
+  postman: cross-namespace
+  crier: cluster-dns
+  twins: pod-records
+  questions: lookup-count

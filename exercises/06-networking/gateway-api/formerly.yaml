@@ -1,0 +1,4 @@
+tasks:
+  let-in: attach-route
+  regulars: header-rule
+  half: equal-split

@@ -1,0 +1,4 @@
+tasks:
+  chance: probability
+  sticky: no-affinity
+  origin: source-address

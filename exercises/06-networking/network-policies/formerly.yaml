@@ -1,0 +1,2 @@
+tasks:
+  way-out: api-egress

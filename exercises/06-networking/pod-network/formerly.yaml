@@ -1,0 +1,3 @@
+tasks:
+  butler: repair-link
+  postman: host-network

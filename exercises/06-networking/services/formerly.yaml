@@ -1,0 +1,5 @@
+tasks:
+  shop-answers: fix-shop
+  cart-answers: fix-cart
+  till: second-service
+  its-name: dns-name

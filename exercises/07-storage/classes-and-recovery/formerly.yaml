@@ -1,0 +1,4 @@
+tasks:
+  logbook: install-driver
+  thicker: expand
+  storm: node-failure

@@ -1,0 +1,5 @@
+tasks:
+  guests: survive-restart
+  secret: in-memory
+  height: pod-labels
+  avalanche: pod-replaced
