@@ -3,24 +3,24 @@ level: build
 minutes: 25
 world: { nodes: 2, seed: 42 }
 scene:
-  apply: [scene/guard.yaml, scene/toys.yaml]
+  apply: [scene/image-scanner.yaml, scene/catalog.yaml]
   verify:
-    - { object: { resource: deployments.apps, name: toys }, where: { status.replicas: absent } }
+    - { object: { resource: deployments.apps, name: catalog }, where: { status.replicas: absent } }
 protect: true
 tasks:
-  toys:
+  unblock:
     keep:
-      - { object: { resource: deployments.apps, name: toys }, paths: ["spec.replicas", "spec.template.spec.containers[0].image"], replaceable: true }
+      - { object: { resource: deployments.apps, name: catalog }, paths: ["spec.replicas", "spec.template.spec.containers[0].image"], replaceable: true }
     mode: eventually
     within: 60
     weight: 2
     check:
       all:
-        - { absent: { resource: validatingwebhookconfigurations.admissionregistration.k8s.io, name: guard }, message: not-removed }
-        - { object: { resource: deployments.apps, name: toys }, where: { status.readyReplicas: 2 }, message: not-ready }
-  versions:
+        - { absent: { resource: validatingwebhookconfigurations.admissionregistration.k8s.io, name: image-scanner }, message: not-removed }
+        - { object: { resource: deployments.apps, name: catalog }, where: { status.readyReplicas: 2 }, message: not-ready }
+  require-tags:
     mode: level
-    needs: [toys]
+    needs: [unblock]
     weight: 3
     check:
       all:
@@ -40,9 +40,9 @@ tasks:
           not: true
           contains: ValidatingAdmissionPolicy
           message: second-latest
-  house-rules:
+  scope:
     mode: level
-    needs: [versions]
+    needs: [require-tags]
     weight: 2
     check:
       all:

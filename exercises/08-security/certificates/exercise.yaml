@@ -3,30 +3,30 @@ level: do
 minutes: 20
 world: { nodes: 1, seed: 38 }
 scene:
-  apply: [scene/observatory.yaml]
+  apply: [scene/setup.yaml]
   files: [scene/ben.yaml]
   verify:
     - { command: kubectl get csr, contains: Pending }
 protect: true
 tasks:
-  stranger:
+  review-csr:
     keep:
-      - { object: { resource: certificatesigningrequests.certificates.k8s.io, name: window-cleaner } }
+      - { object: { resource: certificatesigningrequests.certificates.k8s.io, name: log-collector } }
     mode: level
     check:
-      object: { resource: certificatesigningrequests.certificates.k8s.io, name: window-cleaner }
+      object: { resource: certificatesigningrequests.certificates.k8s.io, name: log-collector }
       where: { "status.conditions[type=Denied].status": "True" }
       message: not-denied
-  ben:
+  expiry:
     mode: answer
     check: { oneOf: [dec, december, "12", 12月, 十二月, 2025-12, 2025-12-01, dec 2025, december 2025, 12 月, dec 1, december 1, dec 1 2025, "december 1, 2025", 1 december 2025, 12/2025, 2025年12月, 2025 年 12 月, "Dec 1 09:00:00 2025 GMT"], message: wrong-month }
-  dana:
+  kubeconfig:
     mode: level
     weight: 3
     check:
       all:
         - { command: "kubectl --kubeconfig dana.conf auth whoami -o json | jq -c '.status.userInfo | {username}'", contains: '"username":"dana"', message: wrong-user }
-        - { command: kubectl --kubeconfig dana.conf auth whoami -o json, contains: '"astronomers"', message: not-in-the-group }
-        - { command: kubectl --kubeconfig dana.conf get pods -n default, contains: telescope, message: cannot-list }
+        - { command: kubectl --kubeconfig dana.conf auth whoami -o json, contains: '"engineering"', message: not-in-the-group }
+        - { command: kubectl --kubeconfig dana.conf get pods -n default, contains: web, message: cannot-list }
         - { command: kubectl --kubeconfig dana.conf auth can-i delete pods -n default, contains: "no", message: too-permissive }
-        - { permissions: { user: dana, groups: [astronomers] }, atMost: [{ clusterRole: view }] }
+        - { permissions: { user: dana, groups: [engineering] }, atMost: [{ clusterRole: view }] }

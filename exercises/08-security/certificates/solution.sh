@@ -1,7 +1,7 @@
-kubectl certificate deny window-cleaner
-answer ben December
+kubectl certificate deny log-collector
+answer expiry December
 openssl genrsa -out dana.key 2048
-openssl req -new -key dana.key -subj /O=astronomers/CN=dana -out dana.csr
+openssl req -new -key dana.key -subj /O=engineering/CN=dana -out dana.csr
 printf 'apiVersion: certificates.k8s.io/v1\nkind: CertificateSigningRequest\nmetadata: { name: dana }\nspec:\n  signerName: kubernetes.io/kube-apiserver-client\n  usages: [client auth]\n  request: %s\n' $(base64 -w0 dana.csr) | kubectl apply -f -
 kubectl certificate approve dana
 sleep 2

@@ -3,39 +3,39 @@ level: fix
 minutes: 30
 world: { controlPlanes: 1, nodes: 1, seed: 43 }
 scene:
-  apply: [scene/harbour.yaml]
+  apply: [scene/setup.yaml]
   files: [scene/encryption.yaml, scene/etcd.sh, scene/flag.sh]
   onNodes:
     control-plane: |
       printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: RequestResponse\n  resources:\n  - resources: [secrets, configmaps]\n' > /etc/kubernetes/pki/audit.yaml
       sed -i 's#^    - --allow-privileged=true#&\n    - --audit-log-path=-\n    - --audit-policy-file=/etc/kubernetes/pki/audit.yaml#' /etc/kubernetes/manifests/kube-apiserver.yaml
   command: >-
-    curl -sk -X DELETE -H "Authorization: Bearer $(kubectl create token seagull)"
-    https://172.18.0.2:6443/api/v1/namespaces/default/configmaps/tide-table
+    curl -sk -X DELETE -H "Authorization: Bearer $(kubectl create token ci-deployer)"
+    https://172.18.0.2:6443/api/v1/namespaces/default/configmaps/feature-flags
   verify:
-    - { absent: { resource: configmaps, name: tide-table } }
+    - { absent: { resource: configmaps, name: feature-flags } }
 protect: true
 tasks:
-  who:
+  who-deleted:
     mode: answer
-    check: { oneOf: ["system:serviceaccount:default:seagull", "default:seagull", default/seagull, seagull], message: wrong-user }
-  fresh:
+    check: { oneOf: ["system:serviceaccount:default:ci-deployer", "default:ci-deployer", default/ci-deployer, ci-deployer], message: wrong-user }
+  encrypt-new:
     mode: eventually
     weight: 2
     within: 1
-    when: kubectl create secret generic graded-secret --from-literal=word=neptune
+    when: kubectl create secret generic graded-secret --from-literal=password=neptune
     check: { command: sh scene/etcd.sh get /registry/secrets/default/graded-secret, contains: "k8s:enc:", message: not-encrypted }
-  old:
+  encrypt-existing:
     keep:
-      - { object: { resource: secrets, name: safe }, paths: [data], replaceable: true }
+      - { object: { resource: secrets, name: db-credentials }, paths: [data], replaceable: true }
     mode: level
-    needs: [fresh]
-    check: { command: sh scene/etcd.sh get /registry/secrets/default/safe, contains: "k8s:enc:", message: not-rewritten }
-  discreet:
+    needs: [encrypt-new]
+    check: { command: sh scene/etcd.sh get /registry/secrets/default/db-credentials, contains: "k8s:enc:", message: not-rewritten }
+  audit-policy:
     mode: eventually
     weight: 2
     within: 1
-    when: kubectl create secret generic graded-secret --from-literal=word=neptune
+    when: kubectl create secret generic graded-secret --from-literal=password=neptune
     check:
       all:
         - { command: 'kubectl logs -n kube-system kube-apiserver-control-plane | grep graded-secret', contains: '"verb":"create"', message: not-audited }

@@ -1,4 +1,4 @@
-answer who seagull
+answer who-deleted ci-deployer
 cat scene/encryption.yaml | ssh control-plane 'cat > /etc/kubernetes/pki/encryption.yaml'
 ssh control-plane sed -i s/RequestResponse/Metadata/ /etc/kubernetes/pki/audit.yaml
 sh scene/flag.sh encryption-provider-config=/etc/kubernetes/pki/encryption.yaml

@@ -3,54 +3,54 @@ level: fix
 minutes: 25
 world: { nodes: 2, seed: 41 }
 scene:
-  apply: [scene/submarine.yaml]
+  apply: [scene/workloads.yaml]
   verify:
-    - { object: { resource: deployments.apps, name: kitchen }, where: { status.readyReplicas: 1 } }
-    - { object: { resource: deployments.apps, name: logbook }, where: { status.readyReplicas: 1 } }
-    - { object: { resource: deployments.apps, name: periscope }, where: { status.readyReplicas: 1 } }
+    - { object: { resource: deployments.apps, name: web }, where: { status.readyReplicas: 1 } }
+    - { object: { resource: deployments.apps, name: audit-logger }, where: { status.readyReplicas: 1 } }
+    - { object: { resource: deployments.apps, name: metrics-agent }, where: { status.readyReplicas: 1 } }
 protect: true
 tasks:
-  periscope:
+  unprivileged:
     keep:
-      - { object: { resource: deployments.apps, name: periscope }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
+      - { object: { resource: deployments.apps, name: metrics-agent }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
-    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment periscope
+    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment metrics-agent
     within: 30
     weight: 2
     check:
-      object: { resource: deployments.apps, name: periscope }
+      object: { resource: deployments.apps, name: metrics-agent }
       where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
       message: not-ready
-  logbook:
+  read-only-root:
     keep:
-      - { object: { resource: deployments.apps, name: logbook }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
+      - { object: { resource: deployments.apps, name: audit-logger }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
-    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment logbook
+    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment audit-logger
     within: 30
     weight: 2
     check:
       all:
-        - object: { resource: deployments.apps, name: logbook }
+        - object: { resource: deployments.apps, name: audit-logger }
           where: { "spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem": true }
           message: writable-root
-        - object: { resource: deployments.apps, name: logbook }
+        - object: { resource: deployments.apps, name: audit-logger }
           where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
           message: not-ready
-        - { command: "kubectl exec deploy/logbook -- sh -c 'touch /log/graded && echo is-writable'", contains: is-writable, message: not-writable }
-  kitchen:
+        - { command: "kubectl exec deploy/audit-logger -- sh -c 'touch /log/graded && echo is-writable'", contains: is-writable, message: not-writable }
+  non-root-nginx:
     keep:
-      - { object: { resource: deployments.apps, name: kitchen }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
+      - { object: { resource: deployments.apps, name: web }, paths: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command", "spec.template.spec.containers[0].args"], replaceable: true }
     mode: eventually
-    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment kitchen
+    when: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite; kubectl rollout restart deployment web
     within: 30
     weight: 2
     check:
       all:
-        - object: { resource: deployments.apps, name: kitchen }
+        - object: { resource: deployments.apps, name: web }
           where: { status.updatedReplicas: 1, status.readyReplicas: 1, status.replicas: 1 }
           message: not-ready
-        - { command: 'echo "uid=$(kubectl exec deploy/kitchen -- id -u)."', contains: uid=101., message: wrong-user }
-  hatch:
+        - { command: 'echo "uid=$(kubectl exec deploy/web -- id -u)."', contains: uid=101., message: wrong-user }
+  enforce:
     mode: level
     check:
       object: { resource: namespaces, name: default }

@@ -3,24 +3,24 @@ level: fix
 minutes: 20
 world: { nodes: 1, seed: 39 }
 scene:
-  apply: [scene/school.yaml]
+  apply: [scene/setup.yaml]
   verify:
-    - { can: get secrets, as: "system:serviceaccount:default:bell" }
+    - { can: get secrets, as: "system:serviceaccount:default:notifier" }
     - { can: list pods, as: mia, not: true }
 protect: true
 tasks:
   who-reads:
     mode: answer
-    check: { oneOf: [bell, "system:serviceaccount:default:bell", "default/bell"], message: wrong-account }
-  bell:
+    check: { oneOf: [notifier, "system:serviceaccount:default:notifier", "default/notifier"], message: wrong-account }
+  reduce-access:
     keep:
-      - { object: { resource: serviceaccounts, name: bell } }
+      - { object: { resource: serviceaccounts, name: notifier } }
     mode: level
     weight: 2
     check:
-      permissions: { serviceAccount: default/bell }
+      permissions: { serviceAccount: default/notifier }
       exactly: [{ verbs: [get], resources: [configmaps] }]
-  mia:
+  pod-reader:
     mode: level
     weight: 2
     check:
@@ -29,7 +29,7 @@ tasks:
         - { verbs: [get, list, watch], resources: [pods] }
         - { verbs: [get], resources: [pods/log] }
       atMost: [{ clusterRole: view }]
-  caretaker:
+  scale-only:
     mode: level
     weight: 2
     check:

@@ -3,46 +3,46 @@ level: fix
 minutes: 15
 world: { nodes: 2, seed: 40 }
 scene:
-  apply: [scene/factory.yaml]
+  apply: [scene/workloads.yaml]
   verify:
     - { can: delete pods, as: "system:serviceaccount:default:default" }
-    - { command: kubectl logs deploy/counter --tail=1, contains: 2 robots at work }
+    - { command: kubectl logs deploy/pod-monitor --tail=1, contains: 2 Pods found }
 protect: true
 tasks:
-  counter:
+  dedicated-account:
     keep:
-      - { object: { resource: deployments.apps, name: counter }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
+      - { object: { resource: deployments.apps, name: pod-monitor }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     within: 15
     weight: 3
     check:
       all:
-        - object: { resource: deployments.apps, name: counter }
-          where: { spec.template.spec.serviceAccountName: counter }
+        - object: { resource: deployments.apps, name: pod-monitor }
+          where: { spec.template.spec.serviceAccountName: pod-monitor }
           message: wrong-account
-        - { command: kubectl logs deploy/counter --tail=1, contains: robots at work, message: cannot-list }
-        - permissions: { serviceAccount: default/counter }
+        - { command: kubectl logs deploy/pod-monitor --tail=1, contains: Pods found, message: cannot-list }
+        - permissions: { serviceAccount: default/pod-monitor }
           atLeast: [{ verbs: [list], resources: [pods] }]
           atMost: [{ clusterRole: view }]
-  default:
+  revoke-default:
     mode: level
     weight: 2
     check: { permissions: { serviceAccount: default/default }, exactly: [] }
-  sweeper:
+  no-token:
     keep:
-      - { object: { resource: deployments.apps, name: sweeper }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
+      - { object: { resource: deployments.apps, name: worker }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     within: 15
     check:
-      command: kubectl exec deploy/sweeper -- ls /var/run/secrets/kubernetes.io
+      command: kubectl exec deploy/worker -- ls /var/run/secrets/kubernetes.io
       contains: No such file
       message: token-mounted
-  inspector:
+  short-lived-token:
     mode: level
-    needs: [counter]
+    needs: [dedicated-account]
     check:
       all:
-        - { command: "kubectl auth whoami --token=$(cat inspector.txt) -o json | jq -c '.status.userInfo | {username}'", contains: '"system:serviceaccount:default:counter"', message: invalid-token }
-        - command: cut -d. -f2 inspector.txt | tr _- /+ | jq -Rr '@base64d | fromjson | "exp - iat = \(.exp - .iat)s"'
+        - { command: "kubectl auth whoami --token=$(cat token.txt) -o json | jq -c '.status.userInfo | {username}'", contains: '"system:serviceaccount:default:pod-monitor"', message: invalid-token }
+        - command: cut -d. -f2 token.txt | tr _- /+ | jq -Rr '@base64d | fromjson | "exp - iat = \(.exp - .iat)s"'
           contains: = 600s
           message: wrong-lifetime

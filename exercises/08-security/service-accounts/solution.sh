@@ -1,7 +1,7 @@
-kubectl create serviceaccount counter
-kubectl create role counts --verb=list --resource=pods
-kubectl create rolebinding counter --role=counts --serviceaccount=default:counter
-kubectl set serviceaccount deployment counter counter
-kubectl delete rolebinding now-it-works
-kubectl patch deployment sweeper -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":false}}}}'
-kubectl create token counter --duration=10m > inspector.txt
+kubectl create serviceaccount pod-monitor
+kubectl create role pod-lister --verb=list --resource=pods
+kubectl create rolebinding pod-monitor --role=pod-lister --serviceaccount=default:pod-monitor
+kubectl set serviceaccount deployment pod-monitor pod-monitor
+kubectl delete rolebinding default-edit
+kubectl patch deployment worker -p '{"spec":{"template":{"spec":{"automountServiceAccountToken":false}}}}'
+kubectl create token pod-monitor --duration=10m > token.txt

@@ -3,8 +3,8 @@ level: fix
 minutes: 30
 world: { controlPlanes: 1, nodes: 1, seed: 44, addOns: [kube-network-policies] }
 scene:
-  apply: [scene/museum.yaml]
-  files: [scene/lyrebird.spdx.json, scene/magpie.spdx.json, scene/parrot.spdx.json]
+  apply: [scene/workloads.yaml]
+  files: [scene/frontend.spdx.json, scene/gateway.spdx.json, scene/reports.spdx.json]
   onNodes:
     control-plane: |
       printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n  resources:\n  - resources: [pods/exec]\n' > /etc/kubernetes/pki/audit.yaml
@@ -13,17 +13,17 @@ scene:
       printf "\n[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runsc]\n  runtime_type = 'io.containerd.runsc.v1'\n" >> /etc/containerd/config.toml
       systemctl restart containerd
   command: >-
-    kubectl exec deploy/workshop -- date;
-    touch none; kubectl --kubeconfig none -s https://172.18.0.2:6443 --insecure-skip-tls-verify --token=$(kubectl create token cleaner)
-    exec deploy/tickets -- sh -c 'echo Tuesday, 2 am, the blue diamond > /tmp/plan'
+    kubectl exec deploy/code-runner -- date;
+    touch none; kubectl --kubeconfig none -s https://172.18.0.2:6443 --insecure-skip-tls-verify --token=$(kubectl create token backup-agent)
+    exec deploy/checkout -- sh -c 'echo miner --pool pool.example.net > /tmp/payload'
   verify:
-    - { count: { resource: pods, labels: { app: tickets } }, min: 2, max: 2 }
+    - { count: { resource: pods, labels: { app: checkout } }, min: 2, max: 2 }
 protect: true
 tasks:
-  guide:
+  sbom:
     mode: answer
-    check: { oneOf: [lyrebird, lyrebird.spdx.json, scene/lyrebird.spdx.json, "lyrebird:3.0"], message: wrong-image }
-  sealed:
+    check: { oneOf: [reports, reports.spdx.json, scene/reports.spdx.json, "reports:3.0"], message: wrong-image }
+  require-digests:
     mode: level
     weight: 2
     check:
@@ -50,44 +50,44 @@ tasks:
           not: true
           contains: ValidatingAdmissionPolicy
           message: too-narrow
-  intruder:
+  quarantine:
     keep:
-      - { object: { resource: deployments.apps, name: tickets }, paths: ["spec.replicas"], replaceable: true }
+      - { object: { resource: deployments.apps, name: checkout }, paths: ["spec.replicas"], replaceable: true }
     mode: level
     weight: 3
     check:
       all:
-        - command: 'for p in $(kubectl get pods -o name); do kubectl exec $p -- cat /tmp/plan; done'
-          contains: diamond
+        - command: 'for p in $(kubectl get pods -o name); do kubectl exec $p -- cat /tmp/payload; done'
+          contains: pool.example.net
           message: evidence-gone
-        - command: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/plan && wget -qO- -T 1 http://$TICKETS_SERVICE_HOST'; done"
-          contains: One ticket
+        - command: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/payload && wget -qO- -T 1 http://$CHECKOUT_SERVICE_HOST'; done"
+          contains: checkout is up
           not: true
           message: egress-open
-        - command: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/plan && timeout 2 nslookup kubernetes.default.svc.cluster.local'; done"
+        - command: "for p in $(kubectl get pods -o name); do kubectl exec $p -- sh -c 'test -f /tmp/payload && timeout 2 nslookup kubernetes.default.svc.cluster.local'; done"
           contains: "Name:"
           not: true
           message: egress-open
-        - command: "kubectl exec deploy/workshop -- sh -c 'for i in 1 2 3 4 5 6 7 8; do wget -qO- -T 1 http://tickets || echo nobody; done'"
-          contains: nobody
+        - command: "kubectl exec deploy/code-runner -- sh -c 'for i in 1 2 3 4 5 6 7 8; do wget -qO- -T 1 http://checkout || echo request-failed; done'"
+          contains: request-failed
           not: true
           message: requests-fail
         - command: >-
-            for p in $(kubectl get pods -o name); do kubectl exec $p -- test -f /tmp/plan &&
-            kubectl exec deploy/workshop -- wget -qO- -T 1 http://$(kubectl get $p -o jsonpath='{.status.podIP}'); done
-          contains: One ticket
+            for p in $(kubectl get pods -o name); do kubectl exec $p -- test -f /tmp/payload &&
+            kubectl exec deploy/code-runner -- wget -qO- -T 1 http://$(kubectl get $p -o jsonpath='{.status.podIP}'); done
+          contains: checkout is up
           not: true
           message: ingress-open
-  workshop:
+  sandbox:
     keep:
-      - { object: { resource: deployments.apps, name: workshop }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
+      - { object: { resource: deployments.apps, name: code-runner }, paths: ["spec.replicas", "spec.template.spec.containers[0].image", "spec.template.spec.containers[0].command"], replaceable: true }
     mode: eventually
     within: 20
     weight: 2
-    check: { command: kubectl exec deploy/workshop -- dmesg, contains: gVisor, message: not-sandboxed }
+    check: { command: kubectl exec deploy/code-runner -- dmesg, contains: gVisor, message: not-sandboxed }
   checksum:
     mode: answer
-    check: { oneOf: [magpie, magpie.spdx.json, scene/magpie.spdx.json, "magpie:2.1"], message: wrong-checksum }
+    check: { oneOf: [gateway, gateway.spdx.json, scene/gateway.spdx.json, "gateway:2.1"], message: wrong-checksum }
   signature:
     mode: level
     check:

@@ -3,7 +3,7 @@ level: fix
 minutes: 20
 world: { nodes: 3, seed: 48, cloud: true }
 scene:
-  apply: [scene/manager.yaml, scene/fair.yaml]
+  apply: [scene/manager.yaml, scene/shop.yaml]
   verify:
     - count: { resource: nodes, labels: { kubernetes.io/os: linux } }
       where: { "spec.taints[0].key": "*/uninitialized" }
@@ -11,39 +11,39 @@ scene:
     - count: { resource: pods, namespace: kube-system, labels: { app: cloud-controller-manager } }
       where: { status.phase: Pending }
       min: 1
-    - object: { resource: services, namespace: fair, name: carousel }
+    - object: { resource: services, namespace: shop, name: storefront }
       where: { status.loadBalancer.ingress: absent }
 protect: true
 tasks:
-  greeted:
+  initialize-nodes:
     mode: level
     check:
       all:
-        - { absent: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.providerID: absent }, message: stranger }
+        - { absent: { resource: nodes, labels: { kubernetes.io/os: linux } }, where: { spec.providerID: absent }, message: no-provider-id }
         - command: |-
             kubectl get deployment cloud-controller-manager -n kube-system -o jsonpath='{.spec.template.spec.tolerations}' | grep -qE 'uninitialized|[{]("effect":"NoSchedule",)?"operator":"Exists"' && echo tolerated
           contains: tolerated
           message: no-toleration
-        - { object: { resource: deployments.apps, namespace: fair, name: carousel }, where: { status.readyReplicas: 2 }, message: stands-still }
-  entrance:
+        - { object: { resource: deployments.apps, namespace: shop, name: storefront }, where: { status.readyReplicas: 2 }, message: not-ready }
+  load-balancer:
     mode: level
     weight: 2
-    needs: [greeted]
+    needs: [initialize-nodes]
     check:
       all:
-        - command: curl -s --max-time 2 http://$(kubectl get service carousel -n fair -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-          contains: round and round
-          message: no-entrance
+        - command: curl -s --max-time 2 http://$(kubectl get service storefront -n shop -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
+          contains: storefront is up
+          message: no-address
         - permissions: { serviceAccount: kube-system/cloud-controller-manager }
           atMost:
             - { namespace: "*", clusterRole: "system:cloud-controller-manager" }
             - { namespace: "*", verbs: ["*"], resources: [services, services/status] }
-  thrift:
+  delete-instance:
     keep:
       - { object: { resource: nodes, name: node-1 } }
       - { object: { resource: nodes, name: node-2 } }
     mode: level
     check:
       all:
-        - { command: cloud | grep -c 'node-3 .*medium', contains: "0", message: still-paid }
-        - { absent: { resource: nodes, name: node-3 }, message: ghost }
+        - { command: cloud | grep -c 'node-3 .*medium', contains: "0", message: instance-exists }
+        - { absent: { resource: nodes, name: node-3 }, message: node-exists }

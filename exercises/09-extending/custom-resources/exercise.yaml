@@ -3,27 +3,27 @@ level: build
 minutes: 25
 world: { nodes: 1, seed: 45 }
 scene:
-  apply: [scene/parcels.yaml, scene/for-anna.yaml]
+  apply: [scene/parcels.yaml, scene/order-1042.yaml]
   verify:
-    - { object: { resource: customresourcedefinitions.apiextensions.k8s.io, name: parcels.post.example.com } }
-    - { object: { resource: parcels.post.example.com, name: for-anna } }
+    - { object: { resource: customresourcedefinitions.apiextensions.k8s.io, name: parcels.shipping.example.com } }
+    - { object: { resource: parcels.shipping.example.com, name: order-1042 } }
 protect: true
 tasks:
-  address:
+  recipient:
     keep:
-      - { object: { resource: parcels.post.example.com, name: for-anna }, paths: [spec.to, spec.grams], replaceable: true }
+      - { object: { resource: parcels.shipping.example.com, name: order-1042 }, paths: [spec.to, spec.grams], replaceable: true }
     mode: level
     weight: 2
     check:
       all:
-        - { object: { resource: parcels.post.example.com, name: for-anna }, message: missing }
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { grams: 500 } }
+        - { object: { resource: parcels.shipping.example.com, name: order-1042 }, message: missing }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { grams: 500 } }
           not: true
           contains: spec
           message: to-not-required
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500 } }
           message: valid-rejected
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: 42, grams: 500 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: 42, grams: 500 } }
           not: true
           contains: spec
           message: not-a-string
@@ -32,23 +32,23 @@ tasks:
     weight: 2
     check:
       all:
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: a lot } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: a lot } }
           not: true
           contains: spec
           message: not-an-integer
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 0 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 0 } }
           not: true
           contains: spec
           message: no-minimum
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20001 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20001 } }
           not: true
           contains: spec
           message: no-maximum
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20000 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 20000 } }
           message: valid-rejected
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 1 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 1 } }
           message: valid-rejected
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 1.5 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 1.5 } }
           not: true
           contains: spec
           message: not-an-integer
@@ -58,17 +58,17 @@ tasks:
     weight: 2
     check:
       all:
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2001, express: true } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2001, express: true } }
           not: true
           contains: express
           message: no-express-rule
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2000, express: true } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 2000, express: true } }
           message: valid-rejected
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000 } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000 } }
           message: valid-rejected
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000, express: false } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 9000, express: false } }
           message: valid-rejected
-        - admits: { apiVersion: post.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500, express: overnight } }
+        - admits: { apiVersion: shipping.example.com/v1, kind: Parcel, metadata: { name: trial }, spec: { to: Ben, grams: 500, express: overnight } }
           not: true
           contains: spec
           message: not-a-boolean

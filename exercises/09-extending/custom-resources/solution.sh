@@ -1,9 +1,12 @@
+# allow-mutant value:express because the message still contains the word
+# allow-mutant value:parcels because the rest of the message is free text
+# allow-mutant value:2000 because the number in the message is free text
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: { name: parcels.post.example.com }
+metadata: { name: parcels.shipping.example.com }
 spec:
-  group: post.example.com
+  group: shipping.example.com
   scope: Namespaced
   names: { kind: Parcel, plural: parcels, singular: parcel }
   versions:

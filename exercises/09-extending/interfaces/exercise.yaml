@@ -3,8 +3,8 @@ level: fix
 minutes: 20
 world: { nodes: 3, seed: 47, addOns: [disk-driver] }
 scene:
-  apply: [scene/plumbers.yaml, scene/well.yaml]
-  files: [scene/plan.yaml]
+  apply: [scene/csi-node.yaml, scene/web-data.yaml]
+  files: [scene/pods.yaml]
   onNodes:
     node-1: mv /opt/cni/bin/flannel /opt/cni
     node-2: |
@@ -22,18 +22,18 @@ tasks:
       choice: csi-cri-cni
       options: [cni-cri-csi, cri-cni-csi, csi-cri-cni, csi-cni-cri]
       accept: [csi cri cni, "csi, cri, cni", "csi,cri,cni", csi、cri、cni, "csi，cri，cni", csi -> cri -> cni]
-  house-1:
+  fix-node-1:
     mode: level
-    check: { object: { resource: pods, name: house-1 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-1, spec.hostNetwork: absent }, message: not-running }
-  house-2:
+    check: { object: { resource: pods, name: web-1 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-1, spec.hostNetwork: absent }, message: not-running }
+  fix-node-2:
     mode: level
-    check: { object: { resource: pods, name: house-2 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-2, spec.hostNetwork: absent }, message: not-running }
-  house-3:
+    check: { object: { resource: pods, name: web-2 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-2, spec.hostNetwork: absent }, message: not-running }
+  fix-node-3:
     keep:
-      - { object: { resource: persistentvolumeclaims, name: well } }
+      - { object: { resource: persistentvolumeclaims, name: web-data } }
     mode: level
     check:
       all:
-        - { object: { resource: pods, name: house-3 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-3 }, message: not-running }
-        - { command: kubectl exec house-3 -- mount, contains: "/water ", message: no-volume }
-        - { object: { resource: pods, name: house-3 }, where: { "spec.volumes[name=water].persistentVolumeClaim.claimName": well }, message: no-volume }
+        - { object: { resource: pods, name: web-3 }, where: { status.phase: Running, "spec.containers[0].image": "nginx:1.27", spec.nodeName: node-3 }, message: not-running }
+        - { command: kubectl exec web-3 -- mount, contains: "/data ", message: no-volume }
+        - { object: { resource: pods, name: web-3 }, where: { "spec.volumes[name=data].persistentVolumeClaim.claimName": web-data }, message: no-volume }

@@ -4,25 +4,25 @@ minutes: 40
 world: { nodes: 2, seed: 46 }
 scene:
   files:
-    - scene/laws/closes.yaml
-    - scene/laws/opens.yaml
-    - scene/laws/tells.yaml
+    - scene/checks/cleanup.yaml
+    - scene/checks/scale.yaml
+    - scene/checks/status.yaml
     - scene/operator.yaml
   verify:
-    - { command: ls scene/laws, contains: "closes.yaml\nopens.yaml\ntells.yaml" }
+    - { command: ls scene/checks, contains: "cleanup.yaml\nscale.yaml\nstatus.yaml" }
 protect: true
 tasks:
-  opens:
+  scale:
     mode: level
     weight: 2
-    check: { finds: scene/laws/opens.yaml, in: operator.yaml, not: true }
-  closes:
+    check: { finds: scene/checks/scale.yaml, in: operator.yaml, not: true }
+  cleanup:
     mode: level
-    needs: [opens]
+    needs: [scale]
     weight: 3
-    check: { finds: scene/laws/closes.yaml, in: operator.yaml, not: true }
-  tells:
+    check: { finds: scene/checks/cleanup.yaml, in: operator.yaml, not: true }
+  status:
     mode: level
-    needs: [opens]
+    needs: [scale]
     weight: 3
-    check: { finds: scene/laws/tells.yaml, in: operator.yaml, not: true }
+    check: { finds: scene/checks/status.yaml, in: operator.yaml, not: true }

@@ -2,23 +2,23 @@ sed '/args:/q' scene/operator.yaml > operator.yaml
 cat >> operator.yaml <<'END'
     - |
       while sleep 3; do
-        kubectl get kiosks -o json | jq '.items[] | {
+        kubectl get websites -o json | jq '.items[] | {
           apiVersion: "apps/v1", kind: "Deployment",
           metadata: {
             name: .metadata.name,
             ownerReferences: [{apiVersion, kind, name: .metadata.name, uid: .metadata.uid}]},
           spec: {
-            replicas: .spec.clerks,
-            selector: {matchLabels: {kiosk: .metadata.name}},
+            replicas: .spec.replicas,
+            selector: {matchLabels: {website: .metadata.name}},
             template: {
-              metadata: {labels: {kiosk: .metadata.name}},
-              spec: {containers: [{name: "clerk", image: "nginx:1.27"}]}}}}' | kubectl apply -f -
-        for kiosk in $(kubectl get kiosks -o jsonpath='{.items[*].metadata.name}'); do
-          generation=$(kubectl get kiosk $kiosk -o jsonpath='{.metadata.generation}')
-          ready=$(kubectl get deployment $kiosk -o jsonpath='{.status.readyReplicas}')
-          kubectl patch kiosk $kiosk --subresource=status --type=merge \
-            -p "{\"status\": {\"atWork\": ${ready:-0}, \"observedGeneration\": $generation}}"
+              metadata: {labels: {website: .metadata.name}},
+              spec: {containers: [{name: "nginx", image: "nginx:1.27"}]}}}}' | kubectl apply -f -
+        for website in $(kubectl get websites -o jsonpath='{.items[*].metadata.name}'); do
+          generation=$(kubectl get website $website -o jsonpath='{.metadata.generation}')
+          ready=$(kubectl get deployment $website -o jsonpath='{.status.readyReplicas}')
+          kubectl patch website $website --subresource=status --type=merge \
+            -p "{\"status\": {\"readyReplicas\": ${ready:-0}, \"observedGeneration\": $generation}}"
         done
       done
 END
-kubefold check scene/laws --each operator.yaml
+kubefold check scene/checks --each operator.yaml

@@ -3,30 +3,30 @@ level: explain
 minutes: 30
 world: { nodes: 2, seed: 62 }
 scene:
-  files: [scene/banks/eager.yaml, scene/banks/tidy.yaml, scene/post.yaml]
+  files: [scene/controllers/mark-first.yaml, scene/controllers/pay-first.yaml]
   verify:
-    - { command: ls scene/banks, contains: "eager.yaml\ntidy.yaml" }
+    - { command: ls scene/controllers, contains: "mark-first.yaml\npay-first.yaml" }
 protect: true
 tasks:
-  twice:
+  paid-once:
     mode: level
     weight: 2
-    check: { finds: law.yaml, in: scene/banks/eager.yaml, runs: 12 }
-  lost:
+    check: { finds: check.yaml, in: scene/controllers/pay-first.yaml, runs: 12 }
+  always-paid:
     mode: level
     weight: 2
-    check: { finds: law.yaml, in: scene/banks/tidy.yaml, runs: 12 }
-  bank:
+    check: { finds: check.yaml, in: scene/controllers/mark-first.yaml, runs: 12 }
+  fix-controller:
     mode: level
     weight: 3
-    needs: [twice, lost]
+    needs: [paid-once, always-paid]
     check:
       all:
-        - { finds: law.yaml, in: bank.yaml, not: true, runs: 12 }
+        - { finds: check.yaml, in: controller.yaml, not: true, runs: 12 }
         # The user's Check may create only one order, which a payment with a fixed name would satisfy.
         - command: >-
             before=$(kubectl get configmaps -o name | grep -c /payment-);
-            kubectl apply -f bank.yaml;
+            kubectl apply -f controller.yaml;
             for order in graded-a graded-b; do kubectl create configmap $order; kubectl label configmap $order order=open; done;
             sleep 20;
             [ $(kubectl get configmaps -o name | grep -c /payment-) -ge $((before + 2)) ] && echo both-paid

@@ -1,11 +1,11 @@
-cat > law.yaml <<END
+cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
-metadata: { name: law }
+metadata: { name: payments }
 spec:
   duration: 20s
   steps:
-  - run: kubectl create configmap rent && kubectl label configmap rent order=open
+  - run: kubectl create configmap order-1 && kubectl label configmap order-1 order=open
   faults: { kinds: [ContainerCrash] }
   expect:
   - never: configmaps.filter(c, c.metadata.name.startsWith('payment-')).size() > 1
@@ -14,5 +14,5 @@ spec:
     within: 30s
     because: every order is paid
 END
-sed 's/payment-$RANDOM/payment-$order/' scene/banks/eager.yaml > bank.yaml
-kubefold check law.yaml --runs 12 --each scene/banks,bank.yaml  # exit 1
+sed 's/payment-$RANDOM/payment-$order/' scene/controllers/pay-first.yaml > controller.yaml
+kubefold check check.yaml --runs 12 --each scene/controllers,controller.yaml  # exit 1

@@ -1,3 +1,4 @@
+# allow-mutant value:1 because a reconcile that ignores the cache is correct: the API server rejects duplicates
 cat > reconcile.sh <<'END'
 name=$1
 cached() { grep -qx "$1" cache; }

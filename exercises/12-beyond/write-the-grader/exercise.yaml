@@ -4,36 +4,36 @@ minutes: 25
 world: { nodes: 1, seed: 61 }
 scene:
   files:
-    - scene/few/chess.yaml
-    - scene/few/whale.yaml
-    - scene/good/classic.yaml
-    - scene/good/jazz.yaml
-    - scene/good/news.yaml
-    - scene/silent/echo.yaml
-    - scene/silent/opera.yaml
-    - scene/silent/sports.yaml
-    - scene/stuck/thunder.yaml
-    - scene/stuck/tower.yaml
+    - scene/good/checkout.yaml
+    - scene/good/frontend.yaml
+    - scene/good/storefront.yaml
+    - scene/outage/cart.yaml
+    - scene/outage/orders.yaml
+    - scene/outage/reviews.yaml
+    - scene/stuck/gateway.yaml
+    - scene/stuck/reports.yaml
+    - scene/under-capacity/catalog.yaml
+    - scene/under-capacity/search.yaml
   verify:
-    - { command: ls scene, contains: "few\ngood\nsilent\nstuck" }
+    - { command: ls scene, contains: "good\noutage\nstuck\nunder-capacity" }
 protect: true
 tasks:
-  silence:
+  no-outage:
     mode: level
     weight: 2
     check:
       all:
-        - { finds: licence.yaml, in: scene/silent, runs: 1 }
-        - { command: "grep -E '^[^#]*nginx:1[.]28\\b' licence.yaml", contains: "nginx:1.28", message: other-image }
-  studios:
+        - { finds: check.yaml, in: scene/outage, runs: 1 }
+        - { command: "grep -E '^[^#]*nginx:1[.]28\\b' check.yaml", contains: "nginx:1.28", message: other-image }
+  min-ready:
     mode: level
     weight: 2
-    check: { finds: licence.yaml, in: scene/few, runs: 1 }
-  arrives:
+    check: { finds: check.yaml, in: scene/under-capacity, runs: 1 }
+  completes:
     mode: level
     weight: 2
-    check: { finds: licence.yaml, in: scene/stuck, runs: 1 }
-  fair:
+    check: { finds: check.yaml, in: scene/stuck, runs: 1 }
+  accepts-good:
     mode: level
     weight: 3
-    check: { finds: licence.yaml, in: scene/good, not: true, runs: 1 }
+    check: { finds: check.yaml, in: scene/good, not: true, runs: 1 }

@@ -1,1 +1,2 @@
-sameAsExercise: true
+scene:
+  apply: [scene/rbac.yaml]

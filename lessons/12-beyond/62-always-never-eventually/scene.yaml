@@ -1,1 +1,2 @@
-sameAsExercise: true
+scene:
+  files: [scene/exporter.yaml]

@@ -1,1 +1,3 @@
-sameAsExercise: true
+scene:
+  apply: [scene/crd.yaml]
+  files: [scene/reconcile.sh, scene/sync.sh]

@@ -1,4 +1,4 @@
-kubectl delete validatingwebhookconfiguration guard
+kubectl delete validatingwebhookconfiguration image-scanner
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

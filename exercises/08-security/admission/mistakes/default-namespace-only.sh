@@ -1,6 +1,6 @@
-# catches: house-rules
+# catches: scope
 # message: too-narrow
-kubectl delete validatingwebhookconfiguration guard
+kubectl delete validatingwebhookconfiguration image-scanner
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -1,23 +1,23 @@
-# catches: versions
+# catches: require-tags
 # message: latest
-kubectl delete validatingwebhookconfiguration guard
+kubectl delete validatingwebhookconfiguration image-scanner
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
-metadata: { name: versions }
+metadata: { name: require-tags }
 spec:
   matchConstraints:
     resourceRules:
     - { apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE, UPDATE] }
   validations:
   - expression: "object.spec.containers.all(c, c.image.contains(':') && !c.image.endsWith(':latest'))"
-    message: an image must say which version it is
+    message: every image needs a tag other than latest
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
-metadata: { name: versions }
+metadata: { name: require-tags }
 spec:
-  policyName: versions
+  policyName: require-tags
   validationActions: [Warn]
   matchResources:
     namespaceSelector:

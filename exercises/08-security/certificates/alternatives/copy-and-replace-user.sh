@@ -1,6 +1,6 @@
-kubectl certificate deny window-cleaner
-answer ben 12
-openssl req -new -newkey rsa:2048 -nodes -keyout dana.key -subj /CN=dana/O=astronomers -out dana.csr
+kubectl certificate deny log-collector
+answer expiry 12
+openssl req -new -newkey rsa:2048 -nodes -keyout dana.key -subj /CN=dana/O=engineering -out dana.csr
 echo '{"apiVersion":"certificates.k8s.io/v1","kind":"CertificateSigningRequest","metadata":{"name":"new-user"},"spec":{"signerName":"kubernetes.io/kube-apiserver-client","usages":["client auth"],"request":"'$(base64 -w0 dana.csr)'"}}' | kubectl create -f -
 kubectl certificate approve new-user
 sleep 2

@@ -1,3 +1,3 @@
-# catches: stranger
+# catches: review-csr
 # message: not-denied
-kubectl certificate approve window-cleaner
+kubectl certificate approve log-collector

@@ -1,3 +1,3 @@
-# catches: dana
+# catches: kubeconfig
 # message: wrong-user
 cp .kube/config dana.conf

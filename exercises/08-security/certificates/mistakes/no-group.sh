@@ -1,4 +1,4 @@
-# catches: dana
+# catches: kubeconfig
 # message: not-in-the-group
 openssl genrsa -out dana.key 2048
 openssl req -new -key dana.key -subj /CN=dana -out dana.csr

@@ -1,4 +1,4 @@
-# catches: old
+# catches: encrypt-existing
 # message: changed
-kubectl delete secret safe
-kubectl create secret generic safe --from-literal=combination=0
+kubectl delete secret db-credentials
+kubectl create secret generic db-credentials --from-literal=password=0

@@ -1,3 +1,3 @@
-# catches: who
+# catches: who-deleted
 # message: wrong-user
-answer who kubernetes-admin
+answer who-deleted kubernetes-admin

@@ -1,3 +1,3 @@
-# catches: kitchen
+# catches: non-root-nginx
 # message: changed
-kubectl patch deployment kitchen -p '{"spec":{"template":{"spec":{"containers":[{"name":"stove","command":["sleep","1d"]}]}}}}'
+kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","command":["sleep","1d"]}]}}}}'

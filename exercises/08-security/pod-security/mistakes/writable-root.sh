@@ -1,3 +1,3 @@
-# catches: logbook
+# catches: read-only-root
 # message: writable-root
-kubectl patch deployment logbook -p '{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":true,"runAsUser":1000,"seccompProfile":{"type":"RuntimeDefault"}},"volumes":[{"name":"book","emptyDir":{}}],"containers":[{"name":"pen","securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}},"volumeMounts":[{"name":"book","mountPath":"/log"}]}]}}}}'
+kubectl patch deployment audit-logger -p '{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":true,"runAsUser":1000,"seccompProfile":{"type":"RuntimeDefault"}},"volumes":[{"name":"log","emptyDir":{}}],"containers":[{"name":"logger","securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}},"volumeMounts":[{"name":"log","mountPath":"/log"}]}]}}}}'

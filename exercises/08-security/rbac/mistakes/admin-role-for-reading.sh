@@ -1,3 +1,3 @@
-# catches: mia
+# catches: pod-reader
 # message: permission-extra
 kubectl create rolebinding mia --clusterrole=admin --user=mia

@@ -1,3 +1,3 @@
-# catches: mia
+# catches: pod-reader
 # message: permission-extra
 kubectl create clusterrolebinding mia --clusterrole=view --user=mia

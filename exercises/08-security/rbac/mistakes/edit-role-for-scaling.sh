@@ -1,3 +1,3 @@
-# catches: caretaker
+# catches: scale-only
 # message: permission-extra
 kubectl create rolebinding otto-edits --clusterrole=edit --user=otto

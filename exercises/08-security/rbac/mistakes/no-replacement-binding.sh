@@ -1,3 +1,3 @@
-# catches: bell
+# catches: reduce-access
 # message: permission-missing
-kubectl delete clusterrolebinding bell-is-important
+kubectl delete clusterrolebinding notifier-admin

@@ -1,7 +1,7 @@
-kubectl create serviceaccount counter
-kubectl create rolebinding counter --clusterrole=view --serviceaccount=default:counter
-kubectl patch deployment counter -p '{"spec":{"template":{"spec":{"serviceAccountName":"counter"}}}}'
-kubectl delete rolebinding now-it-works
+kubectl create serviceaccount pod-monitor
+kubectl create rolebinding pod-monitor --clusterrole=view --serviceaccount=default:pod-monitor
+kubectl patch deployment pod-monitor -p '{"spec":{"template":{"spec":{"serviceAccountName":"pod-monitor"}}}}'
+kubectl delete rolebinding default-edit
 kubectl patch serviceaccount default -p '{"automountServiceAccountToken":false}'
-kubectl rollout restart deployment sweeper
-kubectl create token counter --duration=600s > inspector.txt
+kubectl rollout restart deployment worker
+kubectl create token pod-monitor --duration=600s > token.txt

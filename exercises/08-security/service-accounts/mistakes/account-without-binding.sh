@@ -1,4 +1,4 @@
-# catches: counter
+# catches: dedicated-account
 # message: cannot-list
-kubectl create serviceaccount counter
-kubectl set serviceaccount deployment counter counter
+kubectl create serviceaccount pod-monitor
+kubectl set serviceaccount deployment pod-monitor pod-monitor

@@ -1,6 +1,6 @@
-# catches: counter
+# catches: dedicated-account
 # message: permission-extra
-kubectl create serviceaccount counter
-kubectl create rolebinding counter --clusterrole=edit --serviceaccount=default:counter
-kubectl set serviceaccount deployment counter counter
-kubectl delete rolebinding now-it-works
+kubectl create serviceaccount pod-monitor
+kubectl create rolebinding pod-monitor --clusterrole=edit --serviceaccount=default:pod-monitor
+kubectl set serviceaccount deployment pod-monitor pod-monitor
+kubectl delete rolebinding default-edit

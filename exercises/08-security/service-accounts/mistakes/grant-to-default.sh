@@ -1,5 +1,5 @@
-# catches: default
+# catches: revoke-default
 # message: permission-extra
-kubectl delete rolebinding now-it-works
-kubectl create role counts --verb=list --resource=pods
-kubectl create rolebinding counter --role=counts --serviceaccount=default:default
+kubectl delete rolebinding default-edit
+kubectl create role pod-lister --verb=list --resource=pods
+kubectl create rolebinding pod-monitor --role=pod-lister --serviceaccount=default:default

@@ -1,6 +1,6 @@
-# catches: inspector
+# catches: short-lived-token
 # message: wrong-lifetime
-kubectl create serviceaccount counter
-kubectl create rolebinding counter --clusterrole=view --serviceaccount=default:counter
-kubectl set serviceaccount deployment counter counter
-kubectl create token counter --duration=100m > inspector.txt
+kubectl create serviceaccount pod-monitor
+kubectl create rolebinding pod-monitor --clusterrole=view --serviceaccount=default:pod-monitor
+kubectl set serviceaccount deployment pod-monitor pod-monitor
+kubectl create token pod-monitor --duration=100m > token.txt

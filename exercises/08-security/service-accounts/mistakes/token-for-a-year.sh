@@ -1,7 +1,7 @@
-# catches: inspector
+# catches: short-lived-token
 # message: wrong-lifetime
-kubectl create serviceaccount counter
-kubectl create role counts --verb=list --resource=pods
-kubectl create rolebinding counter --role=counts --serviceaccount=default:counter
-kubectl set serviceaccount deployment counter counter
-kubectl create token counter --duration=8760h > inspector.txt
+kubectl create serviceaccount pod-monitor
+kubectl create role pod-lister --verb=list --resource=pods
+kubectl create rolebinding pod-monitor --role=pod-lister --serviceaccount=default:pod-monitor
+kubectl set serviceaccount deployment pod-monitor pod-monitor
+kubectl create token pod-monitor --duration=8760h > token.txt

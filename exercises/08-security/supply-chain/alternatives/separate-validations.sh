@@ -1,9 +1,9 @@
-answer guide lyrebird:3.0
-pod=$(kubectl logs -n kube-system kube-apiserver-control-plane | grep /exec | grep cleaner | jq -r .objectRef.name)
+answer sbom reports:3.0
+pod=$(kubectl logs -n kube-system kube-apiserver-control-plane | grep /exec | grep backup-agent | jq -r .objectRef.name)
 kubectl label pod $pod app=isolated --overwrite
 echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"isolated"},"spec":{"podSelector":{"matchLabels":{"app":"isolated"}},"policyTypes":["Ingress","Egress"]}}' | kubectl apply -f -
 echo '{"apiVersion":"node.k8s.io/v1","kind":"RuntimeClass","metadata":{"name":"sandbox"},"handler":"runsc"}' | kubectl apply -f -
-kubectl get deployment workshop -o json | jq '.spec.template.spec.runtimeClassName = "sandbox"' | kubectl replace -f -
+kubectl get deployment code-runner -o json | jq '.spec.template.spec.runtimeClassName = "sandbox"' | kubectl replace -f -
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -24,6 +24,6 @@ metadata: { name: images }
 spec: { policyName: images, validationActions: [Deny] }
 END
 sleep 10
-answer checksum magpie
+answer checksum gateway
 echo 'cosign verify registry.example.com/web:1.0 --key=./cosign.pub' > verify.sh
 echo '{"apiVersion":"security.istio.io/v1","kind":"PeerAuthentication","metadata":{"name":"strict","namespace":"payments"},"spec":{"mtls":{"mode":"STRICT"}}}' > mtls.yaml

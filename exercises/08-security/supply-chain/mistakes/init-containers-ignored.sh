@@ -1,22 +1,22 @@
-# catches: sealed
+# catches: require-digests
 # message: init-container-allowed
 kubectl apply -f - <<END
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
-metadata: { name: sealed }
+metadata: { name: require-digests }
 spec:
   matchConstraints:
     resourceRules:
     - { apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE, UPDATE] }
   validations:
   - expression: "object.spec.containers.all(c, c.image.contains('@sha256:'))"
-    message: say by its digest which image it is
+    message: every image needs a digest
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
-metadata: { name: sealed }
+metadata: { name: require-digests }
 spec:
-  policyName: sealed
+  policyName: require-digests
   validationActions: [Deny]
   matchResources:
     namespaceSelector:

@@ -1,3 +1,3 @@
-# catches: thrift
-# message: still-paid
+# catches: delete-instance
+# message: instance-exists
 kubectl delete node node-3

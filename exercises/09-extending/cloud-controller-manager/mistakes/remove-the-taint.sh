@@ -1,3 +1,3 @@
-# catches: greeted
-# message: stranger
+# catches: initialize-nodes
+# message: no-provider-id
 kubectl taint nodes --all node.cloudprovider.kubernetes.io/uninitialized-

@@ -22,14 +22,14 @@ subjects:
 # Written for a cluster that had Services only in the namespace default.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: balancers, namespace: default}
+metadata: {name: service-status, namespace: default}
 rules:
 - {apiGroups: [""], resources: [services/status], verbs: [patch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: balancers, namespace: default}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: balancers}
+metadata: {name: service-status, namespace: default}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: service-status}
 subjects:
 - {kind: ServiceAccount, name: cloud-controller-manager, namespace: kube-system}
 ---

@@ -16,4 +16,4 @@ cat > patch.yaml <<END
   path: /spec/versions/0/additionalPrinterColumns
   value: [{ name: Recipient, type: string, jsonPath: .spec.to }]
 END
-kubectl patch crd parcels.post.example.com --type=json --patch-file patch.yaml
+kubectl patch crd parcels.shipping.example.com --type=json --patch-file patch.yaml

@@ -3,9 +3,9 @@
 cat > parcels.yaml <<END
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: { name: parcels.post.example.com }
+metadata: { name: parcels.shipping.example.com }
 spec:
-  group: post.example.com
+  group: shipping.example.com
   scope: Namespaced
   names: { kind: Parcel, plural: parcels, singular: parcel }
   versions:

@@ -1,4 +1,4 @@
-# catches: address
+# catches: recipient
 # message: missing
 kubectl delete -f scene/parcels.yaml
 kubectl apply -f scene/parcels.yaml

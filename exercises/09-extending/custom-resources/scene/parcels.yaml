@@ -1,9 +1,9 @@
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
-  name: parcels.post.example.com
+  name: parcels.shipping.example.com
 spec:
-  group: post.example.com
+  group: shipping.example.com
   scope: Namespaced
   names:
     kind: Parcel

@@ -1,3 +1,3 @@
-# catches: house-3
+# catches: fix-node-3
 # message: no-volume
-sed 's/persistentVolumeClaim.*/emptyDir: {}/' scene/plan.yaml | kubectl apply -f -
+sed 's/persistentVolumeClaim.*/emptyDir: {}/' scene/pods.yaml | kubectl apply -f -

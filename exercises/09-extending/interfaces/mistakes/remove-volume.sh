@@ -1,4 +1,4 @@
-# catches: house-3
+# catches: fix-node-3
 # message: no-volume
-sed '/volumeMounts/,$d' scene/plan.yaml > dry.yaml
-kubectl apply -f dry.yaml
+sed '/volumeMounts/,$d' scene/pods.yaml > no-volume.yaml
+kubectl apply -f no-volume.yaml

@@ -1,3 +1,3 @@
-# catches: house-1
+# catches: fix-node-1
 # message: not-running
-sed 's/node-1/node-3/' scene/plan.yaml | kubectl apply -f -
+sed 's/node-1/node-3/' scene/pods.yaml | kubectl apply -f -

@@ -1,3 +1,3 @@
-# catches: closes
+# catches: cleanup
 # message: too-strict
 cp scene/operator.yaml operator.yaml

@@ -1,31 +1,31 @@
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: { name: kiosks.town.example.com }
+metadata: { name: websites.hosting.example.com }
 spec:
-  group: town.example.com
+  group: hosting.example.com
   scope: Namespaced
-  names: { kind: Kiosk, plural: kiosks, singular: kiosk }
+  names: { kind: Website, plural: websites, singular: website }
   versions:
   - name: v1
     served: true
     storage: true
     subresources: { status: {} }
     additionalPrinterColumns:
-    - { name: Clerks, type: integer, jsonPath: .spec.clerks }
-    - { name: At work, type: integer, jsonPath: .status.atWork }
+    - { name: Replicas, type: integer, jsonPath: .spec.replicas }
+    - { name: Ready, type: integer, jsonPath: .status.readyReplicas }
     schema:
       openAPIV3Schema:
         type: object
         properties:
           spec:
             type: object
-            required: [clerks]
+            required: [replicas]
             properties:
-              clerks: { type: integer, minimum: 0 }
+              replicas: { type: integer, minimum: 0 }
           status:
             type: object
             properties:
-              atWork: { type: integer }
+              readyReplicas: { type: integer }
               observedGeneration: { type: integer }
 ---
 apiVersion: v1
@@ -36,8 +36,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: { name: operator }
 rules:
-- apiGroups: [town.example.com]
-  resources: [kiosks, kiosks/status, kiosks/finalizers]
+- apiGroups: [hosting.example.com]
+  resources: [websites, websites/status, websites/finalizers]
   verbs: [get, list, watch, update, patch]
 - apiGroups: [apps]
   resources: [deployments]
@@ -61,12 +61,12 @@ spec:
     args:
     - |
       while sleep 3; do
-        kubectl get kiosks -o json | jq '.items[] | {
+        kubectl get websites -o json | jq '.items[] | {
           apiVersion: "apps/v1", kind: "Deployment", metadata: {name: .metadata.name},
           spec: {
-            replicas: .spec.clerks,
-            selector: {matchLabels: {kiosk: .metadata.name}},
+            replicas: .spec.replicas,
+            selector: {matchLabels: {website: .metadata.name}},
             template: {
-              metadata: {labels: {kiosk: .metadata.name}},
-              spec: {containers: [{name: "clerk", image: "nginx:1.27"}]}}}}' | kubectl apply -f -
+              metadata: {labels: {website: .metadata.name}},
+              spec: {containers: [{name: "nginx", image: "nginx:1.27"}]}}}}' | kubectl apply -f -
       done

@@ -1,4 +1,4 @@
-cat > law.yaml <<END
+cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
 metadata: { name: payments }
@@ -12,4 +12,4 @@ spec:
   - eventually: configmaps.filter(c, c.metadata.name.startsWith('payment-')).size() >= 1
     within: 30s
 END
-sed 's/payment-$RANDOM/payment-$order --dry-run=client -o yaml | kubectl apply -f -/' scene/banks/eager.yaml > bank.yaml
+sed 's/payment-$RANDOM/payment-$order --dry-run=client -o yaml | kubectl apply -f -/' scene/controllers/pay-first.yaml > controller.yaml

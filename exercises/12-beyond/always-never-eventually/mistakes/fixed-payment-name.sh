@@ -1,13 +1,13 @@
-# catches: bank
+# catches: fix-controller
 # message: unpaid
-cat > law.yaml <<END
+cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
-metadata: { name: law }
+metadata: { name: payments }
 spec:
   duration: 20s
   steps:
-  - run: kubectl create configmap rent && kubectl label configmap rent order=open
+  - run: kubectl create configmap order-1 && kubectl label configmap order-1 order=open
   faults: { kinds: [ContainerCrash] }
   expect:
   - never: configmaps.filter(c, c.metadata.name.startsWith('payment-')).size() > 1
@@ -16,4 +16,4 @@ spec:
     within: 30s
     because: every order is paid
 END
-sed 's/payment-$RANDOM/payment-1/' scene/banks/eager.yaml > bank.yaml
+sed 's/payment-$RANDOM/payment-1/' scene/controllers/pay-first.yaml > controller.yaml

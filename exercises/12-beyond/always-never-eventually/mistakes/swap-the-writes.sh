@@ -1,17 +1,17 @@
-# catches: bank
+# catches: fix-controller
 # message: too-strict
-cat > law.yaml <<END
+cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
-metadata: { name: law }
+metadata: { name: payments }
 spec:
   duration: 20s
   steps:
-  - run: kubectl create configmap rent && kubectl label configmap rent order=open
+  - run: kubectl create configmap order-1 && kubectl label configmap order-1 order=open
   faults: { kinds: [ContainerCrash] }
   expect:
   - never: configmaps.filter(c, c.metadata.name.startsWith('payment-')).size() > 1
   - eventually: configmaps.exists(c, c.metadata.name.startsWith('payment-'))
     within: 30s
 END
-cp scene/banks/tidy.yaml bank.yaml
+cp scene/controllers/mark-first.yaml controller.yaml

@@ -6,7 +6,7 @@ if ! cached "database.example.com/$name"; then
   kubectl delete configmap $name -n backups --ignore-not-found
   exit
 fi
-kubectl create configmap $name -n backups 2> /dev/null
+kubectl create configmap $name -n backups --dry-run=client -o yaml | kubectl apply -f -
 
 if ! cached "secret/$name"; then
   kubectl create secret generic $name --from-literal=user=shop

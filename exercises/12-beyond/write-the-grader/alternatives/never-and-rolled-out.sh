@@ -1,4 +1,4 @@
-cat > licence.yaml <<END
+cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
 metadata: { name: rollout }
@@ -7,8 +7,8 @@ spec:
   steps:
   - run: kubectl set image deployments --all '*=nginx:1.28'
   expect:
-  - never: "!answers('radio:80')"
-  - never: pods.labelled('app=radio').ready().size() < 3
+  - never: "!answers('web:80')"
+  - never: pods.labelled('app=web').ready().size() < 3
   - eventually: rolledOut()
     within: 1m
 END

@@ -1,14 +1,14 @@
-# catches: silence
+# catches: no-outage
 # message: too-lax
-cat > licence.yaml <<END
+cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
-metadata: { name: licence }
+metadata: { name: rollout }
 spec:
   duration: 45s
   steps:
   - run: kubectl set image deployments --all '*=nginx:1.28'
   expect:
-  - eventually: answers('radio:80')
-  - eventually: pods.labelled('app=radio').all(p, p.spec.containers[0].image == 'nginx:1.28')
+  - eventually: answers('web:80')
+  - eventually: pods.labelled('app=web').all(p, p.spec.containers[0].image == 'nginx:1.28')
 END

@@ -1,12 +1,12 @@
-# catches: silence
+# catches: no-outage
 # message: too-lax
-cat > licence.yaml <<END
+cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
-metadata: { name: licence }
+metadata: { name: rollout }
 spec:
   duration: 45s
   expect:
-  - always: answers('radio:80')
-  - always: pods.labelled('app=radio').ready().size() >= 3
+  - always: answers('web:80')
+  - always: pods.labelled('app=web').ready().size() >= 3
 END

@@ -1,14 +1,14 @@
-# catches: studios
+# catches: min-ready
 # message: too-lax
-cat > licence.yaml <<END
+cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
-metadata: { name: licence }
+metadata: { name: rollout }
 spec:
   duration: 45s
   steps:
   - run: kubectl set image deployments --all '*=nginx:1.28'
   expect:
-  - always: answers('radio:80')
+  - always: answers('web:80')
   - always: deployments.all(d, d.spec.replicas >= 3)
 END

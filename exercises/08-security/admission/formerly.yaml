@@ -1,0 +1,4 @@
+tasks:
+  toys: unblock
+  versions: require-tags
+  house-rules: scope

@@ -1,0 +1,4 @@
+tasks:
+  stranger: review-csr
+  ben: expiry
+  dana: kubeconfig

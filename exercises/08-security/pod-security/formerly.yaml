@@ -1,0 +1,5 @@
+tasks:
+  periscope: unprivileged
+  logbook: read-only-root
+  kitchen: non-root-nginx
+  hatch: enforce

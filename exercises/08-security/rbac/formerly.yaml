@@ -1,0 +1,4 @@
+tasks:
+  bell: reduce-access
+  mia: pod-reader
+  caretaker: scale-only

@@ -1,0 +1,5 @@
+tasks:
+  counter: dedicated-account
+  default: revoke-default
+  sweeper: no-token
+  inspector: short-lived-token

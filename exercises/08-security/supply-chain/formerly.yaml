@@ -1,0 +1,5 @@
+tasks:
+  guide: sbom
+  sealed: require-digests
+  intruder: quarantine
+  workshop: sandbox

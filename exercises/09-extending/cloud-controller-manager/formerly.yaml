@@ -1,0 +1,4 @@
+tasks:
+  greeted: initialize-nodes
+  entrance: load-balancer
+  thrift: delete-instance

@@ -1,7 +1,0 @@
-apiVersion: post.example.com/v1
-kind: Parcel
-metadata:
-  name: for-anna
-spec:
-  to: Anna
-  grams: 800

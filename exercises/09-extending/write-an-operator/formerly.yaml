@@ -1,0 +1,4 @@
+tasks:
+  opens: scale
+  closes: cleanup
+  tells: status

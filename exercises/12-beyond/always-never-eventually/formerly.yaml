@@ -1,0 +1,4 @@
+tasks:
+  twice: paid-once
+  lost: always-paid
+  bank: fix-controller

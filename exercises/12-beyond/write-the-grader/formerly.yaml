@@ -1,0 +1,5 @@
+tasks:
+  silence: no-outage
+  studios: min-ready
+  arrives: completes
+  fair: accepts-good

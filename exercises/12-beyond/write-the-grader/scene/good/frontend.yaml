@@ -1,0 +1,61 @@
+# Two Deployments behind one Service.
+apiVersion: v1
+kind: Service
+metadata:
+  name: web
+spec:
+  selector: { app: web }
+  ports:
+  - port: 80
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: frontend-blue
+spec:
+  replicas: 2
+  strategy:
+    rollingUpdate: { maxUnavailable: 0 }
+  selector:
+    matchLabels: { app: web, component: frontend-blue }
+  template:
+    metadata:
+      labels: { app: web, component: frontend-blue }
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.27
+        # Simulates an application that takes a few seconds to start.
+        command: [sh, -c, 'sleep 4; exec nginx -g "daemon off;"']
+        readinessProbe:
+          httpGet: { port: 80 }
+          periodSeconds: 1
+        lifecycle:
+          preStop:
+            sleep: { seconds: 5 }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: frontend-green
+spec:
+  replicas: 2
+  strategy:
+    rollingUpdate: { maxUnavailable: 0 }
+  selector:
+    matchLabels: { app: web, component: frontend-green }
+  template:
+    metadata:
+      labels: { app: web, component: frontend-green }
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.27
+        # Simulates an application that takes a few seconds to start.
+        command: [sh, -c, 'sleep 4; exec nginx -g "daemon off;"']
+        readinessProbe:
+          httpGet: { port: 80 }
+          periodSeconds: 1
+        lifecycle:
+          preStop:
+            sleep: { seconds: 5 }

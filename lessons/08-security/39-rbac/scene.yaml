@@ -1,1 +1,0 @@
-sameAsExercise: true
