@@ -1,3 +1,4 @@
+# allow-mutant value:order because the reason of an expectation is free text
 cat > check.yaml <<END
 apiVersion: kubefold/v1
 kind: Check
