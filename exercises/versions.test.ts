@@ -17,12 +17,12 @@ test('no recorded scene has changed (if one must, run "npm run scenes -- freeze"
 })
 
 test('scenes are recorded all together (run "npm run scenes -- record")', () => {
-  expect([{}, record(SOURCES, { frozen, digests }).digests]).toContainEqual(digests)
+  expect(digests).toEqual(record(SOURCES, { frozen, digests }).digests)
 })
 
 test('the scenes of lessons are valid', () => {
   const fieldProblems = foldersIn(FILES, 'lessons').flatMap(([folder, files]) => {
-    const { sameAsExercise: _, ...fields } = yamlIn(folder, files['scene.yaml'])
+    const fields = yamlIn(folder, files['scene.yaml'])
     const others = Object.keys(fields).filter((field) => field !== 'world' && field !== 'scene')
     const problems = [
       ...others.map((field) => `${field}: only world and scene are allowed`),

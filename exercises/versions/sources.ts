@@ -19,7 +19,6 @@ export interface Definition {
   readonly world?: object
   readonly scene?: object
   readonly tasks?: object
-  readonly sameAsExercise?: boolean
 }
 
 const EXERCISE_FILE = /^(exercise\.yaml|formerly\.yaml|en\.mdx|zh-cn\.mdx|solution\.sh|scene\/.*)$/
@@ -59,10 +58,10 @@ function lessonSource(folder: string, files: Files, exercises: Sources): Files {
   const inherited = definitionOf(folder, exercise)
   const own = yamlIn<Definition>(`${folder}/scene.yaml`, files['scene.yaml'])
   const world = { ...inherited.world, ...own.world }
-  const { scene = {} } = own.sameAsExercise ? inherited : own
+  const { scene = {} } = own
   return {
     'exercise.yaml': JSON.stringify({ id: pageIdOf(folder), world, scene, tasks: {} }),
-    ...sceneFilesOf(own.sameAsExercise ? exercise : files),
+    ...sceneFilesOf(files),
   }
 }
 
