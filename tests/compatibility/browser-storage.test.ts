@@ -60,7 +60,10 @@ test('a finished exam of version 2 keeps its score', () => {
 
 test('an exam of version 3 whose grading was interrupted', () => {
   restore('exam-3')
-  expect(loadRun('cka')).toMatchObject({ presets: ['exercise:cka/dark-stage@2'], ungraded: ['cka/dark-stage'] })
+  expect(loadRun('cka')).toMatchObject({
+    presets: ['exercise:cka/fix-notready-node@2'],
+    ungraded: ['cka/fix-notready-node'],
+  })
 })
 
 test('a terminal session', () => {
