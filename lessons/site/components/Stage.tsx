@@ -316,7 +316,7 @@ function StrictSection({ strings, isOpen }: { readonly strings: Strings; readonl
           {strings.files}
         </button>
       </div>
-      <div class="upper-body">{isOpen && <FilesPane strings={strings} />}</div>
+      <div class="upper-body">{isOpen && <LaterPane name="files" strings={strings} />}</div>
     </section>
   )
 }
