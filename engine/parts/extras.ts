@@ -1,8 +1,9 @@
 /**
  * Code that a first command rarely needs: most kubectl commands, kustomize, CEL, Go templates, Go's regular expressions, the
- * larger shell tools, podman, kubectl inside a container, and the larger checks of exercises.
+ * larger shell tools, protobuf, podman, kubectl inside a container, and the larger checks of exercises.
  */
 import * as cel from '../api/expressions/entry-points.ts'
+import * as protobuf from '../apiserver/http/protobuf.ts'
 import { checkBystanders } from '../check/grading/bystanders.ts'
 import { checkContainer } from '../check/grading/containers.ts'
 import { checkEvictions } from '../check/grading/evictions.ts'
@@ -23,6 +24,7 @@ import { registerPart } from '../std/part.ts'
 
 registerPart('extras', {
   ...cel,
+  ...protobuf,
   ...externalClient,
   ...podman,
   ...scp,

@@ -47,5 +47,7 @@ export const PAGE_CHUNKS: readonly ChunkGroup[] = [
     'lessons/site/components/LessonExercise.tsx',
     'lessons/site/page/line-editor.ts',
     'lessons/site/page/last-lesson.ts',
+    'lessons/site/page/large-paste.ts',
+    'lessons/site/page/table-row.ts',
   ]),
 ]

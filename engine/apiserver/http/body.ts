@@ -11,13 +11,16 @@ import { isMap } from '../../api/merge-patch.ts'
 import { splitGroupVersion } from '../../api/schema-table.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { exactNumber } from '../../std/json.ts'
+import { part } from '../../std/part.ts'
 import { duplicateKeyErrors, parseYaml, splitYaml } from '../../std/yaml.ts'
 import { badRequest, unsupportedMediaType } from '../status-errors.ts'
-import { readProtobuf, summaryOfBytes } from './protobuf.ts'
 
 export const JSON_TYPE = 'application/json'
 export const YAML_TYPE = 'application/yaml'
 export const PROTOBUF_TYPE = 'application/vnd.kubernetes.protobuf'
+
+/** Only real clients use protobuf, so the page loads it on demand. */
+export const protobuf = part<typeof import('./protobuf.ts')>('extras')
 
 export const BODY_TYPES = [JSON_TYPE, YAML_TYPE, PROTOBUF_TYPE]
 
@@ -70,11 +73,11 @@ function yamlBody(text: string, kind: string): ReadBody {
 
 /** The body is a binary string with one character per byte. */
 function protobufBody(bytes: string, kind: string): ReadBody {
-  const read = readProtobuf(bytes)
+  const read = protobuf().readProtobuf(bytes)
   if ('value' in read) return { value: read.value, mistakes: [] }
   const message = read.kind
     ? `${read.kind} in version "${splitGroupVersion(read.apiVersion ?? '')[0]}" cannot be handled as a ${kind}: ${read.problem}`
-    : `the object provided is unrecognized (must be of type ${kind}): ${read.problem} (${summaryOfBytes(bytes)})`
+    : `the object provided is unrecognized (must be of type ${kind}): ${read.problem} (${protobuf().summaryOfBytes(bytes)})`
   return { refused: badRequest(message) }
 }
 

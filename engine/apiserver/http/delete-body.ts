@@ -10,11 +10,10 @@ import type { Draft } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import { parseJson } from '../../std/json.ts'
 import { badRequest } from '../status-errors.ts'
-import { mediaType, PROTOBUF_TYPE, readYaml, validateBodyType, YAML_TYPE } from './body.ts'
-import { readProtobuf } from './protobuf.ts'
+import { mediaType, PROTOBUF_TYPE, protobuf, readYaml, validateBodyType, YAML_TYPE } from './body.ts'
 
 function parse(type: string | undefined, body: string): ReturnType<typeof readYaml> {
-  if (type === PROTOBUF_TYPE) return readProtobuf(body)
+  if (type === PROTOBUF_TYPE) return protobuf().readProtobuf(body)
   if (type === YAML_TYPE) return readYaml(body)
   const parsed = parseJson(body)
   return 'problem' in parsed ? { problem: `couldn't get version/kind; json parse error: ${parsed.problem}` } : parsed

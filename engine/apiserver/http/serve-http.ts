@@ -29,7 +29,7 @@ import { authorizationError } from '../stages/authorization-filter.ts'
 import { badRequest, methodNotAllowed, noSuchResource, notFound } from '../status-errors.ts'
 import { remoteApiServiceFor } from './aggregator.ts'
 import { authenticate } from './authenticate.ts'
-import { JSON_TYPE, PROTOBUF_TYPE, YAML_TYPE } from './body.ts'
+import { JSON_TYPE, PROTOBUF_TYPE, protobuf, YAML_TYPE } from './body.ts'
 import {
   JSON_FORMAT,
   negotiate,
@@ -43,7 +43,6 @@ import { requestFrom } from './http-request.ts'
 import { applyImpersonation } from './impersonate.ts'
 import { type HttpRequest, type HttpResponse, header } from './message.ts'
 import { isTrue } from './options.ts'
-import { writeProtobuf } from './protobuf.ts'
 import {
   isBuiltInGroup,
   isTruncated,
@@ -89,7 +88,7 @@ const warningHeader = (warnings: readonly string[]): Readonly<Record<string, rea
 /** Serialises YAML or protobuf. Returns undefined to fall back to JSON. */
 function textIn(mediaType: string, body: Draft): string | undefined {
   if (mediaType === YAML_TYPE) return formatYaml(body as JsonValue)
-  return mediaType === PROTOBUF_TYPE ? writeProtobuf(body) : undefined
+  return mediaType === PROTOBUF_TYPE ? protobuf().writeProtobuf(body) : undefined
 }
 
 function encodeResponse(
