@@ -2,12 +2,16 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
+import { terminalOf } from '../../../engine/cluster/world.ts'
+import { getSorted } from '../../../engine/std/sorted.ts'
 import { parseFlags } from '../../command.ts'
 import { exercise } from '../../exercise.ts'
 import { readExerciseFolder } from '../folder.ts'
+import { initialWorld } from '../proofs.ts'
 import { scaffold } from '../scaffold.ts'
 import { mutateExercise } from './mutate.ts'
 import { neighborOf } from './neighbors.ts'
+import { playMutant, playReference } from './reference.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'kubefold-mutate-'))
 scaffold(root)
@@ -60,6 +64,16 @@ test('a marker allows one mutant, and is reported if it is malformed or not need
     expect.stringContaining('solution.sh:5: no surviving mutant matches "drop"'),
     expect.stringContaining('solution.sh:6: invalid marker'),
   ])
+})
+
+test.each([
+  ['a polling loop', 'until [ -e ready ]; do sleep 5; done'],
+  ['an ssh session', 'ssh node-1 $(cat ready)'],
+])('%s that a mutant leaves waiting is aborted, and the next command runs', (_, command) => {
+  const reference = playReference(initialWorld(base), `echo true > ready\n${command}\necho done > /tmp/last`)
+  const played = playMutant(reference, { id: 'drop', description: '', at: 0, lines: [] })
+  expect((played!.now - reference.initial.now) / 60_000).toBeCloseTo(1, 0)
+  expect(getSorted(terminalOf(played!, 'main').files, '/tmp/last')?.text).toBe('done\n')
 })
 
 test('a solution that does not meet the tasks is not mutated', () => {

@@ -1,8 +1,10 @@
 /** The reference solution, played once. It keeps the world before each command, so that a mutant can start there. */
 import { exitCodeProblems, logFailures } from '../../../engine/check/grading/exit-codes.ts'
 import { commandsOf } from '../../../engine/check/grading/prose.ts'
-import { typeLine } from '../../../engine/check/grading/setup.ts'
+import { hasPrompt, typeLine, typeLineWithin } from '../../../engine/check/grading/setup.ts'
+import { act, runUntil } from '../../../engine/cluster/run.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
+import { minutes, seconds } from '../../../engine/std/time.ts'
 
 export interface Line {
   /** In solution.sh, from 1. */
@@ -50,15 +52,34 @@ export function playReference(initial: World, script: string): Reference {
 const failuresOf = (lines: readonly string[], world: World, after: World): number =>
   exitCodeProblems([{ lines, world }], after).length
 
+/** Presses Ctrl+C, and then Ctrl+D if the prompt does not return, as in an ssh session. */
+const abortCommand = (start: World): World =>
+  (['interrupt', 'endOfInput'] as const).reduce((world, press) => {
+    if (hasPrompt(world)) return world
+    return runUntil(act(world, { type: 'key/pressed', terminal: 'main', press }), hasPrompt, world.now + seconds(5))
+  }, start)
+
+/**
+ * Types `lines` in place of step `at`. A mutant can make a command wait forever, so it is aborted after twice the time
+ * that the reference needed plus a minute, unless the reference also left it running.
+ */
+function playStep({ steps, end }: Reference, at: number, lines: readonly string[], start: World): World {
+  const [before, after] = [steps[at]?.before ?? end, steps[at + 1]?.before ?? end]
+  if (!hasPrompt(after)) return lines.reduce(typeLine, start)
+  const timeout = 2 * (after.now - before.now) + minutes(1)
+  return lines.reduce((world, line) => abortCommand(typeLineWithin(world, line, timeout)), start)
+}
+
 /** Returns nothing if the mutated command fails, because its error message would tell a learner about the mistake. */
-export function playMutant({ steps, end }: Reference, { at, lines, rewrite }: Mutant): World | undefined {
+export function playMutant(reference: Reference, { at, lines, rewrite }: Mutant): World | undefined {
+  const { steps, end } = reference
   const step = steps[at]
   const before = step?.before ?? end
-  const after = lines.reduce(typeLine, before)
+  const after = playStep(reference, at, lines, before)
   const tolerated = step ? failuresOf(textsOf(step), before, steps[at + 1]?.before ?? end) : 0
   if (lines.length > 0 && failuresOf(lines, before, after) > tolerated) return undefined
   return steps
     .slice(at + 1)
-    .flatMap(textsOf)
-    .reduce((world, line) => typeLine(world, rewrite?.(line) ?? line), after)
+    .map((later) => textsOf(later).map((line) => rewrite?.(line) ?? line))
+    .reduce((world, texts, index) => playStep(reference, at + 1 + index, texts, world), after)
 }

@@ -9,7 +9,7 @@ import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../../cluster/world.ts'
 import { part } from '../../std/part.ts'
 import { emptySorted, getSorted } from '../../std/sorted.ts'
-import { hours, minutes } from '../../std/time.ts'
+import { hours, type Millis, minutes } from '../../std/time.ts'
 import { scheduleIncidents, startTraffic } from './background-activity.ts'
 import type { Exercise } from './exercise.ts'
 import type { Grading } from './grade.ts'
@@ -19,11 +19,16 @@ const kubeadm = part<typeof import('../../cluster/presets/kubeadm-presets.ts')>(
 
 const TERMINAL = 'main'
 
-/** Types a line and waits for it to end. */
-export function typeLine(world: World, line: string): World {
+export const hasPrompt = (world: World): boolean => isAtPrompt(terminalOf(world, TERMINAL), world.now)
+
+/** Types a line and waits for it to end. After `timeout`, the command is left running. */
+export function typeLineWithin(world: World, line: string, timeout: Millis): World {
   const entered = act(world, { type: 'line/entered', terminal: TERMINAL, line })
-  return runUntil(entered, (then) => isAtPrompt(terminalOf(then, TERMINAL), then.now), entered.now + hours(1))
+  return runUntil(entered, hasPrompt, entered.now + timeout)
 }
+
+/** Types a line and waits up to an hour for it to end. */
+export const typeLine = (world: World, line: string): World => typeLineWithin(world, line, hours(1))
 
 /** Applies a manifest and waits until the cluster has settled. */
 export function applyManifest(world: World, path: string): World {
