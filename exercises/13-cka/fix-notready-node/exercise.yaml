@@ -17,7 +17,7 @@ tasks:
       where: { "status.conditions[type=Ready].status": "True" }
       message: not-ready
   persistent:
-    check: { command: ssh node-2 systemctl is-enabled containerd kubelet | grep -cx enabled, contains: "2", message: not-enabled }
+    check: { command: 'echo "enabled=$(ssh node-2 systemctl is-enabled containerd kubelet | grep -cx enabled)"', contains: enabled=2, message: not-enabled }
   schedulable:
     mode: eventually
     weight: 2

@@ -1,0 +1,3 @@
+# catches: persistent
+# message: not-enabled
+poweroff node-2
