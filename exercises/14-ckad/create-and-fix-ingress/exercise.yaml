@@ -32,8 +32,9 @@ tasks:
       all:
         - { request: "http://checkout.shop.example/", contains: checkout page }
         - { request: "http://checkout.shop.example/payment", contains: checkout page }
+        - { object: { resource: ingresses.networking.k8s.io, namespace: shop, name: checkout } }
         - command: >-
-            kubectl get ingress checkout -n shop -o json 2> /dev/null | jq -c '[.spec.defaultBackend,
+            kubectl get ingress checkout -n shop -o json | jq -c '[.spec.defaultBackend,
             (.spec.rules[]?.http.paths[]? | select(.pathType != "Exact") | .backend)] | map(.service.name)'
           contains: '"checkout"'
           message: not-all-paths
