@@ -4,6 +4,8 @@ import type { Exercise } from './exercise.ts'
 
 export interface ProseFields {
   readonly title?: string
+  /** The text below the front matter. */
+  readonly introduction?: string
   readonly tasks?: Readonly<Record<string, string>>
   readonly hints?: Readonly<Record<string, readonly string[]>>
   /** The texts of the options of a choice, by task and option. */
@@ -17,6 +19,14 @@ export function frontMatterOf(text: string): ProseFields | string {
   if (matter === undefined) return 'missing the front matter. Put title and tasks between two lines of "---"'
   const parsed = parseYaml(matter)
   return parsed.ok ? ((parsed.value ?? {}) as ProseFields) : `line ${parsed.problem.line}: ${parsed.problem.message}`
+}
+
+/** The front matter and the text below it, or an error message. */
+export function proseFieldsOf(text: string): ProseFields | string {
+  const fields = frontMatterOf(text)
+  return typeof fields === 'string'
+    ? fields
+    : { ...fields, introduction: text.replace(/^---\n[\s\S]*?\n---/, '').trim() }
 }
 
 /** The lines of a script that are typed into the terminal. */

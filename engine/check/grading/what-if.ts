@@ -99,5 +99,8 @@ export function checkAdmission(
   const text = outputOf(world, `echo '${manifest}' | kubectl create --dry-run=server -f -`)
   const isAccepted = text.endsWith('created (server dry run)')
   if (isAccepted !== not && (isAccepted || text.includes(contains))) return undefined
-  return { says: isAccepted ? 'taken' : 'refused', facts: { text: text.slice(0, MAX_EXCERPT_LENGTH) } }
+  return {
+    says: isAccepted ? 'taken' : 'refused',
+    facts: { text: text.length > MAX_EXCERPT_LENGTH ? `${text.slice(0, MAX_EXCERPT_LENGTH)}…` : text },
+  }
 }

@@ -21,6 +21,7 @@ import { STRINGS } from '../page/strings.ts'
 import { type Exam, type ExamProps, QuestionStage } from './ExamRoom.tsx'
 import { Task } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
+import { Introduction } from './Introduction.tsx'
 import { StorageNotice } from './StorageNotice.tsx'
 
 const MAX_LEAVING_MILLIS = 15_000
@@ -175,6 +176,7 @@ function QuestionText({
       <h2 ref={title} tabIndex={-1}>
         {prose.title}
       </h2>
+      <Introduction prose={prose} />
       <ol class="tasks">
         {prose.tasks.map((task) => (
           <Task

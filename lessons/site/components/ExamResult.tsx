@@ -9,6 +9,7 @@ import type { ExamProps, LessonLink } from './ExamRoom.tsx'
 import { ExamStart } from './ExamStart.tsx'
 import { Task } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
+import { Introduction } from './Introduction.tsx'
 import { StorageNotice } from './StorageNotice.tsx'
 
 const formatPoints = (points: number): string => String(Number(points.toFixed(1)))
@@ -46,6 +47,7 @@ function QuestionResult(props: ResultProps) {
         </b>
       </summary>
       {!found && !isUngraded && <p class="quiet">{strings('untouched')}</p>}
+      <Introduction prose={prose} />
       <ol class="tasks">
         {prose.tasks.map((task) => (
           <Task

@@ -12,6 +12,7 @@ import type { Graded } from '../worker/exercise.ts'
 import type { ExerciseProse } from './exercise-texts.ts'
 import { FinalGrade, type FinalResult } from './FinalGrade.tsx'
 import { InlineCode } from './InlineCode.tsx'
+import { Introduction } from './Introduction.tsx'
 import { ICONS } from './icons.tsx'
 import { ProgressMenu } from './ProgressMenu.tsx'
 
@@ -230,6 +231,7 @@ export function ExercisePanel({ exercise, language, prose, isExam, onGrade }: Ex
         <ProgressMenu strings={strings} />
       </header>
       {graded && !graded.loaded && <p class="quiet">{strings.notLoaded}</p>}
+      <Introduction prose={prose} />
       <ol class="tasks">
         {prose.tasks.map((task) => (
           <Task

@@ -6,6 +6,8 @@ import type { FormerIds } from '../page/progress.ts'
 /** An exercise's text in one language. `messages` maps message keys to check messages. */
 export interface ExerciseProse {
   readonly title: string
+  /** The paragraphs that all tasks rely on. */
+  readonly introduction: readonly string[]
   readonly tasks: readonly {
     readonly id: string
     readonly text: string
@@ -21,6 +23,7 @@ export interface ExerciseProse {
 
 export const exerciseProse = (exercise: Exercise, fields: ProseFields, solution: string): ExerciseProse => ({
   title: fields.title ?? exercise.id,
+  introduction: (fields.introduction ?? '').split(/\n\s*\n/).filter(Boolean),
   tasks: exercise.tasks.map(({ id, mode, check }) => ({
     id,
     text: String(fields.tasks?.[id] ?? id),

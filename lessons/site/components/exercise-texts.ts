@@ -1,7 +1,7 @@
 /** Loads exercises and the scenes of lessons at build time: their initial cluster, and their text in each language. */
 
 import type { ExamQuestion } from '../../../engine/check/grading/exercise.ts'
-import { frontMatterOf } from '../../../engine/check/grading/prose.ts'
+import { proseFieldsOf } from '../../../engine/check/grading/prose.ts'
 import frozen from '../../../exercises/versions/frozen.json' with { type: 'json' }
 import { type Files, loadScene, sourcesFrom, yamlIn } from '../../../exercises/versions/sources.ts'
 import { currentPreset, unpack } from '../../../exercises/versions/versions.ts'
@@ -31,7 +31,7 @@ export type { ExerciseProse }
 
 function proseIn(name: string, files: Files, language: Language): ExerciseProse {
   const text = files[`${language}.mdx`]
-  const fields = text === undefined ? {} : frontMatterOf(text)
+  const fields = text === undefined ? {} : proseFieldsOf(text)
   if (typeof fields === 'string') throw new Error(`${name}: ${language}.mdx: ${fields}`)
   return exerciseProse(loadScene(name, files).exercise, fields, files['solution.sh'] ?? '')
 }

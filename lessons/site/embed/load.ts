@@ -1,6 +1,6 @@
 /** Turns the settings of a `<kube-fold>` element into a stage. Throws an error that names the file or attribute. */
 import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
-import { frontMatterOf, listedFilesOf, type ProseFields } from '../../../engine/check/grading/prose.ts'
+import { listedFilesOf, type ProseFields, proseFieldsOf } from '../../../engine/check/grading/prose.ts'
 import { type ExerciseProse, exerciseProse } from '../components/exercise-prose.ts'
 import type { Language } from '../page/strings.ts'
 import type { StageOrigin } from '../worker/messages.ts'
@@ -35,7 +35,7 @@ async function readProse(read: ReadFile, folder: string, language: Language): Pr
   const [url, text] = await inLanguage(language).catch((error) =>
     inLanguage(language === 'en' ? 'zh-cn' : 'en').catch(() => Promise.reject(error)),
   )
-  return valid(url, frontMatterOf(text))
+  return valid(url, proseFieldsOf(text))
 }
 
 async function readScene(read: ReadFile, folder: string, exercise: Exercise): Promise<Record<string, string>> {
