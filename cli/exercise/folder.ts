@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Exercise, readExercise, type Task } from '../../engine/check/grading/exercise.ts'
-import { frontMatterOf, type ProseFields } from '../../engine/check/grading/prose.ts'
+import { frontMatterOf, introductionOf, type ProseFields } from '../../engine/check/grading/prose.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
 import { UsageError } from '../command.ts'
 import { unknownName } from '../suggest.ts'
@@ -111,7 +111,7 @@ export function readExerciseFolder(root: string): ExerciseFolder {
   const translations = PROSE_FILES.filter((name) => existsSync(join(root, name)))
   if (translations.length === 0) reject(root, [`missing the text of the tasks. Add ${PROSE_FILES.join(' or ')}`])
   const prose = Object.fromEntries(translations.map((name) => [name, readProse(root, name, exercise)]))
-  const introduction = read(root, translations[0]!).replace(/^---\n[\s\S]*?\n---/, '')
+  const introduction = introductionOf(read(root, translations[0]!))
   return {
     exercise,
     scene,

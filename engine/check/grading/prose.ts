@@ -21,12 +21,12 @@ export function frontMatterOf(text: string): ProseFields | string {
   return parsed.ok ? ((parsed.value ?? {}) as ProseFields) : `line ${parsed.problem.line}: ${parsed.problem.message}`
 }
 
+export const introductionOf = (text: string): string => text.replace(/^---\n[\s\S]*?\n---/, '').trim()
+
 /** The front matter and the text below it, or an error message. */
 export function proseFieldsOf(text: string): ProseFields | string {
   const fields = frontMatterOf(text)
-  return typeof fields === 'string'
-    ? fields
-    : { ...fields, introduction: text.replace(/^---\n[\s\S]*?\n---/, '').trim() }
+  return typeof fields === 'string' ? fields : { ...fields, introduction: introductionOf(text) }
 }
 
 /** The lines of a script that are typed into the terminal. */

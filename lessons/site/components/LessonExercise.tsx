@@ -8,6 +8,7 @@ import { nameOf } from '../worker/scene-names.ts'
 import { ExercisePanel } from './ExercisePanel.tsx'
 import type { ExerciseProse } from './exercise-prose.ts'
 import { InlineCode } from './InlineCode.tsx'
+import { Introduction } from './Introduction.tsx'
 import { ProgressMenu } from './ProgressMenu.tsx'
 
 interface LessonExerciseProps {
@@ -37,6 +38,7 @@ function Preview({ exercise, language, prose }: LessonExerciseProps) {
         </button>
         <span>{strings.ownCluster}</span>
       </p>
+      <Introduction prose={prose} />
       <ol class="tasks">
         {prose.tasks.map(({ id, text }) => (
           <li key={id} class="task">
