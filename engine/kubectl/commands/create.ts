@@ -32,6 +32,7 @@ import {
 } from './create/simple-generators.ts'
 import { createToken } from './create/token.ts'
 import { rawWithFile } from './raw.ts'
+import { withoutVersion } from './without-version.ts'
 
 function createOne({ session, flags }: Invocation, target: Target, query: Record<string, string>) {
   const object = flags.on('save-config') ? withLastApplied(target.object, false) : target.object
@@ -40,7 +41,7 @@ function createOne({ session, flags }: Invocation, target: Target, query: Record
     path: pathOf(target.resource, target.namespace || undefined),
     query,
     contentType: 'application/json',
-    body: object,
+    body: withoutVersion(object),
   })
   return isKubectlError(created) ? withContext(created, `error when creating "${target.source}": `) : created
 }

@@ -33,6 +33,7 @@ import {
   withLastApplied,
 } from './create/generator.ts'
 import { rawWithFile } from './raw.ts'
+import { withoutVersion } from './without-version.ts'
 
 interface ReplaceOptions {
   readonly dryRun: DryRun
@@ -180,12 +181,6 @@ function waitForDeletion(invocation: Invocation, { left, until, stdin }: ForceRe
     return continueWith({ left: left.slice(index), until, stdin }, 1000)
   }
   return createNew({ ...invocation, session: { ...session, client: { ...session.client, stdin } } })
-}
-
-/** A create request must not set resourceVersion. */
-function withoutVersion(object: JsonObject): JsonObject {
-  const { resourceVersion: _, ...metadata } = object.metadata as JsonObject
-  return { ...object, metadata }
 }
 
 function createNew(invocation: Invocation): CommandResult {
