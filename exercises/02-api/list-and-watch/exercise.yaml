@@ -24,5 +24,5 @@ tasks:
     weight: 2
     check:
       all:
-        - { object: { resource: configmaps, name: worker-config }, where: { data.logLevel: debug }, message: entry-missing }
+        - { object: { resource: configmaps, name: worker-config }, where: { data.verbosity: debug }, message: entry-missing }
         - { object: { resource: configmaps, name: worker-config }, where: { data.concurrency: "3" }, message: value-overwritten }

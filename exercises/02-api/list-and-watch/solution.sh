@@ -2,4 +2,4 @@ kubectl get --raw "/api/v1/namespaces/default/configmaps?watch=true&timeoutSecon
 answer highest-value 5
 answer resume-version 4711
 answer watch-expired relist
-kubectl patch configmap worker-config -p '{"data":{"logLevel":"debug"}}'
+kubectl patch configmap worker-config -p '{"data":{"verbosity":"debug"}}'

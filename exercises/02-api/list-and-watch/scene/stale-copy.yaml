@@ -5,4 +5,4 @@ metadata:
   resourceVersion: "300"
 data:
   concurrency: "1"
-  logLevel: debug
+  verbosity: debug
