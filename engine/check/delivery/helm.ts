@@ -34,7 +34,7 @@ const UPGRADE: Revision = { number: 2, seed: 2 }
 
 const APPLY: WriteMethod = { type: 'server-side', manager: MANAGER }
 
-/** A Job with Argo CD's hook annotation shows that Argo CD deploys the chart, and Argo CD creates it anew each time. */
+/** A Job with Argo CD's hook annotation shows that Argo CD deploys the chart, and Argo CD recreates it on every sync. */
 const isArgoJob = (manifest: Manifest): boolean =>
   /^(Job|Pod)$/.test(kindOf(manifest)) && hookEvents(manifest.object).length > 0
 

@@ -97,7 +97,7 @@ function fromLive(application: Application, live: Manifest, next?: Manifest, sto
   }
 }
 
-/** A hook that runs to completion is created anew each time. */
+/** A hook that runs to completion is recreated each time. */
 const isTask = (one: Manifest): boolean => hookEvents(one.object).length > 0 && /^(Job|Pod)$/.test(kindOf(one))
 
 function deployedObjects(cluster: Cluster, application: Application): readonly Deployed[] {

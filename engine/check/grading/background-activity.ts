@@ -15,6 +15,7 @@ import type { CheckFailure } from './grade.ts'
 
 const TRAFFIC_TERMINAL = 'visitors'
 
+/** Saved worlds and frozen scenes hold this name, so changing it needs a migration. */
 const INCIDENT_TERMINAL_PREFIX = 'somebody-'
 
 export const isBackgroundTerminal = (name: string): boolean =>

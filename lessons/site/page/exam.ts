@@ -59,7 +59,7 @@ type StoredRun = Partial<Omit<ExamRun, 'version'>> & { readonly version?: number
 
 /**
  * An attempt that began before strict mode existed continues without it. One that has ended keeps its grades, and one
- * that has not is graded anew when it ends.
+ * that has not is graded again when it ends.
  */
 function migrate(run: StoredRun): StoredRun {
   if (run.version === undefined) return migrate({ ...run, version: 2, strict: false })

@@ -1,4 +1,4 @@
-/** Values of Secrets that a chart generates anew on an upgrade. A value is generated if a second rendering gives another one. */
+/** Values of Secrets that a chart regenerates on an upgrade. A value is generated if a second rendering gives another one. */
 import { textOfBase64 } from '../../../std/base64.ts'
 import { lazy } from '../../../std/cache.ts'
 import { joinNames, quote } from '../../lints/wording.ts'
