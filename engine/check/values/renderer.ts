@@ -1,0 +1,31 @@
+/** Renders one chart many times, with candidates that differ from the user's values in a few settings. */
+import type { Chart } from '../../helm/chart/chart.ts'
+import type { ValueMap } from '../../lang/go-template/values.ts'
+import type { Place } from '../manifests/finding.ts'
+import type { Loaded } from '../sources/application.ts'
+import type { Candidate } from './candidate.ts'
+
+/** One way through an `if`, `with` or `range` of a template. */
+export interface Branch {
+  /** The same in every thread and shard. */
+  readonly id: number
+  readonly place: Place
+}
+
+export interface RenderedCandidate extends Loaded {
+  /** The chart refused the values, by `required`, `fail` or its schema. Then there are no manifests and no findings. */
+  readonly refusal?: string
+  /** The ids of the branches that were taken. */
+  readonly branches: ReadonlySet<number>
+  /** Custom APIs that the templates asked `.Capabilities` for and did not find. */
+  readonly missedApiVersions: readonly string[]
+}
+
+export interface ChartRenderer {
+  readonly chart: Chart
+  /** The chart's defaults, including those of its dependencies, with the user's values applied. */
+  readonly values: ValueMap
+  readonly branches: readonly Branch[]
+  /** A manifest whose text equals that of an earlier render has the identical `object`, so results can be cached by identity. */
+  readonly render: (candidate: Candidate) => RenderedCandidate
+}
