@@ -1,0 +1,59 @@
+/** What the static analysis of a chart's templates says about one read of a value. */
+import type { JsonValue } from '../../../std/json-value.ts'
+import type { ValuePath } from '../candidate.ts'
+
+/** In a path: every item of a list, or any key of a map, as in `range` or in `index` with a computed key. */
+export const ANY = '*'
+
+/** When a part of a template runs. Paths start at the top of the root chart's values, and may contain `ANY`. */
+export type Condition =
+  | { readonly is: 'truthy'; readonly path: ValuePath }
+  | { readonly is: 'equal'; readonly path: ValuePath; readonly value: JsonValue }
+  /** `.Capabilities.APIVersions.Has`. */
+  | { readonly is: 'capability'; readonly apiVersion: string }
+  | { readonly is: 'not'; readonly of: Condition }
+  | { readonly is: 'and' | 'or'; readonly of: readonly Condition[] }
+  /** The analysis cannot tell. */
+  | { readonly is: 'unknown' }
+
+export type Usage =
+  /** Only whether it is empty or present matters: `if`, `with`, `not`, `empty`, `hasKey`, `len`, `kindIs`. */
+  | { readonly is: 'tested' }
+  /** `eq`, `ne`, `has` with a literal list, `lt` and the like. `literals` is empty if the other side is computed. */
+  | { readonly is: 'compared'; readonly literals: readonly JsonValue[] }
+  /** `hasKey` is set if the loop declares a variable for the key or index. Reads of the items have `ANY` in their path. */
+  | { readonly is: 'ranged'; readonly hasKey: boolean }
+  /** Written as text, or passed to a function of strings or numbers. */
+  | { readonly is: 'printed' }
+  /** Everything below it is read: `toYaml`, `toJson`, or a function whose result the analysis does not follow. */
+  | { readonly is: 'whole' }
+  | { readonly is: 'required' }
+
+/** Where a value is written in a manifest. */
+export interface Target {
+  /** The literal `kind` of the document, if it has one. */
+  readonly kind: string | undefined
+  /** The YAML keys around the value, outermost first, with `ANY` for a list item or a computed key. */
+  readonly keys: readonly string[]
+}
+
+export interface TemplatePlace {
+  /** As Helm reports it: `web/templates/service.yaml`, `web/charts/db/templates/_helpers.tpl`. */
+  readonly template: string
+  readonly line: number
+}
+
+export interface ValueUse {
+  /** From the top of the root chart's values. A subchart's `.Values.global.x` is `global.x`. */
+  readonly path: ValuePath
+  readonly place: TemplatePlace
+  /** The template file that was being rendered. It differs from `place.template` inside a named template. */
+  readonly rendered: string
+  /** All of them hold where the value is read, outermost first. The conditions of a dependency come first. */
+  readonly guards: readonly Condition[]
+  readonly usage: Usage
+  /** The functions that the value passed through, in order: `['toYaml', 'nindent']`, `['tpl']`, `['int']`. */
+  readonly functions: readonly string[]
+  /** Set if the value is written to the output and the analysis can tell where. */
+  readonly target?: Target
+}
