@@ -7,6 +7,7 @@ import type {
   ConfigMap,
   Container,
   CronJob,
+  CustomResourceDefinition,
   Deployment,
   HorizontalPodAutoscaler,
   Ingress,
@@ -34,6 +35,7 @@ export interface Subjects {
   readonly CronJob: CronJob
   /** A manifest of any kind that is not built in. It may not have been validated. */
   readonly CustomResource: Manifest
+  readonly CustomResourceDefinition: CustomResourceDefinition
   readonly Deployment: Deployment
   readonly HorizontalPodAutoscaler: HorizontalPodAutoscaler
   readonly Ingress: Ingress

@@ -3,6 +3,7 @@ import { own } from '../../std/own.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { AVAILABILITY } from './availability.ts'
 import { CONFIGURATION } from './configuration.ts'
+import { CONTROLLER_PERMISSIONS } from './controller-permissions.ts'
 import { FILE_PERMISSIONS } from './file-permissions.ts'
 import { IMAGES } from './images.ts'
 import { LIFECYCLE } from './lifecycle.ts'
@@ -20,7 +21,7 @@ export const GROUPS: Readonly<Record<string, Lints>> = {
   images: IMAGES,
   lifecycle: LIFECYCLE,
   network: { ...NETWORK, ...REFERENCES },
-  permissions: PERMISSIONS,
+  permissions: { ...PERMISSIONS, ...CONTROLLER_PERMISSIONS },
   resources: RESOURCES,
   security: { ...SECURITY, ...FILE_PERMISSIONS },
 }

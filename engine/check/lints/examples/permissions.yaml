@@ -117,3 +117,52 @@ rules:
 - apiGroups: ['']
   resources: [pods]
   verbs: ['*'] # fix: verbs: [get, list, watch]
+### leader-election-denied
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: operator}
+rules:
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  verbs: [get, list] # fix: verbs: [get, create, update]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: operator}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: operator}
+subjects: [{kind: ServiceAccount, name: default}]
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: operator}
+spec:
+  containers: [{name: manager, image: example/operator:1.0, args: [--leader-elect]}]
+### unreadable-custom-resources
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: backups.archiver.example.com}
+spec:
+  group: archiver.example.com
+  scope: Namespaced
+  names: {kind: Backup, plural: backups}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: archiver}
+rules:
+- apiGroups: [example.com] # fix: - apiGroups: [archiver.example.com]
+  resources: [backups]
+  verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: archiver}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: archiver}
+subjects: [{kind: ServiceAccount, name: default}]
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: archiver}
+spec:
+  containers: [{name: manager, image: example/archiver:1.0}]
