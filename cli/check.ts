@@ -3,13 +3,23 @@ import { DEFAULT_CONFIG } from '../engine/check/config/config.ts'
 import type { Report } from '../engine/check/report.ts'
 import { checkSources, loadEnvironment, type RunOptions } from '../engine/check/run.ts'
 import type { FileTree } from '../engine/check/sources/file-tree.ts'
+import { setFlagsOf } from '../engine/check/sources/set-flags.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
 import { filesAfterFetch, type Input, openInput, valuesOf } from './check/access.ts'
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
 import { manifestFiles } from './check/each-files.ts'
 import { diskFiles, readStandardInput } from './check/files.ts'
-import { CHECK_FLAGS, nodeCountOf, runsOf, scenariosOf, stopAfterOf, timeoutOf } from './check/flags.ts'
+import {
+  apiVersionsOf,
+  CHECK_FLAGS,
+  nodeCountOf,
+  releaseOf,
+  runsOf,
+  scenariosOf,
+  stopAfterOf,
+  timeoutOf,
+} from './check/flags.ts'
 import { ABOUT, DETAILS } from './check/help.ts'
 import { choiceOf, listOfLints } from './check/lints.ts'
 import {
@@ -82,7 +92,9 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     paths: args.positionals,
     exclude: args.list('exclude'),
     values: valuesOf(args),
-    set: args.list('set'),
+    set: setFlagsOf(args.list),
+    release: releaseOf(args),
+    apiVersions: apiVersionsOf(args),
     namespace: args.text('namespace'),
     environmentName: args.text('environment'),
     seed: seedOf(args),

@@ -2,6 +2,7 @@
 import { GROUPS, LINTS } from '../../engine/check/lints/lints.ts'
 import { similarName } from '../../engine/check/manifests/similar-name.ts'
 import { SCENARIO_NAMES, type ScenarioName } from '../../engine/check/scenarios/result.ts'
+import { isReleaseName, RELEASE_NAME_RULE } from '../../engine/check/sources/release-name.ts'
 import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
 import type { Millis } from '../../engine/std/time.ts'
@@ -47,6 +48,15 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   ...NETWORK_FLAGS,
   values: { value: 'FILE', completion: 'file', isRepeatable: true, help: 'A values file for Helm charts.' },
   set: { value: 'KEY=VALUE', isRepeatable: true, help: 'A value for Helm charts, as for helm --set.' },
+  'set-string': { value: 'KEY=VALUE', isRepeatable: true, help: 'A value that stays a string, as for helm.' },
+  'set-json': { value: 'KEY=JSON', isRepeatable: true, help: 'A value in JSON, as for helm.' },
+  release: { value: 'NAME', help: 'The name of Helm releases. By default, the name of the chart.' },
+  'api-versions': {
+    value: 'APIS',
+    isRepeatable: true,
+    isList: true,
+    help: 'Further APIs that charts find in .Capabilities, such as monitoring.coreos.com/v1.',
+  },
   namespace: { value: 'NAME', help: 'The namespace of Helm releases and of objects that specify none.' },
   nodes: { value: 'N', help: 'Use N nodes with 2 CPUs and 4 GiB each instead of inferring the nodes.' },
   timeout: { value: 'TIME', default: '15m', help: 'How long to wait for readiness, in simulated time.' },
@@ -104,6 +114,15 @@ export const nodeCountOf = (args: ParsedArgs): number | undefined => optionalCou
 /** With a time budget and without `--runs`, only the budget ends a search. */
 export const runsOf = (args: ParsedArgs): number | undefined =>
   optionalCount(args, 'runs', MAX_RUNS) ?? (args.text('time') === undefined ? undefined : MAX_RUNS)
+
+export function releaseOf(args: ParsedArgs): string | undefined {
+  const name = args.text('release')
+  if (name === undefined || isReleaseName(name)) return name
+  throw new UsageError(`--release must be ${RELEASE_NAME_RULE}, not "${name}"`)
+}
+
+export const apiVersionsOf = (args: ParsedArgs): readonly string[] =>
+  args.list('api-versions').flatMap((list) => list.split(',').filter(Boolean))
 
 export const stopAfterOf = (args: ParsedArgs): number | undefined => optionalCount(args, 'stop-after', MAX_RUNS)
 

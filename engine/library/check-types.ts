@@ -62,6 +62,14 @@ export interface CheckOptions {
   readonly values?: readonly string[] | undefined
   /** Values for Helm charts, as for `helm --set`. */
   readonly set?: readonly string[] | undefined
+  /** As for `helm --set-string`. */
+  readonly setString?: readonly string[] | undefined
+  /** As for `helm --set-json`. */
+  readonly setJson?: readonly string[] | undefined
+  /** The name of Helm releases. By default, the name of the chart. */
+  readonly release?: string | undefined
+  /** Further APIs that charts find in `.Capabilities`. */
+  readonly apiVersions?: readonly string[] | undefined
   /** Files and folders to skip, in .gitignore syntax. */
   readonly exclude?: readonly string[] | undefined
   /** Further files and folders that the sources may read. By default, they can read only their git work tree. */

@@ -9,6 +9,8 @@ import { reportJson } from '../check/results/json.ts'
 import { checkSources } from '../check/run.ts'
 import { type FileTree, isFile, memoryFiles, requireAllowed } from '../check/sources/file-tree.ts'
 import { type Access, checkedPaths, openGate } from '../check/sources/read-gate.ts'
+import { isReleaseName, RELEASE_NAME_RULE } from '../check/sources/release-name.ts'
+import { setFlagsOf } from '../check/sources/set-flags.ts'
 import { textOf } from '../check/sources/text.ts'
 import { MAX_RUNS } from '../check/spec/check-file.ts'
 import { DEFAULT_PAGE } from '../check/spec/link.ts'
@@ -72,11 +74,17 @@ const OPTIONS = {
   environment: NAME,
   values: STRINGS,
   set: STRINGS,
+  setString: STRINGS,
+  setJson: STRINGS,
+  release: type(RELEASE_NAME_RULE, (value) => typeof value === 'string' && isReleaseName(value)),
+  apiVersions: STRINGS,
   exclude: STRINGS,
   allowPaths: STRINGS,
   cache: STRING,
   page: NAME,
 }
+
+const SET_OPTIONS = { set: 'set', 'set-string': 'setString', 'set-json': 'setJson' } as const
 
 const CONTENTS = type(
   'an object that maps paths to strings or bytes',
@@ -174,7 +182,8 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     runs,
     namespace,
     values,
-    set,
+    release,
+    apiVersions,
     exclude,
     page = DEFAULT_PAGE,
     strict = false,
@@ -187,7 +196,8 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
   const { files: local, config, base } = openSource(source, options)
   const files = source.mountCache?.(local, options.cache) ?? local
   const report = checkSources(files, {
-    ...{ seed, runs, namespace, values, set, exclude, page, lints, base },
+    ...{ seed, runs, namespace, values, release, apiVersions, exclude, page, lints, base },
+    set: setFlagsOf((name) => options[SET_OPTIONS[name]] ?? []),
     environmentName: options.environment,
     paths: source.paths,
     stdin: source.stdin,

@@ -35,10 +35,14 @@ function hasRun(rule: string, report: Report, options: RunOptions): boolean {
 }
 
 /** Flags that select a part of the input or change it. */
-const isNarrowed = ({ exclude, values, set, namespace, paths, isShard, environmentName, base }: RunOptions): boolean =>
-  [exclude, values, set].some((list) => list?.length) ||
-  Boolean(namespace || isShard || environmentName || base) ||
-  paths.includes('-')
+function isNarrowed(options: RunOptions): boolean {
+  const { exclude, values, set, apiVersions, release, namespace, paths, isShard, environmentName, base } = options
+  return (
+    [exclude, values, set, apiVersions].some((list) => list?.length) ||
+    Boolean(release || namespace || isShard || environmentName || base) ||
+    paths.includes('-')
+  )
+}
 
 export function extentOf(files: FileTree, report: Report, options: RunOptions): Extent {
   const { config } = options

@@ -4,6 +4,7 @@ import type { ReleaseOwner } from '../delivery/delivery.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { FileTree } from './file-tree.ts'
 import type { Reference } from './kustomize-references.ts'
+import type { SetFlag } from './set-flags.ts'
 
 /** What the input says about the release of a chart. */
 export interface WantedRelease {
@@ -28,7 +29,11 @@ export interface SourceOptions {
   readonly exclude?: readonly string[] | undefined
   /** Values files and `--set` arguments for every chart. */
   readonly values?: readonly string[] | undefined
-  readonly set?: readonly string[] | undefined
+  readonly set?: readonly SetFlag[] | undefined
+  /** The name of Helm releases. */
+  readonly release?: string | undefined
+  /** Further APIs that `.Capabilities` lists. */
+  readonly apiVersions?: readonly string[] | undefined
   /** The namespace of objects that specify none, and of Helm releases. */
   readonly namespace?: string | undefined
   readonly installed?: Installed | undefined

@@ -150,12 +150,15 @@ function withUniqueNames(applications: readonly Application[]): readonly Applica
 }
 
 function unusedValues(
-  { values = [], set = [] }: SourceOptions,
+  { values = [], set = [], release, apiVersions = [] }: SourceOptions,
   applications: readonly Application[],
 ): readonly Finding[] {
   const [first] = applications
-  if (!first || values.length + set.length === 0 || applications.some(({ type }) => type === 'helm')) return []
-  const message = '--values and --set have no effect, because no Helm chart was checked'
+  const hasValues = values.length + set.length > 0
+  const isGiven = hasValues || release !== undefined || apiVersions.length > 0
+  if (!first || !isGiven || applications.some(({ type }) => type === 'helm')) return []
+  const flags = hasValues ? '--values and --set' : '--release and --api-versions'
+  const message = `${flags} have no effect, because no Helm chart was checked`
   const fix = 'Name the folder of a chart, or remove the flags.'
   return [
     {

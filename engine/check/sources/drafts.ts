@@ -77,11 +77,11 @@ export function finish(
 function releaseOf({ files, options, source, existing }: Context): Release {
   const own = source && 'chart' in source ? source : undefined
   return {
-    name: own?.release,
+    name: options.release ?? own?.release,
     namespace: options.namespace ?? source?.namespace,
     values: [...(own?.values ?? []), ...(options.values ?? [])].map((path) => clean(files.normalize(path))),
     set: [...(own?.set ?? []), ...(options.set ?? [])],
-    apiVersions: existing.flatMap(apiVersionsOf),
+    apiVersions: [...existing.flatMap(apiVersionsOf), ...(options.apiVersions ?? [])],
   }
 }
 

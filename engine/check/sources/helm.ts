@@ -3,7 +3,6 @@
 import { type Chart, crdFilesOf, readValues } from '../../helm/chart/chart.ts'
 import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { processDependencies } from '../../helm/chart/dependencies.ts'
-import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
 import { renderRelease } from '../../helm/render-release.ts'
 import { isFault, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
@@ -33,6 +32,7 @@ import { join } from './paths.ts'
 import { lazyManifest, startOf, stepsOf } from './positions.ts'
 import { unlessRefused } from './refused-paths.ts'
 import { withLocalPlaces } from './remote-parts.ts'
+import { applySetFlag, type SetFlag, setFlagError } from './set-flags.ts'
 import { decodeText } from './text.ts'
 import { givenValues, type ValuesLayer } from './value-positions.ts'
 
@@ -42,7 +42,7 @@ export interface Release {
   readonly namespace: string | undefined
   /** Values files, in the order in which they apply. */
   readonly values: readonly string[]
-  readonly set: readonly string[]
+  readonly set: readonly SetFlag[]
   /** Values that a deployer supplies. They apply after the files and before `set`. */
   readonly layers?: readonly ValuesLayer[] | undefined
   /** Custom APIs that `.Capabilities` lists. */
@@ -74,11 +74,13 @@ function readLayers(files: FileTree, { values, layers = [] }: Release): readonly
   return [...values.map(read), ...layers]
 }
 
-function mergedValues(files: FileTree, layers: readonly ValuesLayer[], set: readonly string[]): ValueMap {
-  const table = deepCopy(layers.map((layer) => layer.values).reduce<ValueMap>(mergeMaps, {})) as Table
-  for (const line of set) {
-    const problem = orFaultOrLimit(() => parseInto(table, line, typedValue))
-    if (isFault(problem)) files.reject(`--set "${line}" is invalid: ${problem.fault}. Write it as key=value`)
+function mergedValues(files: FileTree, layers: readonly ValuesLayer[], set: readonly SetFlag[]): ValueMap {
+  let table = deepCopy(layers.map((layer) => layer.values).reduce<ValueMap>(mergeMaps, {})) as Table
+  for (const flag of set) {
+    const problem = orFaultOrLimit(() => {
+      table = applySetFlag(table, flag)
+    })
+    if (isFault(problem)) files.reject(setFlagError(flag, problem.fault))
   }
   return table
 }

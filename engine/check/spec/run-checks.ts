@@ -16,7 +16,8 @@ import type { CheckResult } from './result.ts'
 import { runCheck } from './run-check.ts'
 import type { Scheduling } from './search.ts'
 
-export interface CheckFlags extends Pick<SourceOptions, 'paths' | 'values' | 'set' | 'namespace'> {
+export interface CheckFlags
+  extends Pick<SourceOptions, 'paths' | 'values' | 'set' | 'namespace' | 'release' | 'apiVersions'> {
   readonly seed: number
   /** Overrides the `runs` of every Check. */
   readonly runs: number | undefined
@@ -51,8 +52,15 @@ export interface FoundCheck {
 }
 
 function sourceOf(files: FileTree, { manifest, documents }: FoundCheck, flags: CheckFlags): InputSource {
-  const { environment, values, set, namespace } = flags
-  return inputSource(files, manifest, documents, { config: environment?.config, values, set, namespace })
+  const { environment, values, set, namespace, release, apiVersions } = flags
+  return inputSource(files, manifest, documents, {
+    config: environment?.config,
+    values,
+    set,
+    namespace,
+    release,
+    apiVersions,
+  })
 }
 
 /** Reads every file that a run of the Check would read. */

@@ -1,0 +1,49 @@
+/**
+ * The flags `--set`, `--set-json` and `--set-string`, which supply values to a chart.
+ *
+ * Upstream: helm.sh/helm/v4/pkg/cli/values
+ */
+import { isTable, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
+import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
+import { fromJson } from '../../helm/functions/formats.ts'
+import { fail } from '../../lang/go-template/fault.ts'
+
+export interface NamedSetFlag {
+  readonly name: 'set' | 'set-json' | 'set-string'
+  readonly argument: string
+}
+
+/** A string is the argument of `--set`. */
+export type SetFlag = string | NamedSetFlag
+
+export const namedFlag = (flag: SetFlag): NamedSetFlag =>
+  typeof flag === 'string' ? { name: 'set', argument: flag } : flag
+
+/** Helm applies the flags in this order, wherever they are on the command line. */
+export const setFlagsOf = (argumentsOf: (name: NamedSetFlag['name']) => readonly string[]): readonly NamedSetFlag[] =>
+  (['set-json', 'set', 'set-string'] as const).flatMap((name) =>
+    argumentsOf(name).map((argument) => ({ name, argument })),
+  )
+
+function jsonTable(text: string): Table {
+  try {
+    const value = fromJson(JSON.parse(text))
+    return isTable(value) ? value : {}
+  } catch {
+    return fail('')
+  }
+}
+
+/** Changes `table`, and returns it or its successor. An invalid argument is a fault. */
+export function applySetFlag(table: Table, flag: SetFlag): Table {
+  const { name, argument } = namedFlag(flag)
+  if (name === 'set-json' && argument.trim().startsWith('{')) return mergeMaps(table, jsonTable(argument)) as Table
+  parseInto(table, argument, name === 'set-json' ? 'json' : name === 'set' ? typedValue : (text) => text)
+  return table
+}
+
+export function setFlagError(flag: SetFlag, fault: string): string {
+  const { name, argument } = namedFlag(flag)
+  const form = name === 'set-json' ? 'key=JSON' : 'key=value'
+  return `--${name} "${argument}" is invalid: ${fault || 'the value is not JSON'}. Write it as ${form}`
+}
