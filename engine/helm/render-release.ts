@@ -7,7 +7,7 @@ import { discover, groupVersion, pathOf, resourceForKind } from '../kubectl/disc
 import { isKubectlError } from '../kubectl/errors.ts'
 import { readFile } from '../kubectl/paths.ts'
 import { functions } from '../lang/go-template/call.ts'
-import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
+import { fail, isFault, orFault, refuse } from '../lang/go-template/fault.ts'
 import { isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../lang/go-template/values.ts'
 import { type Chart, type Files, readValues } from './chart/chart.ts'
 import { mergeMaps, type Table } from './chart/coalesce.ts'
@@ -186,7 +186,7 @@ export function renderRelease(loaded: Chart, options: RenderOptions): Rendered {
   const values = coalesceValues(chart, supplied)
   const schemaErrors = skipsSchemaValidation ? '' : validateAgainstSchema(chart, values)
   if (schemaErrors)
-    fail(`values don't meet the specifications of the schema(s) in the following chart(s):\n${schemaErrors}`)
+    refuse(`values don't meet the specifications of the schema(s) in the following chart(s):\n${schemaErrors}`)
   checkKubeVersion(chart, environment.capabilities)
   const files = render(chart, values, release, environment)
   const objects = Object.fromEntries(Object.entries(files).filter(([path]) => !path.endsWith(NOTES)))

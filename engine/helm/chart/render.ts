@@ -10,13 +10,14 @@ import { BUILT_IN } from '../../lang/go-template/built-in.ts'
 import { type Functions, functions, withCosts } from '../../lang/go-template/call.ts'
 import {
   addDefinitions,
+  type BranchObserver,
   execute,
   executeDefinition,
   isTooDeep,
   parseFor,
   type TemplateSet,
 } from '../../lang/go-template/execute.ts'
-import { type Fault, fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { type Fault, fail, isFault, orFault, refuse } from '../../lang/go-template/fault.ts'
 import { type Cost, newMeter, SCANS_TEXT, TEMPLATE_DEPTH } from '../../lang/go-template/meter.ts'
 import type { Definition } from '../../lang/go-template/parser.ts'
 import { int, isMap, METHODS, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
@@ -53,6 +54,7 @@ export interface RenderEnvironment {
   /** In lint mode, `required` and `fail` do not raise errors. */
   readonly isLint?: boolean
   readonly onRead?: (input: RenderInput) => void
+  readonly onBranch?: BranchObserver | undefined
 }
 
 export interface ReleaseOptions {
@@ -66,7 +68,7 @@ const WARN_START = 'HELM_ERR_START'
 const WARN_END = 'HELM_ERR_END'
 
 /** Marks an error from `fail` or `required`, so that it is reported without Go's template details. */
-const failWithWarning = (message: string): never => fail(`${WARN_START}${message}${WARN_END}`)
+const failWithWarning = (message: string): never => refuse(`${WARN_START}${message}${WARN_END}`)
 
 const ROOT = 'gotpl'
 
@@ -98,7 +100,7 @@ const PARSE_STEPS = 20
 const actionLength = (text: string): number => (text.includes('{{') ? text.length - text.indexOf('{{') : 0)
 
 /** A template set with `include` and `tpl`, the two functions that need the set itself. */
-function createTemplateSet(others: Functions): TemplateSet {
+function createTemplateSet(others: Functions, onBranch: BranchObserver | undefined): TemplateSet {
   const meter = newMeter()
   const checkDepth = (name: string): void => {
     if (isTooDeep(set))
@@ -125,11 +127,11 @@ function createTemplateSet(others: Functions): TemplateSet {
   }
   const own = functions({ 'include(string, any) string': include, 'tpl(string, any) string': tpl })
   const all = withHelmCosts({ ...others, ...comparingFunctions(meter.steps), ...own })
-  const set: TemplateSet = { definitions: new Map(), functions: all, missingKey: 'zero', meter }
+  const set: TemplateSet = { definitions: new Map(), functions: all, missingKey: 'zero', meter, onBranch }
   return set
 }
 
-function emptySet({ draw, nowUnix, lookup, isLint = false, onRead }: RenderEnvironment): TemplateSet {
+function emptySet({ draw, nowUnix, lookup, isLint = false, onRead, onBranch }: RenderEnvironment): TemplateSet {
   const required = (message: string, value: Value): Value =>
     value === null || value === '' ? (isLint ? '' : failWithWarning(message)) : value
   const own = functions({
@@ -147,7 +149,7 @@ function emptySet({ draw, nowUnix, lookup, isLint = false, onRead }: RenderEnvir
     return draw(...purpose)
   }
   const varying = { ...dateFunctions(readClock), ...randomFunctions(observedDraw, nowUnix) }
-  return createTemplateSet({ ...PURE_FUNCTIONS, ...varying, ...own })
+  return createTemplateSet({ ...PURE_FUNCTIONS, ...varying, ...own }, onBranch)
 }
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
@@ -324,7 +326,7 @@ function executeTemplates(
     const { scope, folder } = templates.get(path)!
     scope.Template = { Name: path, BasePath: folder }
     const text = orFault(() => execute(set, path, scope))
-    if (isFault(text)) return fail(formatExecError(text))
+    if (isFault(text)) return fail(formatExecError(text), text)
     rendered[path] = text.replaceAll('<no value>', '')
   }
   return rendered

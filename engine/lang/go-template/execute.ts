@@ -59,6 +59,9 @@ import {
   type ValueMap,
 } from './values.ts'
 
+/** Is told whether an `if`, `with` or `range` in a definition runs its body, or else its `else` part, which may be empty. */
+export type BranchObserver = (definition: Definition, control: Control, runsBody: boolean) => void
+
 /** Associated templates, which can invoke each other. */
 export interface TemplateSet {
   readonly definitions: Map<string, Definition>
@@ -66,6 +69,7 @@ export interface TemplateSet {
   /** Go's `missingkey` option. */
   readonly missingKey: 'invalid' | 'zero' | 'error'
   readonly meter: Meter
+  readonly onBranch?: BranchObserver | undefined
 }
 
 const isEmpty = ({ nodes }: Definition): boolean =>
@@ -226,7 +230,9 @@ function runCondition(run: ExecState, dot: TypedValue, node: Control): Flow {
   const depth = run.variables.length
   const value = evaluatePipeline(run, dot, node.pipeline)
   const inner = node.is === 'with' ? { value, isBoxed: false } : dot
-  const flow = holds(run, value) ? runNodes(run, inner, node.body) : runNodes(run, dot, node.otherwise)
+  const runsBody = holds(run, value)
+  run.set.onBranch?.(run.definition, node, runsBody)
+  const flow = runsBody ? runNodes(run, inner, node.body) : runNodes(run, dot, node.otherwise)
   run.variables.length = depth
   return flow
 }
@@ -254,13 +260,15 @@ function itemsOf(run: ExecState, value: Value, declared: number): Iterable<Item>
   return countTo(Number(value), typeof value === 'bigint' ? BigInt : int)
 }
 
-function runRange(run: ExecState, dot: TypedValue, { pipeline, body, otherwise }: Control): Flow {
+function runRange(run: ExecState, dot: TypedValue, node: Control): Flow {
+  const { pipeline, body, otherwise } = node
   const outerDepth = run.variables.length
   const { declares } = pipeline
   const value = evaluatePipeline(run, dot, pipeline)
   const depth = run.variables.length
   let hasItems = false
   for (const [key, item] of itemsOf(run, value, declares.length)) {
+    if (!hasItems) run.set.onBranch?.(run.definition, node, true)
     hasItems = true
     const typedValue: TypedValue = { value: item, isBoxed: !isInteger(value) }
     const named = declares.length > 1 ? [{ value: key, isBoxed: false }, typedValue] : [typedValue]
@@ -269,6 +277,7 @@ function runRange(run: ExecState, dot: TypedValue, { pipeline, body, otherwise }
     run.variables.length = depth
     if (flow === 'break') break
   }
+  if (!hasItems) run.set.onBranch?.(run.definition, node, false)
   const flow = hasItems ? 'done' : runNodes(run, dot, otherwise)
   run.variables.length = outerDepth
   return flow

@@ -5,6 +5,7 @@ export interface Fault {
   readonly fault: string
   /** The error of a called function. Its message is also part of `fault`. */
   readonly cause?: Fault
+  readonly isDeliberate?: true
 }
 
 const THROWN = Symbol('fault')
@@ -12,6 +13,14 @@ const THROWN = Symbol('fault')
 export const fail = (fault: string, cause?: Fault): never => {
   throw { fault, ...(cause && { cause }), [THROWN]: true }
 }
+
+/** Throws an error that the author of a template intends, because its input is not acceptable. */
+export const refuse = (fault: string): never => {
+  throw { fault, isDeliberate: true, [THROWN]: true }
+}
+
+/** Whether `refuse` is the root cause of a fault. */
+export const isRefusal = ({ isDeliberate, cause }: Fault): boolean => isDeliberate ?? (!!cause && isRefusal(cause))
 
 /** Tests for the symbol, so that user data with a key named `fault` is not taken for an error. */
 export const isFault = (value: unknown): value is Fault =>
