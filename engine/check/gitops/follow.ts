@@ -2,8 +2,10 @@
 import { isLimitError, type Limit, limitMessage } from '../../std/budget.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import type { Loaded } from '../sources/application.ts'
 import { containingCrashes, failed, notChecked } from '../sources/application.ts'
 import { withLocalPlaces } from '../sources/remote-parts.ts'
+import { withAdjustment } from '../values/render/adjust.ts'
 import { apiVersionsOf } from './api-versions.ts'
 import { type Deployer, IN_CLUSTER, type Scope, type Target } from './tool.ts'
 import { toolOf } from './tools.ts'
@@ -61,7 +63,12 @@ function targetsOf(deployer: Deployer, scope: Scope): readonly Target[] {
     targets = withinLimits(deployer, scope)
     return failed([])
   })
-  const inRepository = (target: Target): Target => ({ ...target, ...withLocalPlaces(target, () => deployer.place) })
+  const located = (loaded: Loaded): Loaded => withLocalPlaces(loaded, () => deployer.place)
+  const inRepository = (target: Target): Target => ({
+    ...target,
+    ...located(target),
+    release: target.release && withAdjustment(target.release, located),
+  })
   return targets?.map(inRepository) ?? [unchecked(deployer, crash)]
 }
 

@@ -4,6 +4,7 @@ import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Gap, Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { BuiltImage } from './built-images.ts'
+import type { RenderedRelease } from './helm-revision.ts'
 
 export type SourceType = 'manifests' | 'kustomize' | 'helm'
 
@@ -23,6 +24,8 @@ export interface Application {
   readonly deployedBy?: Manifest | undefined
   /** How it is installed and upgraded. By default, with `kubectl apply`. */
   readonly delivery?: Delivery | undefined
+  /** For a chart that could be rendered. The manifests of its `renderer` are ready to apply, like those of the application. */
+  readonly release?: RenderedRelease | undefined
   /** A chart whose defaults led to it, although the real values of that chart are unknown. Its errors count as warnings. */
   readonly defaultsOf?: string | undefined
   /** For a chart that was only discovered, the keys whose default value is blank, in lower case. */

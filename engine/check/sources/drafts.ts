@@ -1,6 +1,7 @@
 /** Loads charts and kustomizations as drafts, and finishes drafts as applications. */
 import { HELM_COMMAND, helmDelivery } from '../delivery/helm.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
+import { withAdjustment } from '../values/render/adjust.ts'
 import type { Application, Loaded, Skipped, SourceType } from './application.ts'
 import { withDefaultsOnly } from './chart-defaults.ts'
 import { chartField, localDependencies } from './chart-files.ts'
@@ -59,7 +60,8 @@ export function finish(
     const delivery =
       rendered && helmDelivery({ rendered, prepare: (one) => prepareDraft(one, true), client: HELM_COMMAND })
     const isEmpty = loaded.manifests.length + loaded.findings.length === 0
-    const application = { ...draft, ...loaded, ...(delivery && { delivery }) }
+    const release = rendered && withAdjustment(rendered, (one) => prepareDraft(one, false))
+    const application = { ...draft, ...loaded, ...(delivery && { delivery, release }) }
     if (!isEmpty) return { applications: [application], emptyCharts: [], skipped }
     return {
       applications: [],

@@ -2,6 +2,7 @@
 import type { Chart } from '../../helm/chart/chart.ts'
 import type { RenderEnvironment, RenderInput } from '../../helm/chart/render.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
+import type { ChartRenderer } from '../values/renderer.ts'
 import type { Loaded } from './application.ts'
 
 export type LookupArguments = Parameters<RenderEnvironment['lookup']>
@@ -31,6 +32,10 @@ export interface Rendering {
   readonly observed: Observed
   readonly missedApiVersions: Set<string>
   readonly definitions: Set<string>
+  /** Set for a candidate of a values search. */
+  readonly search?: Pick<RenderEnvironment, 'onBranch'>
+  /** The message with which the chart refused its values. */
+  refusal?: string
 }
 
 /** A release whose chart has been rendered once, for its installation. */
@@ -52,6 +57,8 @@ export interface RenderedRelease {
   readonly observed: Observed
   readonly first: Loaded
   readonly render: (revision: Revision) => Loaded
+  /** Starts a series of renders with other values. They share caches, which last as long as the renderer. */
+  readonly renderer: () => ChartRenderer
 }
 
 export const ownVersionsOf = (chart: Chart, isOwn: (chart: Chart) => boolean): readonly string[] =>

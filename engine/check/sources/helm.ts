@@ -4,13 +4,15 @@ import { type Chart, crdFilesOf, readValues } from '../../helm/chart/chart.ts'
 import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { processDependencies } from '../../helm/chart/dependencies.ts'
 import { renderRelease } from '../../helm/render-release.ts'
-import { isFault, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
+import { isFault, isRefusal, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { lazy } from '../../std/cache.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { kindOf, nameOf } from '../manifests/identity.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { isRemotePath } from '../remote/source.ts'
+import { withAdjustment } from '../values/render/adjust.ts'
+import { chartRenderer, type Variation } from '../values/render/chart-renderer.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
@@ -111,7 +113,7 @@ function render(source: Source, chart: Chart, values: ValueMap, release: Release
       release: { name, namespace, revision: number, isUpgrade: number > 1 },
       values,
       skipsSchemaValidation,
-      environment: environmentOf(release.apiVersions ?? [], rendering),
+      environment: { ...rendering.search, ...environmentOf(release.apiVersions ?? [], rendering) },
     }),
   )
   const definitions = (skipsCrds ? [] : crdFilesOf(result.chart)).map(([path, text]) =>
@@ -152,7 +154,7 @@ export function loadChart(files: FileTree, path: string, release: Release): Load
   const located = (one: Loaded): Loaded => withLocalPlaces(one, (remote) => release.place ?? remote)
   const [first, { rendered }] = [located(loaded), loaded]
   const render = (revision: Revision): Loaded => located(rendered!.render(revision))
-  return { ...loaded, ...first, ...(rendered && { rendered: { ...rendered, first, render } }) }
+  return { ...loaded, ...first, ...(rendered && { rendered: { ...withAdjustment(rendered, located), first, render } }) }
 }
 
 const hasValuesIn = ({ values, set, layers }: Release): boolean =>
@@ -180,8 +182,11 @@ function renderWithDependencies(
       ? renderPartially({ chart, enabled, values, isAbsent, render: renderWith })
       : orFault(() => renderWith(chart, values))
   if (!isFault(result)) return { ...result, findings: [...missing, ...result.findings] }
+  if (isRefusal(result)) rendering.refusal = result.fault
   // A disabled dependency still provides named templates and default values, so its absence may be the cause.
-  const mayExplain = absent.size > 0 && /no template|nil pointer/.test(result.fault)
+  // A search has already rendered the chart without the disabled ones.
+  const mayExplain =
+    (rendering.search ? missing.length : absent.size) > 0 && /no template|nil pointer/.test(result.fault)
   const fault = (): Finding => faultFinding(source, chart, hasValuesIn(release), result.fault)
   return failed(mayExplain ? findingsFor(absent.values()) : [...missing, fault()])
 }
@@ -209,6 +214,13 @@ function renderFirst(
     )
     return isFault(again) ? failed([faultFinding(source, chart, true, again.fault)]) : again
   }
+  const renderVariation = (variation: Variation): Loaded => {
+    const varied = { ...release, apiVersions: [...(release.apiVersions ?? []), ...variation.apiVersions] }
+    const loaded = orFaultOrLimit(() =>
+      renderWithDependencies(files, variation.source, parsed, variation.values, [varied, variation.rendering]),
+    )
+    return isFault(loaded) ? failed([faultFinding(source, chart, true, loaded.fault)]) : loaded
+  }
   const rendered: RenderedRelease = {
     name: releaseNameOf(release, chart),
     isNamed: release.name !== undefined,
@@ -222,6 +234,7 @@ function renderFirst(
     observed: rendering.observed,
     first,
     render: renderAgain,
+    renderer: () => chartRenderer({ chart, source, values, render: renderVariation }),
   }
   return { ...first, missedApiVersions, rendered }
 }

@@ -20,6 +20,7 @@ import { join } from '../../sources/paths.ts'
 import { lazyManifest } from '../../sources/positions.ts'
 import { type Preparation, prepare } from '../../sources/prepare.ts'
 import { kustomizationFile } from '../../sources/walk.ts'
+import { withAdjustment } from '../../values/render/adjust.ts'
 import { pathInSource } from '../repository.ts'
 import type { Deployer, Scope, Target } from '../tool.ts'
 import { isHook, phasesOf } from './annotations.ts'
@@ -227,12 +228,19 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
     })
     return [...namespace, ...withoutRepeated(again).manifests]
   }
+  const chart = parts.find(({ rendered }) => rendered)
+  const withOtherSources = (loaded: Loaded): Loaded => {
+    const own = prepareForSync(loaded, preparation)
+    const all = parts.map((part, index) => (part === chart ? own : prepared[index]!))
+    return { ...own, manifests: own.manifests.length > 0 ? [...namespace, ...withoutRepeated(all).manifests] : [] }
+  }
   return {
     name: title,
     type: parts.find(({ type }) => type)?.type ?? 'manifests',
     path: parts.find(({ path }) => path)?.path ?? deployer.place.file,
     destination: clusterNameOf(scope, at(spec, 'destination')),
     manifests: [...namespace, ...manifests],
+    release: chart?.rendered && withAdjustment(chart.rendered, withOtherSources),
     delivery: argoDelivery(
       deployer,
       renderFor,

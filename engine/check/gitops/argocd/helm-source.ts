@@ -17,6 +17,7 @@ import { failed, type Loaded } from '../../sources/application.ts'
 import type { FileTree } from '../../sources/file-tree.ts'
 import { type LoadedChart, loadChart, type ValuesLayer } from '../../sources/helm.ts'
 import { textOf } from '../../sources/text.ts'
+import { withAdjustment } from '../../values/render/adjust.ts'
 import { valuesSetBy } from '../set-values.ts'
 import {
   at,
@@ -140,7 +141,9 @@ export function loadHelmSource(source: Source): LoadedChart {
   return {
     ...loaded,
     ...inherit(loaded),
-    ...(rendered && { rendered: { ...rendered, render: (revision) => inherit(rendered.render(revision)) } }),
+    ...(rendered && {
+      rendered: { ...withAdjustment(rendered, inherit), render: (revision) => inherit(rendered.render(revision)) },
+    }),
     findings: [...ignoredValues(source, helm), ...loaded.findings],
   }
 }

@@ -18,6 +18,7 @@ import { loadChart } from '../../sources/helm.ts'
 import { hookEvents } from '../../sources/hooks.ts'
 import { loadOverlay } from '../../sources/overlay.ts'
 import { prepare } from '../../sources/prepare.ts'
+import { withAdjustment } from '../../values/render/adjust.ts'
 import type { Deployer, Scope, Target } from '../tool.ts'
 import { findChart } from './charts.ts'
 import type { Notes } from './data-objects.ts'
@@ -118,16 +119,12 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
     skipsCrds: install('crds') === 'Skip' || (install('crds') === undefined && install('skipCRDs') === true),
     skipsSchemaValidation: install('disableSchemaValidation') === true,
   })
-  const wanted = rendered.manifests.filter(
-    ({ object }) => install('disableHooks') !== true || hookEvents(object).length === 0,
-  )
+  const isWanted = ({ object }: Manifest): boolean =>
+    install('disableHooks') !== true || hookEvents(object).length === 0
   const { files } = scope.context
-  const { manifests, findings, assumptions, skipped } = prepared(
-    files,
-    deployer,
-    { ...rendered, manifests: wanted },
-    false,
-  )
+  const installed = (loaded: Loaded): ReturnType<typeof prepare> =>
+    prepared(files, deployer, { ...loaded, manifests: loaded.manifests.filter(isWanted) }, false)
+  const { manifests, findings, assumptions, skipped } = installed(rendered)
   const delivery =
     rendered.rendered &&
     helmDelivery({
@@ -140,6 +137,7 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
     ...(!isRemotePath(chart.path) && { path: chart.path }),
     manifests,
     delivery,
+    release: rendered.rendered && withAdjustment(rendered.rendered, installed),
     findings: areKnown || manifests.length > 0 ? findings : findings.map((one) => asGap(deployer, one)),
     assumptions,
     skipped,

@@ -1,0 +1,41 @@
+/** Applies to each candidate what the loader of an application does to a rendered chart, such as setting the namespace. */
+import { boundedCache } from '../../../std/cache.ts'
+import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
+import type { Loaded } from '../../sources/application.ts'
+import type { RenderedRelease } from '../../sources/helm-revision.ts'
+import { identityOf } from '../../sources/links.ts'
+import { withObject } from '../../sources/positions.ts'
+import type { ChartRenderer } from '../renderer.ts'
+
+const MAX_IDENTITIES = 2000
+const MAX_VERSIONS = 8
+
+/** Returns a function that replaces an object by an equal one that it was recently given. */
+function interning(): (object: JsonObject) => JsonObject {
+  const known = boundedCache<string, readonly JsonObject[]>(MAX_IDENTITIES)
+  return (object) => {
+    const identity = identityOf(object) ?? ''
+    const versions = known.get(identity) ?? []
+    const found = versions.find((one) => jsonEquals(one, object)) ?? object
+    if (found !== versions[0])
+      known.set(identity, [found, ...versions.filter((one) => one !== found)].slice(0, MAX_VERSIONS))
+    return found
+  }
+}
+
+function adjusted(renderer: ChartRenderer, adjust: (loaded: Loaded) => Loaded): ChartRenderer {
+  const intern = interning()
+  const render: ChartRenderer['render'] = (candidate) => {
+    const rendered = renderer.render(candidate)
+    const { manifests, findings, assumptions } = adjust(rendered)
+    const unchanged = new Set(rendered.manifests.map(({ object }) => object))
+    const stable = manifests.map((one) => (unchanged.has(one.object) ? one : withObject(one, intern(one.object))))
+    return { ...rendered, manifests: stable, findings, assumptions }
+  }
+  return { ...renderer, render }
+}
+
+export const withAdjustment = (release: RenderedRelease, adjust: (loaded: Loaded) => Loaded): RenderedRelease => ({
+  ...release,
+  renderer: () => adjusted(release.renderer(), adjust),
+})

@@ -1,0 +1,91 @@
+/** Renders the candidates of a values search, each as `helm install` would with the candidate's `--set` flags. */
+import type { Chart } from '../../../helm/chart/chart.ts'
+import { isTable, valueOfKey } from '../../../helm/chart/coalesce.ts'
+import { coalesceValues, processDependencies } from '../../../helm/chart/dependencies.ts'
+import { fromJson } from '../../../helm/functions/formats.ts'
+import type { Value, ValueMap } from '../../../lang/go-template/values.ts'
+import { lazy } from '../../../std/cache.ts'
+import type { JsonValue } from '../../../std/json-value.ts'
+import { failed, type Loaded } from '../../sources/application.ts'
+import { startRendering } from '../../sources/helm-environment.ts'
+import type { Source } from '../../sources/helm-findings.ts'
+import { FIRST_REVISION, type Rendering } from '../../sources/helm-revision.ts'
+import type { Candidate, Setting, ValuePath } from '../candidate.ts'
+import type { ChartRenderer, RenderedCandidate } from '../renderer.ts'
+import { type BranchTable, branchTableOf } from './branches.ts'
+
+/** The inputs in which one render differs from the first render of a release. */
+export interface Variation {
+  readonly source: Source
+  readonly values: ValueMap
+  /** In addition to those of the release. */
+  readonly apiVersions: readonly string[]
+  readonly rendering: Rendering
+}
+
+export interface LoadedRelease {
+  readonly chart: Chart
+  readonly source: Source
+  /** The values that the user supplies. */
+  readonly values: ValueMap
+  readonly render: (variation: Variation) => Loaded
+}
+
+/** `--set` reads an integer as an int64. Lists and maps need `--set-json`, whose numbers are float64. */
+const helmValueOf = (value: JsonValue): Value =>
+  typeof value === 'number' && Number.isSafeInteger(value) ? BigInt(value) : fromJson(value)
+
+function withValueAt(table: Value, [key, ...rest]: ValuePath, value: Value): Value {
+  if (key === undefined) return value
+  return { ...(isTable(table) ? table : {}), [key]: withValueAt(valueOfKey(table, key), rest, value) }
+}
+
+/** The user's values after the settings of a candidate. */
+export const valuesWith = (values: ValueMap, settings: readonly Setting[]): ValueMap =>
+  settings.reduce((table, { path, value }) => withValueAt(table, path, helmValueOf(value)) as ValueMap, values)
+
+const overlaps = (one: ValuePath, other: ValuePath): boolean =>
+  one.every((key, index) => index >= other.length || key === other[index])
+
+/** A value that a setting replaces is no longer the line to edit. */
+const sourceWith = (source: Source, settings: readonly Setting[]): Source => ({
+  ...source,
+  given: lazy(() => source.given().filter((given) => !settings.some(({ path }) => overlaps(path, given.path)))),
+})
+
+/** A candidate can enable any subchart, so the defaults of disabled ones are included. */
+function withAllSubcharts(chart: Chart): Chart {
+  const dependencies = chart.metadata.dependencies?.map(({ condition: _condition, tags: _tags, ...rest }) => rest)
+  const metadata = { ...chart.metadata, ...(dependencies && { dependencies }) }
+  return { ...chart, metadata, parts: chart.parts.map(withAllSubcharts) }
+}
+
+function renderCandidate(release: LoadedRelease, { idOf }: BranchTable, candidate: Candidate): RenderedCandidate {
+  const { settings, releaseName, apiVersions = [] } = candidate
+  const branches = new Set<number>()
+  const rendering: Rendering = {
+    ...startRendering({ ...FIRST_REVISION, ...(releaseName !== undefined && { name: releaseName }) }),
+    search: {
+      onBranch: (definition, control, runsBody) => {
+        const id = idOf(definition, control, runsBody)
+        if (id !== undefined) branches.add(id)
+      },
+    },
+  }
+  const [source, values] = [sourceWith(release.source, settings), valuesWith(release.values, settings)]
+  const loaded = release.render({ source, values, apiVersions, rendering })
+  const { refusal, missedApiVersions } = rendering
+  const outcome = refusal === undefined ? loaded : { ...failed([]), refusal }
+  return { ...outcome, branches, missedApiVersions: [...missedApiVersions] }
+}
+
+export function chartRenderer(release: LoadedRelease): ChartRenderer {
+  const { chart, source, values } = release
+  const table = branchTableOf(source, chart)
+  return {
+    chart,
+    values: coalesceValues(processDependencies(withAllSubcharts(chart), values), values),
+    branches: table.branches,
+    render: (candidate) => renderCandidate(release, table, candidate),
+  }
+}
