@@ -247,7 +247,7 @@ function parseOnce(set: TemplateSet, path: string, { text, owner }: Renderable):
 const depthOf = (path: string): number => path.split('/').length
 
 /** Deeper paths are parsed first, so a parent's named template overrides a subchart's. */
-const inParsingOrder = (paths: Iterable<string>): readonly string[] =>
+export const inParsingOrder = (paths: Iterable<string>): readonly string[] =>
   [...paths].sort((a, b) => depthOf(b) - depthOf(a) || (a < b ? 1 : -1))
 
 function formatParseError(path: string, { fault }: Fault): string {

@@ -1,0 +1,211 @@
+/** What the functions of Helm do to terms. A function that is not listed computes something from all of its arguments. */
+import { spend } from '../../../std/budget.ts'
+import { own } from '../../../std/own.ts'
+import { and, not, or, type Truth, UNKNOWN, undecided } from './conditions.ts'
+import { MAP_FUNCTIONS, type Model } from './map-functions.ts'
+import {
+  type Analysis,
+  consume,
+  equals,
+  referencesIn,
+  SERIALIZER,
+  test,
+  touch,
+  truthOf,
+  withFunctions,
+} from './recorder.ts'
+import { entriesOf, itemOf, rangeOver } from './select.ts'
+import {
+  booleanOf,
+  type Literal,
+  listOf,
+  literal,
+  literalOf,
+  mapOf,
+  NIL,
+  OPAQUE,
+  type Option,
+  only,
+  type Term,
+  termOf,
+  union,
+  withConditions,
+} from './term.ts'
+
+const computed: Model = (analysis, args, name) => {
+  const references = args.flatMap(({ options }) => referencesIn(analysis, options))
+  const pieces = references.map((one): Option => ({ ...withFunctions(one, [name]), isConverted: true }))
+  return pieces.length === 0 ? OPAQUE : termOf({ is: 'text', pieces: [...pieces, { is: 'opaque' }] })
+}
+
+const named = (term: Term, name: string): Term => ({
+  ...term,
+  options: term.options.map((one) => ('functions' in one ? withFunctions(one, [name]) : one)),
+})
+
+const isBlank = (option: Option): boolean => option.is === 'literal' && String(option.value).trim() === ''
+
+const CONVERSIONS: Readonly<Record<string, (text: string) => string>> = {
+  toString: (text: string) => text,
+  trim: (text) => text.trim(),
+  lower: (text) => text.toLowerCase(),
+  upper: (text) => text.toUpperCase(),
+}
+
+/** A function of one argument after which a test or comparison still says something about the value. */
+export function converted(analysis: Analysis, term: Term, name: string): Term {
+  const convert = (option: Option, isPiece: boolean): readonly Option[] => {
+    spend(analysis.steps)
+    if (option.is === 'reference') return [{ ...withFunctions(option, [name]), isConverted: true }]
+    if (option.is === 'serialized') return [withFunctions(option, [name])]
+    if (option.is === 'text' && !isPiece)
+      return [{ ...option, pieces: option.pieces.flatMap((piece) => convert(piece, true)) }]
+    const fold = own(CONVERSIONS, name)
+    if (option.is === 'literal' && fold && option.value !== null) return [{ ...option, value: fold(`${option.value}`) }]
+    if (option.is === 'literal' && isPiece && isBlank(option)) return [option]
+    return computed(analysis, [termOf(option)], name).options
+  }
+  return { options: term.options.flatMap((option) => convert(option, false)) }
+}
+
+const conversion: Model = (analysis, [term = NIL], name) => converted(analysis, term, name)
+
+const deserialize: Model = (analysis, [term = NIL]) => {
+  const restore = (option: Option): readonly Term[] => {
+    if (option.is !== 'serialized') return isBlank(option) ? [] : [consume(analysis, [option])]
+    return [{ options: option.of.options.map((one) => withConditions(one, option.when)) }]
+  }
+  const bases = term.options.flatMap((option) => {
+    if (option.is !== 'text') return restore(option)
+    const isPlain = option.pieces.every((one) => one.is === 'serialized' || isBlank(one))
+    return isPlain ? option.pieces.flatMap(restore) : [consume(analysis, [option])]
+  })
+  return mapOf(analysis.steps.spent, [], bases.length > 0 ? bases : [OPAQUE])
+}
+
+/** The first argument that is not empty. */
+function firstOf(analysis: Analysis, args: readonly Term[], name: string): Term {
+  const truths = args.map((term) => test(analysis, term))
+  spend(analysis.steps, args.length ** 2)
+  const chosen = args.map((term, index) => {
+    const isSkipped = truths[index] === false && index < args.length - 1
+    return only(!isSkipped && not(or(truths.slice(0, index))), index === 0 ? named(term, name) : term)
+  })
+  return { ...union(chosen), truth: or(truths) }
+}
+
+function literalsIn(terms: readonly Term[]): readonly Literal[] | undefined {
+  const values = terms.map(literalOf)
+  return values.includes(undefined) ? undefined : (values as readonly Literal[])
+}
+
+function isOneOf(analysis: Analysis, term: Term, others: readonly Term[]): Truth {
+  const literals = literalsIn(others)
+  if (!literals && others.length === 1 && literalOf(term) !== undefined) return isOneOf(analysis, others[0]!, [term])
+  for (const one of literals ? [term] : [term, ...others])
+    touch(analysis, one, { is: 'compared', literals: literals ?? [] })
+  spend(analysis.steps, others.length * term.options.length)
+  return literals ? or(literals.map((value) => equals(analysis, term, value))) : UNKNOWN
+}
+
+const ordering: Model = (analysis, args, name) => {
+  const literals = args.flatMap((term) => literalOf(term) ?? [])
+  for (const term of args) touch(analysis, named(term, name), { is: 'compared', literals })
+  const [left = NIL, right = NIL] = args
+  const isPositive = literalOf(right) === (name === 'gt' ? 0 : name === 'ge' ? 1 : Number.NaN)
+  return booleanOf(isPositive ? undecided(truthOf(analysis, left)) : UNKNOWN)
+}
+
+const has: Model = (analysis, args, name) => {
+  const items = entriesOf(args[1] ?? NIL)?.map(([, item]) => item)
+  return items && literalsIn(items) ? booleanOf(isOneOf(analysis, args[0]!, items)) : computed(analysis, args, name)
+}
+
+const typeTest: Model = (analysis, args, name) => {
+  const type = args.length > 1 ? literalOf(args[0]!) : undefined
+  const truth = test(analysis, named(args.at(-1) ?? NIL, type === undefined ? name : `${name} ${type}`))
+  return type === 'invalid' ? booleanOf(undecided(not(truth))) : OPAQUE
+}
+
+const MAX_FOLDED_LENGTH = 500
+
+/** Computes the result if all arguments are literal strings, since it may be a key or the name of a template. */
+const folding =
+  (fold: (texts: readonly string[]) => Term | undefined): Model =>
+  (analysis, args, name) => {
+    const texts = literalsIn(args)
+    const isFoldable = texts?.every((one) => typeof one === 'string') && texts.join('').length <= MAX_FOLDED_LENGTH
+    return (isFoldable ? fold(texts as readonly string[]) : undefined) ?? computed(analysis, args, name)
+  }
+
+function printf([format = '', ...texts]: readonly string[]): Term | undefined {
+  const parts = format.split(/%[sv]/)
+  if (parts.length !== texts.length + 1 || parts.some((part) => part.includes('%'))) return undefined
+  return literal(parts.map((part, index) => part + (texts[index] ?? '')).join(''))
+}
+
+const itemsOf = (analysis: Analysis, list: Term): Term => {
+  rangeOver(analysis, list, false)
+  return itemOf(analysis, list)
+}
+
+/** The items of all `lists`. */
+function joined(analysis: Analysis, lists: readonly Term[]): Term {
+  const entries = lists.map(entriesOf)
+  if (entries.includes(undefined)) return listOf([union(lists.map((list) => itemsOf(analysis, list)))], false)
+  return listOf(
+    entries.flatMap((one) => one!.map(([, item]) => item)),
+    true,
+  )
+}
+
+const sublist: Model = (analysis, [list = NIL, ...others]) => {
+  for (const other of others) consume(analysis, other.options)
+  return listOf([itemsOf(analysis, list)], false)
+}
+
+const all = (names: string, model: Model): Readonly<Record<string, Model>> =>
+  Object.fromEntries(names.split(' ').map((name) => [name, model]))
+
+const MODELS: Readonly<Record<string, Model>> = {
+  ...MAP_FUNCTIONS,
+  ...all('toString trim lower upper int int64 float64 atoi', conversion),
+  ...all('fromYaml fromYamlArray fromJson fromJsonArray', deserialize),
+  ...all('not empty', (analysis, [term = NIL]) => booleanOf(not(test(analysis, term)))),
+  ...all('lt le gt ge', ordering),
+  ...all('kindIs typeIs typeIsLike kindOf typeOf', typeTest),
+  ...all('list tuple', (_, args) => listOf(args, true)),
+  ...all('first last', (analysis, [list = NIL]) => union([itemsOf(analysis, list), OPAQUE])),
+  ...all('rest initial reverse compact uniq without values', sublist),
+  ...all('append push', (analysis, [list = NIL, item = NIL]) => joined(analysis, [list, listOf([item], true)])),
+  prepend: (analysis, [list = NIL, item = NIL]) => joined(analysis, [listOf([item], true), list]),
+  concat: joined,
+  has,
+  eq: (analysis, [term = NIL, ...others]) => booleanOf(isOneOf(analysis, term, others)),
+  ne: (analysis, [term = NIL, ...others]) => booleanOf(not(isOneOf(analysis, term, others))),
+  len: (analysis, [term = NIL], name) => ({ ...OPAQUE, truth: test(analysis, named(term, name)) }),
+  all: (analysis, args) => booleanOf(and(args.map((term) => test(analysis, term)))),
+  any: (analysis, args) => booleanOf(or(args.map((term) => test(analysis, term)))),
+  coalesce: firstOf,
+  default: (analysis, args, name) => firstOf(analysis, args.toReversed(), name),
+  ternary: (analysis, [yes = NIL, no = NIL, condition = NIL]) => {
+    const truth = test(analysis, condition)
+    return union([only(truth, yes), only(not(truth), no)])
+  },
+  required: (analysis, [message = NIL, term = NIL]) => {
+    consume(analysis, message.options)
+    touch(analysis, term, { is: 'required' })
+    return term
+  },
+  fail: (analysis, [message = NIL], name) => consume(analysis, computed(analysis, [message], name).options),
+  print: folding((texts) => literal(texts.join(''))),
+  printf: folding(printf),
+  splitList: folding(([separator = '', text = '']) => listOf(text.split(separator).map(literal), true)),
+}
+
+export function applyFunction(analysis: Analysis, name: string, args: readonly Term[]): Term {
+  for (const { options } of args) spend(analysis.steps, options.length)
+  if (SERIALIZER.test(name)) return termOf({ is: 'serialized', of: args[0] ?? NIL, functions: [name] })
+  const plain = name.replace(/^must(.)/, (_, first: string) => first.toLowerCase())
+  return (own(MODELS, plain) ?? computed)(analysis, args, plain)
+}

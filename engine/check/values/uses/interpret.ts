@@ -1,0 +1,325 @@
+/**
+ * Runs templates on terms instead of values. Both sides of a branch are taken unless its condition is constant.
+ *
+ * Upstream: text/template/exec.go
+ */
+import { isFault, recovering } from '../../../lang/go-template/fault.ts'
+import type { Source } from '../../../lang/go-template/lexer.ts'
+import {
+  type Call,
+  type Control,
+  type Definition,
+  type Node,
+  type Operand,
+  type Pipeline,
+  parseDefinitions,
+} from '../../../lang/go-template/parser.ts'
+import { spend } from '../../../std/budget.ts'
+import { own } from '../../../std/own.ts'
+import { and, guardsOf, not, or, type Truth, UNKNOWN, undecided } from './conditions.ts'
+import { applyFunction, converted } from './functions.ts'
+import { type Analysis, consume, nested, referencesIn, release, test, truthOf, type Write, within } from './recorder.ts'
+import { entriesOf, itemOf, rangeOver, select } from './select.ts'
+import {
+  booleanOf,
+  literal,
+  literalOf,
+  NIL,
+  OPAQUE,
+  type Option,
+  only,
+  onlyOption,
+  type Term,
+  termOf,
+  union,
+  withConditions,
+} from './term.ts'
+import type { Target } from './use.ts'
+import { advance, type Cursor, newCursor, writeAction } from './yaml-cursor.ts'
+
+interface Variable {
+  readonly name: string
+  term: Term
+  /** The number of guards at its declaration. */
+  readonly guardCount: number
+  readonly born: number
+}
+
+/** One run of a template. */
+interface Frame {
+  readonly analysis: Analysis
+  readonly source: Source
+  readonly variables: Variable[]
+  readonly guardCount: number
+  readonly cursor: Cursor
+  readonly output: Option[]
+  /** After `break` or `continue`, an assignment may be skipped. */
+  hasJumped: boolean
+}
+
+const CHARACTERS_PER_STEP = 16
+
+/** Undefined if the text is not a valid template. */
+export function parse(analysis: Analysis, source: Source): readonly Definition[] | undefined {
+  spend(analysis.steps, 1 + Math.floor(source.text.length / CHARACTERS_PER_STEP))
+  const parsed = recovering(() => parseDefinitions(source, () => true))
+  return isFault(parsed) ? undefined : parsed
+}
+
+function guarded<Result>(analysis: Analysis, truth: Truth, body: () => Result): Result {
+  const outer = analysis.guards
+  spend(analysis.steps, outer.length >> 3)
+  analysis.guards = [...outer, ...guardsOf(truth)]
+  const result = body()
+  analysis.guards = outer
+  return result
+}
+
+function variableOf({ analysis, variables }: Frame, name: string): Variable | undefined {
+  spend(analysis.steps, variables.length >> 4)
+  return variables.findLast((one) => one.name === name)
+}
+
+function bind(frame: Frame, name: string, term: Term, assigns: boolean): void {
+  const { guards, steps, writes } = frame.analysis
+  const variable = assigns ? variableOf(frame, name) : undefined
+  if (!variable) return void frame.variables.push({ name, term, guardCount: guards.length, born: steps.spent })
+  const truth = and([...guards.slice(variable.guardCount), !frame.hasJumped || UNKNOWN])
+  spend(steps, term.options.length + variable.term.options.length)
+  if (truth === true) variable.term = term
+  else {
+    const [now, before] = [truthOf(frame.analysis, term), truthOf(frame.analysis, variable.term)]
+    const isSet = now === true ? or([truth, before]) : or([and([truth, now]), and([not(truth), before])])
+    variable.term = { ...union([only(truth, term), only(not(truth), variable.term)]), truth: undecided(isSet) }
+  }
+  const widen = (): void => {
+    if (variable.term.options.some(({ is }) => is === 'literal' || is === 'list'))
+      variable.term = { ...variable.term, ...union([variable.term, OPAQUE]) }
+  }
+  writes.push({ born: variable.born, term, widen })
+}
+
+/** A recursive template is followed this many times. Then everything that it is given counts as read. */
+const MAX_RECURSION = 2
+
+function include(analysis: Analysis, name: Term, data: Term): Term {
+  consume(analysis, name.options)
+  const results = name.options.map((option) => {
+    const definition = option.is === 'literal' ? analysis.definitions.get(String(option.value)) : undefined
+    if (!definition) return release(analysis, data)
+    const isTooDeep = analysis.calls.filter((one) => one === definition.name).length >= MAX_RECURSION
+    return isTooDeep ? release(analysis, data, true) : run(analysis, definition, data)
+  })
+  return union(results)
+}
+
+function tpl(analysis: Analysis, text: Term, data: Term): Term {
+  const known = literalOf(text)
+  if (typeof known === 'string' && !known.includes('{{')) return text
+  const { site } = analysis
+  const parsed = typeof known === 'string' ? parse(analysis, { name: site.source.name, text: known }) : undefined
+  if (parsed?.length === 1 && analysis.calls.filter((one) => one === site.source.name).length <= MAX_RECURSION)
+    return run(analysis, parsed[0]!, data)
+  analysis.tplScopes.push(data)
+  return converted(analysis, text, 'tpl')
+}
+
+/** `and` and `or` evaluate an argument only if those before it have not decided the result. */
+function shortCircuit(analysis: Analysis, name: 'and' | 'or', args: readonly (() => Term)[]): Term {
+  const [terms, truths] = [[] as Term[], [] as Truth[]]
+  for (const [index, evaluate] of args.entries()) {
+    spend(analysis.steps, index)
+    const isReached = name === 'and' ? and(truths) : and(truths.map(not))
+    if (isReached === false) break
+    guarded(analysis, isReached, () => {
+      const term = evaluate()
+      truths.push(test(analysis, term))
+      terms.push(only(isReached, term))
+    })
+  }
+  return { ...union(terms), truth: name === 'and' ? and(truths) : or(truths) }
+}
+
+function callFunction(frame: Frame, name: string, lazyArgs: readonly (() => Term)[]): Term {
+  const { analysis } = frame
+  if (name === 'and' || name === 'or') return shortCircuit(analysis, name, lazyArgs)
+  const args = lazyArgs.map((evaluate) => evaluate())
+  if (name === 'include') return include(analysis, args[0] ?? NIL, args[1] ?? NIL)
+  return name === 'tpl' ? tpl(analysis, args[0] ?? NIL, args[1] ?? NIL) : applyFunction(analysis, name, args)
+}
+
+function callMethod(analysis: Analysis, receiver: Term, name: string, args: readonly Term[]): Term {
+  const [first, argument] = [receiver.options.find(({ is }) => is !== 'literal'), literalOf(args[0] ?? OPAQUE)]
+  if (first?.is === 'apiVersions' && typeof argument === 'string')
+    return booleanOf({ is: 'capability', apiVersion: argument })
+  const files = onlyOption(receiver)
+  const file = files?.is === 'files' && name === 'Get' ? own(files.files, String(argument)) : undefined
+  if (file !== undefined) return literal(file)
+  return applyFunction(analysis, name, [select(analysis, receiver, name), ...args])
+}
+
+/** `args` makes the last name a method. */
+function evaluateOperand(frame: Frame, operand: Operand, dot: Term, args: readonly Term[] = []): Term {
+  const { analysis } = frame
+  const follow = (start: Term, names: readonly string[]): Term => {
+    analysis.site = { source: frame.source, at: operand.at }
+    const keys = args.length > 0 ? names.slice(0, -1) : names
+    const term = keys.reduce((map, key) => select(analysis, map, key), start)
+    return keys.length < names.length ? callMethod(analysis, term, names.at(-1)!, args) : term
+  }
+  switch (operand.is) {
+    case 'dot':
+      return dot
+    case 'nil':
+      return NIL
+    case 'constant':
+      return literal(operand.value)
+    case 'number':
+      return /^-?(0|[1-9]\d{0,14})(\.\d+)?$/.test(operand.text) ? literal(Number(operand.text)) : OPAQUE
+    case 'field':
+      return follow(dot, operand.names)
+    case 'variable':
+      return follow(variableOf(frame, operand.name)?.term ?? OPAQUE, operand.names)
+    case 'chain':
+      return follow(evaluateOperand(frame, operand.of, dot), operand.names)
+    case 'function':
+      return callFunction(frame, operand.name, [])
+    default:
+      return evaluateAndBind(frame, operand.pipeline, dot)
+  }
+}
+
+function evaluateCall(frame: Frame, { operands: [first, ...others] }: Call, dot: Term, piped: Term | undefined): Term {
+  spend(frame.analysis.steps, 1 + others.length)
+  const args = [...others.map((one) => () => evaluateOperand(frame, one, dot)), ...(piped ? [() => piped] : [])]
+  if (first.is === 'function') return callFunction(frame, first.name, args)
+  const terms = args.map((evaluate) => evaluate())
+  return evaluateOperand(frame, first, dot, terms)
+}
+
+const evaluate = (frame: Frame, { calls }: Pipeline, dot: Term): Term =>
+  nested(frame.analysis, () =>
+    calls.reduce<Term | undefined>((piped, call) => evaluateCall(frame, call, dot, piped), undefined),
+  )!
+
+function evaluateAndBind(frame: Frame, pipeline: Pipeline, dot: Term): Term {
+  const term = evaluate(frame, pipeline, dot)
+  for (const name of pipeline.declares) bind(frame, name, term, pipeline.assigns)
+  return term
+}
+
+function write(frame: Frame, { options }: Term, outer?: Target): void {
+  const guards = frame.analysis.guards.slice(frame.guardCount)
+  if (frame.hasJumped) guards.push(UNKNOWN)
+  for (const option of options) {
+    const isText = option.is === 'text'
+    const conditions = isText && option.when ? [...guards, ...option.when] : guards
+    for (const piece of isText ? option.pieces : [option]) {
+      spend(frame.analysis.steps)
+      const target = piece.is === 'literal' || piece.is === 'opaque' ? undefined : within(outer, piece.target)
+      frame.output.push(withConditions(target ? { ...piece, target } : piece, conditions))
+    }
+  }
+}
+
+function indentOf({ calls }: Pipeline): number | undefined {
+  const call = calls.findLast(({ operands: [first] }) => first.is === 'function' && /^n?indent$/.test(first.name))
+  const width = call?.operands[1]
+  return width?.is === 'number' ? Number(width.text) : undefined
+}
+
+function runBlock(frame: Frame, truth: Truth, nodes: readonly Node[], dot: Term): void {
+  if (truth === false || nodes.length === 0) return
+  const count = frame.variables.length
+  guarded(frame.analysis, truth, () => nested(frame.analysis, () => runNodes(frame, nodes, dot)))
+  frame.variables.length = count
+}
+
+const pathsIn = (analysis: Analysis, term: Term): readonly string[] =>
+  referencesIn(analysis, term.options).map(({ path }) => path.join('\n'))
+
+/** Runs the body of a loop of unknown length. What still changes in the second run counts as read. */
+function repeat(analysis: Analysis, body: () => void): void {
+  const start = analysis.steps.spent
+  const pass = (): readonly Write[] => {
+    const count = analysis.writes.length
+    body()
+    spend(analysis.steps, analysis.writes.length - count)
+    return analysis.writes.slice(count).filter(({ born }) => born < start)
+  }
+  const first = pass()
+  if (first.length === 0) return
+  const known = new Set(first.flatMap(({ term }) => pathsIn(analysis, term)))
+  for (const { widen } of first) widen?.()
+  for (const { term } of pass())
+    for (const reference of referencesIn(analysis, term.options))
+      if (!known.has(reference.path.join('\n'))) release(analysis, termOf(reference))
+}
+
+function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Term): void {
+  const { analysis } = frame
+  const list = evaluate(frame, pipeline, dot)
+  const { declares, assigns } = pipeline
+  const iterate = (truth: Truth, key: Term, item: Term): void =>
+    guarded(analysis, truth, () => {
+      for (const [index, name] of declares.entries())
+        bind(frame, name, index === declares.length - 1 ? item : key, assigns)
+      runBlock(frame, true, body, item)
+    })
+  const [entries, truth] = [entriesOf(list), truthOf(analysis, list)]
+  rangeOver(analysis, list, declares.length > 1)
+  // A key that `set` added under a condition may be absent.
+  if (entries) for (const [key, item] of entries) iterate(truth, key, item)
+  else if (truth !== false) repeat(analysis, () => iterate(undecided(truth), OPAQUE, itemOf(analysis, list)))
+  runBlock(frame, not(truth), otherwise, dot)
+}
+
+function runControl(frame: Frame, control: Control, dot: Term): void {
+  const count = frame.variables.length
+  if (control.is === 'range') runRange(frame, control, dot)
+  else {
+    const term = evaluateAndBind(frame, control.pipeline, dot)
+    const truth = test(frame.analysis, term)
+    runBlock(frame, truth, control.body, control.is === 'with' ? term : dot)
+    runBlock(frame, not(truth), control.otherwise, dot)
+  }
+  frame.variables.length = count
+}
+
+function runNodes(frame: Frame, nodes: readonly Node[], dot: Term): void {
+  const { analysis, cursor } = frame
+  for (const node of nodes) {
+    if (node.is === 'text') {
+      spend(analysis.steps, Math.floor(node.text.length / CHARACTERS_PER_STEP))
+      advance(cursor, node.text)
+      if (node.text !== '') write(frame, literal(node.text))
+    } else if (node.is === 'action') {
+      const term = evaluateAndBind(frame, node.pipeline, dot)
+      if (node.pipeline.declares.length === 0) write(frame, term, writeAction(cursor, indentOf(node.pipeline)))
+    } else if (node.is === 'template') {
+      const data = node.pipeline ? evaluateAndBind(frame, node.pipeline, dot) : NIL
+      write(frame, include(analysis, literal(node.name), data), writeAction(cursor, undefined))
+    } else if ('body' in node) runControl(frame, node, dot)
+    else frame.hasJumped = true
+  }
+}
+
+/** In a text, `false` and `0` are not empty. */
+const asPiece = (piece: Option): Option =>
+  piece.is === 'literal' && typeof piece.value !== 'string'
+    ? { ...piece, value: String(piece.value ?? '<no value>') }
+    : piece
+
+/** Returns the output of a template. */
+export function run(analysis: Analysis, { name, source, nodes }: Definition, dot: Term): Term {
+  const guardCount = analysis.guards.length
+  const variables = [{ name: '$', term: dot, guardCount, born: analysis.steps.spent }]
+  const frame: Frame = { analysis, source, variables, guardCount, cursor: newCursor(), output: [], hasJumped: false }
+  analysis.calls.push(name)
+  nested(analysis, () => runNodes(frame, nodes, dot))
+  analysis.calls.pop()
+  const pieces = frame.output.map(asPiece)
+  const [first] = pieces
+  if (!first) return literal('')
+  return termOf(pieces.length === 1 && first.is === 'literal' && !first.when ? first : { is: 'text', pieces })
+}

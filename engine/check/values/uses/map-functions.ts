@@ -1,0 +1,94 @@
+/** What the functions that build, read and change maps do to terms. */
+import { spend } from '../../../std/budget.ts'
+import { undecided } from './conditions.ts'
+import { type Analysis, consume, release, test, withFunctions } from './recorder.ts'
+import { rangeOver, selectBy } from './select.ts'
+import { booleanOf, listOf, literalOf, mapOf, NIL, OPAQUE, type Table, type Term, termOf, union } from './term.ts'
+
+export type Model = (analysis: Analysis, args: readonly Term[], name: string) => Term
+
+function put(analysis: Analysis, table: Table, key: Term, value: Term, mayKeepOld: boolean): void {
+  const name = literalOf(key)
+  consume(analysis, key.options)
+  spend(analysis.steps, table.rest.length)
+  if (typeof name !== 'string') table.rest = [...table.rest, value, NIL]
+  else table.fields.set(name, mayKeepOld ? union([value, table.fields.get(name) ?? NIL]) : value)
+}
+
+const dict: Model = (analysis, args) => {
+  const table: Table = { fields: new Map(), rest: [], bases: [], born: analysis.steps.spent }
+  for (let index = 0; index < args.length; index += 2) put(analysis, table, args[index]!, args[index + 1] ?? NIL, false)
+  return termOf({ is: 'map', table })
+}
+
+/** What is stored in the values themselves, or in an unknown map, can be read under another path. */
+function change(analysis: Analysis, map: Term, stored: Term, write: (table: Table) => void): Term {
+  for (const option of map.options) {
+    if (option.is === 'map') {
+      write(option.table)
+      analysis.writes.push({ born: option.table.born, term: stored })
+    } else if (option.is !== 'literal') release(analysis, stored)
+  }
+  return { options: map.options }
+}
+
+const merge: Model = (analysis, [into = NIL, ...others]) => {
+  const result = change(analysis, into, union(others), (table) => {
+    spend(analysis.steps, table.bases.length)
+    table.bases = [...new Set([...table.bases, ...others])]
+  })
+  return result.options.every(({ is }) => is === 'map') ? result : mapOf(analysis.steps.spent, [], [into, ...others])
+}
+
+const index: Model = (analysis, [term = NIL, ...keys]) => keys.reduce((map, key) => selectBy(analysis, map, key), term)
+
+export const MAP_FUNCTIONS: Readonly<Record<string, Model>> = {
+  dict,
+  index,
+  get: index,
+  merge,
+  mergeOverwrite: merge,
+  set: (analysis, [map = NIL, key = NIL, value = NIL]) => {
+    consume(analysis, key.options)
+    return change(analysis, map, value, (table) => put(analysis, table, key, value, true))
+  },
+  unset: (analysis, [map = NIL, key = NIL]) => {
+    consume(analysis, key.options)
+    return change(analysis, map, NIL, (table) => put(analysis, table, key, NIL, true))
+  },
+  dig: (analysis, args, name) => {
+    const found = index(analysis, [args.at(-1) ?? NIL, ...args.slice(0, -2)], name)
+    return union([found, args.at(-2) ?? NIL])
+  },
+  hasKey: (analysis, [map = NIL, key = NIL], name) => {
+    const { options } = selectBy(analysis, map, key)
+    const tested = options.map((one) => (one.is === 'reference' ? withFunctions(one, [name]) : one))
+    return booleanOf(undecided(test(analysis, { options: tested })))
+  },
+  pluck: (analysis, [key = NIL, ...maps]) =>
+    listOf(
+      maps.map((map) => selectBy(analysis, map, key)),
+      false,
+    ),
+  pick: (analysis, [map = NIL, ...keys], name) =>
+    dict(
+      analysis,
+      keys.flatMap((key) => [key, selectBy(analysis, map, key)]),
+      name,
+    ),
+  omit: (analysis, [map = NIL, ...keys]) => {
+    for (const key of keys) consume(analysis, key.options)
+    return mapOf(analysis.steps.spent, [], [map, NIL])
+  },
+  deepCopy: (analysis, [term = NIL]) =>
+    term.options.every(({ is }) => is === 'literal') ? term : mapOf(analysis.steps.spent, [], [term]),
+  keys: (analysis, maps) => {
+    for (const map of maps) rangeOver(analysis, map, true)
+    for (const { options } of maps)
+      consume(
+        analysis,
+        options.filter(({ is }) => is === 'text'),
+      )
+    return OPAQUE
+  },
+}

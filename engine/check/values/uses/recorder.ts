@@ -1,0 +1,240 @@
+/** The state of one analysis, and the ways in which a term can be used up. Each of them records uses. */
+import type { Source } from '../../../lang/go-template/lexer.ts'
+import type { Definition } from '../../../lang/go-template/parser.ts'
+import { type Budget, enforce, type Limit, spend } from '../../../std/budget.ts'
+import { memoize } from '../../../std/cache.ts'
+import { and, not, or, type Truth, UNKNOWN, undecided } from './conditions.ts'
+import {
+  type Literal,
+  OPAQUE,
+  type Option,
+  type Reference,
+  type Site,
+  type Table,
+  type Term,
+  withConditions,
+} from './term.ts'
+import { ANY, type Condition, type Target, type Usage, type ValueUse } from './use.ts'
+
+export const ANALYSIS_STEPS: Limit = { what: 'steps to find the values that a Helm chart reads', max: 5_000_000 }
+
+const ANALYSIS_DEPTH: Limit = { what: 'levels of nesting to find the values that a Helm chart reads', max: 300 }
+
+/** A change to a variable or a map, which the next iteration of a loop can see. */
+export interface Write {
+  /** The step at which the variable or map was created. */
+  readonly born: number
+  readonly term: Term
+  /** Makes the changed value less certain. */
+  readonly widen?: () => void
+}
+
+export interface Analysis {
+  readonly steps: Budget
+  readonly definitions: Map<string, Definition>
+  /** Uses that differ only in their guards share a key. */
+  readonly uses: Map<string, ValueUse[]>
+  readonly writes: Write[]
+  /** What `tpl` was given as the scope of a text that is not in the templates. */
+  readonly tplScopes: Term[]
+  /** The named templates that are running. */
+  readonly calls: string[]
+  guards: readonly Condition[]
+  rendered: string
+  site: Site
+  depth: number
+}
+
+/** Runs `body` one level deeper. */
+export function nested<Result>(analysis: Analysis, body: () => Result): Result {
+  spend(analysis.steps)
+  enforce(ANALYSIS_DEPTH, ++analysis.depth)
+  const result = body()
+  analysis.depth--
+  return result
+}
+
+const lineStartsOf = memoize(({ text }: Source): readonly number[] => [
+  0,
+  ...Array.from(text.matchAll(/\n/g), ({ index }) => index + 1),
+])
+
+function lineOf({ source, at }: Site): number {
+  const starts = lineStartsOf(source)
+  let [low, high] = [0, starts.length]
+  while (high - low > 1) {
+    const middle = (low + high) >> 1
+    if (starts[middle]! <= at) low = middle
+    else high = middle
+  }
+  return low + 1
+}
+
+/** A helper such as `fullname` runs hundreds of times. The uses with the fewest guards stand for all. */
+const MAX_SIMILAR_USES = 4
+
+const RECORD_STEPS = 4
+
+export function record(analysis: Analysis, reference: Reference & Option, usage: Usage): void {
+  const { path, site, functions, when = [], target } = reference
+  spend(analysis.steps, RECORD_STEPS + path.length)
+  const how = usage.is === 'compared' ? usage.literals.join() : usage.is
+  const key = `${path.join('\n')} ${site.source.name} ${site.at} ${how} ${target?.kind} ${target?.keys.at(-1)}`
+  const similar = analysis.uses.get(key) ?? []
+  const count = analysis.guards.length + when.length
+  const index =
+    similar.length < MAX_SIMILAR_USES ? similar.length : similar.findIndex((use) => use.guards.length > count)
+  if (index < 0) return
+  const guards = [...new Set([...analysis.guards, ...when])]
+  const place = { template: site.source.name, line: lineOf(site) }
+  similar[index] = { path, place, rendered: analysis.rendered, guards, usage, functions, ...(target && { target }) }
+  analysis.uses.set(key, similar)
+}
+
+const MAX_FUNCTIONS = 12
+const MAX_KEYS = 32
+
+export const withFunctions = <Piped extends { readonly functions: readonly string[] }>(
+  piped: Piped,
+  names: readonly string[],
+): Piped =>
+  names.length === 0 ? piped : { ...piped, functions: [...piped.functions, ...names].slice(0, MAX_FUNCTIONS) }
+
+/** The target of a piece, once its text has been written at `outer`. */
+export function within(outer: Target | undefined, inner: Target | undefined): Target | undefined {
+  if (!outer || !inner) return outer ?? inner
+  const kind = outer.keys.length === 0 ? (inner.kind ?? outer.kind) : outer.kind
+  return { kind, keys: [...outer.keys, ...inner.keys].slice(0, MAX_KEYS) }
+}
+
+const under = (key: string, { options }: Term): readonly Option[] =>
+  options.map((option) => ({ ...option, target: { kind: undefined, keys: [key] } }))
+
+function partsOf(option: Option): readonly Option[] {
+  if (option.is === 'text') return option.pieces
+  if (option.is === 'serialized') return option.of.options
+  if (option.is === 'list') return option.items.flatMap((item) => under(ANY, item))
+  if (option.is !== 'map') return []
+  const { fields, rest, bases } = option.table
+  return [
+    ...[...fields].flatMap(([key, term]) => under(key, term)),
+    ...rest.flatMap((term) => under(ANY, term)),
+    ...bases.flatMap(({ options }) => options),
+  ]
+}
+
+/** All references inside some options. `enters` decides whether to look into a map. */
+export function referencesIn(
+  analysis: Analysis,
+  options: readonly Option[],
+  enters: (table: Table) => boolean = () => true,
+): readonly (Reference & Option)[] {
+  const [found, seen] = [[] as (Reference & Option)[], new Set<Table>()]
+  const visit = (option: Option, functions: readonly string[]): void => {
+    if (option.is === 'reference') return void found.push(withFunctions(option, functions))
+    if (option.is === 'map' && (seen.size === seen.add(option.table).size || !enters(option.table))) return
+    const applied = option.is === 'serialized' ? [...option.functions, ...functions] : functions
+    for (const part of partsOf(option)) {
+      spend(analysis.steps)
+      if (part.is === 'literal' || part.is === 'opaque') continue
+      const target = within(option.target, part.target)
+      nested(analysis, () => visit({ ...withConditions(part, option.when), ...(target && { target }) }, applied))
+    }
+  }
+  spend(analysis.steps, options.length)
+  for (const option of options) visit(option, [])
+  return found
+}
+
+export const SERIALIZER = /^(to|mustTo)(Yaml|YamlPretty|Json|PrettyJson|RawJson|Toml)$/
+
+const usageOf = ({ functions }: Reference): Usage =>
+  functions.some((name) => SERIALIZER.test(name)) ? { is: 'whole' } : { is: 'printed' }
+
+/** Records that the options are written to a manifest. */
+export function emit(analysis: Analysis, options: readonly Option[]): void {
+  for (const reference of referencesIn(analysis, options)) record(analysis, reference, usageOf(reference))
+}
+
+/** Records that the options decide something that the analysis does not follow. */
+export function consume(analysis: Analysis, options: readonly Option[]): Term {
+  for (const { target: _, ...reference } of referencesIn(analysis, options))
+    record(analysis, reference, usageOf(reference))
+  return OPAQUE
+}
+
+/** Records that unknown code gets a term, and may read all of it or change it. */
+export function release(analysis: Analysis, { options }: Term, keepsScopes = false): Term {
+  const enters = (table: Table): boolean => {
+    if (table.isScope) return !keepsScopes
+    if (!table.rest.includes(OPAQUE)) table.rest = [...table.rest, OPAQUE]
+    return true
+  }
+  for (const { target: _, ...reference } of referencesIn(analysis, options, enters))
+    record(analysis, reference, { is: 'whole' })
+  return OPAQUE
+}
+
+/** Records a use of the term itself, which reads nothing below it. */
+export function touch(analysis: Analysis, { options }: Term, usage: Usage, seen = new Set<Table>()): void {
+  for (const option of options) {
+    spend(analysis.steps)
+    if (option.is === 'reference') {
+      const isShallow = !option.isConverted || usage.is === 'compared'
+      record(analysis, option, isShallow ? usage : usageOf(option))
+    } else if (option.is === 'text' || option.is === 'serialized') consume(analysis, [option])
+    else if (option.is === 'map' && seen.size < seen.add(option.table).size)
+      for (const base of option.table.bases) nested(analysis, () => touch(analysis, base, usage, seen))
+  }
+}
+
+/** The truth of a term from that of each option. It is a constant only if all options agree. */
+function overOptions({ options }: Term, truthOf: (option: Option) => Truth): Truth {
+  const truths = options.map(truthOf)
+  if (truths.length > 0 && truths.every((one) => typeof one === 'boolean' && one === truths[0])) return truths[0]!
+  return undecided(or(options.map((option, index) => and([...(option.when ?? []), truths[index]!]))))
+}
+
+/** Looks this far into texts and copies. */
+const MAX_TRUTH_DEPTH = 3
+
+function truthOfOption(analysis: Analysis, option: Option, depth: number): Truth {
+  spend(analysis.steps)
+  if (option.is === 'literal') return Boolean(option.value)
+  if (option.is === 'reference') return { is: 'truthy', path: option.path }
+  if (option.is === 'list') return option.isExact ? option.items.length > 0 : UNKNOWN
+  if (depth >= MAX_TRUTH_DEPTH) return UNKNOWN
+  const inner = (one: Option): Truth => and([...(one.when ?? []), truthOfOption(analysis, one, depth + 1)])
+  if (option.is === 'text') return undecided(or(option.pieces.map(inner)))
+  if (option.is !== 'map' || option.table.fields.size + option.table.rest.length > 0) return UNKNOWN
+  return undecided(or(option.table.bases.flatMap(({ options }) => options.map(inner))))
+}
+
+export const truthOf = (analysis: Analysis, term: Term): Truth =>
+  term.truth ?? overOptions(term, (option) => truthOfOption(analysis, option, 0))
+
+/** Records a test of the term, and returns when it is not empty. */
+export function test(analysis: Analysis, term: Term): Truth {
+  touch(analysis, term, { is: 'tested' })
+  return truthOf(analysis, term)
+}
+
+/** When a term equals a literal. */
+export function equals(analysis: Analysis, term: Term, value: Literal): Truth {
+  if (term.truth !== undefined && term.options.every(({ is }) => is === 'opaque')) {
+    if (value === true) return undecided(term.truth)
+    if (value === false || value === 0) return undecided(not(term.truth))
+  }
+  const ofOption = (option: Option): Truth => {
+    if (option.is === 'literal') return option.value === value || (option.value === null && UNKNOWN)
+    if (option.is !== 'reference') return UNKNOWN
+    const isBoolean = option.isConverted && (value === 'true' || value === 'false')
+    return { is: 'equal', path: option.path, value: isBoolean ? value === 'true' : value }
+  }
+  return overOptions(term, (option) => {
+    if (option.is !== 'text') return ofOption(option)
+    spend(analysis.steps, option.pieces.length)
+    if (value === '') return not(truthOfOption(analysis, option, 0))
+    return undecided(overOptions({ options: option.pieces }, ofOption))
+  })
+}

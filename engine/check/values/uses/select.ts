@@ -1,0 +1,90 @@
+/** Looks up a key in a term, and lists what a loop over it sees. */
+import { spend } from '../../../std/budget.ts'
+import { type Analysis, consume, nested, record } from './recorder.ts'
+import {
+  literal,
+  NIL,
+  OPAQUE,
+  type Option,
+  onlyOption,
+  type Table,
+  type Term,
+  termOf,
+  union,
+  withConditions,
+} from './term.ts'
+import { ANY } from './use.ts'
+
+/** Methods of `.Values` that give access to all of it. */
+const VALUES_METHOD = /^(YAML|Table|PathValue)$/
+
+function inTable(analysis: Analysis, table: Table, key: string, seen: Set<Table>): Term {
+  if (seen.size === seen.add(table).size) return NIL
+  const own = key === ANY ? [...table.fields.values()] : (table.fields.get(key) ?? [])
+  const inherited = table.bases.map((base) => nested(analysis, () => select(analysis, base, key, seen)))
+  const found = [own, table.rest, inherited].flat()
+  return found.length === 0 ? NIL : union(key === ANY ? [...found, NIL] : found)
+}
+
+function inOption(analysis: Analysis, option: Option, key: string, seen: Set<Table> | undefined): Term {
+  if (option.is === 'map') return inTable(analysis, option.table, key, seen ?? new Set())
+  if (option.is === 'list') return union(option.items)
+  if (option.is === 'literal' && option.value === null) return NIL
+  if (option.is !== 'reference' || option.isConverted) return consume(analysis, [option])
+  if (option.isTop && key === 'AsMap') return termOf(option)
+  if (option.isTop && VALUES_METHOD.test(key)) return consume(analysis, [option])
+  spend(analysis.steps, option.path.length >> 3)
+  const path = option.isTop && key === 'global' ? [key] : [...option.path, key]
+  return termOf({ is: 'reference', path, site: analysis.site, functions: [] })
+}
+
+/** The value under a key, which may be `ANY`. */
+export function select(analysis: Analysis, term: Term, key: string, seen?: Set<Table>): Term {
+  const found = term.options.map((option) => {
+    const inner = inOption(analysis, option, key, seen)
+    spend(analysis.steps, inner.options.length)
+    return option.when ? { options: inner.options.map((one) => withConditions(one, option.when)) } : inner
+  })
+  return union(found)
+}
+
+/** The value under a key that a template computes. */
+export function selectBy(analysis: Analysis, term: Term, key: Term): Term {
+  consume(analysis, key.options)
+  const list = onlyOption(term)
+  const at = (option: Option): Term => {
+    if (option.is === 'literal' && typeof option.value === 'string') return select(analysis, term, option.value)
+    const isKnown = option.is === 'literal' && list?.is === 'list' && list.isExact
+    return (isKnown ? list.items[Number(option.value)] : undefined) ?? select(analysis, term, ANY)
+  }
+  return union(key.options.map(at))
+}
+
+/** Records a loop over a term, which reads the keys of a map. */
+export function rangeOver(analysis: Analysis, { options }: Term, hasKey: boolean, seen = new Set<Table>()): void {
+  for (const option of options) {
+    spend(analysis.steps)
+    if (option.is === 'reference' && !option.isConverted) record(analysis, option, { is: 'ranged', hasKey })
+    else if (option.is === 'map' && seen.size < seen.add(option.table).size)
+      for (const base of option.table.bases) nested(analysis, () => rangeOver(analysis, base, hasKey, seen))
+  }
+}
+
+const MAX_UNROLLED = 64
+
+/** The keys and items of a list or map that a template spells out. */
+export function entriesOf(term: Term): readonly (readonly [key: Term, item: Term])[] | undefined {
+  const option = onlyOption(term)
+  if (option?.is === 'list' && option.isExact && option.items.length <= MAX_UNROLLED)
+    return option.items.map((item, index) => [literal(index), item])
+  if (option?.is !== 'map') return undefined
+  const { fields, rest, bases } = option.table
+  if (rest.length + bases.length > 0 || fields.size > MAX_UNROLLED) return undefined
+  return [...fields].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, item]) => [literal(key), item])
+}
+
+/** Any item of a list or map. */
+export function itemOf(analysis: Analysis, term: Term): Term {
+  const options = select(analysis, term, ANY).options.filter((one) => one.is !== 'literal' || one.value !== null)
+  return options.length > 0 ? { options } : OPAQUE
+}

@@ -1,0 +1,120 @@
+/** The abstract values of the analysis: what an expression of a template may be, for any values of the chart. */
+import type { Files } from '../../../helm/chart/chart.ts'
+import type { Source } from '../../../lang/go-template/lexer.ts'
+import type { ValuePath } from '../candidate.ts'
+import { guardsOf, type Truth } from './conditions.ts'
+import type { Condition, Target } from './use.ts'
+
+export type Literal = string | number | boolean | null
+
+export interface Site {
+  readonly source: Source
+  readonly at: number
+}
+
+/** A map that a template builds. `set` and `merge` change it in place. */
+export interface Table {
+  readonly fields: Map<string, Term>
+  /** The values under computed keys. */
+  rest: readonly Term[]
+  /** The maps that were copied or merged into it. */
+  bases: readonly Term[]
+  /** The step at which it was created. */
+  readonly born: number
+  /** Whether it is the `$` of a chart. */
+  readonly isScope?: boolean
+}
+
+export interface Reference {
+  readonly is: 'reference'
+  readonly path: ValuePath
+  readonly site: Site
+  readonly functions: readonly string[]
+  /** Whether it has become a string or a number, whose parts are no longer keys of the values. */
+  readonly isConverted?: boolean
+  /** Whether it is the `.Values` of a chart, whose `global` is that of the root chart. */
+  readonly isTop?: boolean
+}
+
+type Shape =
+  | Reference
+  | { readonly is: 'literal'; readonly value: Literal }
+  | { readonly is: 'map'; readonly table: Table }
+  /** If it is not exact, the items are possible ones in any order. */
+  | { readonly is: 'list'; readonly items: readonly Term[]; readonly isExact: boolean }
+  /** The result of `toYaml` or `toJson`, which `fromYaml` turns back. */
+  | { readonly is: 'serialized'; readonly of: Term; readonly functions: readonly string[] }
+  /** Something that is computed from all of its pieces, such as the output of a named template. */
+  | { readonly is: 'text'; readonly pieces: readonly Option[] }
+  | { readonly is: 'files'; readonly files: Files }
+  /** `opaque` contains no value of the chart whose use is still to be recorded. */
+  | { readonly is: 'apiVersions' | 'opaque' }
+
+export type Option = Shape & {
+  /** The conditions under which the term is this option. */
+  readonly when?: readonly Condition[]
+  /** Its place in the text of which it is a piece. */
+  readonly target?: Target
+}
+
+export interface Term {
+  readonly options: readonly Option[]
+  /** When it is not empty, if that is simpler than what follows from the options. */
+  readonly truth?: Truth
+}
+
+export const termOf = (option: Option): Term => ({ options: [option] })
+
+export const OPAQUE: Term = termOf({ is: 'opaque' })
+
+export const literal = (value: Literal): Term => termOf({ is: 'literal', value })
+
+export const NIL: Term = literal(null)
+
+export const booleanOf = (truth: Truth): Term => (typeof truth === 'boolean' ? literal(truth) : { ...OPAQUE, truth })
+
+export const listOf = (items: readonly Term[], isExact: boolean): Term => termOf({ is: 'list', items, isExact })
+
+export const mapOf = (born: number, fields: Iterable<readonly [string, Term]>, bases: readonly Term[] = []): Term =>
+  termOf({ is: 'map', table: { fields: new Map(fields), rest: [], bases, born } })
+
+export const onlyOption = ({ options }: Term): Option | undefined => (options.length === 1 ? options[0] : undefined)
+
+export function literalOf(term: Term): Literal | undefined {
+  const only = onlyOption(term)
+  return only?.is === 'literal' ? only.value : undefined
+}
+
+const MAX_CONDITIONS = 24
+
+export function withConditions(option: Option, conditions: readonly Condition[] | undefined): Option {
+  if (!conditions?.length) return option
+  const when = option.when ? [...new Set([...conditions, ...option.when])] : conditions
+  return { ...option, when: when.slice(0, MAX_CONDITIONS) }
+}
+
+/** The term as one of several alternatives. */
+export const only = (truth: Truth, { options }: Term): Term => ({
+  options: truth === false ? [] : options.map((option) => withConditions(option, guardsOf(truth))),
+})
+
+function identityOf(option: Option): unknown {
+  if (option.is === 'reference') return `${option.isConverted ? 'text' : 'data'} ${option.path.join('\n')}`
+  if (option.is === 'literal') return `literal ${typeof option.value} ${option.value}`
+  if (option.is === 'map') return option.table
+  if (option.is === 'list') return option.items
+  if (option.is === 'text') return option.pieces
+  if (option.is === 'serialized') return option.of
+  return option.is === 'files' ? option.files : option.is
+}
+
+/** Beyond this, options that differ only in their conditions are joined. */
+const MAX_OPTIONS = 12
+
+export function union(terms: readonly Term[]): Term {
+  if (terms.length === 1 && terms[0]!.options.length > 0) return terms[0]!
+  const options = terms.flatMap((term) => term.options)
+  if (options.length === 0) return OPAQUE
+  if (options.length <= MAX_OPTIONS) return { options }
+  return { options: [...new Map(options.toReversed().map((option) => [identityOf(option), option])).values()] }
+}

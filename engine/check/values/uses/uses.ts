@@ -1,0 +1,94 @@
+/** Finds where the templates of a chart read its values, without rendering them. */
+import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
+import { inParsingOrder } from '../../../helm/chart/render.ts'
+import { isFault, recovering } from '../../../lang/go-template/fault.ts'
+import type { Definition } from '../../../lang/go-template/parser.ts'
+import { newBudget } from '../../../std/budget.ts'
+import { memoize } from '../../../std/cache.ts'
+import { parse, run } from './interpret.ts'
+import { ANALYSIS_STEPS, type Analysis, consume, emit } from './recorder.ts'
+import { collectScopes, type Scope } from './scopes.ts'
+import { type Term, union } from './term.ts'
+import type { ValueUse } from './use.ts'
+
+export { ANY, type Condition, type Target, type TemplatePlace, type Usage, type ValueUse } from './use.ts'
+
+export interface ChartUses {
+  readonly uses: readonly ValueUse[]
+  readonly scopes: readonly Omit<Scope, 'top'>[]
+  /** False if a template is invalid or a limit was reached. Then other values may be read as well. */
+  readonly isComplete: boolean
+  /** The uses in texts that the chart may pass to `tpl`, such as its values. Undefined if a limit was reached. */
+  readonly usesInTexts: (texts: readonly string[]) => readonly ValueUse[] | undefined
+}
+
+const isPartial = (path: string): boolean => path.slice(path.lastIndexOf('/') + 1).startsWith('_')
+
+const isEmpty = ({ nodes }: Definition): boolean => nodes.every((node) => node.is === 'text' && node.text.trim() === '')
+
+function define({ definitions }: Analysis, added: readonly Definition[]): void {
+  for (const one of added) if (!isEmpty(one) || !definitions.has(one.name)) definitions.set(one.name, one)
+}
+
+/** Returns whether all templates are valid. */
+function runTemplates(analysis: Analysis, scopes: readonly Scope[]): boolean {
+  const templates = new Map<string, { readonly scope: Scope; readonly parsed: readonly Definition[] | undefined }>()
+  for (const scope of scopes)
+    for (const [name, text] of Object.entries(scope.chart.templates)) {
+      const path = `${scope.folder}/${name}`
+      if (!isLibrary(scope.chart) || isPartial(name))
+        templates.set(path, { scope, parsed: parse(analysis, { name: path, text }) })
+    }
+  const paths = inParsingOrder(templates.keys())
+  for (const path of paths) define(analysis, templates.get(path)!.parsed ?? [])
+  for (const path of paths.filter((one) => !isPartial(one))) {
+    const { scope, parsed } = templates.get(path)!
+    Object.assign(analysis, { rendered: path, guards: scope.guards })
+    const record = path.endsWith('NOTES.txt') ? consume : emit
+    if (parsed) record(analysis, run(analysis, parsed[0]!, scope.top).options)
+  }
+  return [...templates.values()].every(({ parsed }) => parsed)
+}
+
+const newAnalysis = (definitions: Analysis['definitions']): Analysis => ({
+  steps: newBudget(ANALYSIS_STEPS),
+  definitions,
+  uses: new Map(),
+  writes: [],
+  tplScopes: [],
+  calls: [],
+  guards: [],
+  rendered: '',
+  site: { source: { name: '', text: '' }, at: 0 },
+  depth: 0,
+})
+
+function usesInTexts(earlier: Analysis, scopes: readonly Term[], texts: readonly string[]): readonly ValueUse[] {
+  const analysis = newAnalysis(new Map(earlier.definitions))
+  const dot = union([...new Set(scopes)])
+  const parsed = texts.map((text) => parse(analysis, { name: 'tpl', text }) ?? [])
+  for (const definitions of parsed) define(analysis, definitions.slice(1))
+  for (const [definition] of parsed) if (definition) consume(analysis, run(analysis, definition, dot).options)
+  return [...analysis.uses.values()].flat()
+}
+
+export const analyzeChart: (chart: Chart) => ChartUses = memoize((chart: Chart): ChartUses => {
+  const [analysis, scopes] = [newAnalysis(new Map()), [] as Scope[]]
+  const isValid = recovering(() => {
+    collectScopes(analysis, chart, scopes)
+    return runTemplates(analysis, scopes)
+  })
+  return {
+    uses: [...analysis.uses.values()].flat(),
+    scopes,
+    isComplete: isValid === true,
+    usesInTexts: (texts) => {
+      const uses =
+        analysis.tplScopes.length > 0 ? recovering(() => usesInTexts(analysis, analysis.tplScopes, texts)) : []
+      return isFault(uses) ? undefined : uses
+    },
+  }
+})
+
+/** Each place where the chart or one of its subcharts reads a value, whatever the values are. */
+export const usesOf = (chart: Chart): readonly ValueUse[] => analyzeChart(chart).uses
