@@ -1,0 +1,78 @@
+/**
+ * Fills an empty cluster with the objects of a candidate. Each distinct object is sent to the API server once. After that, what the
+ * server stored for it is copied into the store, where the lints find it.
+ */
+import { keyFor } from '../../../api/object.ts'
+import { resourceNameOf } from '../../../api/schema-table.ts'
+import { indexRules } from '../../../apiserver/indexes.ts'
+import type { History } from '../../../cluster/history.ts'
+import { getObject, put } from '../../../etcd/store.ts'
+import { boundedCache, weakCache } from '../../../std/cache.ts'
+import { BUNDLED_GROUPS } from '../../cluster/bundled-crds.ts'
+import type { Planning } from '../../cluster/planning.ts'
+import { definedGroupOf, isDefinition } from '../../custom-resources/definitions.ts'
+import { applyManifests, applyOne, createMissingNamespaces, newSession, type Session } from '../../manifests/apply.ts'
+import { isBuiltIn, nameOf, namespaceOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+
+export type Admitted = Pick<Session, 'history' | 'applied' | 'unvalidated' | 'findings'>
+
+/** The verdict on these depends on the other objects: a Service needs free ports and addresses, and a Pod its ServiceAccount. */
+const dependsOnOthers = (manifest: Manifest): boolean => isBuiltIn(manifest, 'Service') || isBuiltIn(manifest, 'Pod')
+
+/** The cluster gets only the CRDs of the APIs that kubefold models. The others are slow to install, and the lints do not need them. */
+const isModelledDefinition = (manifest: Manifest): boolean =>
+  isDefinition(manifest) && BUNDLED_GROUPS.includes(definedGroupOf(manifest))
+
+function withStored(history: History, { history: source, applied }: Admitted): History {
+  const [one] = applied
+  if (!one || isDefinition(one.manifest)) return history
+  const { world } = history
+  const [resource, key] = [resourceNameOf(one.served), keyFor(one.object.metadata.namespace, one.object.metadata.name)]
+  const stored = getObject(source.world.server.store, resource, key)
+  if (!stored) return history
+  const [store] = put(world.server.store, indexRules, resource, key, stored)
+  return { ...history, world: { ...world, server: { ...world.server, store } } }
+}
+
+const MAX_CLUSTERS = 32
+
+/** @param start A cluster without nodes, with what exists before the chart is installed. */
+export function admissionOf(start: History): (manifests: readonly Manifest[], planning: Planning) => Admitted {
+  const clusters = boundedCache<string, History>(MAX_CLUSTERS)
+  const verdicts = weakCache<Manifest, Admitted>()
+  const clusterFor = (manifests: readonly Manifest[]): History => {
+    const definitions = manifests.filter(isModelledDefinition)
+    const key = [...new Set([...manifests.map(namespaceOf), ...definitions.map(nameOf)])].sort().join()
+    const known = clusters.get(key)
+    if (known) return known
+    const session = newSession(start, {})
+    createMissingNamespaces(session, manifests)
+    const { history } = applyManifests(session.history, definitions)
+    clusters.set(key, history)
+    return history
+  }
+  return (manifests, { placeholders, substitutes, ignoresUnknownFields }) => {
+    const options = { substitutes, ignoresUnknownFields, assumedGroups: BUNDLED_GROUPS }
+    const cluster = clusterFor([...placeholders, ...manifests])
+    const verdictOf = (manifest: Manifest): Admitted => {
+      const known = verdicts.get(manifest)
+      if (known) return known
+      const session = newSession(cluster, options)
+      applyOne(session, manifest)
+      verdicts.set(manifest, session)
+      return session
+    }
+    const assumed = placeholders.filter((one) => !isDefinition(one) && !isBuiltIn(one, 'Namespace')).map(verdictOf)
+    const own = manifests.filter((one) => !dependsOnOthers(one)).map(verdictOf)
+    const last = newSession([...assumed, ...own].reduce(withStored, cluster), options)
+    for (const manifest of manifests.filter(dependsOnOthers)) applyOne(last, manifest)
+    const all = [...own, last]
+    return {
+      history: last.history,
+      applied: all.flatMap(({ applied }) => applied),
+      unvalidated: all.flatMap(({ unvalidated }) => unvalidated),
+      findings: all.flatMap(({ findings }) => findings),
+    }
+  }
+}

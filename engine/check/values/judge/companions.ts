@@ -1,0 +1,65 @@
+/** Recognises a failure that a user would avoid by setting one more value, or by supplying what they switched off. */
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { ruleNameOf } from '../../accept/rules.ts'
+import type { Setting, ValuePath } from '../candidate.ts'
+import { adding, isBlank, isRenaming, leavesOf, overlaps, startsWith } from './settings.ts'
+import { isCuredBy, type Trial } from './trial.ts'
+
+const MAX_COMPANIONS = 24
+
+const IS_EMPTY =
+  /Required value|required field|Invalid value: (?:""|0|null|"null"|\[\])|Unsupported value: ""|at least|must (?:specify|have|be specified)|\bnil\b|out of range|invalid value; expected/
+
+const fillingsFor = (blank: JsonValue): readonly JsonValue[] =>
+  isList(blank) ? [['example'], [{ name: 'example' }]] : isMap(blank) ? [{ example: 'example' }] : ['example', 1]
+
+/** The values beside the settings, or up to `levels` further out, nearest first. */
+function valuesNear({ candidate, values }: Trial, levels: number): readonly (readonly [ValuePath, JsonValue])[] {
+  const paths = candidate.settings.filter((one) => !isRenaming(one)).map(({ path }) => path)
+  const leaves = leavesOf(values).filter(([path]) => !paths.some((other) => overlaps(path, other)))
+  const scopes = Array.from({ length: levels + 1 }, (_, level) => paths.map((path) => path.slice(0, -1 - level)))
+  const within = (scope: ValuePath) =>
+    leaves.filter(([path]) => startsWith(path, scope) && path.length <= scope.length + 2)
+  return [...new Set(scopes.flatMap((level) => level.toSorted((a, b) => b.length - a.length).flatMap(within)))]
+}
+
+/** A field is empty because a blank value beside the settings is. */
+export function needsBlankValue(trial: Trial): boolean {
+  const { message, rule } = trial.failure.finding
+  const isRejection = rule === 'invalid-manifest' || rule === 'helm-render'
+  if (isRejection && !IS_EMPTY.test(message)) return false
+  const isNamed = (path: ValuePath): boolean => message.toLowerCase().includes(path.at(-1)!.toLowerCase())
+  const blanks = valuesNear(trial, 1).filter(([path, value]) => isBlank(value) && !/Override$/.test(path.at(-1)!))
+  // A value such as `existingSecret` replaces a part of the chart, so it hides a bug in that part.
+  const isReplacement = (path: ValuePath): boolean => /^(?:existing|custom|extra)/.test(path.at(-1)!)
+  const isSwitchedOff = trial.candidate.settings.some(({ value }) => value === false)
+  return [...blanks.filter(([path]) => isNamed(path)), ...blanks.filter(([path]) => !isNamed(path))]
+    .filter(([path]) => isRejection || isSwitchedOff || !isReplacement(path))
+    .slice(0, MAX_COMPANIONS)
+    .some(([path, blank]) =>
+      fillingsFor(blank).some((value) =>
+        isCuredBy(trial, adding(trial.candidate, { path, value, origin: 'generated' })),
+      ),
+    )
+}
+
+const isFeatureSwitch = (path: ValuePath): boolean => /^(?:enabled?|create|install)$/.test(path.at(-1) ?? '')
+
+/** An object refers to a feature that is off by default and that the candidate did not switch on, as a ServiceMonitor does to metrics. */
+export const needsOtherSwitch = (trial: Trial): boolean =>
+  valuesNear(trial, 2)
+    .filter(([path, value]) => value === false && isFeatureSwitch(path))
+    .slice(0, MAX_COMPANIONS)
+    .some(([path]) => isCuredBy(trial, adding(trial.candidate, { path, value: true, origin: 'switch' })))
+
+/** The last keys of a switch that only decides whether the chart creates an object. */
+const CREATES_OBJECT =
+  /(?:^|\.)(?:create|install)\w*$|(?:^|\.)(?:\w*(?:service|secret|configmap|serviceaccount|role|rolebinding|rbac|crds?)|cm)(?:\.enabled?)?$/i
+
+/** The candidate switches off an object or a component that the user would then supply. */
+export function switchesOffTarget({ candidate, failure, values }: Trial): boolean {
+  const isOff = ({ path, value }: Setting): boolean => value === false && jsonAtPath(values, ...path) !== false
+  const off = candidate.settings.filter(isOff)
+  const isAboutConnection = /address|call|connection|not-ready|permission/.test(ruleNameOf(failure.finding))
+  return off.some(({ path }) => isAboutConnection || CREATES_OBJECT.test(path.join('.')))
+}

@@ -1,0 +1,58 @@
+/** A failure of a candidate, and the key by which the same bug is recognised in other candidates. */
+import { ruleNameOf } from '../../accept/rules.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { kindOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+
+export interface Failure {
+  /** Names the same bug across candidates. */
+  readonly key: string
+  readonly finding: Finding
+}
+
+/** The rules under which Helm or the API server refuses a release. */
+const REFUSALS: ReadonlySet<string> = new Set([
+  'duplicate-object',
+  'helm-render',
+  'invalid-manifest',
+  'invalid-yaml',
+  'not-an-object',
+  'unknown-kind',
+])
+
+/** Most warnings of the API server are advice. These say that one entry replaces another. */
+const REPEATED_ENTRY = /duplicate|hides previous/
+
+export function isFailure(finding: Finding): boolean {
+  if (finding.severity === 'note' || finding.isInconclusive || finding.gap) return false
+  return finding.rule !== 'api-warning' || REPEATED_ENTRY.test(finding.message)
+}
+
+/** A message without the names, values and numbers that depend on the candidate. The names of fields and keys stay. */
+const patternOf = (message: string): string =>
+  message
+    .replace(/Invalid value: [[{].*[\]}.]: /, 'Invalid value: ')
+    .replace(/\b(unknown field|duplicate key) "([^"]*)"/g, '$1 <$2>')
+    .replace(/"(?:[^"\\]|\\.)*"|\[[^\]]*\]|\S+\/\S+|\d+/g, '')
+
+export const subjectOf = ({ object }: Finding, manifests: readonly Manifest[]): Manifest | undefined =>
+  object === undefined ? undefined : manifests.findLast((manifest) => titleOf(manifest) === object)
+
+/** The name of an object changes with the values, so its kind and its template identify it. */
+function originOf(finding: Finding, manifests: readonly Manifest[]): string {
+  const subject = subjectOf(finding, manifests)
+  if (subject) return `${kindOf(subject)} ${subject.place.file}`
+  // For invalid YAML, Helm gives a line of the output, which moves with the values.
+  const hasOwnLine = finding.rule === 'helm-render' && !/YAML|JSON/.test(finding.message)
+  return hasOwnLine ? `${finding.place.file}:${finding.place.line}` : finding.place.file
+}
+
+export function failureOf(finding: Finding, manifests: readonly Manifest[]): Failure {
+  const rule = ruleNameOf(finding)
+  const isLowered = finding.severity === 'error' && !REFUSALS.has(rule)
+  const pattern = rule === 'ignored-value' ? finding.message : patternOf(finding.message)
+  return {
+    key: `${rule} ${originOf(finding, manifests)} ${pattern}`,
+    finding: isLowered ? { ...finding, severity: 'warning' } : finding,
+  }
+}

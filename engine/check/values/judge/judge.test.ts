@@ -1,0 +1,175 @@
+import { describe, expect, test } from 'vitest'
+import '../../../parts/index.ts'
+import { DEFAULT_CONFIG } from '../../config/config.ts'
+import { configMap, deployment, load } from '../../sources/fixtures.ts'
+import { judgeOf } from './judge.ts'
+
+function judgeFor(values, templates, isStatic = true) {
+  const files = Object.entries(templates).map(([name, text]) => [`web/templates/${name}.yaml`, text])
+  const [application] = load({
+    'web/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+    'web/values.yaml': values,
+    'web/templates/base.yaml': configMap('base'),
+    ...Object.fromEntries(files),
+  }).applications
+  const options = { environment: { config: DEFAULT_CONFIG, existing: [] }, seed: 1, isStatic }
+  return judgeOf(application, application.release.renderer(), options)
+}
+
+const candidateOf = (values, more = {}) => ({
+  settings: Object.entries(values).map(([path, value]) => ({
+    path: path.split('.'),
+    value,
+    origin: typeof value === 'boolean' ? 'switch' : 'generated',
+    ...more,
+  })),
+})
+
+/** Each failure as `who severity rule`. */
+const blame = (judge, candidate) =>
+  judge.failuresOf(candidate).failures.map((failure) => {
+    const { severity, rule, lint } = failure.finding
+    return `${judge.isChartsFault(candidate, failure) ? 'chart' : 'values'} ${severity} ${rule ?? lint}`
+  })
+
+const when = (condition, text) => `{{ if ${condition} }}\n${text}\n{{ end }}`
+const service = (name, spec = 'ports: [{port: 80}]') =>
+  `apiVersion: v1\nkind: Service\nmetadata: {name: ${name}}\nspec: {${spec}}`
+const web = (more) => deployment('web', 'example.com/web:1', more)
+const secret = (name) => `apiVersion: v1\nkind: Secret\nmetadata: {name: ${name}}\nstringData: {a: b}`
+const ON = '.Values.a.enabled'
+const CRD = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: things.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Thing, plural: things}
+  versions:
+  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {size: {type: integer}}}}}`
+
+describe('a switch', () => {
+  test.each([
+    ['a nil pointer', '{{ .Values.b.c }}', 'chart error helm-render'],
+    ['invalid YAML', 'a: b\n  c: d', 'chart error helm-render'],
+    ['an unknown field', service('s', 'ports: [{port: 80}], typ: x'), 'chart error invalid-manifest'],
+    ['a boolean without quotes', configMap('c', `{a: {{ ${ON} }} }`), 'chart error invalid-manifest'],
+    ['a second object of a name', configMap('base', '{a: b}'), 'chart error duplicate-object'],
+    ['a missing ConfigMap', web('envFrom: [{configMapRef: {name: gone}}]'), 'chart warning missing-object'],
+    ['a missing Secret of the release', web('envFrom: [{secretRef: {name: web-a}}]'), 'chart warning missing-object'],
+    [
+      'an invalid custom resource',
+      `${CRD}\n---\n{apiVersion: example.com/v1, kind: Thing, metadata: {name: t}, size: big}`,
+      'chart error invalid-manifest',
+    ],
+    [
+      'a lint about correctness',
+      `${web()}\n---\n${service('s', 'selector: {app: web}, ports: [{port: 80, targetPort: http}]')}`,
+      'chart warning unknown-port-name',
+    ],
+    [
+      'a node port that is taken',
+      ['s', 't'].map((name) => service(name, 'type: NodePort, ports: [{port: 80, nodePort: 30080}]')).join('\n---\n'),
+      'chart error invalid-manifest',
+    ],
+    [
+      'a blank companion',
+      service('s', 'type: ExternalName, externalName: "{{ .Values.a.host }}"'),
+      'values error invalid-manifest',
+    ],
+    ['a refusal', '{{ required "set a.host" .Values.a.host }}', undefined],
+    ['advice', deployment('web', 'nginx:latest', 'securityContext: {privileged: true}'), undefined],
+  ])('that leads to %s', (_, template, expected) => {
+    const judge = judgeFor('a: {enabled: false, host: ""}', { a: when(ON, template) })
+    expect(blame(judge, candidateOf({ 'a.enabled': true }))).toEqual(expected ? [expected] : [])
+  })
+
+  test('that turns off an object leaves it to the user, but one that turns off a feature does not', () => {
+    const judge = judgeFor('{secret: {create: true}, auth: {enabled: true}}', {
+      a: web('envFrom: [{secretRef: {name: web}}]'),
+      b: when('and .Values.secret.create .Values.auth.enabled', secret('web')),
+    })
+    expect(blame(judge, candidateOf({ 'secret.create': false }))).toEqual(['values warning missing-object'])
+    expect(blame(judge, candidateOf({ 'auth.enabled': false }))).toEqual(['chart warning missing-object'])
+  })
+})
+
+test("what the user's own values have is no failure, and a key survives a change of names", () => {
+  const judge = judgeFor('{more: false, fullnameOverride: web}', {
+    a: service('{{ .Values.fullnameOverride }} ', 'ports: [{port: 0}]'),
+    b: when('.Values.more', service('{{ .Values.fullnameOverride }}-b', 'ports: [{port: 0}]')),
+  })
+  const keys = (values) => judge.failuresOf(candidateOf(values)).failures.map(({ key }) => key)
+  expect(keys({ fullnameOverride: 'other' })).toEqual([])
+  expect(keys({ more: true })).not.toEqual([])
+  expect(keys({ more: true, fullnameOverride: 'other' })).toEqual(keys({ more: true }))
+})
+
+describe('a generated value', () => {
+  const block = (indent) =>
+    `env:\n        - {name: A}\n        {{- with .Values.v }}{{ toYaml . | nindent ${indent} }}{{ end }}`
+  test.each([
+    ['is rejected verbatim', web(block(8)), [{ nam: 'x' }], 'values'],
+    ['has the wrong shape', web(block(8)), 'x', 'values'],
+    ['is indented wrongly', web(block(4)), [{ name: 'B' }], 'chart'],
+    ['names an object', web('envFrom: [{configMapRef: {name: {{ .Values.v | default "base" }} }}]'), 'mine', 'values'],
+    ['lacks a field', '{{ range .Values.v }}{{ .a.b }}{{ end }}', [{ name: 'x' }], 'values'],
+    ['hides the root context', '{{ range .Values.v }}{{ .Values.a }}{{ end }}', [{ name: 'x' }], 'chart'],
+  ])('that %s', (_, template, value, expected) => {
+    const blamed = blame(judgeFor('v:', { a: template }), candidateOf({ v: value }))
+    expect([...new Set(blamed.map((one) => one.split(' ')[0]))]).toEqual([expected])
+  })
+
+  test('is to blame if an alternative works', () => {
+    const judge = judgeFor('v: a', { a: service('web-{{ .Values.v }} ') })
+    expect(blame(judge, candidateOf({ v: 'x/y' }, { alternatives: ['b'] }))).toEqual(['values error invalid-manifest'])
+  })
+})
+
+describe('namespaceOverride', () => {
+  const moved = (text) =>
+    text.replace(/metadata: \{/, 'metadata: {namespace: {{ .Values.namespaceOverride | default "default" }}, ')
+  const findings = (templates) =>
+    judgeFor('namespaceOverride: ""', { base: moved(service('db')), ...templates })
+      .failuresOf(candidateOf({ namespaceOverride: 'other' }))
+      .failures.map(({ finding }) => `${finding.object}: ${finding.message}`)
+
+  test('must move every object', () => {
+    expect(findings({ a: moved(configMap('a')) })).toEqual([])
+    expect(findings({ a: configMap('a') })).toEqual([
+      'ConfigMap default/a: it stays in namespace "default", although namespaceOverride moves other objects of the chart to "other"',
+    ])
+  })
+
+  test('must move every reference', () => {
+    expect(findings({ a: moved(configMap('a', '{url: "db.{{ .Release.Namespace }}.svc"}')) })).toContain(
+      'ConfigMap other/a: data.url still refers to namespace "default", although namespaceOverride moves its target to "other"',
+    )
+  })
+})
+
+test('a long release name makes a name invalid, or two names equal', () => {
+  const cut = (suffix) =>
+    configMap(`{{ printf "%s-configuration-${suffix}" .Release.Name | trunc 63 }} `, `{a: ${suffix}}`)
+  const judge = judgeFor('', { a: service('{{ .Release.Name }}-metrics-server'), b: cut('b'), c: cut('c') })
+  expect(blame(judge, { settings: [], releaseName: 'r'.repeat(53) })).toEqual([
+    'chart error duplicate-object',
+    'chart error invalid-manifest',
+  ])
+})
+
+test('a new workload is simulated once, and not with --static', () => {
+  const templates = { a: when(ON, deployment('web', 'busybox:1.36', 'command: [sh, -c, "exit 1"]')) }
+  const judge = judgeFor('{a: {enabled: false}}', templates, false)
+  const verdicts = [{ b: true }, { 'a.enabled': true }, { 'a.enabled': true, b: true }].map((values) =>
+    judge.failuresOf(candidateOf(values)),
+  )
+  expect(
+    verdicts.map(({ isSimulated, failures }) => [isSimulated, failures.map(({ finding }) => finding.rule)]),
+  ).toEqual([
+    [false, []],
+    [true, ['not-ready']],
+    [false, ['not-ready']],
+  ])
+  expect(blame(judgeFor('{a: {enabled: false}}', templates), candidateOf({ 'a.enabled': true }))).toEqual([])
+})

@@ -1,0 +1,71 @@
+/** Decides what fails for a candidate of `--search-values`, and whether the chart is to blame. */
+import { boundedCache, lazy } from '../../../std/cache.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
+import type { ApplicationOptions } from '../../application.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import type { Application } from '../../sources/application.ts'
+import { type Candidate, UNCHANGED } from '../candidate.ts'
+import type { ChartRenderer, RenderedCandidate } from '../renderer.ts'
+import { type Failure, failureOf, isFailure } from './failure.ts'
+import { namespaceFindings } from './namespaces.ts'
+import { candidateKey, outputsOf } from './outputs.ts'
+import { isChartsFault } from './triage.ts'
+import { validatorOf } from './validate.ts'
+import { simulatorOf } from './workloads.ts'
+
+export type { Failure }
+
+export interface Verdict {
+  /** Without those that the user's own values have. */
+  readonly failures: readonly Failure[]
+  readonly rendered: RenderedCandidate
+  readonly isSimulated: boolean
+}
+
+export interface Judge {
+  readonly failuresOf: (candidate: Candidate) => Verdict
+  /** Whether a maintainer would fix the failure. The candidate should be shrunk, because each of its settings is taken for a cause. */
+  readonly isChartsFault: (candidate: Candidate, failure: Failure) => boolean
+}
+
+const MAX_VERDICTS = 64
+
+const distinct = (failures: readonly Failure[]): readonly Failure[] =>
+  failures.filter(({ key }, index) => failures.findIndex((other) => other.key === key) === index)
+
+export function judgeOf(application: Application, renderer: ChartRenderer, options: ApplicationOptions): Judge {
+  const { name = renderer.chart.metadata.name, namespace = 'default' } = application.release ?? {}
+  const render = outputsOf(renderer, namespace)
+  const validator = lazy(() => validatorOf(application, render(UNCHANGED).manifests, options))
+  const simulator = lazy(() => simulatorOf(render, options))
+  const staticFailures = (candidate: Candidate): readonly Failure[] => {
+    const { rendered, manifests, hasFailed } = render(candidate)
+    const asFailures = (findings: readonly Finding[]): readonly Failure[] =>
+      [...rendered.findings, ...findings].filter(isFailure).map((finding) => failureOf(finding, manifests))
+    if (hasFailed) return asFailures([])
+    const invalid = validator()(manifests, candidate.releaseName ?? name)
+    const stranded = namespaceFindings(candidate, render, namespace)
+    // Every reference to an object that stays behind is broken too, for the same reason.
+    if (stranded.length > 0)
+      return asFailures([...stranded, ...invalid.filter(({ rule }) => rule === 'invalid-manifest')])
+    return asFailures(invalid)
+  }
+  const known = lazy(() => new Set(staticFailures(UNCHANGED).map(({ key }) => key)))
+  const verdicts = boundedCache<string, Verdict>(MAX_VERDICTS)
+  const failuresOf = (candidate: Candidate): Verdict => {
+    const earlier = verdicts.get(candidateKey(candidate))
+    if (earlier) return earlier
+    const { rendered, hasFailed } = render(candidate)
+    const found = staticFailures(candidate).filter(({ key }) => !known().has(key))
+    const simulated = options.isStatic || hasFailed || found.length > 0 ? undefined : simulator()(candidate)
+    const verdict = { failures: distinct(simulated?.failures ?? found), rendered, isSimulated: false }
+    verdicts.set(candidateKey(candidate), verdict)
+    return { ...verdict, isSimulated: simulated?.isSimulated ?? false }
+  }
+  const trial = {
+    values: renderer.values as JsonObject,
+    render,
+    failuresOf: (candidate: Candidate) => failuresOf(candidate).failures,
+  }
+  return { failuresOf, isChartsFault: (candidate, failure) => isChartsFault({ ...trial, candidate, failure }) }
+}

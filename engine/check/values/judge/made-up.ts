@@ -1,0 +1,107 @@
+/** Recognises a failure that only a badly made-up value causes. */
+import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
+import { fieldPath } from '../../manifests/manifest.ts'
+import { unknownFieldIn } from '../../manifests/unknown-field.ts'
+import type { Setting } from '../candidate.ts'
+import { subjectOf } from './failure.ts'
+import { isSameOutput } from './outputs.ts'
+import { isBlank, isRenaming, overlaps, partsOf, replacing, without } from './settings.ts'
+import { isCuredBy, type Trial } from './trial.ts'
+
+const chosenIn = ({ candidate }: Trial): readonly Setting[] =>
+  candidate.settings.filter((one) => typeof one.value !== 'boolean' && !isRenaming(one))
+
+/** A blank default does not say whether the template expects a map, a list or a block of YAML. */
+function otherShapes(value: JsonValue): readonly JsonValue[] {
+  const blocks = ['example: example', '- name: example']
+  if (isList(value)) return [{ example: value[0] ?? 'example' }, value[0] ?? 'example', ['example'], ...blocks]
+  if (isMap(value)) return [[value], { example: value }, { example: 'example' }, ...blocks]
+  return [...blocks, { example: 'example' }, ['example'], [{ name: 'example' }]]
+}
+
+export function hasBetterValue(trial: Trial): boolean {
+  const { candidate, failure, render } = trial
+  const isMalformed =
+    failure.finding.rule === 'helm-render' || /cannot unmarshal (?:array|object|string)/.test(failure.finding.message)
+  return candidate.settings.some((setting) => {
+    const shapes = isMalformed && setting.origin === 'generated' ? otherShapes(setting.value) : []
+    return [...(setting.alternatives ?? []), ...shapes]
+      .map((value) => replacing(candidate, setting, value))
+      .some((other) => isCuredBy(trial, other) && !isSameOutput(render(other), render(without(candidate, setting))))
+  })
+}
+
+const TYPE_ERROR =
+  /nil pointer|can't evaluate field|wrong type for value|can't iterate|can't index|cannot index|incompatible types|invalid value; expected|interface conversion|of untyped nil|of nil|Cannot \w+ .*type/
+
+/** A template failed on the inside of a value that was generated without knowing its structure. */
+export function hasWrongStructure({ candidate, failure: { finding } }: Trial): boolean {
+  const text = [...(finding.because ?? []), finding.message].join('\n')
+  const generated = candidate.settings.filter((one) => one.origin === 'generated' && !isRenaming(one))
+  if (finding.rule !== 'helm-render' || generated.length === 0 || !TYPE_ERROR.test(text)) return false
+  const expression = [...text.matchAll(/at <(.*?)>:/g)].at(-1)?.[1] ?? ''
+  // The template has lost the root context, as inside `range` or `with`.
+  if (/(?:field |\{\}\.)(?:Values|Release|Chart|Capabilities|Template|Files)\b/.test(text)) return false
+  if (/^\.(?:Release|Chart|Capabilities|Template|Files)\b/.test(expression)) return false
+  const path = /^\$?\w*\.Values\.([\w.]+)$/.exec(expression)?.[1]?.split('.')
+  return !path || generated.some((one) => one.path.some((_, start) => overlaps(one.path.slice(start), path)))
+}
+
+/** The maps and lists around the field that a finding names, outermost first, and then its value if it has one. */
+function surroundingsOf({ candidate, failure: { finding }, render }: Trial): readonly (JsonValue | undefined)[] {
+  const object = subjectOf(finding, render(candidate).manifests)?.object
+  const field = unknownFieldIn(finding.message) ?? /^([\w.[\]/-]+):? /.exec(finding.message)?.[1] ?? ''
+  const path = fieldPath(field)
+  if (!object || jsonAtPath(object, path[0] ?? '') === undefined) return []
+  return path.map((_, index) => jsonAtPath(object, ...path.slice(0, index + 1)))
+}
+
+const isStructure = (value: JsonValue | undefined): boolean => typeof value === 'object' && !isBlank(value)
+
+/** A number or boolean of the chart's own type that lands in a string field lacks `quote`. */
+const lacksQuotes = (message: string): boolean => /cannot unmarshal (?:number|bool) .*string$/.test(message)
+
+const CONFLICT =
+  /Forbidden|may not|may only|cannot be|can't be|must not|must be (?:less|greater)|only (?:one|allowed)|Required value/
+
+/** The field that the API server rejects holds a value of the candidate, unchanged, or conflicts with one beside it. */
+export function rejectsOwnValue(trial: Trial): boolean {
+  const { candidate, failure, values } = trial
+  const { message } = failure.finding
+  const around = surroundingsOf(trial)
+  const [value, parent] = [around.at(-1), around.at(-2)]
+  const parts = chosenIn(trial).flatMap((one) => partsOf(one.value))
+  if (around.some((one) => isStructure(one) && parts.some((part) => jsonEquals(part, one)))) return true
+  const unknown = unknownFieldIn(message)
+  if (unknown !== undefined) {
+    // A block with too little indentation leaves the key before it empty.
+    const isMisplaced = isMap(parent) && Object.values(parent).includes(null)
+    return !isMisplaced && parts.some((part) => isMap(part) && Object.hasOwn(part, fieldPath(unknown).at(-1)!))
+  }
+  if (lacksQuotes(message))
+    return candidate.settings.some(
+      (one) => partsOf(one.value).includes(value!) && typeof jsonAtPath(values, ...one.path) !== typeof one.value,
+    )
+  if (parts.some((part) => String(part) === String(value) && typeof part !== 'object' && typeof part === typeof value))
+    return true
+  const holdsSetting = (map: JsonValue | undefined): boolean =>
+    isMap(map) && candidate.settings.some((one) => jsonEquals(jsonAtPath(map, one.path.at(-1)!), one.value))
+  return CONFLICT.test(message) && [parent, value].some(holdsSetting)
+}
+
+const MIN_NAME_LENGTH = 3
+
+/** The finding names a made-up string: an object that is meant to exist, or a key or port that it is meant to have. */
+export function namesOwnValue(trial: Trial): boolean {
+  const { message, because = [], rule } = trial.failure.finding
+  const text = rule === 'not-ready' ? [message, ...because].join('\n') : message
+  const words = new Set(text.split(/[^\w.-]+/).flatMap((word) => [word, word.replace(/\.$/, '')]))
+  return chosenIn(trial)
+    .flatMap(({ value }) =>
+      partsOf(value).flatMap((part) => (isMap(part) ? Object.keys(part).filter((key) => /example/.test(key)) : [part])),
+    )
+    .some(
+      (part) =>
+        typeof part === 'string' && part.length >= MIN_NAME_LENGTH && (words.has(part) || text.includes(`"${part}"`)),
+    )
+}

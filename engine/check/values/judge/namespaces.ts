@@ -1,0 +1,91 @@
+/** With `namespaceOverride`, every object of a chart has to move, and so does every reference to one. */
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { isDefinition } from '../../custom-resources/definitions.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { builtInKindOf, type FieldPath, findingAt, nameOf, pathText, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Candidate, Setting } from '../candidate.ts'
+import type { Render } from './outputs.ts'
+import { without } from './settings.ts'
+
+const RULE = 'namespace-override'
+
+interface Move {
+  readonly key: string
+  readonly from: string
+  readonly to: string
+  /** The names that only objects in the new namespace have. */
+  readonly names: ReadonlySet<string>
+}
+
+const isOverride = ({ path, value }: Setting): boolean =>
+  /^(?:namespaceOverride|forceNamespace)$/.test(path.at(-1) ?? '') && typeof value === 'string' && value !== ''
+
+const isIn = (manifest: Manifest, namespace: string): boolean =>
+  jsonAtPath(manifest.object, 'metadata', 'namespace') === namespace && builtInKindOf(manifest)?.namespaced !== false
+
+/** A dependency has an override of its own. */
+const chartOf = ({ place }: Manifest): string => place.file.replace(/(^|\/)templates\/.*$/, '')
+
+const fixFor = ({ key }: Move): string =>
+  `Take the namespace from the helper that reads ${key}, not from .Release.Namespace.`
+
+/** The name in a DNS name, `NAME.NAMESPACE.svc`, or in `NAMESPACE/NAME`. */
+function isOldAddress(text: string, { from, names }: Move): boolean {
+  if (!text.includes(from)) return false
+  const hosts = [...text.matchAll(/([\w-]+)\.([\w-]+)\.svc\b/g)]
+  const [namespace, name = ''] = text.split('/')
+  return hosts.some((host) => host[2] === from && names.has(host[1]!)) || (namespace === from && names.has(name))
+}
+
+function oldReferences(value: JsonValue, path: FieldPath, move: Move): readonly FieldPath[] {
+  if (typeof value === 'string') {
+    const isSelected = path.at(-2) === 'matchNames' && value === move.from
+    return isSelected || isOldAddress(value, move) ? [path] : []
+  }
+  if (isList(value)) return value.flatMap((item, index) => oldReferences(item, [...path, index], move))
+  if (!isMap(value)) return []
+  if (value.namespace === move.from && move.names.has(String(value.name))) return [[...path, 'namespace']]
+  return Object.entries(value).flatMap(([key, inner]) => oldReferences(inner, [...path, key], move))
+}
+
+function referenceFindings(manifest: Manifest, move: Move): readonly Finding[] {
+  const [path] = isDefinition(manifest)
+    ? oldReferences(jsonAtPath(manifest.object, 'spec', 'conversion') ?? null, ['spec', 'conversion'], move)
+    : oldReferences(manifest.object, [], move)
+  if (!path) return []
+  const message = `${pathText(path)} still refers to namespace "${move.from}", although ${move.key} moves its target to "${move.to}"`
+  return [findingAt(manifest, path, 'warning', { rule: RULE, message, fix: fixFor(move) })]
+}
+
+/** One finding stands for all objects, because they have one cause. */
+function stayingFinding([first, ...others]: readonly Manifest[], move: Move): Finding {
+  return findingAt(first!, ['metadata', 'namespace'], 'warning', {
+    rule: RULE,
+    message: `it stays in namespace "${move.from}", although ${move.key} moves other objects of the chart to "${move.to}"`,
+    ...(others.length > 0 && { because: [`These stay too: ${others.map(titleOf).join(', ')}.`] }),
+    fix: fixFor(move),
+  })
+}
+
+function findingsFor(candidate: Candidate, setting: Setting, render: Render, from: string): readonly Finding[] {
+  const to = String(setting.value)
+  const { manifests } = render(candidate)
+  const moved = manifests.filter((one) => isIn(one, to))
+  if (moved.length === 0 || to === from) return []
+  const charts = new Set(moved.map(chartOf))
+  const old = manifests.filter((one) => isIn(one, from))
+  const oldNames = new Set(old.map(nameOf))
+  const names = new Set(moved.flatMap((one) => nameOf(one) ?? []).filter((name) => !oldNames.has(name)))
+  const move = { key: setting.path.join('.'), from, to, names }
+  // The override of one component, such as `serviceMonitor.namespaceOverride`, moves only that component.
+  const before = render(without(candidate, setting)).manifests.filter((one) => isIn(one, to))
+  if (before.length >= moved.length || (setting.path.length > 1 && setting.path[0] !== 'global')) return []
+  const staying = old.filter((one) => charts.has(chartOf(one)))
+  if (staying.length > 0) return [stayingFinding(staying, move)]
+  return manifests.filter((one) => charts.has(chartOf(one))).flatMap((one) => referenceFindings(one, move))
+}
+
+/** @param namespace That of the release. */
+export const namespaceFindings = (candidate: Candidate, render: Render, namespace: string): readonly Finding[] =>
+  candidate.settings.filter(isOverride).flatMap((setting) => findingsFor(candidate, setting, render, namespace))

@@ -1,0 +1,56 @@
+/** Renders candidates so that equal objects are the same manifest, which lets every later stage cache by identity. */
+import { boundedCache, weakCache } from '../../../std/cache.ts'
+import { stringifyJson } from '../../../std/int64.ts'
+import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
+import { isDefinition } from '../../custom-resources/definitions.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { prepare } from '../../sources/prepare.ts'
+import type { Candidate } from '../candidate.ts'
+import type { ChartRenderer, RenderedCandidate } from '../renderer.ts'
+
+export interface Output {
+  readonly rendered: RenderedCandidate
+  /** What `helm install` applies. */
+  readonly manifests: readonly Manifest[]
+  /** The chart refused the values, or a template failed. */
+  readonly hasFailed: boolean
+}
+
+export type Render = (candidate: Candidate) => Output
+
+const MAX_OBJECTS = 2000
+const MAX_OUTPUTS = 64
+
+export const candidateKey = ({ settings, releaseName, apiVersions }: Candidate): string =>
+  stringifyJson([settings.map(({ path, value }) => [path, value]), releaseName ?? '', apiVersions ?? []])
+
+export function outputsOf(renderer: ChartRenderer, namespace: string): Render {
+  const byIdentity = weakCache<JsonObject, Manifest>()
+  const byText = boundedCache<string, Manifest>(MAX_OBJECTS)
+  const outputs = boundedCache<string, Output>(MAX_OUTPUTS)
+  const shared = (manifest: Manifest): Manifest => {
+    const known = byIdentity.get(manifest.object)
+    if (known) return known
+    const text = isDefinition(manifest) ? undefined : stringifyJson(manifest.object)
+    const first = (text !== undefined && byText.get(text)) || manifest
+    if (text !== undefined) byText.set(text, first)
+    byIdentity.set(manifest.object, first)
+    return first
+  }
+  return (candidate) => {
+    const key = candidateKey(candidate)
+    const known = outputs.get(key)
+    if (known) return known
+    const rendered = renderer.render(candidate)
+    const manifests = prepare(rendered, { namespace, variables: undefined }).manifests.map(shared)
+    const hasFailed = rendered.refusal !== undefined || (manifests.length === 0 && rendered.findings.length > 0)
+    const output = { rendered, manifests, hasFailed }
+    outputs.set(key, output)
+    return output
+  }
+}
+
+/** Includes the hooks that do not run on installation. */
+export const isSameOutput = ({ rendered: one }: Output, { rendered: other }: Output): boolean =>
+  one.manifests.length === other.manifests.length &&
+  one.manifests.every(({ object }, index) => jsonEquals(object, other.manifests[index]!.object))

@@ -1,0 +1,34 @@
+/**
+ * An ordinary check assumes that a missing Secret, ServiceAccount or claim exists in the cluster. If its name is derived from that of
+ * the release, the chart itself was meant to create it.
+ */
+import { possibleCreator } from '../../cluster/operators.ts'
+import type { Planning } from '../../cluster/planning.ts'
+import { referenceKey } from '../../cluster/undeclared-objects.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { findingAt, pathText } from '../../manifests/identity.ts'
+import { type Reference, referencesOf } from '../../manifests/references.ts'
+
+const KINDS: readonly string[] = ['PersistentVolumeClaim', 'Secret', 'ServiceAccount']
+
+export function missingOwnObjects({ input, assumptions, findings }: Planning, releaseName: string): readonly Finding[] {
+  const assumed = new Set(assumptions.flatMap(({ topic, subject }) => (topic === 'objects' ? subject : [])))
+  if (assumed.size === 0) return []
+  const isMissing = (one: Reference): boolean =>
+    KINDS.includes(one.kind) &&
+    !one.isSoft &&
+    one.name.startsWith(releaseName) &&
+    assumed.has(referenceKey(one)) &&
+    !input.find(one.kind, one.namespace, one.name) &&
+    !findings.some(({ message }) => message.includes(`${referenceKey(one)} is not`)) &&
+    !(one.kind === 'Secret' && possibleCreator(input, 'secrets'))
+  return referencesOf(input)
+    .filter(isMissing)
+    .map((reference) =>
+      findingAt(reference.from, reference.path, 'warning', {
+        rule: 'missing-object',
+        message: `${pathText(reference.path)}: ${referenceKey(reference)} is named after the release, but the chart does not create it`,
+        fix: `Create the ${reference.kind} under the same condition and name as this reference.`,
+      }),
+    )
+}

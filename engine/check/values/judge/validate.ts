@@ -1,0 +1,75 @@
+/** What is wrong with the objects of a candidate, as far as that can be told without running them. */
+import { weakCache } from '../../../std/cache.ts'
+import type { ApplicationOptions } from '../../application.ts'
+import { planCluster } from '../../cluster/plan.ts'
+import { NO_NODES, startCluster } from '../../cluster/start.ts'
+import { indexDefinitions, isDefinition } from '../../custom-resources/definitions.ts'
+import { validateCustomResources } from '../../custom-resources/validate.ts'
+import { ignoresUnknownFields } from '../../gitops/field-validation.ts'
+import { runLints } from '../../lints/find.ts'
+import { applyManifests, duplicateFinding } from '../../manifests/apply.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { isBuiltIn, nameOf, objectIdOf } from '../../manifests/identity.ts'
+import { inventoryOf } from '../../manifests/inventory.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Application } from '../../sources/application.ts'
+import { admissionOf } from './admission.ts'
+import { correctnessLints } from './correctness.ts'
+import { knownDefinitions } from './definitions.ts'
+import { missingOwnObjects } from './own-objects.ts'
+
+export type Validate = (manifests: readonly Manifest[], releaseName: string) => readonly Finding[]
+
+function withoutDuplicates(manifests: readonly Manifest[]): { distinct: Manifest[]; duplicates: Finding[] } {
+  const seen = new Map<string | Manifest, Manifest>()
+  const duplicates = manifests.flatMap((manifest) => {
+    const id = nameOf(manifest) === undefined ? manifest : objectIdOf(manifest)
+    const first = seen.get(id)
+    if (!first) seen.set(id, manifest)
+    return (first && duplicateFinding(manifest, first)) ?? []
+  })
+  return { distinct: [...seen.values()], duplicates }
+}
+
+/** @param own The manifests for the user's values. */
+export function validatorOf(application: Application, own: readonly Manifest[], options: ApplicationOptions): Validate {
+  const { existing, config } = options.environment
+  const platform = existing.filter((one) => !isDefinition(one) && !isBuiltIn(one, 'Node'))
+  const empty = startCluster(NO_NODES, options.seed)
+  const admit = admissionOf(applyManifests(empty, platform).history)
+  const definitions = knownDefinitions(own)
+  const schemas = options.schemasOf?.(application)
+  const isLenient = ignoresUnknownFields(application.deployedBy)
+  const planOptions = { ...options, isClosed: false, ignoresUnknownFields: isLenient }
+  const lints = correctnessLints(options.lints ?? [])
+  const context = {
+    isStatic: true,
+    images: { unknownImages: 'stand-in', rules: config.images },
+    neighbours: [inventoryOf(existing), ...(options.peers ? [options.peers.inventory] : [])],
+  } as const
+  const customVerdicts = weakCache<Manifest, readonly Finding[]>()
+  const customFindings = (resource: Manifest, manifests: readonly Manifest[]): readonly Finding[] => {
+    const known = customVerdicts.get(resource)
+    if (known) return known
+    const rendered = indexDefinitions(manifests.filter(isDefinition).map(definitions.firstOf))
+    const sources = { catalog: new Map(), bundled: () => [], ...schemas }
+    const all = { ...sources, definitions: [rendered, ...(schemas?.definitions ?? [])] }
+    const { findings } = validateCustomResources([resource], all, isLenient)
+    customVerdicts.set(resource, findings)
+    return findings
+  }
+  return (rendered, releaseName) => {
+    const { distinct: manifests, duplicates } = withoutDuplicates(rendered)
+    const planning = planCluster(manifests, planOptions, empty.world, false)
+    const admitted = admit(manifests.map(definitions.abridged), planning)
+    const findings = [
+      ...duplicates,
+      ...admitted.findings,
+      ...admitted.unvalidated.flatMap((resource) => customFindings(resource, manifests)),
+      ...planning.findings,
+      ...missingOwnObjects(planning, releaseName),
+    ]
+    const scene = { ...context, world: admitted.history.world, applied: admitted.applied, findings }
+    return [...findings, ...runLints({ ...scene, manifests: manifests.map(definitions.abridged) }, lints)]
+  }
+}
