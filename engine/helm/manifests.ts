@@ -6,9 +6,10 @@
 
 import { fail } from '../lang/go-template/fault.ts'
 import { type Limit, limitMessage } from '../std/budget.ts'
+import { type Cache, sizedCache, weakCache } from '../std/cache.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'
 import { own } from '../std/own.ts'
-import { type AliasUse, newAliasUse } from '../std/yaml/decode.ts'
+import { type AliasUse, newAliasUse, repeatAliasUse } from '../std/yaml/decode.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Files } from './chart/chart.ts'
 import { toInt } from './functions/numbers.ts'
@@ -139,20 +140,71 @@ export interface SortedManifests {
 
 const CHART_DOCUMENTS: Limit = { what: 'YAML documents rendered by a Helm chart', max: 20_000 }
 
+interface Document {
+  readonly path: string
+  readonly text: string
+  /** The path and the text. */
+  readonly key: string
+}
+
+/** For a series of renders of one chart, in which a document with the same text is the identical `Manifest` or `Hook`. */
+export interface DocumentCache {
+  /** The latest text of each template. */
+  readonly files: Cache<string, { readonly text: string; readonly documents: readonly Document[] }>
+  readonly documents: Cache<string, { readonly manifest: Manifest; readonly aliases: AliasUse }>
+}
+
+/** In characters of YAML. */
+const GENERATION_SIZE = 12_000_000
+
+export const newDocumentCache = (): DocumentCache => ({
+  files: sizedCache(GENERATION_SIZE, ({ text }) => text.length),
+  documents: sizedCache(
+    GENERATION_SIZE,
+    ({ manifest, aliases }) => 100 + manifest.text.length + aliases.characters + 10 * aliases.nodes,
+  ),
+})
+
+function documentsIn(path: string, text: string, cache: DocumentCache | undefined): readonly Document[] {
+  const known = cache?.files.get(path)
+  if (known?.text === text) return known.documents
+  const documents = splitManifests(text).map((part) => ({ path, text: part, key: `${path}\n${part}` }))
+  cache?.files.set(path, { text, documents })
+  return documents
+}
+
+function readDocument({ path, text, key }: Document, aliases: AliasUse, cache: DocumentCache | undefined): Manifest {
+  const known = cache?.documents.get(key)
+  if (known && repeatAliasUse(aliases, known.aliases)) return known.manifest
+  const { nodes, characters } = aliases
+  const manifest = readManifest(path, text, aliases)
+  const added = { nodes: aliases.nodes - nodes, characters: aliases.characters - characters }
+  cache?.documents.set(key, { manifest, aliases: added })
+  return manifest
+}
+
+const knownHooks = weakCache<Manifest, readonly Hook[]>()
+
+function hooksOf(manifest: Manifest): readonly Hook[] {
+  const hooks = knownHooks.get(manifest) ?? [hookOf(manifest) ?? []].flat()
+  knownHooks.set(manifest, hooks)
+  return hooks
+}
+
 /** Parses rendered files into sorted manifests and hooks. */
-export function sortManifests(files: Files): SortedManifests {
+export function sortManifests(files: Files, cache?: DocumentCache): SortedManifests {
   const documents = Object.keys(files)
     .sort()
-    .flatMap((path) => splitManifests(files[path]!).map((text) => ({ path, text })))
+    .flatMap((path) => documentsIn(path, files[path]!, cache))
   if (documents.length > CHART_DOCUMENTS.max)
     fail(`the chart renders ${documents.length} documents: ${limitMessage(CHART_DOCUMENTS)}`)
   const aliases = newAliasUse()
   const all = documents
-    .map(({ path, text }) => readManifest(path, text, aliases))
+    .map((document) => readDocument(document, aliases, cache))
     .toSorted((a, b) => byKind(kindOf(a), kindOf(b)))
   return {
     manifests: all.filter((manifest) => !isHook(manifest)),
-    hooks: all.filter(isHook).flatMap((manifest) => hookOf(manifest) ?? []),
+    hooks: all.filter(isHook).flatMap(hooksOf),
   }
 }
 

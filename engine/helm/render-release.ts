@@ -19,7 +19,7 @@ import { parseInto, parseLiteralInto, typedValue, type ValueParser } from './cha
 import { faultOf, type HelmContext, requestOrUndefined } from './context.ts'
 import { fromJson } from './functions/formats.ts'
 import { KNOWN_VERSIONS } from './known-versions.ts'
-import { type Hook, type Manifest, sortManifests, sourceText } from './manifests.ts'
+import { type DocumentCache, type Hook, type Manifest, sortManifests, sourceText } from './manifests.ts'
 
 function readText(ctx: HelmContext, path: string): string {
   const text = path.trim() === '-' ? ctx.session.client.stdin : readFile(ctx.session.client, path)
@@ -176,6 +176,7 @@ export interface RenderOptions {
   readonly environment: RenderEnvironment
   readonly withAllNotes?: boolean
   readonly skipsSchemaValidation?: boolean
+  readonly documents?: DocumentCache | undefined
   /** Receives the rendered output if it is not valid YAML. */
   readonly onInvalidYaml?: (text: string) => void
 }
@@ -190,7 +191,7 @@ export function renderRelease(loaded: Chart, options: RenderOptions): Rendered {
   checkKubeVersion(chart, environment.capabilities)
   const files = render(chart, values, release, environment)
   const objects = Object.fromEntries(Object.entries(files).filter(([path]) => !path.endsWith(NOTES)))
-  const sorted = orFault(() => sortManifests(objects))
+  const sorted = orFault(() => sortManifests(objects, options.documents))
   if (!isFault(sorted)) return { chart, ...sorted, notes: notesIn(files, chart, withAllNotes) }
   const texts = Object.entries(objects).filter(([, text]) => text.trim() !== '')
   options.onInvalidYaml?.(texts.map(([path, text]) => sourceText(path, text)).join(''))

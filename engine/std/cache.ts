@@ -51,6 +51,29 @@ export function boundedCache<Key, Value>(maxEntries: number = MAX_ENTRIES): Cach
   }
 }
 
+/**
+ * A cache for values whose sizes differ widely. It has two generations of at most `generationSize` each, so an entry is evicted only
+ * if it is not read while a whole generation of others is added.
+ */
+export function sizedCache<Key, Value>(generationSize: number, sizeOf: (value: Value) => number): Cache<Key, Value> {
+  let [latest, earlier, size] = [new Map<Key, Value>(), new Map<Key, Value>(), 0]
+  const set = (key: Key, value: Value): void => {
+    const [added, replaced] = [sizeOf(value), latest.get(key)]
+    if (!isEnabled || added > generationSize) return
+    size += added - (replaced === undefined ? 0 : sizeOf(replaced))
+    if (size > generationSize) [earlier, latest, size] = [latest, new Map(), added]
+    latest.set(key, value)
+  }
+  const get = (key: Key): Value | undefined => {
+    if (!isEnabled) return undefined
+    const recent = latest.get(key)
+    const old = recent === undefined ? earlier.get(key) : undefined
+    if (old !== undefined) set(key, old)
+    return recent ?? old
+  }
+  return { get, set }
+}
+
 /** A cache with one entry. The caller checks whether the entry fits its input. */
 export interface CacheSlot<Value> {
   readonly get: () => Value | undefined

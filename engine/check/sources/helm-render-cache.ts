@@ -4,7 +4,8 @@ import type { Chart } from '../../helm/chart/chart.ts'
 import type { Rendered } from '../../helm/render-release.ts'
 import { weakCache } from '../../std/cache.ts'
 import type { JsonObject } from '../../std/json-value.ts'
-import { readManifests } from '../manifests/manifest.ts'
+import { type ReadFile, readManifests } from '../manifests/manifest.ts'
+import type { Source } from './helm-findings.ts'
 import { FIRST_REVISION, type Rendering } from './helm-revision.ts'
 
 interface Entry {
@@ -47,4 +48,20 @@ export function objectsIn(document: { readonly path: string }, text: string): re
   const objects = parsed.get(document) ?? readManifests(text, document.path).manifests.map(({ object }) => object)
   parsed.set(document, objects)
   return objects
+}
+
+interface Definitions {
+  readonly file: string
+  readonly read: ReadFile
+}
+
+/** By the files of a chart, and then by the text of one of them. */
+const definitions = weakCache<object, Map<string, Definitions>>()
+
+/** The objects in a file of a `crds/` folder. */
+export function definitionsIn({ files }: Source, file: string, text: string): ReadFile {
+  const byText = definitions.get(files) ?? new Map<string, Definitions>()
+  definitions.set(files, byText)
+  if (byText.get(text)?.file !== file) byText.set(text, { file, read: readManifests(text, file) })
+  return byText.get(text)!.read
 }

@@ -1,6 +1,7 @@
 /** What differs between two renders of one chart with the same values, and which of it a render has observed. */
 import type { Chart } from '../../helm/chart/chart.ts'
 import type { RenderEnvironment, RenderInput } from '../../helm/chart/render.ts'
+import type { DocumentCache } from '../../helm/manifests.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import type { ChartRenderer } from '../values/renderer.ts'
 import type { Loaded } from './application.ts'
@@ -33,7 +34,10 @@ export interface Rendering {
   readonly missedApiVersions: Set<string>
   readonly definitions: Set<string>
   /** Set for a candidate of a values search. */
-  readonly search?: Pick<RenderEnvironment, 'onBranch'>
+  readonly search?: {
+    readonly environment: Pick<RenderEnvironment, 'onBranch' | 'outputs'>
+    readonly documents: DocumentCache
+  }
   /** The message with which the chart refused its values. */
   refusal?: string
 }

@@ -21,7 +21,7 @@ import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source }
 import { misspeltValues } from './helm-misspelt-values.ts'
 import { renderPartially } from './helm-partial.ts'
 import { renderedManifests } from './helm-positions.ts'
-import { cachedRender, objectsIn } from './helm-render-cache.ts'
+import { cachedRender, definitionsIn, objectsIn } from './helm-render-cache.ts'
 import {
   FIRST_REVISION,
   ownVersionsOf,
@@ -91,7 +91,7 @@ const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.parts.fla
 
 function definitionManifests(source: Source, chart: Chart, reported: string, text: string): Loaded {
   const file = fileAt(source, chart, reported)?.source
-  const { manifests, findings } = readManifests(text, file ?? source.head)
+  const { manifests, findings } = definitionsIn(source, file ?? source.head, text)
   const archived = (): readonly Manifest[] =>
     manifests.map(({ object }) => lazyManifest(object, () => placeOfArchived(source, reported)))
   return { manifests: file ? manifests : archived(), findings, assumptions: [] }
@@ -113,7 +113,8 @@ function render(source: Source, chart: Chart, values: ValueMap, release: Release
       release: { name, namespace, revision: number, isUpgrade: number > 1 },
       values,
       skipsSchemaValidation,
-      environment: { ...rendering.search, ...environmentOf(release.apiVersions ?? [], rendering) },
+      documents: rendering.search?.documents,
+      environment: { ...rendering.search?.environment, ...environmentOf(release.apiVersions ?? [], rendering) },
     }),
   )
   const definitions = (skipsCrds ? [] : crdFilesOf(result.chart)).map(([path, text]) =>

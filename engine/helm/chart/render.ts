@@ -34,12 +34,13 @@ import { withHelmCosts } from '../functions/costs.ts'
 import { dateFunctions } from '../functions/dates.ts'
 import { FORMATS } from '../functions/formats.ts'
 import { NUMBERS } from '../functions/numbers.ts'
-import { randomFunctions } from '../functions/random.ts'
+import { type DrawCounter, randomFunctions } from '../functions/random.ts'
 import { REGEX_FUNCTIONS } from '../functions/regex.ts'
 import { STRING_FUNCTIONS } from '../functions/strings.ts'
 import { type Chart, type Files, isLibrary, metadataValue } from './chart.ts'
 import { valueOfKey } from './coalesce.ts'
 import { globPattern } from './glob.ts'
+import { type OutputCache, type TemplateRunner, templateRunner } from './output-cache.ts'
 
 /** What may differ between two renders of a chart with the same values, besides `lookup`. */
 export type RenderInput = 'random' | 'clock' | 'operation' | 'revision'
@@ -55,6 +56,8 @@ export interface RenderEnvironment {
   readonly isLint?: boolean
   readonly onRead?: (input: RenderInput) => void
   readonly onBranch?: BranchObserver | undefined
+  /** For a series of renders of one chart. */
+  readonly outputs?: OutputCache
 }
 
 export interface ReleaseOptions {
@@ -131,7 +134,8 @@ function createTemplateSet(others: Functions, onBranch: BranchObserver | undefin
   return set
 }
 
-function emptySet({ draw, nowUnix, lookup, isLint = false, onRead, onBranch }: RenderEnvironment): TemplateSet {
+function emptySet(environment: RenderEnvironment, counter: DrawCounter): TemplateSet {
+  const { draw, nowUnix, lookup, isLint = false, onRead, onBranch } = environment
   const required = (message: string, value: Value): Value =>
     value === null || value === '' ? (isLint ? '' : failWithWarning(message)) : value
   const own = functions({
@@ -148,7 +152,7 @@ function emptySet({ draw, nowUnix, lookup, isLint = false, onRead, onBranch }: R
     onRead?.('random')
     return draw(...purpose)
   }
-  const varying = { ...dateFunctions(readClock), ...randomFunctions(observedDraw, nowUnix) }
+  const varying = { ...dateFunctions(readClock), ...randomFunctions(observedDraw, nowUnix, counter) }
   return createTemplateSet({ ...PURE_FUNCTIONS, ...varying, ...own }, onBranch)
 }
 
@@ -308,16 +312,18 @@ export function render(chart: Chart, values: ValueMap, release: ReleaseOptions, 
   const templates = new Map<string, Renderable>()
   collectTemplates(chart, values, chart.metadata.name, shared, templates)
   const paths = inParsingOrder(templates.keys())
-  const set = emptySet(environment)
-  for (const path of paths) {
-    const parseResult = orFault(() => addDefinitions(set, parseOnce(set, path, templates.get(path)!)))
-    if (isFault(parseResult)) return fail(formatParseError(path, parseResult))
-  }
-  return executeTemplates(set, paths, templates)
+  const counter: DrawCounter = { draws: 0 }
+  const set = emptySet(environment, counter)
+  const parsed = paths.map((path) => {
+    const definitions = orFault(() => parseOnce(set, path, templates.get(path)!))
+    return isFault(definitions) ? fail(formatParseError(path, definitions)) : definitions
+  })
+  for (const definitions of parsed) addDefinitions(set, definitions)
+  return executeTemplates(templateRunner(environment.outputs, set, parsed, counter), paths, templates)
 }
 
 function executeTemplates(
-  set: TemplateSet,
+  run: TemplateRunner,
   paths: readonly string[],
   templates: ReadonlyMap<string, Renderable>,
 ): Files {
@@ -325,9 +331,9 @@ function executeTemplates(
   for (const path of paths.filter((one) => !baseName(one).startsWith('_'))) {
     const { scope, folder } = templates.get(path)!
     scope.Template = { Name: path, BasePath: folder }
-    const text = orFault(() => execute(set, path, scope))
+    const text = orFault(() => run(path, scope))
     if (isFault(text)) return fail(formatExecError(text), text)
-    rendered[path] = text.replaceAll('<no value>', '')
+    rendered[path] = text
   }
   return rendered
 }

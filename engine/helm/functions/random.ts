@@ -96,9 +96,13 @@ const hashPassword = (rng: Rng, password: string): string =>
 
 const NOT_MODELLED = ['derivePassword', 'encryptAES', 'decryptAES']
 
-export function randomFunctions(draw: Draw, now: Millis): Functions {
-  let drawCount = 0
-  const rng: Rng = { now, roll: (sides) => Math.floor(draw('chart', now, drawCount++) * sides) }
+/** The number of random draws in one render so far. */
+export interface DrawCounter {
+  draws: number
+}
+
+export function randomFunctions(draw: Draw, now: Millis, counter: DrawCounter): Functions {
+  const rng: Rng = { now, roll: (sides) => Math.floor(draw('chart', now, counter.draws++) * sides) }
   const signed = (name: string, addresses: Value, names: Value, days: Value, authority: Value): Value =>
     generateCertificate(rng, {
       commonName: name,

@@ -69,7 +69,7 @@ export interface TemplateSet {
   /** Go's `missingkey` option. */
   readonly missingKey: 'invalid' | 'zero' | 'error'
   readonly meter: Meter
-  readonly onBranch?: BranchObserver | undefined
+  onBranch?: BranchObserver | undefined
 }
 
 const isEmpty = ({ nodes }: Definition): boolean =>

@@ -42,6 +42,14 @@ export interface AliasUse {
 
 export const newAliasUse = (): AliasUse => ({ nodes: 0, characters: 0 })
 
+/** Counts the aliases of a document that is not decoded again. If they exceed a limit, counts nothing and returns false. */
+export function repeatAliasUse(total: AliasUse, { nodes, characters }: AliasUse): boolean {
+  if (total.nodes + nodes > ALIASED_NODES.max || total.characters + characters > ALIASED_TEXT.max) return false
+  total.nodes += nodes
+  total.characters += characters
+  return true
+}
+
 /** The share of nodes that may come from aliases falls from 99% at 400,000 nodes to 10% at 4,000,000. */
 const allowedAliasShare = (nodes: number): number =>
   0.99 - 0.89 * Math.min(1, Math.max(0, (nodes - 400_000) / 3_600_000))

@@ -2,7 +2,11 @@
 import type { Chart } from '../../../helm/chart/chart.ts'
 import { isTable, valueOfKey } from '../../../helm/chart/coalesce.ts'
 import { coalesceValues, processDependencies } from '../../../helm/chart/dependencies.ts'
+import { newOutputCache, type OutputCache } from '../../../helm/chart/output-cache.ts'
 import { fromJson } from '../../../helm/functions/formats.ts'
+import { type DocumentCache, newDocumentCache } from '../../../helm/manifests.ts'
+import type { BranchObserver } from '../../../lang/go-template/execute.ts'
+import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
 import type { Value, ValueMap } from '../../../lang/go-template/values.ts'
 import { lazy } from '../../../std/cache.ts'
 import type { JsonValue } from '../../../std/json-value.ts'
@@ -60,17 +64,23 @@ function withAllSubcharts(chart: Chart): Chart {
   return { ...chart, metadata, parts: chart.parts.map(withAllSubcharts) }
 }
 
-function renderCandidate(release: LoadedRelease, { idOf }: BranchTable, candidate: Candidate): RenderedCandidate {
+/** What the renders of one renderer share. */
+interface Series extends BranchTable {
+  readonly outputs: OutputCache
+  readonly documents: DocumentCache
+}
+
+function renderCandidate(release: LoadedRelease, series: Series, candidate: Candidate): RenderedCandidate {
   const { settings, releaseName, apiVersions = [] } = candidate
+  const { idOf, outputs, documents } = series
   const branches = new Set<number>()
+  const onBranch: BranchObserver = (definition, control, runsBody) => {
+    const id = idOf(definition, control, runsBody)
+    if (id !== undefined) branches.add(id)
+  }
   const rendering: Rendering = {
     ...startRendering({ ...FIRST_REVISION, ...(releaseName !== undefined && { name: releaseName }) }),
-    search: {
-      onBranch: (definition, control, runsBody) => {
-        const id = idOf(definition, control, runsBody)
-        if (id !== undefined) branches.add(id)
-      },
-    },
+    search: { environment: { onBranch, outputs }, documents },
   }
   const [source, values] = [sourceWith(release.source, settings), valuesWith(release.values, settings)]
   const loaded = release.render({ source, values, apiVersions, rendering })
@@ -81,11 +91,14 @@ function renderCandidate(release: LoadedRelease, { idOf }: BranchTable, candidat
 
 export function chartRenderer(release: LoadedRelease): ChartRenderer {
   const { chart, source, values } = release
-  const table = branchTableOf(source, chart)
+  const series: Series = { ...branchTableOf(source, chart), outputs: newOutputCache(), documents: newDocumentCache() }
+  const valuesOf = (one: Chart): ValueMap => coalesceValues(processDependencies(one, values), values)
+  // All subcharts together may exceed a limit that the enabled ones do not.
+  const allValues = orFaultOrLimit(() => valuesOf(withAllSubcharts(chart)))
   return {
     chart,
-    values: coalesceValues(processDependencies(withAllSubcharts(chart), values), values),
-    branches: table.branches,
-    render: (candidate) => renderCandidate(release, table, candidate),
+    values: isFault(allValues) ? valuesOf(chart) : allValues,
+    branches: series.branches,
+    render: (candidate) => renderCandidate(release, series, candidate),
   }
 }
