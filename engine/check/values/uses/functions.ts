@@ -26,6 +26,7 @@ import {
   OPAQUE,
   type Option,
   only,
+  onlyOption,
   type Term,
   termOf,
   union,
@@ -129,13 +130,37 @@ const typeTest: Model = (analysis, args, name) => {
 
 const MAX_FOLDED_LENGTH = 500
 
+const MAX_FOLDED_OPTIONS = 8
+
+/** Each way to choose one literal string for every argument, if there are only a few. */
+function choicesOf(args: readonly Term[]): readonly (readonly string[])[] | undefined {
+  let choices: readonly (readonly string[])[] = [[]]
+  for (const { options } of args) {
+    const texts = options.flatMap((one) => (one.is === 'literal' && typeof one.value === 'string' ? [one.value] : []))
+    if (texts.length < options.length) return undefined
+    choices = choices.flatMap((before) => [...new Set(texts)].map((text) => [...before, text]))
+    const isLong = choices.some((one) => one.length > MAX_FOLDED_OPTIONS || one.join('').length > MAX_FOLDED_LENGTH)
+    if (isLong || choices.length > MAX_FOLDED_OPTIONS) return undefined
+  }
+  return choices
+}
+
 /** Computes the result if all arguments are literal strings, since it may be a key or the name of a template. */
 const folding =
   (fold: (texts: readonly string[]) => Term | undefined): Model =>
   (analysis, args, name) => {
-    const texts = literalsIn(args)
-    const isFoldable = texts?.every((one) => typeof one === 'string') && texts.join('').length <= MAX_FOLDED_LENGTH
-    return (isFoldable ? fold(texts as readonly string[]) : undefined) ?? computed(analysis, args, name)
+    const results = choicesOf(args)?.map(fold)
+    return results?.every((one) => one !== undefined) ? union(results) : computed(analysis, args, name)
+  }
+
+/** Uses `exact` for a list that the template spells out. */
+const onItems =
+  (exact: (items: readonly Term[]) => Term, otherwise: Model): Model =>
+  (analysis, args, name) => {
+    const list = onlyOption(args[0] ?? NIL)
+    if (list?.is !== 'list' || !list.isExact) return otherwise(analysis, args, name)
+    spend(analysis.steps, list.items.length)
+    return exact(list.items)
   }
 
 function printf([format = '', ...texts]: readonly string[]): Term | undefined {
@@ -164,6 +189,8 @@ const sublist: Model = (analysis, [list = NIL, ...others]) => {
   return listOf([itemsOf(analysis, list)], false)
 }
 
+const anyItem: Model = (analysis, [list = NIL]) => union([itemsOf(analysis, list), OPAQUE])
+
 const all = (names: string, model: Model): Readonly<Record<string, Model>> =>
   Object.fromEntries(names.split(' ').map((name) => [name, model]))
 
@@ -175,8 +202,10 @@ const MODELS: Readonly<Record<string, Model>> = {
   ...all('lt le gt ge', ordering),
   ...all('kindIs typeIs typeIsLike kindOf typeOf', typeTest),
   ...all('list tuple', (_, args) => listOf(args, true)),
-  ...all('first last', (analysis, [list = NIL]) => union([itemsOf(analysis, list), OPAQUE])),
-  ...all('rest initial reverse compact uniq without values', sublist),
+  first: onItems((items) => items[0] ?? NIL, anyItem),
+  last: onItems((items) => items.at(-1) ?? NIL, anyItem),
+  reverse: onItems((items) => listOf(items.toReversed(), true), sublist),
+  ...all('rest initial compact uniq without values', sublist),
   ...all('append push', (analysis, [list = NIL, item = NIL]) => joined(analysis, [list, listOf([item], true)])),
   prepend: (analysis, [list = NIL, item = NIL]) => joined(analysis, [listOf([item], true), list]),
   concat: joined,
@@ -200,6 +229,12 @@ const MODELS: Readonly<Record<string, Model>> = {
   fail: (analysis, [message = NIL], name) => consume(analysis, computed(analysis, [message], name).options),
   print: folding((texts) => literal(texts.join(''))),
   printf: folding(printf),
+  split: folding(([separator = '', text = '']) =>
+    mapOf(
+      0,
+      text.split(separator).map((part, index) => [`_${index}`, literal(part)]),
+    ),
+  ),
   splitList: folding(([separator = '', text = '']) => listOf(text.split(separator).map(literal), true)),
 }
 

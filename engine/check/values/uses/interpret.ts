@@ -29,6 +29,7 @@ import {
   type Option,
   only,
   onlyOption,
+  type Site,
   type Term,
   termOf,
   union,
@@ -53,6 +54,10 @@ interface Frame {
   readonly guardCount: number
   readonly cursor: Cursor
   readonly output: Option[]
+  /** One term for each text or action. */
+  readonly written: Term[]
+  /** For the text of `tpl`, which has no lines of its own, the place of the call. */
+  readonly site: Site | undefined
   /** After `break` or `continue`, an assignment may be skipped. */
   hasJumped: boolean
 }
@@ -119,7 +124,7 @@ function tpl(analysis: Analysis, text: Term, data: Term): Term {
   const { site } = analysis
   const parsed = typeof known === 'string' ? parse(analysis, { name: site.source.name, text: known }) : undefined
   if (parsed?.length === 1 && analysis.calls.filter((one) => one === site.source.name).length <= MAX_RECURSION)
-    return run(analysis, parsed[0]!, data)
+    return run(analysis, parsed[0]!, data, site)
   analysis.tplScopes.push(data)
   return converted(analysis, text, 'tpl')
 }
@@ -162,7 +167,7 @@ function callMethod(analysis: Analysis, receiver: Term, name: string, args: read
 function evaluateOperand(frame: Frame, operand: Operand, dot: Term, args: readonly Term[] = []): Term {
   const { analysis } = frame
   const follow = (start: Term, names: readonly string[]): Term => {
-    analysis.site = { source: frame.source, at: operand.at }
+    analysis.site = frame.site ?? { source: frame.source, at: operand.at }
     const keys = args.length > 0 ? names.slice(0, -1) : names
     const term = keys.reduce((map, key) => select(analysis, map, key), start)
     return keys.length < names.length ? callMethod(analysis, term, names.at(-1)!, args) : term
@@ -211,6 +216,7 @@ function evaluateAndBind(frame: Frame, pipeline: Pipeline, dot: Term): Term {
 function write(frame: Frame, { options }: Term, outer?: Target): void {
   const guards = frame.analysis.guards.slice(frame.guardCount)
   if (frame.hasJumped) guards.push(UNKNOWN)
+  frame.written.push(guards.length === 0 ? { options } : OPAQUE)
   for (const option of options) {
     const isText = option.is === 'text'
     const conditions = isText && option.when ? [...guards, ...option.when] : guards
@@ -256,6 +262,20 @@ function repeat(analysis: Analysis, body: () => void): void {
       if (!known.has(reference.path.join('\n'))) release(analysis, termOf(reference))
 }
 
+const MAX_ALTERNATIVES = 8
+
+/** Runs `body` for each alternative with the same variables, and joins what they become. */
+function runEither<One>({ analysis, variables }: Frame, alternatives: readonly One[], body: (one: One) => void): void {
+  spend(analysis.steps, variables.length * alternatives.length)
+  const before = variables.map(({ term }) => term)
+  const after = alternatives.map((one) => {
+    for (const [index, term] of before.entries()) variables[index]!.term = term
+    body(one)
+    return variables.map(({ term }) => term)
+  })
+  for (const index of before.keys()) variables[index]!.term = union([...new Set(after.map((terms) => terms[index]!))])
+}
+
 function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Term): void {
   const { analysis } = frame
   const list = evaluate(frame, pipeline, dot)
@@ -266,10 +286,12 @@ function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Ter
         bind(frame, name, index === declares.length - 1 ? item : key, assigns)
       runBlock(frame, true, body, item)
     })
-  const [entries, truth] = [entriesOf(list), truthOf(analysis, list)]
+  const [alternatives, truth] = [list.options.map((option) => entriesOf(termOf(option))), truthOf(analysis, list)]
   rangeOver(analysis, list, declares.length > 1)
-  // A key that `set` added under a condition may be absent.
-  if (entries) for (const [key, item] of entries) iterate(truth, key, item)
+  if (alternatives.length <= MAX_ALTERNATIVES && alternatives.every((one) => one !== undefined))
+    runEither(frame, alternatives, (entries) => {
+      for (const [key, item] of entries) iterate(truth, key, item)
+    })
   else if (truth !== false) repeat(analysis, () => iterate(undecided(truth), OPAQUE, itemOf(analysis, list)))
   runBlock(frame, not(truth), otherwise, dot)
 }
@@ -311,15 +333,17 @@ const asPiece = (piece: Option): Option =>
     : piece
 
 /** Returns the output of a template. */
-export function run(analysis: Analysis, { name, source, nodes }: Definition, dot: Term): Term {
+export function run(analysis: Analysis, { name, source, nodes }: Definition, dot: Term, site?: Site): Term {
   const guardCount = analysis.guards.length
   const variables = [{ name: '$', term: dot, guardCount, born: analysis.steps.spent }]
-  const frame: Frame = { analysis, source, variables, guardCount, cursor: newCursor(), output: [], hasJumped: false }
+  const empty = { cursor: newCursor(), output: [], written: [], hasJumped: false }
+  const frame: Frame = { analysis, source, site, variables, guardCount, ...empty }
   analysis.calls.push(name)
   nested(analysis, () => runNodes(frame, nodes, dot))
   analysis.calls.pop()
-  const pieces = frame.output.map(asPiece)
-  const [first] = pieces
+  const [first, second] = frame.written
   if (!first) return literal('')
-  return termOf(pieces.length === 1 && first.is === 'literal' && !first.when ? first : { is: 'text', pieces })
+  const pieces = frame.output.map(asPiece)
+  const isLiteral = !second && first.options.every(({ is }) => is === 'literal')
+  return isLiteral ? { options: pieces } : termOf({ is: 'text', pieces })
 }
