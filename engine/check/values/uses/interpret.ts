@@ -18,7 +18,18 @@ import { spend } from '../../../std/budget.ts'
 import { own } from '../../../std/own.ts'
 import { and, guardsOf, not, or, type Truth, UNKNOWN, undecided } from './conditions.ts'
 import { applyFunction, converted } from './functions.ts'
-import { type Analysis, consume, nested, referencesIn, release, test, truthOf, type Write, within } from './recorder.ts'
+import {
+  type Analysis,
+  consume,
+  nested,
+  recordBranch,
+  referencesIn,
+  release,
+  test,
+  truthOf,
+  type Write,
+  within,
+} from './recorder.ts'
 import { entriesOf, itemOf, rangeOver, select } from './select.ts'
 import {
   booleanOf,
@@ -235,7 +246,9 @@ function indentOf({ calls }: Pipeline): number | undefined {
 }
 
 function runBlock(frame: Frame, truth: Truth, nodes: readonly Node[], dot: Term): void {
-  if (truth === false || nodes.length === 0) return
+  if (truth === false) return
+  guarded(frame.analysis, truth, () => recordBranch(frame.analysis, nodes))
+  if (nodes.length === 0) return
   const count = frame.variables.length
   guarded(frame.analysis, truth, () => nested(frame.analysis, () => runNodes(frame, nodes, dot)))
   frame.variables.length = count

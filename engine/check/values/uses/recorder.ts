@@ -14,7 +14,7 @@ import {
   type Term,
   withConditions,
 } from './term.ts'
-import { ANY, type Condition, type Target, type Usage, type ValueUse } from './use.ts'
+import { ANY, type BranchEntry, type Condition, type Target, type Usage, type ValueUse } from './use.ts'
 
 export const ANALYSIS_STEPS: Limit = { what: 'steps to find the values that a Helm chart reads', max: 5_000_000 }
 
@@ -34,6 +34,8 @@ export interface Analysis {
   readonly definitions: Map<string, Definition>
   /** Uses that differ only in their guards share a key. */
   readonly uses: Map<string, ValueUse[]>
+  /** By the nodes of the branch. */
+  readonly branches: Map<object, BranchEntry[]>
   readonly writes: Write[]
   /** What `tpl` was given as the scope of a text that is not in the templates. */
   readonly tplScopes: Term[]
@@ -89,6 +91,12 @@ export function record(analysis: Analysis, reference: Reference & Option, usage:
   const place = { template: site.source.name, line: lineOf(site) }
   similar[index] = { path, place, rendered: analysis.rendered, guards, usage, functions, ...(target && { target }) }
   analysis.uses.set(key, similar)
+}
+
+/** Records that a branch is reached under the current guards. */
+export function recordBranch({ branches, guards, rendered }: Analysis, nodes: object): void {
+  const entries = branches.get(nodes) ?? []
+  if (entries.length < MAX_SIMILAR_USES) branches.set(nodes, [...entries, { guards, rendered }])
 }
 
 const MAX_FUNCTIONS = 12

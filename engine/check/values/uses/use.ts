@@ -43,6 +43,9 @@ export interface TemplatePlace {
   readonly line: number
 }
 
+/** One way to reach the body or the `else` of an `if`, `with` or `range`. */
+export type BranchEntry = Pick<ValueUse, 'rendered' | 'guards'>
+
 export interface ValueUse {
   /** From the top of the root chart's values. A subchart's `.Values.global.x` is `global.x`. */
   readonly path: ValuePath

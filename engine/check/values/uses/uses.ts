@@ -9,12 +9,13 @@ import { parse, run } from './interpret.ts'
 import { ANALYSIS_STEPS, type Analysis, consume, emit } from './recorder.ts'
 import { collectScopes, type Scope } from './scopes.ts'
 import { type Term, union } from './term.ts'
-import type { ValueUse } from './use.ts'
+import type { BranchEntry, ValueUse } from './use.ts'
 
 export { ANY, type Condition, type Target, type TemplatePlace, type Usage, type ValueUse } from './use.ts'
 
 export interface ChartUses {
   readonly uses: readonly ValueUse[]
+  readonly branches: readonly BranchEntry[]
   readonly scopes: readonly Omit<Scope, 'top'>[]
   /** False if a template is invalid or a limit was reached. Then other values may be read as well. */
   readonly isComplete: boolean
@@ -54,6 +55,7 @@ const newAnalysis = (definitions: Analysis['definitions']): Analysis => ({
   steps: newBudget(ANALYSIS_STEPS),
   definitions,
   uses: new Map(),
+  branches: new Map(),
   writes: [],
   tplScopes: [],
   calls: [],
@@ -80,6 +82,7 @@ export const analyzeChart: (chart: Chart) => ChartUses = memoize((chart: Chart):
   })
   return {
     uses: [...analysis.uses.values()].flat(),
+    branches: [...analysis.branches.values()].flat(),
     scopes,
     isComplete: isValid === true,
     usesInTexts: (texts) => {

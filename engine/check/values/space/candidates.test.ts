@@ -1,0 +1,151 @@
+import { expect, test } from 'vitest'
+import { withoutOptimizations } from '../../../std/cache.ts'
+import { load } from '../../sources/fixtures.ts'
+import { candidatesOf } from './candidates.ts'
+
+const configMap = (body: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n${body}\n`
+const pod = (spec: string) => `apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec:\n${spec}\n`
+
+function spaceOf(values: string, template: string, files = {}) {
+  const renderer = load({
+    'web/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0',
+    'web/values.yaml': values,
+    'web/templates/a.yaml': template,
+    ...files,
+  }).applications[0]!.release!.renderer()
+  const { systematic, random } = candidatesOf(renderer, 1)
+  const sets = systematic.map(({ settings }) =>
+    Object.fromEntries(settings.map((one) => [one.path.join('.'), one.value])),
+  )
+  const valuesOf = (path: string) => [...new Set(sets.map((one) => one[path]).filter((one) => one !== undefined))]
+  const reached = new Set([{ settings: [] }, ...systematic].flatMap((one) => [...renderer.render(one).branches]))
+  return { renderer, systematic, random, sets, valuesOf, unreached: renderer.branches.length - reached.size }
+}
+
+test('a switch is tried alone with its guards, and every branch is reached', () => {
+  const { sets, unreached } = spaceOf(
+    '{a: {enabled: false, tls: false}, mode: x, other: false}',
+    configMap(
+      '{{ if .Values.a.enabled }}{{ if eq .Values.mode "y" }}{{ if .Values.a.tls }}{{ end }}{{ end }}{{ end }}{{ if .Values.other }}{{ end }}',
+    ),
+  )
+  expect(sets).toContainEqual({ 'a.enabled': true, mode: 'y', 'a.tls': true })
+  expect(unreached).toBe(0)
+})
+
+test('a switch comes with the values that it requires and the APIs that it asks for', () => {
+  const { renderer, systematic, unreached } = spaceOf(
+    '{enabled: false, token: ""}',
+    configMap(
+      '{{ if and .Values.enabled (.Capabilities.APIVersions.Has "example.com/v1") }}data: {a: {{ required "token" .Values.token }} }{{ end }}',
+    ),
+  )
+  expect(systematic.map((one) => renderer.render(one).refusal).filter(Boolean)).toEqual([])
+  expect(systematic[0]!.apiVersions).toEqual(['example.com/v1'])
+  expect(unreached).toBe(0)
+})
+
+test('a setting that the chart refuses stays out of the large candidates, and is tried alone', () => {
+  const { sets } = spaceOf(
+    '{a: false, old: false, b: false}',
+    configMap(
+      '{{ if .Values.a }}{{ end }}{{ if .Values.old }}{{ fail "removed" }}{{ end }}{{ if .Values.b }}{{ end }}',
+    ),
+  )
+  expect(sets[0]).toEqual({ a: true, b: true })
+  expect(sets).toContainEqual({ old: true })
+})
+
+test('an empty value gets the shape of its target field, whatever its name', () => {
+  const { valuesOf } = spaceOf(
+    '{taints: [], gates: []}',
+    pod(
+      '  tolerations: {{ toYaml .Values.taints | nindent 4 }}\n  readinessGates: {{ toYaml .Values.gates | nindent 4 }}',
+    ),
+  )
+  const toleration = { key: expect.any(String), operator: 'Exists', effect: 'NoSchedule' }
+  expect(valuesOf('taints')).toEqual([[toleration, toleration]])
+  expect(valuesOf('gates')).toEqual([[{ conditionType: expect.any(String) }, { conditionType: expect.any(String) }]])
+})
+
+test('mounts come with their volumes', () => {
+  const { sets } = spaceOf(
+    '{extraVolumes: [], extraVolumeMounts: []}',
+    pod(
+      '  volumes: {{ toJson .Values.extraVolumes }}\n  containers:\n  - image: nginx\n    volumeMounts: {{ toJson .Values.extraVolumeMounts }}',
+    ),
+  )
+  const mounting = sets.filter((one) => one.extraVolumeMounts)
+  expect(mounting.length).toBeGreaterThan(0)
+  for (const { extraVolumes, extraVolumeMounts } of mounting)
+    expect(extraVolumeMounts.map(({ name }) => name)).toEqual(extraVolumes.map(({ name }) => name))
+})
+
+test('the items of a loop are tried with and without their optional fields', () => {
+  const { valuesOf } = spaceOf(
+    'servers: []',
+    configMap('data:\n{{- range .Values.servers }}\n  {{ .name }}: "{{ with .port }}{{ . }}{{ end }}"\n{{- end }}'),
+  )
+  expect(valuesOf('servers').map((items) => items.map((item) => Object.keys(item).sort()).join(' '))).toEqual([
+    'name,port name,port',
+    'name name',
+  ])
+})
+
+test('words come from comments, the schema and the target field', () => {
+  const { valuesOf } = spaceOf(
+    '# -- Allowed values: `soft` or `hard`\npreset: soft\nlevel: info\nupdate: Initial\n',
+    `${configMap('data: {a: {{ .Values.preset }}, b: {{ .Values.level }} }')}---
+apiVersion: autoscaling.k8s.io/v1
+kind: VerticalPodAutoscaler
+metadata: {name: a}
+spec:
+  updatePolicy:
+    updateMode: {{ .Values.update }}
+`,
+    { 'web/values.schema.json': '{"properties": {"level": {"enum": ["info", "debug"]}}}' },
+  )
+  expect(['preset', 'level', 'update'].map(valuesOf)).toEqual([['hard'], ['debug'], ['Off']])
+})
+
+test.each([
+  ['extra: {}\n  # hostNetwork: true\n', [{ hostNetwork: true }]],
+  ['## e.g:\n## extra:\n##   hostNetwork: true\n## That is all.\nextra: {}\n', [{ hostNetwork: true }]],
+  ['extra: {}\n  # hostname: <your host>\n', []],
+  ['extra: {}\n# hostNetwork: true\nother: 1\n', []],
+])('the examples in %j are %j', (values, examples) => {
+  const template = pod('  containers: []\n  {{- with .Values.extra }}{{ toYaml . | nindent 2 }}{{ end }}')
+  expect(spaceOf(values, template).valuesOf('extra')).toEqual(examples)
+})
+
+test('subcharts, another namespace and a long release name are tried', () => {
+  const { systematic, sets, unreached } = spaceOf(
+    '{namespaceOverride: "", db: {enabled: false}}',
+    configMap('data: {a: "{{ .Values.namespaceOverride }}"}'),
+    {
+      'web/Chart.yaml':
+        'apiVersion: v2\nname: web\nversion: 1.0.0\ndependencies: [{name: db, version: 1.0.0, condition: db.enabled}]',
+      'web/charts/db/Chart.yaml': 'apiVersion: v2\nname: db\nversion: 1.0.0',
+      'web/charts/db/values.yaml': 'backup: false',
+      'web/charts/db/templates/b.yaml': '{{ if .Values.backup }}{{ end }}',
+    },
+  )
+  expect(sets).toContainEqual({ 'db.enabled': true, 'db.backup': true })
+  expect(sets).toContainEqual({ namespaceOverride: expect.any(String) })
+  expect(systematic.map(({ releaseName }) => releaseName?.length)).toContain(53)
+  expect(unreached).toBe(0)
+})
+
+test('candidates depend only on the chart, the seed and the index', () => {
+  const names = [...'abcdefgh']
+  const make = () =>
+    spaceOf(
+      names.map((name) => `${name}x: false`).join('\n'),
+      configMap(names.map((name) => `{{ if .Values.${name}x }}{{ end }}`).join('')),
+    )
+  const [one, other] = [make(), withoutOptimizations(make)]
+  const indexes = [0, 1, 2, 3, 4, 5]
+  expect(other.systematic).toEqual(one.systematic)
+  expect(indexes.toReversed().map(other.random).toReversed()).toEqual(indexes.map(one.random))
+  expect(new Set(indexes.map((index) => JSON.stringify(one.random(index)))).size).toBeGreaterThan(3)
+})

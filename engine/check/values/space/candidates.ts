@@ -1,0 +1,113 @@
+/** The candidates of `--search-values` for one chart, in the order in which they promise most. */
+import { groupBy } from '../../../std/group-by.ts'
+import type { Candidate, Setting } from '../candidate.ts'
+import type { ChartRenderer } from '../renderer.ts'
+import { analyzeChart } from '../uses/uses.ts'
+import { choicesOf } from './choices.ts'
+import { goalsOf, type TemplateGoal } from './goals.ts'
+import { candidateOf, pack, type Space, together } from './packing.ts'
+import { probe } from './probing.ts'
+import { randomCandidates } from './random.ts'
+import { isSet, nameOf, settableBelow, treeOf, type ValueNode } from './tree.ts'
+
+export interface Candidates {
+  /** The most promising come first. */
+  readonly systematic: readonly Candidate[]
+  readonly random: (index: number) => Candidate
+}
+
+type Settings = readonly Setting[]
+
+/** Helm allows 53 characters. */
+const LONG_RELEASE_NAME = 'a-release-with-the-longest-name-that-helm-will-accept'
+const MAX_CHART_PACKS = 24
+/** Large random candidates try most pairs of values long before the list of pairs is reached. */
+const EARLY_RANDOM = 40
+const MAX_PAIRS = 1000
+
+const isFill = ({ setting, node }: TemplateGoal): boolean => setting?.origin !== 'switch' && !isSet(node?.current)
+const isSwitchOn = ({ setting }: TemplateGoal): boolean => setting?.value === true
+
+/** Deep goals come first, so that a goal which turns a component off does not take the room of all that are inside it. */
+function chartPacks(space: Space): readonly Settings[] {
+  const goals = [...space.settings, ...space.branches].sort((a, b) => b.guards.length - a.guards.length)
+  return pack(space, goals, MAX_CHART_PACKS, space.settings.filter(isFill))
+}
+
+/** The first item of each list, then the second, and so on. */
+function interleaved<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
+  const ranked = lists.flatMap((list) => list.map((item, rank) => ({ item, rank })))
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item)
+}
+
+const byTemplate = (goals: readonly TemplateGoal[]): readonly (readonly TemplateGoal[])[] => [
+  ...groupBy(goals, ({ template }) => template).values(),
+]
+
+/** Each setting once, at the first place where it is used. */
+const oncePerSetting = (goals: readonly TemplateGoal[]): readonly TemplateGoal[] =>
+  goals.filter(({ setting }, index) => setting !== goals[index - 1]?.setting)
+
+/** Neighbours in one template first. */
+function pairsOf(goals: readonly TemplateGoal[]): readonly (readonly TemplateGoal[])[] {
+  const pairs: TemplateGoal[][] = []
+  for (let distance = 1; distance < goals.length && pairs.length < MAX_PAIRS; distance++)
+    for (const [index, goal] of goals.slice(distance).entries()) pairs.push([goals[index]!, goal])
+  return pairs
+}
+
+/** These rename or move every object, so they are tried apart from the other values. */
+const overridesOf = (root: ValueNode): Settings =>
+  settableBelow(root)
+    .filter((node) => /^(name|fullname|namespace)Override$/.test(nameOf(node)) && !isSet(node.current))
+    .flatMap((node) => choicesOf(node).slice(0, 1))
+
+/** Other names and another namespace, with the defaults and with every component. */
+function renamed(space: Space, overrides: Settings, everything: Settings): readonly Candidate[] {
+  const outermost = overrides.filter(({ path }) => path.length === 1 || path[0] === 'global')
+  return [[], everything].flatMap((settings) => [
+    ...outermost.map((override) => candidateOf(space, [...settings, override])),
+    { ...candidateOf(space, settings), releaseName: LONG_RELEASE_NAME },
+  ])
+}
+
+function withoutRepeats(candidates: readonly Candidate[]): readonly Candidate[] {
+  const ids = new Map<Setting, number>()
+  const idOf = (setting: Setting) => ids.get(setting) ?? ids.set(setting, ids.size).size - 1
+  const keyOf = ({ settings, releaseName = '' }: Candidate) => releaseName + settings.map(idOf).sort().join()
+  const changing = candidates.filter(
+    ({ settings, releaseName, apiVersions }) => settings.length > 0 || releaseName || apiVersions,
+  )
+  return [...groupBy(changing, keyOf).values()].map((group) => group[0]!)
+}
+
+export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates {
+  const { uses, branches } = analyzeChart(renderer.chart)
+  const root = treeOf(renderer.chart, renderer.values, uses)
+  const overrides = overridesOf(root)
+  const start: Space = { ...goalsOf(root, branches), root, masking: new Set(overrides), apiVersions: [] }
+  const switchedOn = (space: Space) => pack(space, space.settings.filter(isSwitchOn), 2)
+  const { space, failing } = probe(renderer, start, (one) => [...switchedOn(one), ...chartPacks(one)])
+  const alone = (goals: readonly TemplateGoal[]) => together(root, goals)
+  const singles = oncePerSetting(space.settings)
+  const switches = singles.filter((goal) => !isFill(goal))
+  const random = randomCandidates(space, seed)
+  const inTemplates = byTemplate([...space.settings, ...space.branches])
+  const large = [...switchedOn(space), ...failing, ...chartPacks(space)]
+  const small = [
+    ...singles.filter(({ setting }) => space.masking.has(setting!)).map((goal) => alone([goal])),
+    ...interleaved([
+      interleaved(byTemplate(switches)).map((goal) => alone([goal])),
+      interleaved(inTemplates.map((goals) => pack(space, goals, 3, goals.filter(isFill)))),
+    ]),
+    ...interleaved(byTemplate(switches).map(pairsOf)).slice(0, MAX_PAIRS).map(alone),
+    ...singles.filter(isFill).map((goal) => alone([goal])),
+  ]
+  const systematic = withoutRepeats([
+    ...large.map((settings) => candidateOf(space, settings)),
+    ...renamed(space, overrides, switchedOn(space)[0] ?? []),
+    ...Array.from({ length: EARLY_RANDOM }, (_, index) => random(-1 - index)),
+    ...small.map((settings) => candidateOf(space, settings)),
+  ])
+  return { systematic, random }
+}

@@ -1,0 +1,149 @@
+/** The settings that are worth trying for one value, and what each needs beside it to be valid. */
+import { isList, isMap, type JsonValue, jsonEquals } from '../../../std/json-value.ts'
+import { own } from '../../../std/own.ts'
+import { parseYaml } from '../../../std/yaml.ts'
+import type { Setting, ValueOrigin } from '../candidate.ts'
+import { ANY, type Condition } from '../uses/use.ts'
+import { offeredWords } from './comments.ts'
+import { agrees, assembled, comparedWith, fieldOf, fitsSchema, formsOf, isScalar, isSwitchName } from './fill.ts'
+import {
+  isOptional,
+  isOutput,
+  isSection,
+  isSet,
+  itemsOf,
+  nameOf,
+  settableBelow,
+  usesBelow,
+  type ValueNode,
+} from './tree.ts'
+
+const MAX_WORDS = 8
+const SERVICE_TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer']
+
+const settingOf = ({ path }: ValueNode, value: JsonValue, origin: ValueOrigin): Setting => ({ path, value, origin })
+
+function isReadAsOtherType(word: JsonValue): boolean {
+  const parsed = parseYaml(String(word))
+  return word !== '' && parsed.ok && parsed.value !== word
+}
+
+/** Other words of an enumeration. Most words of an API field need further fields, so only some of those are tried. */
+function wordsOf(node: ValueNode): readonly Setting[] {
+  const { current, schemas, description } = node
+  const compared = comparedWith(node).map((one) => (typeof one === 'number' ? one + 1 : one))
+  const offered = typeof current === 'string' ? offeredWords(description, current) : []
+  const named = [...compared, ...schemas.flatMap((schema) => itemsOf(schema.enum)), ...offered]
+  const allowed = fieldOf(node).expected?.allowed ?? []
+  const isServiceType = SERVICE_TYPES.includes(String(current))
+  const ofField = isServiceType ? SERVICE_TYPES : allowed.filter(isReadAsOtherType)
+  const examples = isSet(current) ? [] : node.examples.filter(isScalar)
+  return [
+    ...ofField.map((word) => settingOf(node, word, 'chart')),
+    ...[...new Set([...named, ...examples])]
+      .filter(
+        (word) =>
+          isSet(word) && word !== '<nil>' && !(isServiceType && word === 'ExternalName') && fitsSchema(node, word),
+      )
+      .slice(0, MAX_WORDS)
+      .map((word) => settingOf(node, word, 'chart')),
+  ]
+}
+
+const sibling = (node: ValueNode, name: string): ValueNode | undefined => node.parent?.children.get(name)
+
+/** The list of volumes that a list of mounts refers to. */
+function volumesOf(node: ValueNode): ValueNode | undefined {
+  const name = nameOf(node).replace(/Mounts$/, 's')
+  for (let section = node.parent; section; section = section.parent) {
+    const found = [name, 'extraVolumes', 'volumes'].flatMap((key) => section.children.get(key) ?? [])[0]
+    if (found) return found
+  }
+  return undefined
+}
+
+const isMounts = (node: ValueNode): boolean => /volumeMounts$/i.test(nameOf(node))
+
+const hasGaps = (value: JsonValue): boolean => value === null || itemsOf(value).some(hasGaps)
+
+function fillsOf(node: ValueNode): readonly Setting[] {
+  const volumes = isMounts(node) ? volumesOf(node) : undefined
+  if (isMounts(node) && (!volumes || isSet(volumes.current))) return []
+  const { id } = volumes ?? node
+  const [best, ...alternatives] = formsOf(node, id, 'full')
+  const isExample = node.examples.includes(best!)
+  const first: readonly Setting[] =
+    best === undefined || hasGaps(best)
+      ? []
+      : [
+          isExample
+            ? settingOf(node, best, 'chart')
+            : { ...settingOf(node, best, best === true ? 'switch' : 'generated'), alternatives },
+        ]
+  if (node.children.size === 0) return first
+  const examples = /volume/i.test(nameOf(node)) ? [] : node.examples.filter((one) => !hasGaps(one) && agrees(node, one))
+  const isCopied = [node, node.children.get(ANY)].some((one) => one?.uses.some(({ usage }) => usage.is === 'whole'))
+  const minimal = isCopied ? undefined : assembled(node, id, 'minimal')
+  return [
+    ...examples.slice(0, 1).map((one) => settingOf(node, one, 'chart')),
+    ...first,
+    ...(isSet(minimal) && agrees(node, minimal!) ? [settingOf(node, minimal!, 'generated')] : []),
+  ]
+}
+
+const EXCLUSIVE: Readonly<Record<string, string>> = { minAvailable: 'maxUnavailable', maxUnavailable: 'minAvailable' }
+
+const rivalOf = (node: ValueNode): ValueNode | undefined => sibling(node, own(EXCLUSIVE, nameOf(node)) ?? '')
+
+/** Removes a default, if the templates test for it wherever they use it. */
+function removalOf(node: ValueNode): readonly Setting[] {
+  const { current, uses } = node
+  const isTested = uses.some(({ usage }) => usage.is === 'tested') && uses.some(isOutput)
+  if (!isTested || !isOptional(node)) return []
+  if (isMap(current) && settableBelow(node).some((one) => one.uses.length > 0 || isSwitchName(one))) return []
+  const empty = isList(current) ? [] : typeof current === 'string' ? '' : null
+  return empty === null || fitsSchema(node, empty) ? [settingOf(node, empty, 'generated')] : []
+}
+
+function allChoicesOf(node: ValueNode): readonly Setting[] {
+  const { current } = node
+  const isRead = usesBelow(node).length > 0
+  if (typeof current === 'boolean') return isRead || isSwitchName(node) ? [settingOf(node, !current, 'switch')] : []
+  if (isSection(node)) return removalOf(node)
+  if (!isRead) return []
+  if (isList(current) && isSet(current)) return [...(node.children.size > 0 ? fillsOf(node) : []), ...removalOf(node)]
+  const words = isScalar(current) || current === null ? wordsOf(node) : []
+  if (!isSet(current)) {
+    const fills = current === 0 && words.length > 0 ? [] : fillsOf(node)
+    const isTernary = fills[0]?.value === true && node.uses.some(isOutput)
+    const isKnown = ({ value }: Setting) => words.some((word) => word.value === value)
+    return [...fills.filter((one) => !isKnown(one)), ...words, ...(isTernary ? [settingOf(node, false, 'switch')] : [])]
+  }
+  const isReplicas = typeof current === 'number' && /^(replicas|replicaCount|shards)$/.test(nameOf(node))
+  return [...words, ...(isReplicas ? [settingOf(node, current + 2, 'generated')] : []), ...removalOf(node)]
+}
+
+export function choicesOf(node: ValueNode): readonly Setting[] {
+  node.choices ??= allChoicesOf(node).filter(
+    ({ value }, index, all) =>
+      !jsonEquals(value, node.current) && all.findIndex((other) => jsonEquals(other.value, value)) === index,
+  )
+  return node.choices
+}
+
+const NEEDS_LOAD_BALANCER =
+  /^(loadBalancer[A-Z]|externalTrafficPolicy|allocateLoadBalancerNodePorts|healthCheckNodePort)|nodePort/i
+
+/** What Kubernetes requires of other values once this one is set. */
+export function needsOf(node: ValueNode, value: JsonValue): readonly Condition[] {
+  if (!isSet(value)) return []
+  const volumes = isMounts(node) ? volumesOf(node) : undefined
+  if (volumes) return [{ is: 'truthy', path: volumes.path }]
+  const rival = rivalOf(node)
+  if (rival) return [{ is: 'not', of: { is: 'truthy', path: rival.path } }]
+  const type = sibling(node, 'type') ?? (node.parent && sibling(node.parent, 'type'))
+  const isExposing = [nameOf(node), fieldOf(node).name].some((name) => NEEDS_LOAD_BALANCER.test(name))
+  if (!type || !isExposing || !SERVICE_TYPES.includes(String(type.current))) return []
+  const types = /nodePort/i.test(node.path.join()) ? ['LoadBalancer', 'NodePort'] : ['LoadBalancer']
+  return [{ is: 'or', of: types.map((one) => ({ is: 'equal', path: type.path, value: one })) }]
+}

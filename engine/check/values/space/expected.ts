@@ -1,0 +1,93 @@
+/** The type that a value must have, by the chart's schema or by the field of a manifest to which a template writes it. */
+import type { FieldType, Scalar } from '../../../api/schema.ts'
+import { allServed, typeOf } from '../../../api/schema-table.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { own } from '../../../std/own.ts'
+import { bundledKinds } from '../../custom-resources/bundled.ts'
+import { ANY, type Target } from '../uses/use.ts'
+
+export interface Expected {
+  /** The names of JSON Schema. Empty if every type is allowed. */
+  readonly types: readonly string[]
+  readonly allowed: readonly JsonValue[]
+  /** The fields of a struct. A map has none. */
+  readonly fields: readonly string[]
+  readonly required: readonly string[]
+  /** `ANY` gives the items of a list or of a map. */
+  readonly below: (key: string) => Expected | undefined
+}
+
+const ANYTHING: Expected = { types: [], allowed: [], fields: [], required: [], below: () => undefined }
+
+const SCALAR_TYPES: Partial<Record<Scalar, readonly string[]>> = {
+  boolean: ['boolean'],
+  int32: ['integer'],
+  int64: ['integer'],
+  double: ['number'],
+  quantity: ['string', 'number'],
+  intOrString: ['integer', 'string'],
+  any: [],
+}
+
+function ofApiType(type: FieldType): Expected {
+  if ('scalar' in type) return { ...ANYTHING, types: SCALAR_TYPES[type.scalar] ?? ['string'], allowed: type.enum ?? [] }
+  if ('list' in type) return { ...ANYTHING, types: ['array'], below: () => ofApiType(type.list) }
+  if ('map' in type) return { ...ANYTHING, types: ['object'], below: () => ofApiType(type.map) }
+  const { fields } = typeOf(type.type)
+  const names = Object.keys(fields)
+  const below = (key: string) => (own(fields, key) ? ofApiType(fields[key]!.is) : undefined)
+  return {
+    types: ['object'],
+    allowed: [],
+    fields: names,
+    required: names.filter((name) => fields[name]!.required),
+    below,
+  }
+}
+
+const listAt = (schema: JsonValue, key: string): readonly JsonValue[] => [jsonAtPath(schema, key) ?? []].flat()
+
+/** References and alternatives are not followed. A chart's schema allows fields that it does not list, unless it says otherwise. */
+export function ofSchema(schema: JsonObject, isClosed = schema.additionalProperties === false): Expected {
+  const below = (key: string) => {
+    const found = jsonAtPath(schema, 'properties', key) ?? schema.items ?? schema.additionalProperties
+    return isMap(found) ? ofSchema(found, isClosed || undefined) : undefined
+  }
+  return {
+    types: listAt(schema, 'type').map(String),
+    allowed: listAt(schema, 'enum'),
+    fields: isClosed && isMap(schema.properties) ? Object.keys(schema.properties) : [],
+    required: listAt(schema, 'required').map(String),
+    below,
+  }
+}
+
+/** The types that a document can have. Without a literal kind it is usually one of two workloads. */
+function typesOfKind(kind = 'StatefulSet'): readonly Expected[] {
+  const served = allServed().filter((one) => one.kind === kind)
+  if (served.length > 0) return served.map(({ type }) => ofApiType({ type }))
+  const bundled = bundledKinds().filter((one) => one.kind === kind)
+  return bundled.map(({ schema }) => ofSchema(schema() as JsonObject, true))
+}
+
+export function expectedAt({ kind, keys }: Target): Expected | undefined {
+  const roots = typesOfKind(keys[0] === 'metadata' ? 'Pod' : kind)
+  const found = roots.map((root) => keys.reduce<Expected | undefined>((at, key) => at?.below(key), root))
+  return keys.length > 0 ? found.find(Boolean) : undefined
+}
+
+function typeNamesOf(value: JsonValue): readonly string[] {
+  if (typeof value === 'number') return ['integer', 'number']
+  return [value === null ? 'null' : isList(value) ? 'array' : typeof value]
+}
+
+export function fits(expected: Expected | undefined, value: JsonValue): boolean {
+  if (!expected) return true
+  const { types, allowed, fields, required, below } = expected
+  if (types.length > 0 && !typeNamesOf(value).some((name) => types.includes(name))) return false
+  if (isList(value)) return value.every((item) => fits(below(ANY), item))
+  if (!isMap(value)) return allowed.length === 0 || allowed.includes(value)
+  const isKnown = (key: string) => fields.length === 0 || fields.includes(key)
+  const hasRequired = required.every((key) => own(value, key) !== undefined)
+  return hasRequired && Object.entries(value).every(([key, item]) => isKnown(key) && fits(below(key), item))
+}

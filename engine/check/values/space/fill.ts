@@ -1,0 +1,188 @@
+/** Makes up values for what a chart leaves empty. A value must agree with the chart's schema, its templates and the target field. */
+import { memoize } from '../../../std/cache.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { ANY } from '../uses/use.ts'
+import { type Expected, expectedAt, fits, ofSchema } from './expected.ts'
+import { shapesFor } from './shapes.ts'
+import { isOptional, isOutput, isSet, itemsOf, nameOf, type ValueNode } from './tree.ts'
+
+/** `full` has every field that a template reads, and `minimal` only those that it cannot do without. */
+export type Detail = 'full' | 'minimal'
+
+const SWITCH_NAME = /^(enabled?|create|install|disabled?)$|^(enable|disable|use|create|is|allow|skip)[A-Z]|Enabled$/
+const TAKES_STRING =
+  /^(tpl|b64enc|trunc|trim\w*|upper|lower|contains|has(Pre|Suf)fix|replace|regex\w+|split\w*|sha256sum)$/
+const TAKES_LIST = /^(join|first|last|uniq|sortAlpha|concat|append|compact|without)$/
+const TAKES_NUMBER = /^(int|int64|float64|add|sub|mul|div|until)$/
+const SERIALISES = /^to(Yaml|Json|PrettyJson|RawJson|Toml)/
+
+export const isSwitchName = (node: ValueNode): boolean => SWITCH_NAME.test(nameOf(node))
+export const isScalar = (value: JsonValue | undefined): boolean => typeof value !== 'object'
+
+const passesThrough = ({ uses }: ValueNode, pattern: RegExp): boolean =>
+  uses.some(({ functions }) => functions.some((name) => pattern.test(name)))
+
+/** The first field of a manifest that the value is written to. */
+export const fieldOf = memoize((node: ValueNode): { readonly name: string; readonly expected?: Expected } => {
+  const targets = node.uses.filter(isOutput).flatMap(({ target }) => target ?? [])
+  for (const target of targets) {
+    const expected = expectedAt(target)
+    if (expected) return { name: target.keys.at(-1)!, expected }
+  }
+  return { name: targets[0]?.keys.at(-1) ?? '' }
+})
+
+const isCollection = (expected: Expected | undefined): boolean =>
+  expected?.types.some((type) => type === 'array' || type === 'object') ?? false
+
+/** A string target may hold more than the value, as in `--port={{ .port }}`, or be a file that contains it. */
+function fitsField(node: ValueNode, value: JsonValue): boolean {
+  const { expected } = fieldOf(node)
+  if (!expected || expected.types.length === 0) return true
+  if (!isCollection(expected)) {
+    const isText = expected.types.includes('string') && expected.allowed.length === 0
+    return isText || fits(expected, value)
+  }
+  if (isScalar(value)) return !passesThrough(node, SERIALISES)
+  // A template can write the value as one item of a list, or add it to fields of its own.
+  const target =
+    isMap(value) && expected.types.includes('array') && !isList(node.current) ? expected.below(ANY) : expected
+  return fits(target && { ...target, required: [] }, value)
+}
+
+function fitsUses(node: ValueNode, value: JsonValue): boolean {
+  const has = (kind: string) => node.uses.some(({ usage }) => usage.is === kind)
+  if (isScalar(value)) {
+    if (node.children.size > 0 || has('ranged') || passesThrough(node, TAKES_LIST)) return false
+    return typeof value === 'string'
+      ? !passesThrough(node, TAKES_NUMBER)
+      : has('whole') || !passesThrough(node, TAKES_STRING)
+  }
+  if (has('printed') && !has('whole') && !has('ranged') && node.children.size === 0)
+    return isList(value) && passesThrough(node, TAKES_LIST)
+  return [...node.children].every(([key, child]) => {
+    if (key === ANY) return itemsOf(value).every((item) => agrees(child, item))
+    if (isList(value)) return /^\d+$/.test(key)
+    const field = jsonAtPath(value, key) ?? undefined
+    return field === undefined ? isOptional(child) : agrees(child, field)
+  })
+}
+
+export function fitsSchema({ schemas }: ValueNode, value: JsonValue): boolean {
+  const typed = schemas.filter((schema) => schema.type !== undefined || schema.enum !== undefined)
+  return typed.length === 0 || typed.some((schema) => fits(ofSchema(schema), value))
+}
+
+function fitsDefault({ current }: ValueNode, value: JsonValue): boolean {
+  if (current === undefined || current === null) return true
+  return isList(current) ? isList(value) : isMap(current) ? isMap(value) : isScalar(value) && typeof value !== 'boolean'
+}
+
+export const agrees = (node: ValueNode, value: JsonValue): boolean =>
+  value !== null &&
+  fitsDefault(node, value) &&
+  fitsSchema(node, value) &&
+  fitsUses(node, value) &&
+  fitsField(node, value)
+
+const MAX_DEPTH = 6
+
+/** A small value of an API type: its required fields, or else one well-known field. */
+function ofType(expected: Expected | undefined, name: string, id: number, depth = 0): JsonValue | undefined {
+  if (!expected || depth > MAX_DEPTH) return undefined
+  const { types, allowed, fields, required, below } = expected
+  const shape = shapesFor(name, id).find((form) => fits(expected, form))
+  if (shape !== undefined || allowed.length > 0) return shape ?? allowed.find(isSet)
+  if (types.includes('boolean')) return true
+  if (types.includes('integer') || types.includes('number')) return 1
+  if (types.includes('string')) return `extra-${id}`
+  if (fields.length === 0) {
+    const items = itemIds(id)
+      .map((one) => ofType(below(ANY), '', one, depth + 1))
+      .filter((one) => one !== undefined)
+    return items.length === 0 ? undefined : types.includes('array') ? items : keyed(id, items)
+  }
+  const isWellKnown = (field: string) => shapesFor(field, id).some((form) => fits(below(field), form))
+  const chosen = required.length > 0 ? required : fields.filter(isWellKnown).slice(0, 1)
+  const entries = chosen.map((field) => [field, ofType(below(field), field, id, depth + 1)] as const)
+  const isComplete = entries.length > 0 && entries.every(([, value]) => value !== undefined)
+  return isComplete ? (Object.fromEntries(entries) as JsonValue) : undefined
+}
+
+/** Numbers for two items, which differ from those of other values. */
+const itemIds = (id: number): readonly number[] => [10_000 + 2 * (id % 4000), 10_001 + 2 * (id % 4000)]
+
+const keyed = (id: number, items: readonly JsonValue[]): JsonValue =>
+  Object.fromEntries(items.map((item, index) => [`extra-${id}${'ab'[index]}`, item]))
+
+/** A value that is put together from what templates read below it. */
+export function assembled(node: ValueNode, id: number, detail: Detail): JsonValue | undefined {
+  const item = node.children.get(ANY)
+  if (item) {
+    const isKeyed = node.uses.some(({ usage }) => usage.is === 'ranged' && usage.hasKey)
+    const model = [node.current, ...node.examples].find((one) => isList(one) || isMap(one))
+    const items = itemIds(id).map((one, index) => {
+      const value = formsOf(item, one, detail)[0]
+      // The name is that of a volume in `shapes.ts`, so that mounts find their volumes.
+      return isMap(value) && typeof value.name === 'string' ? { ...value, name: `extra-${id}${'ab'[index]}` } : value
+    })
+    if (!items.every((one) => one !== undefined)) return undefined
+    return (model === undefined ? isKeyed : isMap(model)) ? keyed(id, items) : items
+  }
+  if (node.children.size === 0) return undefined
+  const wanted = [...node.children].filter(([, child]) => detail === 'full' || !isOptional(child))
+  const entries = wanted.map(([key, child]) => [key, formsOf(child, id, detail)[0]] as const)
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as JsonValue
+}
+
+/** The strings and numbers that templates compare the value with. */
+export const comparedWith = ({ uses }: ValueNode): readonly JsonValue[] =>
+  uses
+    .flatMap(({ usage }) => (usage.is === 'compared' ? usage.literals : []))
+    .filter((one) => one !== null && isScalar(one))
+
+/** For a value about which little is known. A failure that one of these avoids is not the chart's. */
+function guesses(node: ValueNode, id: number): readonly JsonValue[] {
+  const { expected } = fieldOf(node)
+  const isOnlyTested = node.uses.length > 0 && node.uses.every(({ usage }) => usage.is === 'tested')
+  const isBoolean = isSwitchName(node) || (isOnlyTested && node.current === undefined)
+  if (isBoolean && node.children.size === 0 && agrees(node, true)) return [true]
+  if (node.uses.length === 0 || /version/i.test(nameOf(node))) return []
+  const words = [`extra-${id}a`, `extra-${id}b`]
+  const isFreeForm = isOnlyTested || (expected !== undefined && !isCollection(expected))
+  const collections = isFreeForm || passesThrough(node, TAKES_LIST) ? [words, keyed(id, words)] : []
+  const isPrinted = node.uses.every(({ usage }) => usage.is !== 'whole')
+  const isBlock = passesThrough(node, /^n?indent$/)
+  if (isBlock && !isFreeForm) return collections
+  const scalars = isBlock ? [`extra-${id}: value`] : isPrinted || isFreeForm ? [`extra-${id}`, 1, '30s'] : []
+  return [...scalars, ...collections]
+}
+
+/** Plausible values, the best first. */
+export function formsOf(node: ValueNode, id: number, detail: Detail): readonly JsonValue[] {
+  const { name, expected } = fieldOf(node)
+  const own = nameOf(node)
+  const isItem = node.path.at(-1) === ANY
+  const byName = isItem ? shapesFor(own, id).flatMap((form) => itemsOf(form).slice(0, 1)) : shapesFor(own, id)
+  const shapes = isCollection(expected) ? [...shapesFor(name, id), ...byName] : [...byName, ...shapesFor(name, id)]
+  // Fields that are added to a whole spec could repeat those of the template.
+  const isMerged = name === 'spec' || (name === ANY && !isItem && isCollection(expected))
+  const typed = isMerged ? [] : [ofType(expected, name, id)].filter((one) => one !== undefined)
+  const built = [assembled(node, id, detail)].filter((one) => one !== undefined)
+  const isCopied = node.uses.some(({ usage }) => usage.is === 'whole')
+  const enums = node.schemas.flatMap((schema) => itemsOf(schema.enum)).filter(isSet)
+  const tiers = [
+    isCopied ? [] : built,
+    [...shapes, ...shapes.filter((one) => typeof one === 'number').map(String)],
+    node.examples.filter(isSet),
+    [...enums, ...comparedWith(node).filter(isSet)],
+    expected?.types.includes('string') && expected.allowed.length === 0 ? [] : typed,
+    built,
+    guesses(node, id),
+  ]
+  for (const tier of tiers) {
+    const forms = tier.filter((form) => agrees(node, form))
+    if (forms.length > 0) return forms
+  }
+  return []
+}

@@ -1,0 +1,84 @@
+/** What a search wants to see at least once: each branch of the templates, and each setting at each place where it is used. */
+import { groupBy } from '../../../std/group-by.ts'
+import type { BranchEntry, Condition, ValueUse } from '../uses/use.ts'
+import { type Goal, mayBe, newAssignment } from './assignment.ts'
+import { choicesOf } from './choices.ts'
+import { isSet, nameOf, settableBelow, toleratesMissing, usesBelow, type ValueNode } from './tree.ts'
+
+export interface TemplateGoal extends Goal {
+  /** The template file, or empty if none is known to read the value. */
+  readonly template: string
+}
+
+export interface Goals {
+  readonly branches: readonly TemplateGoal[]
+  readonly settings: readonly TemplateGoal[]
+  /** Values that a user has to give once the guards hold. */
+  readonly obligations: readonly Goal[]
+}
+
+/** A value such as `commonLabels` is used in every template, whose branches are goals anyway. */
+const MAX_PLACES = 4
+
+/** Returns a function that gives equal lists of conditions the same key. */
+function guardKeys(): (guards: readonly Condition[]) => string {
+  const byText = new Map<string, number>()
+  const byIdentity = new Map<Condition, number>()
+  const idOf = (guard: Condition): number => {
+    if (!byIdentity.has(guard)) {
+      const text = JSON.stringify(guard)
+      if (!byText.has(text)) byText.set(text, byText.size)
+      byIdentity.set(guard, byText.get(text)!)
+    }
+    return byIdentity.get(guard)!
+  }
+  return (guards) => guards.map(idOf).join()
+}
+
+const distinct = <Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] =>
+  [...groupBy(items, keyOf).values()].map((group) => group[0]!)
+
+const ADDRESSES = /^(hosts?|hostnames?|parentRefs|minAvailable)$/
+
+/** A route without hosts, or a field that is written empty, fails through the user's omission. */
+function isObligatory(node: ValueNode, use: ValueUse): boolean {
+  if (use.usage.is === 'required') return true
+  const isWritten = use.usage.is === 'printed' && use.target !== undefined && use.path.length === node.path.length
+  return ADDRESSES.test(nameOf(node)) || (isWritten && node.current !== undefined && !toleratesMissing(use, node.path))
+}
+
+function obligationsOf(node: ValueNode, root: ValueNode): readonly Goal[] {
+  if (isSet(node.current) || node.current === false || node.current === 0) return []
+  const setting = choicesOf(node).find(({ value }) => isSet(value))
+  const defaults = newAssignment(root)
+  const isNew = ({ guards, usage }: ValueUse) => usage.is === 'required' || !guards.every((one) => mayBe(defaults, one))
+  const uses = setting ? usesBelow(node).filter((use) => isObligatory(node, use) && isNew(use)) : []
+  return uses.map(({ guards }) => ({ guards, node, setting: setting! }))
+}
+
+export function goalsOf(root: ValueNode, entries: readonly BranchEntry[]): Goals {
+  const keyOf = guardKeys()
+  const nodes = settableBelow(root)
+  const defaults = newAssignment(root)
+  const branches = distinct(
+    entries.map(({ guards, rendered }) => ({ guards, template: rendered })),
+    ({ guards }) => keyOf(guards),
+  )
+  const settings = nodes.flatMap((node) => {
+    const own = node.uses.length > 0 ? node.uses : usesBelow(node)
+    const places = choicesOf(node).length > 0 ? distinct(own, ({ guards }) => keyOf(guards)).slice(0, MAX_PLACES) : []
+    return choicesOf(node).flatMap((setting) =>
+      (places.length > 0 ? places : [{ guards: [], rendered: '' }]).map(({ guards, rendered }) => ({
+        guards,
+        node,
+        setting,
+        template: rendered,
+      })),
+    )
+  })
+  return {
+    branches: branches.filter(({ guards }) => !guards.every((guard) => mayBe(defaults, guard))),
+    settings,
+    obligations: nodes.flatMap((node) => obligationsOf(node, root)),
+  }
+}

@@ -1,0 +1,58 @@
+/**
+ * Renders the largest candidates before the search, to learn what the static analysis cannot see: the settings with which the chart
+ * renders nothing, and the custom APIs that it asks for.
+ */
+import type { Setting } from '../candidate.ts'
+import type { ChartRenderer } from '../renderer.ts'
+import { candidateOf, type Space } from './packing.ts'
+
+const MAX_RENDERS = 120
+/** These APIs stand for another platform, on which charts behave differently throughout. */
+const PLATFORM_API = /openshift\.io|gke\.io|cloud\.google\.com/
+
+export interface Probed {
+  readonly space: Space
+  /** For each masking setting that made a template fail, the settings with which it did. */
+  readonly failing: readonly (readonly Setting[])[]
+}
+
+/** The least length for which `isBad` holds, given that it does for `length` and not for `good`. */
+function firstBad(good: number, length: number, isBad: (length: number) => boolean): number {
+  if (length - good <= 1) return length
+  const middle = (good + length) >> 1
+  return isBad(middle) ? firstBad(good, middle, isBad) : firstBad(middle, length, isBad)
+}
+
+export function probe(
+  renderer: ChartRenderer,
+  start: Space,
+  packsOf: (space: Space) => readonly (readonly Setting[])[],
+): Probed {
+  const masking = new Set(start.masking)
+  const apiVersions: string[] = []
+  const space: Space = { ...start, masking, apiVersions }
+  const failing: (readonly Setting[])[] = []
+  let renders = 0
+  const outcomeOf = (settings: readonly Setting[]): 'rendered' | 'refused' | 'failed' => {
+    renders++
+    const { refusal, manifests, findings, missedApiVersions } = renderer.render(candidateOf(space, settings))
+    const missed = missedApiVersions.filter((one) => !PLATFORM_API.test(one) && !apiVersions.includes(one))
+    apiVersions.push(...new Set(missed))
+    if (missed.length > 0 && renders < MAX_RENDERS) return outcomeOf(settings)
+    if (refusal !== undefined) return 'refused'
+    return manifests.length === 0 && findings.some(({ severity }) => severity === 'error') ? 'failed' : 'rendered'
+  }
+  if (outcomeOf([]) !== 'rendered') return { space, failing }
+  for (const pack of packsOf(space)) {
+    let settings = pack.filter((one) => !masking.has(one))
+    let good = 0
+    while (renders < MAX_RENDERS && outcomeOf(settings) !== 'rendered') {
+      const length = firstBad(good, settings.length, (count) => outcomeOf(settings.slice(0, count)) !== 'rendered')
+      if (outcomeOf(settings.slice(0, length)) === 'failed') failing.push(settings.slice(0, length))
+      masking.add(settings[length - 1]!)
+      settings = settings.toSpliced(length - 1, 1)
+      good = length - 1
+    }
+  }
+  return { space, failing }
+}

@@ -1,0 +1,120 @@
+/** Everything that is known about each value of a chart: its default, its comments, its schema and its uses in templates. */
+import type { Chart } from '../../../helm/chart/chart.ts'
+import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { type Level, levelBelow, topLevel } from '../../sources/helm-known-keys.ts'
+import type { Setting, ValuePath } from '../candidate.ts'
+import { ANY, type Condition, type ValueUse } from '../uses/use.ts'
+import { type Documented, documentationOf } from './comments.ts'
+
+export interface ValueNode {
+  /** Unique in the chart. Generated names contain it. */
+  readonly id: number
+  readonly path: ValuePath
+  readonly parent: ValueNode | undefined
+  readonly current: JsonValue | undefined
+  readonly description: string
+  readonly examples: readonly JsonValue[]
+  readonly schemas: readonly JsonObject[]
+  readonly uses: ValueUse[]
+  readonly children: Map<string, ValueNode>
+  /** Computed once, because settings are compared by identity. */
+  choices?: readonly Setting[]
+}
+
+/** A map whose keys are set one by one. Every other value is replaced as a whole. */
+export const isSection = ({ current, path }: ValueNode): boolean =>
+  isMap(current) && (Object.keys(current).length > 0 || path.length === 0 || path.at(-1) === 'global')
+
+export const nameOf = ({ path }: ValueNode): string => path.findLast((key) => key !== ANY) ?? ''
+
+export const isSet = (value: JsonValue | undefined): boolean =>
+  typeof value === 'object' && value !== null ? Object.keys(value).length > 0 : Boolean(value)
+
+export const itemsOf = (value: JsonValue | undefined): readonly JsonValue[] =>
+  isList(value) ? value : isMap(value) ? Object.values(value) : []
+
+/** The values that can be set on their own, in the order of values.yaml. */
+export const settableBelow = (node: ValueNode): readonly ValueNode[] =>
+  [...node.children.values()].flatMap((child) => (isSection(child) ? [child, ...settableBelow(child)] : [child]))
+
+export const usesBelow = (node: ValueNode): readonly ValueUse[] => [
+  ...node.uses,
+  ...[...node.children.values()].flatMap(usesBelow),
+]
+
+export const isOutput = ({ usage }: ValueUse): boolean => usage.is === 'printed' || usage.is === 'whole'
+
+function asksFor(condition: Condition, path: ValuePath): boolean {
+  if (condition.is === 'and' || condition.is === 'or') return condition.of.some((one) => asksFor(one, path))
+  if (condition.is === 'not') return condition.of.is === 'not' && asksFor(condition.of.of, path)
+  if (condition.is !== 'truthy' && condition.is !== 'equal') return false
+  return path.every((key, index) => key === condition.path[index] || condition.path[index] === ANY)
+}
+
+/** Whether a template copes if the value at `path`, which is that of the use or above it, is missing. */
+export const toleratesMissing = ({ usage, guards, functions, path: read }: ValueUse, path: ValuePath): boolean =>
+  (read.length === path.length &&
+    usage.is !== 'required' &&
+    usage.is !== 'printed' &&
+    usage.is !== 'whole' &&
+    usage.is !== 'compared') ||
+  functions.some((name) => name === 'default' || name === 'coalesce') ||
+  guards.some((guard) => asksFor(guard, path))
+
+export const isOptional = (node: ValueNode): boolean => usesBelow(node).every((use) => toleratesMissing(use, node.path))
+
+/** The chart and its subcharts, each with the path of its values. */
+export function chartsOf(chart: Chart, path: ValuePath = []): readonly (readonly [Chart, ValuePath])[] {
+  const below = chart.parts.flatMap((part) => {
+    const entries = (chart.metadata.dependencies ?? []).filter(({ name }) => name === part.metadata.name)
+    const keys = entries.length > 0 ? entries.map(({ alias, name }) => alias || name) : [part.metadata.name]
+    return keys.flatMap((key) => chartsOf(part, [...path, key]))
+  })
+  return [[chart, path], ...below]
+}
+
+function documentationOfAll(chart: Chart): ReadonlyMap<string, Documented> {
+  const entries = chartsOf(chart).flatMap(([{ raw }, prefix]) =>
+    [...documentationOf(raw['values.yaml'] ?? '').values()].map(
+      (one) => [JSON.stringify([...prefix, ...one.path]), one] as const,
+    ),
+  )
+  return new Map(entries.reverse())
+}
+
+export function treeOf(chart: Chart, values: ValueMap, uses: readonly ValueUse[]): ValueNode {
+  const documentation = documentationOfAll(chart)
+  const levels = new Map<ValueNode, Level>()
+  const create = (parent: ValueNode | undefined, path: ValuePath, current: JsonValue | undefined, level: Level) => {
+    const key = path.at(-1)
+    const { description = '', examples = [] } = documentation.get(JSON.stringify(path)) ?? {}
+    const schemas = level.schemas.map(({ node }) => node)
+    const outer = parent ? [...parent.examples, ...(isList(parent.current) ? [parent.current] : [])] : []
+    const inherited = outer.flatMap((one) => (key === ANY ? itemsOf(one) : [jsonAtPath(one, key!) ?? null]))
+    const all = [...examples, ...schemas.flatMap((one) => itemsOf(one.examples)), ...inherited]
+    const known = { description, examples: all.filter((one) => one !== null), schemas }
+    const node: ValueNode = { id: levels.size, path, parent, current, ...known, uses: [], children: new Map() }
+    levels.set(node, level)
+    if (isMap(current)) for (const name of Object.keys(current)) childOf(node, name)
+    return node
+  }
+  const childOf = (node: ValueNode, key: string): ValueNode => {
+    const known = node.children.get(key)
+    if (known) return known
+    const level = levelBelow(levels.get(node)!, key === ANY && !isMap(node.current) ? 0 : key)
+    const current = isMap(node.current) ? jsonAtPath(node.current, key) : undefined
+    const child = create(node, [...node.path, key], current ?? (key === 'global' ? {} : current), level)
+    node.children.set(key, child)
+    return child
+  }
+  const insert = (node: ValueNode, use: ValueUse): void => {
+    const key = use.path[node.path.length]
+    if (key === undefined) node.uses.push(use)
+    else if (key !== ANY || !isSection(node)) insert(childOf(node, key), use)
+    else for (const name of Object.keys(node.current!)) insert(childOf(node, name), use)
+  }
+  const root = create(undefined, [], toJson(values), topLevel(chart))
+  for (const use of uses) insert(root, use)
+  return root
+}
