@@ -3,7 +3,7 @@ import type { Chart } from '../../helm/chart/chart.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import type { Place } from '../manifests/finding.ts'
 import type { Loaded } from '../sources/application.ts'
-import type { Candidate } from './candidate.ts'
+import type { Candidate, ValuePath } from './candidate.ts'
 
 /** One way through an `if`, `with` or `range` of a template. */
 export interface Branch {
@@ -26,6 +26,8 @@ export interface ChartRenderer {
   /** The chart's defaults, including those of its dependencies, with the user's values applied. */
   readonly values: ValueMap
   readonly branches: readonly Branch[]
+  /** The line that sets a value, if the user can edit one. */
+  readonly placeOfValue: (path: ValuePath) => Place | undefined
   /** A manifest whose text equals that of an earlier render has the identical `object`, so results can be cached by identity. */
   readonly render: (candidate: Candidate) => RenderedCandidate
 }

@@ -2,7 +2,7 @@
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { ruleNameOf } from '../../accept/rules.ts'
 import type { Setting, ValuePath } from '../candidate.ts'
-import { adding, isBlank, isRenaming, leavesOf, overlaps, startsWith } from './settings.ts'
+import { adding, FEATURE_SWITCHES, isBlank, isRenaming, leavesOf, overlaps, startsWith } from './settings.ts'
 import { isCuredBy, type Trial } from './trial.ts'
 
 const MAX_COMPANIONS = 24
@@ -43,7 +43,7 @@ export function needsBlankValue(trial: Trial): boolean {
     )
 }
 
-const isFeatureSwitch = (path: ValuePath): boolean => /^(?:enabled?|create|install)$/.test(path.at(-1) ?? '')
+const isFeatureSwitch = (path: ValuePath): boolean => FEATURE_SWITCHES.includes(path.at(-1)!)
 
 /** An object refers to a feature that is off by default and that the candidate did not switch on, as a ServiceMonitor does to metrics. */
 export const needsOtherSwitch = (trial: Trial): boolean =>

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { DEFAULT_CONFIG } from '../../config/config.ts'
 import { configMap, deployment, load } from '../../sources/fixtures.ts'
+import { suspectCandidates } from './ignored-values.ts'
 import { judgeOf } from './judge.ts'
 
 function judgeFor(values, templates, isStatic = true) {
@@ -13,7 +14,8 @@ function judgeFor(values, templates, isStatic = true) {
     ...Object.fromEntries(files),
   }).applications
   const options = { environment: { config: DEFAULT_CONFIG, existing: [] }, seed: 1, isStatic }
-  return judgeOf(application, application.release.renderer(), options)
+  const renderer = application.release.renderer()
+  return { ...judgeOf(application, renderer, options), renderer }
 }
 
 const candidateOf = (values, more = {}) => ({
@@ -172,4 +174,38 @@ test('a new workload is simulated once, and not with --static', () => {
     [false, ['not-ready']],
   ])
   expect(blame(judgeFor('{a: {enabled: false}}', templates), candidateOf({ 'a.enabled': true }))).toEqual([])
+})
+
+describe('a documented value', () => {
+  const messages = (values, templates) => {
+    const judge = judgeFor(values, templates)
+    return suspectCandidates(judge.renderer)
+      .flatMap((candidate) => judge.failuresOf(candidate).failures)
+      .map(({ finding }) => `${finding.place.line} ${finding.message}`)
+  }
+
+  test('that no template reads is reported, unless the chart says why', () => {
+    const values = 'a:\n  enabled: false\n  port: 1\n  # Deprecated.\n  old: 1\nb: &b 1\nc: *b\nglobal: {d: 1}'
+    expect(messages(values, { a: when(ON, configMap('a', '{c: "{{ .Values.c }}"}')) })).toEqual([
+      '3 a.port is ignored: no template reads it',
+    ])
+  })
+
+  test('that is tested while another is written is reported', () => {
+    const template = configMap('a', '{ {{ if .Values.a.note }}note: "{{ .Values.b.note }}"{{ end }} }')
+    expect(messages('a: {note: ""}\nb: {note: ""}', { a: template })).toEqual([
+      '1 a.note is ignored: templates/a.yaml:4 tests it, and then writes b.note',
+    ])
+  })
+
+  test('that only one of two alternative templates reads is reported', () => {
+    const data = (last) => ['a', 'b', 'c'].map((key) => `\n  ${key}: "{{ .Values.p.${key} }}"`).join('') + last
+    const templates = {
+      a: when('.Values.other', configMap('a', data('\n  d: "{{ .Values.p.d }}"'))),
+      b: when('not .Values.other', configMap('a', data('\n  d: fixed'))),
+    }
+    expect(messages('other: false\np: {a: x, b: x, c: x, d: x}', templates)).toEqual([
+      '2 p.d is ignored: templates/a.yaml reads it, but templates/b.yaml, which writes the values beside it, does not',
+    ])
+  })
 })

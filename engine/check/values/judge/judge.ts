@@ -7,6 +7,7 @@ import type { Application } from '../../sources/application.ts'
 import { type Candidate, UNCHANGED } from '../candidate.ts'
 import type { ChartRenderer, RenderedCandidate } from '../renderer.ts'
 import { type Failure, failureOf, isFailure } from './failure.ts'
+import { ignoredValues } from './ignored-values.ts'
 import { namespaceFindings } from './namespaces.ts'
 import { candidateKey, outputsOf } from './outputs.ts'
 import { isChartsFault } from './triage.ts'
@@ -48,7 +49,7 @@ export function judgeOf(application: Application, renderer: ChartRenderer, optio
     // Every reference to an object that stays behind is broken too, for the same reason.
     if (stranded.length > 0)
       return asFailures([...stranded, ...invalid.filter(({ rule }) => rule === 'invalid-manifest')])
-    return asFailures(invalid)
+    return asFailures([...invalid, ...ignoredValues(candidate, renderer, render)])
   }
   const known = lazy(() => new Set(staticFailures(UNCHANGED).map(({ key }) => key)))
   const verdicts = boundedCache<string, Verdict>(MAX_VERDICTS)

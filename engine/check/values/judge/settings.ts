@@ -42,3 +42,6 @@ export const leavesOf = (value: JsonValue, path: ValuePath = []): readonly (read
 
 /** It renames or moves the objects of the release, so it names nothing that the user would have to supply. */
 export const isRenaming = ({ path }: Setting): boolean => /^(?:full)?name(?:space)?Override$/i.test(path.at(-1) ?? '')
+
+/** The keys that turn on the part of a chart whose values are beside them. */
+export const FEATURE_SWITCHES: readonly string[] = ['enabled', 'enable', 'create', 'install']

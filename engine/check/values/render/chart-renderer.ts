@@ -14,6 +14,7 @@ import { failed, type Loaded } from '../../sources/application.ts'
 import { startRendering } from '../../sources/helm-environment.ts'
 import type { Source } from '../../sources/helm-findings.ts'
 import { FIRST_REVISION, type Rendering } from '../../sources/helm-revision.ts'
+import { placeOfNearest } from '../../sources/value-positions.ts'
 import type { Candidate, Setting, ValuePath } from '../candidate.ts'
 import type { ChartRenderer, RenderedCandidate } from '../renderer.ts'
 import { type BranchTable, branchTableOf } from './branches.ts'
@@ -99,6 +100,7 @@ export function chartRenderer(release: LoadedRelease): ChartRenderer {
     chart,
     values: isFault(allValues) ? valuesOf(chart) : allValues,
     branches: series.branches,
+    placeOfValue: (path) => placeOfNearest(release.source.given(), path),
     render: (candidate) => renderCandidate(release, series, candidate),
   }
 }

@@ -1,0 +1,118 @@
+/** The values of a chart's own values.yaml that its templates seem to ignore. A render has to confirm each. */
+import type { Chart } from '../../../helm/chart/chart.ts'
+import { toJson } from '../../../lang/go-template/values.ts'
+import { memoize } from '../../../std/cache.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import type { ValuePath } from '../candidate.ts'
+import { ANY, analyzeChart, type ValueUse } from '../uses/uses.ts'
+import { isBlank, leavesOf, partsOf, startsWith } from './settings.ts'
+
+export interface Suspect {
+  readonly path: ValuePath
+  /** Why it is ignored. */
+  readonly cause: string
+  readonly fix: string
+  /** The template that should read it, from the chart's folder. It must be part of the render. */
+  readonly template?: string
+  /** The value decides whether something is written, so only its content is ignored. */
+  readonly isTested?: true
+}
+
+const textOf = (path: ValuePath): string => path.join('.')
+
+const fileOf = (template: string): string => template.replace(/^[^/]*\//, '')
+
+const isWritten = ({ usage }: ValueUse): boolean => usage.is === 'whole' || usage.is === 'printed'
+
+/** A test of a map does not read the values in it. */
+const reads = (use: ValueUse, path: ValuePath): boolean =>
+  use.path.every((key, index) => index >= path.length || key === ANY || key === path[index]) &&
+  (use.path.length >= path.length || use.usage.is !== 'tested')
+
+/** A parent chart reads these, or a dependency does. */
+function isForOthers({ metadata }: Chart, [first, ...rest]: ValuePath): boolean {
+  const dependencies = (metadata.dependencies ?? []).map(({ name, alias }) => alias || name)
+  return ['global', 'exports', 'tags', ...dependencies].includes(first!) || (first === 'enabled' && rest.length === 0)
+}
+
+/** A value with an anchor is read through its aliases, and one that is called deprecated or unused is ignored on purpose. */
+function isExplained(chart: Chart, path: ValuePath): boolean {
+  const lines = (chart.raw['values.yaml'] ?? '').split('\n')
+  let at = -1
+  return path.some((key) => {
+    at = lines.findIndex((line, index) => index > at && line.trimStart().startsWith(`${key}:`))
+    const start = lines.findLastIndex((line, index) => index < at && !line.trimStart().startsWith('#')) + 1
+    return (
+      at >= 0 &&
+      (/:\s+&/.test(lines[at]!) ||
+        /deprecat|unused|not used|no longer|obsolete/i.test(lines.slice(start, at + 1).join()))
+    )
+  })
+}
+
+const unread = (path: ValuePath): Suspect => ({
+  path,
+  cause: 'no template reads it',
+  fix: 'Read it in the template that it is meant for, or remove it from values.yaml.',
+})
+
+/** `{{ if .Values.a.labels }}{{ toYaml .Values.b.labels }}`, as after copying a block from another component. */
+function mismatched(uses: readonly ValueUse[], defaults: JsonValue): readonly Suspect[] {
+  return uses.filter(isWritten).flatMap(({ path: written, guards, place, rendered }): readonly Suspect[] => {
+    const guard = guards.at(-1)
+    if (guard?.is !== 'truthy' || guard.path.at(-1) !== written.at(-1) || written.includes(ANY)) return []
+    const { path } = guard
+    const value = jsonAtPath(defaults, ...path)
+    const isUsed = uses.some((use) => use.rendered === rendered && use.usage.is !== 'tested' && reads(use, path))
+    if (isUsed || value === undefined || !isBlank(value)) return []
+    const cause = `${fileOf(place.template)}:${place.line} tests it, and then writes ${textOf(written)}`
+    return [{ path, cause, fix: 'Test and write the same value.', template: fileOf(rendered), isTested: true }]
+  })
+}
+
+const MIN_SHARED_VALUES = 3
+
+/** Two templates write the same settings, as a claim and a volumeClaimTemplate do. Both have the field, and only one reads its value. */
+function forgottenByTwin(
+  chart: Chart,
+  uses: readonly ValueUse[],
+  readers: readonly ValueUse[],
+  path: ValuePath,
+): readonly Suspect[] {
+  const [key, parent] = [path.at(-1)!, path.slice(0, -1)]
+  const writer = readers.find((use) => isWritten(use) && use.target?.keys.at(-1) === key)
+  if (!writer || path.length < 2) return []
+  const siblings = uses.filter(
+    (use) => use.path.length === path.length && isWritten(use) && startsWith(use.path, parent),
+  )
+  const keysIn = (template: string) =>
+    new Set(siblings.flatMap((use) => (use.rendered === template ? use.path.at(-1)! : [])))
+  const written = keysIn(writer.rendered)
+  const isTwin = (template: string): boolean =>
+    !readers.some(({ rendered }) => rendered === template) &&
+    !uses.some((use) => use.rendered === template && use.path.at(-1) === key) &&
+    [...keysIn(template)].filter((one) => written.has(one)).length >= Math.max(MIN_SHARED_VALUES, written.size / 2) &&
+    (chart.templates[fileOf(template)] ?? '').includes(` ${key}:`)
+  return [...new Set(siblings.map(({ rendered }) => rendered))].filter(isTwin).map((twin) => ({
+    path,
+    cause: `${fileOf(writer.rendered)} reads it, but ${fileOf(twin)}, which writes the values beside it, does not`,
+    fix: `Read it in ${fileOf(twin)} too.`,
+    template: fileOf(twin),
+  }))
+}
+
+export const suspectsOf: (chart: Chart) => readonly Suspect[] = memoize((chart: Chart): readonly Suspect[] => {
+  const analysis = analyzeChart(chart)
+  const defaults = toJson(chart.values)
+  const texts = partsOf(defaults).filter((part) => typeof part === 'string' && part.includes('{{')) as string[]
+  const inTexts = analysis.usesInTexts(texts)
+  if (!analysis.isComplete || !inTexts || isBlank(defaults)) return []
+  const byFirstKey = groupBy([...analysis.uses, ...inTexts], ({ path }) => path[0] ?? ANY)
+  const ofValue = ([path]: readonly [ValuePath, JsonValue]): readonly Suspect[] => {
+    const readers = [path[0]!, ANY].flatMap((key) => byFirstKey.get(key)?.filter((use) => reads(use, path)) ?? [])
+    return readers.length > 0 ? forgottenByTwin(chart, analysis.uses, readers, path) : [unread(path)]
+  }
+  const suspects = [...leavesOf(defaults).flatMap(ofValue), ...mismatched(analysis.uses, defaults)]
+  return suspects.filter(({ path }) => !isForOthers(chart, path) && !isExplained(chart, path))
+})
