@@ -1,6 +1,7 @@
 /** The candidates of `--search-values` for one chart, in the order in which they promise most. */
 import { groupBy } from '../../../std/group-by.ts'
 import type { Candidate, Setting } from '../candidate.ts'
+import { suspectCandidates } from '../judge/ignored-values.ts'
 import type { ChartRenderer } from '../renderer.ts'
 import { analyzeChart } from '../uses/uses.ts'
 import { choicesOf } from './choices.ts'
@@ -107,6 +108,7 @@ export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates 
     ...large.map((settings) => candidateOf(space, settings)),
     ...renamed(space, overrides, switchedOn(space)[0] ?? []),
     ...Array.from({ length: EARLY_RANDOM }, (_, index) => random(-1 - index)),
+    ...suspectCandidates(renderer),
     ...small.map((settings) => candidateOf(space, settings)),
   ])
   return { systematic, random }
