@@ -95,13 +95,19 @@ function simulatedResult(one: Applied, { world, verdicts }: Deployed): ObjectRes
 }
 
 /** Where the lints look before they report an object as missing. */
-const lintContext = (manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions) => ({
-  manifests,
-  keepsIgnored: options.keepsIgnored === true,
-  hasUnreadInput: options.isIncomplete === true,
-  unrenderedIn: options.neighbours === options.peers?.inventory ? options.peers?.unrenderedIn : undefined,
-  neighbours: [inventoryOf(options.environment.existing), ...(options.neighbours ? [options.neighbours] : [])],
-})
+function lintContext(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions) {
+  const existing = inventoryOf(options.environment.existing)
+  return {
+    manifests,
+    existing,
+    keepsIgnored: options.keepsIgnored === true,
+    hasUnreadInput: options.isIncomplete === true,
+    isClosed: options.isClosed === true,
+    isRelease: options.isRelease === true,
+    unrenderedIn: options.neighbours === options.peers?.inventory ? options.peers?.unrenderedIn : undefined,
+    neighbours: [existing, ...(options.neighbours ? [options.neighbours] : [])],
+  }
+}
 
 function validate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): ClusterOutcome {
   const empty = startCluster(NO_NODES, options.seed)
@@ -167,6 +173,7 @@ function validateOrSimulate(
       environment: { ...environment, existing: objectsToInstall(environment.existing, manifests, schemas) },
     }),
     isClosed: describesCluster(environment),
+    isRelease: application.type === 'helm',
     ignoresUnknownFields: isLenient,
     delivery: application.delivery,
   })

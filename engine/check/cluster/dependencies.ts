@@ -1,6 +1,8 @@
 /** Which objects of an application fail only because another one does. Reports name the root cause alone. */
-import type { HorizontalPodAutoscaler, PersistentVolume, Service } from '../../api/types.generated.ts'
+import type { PersistentVolume, Service } from '../../api/types.generated.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
+import { targetTitle } from '../graph/edge.ts'
+import { namedEdgesOf } from '../graph/edges.ts'
 import { classifyImage } from '../images/classify.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { containersOf, type Entry, type Workload } from '../manifests/inventory.ts'
@@ -44,8 +46,11 @@ export function dependenciesOf(planning: Planning, images: ImageSettings): Depen
       titleOf(service.manifest),
       backendsOf(planning, service).map(({ manifest }) => titleOf(manifest)),
     )
-  for (const { manifest, namespace, object } of input.all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler'))
-    add(titleOf(manifest), [`${object.spec?.scaleTargetRef?.kind} ${namespace}/${object.spec?.scaleTargetRef?.name}`])
+  for (const { manifest } of input.all('HorizontalPodAutoscaler'))
+    add(
+      titleOf(manifest),
+      namedEdgesOf(manifest, 'scale-target').map(({ target }) => targetTitle(target)),
+    )
   for (const workload of input.workloads) add(titleOf(workload.manifest), neededServices(workload, images))
   return dependencies
 }

@@ -1,5 +1,5 @@
 /** The Secrets and ConfigMaps that well-known operators create, as their custom resources describe them. */
-import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Reference } from '../manifests/references.ts'
@@ -36,29 +36,76 @@ function externalSecretKeys(spec: JsonValue | undefined): GeneratedObject['keys'
   return [...templated, ...itemsOf(jsonAtPath(spec, 'data')).map((item) => String(jsonAtPath(item, 'secretKey')))]
 }
 
-function describe(manifest: Manifest): Description | undefined {
-  const [{ spec }, name] = [manifest.object, nameOf(manifest)]
+function sealedSecretKeys({ metadata, spec }: JsonObject): GeneratedObject['keys'] {
+  if (jsonAtPath(metadata, 'annotations', 'sealedsecrets.bitnami.com/patch') || jsonAtPath(spec, 'data'))
+    return undefined
+  const keys = [...keysOf(jsonAtPath(spec, 'encryptedData')), ...keysOf(jsonAtPath(spec, 'template', 'data'))]
+  return keys.length > 0 ? keys : undefined
+}
+
+/** Not every issuer provides `ca.crt`. Keystores and further formats add keys. */
+const certificateKeys = (spec: JsonValue | undefined): GeneratedObject['keys'] =>
+  jsonAtPath(spec, 'keystores') || jsonAtPath(spec, 'additionalOutputFormats')
+    ? undefined
+    : ['tls.crt', 'tls.key', 'ca.crt']
+
+const ISSUER_ANNOTATIONS = ['cert-manager.io/issuer', 'cert-manager.io/cluster-issuer', 'kubernetes.io/tls-acme']
+
+/** cert-manager creates a Certificate for each TLS Secret of an annotated Ingress or Gateway. */
+const annotatedSecrets = (
+  { metadata }: JsonObject,
+  references: readonly JsonValue[],
+  field: string,
+): readonly Description[] =>
+  ISSUER_ANNOTATIONS.some((key) => (jsonAtPath(metadata, 'annotations', key) ?? 'false') !== 'false')
+    ? references.map((one) => ({ kind: 'Secret', name: jsonAtPath(one, field) }))
+    : []
+
+function describe(manifest: Manifest): readonly Description[] {
+  const { object } = manifest
+  const [{ spec }, name] = [object, nameOf(manifest)]
   switch (`${groupOf(manifest)} ${kindOf(manifest)}`) {
     case 'external-secrets.io ExternalSecret':
-      return { kind: 'Secret', name: jsonAtPath(spec, 'target', 'name') ?? name, keys: externalSecretKeys(spec) }
+      return [{ kind: 'Secret', name: jsonAtPath(spec, 'target', 'name') ?? name, keys: externalSecretKeys(spec) }]
+    case 'external-secrets.io ClusterExternalSecret': {
+      const target = jsonAtPath(spec, 'externalSecretSpec', 'target', 'name') ?? jsonAtPath(spec, 'externalSecretName')
+      return [{ kind: 'Secret', name: target ?? name, isEverywhere: true }]
+    }
     case 'bitnami.com SealedSecret':
+      return [{ kind: 'Secret', name, keys: sealedSecretKeys(object) }]
     case 'onepassword.com OnePasswordItem':
-      return { kind: 'Secret', name }
+      return [{ kind: 'Secret', name }]
     case 'cert-manager.io Certificate':
-      return { kind: 'Secret', name: jsonAtPath(spec, 'secretName') }
+      return [{ kind: 'Secret', name: jsonAtPath(spec, 'secretName'), keys: certificateKeys(spec) }]
     case 'trust.cert-manager.io Bundle':
-      return { kind: jsonAtPath(spec, 'target', 'configMap') ? 'ConfigMap' : 'Secret', name, isEverywhere: true }
+      return [{ kind: jsonAtPath(spec, 'target', 'configMap') ? 'ConfigMap' : 'Secret', name, isEverywhere: true }]
+    case 'networking.k8s.io Ingress':
+      return annotatedSecrets(object, itemsOf(jsonAtPath(spec, 'tls')), 'secretName')
+    case 'gateway.networking.k8s.io Gateway': {
+      const listeners = itemsOf(jsonAtPath(spec, 'listeners'))
+      return annotatedSecrets(
+        object,
+        listeners.flatMap((one) => itemsOf(jsonAtPath(one, 'tls', 'certificateRefs'))),
+        'name',
+      )
+    }
     default:
-      return undefined
+      return []
   }
 }
 
+/** Whether all Secrets that its operator creates for it are among `generatedObjects`. */
+export const isKnownProducer = (manifest: Manifest): boolean =>
+  kindOf(manifest) !== 'Gateway' && describe(manifest).length > 0
+
 export const generatedObjects = (manifests: readonly Manifest[]): readonly GeneratedObject[] =>
-  manifests.flatMap((from) => {
-    const { kind, name, keys, isEverywhere } = describe(from) ?? {}
-    if (!kind || typeof name !== 'string') return []
-    return [{ kind, name, keys, from, namespace: isEverywhere ? undefined : namespaceOf(from) }]
-  })
+  manifests.flatMap((from) =>
+    describe(from).flatMap(({ kind, name, keys, isEverywhere }) =>
+      typeof name === 'string'
+        ? [{ kind, name, keys, from, namespace: isEverywhere ? undefined : namespaceOf(from) }]
+        : [],
+    ),
+  )
 
 export const isGeneratedAs =
   ({ kind, namespace, name }: Reference) =>

@@ -7,7 +7,7 @@ import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import type { Peers } from '../environments.ts'
 import { placeText } from '../manifests/finding.ts'
-import { findingAt, pathText, titleOf } from '../manifests/identity.ts'
+import { builtInKindOf, findingAt, nameOf, pathText, titleOf } from '../manifests/identity.ts'
 import type { Entry, Inventory } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { type Reference, type ReferencedKind, referencesOf } from '../manifests/references.ts'
@@ -77,7 +77,7 @@ const HASH_SUFFIX = /^-[2456789bcdfghkmt]{10}$/
 
 /** An object of the input that the reference may have meant: a similar name, or the same name in another namespace. */
 function hintFor(
-  { known }: Planning,
+  { known, input }: Planning,
   { kind, name, namespace }: Reference,
   { peers, generated }: Lookup,
 ): string | undefined {
@@ -89,9 +89,17 @@ function hintFor(
   const names = candidates.filter((one) => one.namespace === namespace).map((one) => one.name)
   const meant = similarName(name, [...names, ...(ALWAYS_PRESENT[kind] ?? [])])
   if (meant) return `Did you mean "${meant}"?`
-  const hashed = names.find((one) => one.startsWith(`${name}-`) && HASH_SUFFIX.test(one.slice(name.length)))
+  const isHashed = (one: string): boolean => one.startsWith(`${name}-`) && HASH_SUFFIX.test(one.slice(name.length))
+  const hashed = names.find(isHashed)
   if (hashed)
     return `kustomize named it "${hashed}", and did not update this reference. Add a nameReference configuration, or set disableNameSuffixHash.`
+  const stray = input.all(kind).find((one) => isHashed(one.name))
+  if (stray)
+    return `kustomize generated "${stray.name}" in namespace "${stray.namespace}", so it did not update this reference. Set "namespace: ${namespace}" in the generator.`
+  const producer = generated.find(
+    (one) => one.kind === kind && one.namespace === namespace && nameOf(one.from) === name && !builtInKindOf(one.from),
+  )
+  if (producer) return `${titleOf(producer.from)} creates the ${kind} "${producer.name}". Use that name.`
   // A Secret that many namespaces need is often copied into them.
   const elsewhere = peers && kind === 'Secret' ? undefined : candidates.find((one) => one.name === name)
   return (
@@ -179,6 +187,10 @@ function fillEmptySecret(planning: Planning, secret: Entry, references: readonly
   }))
 }
 
+const producedKeys = (producers: readonly GeneratedObject[]): readonly string[] => [
+  ...new Set(producers.flatMap(({ keys = [] }) => keys)),
+]
+
 function checkKeys(planning: Planning, target: Entry<DataObject>, references: readonly Reference[]): void {
   const present = keysOf(target)
   if (present.length === 0 && references[0]!.kind === 'Secret') fillEmptySecret(planning, target, references)
@@ -217,11 +229,13 @@ export function planMissingObjects(
     const reference = references[0]!
     const { kind, namespace, name } = reference
     const target = planning.known.find<DataObject>(kind, namespace, name)
+    const producers = generated.filter(isGeneratedAs(reference))
     if (target && RESOURCES[kind]) checkKeys(planning, target, references)
     const isStaticClass = kind === 'StorageClass' && hasVolumesOfClass(planning.known, name)
     if (target || isStaticClass || isAlwaysPresent(reference) || isInCluster(reference)) continue
-    const made = generated.find(isGeneratedAs(reference))
-    if (made?.keys) reportMissingKeys(planning, made.from, made.keys, references)
+    const [made] = producers
+    if (made && producers.every(({ keys }) => keys))
+      reportMissingKeys(planning, made.from, producedKeys(producers), references)
     if (made || options.peers?.inventory.find(kind, namespace, name)) addStandIn(planning, references, reference)
     else reportMissing(planning, references, { ...options, generated })
   }

@@ -22,6 +22,8 @@ export interface PlanOptions extends MissingObjectOptions {
   readonly later?: readonly Manifest[]
   /** By default, whether `environment` describes the cluster. */
   readonly isClosed?: boolean | undefined
+  /** The manifests are what a chart renders. */
+  readonly isRelease?: boolean | undefined
   readonly ignoresUnknownFields?: boolean | undefined
   /** Its hooks and waves decide the order of the installation. By default, `kubectl apply`. */
   readonly delivery?: Delivery | undefined

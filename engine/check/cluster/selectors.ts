@@ -3,6 +3,7 @@
 import { splitGroupVersion } from '../../api/schema-table.ts'
 import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
 import { isMap, jsonAtPath } from '../../std/json-value.ts'
+import { selectorEdgeOf } from '../graph/edges.ts'
 import { builtInKindOf, findingAt, kindOf, nameOf, namespaceOf, titleOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -23,8 +24,7 @@ const labelsText = (labels: Labels): string =>
 const ADDED_LABEL =
   /^(?:statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(?:batch\.kubernetes\.io\/)?job-name)$/
 
-const selectorOf = ({ object: { spec } }: Entry<Service>): Labels | undefined =>
-  spec?.type === 'ExternalName' ? undefined : spec?.selector
+const selectorOf = ({ manifest }: Entry<Service>): Labels | undefined => selectorEdgeOf(manifest)?.selector.matchLabels
 
 /** The workloads whose Pods a Service may select. */
 export function backendsOf({ known }: Pick<Planning, 'known'>, service: Entry<Service>): readonly Workload[] {
@@ -34,7 +34,8 @@ export function backendsOf({ known }: Pick<Planning, 'known'>, service: Entry<Se
   return known.selected(service.namespace, { matchLabels })
 }
 
-const isNear = (selector: Labels, labels: Labels): boolean =>
+/** Whether the labels match, apart from misspellings. */
+export const isNear = (selector: Labels, labels: Labels): boolean =>
   Object.entries(selector).every(([key, value]) =>
     Object.entries(labels).some(([otherKey, other]) =>
       otherKey === key

@@ -48,9 +48,9 @@ test('edges follow names and selectors, and leave out namespaces, classes and th
     ),
   )
   expect(edges.map(({ from, relation, to }) => `${from} ${relation} ${to}`.replaceAll('default/', ''))).toEqual([
-    'Ingress web routes to Service web',
     'HTTPRoute web attaches to Gateway edge',
     'HTTPRoute web routes to Service web',
+    'Ingress web routes to Service web',
     'Service web selects Deployment web',
     'HorizontalPodAutoscaler web scales Deployment web',
     'PodDisruptionBudget web applies to Deployment web',

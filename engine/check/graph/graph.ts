@@ -1,69 +1,74 @@
 /** Builds the graph of each application of a report, and marks the objects that are missing, have findings or change. */
 import { groupBy } from '../../std/group-by.ts'
-import { generatedObjects } from '../cluster/generated-objects.ts'
 import { isAlwaysPresent } from '../cluster/missing-objects.ts'
-import { kindOf, nameOf, namespaceOf, titleOf } from '../manifests/identity.ts'
+import { kindOf, titleOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { ApplicationResult, Report } from '../report.ts'
 import { bySeverity, levelOf } from '../results/findings.ts'
 import type { Application } from '../sources/application.ts'
-import { type Link, linksOf, type Target } from './links.ts'
-import type { ApplicationGraph, GraphEdge, GraphNode, Presence } from './result.ts'
+import { isDefaultRole } from './built-in-edges.ts'
+import { type Edge, type NamedEdge, type Target, targetTitle } from './edge.ts'
+import { edgesOf, isNamed } from './edges.ts'
+import { type Lookup, lookupIn } from './lookup.ts'
+import type { ApplicationGraph, GraphEdge, GraphNode, Presence, Relation } from './result.ts'
 
-const keyOf = ({ kind, namespace, name }: Target): string => `${kind} ${namespace}/${name}`
+const RELATIONS: Readonly<Record<Edge['purpose'], Relation>> = {
+  parent: 'attaches to',
+  backend: 'routes to',
+  webhook: 'calls',
+  monitor: 'scrapes',
+  endpoints: 'selects',
+  'scale-target': 'scales',
+  budget: 'applies to',
+  policy: 'applies to',
+  subject: 'grants to',
+  role: 'uses',
+  'ca-source': 'uses',
+  credentials: 'uses',
+  dependency: 'uses',
+  'governing-service': 'uses',
+  issuer: 'uses',
+}
 
-const manifestKey = (manifest: Manifest): string =>
-  keyOf({ kind: kindOf(manifest), namespace: namespaceOf(manifest), name: nameOf(manifest) ?? '' })
+function presenceOf(edges: readonly NamedEdge[], environment: Lookup): Presence {
+  const { target } = edges[0]!
+  if (environment.find(target).length > 0 || isDefaultRole(target)) return 'elsewhere'
+  if (environment.generated(target).length > 0) return 'generated'
+  return edges.every(({ isOptional }) => isOptional) ? 'optional' : 'missing'
+}
 
-/** Who provides an object that the application itself lacks. */
-type Provider = (target: Target) => Presence | undefined
+/** Nearly everything refers to a namespace or a class. */
+const isDrawn = ({ kind }: Target): boolean => kind !== 'Namespace' && !kind.endsWith('Class')
 
-function providerOf(manifests: readonly Manifest[]): Provider {
-  const declared = new Set(manifests.map(manifestKey))
-  const generated = new Set(generatedObjects(manifests).map((one) => keyOf({ ...one, namespace: one.namespace ?? '' })))
-  return (target) => {
-    if (declared.has(keyOf(target))) return 'elsewhere'
-    return generated.has(keyOf(target)) || generated.has(keyOf({ ...target, namespace: '' })) ? 'generated' : undefined
+function graphOf(manifests: readonly Manifest[], environment: Lookup): ApplicationGraph {
+  const own = lookupIn([inventoryOf(manifests)])
+  const isAbsent = ({ target }: NamedEdge): boolean => own.find(target).length === 0
+  const drawn = manifests
+    .flatMap(edgesOf)
+    .filter((edge) => !isNamed(edge) || (isDrawn(edge.target) && !(isAbsent(edge) && isAlwaysPresent(edge.target))))
+  const endsOf = (edge: Edge): readonly string[] => {
+    if (!isNamed(edge)) return own.selected(edge).map(({ manifest }) => titleOf(manifest))
+    return [isAbsent(edge) ? targetTitle(edge.target) : titleOf(own.find(edge.target)[0]!)]
   }
-}
-
-function absentNode(links: readonly Link[], provider: Provider): GraphNode {
-  const { target } = links[0]!
-  const presence = provider(target) ?? (links.every(({ isOptional }) => isOptional) ? 'optional' : 'missing')
-  return { object: keyOf(target), kind: target.kind, presence }
-}
-
-/** Namespaces, classes and the objects that every namespace has are left out: nearly everything refers to them. */
-function graphOf(manifests: readonly Manifest[], provider: Provider): ApplicationGraph {
-  const inventory = inventoryOf(manifests)
-  const titles = new Map(manifests.map((manifest) => [manifestKey(manifest), titleOf(manifest)]))
-  const declaredAs = ({ selected, target }: Link): string | undefined => selected ?? titles.get(keyOf(target))
-  const links = linksOf(inventory).filter(
-    (link) => link.target.namespace !== '' && (declaredAs(link) || !isAlwaysPresent(link.target)),
-  )
-  const workloads = new Set(inventory.workloads.map(({ manifest }) => manifest))
   const declared = [...groupBy(manifests, titleOf)].map(
     ([object, [first]]): GraphNode => ({
       object,
       kind: kindOf(first!),
       presence: 'declared',
-      ...(workloads.has(first!) && { isWorkload: true }),
+      ...(own.workloadOf(first!) && { isWorkload: true }),
     }),
   )
-  const absent = groupBy(
-    links.filter((link) => !declaredAs(link)),
-    ({ target }) => keyOf(target),
-  )
-  const edges = links.map(
-    (link): GraphEdge => ({
-      from: titleOf(link.from),
-      to: declaredAs(link) ?? keyOf(link.target),
-      relation: link.relation,
-    }),
+  const absent = [...groupBy(drawn.filter(isNamed).filter(isAbsent), ({ target }) => targetTitle(target))]
+    .filter(([object]) => !declared.some((one) => one.object === object))
+    .map(
+      ([object, same]): GraphNode => ({ object, kind: same[0]!.target.kind, presence: presenceOf(same, environment) }),
+    )
+  const edges = drawn.flatMap((edge) =>
+    endsOf(edge).map((to): GraphEdge => ({ from: titleOf(edge.from), to, relation: RELATIONS[edge.purpose] })),
   )
   return {
-    nodes: [...declared, ...[...absent.values()].map((same) => absentNode(same, provider))],
+    nodes: [...declared, ...absent],
     edges: [...new Map(edges.map((edge) => [`${edge.from}\0${edge.to}`, edge])).values()],
   }
 }
@@ -96,7 +101,7 @@ export function withGraphs(
   const providers = new Map(
     [...groupBy(applications, ({ environment = '' }) => environment)].map(([environment, members]) => [
       environment,
-      providerOf([...existing, ...members.flatMap(({ manifests }) => manifests)]),
+      lookupIn([inventoryOf([...existing, ...members.flatMap(({ manifests }) => manifests)])]),
     ]),
   )
   const withGraph = (result: ApplicationResult): ApplicationResult => {

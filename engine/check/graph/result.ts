@@ -1,7 +1,17 @@
 /** The objects of one application and the references between them, as plain data. */
 import type { ObjectChange } from '../changes/result.ts'
 import type { Level } from '../results/findings.ts'
-import type { Relation } from './links.ts'
+
+export type Relation =
+  | 'attaches to'
+  | 'routes to'
+  | 'calls'
+  | 'scrapes'
+  | 'selects'
+  | 'uses'
+  | 'grants to'
+  | 'scales'
+  | 'applies to'
 
 /**
  * `declared`: in the application. `elsewhere`: in another application or in `cluster.existing`. `generated`: an operator creates it.

@@ -5,9 +5,10 @@ import { jsonAtPath } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { blockedPodCount, budgetSetting } from './budgets.ts'
-import { balancingServicesOf, selectsNothing, type Workload } from './indexed-scene.ts'
+import { balancingServicesOf, type Workload } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { podsOwnedBy } from './pods.ts'
+import { emptySelector } from './references/selectors.ts'
 import { rolloutBlocker } from './rollouts.ts'
 import { isWorkload } from './subjects.ts'
 import { formatSelector, joinNames, kindAndName, quote } from './wording.ts'
@@ -107,11 +108,8 @@ export const AVAILABILITY: Lints = {
     why: 'The budget protects nothing, so a drain can evict all replicas at once.',
     fix: "Use labels of the workload's Pod template in spec.selector.",
     field: 'spec.selector',
-    check: ({ metadata, spec: { selector } }, { scene }) =>
-      selector
-        ? selectsNothing(scene, metadata.namespace, selector) &&
-          `spec.selector (${formatSelector(selector)}) matches no Pod in namespace "${metadata.namespace}"`
-        : 'spec.selector is not set, so it matches no Pod',
+    check: ({ spec: { selector } }, context) =>
+      selector ? emptySelector('budget')(context.manifest, context) : 'spec.selector is not set, so it matches no Pod',
   },
   'several-budgets': {
     subject: 'Pod',

@@ -1,9 +1,10 @@
 /** Lints about credentials in plain text, and about objects that must fit together. */
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service, ValidatingWebhook } from '../../api/types.generated.ts'
-import { type IndexedScene, isInNeighbour, knowsAllPods, selectorOfService } from './indexed-scene.ts'
+import { type IndexedScene, selectorOfService } from './indexed-scene.ts'
 import type { Context, Lints } from './lint.ts'
 import { admitsOnlyPods } from './network-policies.ts'
+import { missingGoverningService } from './references/checks.ts'
 import { storedObject } from './scene.ts'
 
 const CREDENTIAL_NAME =
@@ -106,12 +107,7 @@ export const CONFIGURATION: Lints = {
     why: 'Its Pods get no stable DNS names, so they cannot address each other.',
     fix: 'Add a headless Service (clusterIP: None) with this name, or correct spec.serviceName.',
     field: 'spec.serviceName',
-    check: ({ metadata: { namespace }, spec: { serviceName } }, { scene }) =>
-      serviceName &&
-      !storedObject(scene.world, 'services', namespace, serviceName) &&
-      knowsAllPods(scene, namespace) &&
-      !isInNeighbour(scene, 'Service', namespace, serviceName) &&
-      `spec.serviceName names Service "${serviceName}", which is not in the manifests`,
+    check: (_, context) => missingGoverningService(context.manifest, context),
   },
   'webhook-deadlock': {
     formerName: 'locked-out-webhook',

@@ -60,26 +60,27 @@ export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Fi
     }
   }
   const warnings = scene.entries.flatMap((entry) => {
-    const context = { scene, object: entry.object, source: entry.applied.manifest.object, pod: entry.pod }
+    const { manifest } = entry.applied
+    const context = { scene, manifest, object: entry.object, source: manifest.object, pod: entry.pod }
     return subjectsOf(entry).flatMap((subject) =>
       (bySubject.get(subject.kind) ?? [])
         .filter(({ lint }) => !lint.onlyIn || !scene.hasError(entry))
-        .flatMap((named) => run(named, entry.applied.manifest, subject, context)),
+        .flatMap((named) => run(named, manifest, subject, context)),
     )
   })
-  const custom = ownManifests(input)
-    .filter((one) => !builtInKindOf(one) && nameOf(one))
-    .flatMap((manifest) => {
-      const context = {
-        scene,
-        object: manifest.object as unknown as KubeObject,
-        source: manifest.object,
-        pod: undefined,
-      }
-      const subject = { kind: 'CustomResource', value: manifest, path: [] }
-      return (bySubject.get('CustomResource') ?? []).flatMap((named) => run(named, manifest, subject, context))
-    })
-  return [...warnings, ...custom, ...crashes.values()]
+  const accepted = new Set(input.applied.map(({ manifest }) => titleOf(manifest)))
+  const ofManifests = ownManifests(input).flatMap((manifest) => {
+    const isCustom = !builtInKindOf(manifest)
+    if (!nameOf(manifest) || !(isCustom || accepted.has(titleOf(manifest)))) return []
+    const source = manifest.object
+    const context = { scene, manifest, object: source as unknown as KubeObject, source, pod: undefined }
+    return (isCustom ? ['CustomResource', 'Manifest'] : ['Manifest']).flatMap((kind) =>
+      (bySubject.get(kind) ?? []).flatMap((named) =>
+        run(named, manifest, { kind, value: manifest, path: [] }, context),
+      ),
+    )
+  })
+  return [...warnings, ...ofManifests, ...crashes.values()]
 }
 
 /** Earlier choices take precedence. */

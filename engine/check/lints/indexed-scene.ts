@@ -111,10 +111,14 @@ export const knowsAllPods = (scene: IndexedScene, namespace: string | undefined)
 const CONTROLLER_LABEL =
   /^(?:statefulset\.kubernetes\.io\/|apps\.kubernetes\.io\/|batch\.kubernetes\.io\/|job-name$|controller-|pod-template-)/
 
+export const usesControllerLabels = ({ matchLabels, matchExpressions }: LabelSelector): boolean =>
+  [...Object.keys(matchLabels ?? {}), ...(matchExpressions ?? []).map(({ key }) => key)].some((key) =>
+    CONTROLLER_LABEL.test(key),
+  )
+
 /** Whether it is certain that a selector matches no Pod. */
 export function selectsNothing(scene: IndexedScene, namespace: string | undefined, selector: LabelSelector): boolean {
-  const keys = [...Object.keys(selector.matchLabels ?? {}), ...(selector.matchExpressions ?? []).map(({ key }) => key)]
-  if (keys.some((key) => CONTROLLER_LABEL.test(key))) return false
+  if (usesControllerLabels(selector)) return false
   if (scene.selectPods(namespace, selector).length > 0 || !knowsAllPods(scene, namespace)) return false
   return !scene.neighbours?.some(({ selected }) => selected(namespace ?? '', selector).length > 0)
 }

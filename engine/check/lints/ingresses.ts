@@ -1,32 +1,19 @@
-/** Checks the backends, routes and certificates of Ingresses. */
+/** Checks the routes and certificates of Ingresses. */
 import type { Ingress, Secret } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { memoize } from '../../std/cache.ts'
 import { matchesHostname, readCertificate } from '../../std/certificate.ts'
-import { ingressBackendsOf, ingressPathsOf, type ServiceBackend } from '../manifests/routes.ts'
 import { addTo } from './label-index.ts'
-import type { Context, Problem, Result } from './lint.ts'
+import type { Context, Result } from './lint.ts'
 import { storedObject, storedObjects } from './scene.ts'
-import { lacksService, missingPort, serviceNamed } from './surroundings.ts'
-
-function backendProblems(backend: ServiceBackend, { scene, object }: Context): readonly Problem[] {
-  const { namespace = 'default' } = object.metadata
-  const subject = `backend Service "${backend.name}"`
-  if (lacksService(scene, namespace, backend.name))
-    return [{ message: `${subject} is not in the manifests`, value: backend.name }]
-  const service = serviceNamed(scene, namespace, backend.name)
-  const wanted = backend.port?.name ?? backend.port?.number
-  const problem = service && missingPort(service, wanted)
-  return problem ? [{ message: `${subject} ${problem}`, value: `${wanted}` }] : []
-}
-
-export const missingBackends = (ingress: Ingress, context: Context): Result =>
-  ingressBackendsOf(ingress).flatMap((backend) => backendProblems(backend, context))
 
 /** Canary Ingresses, and those that are chosen by further conditions, repeat a route on purpose. */
 const sharesRoutes = ({ metadata }: Ingress): boolean =>
   Object.keys(metadata.annotations ?? {}).some((key) => /\/(?:canary$|conditions\.|router\.entrypoints$)/.test(key))
+
+const ingressPathsOf = ({ spec }: Ingress) =>
+  (spec?.rules ?? []).flatMap(({ host = '*', http }) => (http?.paths ?? []).map((path) => ({ host, ...path })))
 
 function routesOf(ingress: Ingress) {
   const controller = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class']

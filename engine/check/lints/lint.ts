@@ -40,6 +40,8 @@ export interface Subjects {
   readonly HorizontalPodAutoscaler: HorizontalPodAutoscaler
   readonly Ingress: Ingress
   readonly Job: Job
+  /** A manifest of any kind, unless the API server rejected it. It may not have been validated. */
+  readonly Manifest: Manifest
   readonly NetworkPolicy: NetworkPolicy
   readonly PodDisruptionBudget: PodDisruptionBudget
   readonly Role: RoleObject
@@ -53,6 +55,7 @@ export interface Context {
   readonly scene: IndexedScene
   /** The stored object that the subject belongs to. */
   readonly object: KubeObject
+  readonly manifest: Manifest
   /** The object as the manifest has it, without defaults. */
   readonly source: JsonObject
   /** The Pod that the object creates, if it creates any. */

@@ -154,9 +154,10 @@ describe('no conclusions from guesses', () => {
     expect(messages({ ...scene, hasInferredNodes: true }, 'stuck-rollout')).toEqual([])
   })
 
-  test('an operator may create the Pods that a budget selects', () => {
+  test('an operator may create the Pods that a budget selects, unless it misspells a label of the input', () => {
     const text = `${example('budget-selects-no-pods')}---\n{apiVersion: example.com/v1, kind: Database, metadata: {name: db}}`
-    expect(messages(staticScene(text), 'budget-selects-no-pods')).toEqual([])
+    expect(messages(staticScene(text.replace('app: wbe', 'app: db')), 'budget-selects-no-pods')).toEqual([])
+    expect(messages(staticScene(text), 'budget-selects-no-pods')).toEqual([expect.stringContaining('app=wbe')])
   })
 
   test('a Service that was rejected is not also reported as missing', () => {

@@ -10,14 +10,14 @@ import { LIFECYCLE } from './lifecycle.ts'
 import type { Lint, Lints } from './lint.ts'
 import { NETWORK } from './network.ts'
 import { PERMISSIONS } from './permissions.ts'
-import { REFERENCES } from './references.ts'
+import { CONFIGURATION_REFERENCES, REFERENCES } from './references.ts'
 import { RESOURCES } from './resources.ts'
 import { SECURITY } from './security.ts'
 import { VOLUMES } from './volumes.ts'
 
 export const GROUPS: Readonly<Record<string, Lints>> = {
   availability: AVAILABILITY,
-  configuration: { ...CONFIGURATION, ...VOLUMES },
+  configuration: { ...CONFIGURATION, ...CONFIGURATION_REFERENCES, ...VOLUMES },
   images: IMAGES,
   lifecycle: LIFECYCLE,
   network: { ...NETWORK, ...REFERENCES },

@@ -1,11 +1,12 @@
 /** Lints about Services, Ingresses and NetworkPolicies. */
 
-import { selectsNothing } from './indexed-scene.ts'
-import { duplicateRoutes, missingBackends, uncoveredHosts } from './ingresses.ts'
+import { duplicateRoutes, uncoveredHosts } from './ingresses.ts'
 import type { Lints } from './lint.ts'
 import { blockedDns, unknownPeers } from './network-policies.ts'
-import { closedTargetPorts, undeclaredTargetPorts, unknownPortNames } from './service-ports.ts'
-import { formatSelector } from './wording.ts'
+import { missingBackends } from './references/checks.ts'
+import { blockedPorts, unknownPolicyPorts } from './references/policy-ports.ts'
+import { emptySelector } from './references/selectors.ts'
+import { closedTargetPorts, podsWithoutPort, undeclaredTargetPorts, unknownPortNames } from './service-ports.ts'
 
 export const NETWORK: Lints = {
   'closed-target-port': {
@@ -34,6 +35,14 @@ export const NETWORK: Lints = {
     field: 'spec.ports',
     check: unknownPortNames,
   },
+  'service-selects-other-pods': {
+    subject: 'Service',
+    description: 'A Service selects the Pods that have its target port, and also others that do not.',
+    why: 'Those Pods become endpoints too, so a share of the connections is refused.',
+    fix: 'Add a label to the selector that only the intended Pods have.',
+    field: 'spec.selector',
+    check: podsWithoutPort,
+  },
   'open-service': {
     subject: 'Service',
     description: 'A Service has type NodePort or LoadBalancer.',
@@ -51,7 +60,7 @@ export const NETWORK: Lints = {
     why: 'The Ingress controller answers requests for this route with an error, usually 503.',
     fix: 'Name a Service of the same namespace and one of its ports.',
     field: 'spec',
-    check: missingBackends,
+    check: (_, context) => missingBackends(context.manifest, context),
   },
   'duplicate-ingress-route': {
     formerName: 'taken-route',
@@ -86,9 +95,24 @@ export const NETWORK: Lints = {
     why: 'The policy has no effect: it neither isolates the intended Pods nor allows their traffic.',
     fix: "Use labels of the workload's Pod template in spec.podSelector, or remove the policy.",
     field: 'spec.podSelector',
-    check: ({ metadata: { namespace }, spec: { podSelector = {} } }, { scene }) =>
-      selectsNothing(scene, namespace, podSelector) &&
-      `spec.podSelector (${formatSelector(podSelector)}) matches no Pod in namespace "${namespace}"`,
+    check: (_, context) => emptySelector('policy')(context.manifest, context),
+  },
+  'unknown-policy-port': {
+    subject: 'NetworkPolicy',
+    description: 'A NetworkPolicy allows a port that its Pods do not have.',
+    why: 'The rule allows no traffic. A policy applies to the port of the Pod, not to that of its Service.',
+    fix: "Use the number or the name of a container's port.",
+    field: 'spec',
+    check: unknownPolicyPorts,
+  },
+  'blocked-port': {
+    subject: 'Manifest',
+    description:
+      'NetworkPolicies isolate Pods, and leave out a port to which a route, an Ingress, a webhook or a monitor sends traffic.',
+    why: 'The connections are dropped, so requests or scrapes time out.',
+    fix: "Add an ingress rule for the Pod's port.",
+    field: 'spec',
+    check: blockedPorts,
   },
   'blocked-dns': {
     formerName: 'forbidden-names',

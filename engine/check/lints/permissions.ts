@@ -4,8 +4,8 @@ import { type BindingObject, type PolicyRule, roleOf, ruleAllows } from '../../a
 import { editDistance } from '../../kubectl/suggest.ts'
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
-import { isInNeighbour } from './indexed-scene.ts'
 import type { Context, Lints, Problem, Result } from './lint.ts'
+import { missingRole, missingSubjects } from './references/checks.ts'
 import { joinNames, quote } from './wording.ts'
 
 type Rules = readonly PolicyRule[]
@@ -91,23 +91,6 @@ function publicSubjects(binding: BindingObject, context: Context): Result {
       message: `subject "${name}" grants ${roleRef.kind} "${roleRef.name}" to ${PUBLIC_SUBJECTS[name]}`,
       value: name,
     }))
-}
-
-/** Every cluster has these, whether or not the simulated one does. */
-const isDefaultRole = ({ kind, name }: BindingObject['roleRef']): boolean =>
-  name.startsWith('system:') ||
-  (kind === 'ClusterRole' ? /^(?:cluster-admin|admin|edit|view)$/ : /^extension-apiserver-authentication-reader$/).test(
-    name,
-  )
-
-function missingRole(binding: BindingObject, { scene }: Context): Result {
-  const { roleRef, metadata } = binding
-  if (isDefaultRole(roleRef) || roleOf(scene.world.server.store, binding)) return undefined
-  return (
-    !scene.isIncomplete(metadata.namespace) &&
-    !isInNeighbour(scene, roleRef.kind, roleRef.kind === 'Role' ? metadata.namespace : '', roleRef.name) &&
-    `roleRef names ${roleRef.kind} "${roleRef.name}", which is neither in the manifests nor a default role`
-  )
 }
 
 /** Resources that only exist for authorization. */
@@ -204,7 +187,16 @@ export const PERMISSIONS: Lints = {
     why: 'The API server accepts the binding, but it grants nothing until the role exists.',
     fix: 'Correct roleRef.kind and roleRef.name, or add the role to the manifests.',
     field: 'roleRef.name',
-    check: missingRole,
+    check: (binding, context) =>
+      !roleOf(context.scene.world.server.store, binding) && missingRole(context.manifest, context),
+  },
+  'missing-subject': {
+    subject: 'RoleBinding',
+    description: 'A binding names a ServiceAccount that does not exist.',
+    why: 'The API server accepts the binding, but the Pods that need the permissions do not get them.',
+    fix: 'Use the name and the namespace of the ServiceAccount that the Pods run as.',
+    field: 'subjects',
+    check: (_, context) => missingSubjects(context.manifest, context),
   },
   'unknown-resource': {
     subject: 'Role',

@@ -35,7 +35,11 @@ Some lints have a former name, which is accepted everywhere. In JSON output, the
 - Nothing follows from the behaviour of a stand-in image, from inferred nodes, or from objects that kubefold assumed to exist.
 - An object is not reported as missing if another application has it, if an operator may create it, or if a manifest of its namespace
   was rejected.
-- Addresses in variables and missing Gateways are only checked in a Flux or Argo CD environment. A Service is not reported as missing
+- The target of a route, webhook, binding, monitor, autoscaler or Certificate may be installed separately. It is reported as missing only
+  with evidence that it belongs in the input: a similar name or similar labels, the same name in another namespace or of a related kind,
+  a name of the same Helm release, an environment that declares others of its kind, or a cluster that \`cluster.existing\` describes.
+- The lints about ports in NetworkPolicies do not compare peers, because the Pods of a Gateway or of Prometheus are rarely in the input.
+- Addresses in variables are only checked in a Flux or Argo CD environment. A Service is not reported as missing
   there if a custom resource with a related name, or something that was not rendered, may create it in its namespace.
 - \`--static\` skips the lints that need running Pods, and adds a few whose problems a simulation reports as errors.
 `

@@ -1,77 +1,23 @@
-/** Lints about references to Services and Gateways: from routes, ServiceMonitors and environment variables. */
-import { type LabelSelector, matchesSelector } from '../../api/selector.ts'
-import type { Service } from '../../api/types.generated.ts'
-import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'
-import { groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
-import type { Manifest } from '../manifests/manifest.ts'
-import { GATEWAY_API, mapsAt, type RouteParent, routeBackendsOf, routeParentsOf } from '../manifests/routes.ts'
-import { didYouMean } from '../schema/did-you-mean.ts'
+/** Lints about edges of the graph of references that lead nowhere. */
 import { unknownAddresses } from './addresses.ts'
-import type { Context, Lints, Problem, Result } from './lint.ts'
-import type { Scene } from './scene.ts'
-import { lacksService, missingPort, serviceHint, serviceNamed, surroundingsOf } from './surroundings.ts'
-import { joinNames, quote, unique } from './wording.ts'
-
-function missingBackends(route: Manifest, { scene }: Context): Result {
-  return routeBackendsOf(route).flatMap(({ namespace, name, port }): readonly Problem[] => {
-    const subject = `backend Service ${namespace}/${name}`
-    if (lacksService(scene, namespace, name))
-      return [{ message: `${subject} is not in the manifests`, value: name, fix: serviceHint(scene, namespace, name) }]
-    const service = serviceNamed(scene, namespace, name)
-    const problem = service && typeof port === 'number' && missingPort(service, port)
-    return problem ? [{ message: `${subject} ${problem}`, value: `${port}` }] : []
-  })
-}
-
-function parentProblems(scene: Scene, { namespace, name, sectionName }: RouteParent): readonly Problem[] {
-  const { byKind, byNamespace } = surroundingsOf(scene)
-  const gateways = (byKind.get('Gateway') ?? []).filter((one) => groupOf(one) === GATEWAY_API)
-  const namesakes = gateways.filter((one) => nameOf(one) === name)
-  const parents = namesakes.filter((one) => namespaceOf(one) === namespace)
-  if (parents.length > 0) {
-    const listeners = parents.flatMap(({ object }) => mapsAt(object, 'spec', 'listeners')).map((one) => `${one.name}`)
-    if (typeof sectionName !== 'string' || listeners.length === 0 || listeners.includes(sectionName)) return []
-    const message = `Gateway ${namespace}/${name} has no listener "${sectionName}", only ${joinNames(unique(listeners).map(quote))}`
-    return [{ message, value: sectionName }]
-  }
-  const [elsewhere] = namesakes
-  const isKnown = scene.unrenderedIn?.(namespace).length === 0 && byNamespace.has(namespace) && !scene.hasUnreadInput
-  if (gateways.length === 0 || !(isKnown || (elsewhere && scene.unrenderedIn))) return []
-  const fix = elsewhere
-    ? `Set namespace: ${namespaceOf(elsewhere)} in the reference.`
-    : didYouMean(
-        name,
-        gateways.flatMap((one) => nameOf(one) ?? []),
-      )
-  return [{ message: `Gateway ${namespace}/${name} is not in the environment`, value: name, fix }]
-}
-
-const missingParents = (route: Manifest, { scene }: Context): Result =>
-  routeParentsOf(route).flatMap((one) => parentProblems(scene, one))
-
-function unknownMonitorPorts(monitor: Manifest, { scene }: Context): Result {
-  if (kindOf(monitor) !== 'ServiceMonitor' || groupOf(monitor) !== 'monitoring.coreos.com') return undefined
-  const at = (...path: readonly string[]) => jsonAtPath(monitor.object, 'spec', ...path)
-  const [matchLabels, names] = [at('selector', 'matchLabels'), at('namespaceSelector', 'matchNames')]
-  if (!isMap(matchLabels) || at('selector', 'matchExpressions') || at('namespaceSelector', 'any')) return undefined
-  const namespaces = isList(names) && names.length > 0 ? names : [namespaceOf(monitor)]
-  const services = surroundingsOf(scene)
-    .inventories.flatMap(({ all }) => all<Service>('Service'))
-    .filter(({ namespace }) => namespaces.includes(namespace))
-    .filter(({ object }) => matchesSelector({ matchLabels } as LabelSelector, object.metadata?.labels ?? {}))
-  const ports = services.flatMap(({ object }) => object.spec?.ports ?? []).flatMap(({ name }) => name ?? [])
-  const selected = joinNames(unique(services.map(({ name }) => quote(name))))
-  return mapsAt(monitor.object, 'spec', 'endpoints').flatMap(({ port }) => {
-    if (typeof port !== 'string' || services.length === 0 || ports.includes(port)) return []
-    const message = `port "${port}" is not the name of a port of the selected Service ${selected}`
-    return [{ message, value: port, fix: didYouMean(port, ports) }]
-  })
-}
+import type { Lints } from './lint.ts'
+import { missingCaSources, uncoveredServices } from './references/certificates.ts'
+import {
+  missingBackends,
+  missingCredentials,
+  missingIssuers,
+  missingParents,
+  missingScaleTargets,
+  missingWebhookServices,
+} from './references/checks.ts'
+import { unknownMonitorPorts } from './references/ports.ts'
+import { emptySelector } from './references/selectors.ts'
 
 export const REFERENCES: Lints = {
   'missing-route-backend': {
     subject: 'CustomResource',
-    description: 'A Gateway API route forwards to a Service or a Service port that does not exist.',
+    description:
+      'A Gateway API route forwards to a Service or a Service port that does not exist, or that no ReferenceGrant permits.',
     why: 'The Gateway answers requests for this rule with an error, usually 500.',
     fix: 'Name an existing Service and one of its ports in backendRefs.',
     field: 'spec.rules',
@@ -79,16 +25,23 @@ export const REFERENCES: Lints = {
   },
   'missing-route-parent': {
     subject: 'CustomResource',
-    description:
-      'A Gateway API route names a listener that its Gateway lacks, or a Gateway that its environment lacks.',
+    description: 'A Gateway API route names a Gateway that does not exist, or no listener of its Gateway accepts it.',
     why: 'The route is not attached to the Gateway, so it receives no traffic from it.',
     fix: "Name an existing Gateway and listener in parentRefs. The namespace defaults to the route's own.",
     field: 'spec.parentRefs',
     check: missingParents,
   },
+  'monitor-selects-nothing': {
+    subject: 'CustomResource',
+    description: 'A ServiceMonitor or PodMonitor selects no Service or Pod.',
+    why: 'Prometheus finds no target, so the metrics are missing and alerts on them never fire.',
+    fix: "Use labels of the Service in a ServiceMonitor, and of the Pod template in a PodMonitor. Only the monitor's namespace is searched by default.",
+    field: 'spec.selector',
+    check: emptySelector('monitor'),
+  },
   'unknown-monitor-port': {
     subject: 'CustomResource',
-    description: 'A ServiceMonitor uses a port name that none of the selected Services has.',
+    description: 'A ServiceMonitor or PodMonitor names a port that none of the selected Services or Pods has.',
     why: 'Prometheus finds no target for this endpoint, so its metrics are missing and alerts on them never fire.',
     fix: 'Use the name of a port of the Service, not of the container.',
     field: 'spec.endpoints',
@@ -102,5 +55,60 @@ export const REFERENCES: Lints = {
     fix: 'Correct the address, or deploy the Service to this environment.',
     field: 'env',
     check: unknownAddresses,
+  },
+}
+
+export const CONFIGURATION_REFERENCES: Lints = {
+  'missing-webhook-service': {
+    subject: 'Manifest',
+    description:
+      'An admission webhook, a conversion webhook or an APIService names a Service or a Service port that does not exist.',
+    why: 'The API server cannot call it, so matching requests fail, or are admitted unchecked.',
+    fix: 'Name an existing Service, its namespace and one of its ports. The port defaults to 443.',
+    field: 'webhooks',
+    check: missingWebhookServices,
+  },
+  'missing-ca-source': {
+    subject: 'Manifest',
+    description:
+      'The annotation that makes cert-manager inject a CA bundle names a Certificate or Secret that it cannot use.',
+    why: 'caBundle is not filled in, so the API server does not trust the webhook.',
+    fix: 'Name an existing Certificate as NAMESPACE/NAME.',
+    field: 'metadata.annotations',
+    check: missingCaSources,
+  },
+  'wrong-webhook-certificate': {
+    subject: 'Manifest',
+    description: 'The Certificate of a webhook or an APIService does not cover the DNS name of its Service.',
+    why: 'The API server rejects the certificate, so every call fails.',
+    fix: 'Add SERVICE.NAMESPACE.svc to the dnsNames of the Certificate.',
+    field: 'webhooks',
+    check: uncoveredServices,
+  },
+  'missing-issuer': {
+    subject: 'Manifest',
+    description: 'A Certificate, an Ingress or a Gateway names a cert-manager issuer that does not exist.',
+    why: 'The certificate is never issued, so its Secret is never created.',
+    fix: 'Name an Issuer of the same namespace, or a ClusterIssuer. The kind defaults to Issuer.',
+    field: 'spec.issuerRef',
+    check: missingIssuers,
+  },
+  'missing-credentials': {
+    subject: 'CustomResource',
+    description:
+      'A Gateway, an Issuer, a monitor, an ExternalSecret or a KEDA object names a Secret, a key or a source of credentials that it cannot use.',
+    why: 'Its controller cannot load the credentials, so the listener, issuer, scrape, Secret or trigger does not work.',
+    fix: 'Correct the name, or add the object to the same namespace.',
+    field: 'spec',
+    check: missingCredentials,
+  },
+  'missing-scale-target': {
+    subject: 'Manifest',
+    description:
+      'A HorizontalPodAutoscaler, VerticalPodAutoscaler or ScaledObject names a workload or a container that does not exist.',
+    why: 'The workload is not scaled, or the setting for the container has no effect.',
+    fix: 'Use the kind and name of a workload in the same namespace, and the names of its containers.',
+    field: 'spec',
+    check: missingScaleTargets,
   },
 }

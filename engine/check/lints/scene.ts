@@ -24,6 +24,12 @@ export interface Scene {
   readonly hasUnreadInput?: boolean
   /** Objects that share the cluster: those of other applications and of `cluster.existing`. */
   readonly neighbours?: readonly Inventory[]
+  /** The objects of `cluster.existing`. They are among the neighbours too. */
+  readonly existing?: Inventory
+  /** `cluster.existing` describes the whole cluster. */
+  readonly isClosed?: boolean
+  /** The manifests are what a chart renders. */
+  readonly isRelease?: boolean
   /** Only set for an application in an environment: the deployers to a namespace that were not rendered. */
   readonly unrenderedIn?: ((namespace: string) => readonly Manifest[]) | undefined
   readonly images?: ImageSettings

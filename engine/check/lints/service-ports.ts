@@ -3,6 +3,8 @@ import type { ConfigMap, Container, Pod, Service, ServicePort } from '../../api/
 import { machinesOf } from '../../cluster/network.ts'
 import type { World } from '../../cluster/world.ts'
 import { connect } from '../../node/network/trace.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import { conditionOf } from '../manifests/pod-problems.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { hasGuessedPorts } from './image-knowledge.ts'
@@ -94,4 +96,25 @@ export function undeclaredTargetPorts(service: Service, { scene }: Context): Res
     message: `it forwards to port ${joinNames(targets.map(String))}, but the selected Pods declare only containerPort ${joinNames(declared)}`,
     value: `${targets[0]}`,
   }
+}
+
+/** A Pod that lacks a named target port gets no traffic for it, so only numbers count. A canary runs the same program. */
+export function podsWithoutPort(service: Service, { scene }: Context): Result {
+  const pods = service.spec.clusterIP === 'None' ? [] : podsBehind(service, scene)
+  const programsOf = ({ spec }: Pod): readonly string[] =>
+    spec.containers.map(({ image, command, args }) => JSON.stringify([image?.replace(/[:@][^/]*$/, ''), command, args]))
+  const targets = (service.spec.ports ?? []).map(targetOf).filter((target) => typeof target === 'number')
+  const problems = (pods.length > 1 ? targets : []).flatMap((port) => {
+    const serving = pods.filter((pod) => declaredPorts(pod).some(({ containerPort }) => containerPort === port))
+    const programs = new Set(serving.map((pod) => programsOf(pod).join()))
+    const lacksPort = (pod: Pod): boolean =>
+      !allContainers(pod).some((one) => mentionsPort(one, port)) &&
+      !(declaredPorts(pod).length === 0 && programs.has(programsOf(pod).join())) &&
+      jsonAtPath(scene.entryOf(pod).object, 'spec', 'replicas') !== 0 &&
+      !isObservable(scene, pod)
+    return (serving.length > 0 ? pods.filter(lacksPort) : []).map((pod) => ({ pod, port }))
+  })
+  return [...groupBy(problems, ({ pod }) => kindAndName(scene.entryOf(pod).object))].map(([owner, same]) => ({
+    message: `it also selects the Pods of ${owner}, which do not declare its target port ${joinNames(unique(same.map(({ port }) => `${port}`)))}`,
+  }))
 }

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object.ts'
 import type { Service } from '../../api/types.generated.ts'
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
-import { generatedObjects } from '../cluster/generated-objects.ts'
+import { generatedObjects, isKnownProducer } from '../cluster/generated-objects.ts'
 import { mayCreate } from '../cluster/operators.ts'
 import { groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
@@ -41,13 +41,13 @@ export const serviceNamed = (scene: Scene, namespace: string, name: string): Ser
 const DEPLOYS = /\.fluxcd\.io$|^argoproj\.io Application/
 const SERVES_NOTHING = /(?:Policy|Schedule|Backup|Restore|Snapshot|Dashboard|ReplicationSource|ReplicationDestination)$/
 
-/** Operators name a Service after the custom resource or its kind, unless the resource spells the name out. */
-function mayCreateService(manifest: Manifest, service: string): boolean {
+/** Operators name an object after the custom resource or its kind, unless the resource spells the name out. */
+export function mayCreateNamed(manifest: Manifest, resource: string, wanted: string): boolean {
   const [group, kind, name = ''] = [groupOf(manifest), kindOf(manifest), nameOf(manifest)]
   if (DEPLOYS.test(group) || DEPLOYS.test(`${group} ${kind}`) || SERVES_NOTHING.test(kind)) return false
-  if (!mayCreate(manifest, 'services')) return false
-  const isRelated = service.includes(name) || name.includes(service) || service.startsWith(kind.toLowerCase())
-  return isRelated || JSON.stringify(manifest.object).includes(`"${service}"`)
+  if (!mayCreate(manifest, resource) || isKnownProducer(manifest)) return false
+  const isRelated = wanted.includes(name) || name.includes(wanted) || wanted.startsWith(kind.toLowerCase())
+  return isRelated || JSON.stringify(manifest.object).includes(`"${wanted}"`)
 }
 
 /** A chart may create any Service, but hardly one that is named after a workload which its release does not mention. */
@@ -69,7 +69,7 @@ export function lacksService(scene: IndexedScene, namespace: string, name: strin
   if (!scene.unrenderedIn) return knowsAllPods(scene, namespace)
   const nearby = surroundingsOf(scene).byNamespace.get(namespace) ?? []
   if (scene.unrenderedIn(namespace).some((one) => mayDeployService(scene, one, name))) return false
-  return knowsNamespace(scene, namespace) && !nearby.some((one) => mayCreateService(one, name))
+  return knowsNamespace(scene, namespace) && !nearby.some((one) => mayCreateNamed(one, 'services', name))
 }
 
 export function serviceHint(scene: Scene, namespace: string, name: string): string | undefined {

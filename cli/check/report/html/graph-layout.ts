@@ -50,8 +50,11 @@ function columnFinder({ edges }: ApplicationGraph, neighbours: Neighbours): (nod
     const { object, kind, isWorkload } = node
     if (isWorkload || incoming.get(object)?.some(({ relation }) => relation === 'scales')) return COLUMNS.workload
     if (kind === 'Gateway') return COLUMNS.gateway
-    if (kind === 'Ingress' || kind.endsWith('Route')) return COLUMNS.route
-    if (kind === 'Service' || outgoing.get(object)?.some(({ relation }) => relation !== 'uses')) return COLUMNS.service
+    const relations = outgoing.get(object)?.map(({ relation }) => relation) ?? []
+    if (kind === 'Ingress' || kind.endsWith('Route') || kind === 'ServiceMonitor' || relations.includes('calls'))
+      return COLUMNS.route
+    if (kind === 'Service' || relations.some((relation) => relation !== 'uses' && relation !== 'grants to'))
+      return COLUMNS.service
     const isCertificate = incoming.has(object) && neighbours(node).every((one) => one.kind === 'Ingress')
     return isCertificate ? COLUMNS.service : COLUMNS.dependency
   }

@@ -39,6 +39,9 @@ const wire = ({ relation, path }: GraphLayout['wires'][number]): ComponentChildr
 const WIRE_CLASSES = {
   'attaches to': 'traffic-line',
   'routes to': 'traffic-line',
+  calls: 'traffic-line',
+  scrapes: 'traffic-line',
+  'grants to': 'uses-line',
   selects: 'traffic-line',
   uses: 'uses-line',
   scales: 'policy-line',

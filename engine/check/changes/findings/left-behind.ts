@@ -1,6 +1,7 @@
 /** Objects that the new revision lacks and that stay in the cluster. They are notes, unless they act on the new revision's objects. */
 import { matchesSelector } from '../../../api/selector.ts'
-import type { HorizontalPodAutoscaler, Ingress, PodDisruptionBudget, Service } from '../../../api/types.generated.ts'
+import type { Ingress, PodDisruptionBudget, Service } from '../../../api/types.generated.ts'
+import { namedEdgesOf } from '../../graph/edges.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, kindOf, titleOf } from '../../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
@@ -28,9 +29,8 @@ const servesRequests: Harm = ({ workloads: [old] }, next) => {
 }
 
 const keepsScaling: Harm = (left, next) => {
-  const [autoscaler] = left.all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler')
-  const { kind = '', name = '' } = autoscaler?.object.spec?.scaleTargetRef ?? {}
-  const target = autoscaler && next.find(kind, autoscaler.namespace, name)
+  const [edge] = left.all('HorizontalPodAutoscaler').flatMap(({ manifest }) => namedEdgesOf(manifest, 'scale-target'))
+  const target = edge && next.find(edge.target.kind, edge.target.namespace, edge.target.name)
   return target && `it still sets the replicas of ${titleOf(target.manifest)}`
 }
 

@@ -1,9 +1,8 @@
 /** What the result of an application depends on, apart from its own objects. If that is the same in two revisions, so is the result. */
-import { type LabelSelector, matchesSelector } from '../../../api/selector.ts'
 import type { Service } from '../../../api/types.generated.ts'
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import type { ApplicationOptions } from '../../application.ts'
 import type { Environment } from '../../cluster/environment.ts'
 import { generatedObjects } from '../../cluster/generated-objects.ts'
@@ -11,8 +10,11 @@ import { describesCluster } from '../../cluster/plan.ts'
 import { backendsOf } from '../../cluster/selectors.ts'
 import { typeKeyOf } from '../../custom-resources/definitions.ts'
 import { candidatesFor } from '../../custom-resources/sources.ts'
+import { targetTitle } from '../../graph/edge.ts'
+import { edgesOf, isNamed, selectorEdgeOf } from '../../graph/edges.ts'
+import { lookupIn } from '../../graph/lookup.ts'
 import { builtInKindOf, kindOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
-import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
+import { type Entry, type Inventory, inventoryOf } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { claimsOf } from '../../manifests/references.ts'
 import type { Application } from '../../sources/application.ts'
@@ -46,12 +48,16 @@ const providersIn = memoize(({ manifests }: Inventory) => {
   )
 })
 
-/** The keys of the objects that these manifests name. */
+/** The keys of the objects that these manifests name: the targets of their edges, and what the names of other fields suggest. */
 function namesIn(manifests: readonly Manifest[]): readonly string[] {
   const { objects, hints } = needsOf(manifests.map(({ object }) => object))
+  const targets = manifests
+    .flatMap(edgesOf)
+    .filter(isNamed)
+    .map(({ target }) => targetTitle(target))
   const namespaces = manifests.filter((one) => builtInKindOf(one)?.namespaced).map(namespaceOf)
   const own = new Set(manifests.map(objectKey))
-  return [...new Set([...objects, ...hints, ...namespaces.map((name) => `Namespace ${name}`)])].filter(
+  return [...new Set([...targets, ...objects, ...hints, ...namespaces.map((name) => `Namespace ${name}`)])].filter(
     (key) => !own.has(key),
   )
 }
@@ -63,31 +69,37 @@ function named(keys: readonly string[], others: Inventory): readonly Manifest[] 
     .map(({ manifest }) => manifest)
 }
 
-/** Whether each selector of a Service, a budget or a policy still finds Pods, and the Services that a ServiceMonitor selects. */
+/** Whether each selector still finds Pods, and the ports of what a monitor selects. */
 function selected(own: Inventory, others: Inventory): readonly unknown[] {
-  const selectorsOf = (kind: string, field: string) =>
-    own.all(kind).flatMap(({ namespace, object }) => {
-      const selector = jsonAtPath(object, 'spec', field) as LabelSelector | undefined
-      return selector && own.selected(namespace, selector).length === 0 ? [{ namespace, selector }] : []
-    })
-  const monitored = own.manifests
-    .filter((one) => kindOf(one) === 'ServiceMonitor')
-    .map(({ object }) => jsonAtPath(object, 'spec', 'selector', 'matchLabels'))
-    .filter(isMap)
-  const isMonitored = (labels: Readonly<Record<string, string>> = {}): boolean =>
-    monitored.some((matchLabels) => matchesSelector({ matchLabels } as LabelSelector, labels))
+  const [inOwn, inOthers] = [lookupIn([own]), lookupIn([others])]
+  const portsOf = ({ manifest, object }: Entry): unknown =>
+    inOthers.workloadOf(manifest)?.spec.containers?.map(({ ports }) => ports) ?? jsonAtPath(object, 'spec', 'ports')
+  const edges = own.manifests
+    .flatMap((one) => selectorEdgeOf(one) ?? [])
+    .filter(({ purpose }) => purpose !== 'endpoints')
   return [
     own
       .all<Service>('Service')
       .filter((service) => backendsOf({ known: own }, service).length === 0)
       .map((service) => backendsOf({ known: others }, service).length > 0),
-    [...selectorsOf('PodDisruptionBudget', 'selector'), ...selectorsOf('NetworkPolicy', 'podSelector')].map(
-      ({ namespace, selector }) => others.selected(namespace, selector).length > 0,
+    edges.map((edge) =>
+      edge.purpose === 'monitor'
+        ? inOthers.selected(edge).map(portsOf)
+        : inOwn.selected(edge).length > 0 || inOthers.selected(edge).length > 0,
     ),
-    (monitored.length > 0 ? others.all<Service>('Service') : [])
-      .filter(({ object }) => isMonitored(object.metadata?.labels))
-      .map(({ object }) => object.spec?.ports),
   ]
+}
+
+/** They apply without being named: the grants for references to other namespaces, and the policies where the application sends traffic. */
+function permissionsFor({ manifests }: Inventory, others: Inventory): readonly Manifest[] {
+  const { siblings } = lookupIn([others])
+  const namespaces = manifests.flatMap(edgesOf).flatMap((edge) => {
+    if (!isNamed(edge)) return edge.purpose === 'monitor' ? (edge.namespaces ?? []) : []
+    return ['backend', 'credentials', 'webhook'].includes(edge.purpose) ? edge.target.namespace : []
+  })
+  return [...new Set(namespaces)].flatMap((namespace) =>
+    ['NetworkPolicy', 'ReferenceGrant'].flatMap((kind) => siblings({ kind, namespace })),
+  )
 }
 
 const sortedContents = (manifests: readonly Manifest[]): readonly JsonValue[] =>
@@ -103,7 +115,7 @@ function usedIn(own: Inventory, keys: readonly string[], others: Inventory): rea
     ({ object }) => object.metadata?.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true',
   )
   const unnamed = [...policies, ...classes].map(({ manifest }) => manifest)
-  return [sortedContents([...named(keys, others), ...unnamed]), selected(own, others)]
+  return [sortedContents([...named(keys, others), ...unnamed, ...permissionsFor(own, others)]), selected(own, others)]
 }
 
 const existingIn = memoize(({ existing }: Environment) => inventoryOf(existing))

@@ -10,7 +10,7 @@ import { storeOf, type World } from '../../../cluster/world.ts'
 import { INGRESSES } from '../../../controllers/ingress/ingress-class.ts'
 import { locationsOf } from '../../../controllers/ingress/routes.ts'
 import { getObject, listObjects, objectsByIndex } from '../../../etcd/store.ts'
-import { isList, jsonAtPath } from '../../../std/json-value.ts'
+import { routeRulesOf } from '../../graph/routes.ts'
 import { accepts, type Backend, isForMetrics } from '../../scenarios/routes.ts'
 
 /** A port of a Service, by its number or its name. */
@@ -57,19 +57,11 @@ const ingressAddresses = (ingress: Ingress): readonly Address[] =>
     return port === undefined ? [] : routeAddress(ingress, title.replace(/ \(\w+\)$/, ''), { ...target, port })
   })
 
-function listAt(value: unknown, ...path: readonly string[]): readonly unknown[] {
-  const list = jsonAtPath(value, ...path)
-  return isList(list) ? list : []
-}
-
 const httpRouteAddresses = (route: KubeObject): readonly Address[] =>
-  listAt(route, 'spec', 'rules').flatMap((rule) => {
-    const [backend, ...others] = listAt(rule, 'backendRefs') as readonly Partial<Target & { kind: string }>[]
-    const { kind = 'Service', namespace = route.metadata.namespace ?? 'default', name, port } = backend ?? {}
-    if (others.length > 0 || kind !== 'Service' || !name || !port) return []
-    const [host = '*'] = listAt(route, 'spec', 'hostnames')
-    const path = jsonAtPath(listAt(rule, 'matches')[0], 'path', 'value') ?? '/'
-    return routeAddress(route, `${host}${path}`, { namespace, name, port })
+  routeRulesOf(route).flatMap(({ backends: [backend], entries: [entry], isSplit }) => {
+    if (isSplit || !backend?.port) return []
+    const { namespace, name } = backend.target
+    return routeAddress(route, entry!, { namespace, name, port: backend.port.value })
   })
 
 export const routesOf = (object: KubeObject): readonly Address[] =>

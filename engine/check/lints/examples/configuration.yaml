@@ -139,3 +139,123 @@ spec:
   - name: web
     image: nginx:1.27
     volumeMounts: [] # fix: volumeMounts: [{name: config, mountPath: /etc/web}]
+### missing-webhook-service
+apiVersion: v1
+kind: Service
+metadata: {name: web, labels: {app: web}}
+spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: web
+webhooks:
+- name: web.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  clientConfig:
+    service: {name: web, namespace: default} # fix: service: {name: web, namespace: default, port: 80}
+### missing-ca-source
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata: {name: web}
+spec:
+  secretName: web-tls
+  dnsNames: [web.default.svc]
+  issuerRef: {name: ca}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: web
+  annotations:
+    cert-manager.io/inject-ca-from: shop/web # fix: cert-manager.io/inject-ca-from: default/web
+webhooks:
+- name: web.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  clientConfig:
+    service: {name: web, namespace: default, port: 80}
+### wrong-webhook-certificate
+apiVersion: v1
+kind: Pod
+metadata: {name: web, labels: {app: web}}
+spec:
+  containers: [{name: web, image: 'shop:1.0', volumeMounts: [{name: tls, mountPath: /tls}]}]
+  volumes: [{name: tls, secret: {secretName: web-tls}}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, labels: {app: web}}
+spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata: {name: web}
+spec:
+  secretName: web-tls
+  dnsNames: [web] # fix: dnsNames: [web, web.default.svc]
+  issuerRef: {name: ca}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: web
+  annotations:
+    cert-manager.io/inject-ca-from: default/web
+webhooks:
+- name: web.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  clientConfig:
+    service: {name: web, namespace: default, port: 80}
+### missing-issuer
+apiVersion: cert-manager.io/v1
+kind: ClusterIssuer
+metadata: {name: internal}
+spec: {selfSigned: {}}
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata: {name: web}
+spec:
+  secretName: web-tls
+  dnsNames: [shop.example]
+  issuerRef: {name: internal} # fix: issuerRef: {name: internal, kind: ClusterIssuer}
+### missing-credentials
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata: {name: web}
+spec:
+  secretName: web-tls
+  dnsNames: [shop.example]
+  issuerRef: {name: ca}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata: {name: public}
+spec:
+  gatewayClassName: envoy
+  listeners:
+  - name: https
+    port: 443
+    protocol: HTTPS
+    tls: {certificateRefs: [{name: web}]} # fix: tls: {certificateRefs: [{name: web-tls}]}
+### missing-scale-target
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: 'shop:1.0'}]}
+---
+apiVersion: autoscaling.k8s.io/v1
+kind: VerticalPodAutoscaler
+metadata: {name: web}
+spec:
+  targetRef:
+    apiVersion: apps/v1
+    kind: StatefulSet # fix: kind: Deployment
+    name: web

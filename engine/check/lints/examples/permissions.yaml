@@ -166,3 +166,16 @@ kind: Pod
 metadata: {name: archiver}
 spec:
   containers: [{name: manager, image: example/archiver:1.0}]
+### missing-subject
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: web}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: web}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+subjects:
+- kind: ServiceAccount
+  name: web
+  namespace: shop # fix: namespace: default

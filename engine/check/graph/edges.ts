@@ -1,0 +1,91 @@
+/** The edges that start at a manifest. Lints, the plan and the selection of `--base`, and the HTML report all read these. */
+import { memoize } from '../../std/cache.ts'
+import { groupOf, kindOf } from '../manifests/identity.ts'
+import { inventoryOf } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { allReferencesOf } from '../manifests/references.ts'
+import {
+  apiServiceEdges,
+  autoscalerEdges,
+  bindingEdges,
+  budgetEdges,
+  conversionEdges,
+  policyEdges,
+  serviceEdges,
+  statefulSetEdges,
+  webhookEdges,
+} from './built-in-edges.ts'
+import type { Edge, NamedEdge, Purpose, SelectorEdge } from './edge.ts'
+import {
+  annotatedIssuerEdges,
+  caSourceEdges,
+  certificateEdges,
+  externalSecretEdges,
+  issuerEdges,
+  monitorEdges,
+  scaledObjectEdges,
+  triggerAuthenticationEdges,
+  verticalAutoscalerEdges,
+} from './operator-edges.ts'
+import { gatewayEdges, ingressEdges, isRoute, routeEdges } from './routes.ts'
+
+type Reader = (from: Manifest) => readonly Edge[]
+
+/** By kind and API group. */
+const READERS: ReadonlyMap<string, readonly Reader[]> = new Map(
+  Object.entries({
+    'APIService.apiregistration.k8s.io': [apiServiceEdges, caSourceEdges],
+    'Certificate.cert-manager.io': [certificateEdges],
+    'ClusterRoleBinding.rbac.authorization.k8s.io': [bindingEdges],
+    'CustomResourceDefinition.apiextensions.k8s.io': [conversionEdges, caSourceEdges],
+    'ExternalSecret.external-secrets.io': [externalSecretEdges],
+    'Gateway.gateway.networking.k8s.io': [gatewayEdges, annotatedIssuerEdges],
+    'HorizontalPodAutoscaler.autoscaling': [autoscalerEdges],
+    'Ingress.networking.k8s.io': [ingressEdges, annotatedIssuerEdges],
+    'Issuer.cert-manager.io': [issuerEdges],
+    'MutatingWebhookConfiguration.admissionregistration.k8s.io': [webhookEdges, caSourceEdges],
+    'NetworkPolicy.networking.k8s.io': [policyEdges],
+    'PodDisruptionBudget.policy': [budgetEdges],
+    'PodMonitor.monitoring.coreos.com': [monitorEdges('Pod', 'podMetricsEndpoints')],
+    'RoleBinding.rbac.authorization.k8s.io': [bindingEdges],
+    'ScaledObject.keda.sh': [scaledObjectEdges],
+    'Service.': [serviceEdges],
+    'ServiceMonitor.monitoring.coreos.com': [monitorEdges('Service', 'endpoints')],
+    'StatefulSet.apps': [statefulSetEdges],
+    'TriggerAuthentication.keda.sh': [triggerAuthenticationEdges],
+    'ValidatingWebhookConfiguration.admissionregistration.k8s.io': [webhookEdges, caSourceEdges],
+    'VerticalPodAutoscaler.autoscaling.k8s.io': [verticalAutoscalerEdges],
+  }),
+)
+
+/** The edges that the cluster's planning does not read. They need no decoding, so they are cheap. */
+const declaredEdgesOf = memoize((manifest: Manifest): readonly Edge[] => {
+  const readers = isRoute(manifest) ? [routeEdges] : READERS.get(`${kindOf(manifest)}.${groupOf(manifest)}`)
+  return readers?.flatMap((read: Reader) => read(manifest)) ?? []
+})
+
+const dependencyEdgesOf = memoize((from: Manifest): readonly NamedEdge[] =>
+  allReferencesOf(inventoryOf([from])).map(({ kind, namespace, name, path, isOptional }) => ({
+    from,
+    purpose: 'dependency',
+    path,
+    target: { kind, namespace, name },
+    isOptional,
+  })),
+)
+
+export const isNamed = (edge: Edge): edge is NamedEdge => 'target' in edge
+
+export const edgesOf = (manifest: Manifest): readonly Edge[] => [
+  ...declaredEdgesOf(manifest),
+  ...dependencyEdgesOf(manifest),
+]
+
+export const namedEdgesOf = (manifest: Manifest, purpose: Purpose): readonly NamedEdge[] =>
+  purpose === 'dependency'
+    ? dependencyEdgesOf(manifest)
+    : declaredEdgesOf(manifest).filter((edge): edge is NamedEdge => edge.purpose === purpose)
+
+/** No kind has more than one. */
+export const selectorEdgeOf = (manifest: Manifest): SelectorEdge | undefined =>
+  declaredEdgesOf(manifest).find((edge): edge is SelectorEdge => !isNamed(edge))

@@ -1,0 +1,118 @@
+/** Follows edges to the objects of some inventories. Each inventory is indexed once, however many applications share it. */
+import { type Labels, matchesSelector } from '../../api/selector.ts'
+import { lazy, memoize } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
+import { type GeneratedObject, generatedObjects } from '../cluster/generated-objects.ts'
+import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
+import type { Entry, Inventory, Workload } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { SelectorEdge, Target } from './edge.ts'
+import { selectorEdgeOf } from './edges.ts'
+import { isLabels } from './fields.ts'
+
+/** A Service with its labels, or a workload with those of its Pods. */
+export type Labelled = Entry & { readonly labels: Labels }
+
+export interface Lookup {
+  readonly find: (target: Target) => readonly Manifest[]
+  /** The objects of any kind and namespace that have this name. */
+  readonly named: (name: string) => readonly Manifest[]
+  /** The objects of the target's kind in its namespace. */
+  readonly siblings: (target: Omit<Target, 'name'>) => readonly Manifest[]
+  readonly inNamespace: (namespace: string) => readonly Manifest[]
+  /** What operators create under the target's name. */
+  readonly generated: (target: Target) => readonly GeneratedObject[]
+  readonly selected: (edge: Pick<SelectorEdge, 'kind' | 'namespaces' | 'selector'>) => readonly Labelled[]
+  /** The workloads whose Pods the selector of a Service, a budget or a policy matches. */
+  readonly podsOf: (selecting: Manifest) => readonly Workload[]
+  readonly workloadOf: (manifest: Manifest) => Workload | undefined
+}
+
+/** Empty for a cluster-scoped object. Without its CRD, only the name of a custom kind tells its scope. */
+export const scopeOf = (manifest: Manifest): string =>
+  (builtInKindOf(manifest)?.namespaced ?? !/^Cluster[A-Z]|Class$/.test(kindOf(manifest))) ? namespaceOf(manifest) : ''
+
+export function labelsOf({ object }: Manifest): Labels {
+  const labels = jsonAtPath(object, 'metadata', 'labels')
+  return isLabels(labels) ? labels : {}
+}
+
+export const isOfKind = (manifest: Manifest, { kind, group }: Pick<Target, 'kind' | 'group'>): boolean =>
+  kindOf(manifest) === kind && (group === undefined || groupOf(manifest) === group)
+
+/** Groups the items when the first of them is asked for. */
+function indexOf<Item>(items: () => readonly Item[], keyOf: (item: Item) => string): (key: string) => readonly Item[] {
+  const index = lazy(() => groupBy(items(), keyOf))
+  return (key) => index().get(key) ?? []
+}
+
+function selectionIn(inventory: Inventory): Lookup['selected'] {
+  const services = lazy(() => inventory.all('Service').map((one) => ({ ...one, labels: labelsOf(one.manifest) })))
+  const withLabel = indexOf(
+    () => services().flatMap((service) => Object.entries(service.labels).map((label) => ({ service, label }))),
+    ({ label }) => label.join('='),
+  )
+  const podNamespaces = lazy(() => [...new Set(inventory.workloads.map(({ namespace }) => namespace))])
+  return ({ kind, namespaces, selector }) => {
+    if (kind === 'Pod') return (namespaces ?? podNamespaces()).flatMap((one) => inventory.selected(one, selector))
+    const [fewest] = Object.entries(selector.matchLabels ?? {})
+      .map((label) => withLabel(label.join('=')))
+      .sort((one, other) => one.length - other.length)
+    return (fewest?.map(({ service }) => service) ?? services()).filter(
+      ({ namespace, labels }) => (namespaces?.includes(namespace) ?? true) && matchesSelector(selector, labels),
+    )
+  }
+}
+
+const lookupOf = memoize((inventory: Inventory): Lookup => {
+  const manifests = (): readonly Manifest[] => inventory.manifests
+  const named = indexOf(manifests, (one) => nameOf(one) ?? '')
+  const ofKind = indexOf(manifests, (one) => `${kindOf(one)} ${scopeOf(one)}`)
+  const generated = indexOf(
+    () => generatedObjects(inventory.manifests),
+    ({ kind, name }) => `${kind} ${name}`,
+  )
+  const workloads = lazy(() => new Map(inventory.workloads.map((one) => [one.manifest, one])))
+  return {
+    named,
+    find: (target) => named(target.name).filter((one) => isOfKind(one, target) && scopeOf(one) === target.namespace),
+    siblings: (target) => ofKind(`${target.kind} ${target.namespace}`).filter((one) => isOfKind(one, target)),
+    inNamespace: indexOf(manifests, scopeOf),
+    generated: ({ kind, namespace, name }) =>
+      generated(`${kind} ${name}`).filter((one) => (one.namespace ?? namespace) === namespace),
+    selected: selectionIn(inventory),
+    podsOf: (selecting) => inventory.selected(namespaceOf(selecting), selectorEdgeOf(selecting)?.selector),
+    workloadOf: (manifest) => workloads().get(manifest),
+  }
+})
+
+/** An object that several of the inventories have is found once. */
+export function lookupIn(inventories: readonly Inventory[]): Lookup {
+  const lookups = inventories.map(lookupOf)
+  const merged =
+    <Key, Item>(method: (lookup: Lookup) => (key: Key) => readonly Item[], identityOf: (item: Item) => Manifest) =>
+    (key: Key): readonly Item[] => [
+      ...new Map(lookups.flatMap((one) => method(one)(key)).map((item) => [identityOf(item), item])).values(),
+    ]
+  const itself = (manifest: Manifest): Manifest => manifest
+  return {
+    find: merged((one) => one.find, itself),
+    named: merged((one) => one.named, itself),
+    siblings: merged((one) => one.siblings, itself),
+    inNamespace: merged((one) => one.inNamespace, itself),
+    generated: merged(
+      (one) => one.generated,
+      ({ from }) => from,
+    ),
+    selected: merged(
+      (one) => one.selected,
+      ({ manifest }) => manifest,
+    ),
+    podsOf: merged(
+      (one) => one.podsOf,
+      ({ manifest }) => manifest,
+    ),
+    workloadOf: (manifest) => lookups.map((one) => one.workloadOf(manifest)).find(Boolean),
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * The edges of Ingresses, Gateways and Gateway API routes.
+ *
+ * Upstream: sigs.k8s.io/gateway-api (apis/v1)
+ */
+import { groupOf, kindOf, namespaceOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { NamedEdge } from './edge.ts'
+import { type Field, fieldAt, itemsAt, naming, partAt, portAt, rootOf, textAt, textsAt } from './fields.ts'
+
+export const GATEWAY_API = 'gateway.networking.k8s.io'
+
+export const isRoute = (manifest: Manifest): boolean =>
+  groupOf(manifest) === GATEWAY_API && kindOf(manifest).endsWith('Route')
+
+/** A route whose parents are all Services belongs to a mesh, and has no clients outside the cluster. */
+export const isMeshRoute = (manifest: Manifest): boolean =>
+  isRoute(manifest) &&
+  itemsAt(rootOf(manifest.object), 'spec', 'parentRefs').every((parent) => textAt(parent, 'kind') === 'Service')
+
+export type Backend = Pick<NamedEdge, 'path' | 'target' | 'port'>
+
+/** References in the Gateway API default to the core group, a kind that depends on the field, and their own namespace. */
+const coreReference = (reference: Field, kind: string, namespace: string): readonly Backend[] =>
+  textAt(reference, 'group') || (textAt(reference, 'kind') ?? kind) !== kind
+    ? []
+    : naming(fieldAt(reference, 'name'), {
+        kind,
+        group: '',
+        namespace: textAt(reference, 'namespace') ?? namespace,
+      }).map((one) => ({ ...one, port: portAt(reference, 'port') }))
+
+export interface RouteRule {
+  /** Each host with each path. */
+  readonly entries: readonly string[]
+  /** The Services that get its requests. */
+  readonly backends: readonly Backend[]
+  /** The Services that get copies of them. */
+  readonly mirrors: readonly Backend[]
+  /** It lists several backends, of any kind and weight. */
+  readonly isSplit: boolean
+}
+
+/** @param route A manifest's object, or a stored one. */
+export function routeRulesOf(route: unknown): readonly RouteRule[] {
+  const root = rootOf(route)
+  const namespace = textAt(root, 'metadata', 'namespace') ?? 'default'
+  const hosts = textsAt(root, 'spec', 'hostnames')
+  const anyPath = textAt(root, 'kind') === 'HTTPRoute' ? '/' : ''
+  const services = (references: readonly Field[]): readonly Backend[] =>
+    references.flatMap((one) => coreReference(one, 'Service', namespace))
+  return itemsAt(root, 'spec', 'rules').map((rule) => {
+    const paths = itemsAt(rule, 'matches').map((match) => textAt(match, 'path', 'value') ?? anyPath)
+    const references = itemsAt(rule, 'backendRefs')
+    return {
+      entries: (hosts.length > 0 ? hosts : ['*']).flatMap((host) =>
+        (paths.length > 0 ? paths : [anyPath]).map((path) => host + path),
+      ),
+      backends: services(references.filter((one) => fieldAt(one, 'weight').value !== 0)),
+      mirrors: services(itemsAt(rule, 'filters').map((one) => fieldAt(one, 'requestMirror', 'backendRef'))),
+      isSplit: references.length > 1,
+    }
+  })
+}
+
+function parentEdges(from: Manifest, parent: Field): readonly NamedEdge[] {
+  const [group = GATEWAY_API, kind = 'Gateway'] = [textAt(parent, 'group'), textAt(parent, 'kind')]
+  if (group !== GATEWAY_API || kind !== 'Gateway') return []
+  const namespace = textAt(parent, 'namespace') ?? namespaceOf(from)
+  const parts = { listener: partAt(parent, 'sectionName'), port: portAt(parent, 'port') }
+  return naming(fieldAt(parent, 'name'), { kind, group, namespace }).map((one) => ({
+    ...one,
+    ...parts,
+    from,
+    purpose: 'parent',
+  }))
+}
+
+export const routeEdges = (from: Manifest): readonly NamedEdge[] => [
+  ...itemsAt(rootOf(from.object), 'spec', 'parentRefs').flatMap((parent) => parentEdges(from, parent)),
+  ...routeRulesOf(from.object).flatMap(({ backends, mirrors, entries }) =>
+    [...backends.map((one) => ({ ...one, entries })), ...mirrors].map(
+      (one): NamedEdge => ({ ...one, from, purpose: 'backend' }),
+    ),
+  ),
+]
+
+export const gatewayEdges = (from: Manifest): readonly NamedEdge[] =>
+  itemsAt(rootOf(from.object), 'spec', 'listeners')
+    .flatMap((listener) => itemsAt(listener, 'tls', 'certificateRefs'))
+    .flatMap((reference) => coreReference(reference, 'Secret', namespaceOf(from)))
+    .map((one) => ({ ...one, from, purpose: 'credentials' }))
+
+/** The AWS Load Balancer Controller takes such a backend from an annotation. */
+const ANNOTATION_BACKEND = 'use-annotation'
+
+export function ingressEdges(from: Manifest): readonly NamedEdge[] {
+  const spec = fieldAt(rootOf(from.object), 'spec')
+  const through = (backend: Field, entry: string): readonly NamedEdge[] => {
+    const port = portAt(backend, 'service', 'port', 'name') ?? portAt(backend, 'service', 'port', 'number')
+    if (port?.value === ANNOTATION_BACKEND) return []
+    return naming(fieldAt(backend, 'service', 'name'), {
+      kind: 'Service',
+      group: '',
+      namespace: namespaceOf(from),
+    }).map((one) => ({ ...one, from, purpose: 'backend', port, entries: [entry] }))
+  }
+  return [
+    ...through(fieldAt(spec, 'defaultBackend'), '*/'),
+    ...itemsAt(spec, 'rules').flatMap((rule) =>
+      itemsAt(rule, 'http', 'paths').flatMap((path) =>
+        through(fieldAt(path, 'backend'), (textAt(rule, 'host') ?? '*') + (textAt(path, 'path') ?? '/')),
+      ),
+    ),
+  ]
+}

@@ -1,0 +1,81 @@
+/**
+ * Checks the certificates with which cert-manager secures the Services that the API server calls.
+ *
+ * Upstream: cert-manager (pkg/controller/cainjector), k8s.io/apiserver (pkg/util/webhook)
+ */
+import { specOf } from '../../graph/built-in-edges.ts'
+import { type NamedEdge, targetTitle } from '../../graph/edge.ts'
+import { namedEdgesOf } from '../../graph/edges.ts'
+import { fieldAt, rootOf, textAt, textsAt } from '../../graph/fields.ts'
+import { CERT_MANAGER } from '../../graph/operator-edges.ts'
+import { placeText } from '../../manifests/finding.ts'
+import { groupOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Context, Problem, Result } from '../lint.ts'
+import type { Scene } from '../scene.ts'
+import { joinNames, quote } from '../wording.ts'
+import { checkEdges, isPlaceholder, notInInput } from './missing-targets.ts'
+import { problemAt, viewOf } from './view.ts'
+
+const ALLOW_INJECTION = `${CERT_MANAGER}/allow-direct-injection`
+
+function refusedInjection({ target, path }: NamedEdge, scene: Scene): readonly Problem[] {
+  const secrets = target.kind === 'Secret' ? viewOf(scene).cluster.find(target) : []
+  const allows = ({ object }: Manifest): boolean =>
+    textAt(rootOf(object), 'metadata', 'annotations', ALLOW_INJECTION) === 'true'
+  if (secrets.length === 0 || secrets.some(allows)) return []
+  return [
+    problemAt(
+      path,
+      `${targetTitle(target)} does not allow the injection of its CA`,
+      `Annotate the Secret with ${ALLOW_INJECTION}: "true".`,
+    ),
+  ]
+}
+
+const missingSources = checkEdges('ca-source', (edge) => `${edge.path.at(-1)}: ${notInInput(edge)}`, refusedInjection)
+
+export function missingCaSources(manifest: Manifest, context: Context): Result {
+  const malformed = namedEdgesOf(manifest, 'ca-source').find(
+    ({ target }) => target.namespace === '' && !isPlaceholder(target.name),
+  )
+  if (!malformed) return missingSources(manifest, context)
+  return problemAt(
+    malformed.path,
+    `${malformed.path.at(-1)}: "${malformed.target.name}" has no namespace`,
+    'Write it as NAMESPACE/NAME.',
+  )
+}
+
+const dnsNamesOf = (certificate: Manifest): readonly string[] => textsAt(specOf(certificate), 'dnsNames')
+
+/** In a certificate, a wildcard stands for exactly one label. */
+const covers = (name: string, host: string): boolean =>
+  isPlaceholder(name) || [host, host.replace(/^[^.]*/, '*')].includes(name.toLowerCase())
+
+/** The Certificates whose Secrets the Pods of a Service use. */
+function servedCertificates(scene: Scene, { target }: NamedEdge): readonly Manifest[] {
+  const { cluster } = viewOf(scene)
+  return cluster
+    .find(target)
+    .flatMap(cluster.podsOf)
+    .flatMap(({ manifest }) => namedEdgesOf(manifest, 'dependency'))
+    .flatMap((edge) => cluster.generated(edge.target))
+    .map(({ from }) => from)
+    .filter((one) => groupOf(one) === CERT_MANAGER)
+}
+
+/** The API server verifies the name `SERVICE.NAMESPACE.svc`. A Pod that holds a CA may issue its own certificate. */
+export function uncoveredServices(manifest: Manifest, { scene }: Context): Result {
+  if (namedEdgesOf(manifest, 'ca-source').length === 0) return undefined
+  if (fieldAt(specOf(manifest), 'insecureSkipTLSVerify').value === true) return undefined
+  return namedEdgesOf(manifest, 'webhook').flatMap((edge) => {
+    const host = `${edge.target.name}.${edge.target.namespace}.svc`
+    const served = servedCertificates(scene, edge)
+    const certificate = served.find((one) => fieldAt(specOf(one), 'isCA').value !== true)
+    if (!certificate || served.flatMap(dnsNamesOf).some((name) => covers(name, host))) return []
+    const details = [`Its dnsNames: ${joinNames(dnsNamesOf(certificate).map(quote)) || 'none'}`]
+    const fix = `Add "${host}" to spec.dnsNames (${placeText(certificate.placeOf(['spec', 'dnsNames']))}).`
+    return [problemAt(edge.path, `${titleOf(certificate)} is not valid for "${host}"`, fix, details)]
+  })
+}

@@ -1,0 +1,63 @@
+/** The checks of edges that name their target, one for each purpose. */
+import { memoize } from '../../../std/cache.ts'
+import { type NamedEdge, targetTitle } from '../../graph/edge.ts'
+import { isRoute } from '../../graph/routes.ts'
+import { pathText, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Context, Result } from '../lint.ts'
+import type { Scene } from '../scene.ts'
+import { missingGrant, refusedRoute } from './gateways.ts'
+import { checkEdges, notInInput } from './missing-targets.ts'
+import { missingContainers, missingKeys } from './parts.ts'
+import { missingServicePort } from './ports.ts'
+
+const backendOf = ({ from, target }: NamedEdge): string =>
+  `backend ${isRoute(from) ? targetTitle(target) : `Service "${target.name}"`}`
+
+export const missingBackends = checkEdges(
+  'backend',
+  (edge) => `${backendOf(edge)} is not in the manifests`,
+  (edge, scene) => [...missingServicePort(edge, scene, backendOf(edge)), ...missingGrant(edge, scene)],
+)
+
+export const missingParents = checkEdges(
+  'parent',
+  ({ target }) => `${targetTitle(target)} is not in the environment`,
+  refusedRoute,
+)
+
+export const missingWebhookServices = checkEdges('webhook', notInInput, (edge, scene) =>
+  missingServicePort(edge, scene, targetTitle(edge.target)),
+)
+
+export const missingGoverningService = checkEdges(
+  'governing-service',
+  ({ target }) => `spec.serviceName names Service "${target.name}", which is not in the manifests`,
+)
+
+export const missingRole = checkEdges(
+  'role',
+  ({ target }) => `roleRef names ${target.kind} "${target.name}", which is neither in the manifests nor a default role`,
+)
+
+export const missingSubjects = checkEdges('subject', (edge) => `subject ${notInInput(edge)}`)
+
+export const missingIssuers = checkEdges('issuer', notInInput)
+
+const atField = (edge: NamedEdge): string => `${pathText(edge.path)}: ${notInInput(edge)}`
+
+export const missingCredentials = checkEdges('credentials', atField, (edge, scene) => [
+  ...missingKeys(edge, scene),
+  ...missingGrant(edge, scene),
+])
+
+const missingWorkloads = checkEdges('scale-target', atField, missingContainers)
+
+const withMissingObjects = memoize(
+  ({ findings = [] }: Scene) =>
+    new Set(findings.filter(({ rule }) => rule === 'missing-object').map(({ object }) => object)),
+)
+
+/** Where a HorizontalPodAutoscaler certainly has no target, the planning of the cluster has reported it. */
+export const missingScaleTargets = (manifest: Manifest, context: Context): Result =>
+  !withMissingObjects(context.scene).has(titleOf(manifest)) && missingWorkloads(manifest, context)

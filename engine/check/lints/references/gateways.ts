@@ -1,0 +1,143 @@
+/**
+ * Whether a Gateway accepts a route, and whether a ReferenceGrant permits a reference to another namespace.
+ *
+ * Upstream: sigs.k8s.io/gateway-api (apis/v1: ParentReference, AllowedRoutes, Listener.Hostname, ReferenceGrant)
+ */
+import { matchesSelector } from '../../../api/selector.ts'
+import { type NamedEdge, targetTitle } from '../../graph/edge.ts'
+import { type Field, fieldAt, itemsAt, rootOf, selectorIn, textAt, textsAt } from '../../graph/fields.ts'
+import { labelsOf } from '../../graph/lookup.ts'
+import { GATEWAY_API, isMeshRoute } from '../../graph/routes.ts'
+import { groupOf, kindOf, namespaceOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Problem } from '../lint.ts'
+import type { Scene } from '../scene.ts'
+import { joinNames, quote, unique } from '../wording.ts'
+import { isPlaceholder } from './missing-targets.ts'
+import { hasUnseenObjects, isPlaced, problemAt, viewOf } from './view.ts'
+
+const NAME_LABEL = 'kubernetes.io/metadata.name'
+
+function allowsNamespace(scene: Scene, listener: Field, { from, target }: NamedEdge): boolean {
+  const [namespaces, name] = [fieldAt(listener, 'allowedRoutes', 'namespaces'), namespaceOf(from)]
+  const mode = textAt(namespaces, 'from') ?? 'Same'
+  if (!isPlaced(scene, from)) return true
+  if (mode !== 'Selector') return mode !== 'Same' || name === target.namespace
+  const selector = selectorIn(fieldAt(namespaces, 'selector'))
+  const defined = viewOf(scene).cluster.find({ kind: 'Namespace', group: '', namespace: '', name })
+  const keys = [
+    ...Object.keys(selector?.matchLabels ?? {}),
+    ...(selector?.matchExpressions ?? []).map(({ key }) => key),
+  ]
+  if (!selector || (defined.length === 0 && keys.some((key) => key !== NAME_LABEL))) return true
+  return matchesSelector(selector, Object.assign({}, ...defined.map(labelsOf), { [NAME_LABEL]: name }))
+}
+
+/** Implementations choose the kinds for their other protocols. */
+function allowsKind(listener: Field, kind: string): boolean {
+  const listed = itemsAt(listener, 'allowedRoutes', 'kinds').map((one) => textAt(one, 'kind'))
+  if (listed.length > 0) return listed.includes(kind)
+  const protocol = textAt(listener, 'protocol') ?? ''
+  return /^(?:HTTP|GRPC)Route$/.test(kind) ? !/^(?:TCP|TLS|UDP)$/.test(protocol) : protocol !== 'HTTP'
+}
+
+/** A wildcard stands for one label or more. */
+const covers = (pattern: string, host: string): boolean =>
+  pattern === host || (pattern.startsWith('*.') && host.endsWith(pattern.slice(1)))
+
+function sharesHostname(listener: Field, hosts: readonly string[]): boolean {
+  const own = textAt(listener, 'hostname')
+  if (!own || hosts.length === 0 || [own, ...hosts].some(isPlaceholder)) return true
+  return hosts.some((host) => covers(own, host) || covers(host, own))
+}
+
+interface Condition {
+  readonly isMet: (listener: Field) => boolean
+  /** Given the listeners that met the earlier conditions. */
+  readonly problem: (listeners: readonly Field[]) => Problem
+}
+
+const listed = (listeners: readonly Field[], field: string): string =>
+  joinNames(unique(listeners.map((one) => JSON.stringify(fieldAt(one, field).value ?? ''))))
+
+function conditionsOf(scene: Scene, edge: NamedEdge): readonly Condition[] {
+  const { from, listener: section, port, path } = edge
+  const [gateway, hosts] = [targetTitle(edge.target), textsAt(rootOf(from.object), 'spec', 'hostnames')]
+  const refusal = (listeners: readonly Field[], what: string): string =>
+    `${gateway} does not accept ${what} on listener ${listed(listeners, 'name')}`
+  return [
+    {
+      isMet: (one) => !section || textAt(one, 'name') === section.value,
+      problem: (all) =>
+        problemAt(section!.path, `${gateway} has no listener "${section!.value}", only ${listed(all, 'name')}`),
+    },
+    {
+      isMet: (one) => !port || fieldAt(one, 'port').value === port.value,
+      problem: (all) => problemAt(port!.path, `${refusal(all, `port ${port!.value}`)}, only ${listed(all, 'port')}`),
+    },
+    {
+      isMet: (one) => allowsKind(one, kindOf(from)),
+      problem: (all) =>
+        problemAt(
+          path,
+          refusal(all, `the kind ${kindOf(from)}`),
+          'Choose a listener whose protocol and allowedRoutes.kinds fit the route.',
+        ),
+    },
+    {
+      isMet: (one) => allowsNamespace(scene, one, edge),
+      problem: (all) =>
+        problemAt(
+          path,
+          refusal(all, `routes from namespace "${namespaceOf(from)}"`),
+          "Allow the namespace in the listener's allowedRoutes.namespaces. The default is the Gateway's own.",
+        ),
+    },
+    {
+      isMet: (one) => sharesHostname(one, hosts),
+      problem: (all) =>
+        problemAt(
+          ['spec', 'hostnames'],
+          `${refusal(all, `hostname ${joinNames(hosts.map(quote))}`)}, only ${listed(all, 'hostname')}`,
+          "Use a hostname that the listener's hostname matches.",
+        ),
+    },
+  ]
+}
+
+/** One listener that accepts the route is enough. Outside an environment, another application's Gateway only tells its listeners' names. */
+export function refusedRoute(edge: NamedEdge, scene: Scene): readonly Problem[] {
+  const { anywhere, cluster } = viewOf(scene)
+  let listeners = anywhere.find(edge.target).flatMap(({ object }) => itemsAt(rootOf(object), 'spec', 'listeners'))
+  if (listeners.length === 0) return []
+  const conditions = conditionsOf(scene, edge)
+  for (const { isMet, problem } of cluster.find(edge.target).length > 0 ? conditions : conditions.slice(0, 1)) {
+    if (!listeners.some(isMet)) return [problem(listeners)]
+    listeners = listeners.filter(isMet)
+  }
+  return []
+}
+
+function permits(grant: Manifest, { from, target }: NamedEdge): boolean {
+  const spec = fieldAt(rootOf(grant.object), 'spec')
+  const isSource = (one: Field): boolean =>
+    textAt(one, 'group') === GATEWAY_API &&
+    textAt(one, 'kind') === kindOf(from) &&
+    textAt(one, 'namespace') === namespaceOf(from)
+  const isTarget = (one: Field): boolean =>
+    !textAt(one, 'group') && textAt(one, 'kind') === target.kind && (textAt(one, 'name') ?? target.name) === target.name
+  return itemsAt(spec, 'from').some(isSource) && itemsAt(spec, 'to').some(isTarget)
+}
+
+/** A grant belongs to the owner of the target, so it is only missed where the input has the target. A mesh needs none. */
+export function missingGrant(edge: NamedEdge, scene: Scene): readonly Problem[] {
+  const { from, target, path } = edge
+  const { anywhere, cluster } = viewOf(scene)
+  if (groupOf(from) !== GATEWAY_API || target.namespace === namespaceOf(from) || isMeshRoute(from)) return []
+  if (!isPlaced(scene, from) || hasUnseenObjects(scene, target.namespace)) return []
+  if (cluster.find(target).length + cluster.generated(target).length === 0) return []
+  const grants = anywhere.siblings({ kind: 'ReferenceGrant', group: GATEWAY_API, namespace: target.namespace })
+  if (grants.some((grant) => permits(grant, edge))) return []
+  const fix = `Add a ReferenceGrant in namespace "${target.namespace}", from kind ${kindOf(from)} in namespace "${namespaceOf(from)}" to kind ${target.kind}.`
+  return [problemAt(path, `no ReferenceGrant permits the reference to ${targetTitle(target)}`, fix)]
+}

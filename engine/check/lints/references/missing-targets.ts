@@ -1,0 +1,165 @@
+/**
+ * Decides whether an edge that leads nowhere is a mistake. Its target may be installed separately, so it is only reported with evidence
+ * that the target should be in the input.
+ */
+import { memoize } from '../../../std/cache.ts'
+import { generatedObjects } from '../../cluster/generated-objects.ts'
+import { isAlwaysPresent } from '../../cluster/missing-objects.ts'
+import { possibleCreator } from '../../cluster/operators.ts'
+import { isDefaultRole } from '../../graph/built-in-edges.ts'
+import { type NamedEdge, type Purpose, type Target, targetTitle } from '../../graph/edge.ts'
+import { edgesOf, isNamed, namedEdgesOf } from '../../graph/edges.ts'
+import { isOfKind, labelsOf, scopeOf } from '../../graph/lookup.ts'
+import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { isMisspelling } from '../../manifests/similar-name.ts'
+import type { IndexedScene } from '../indexed-scene.ts'
+import type { Context, Problem } from '../lint.ts'
+import type { Scene } from '../scene.ts'
+import { lacksService, mayCreateNamed, serviceNamed } from '../surroundings.ts'
+import { hasUnseenObjects, isPlaced, problemAt, RELEASE_LABELS, viewOf } from './view.ts'
+
+export interface Evidence {
+  /** Why the target should be in the input. */
+  readonly reason?: string
+  readonly fix?: string
+}
+
+/** A variable that is replaced later. */
+export const isPlaceholder = (text: string): boolean => /[$<{]|^[A-Z_]+$/.test(text)
+
+const WORKLOAD_KIND = /^(?:Deployment|StatefulSet|DaemonSet|Rollout)$/
+
+/** `Issuer` and `ClusterIssuer`, or two kinds of workload. */
+const isConfusable = (one: string, other: string): boolean =>
+  one === `Cluster${other}` || other === `Cluster${one}` || (WORKLOAD_KIND.test(one) && WORKLOAD_KIND.test(other))
+
+/** An object with the same name, in another namespace or of a kind that is easily confused. */
+function namesake(scene: Scene, { from, target, purpose }: NamedEdge): Evidence | undefined {
+  const { own, cluster } = viewOf(scene)
+  // Many applications have a ServiceAccount, a Role or a Secret of the same name, each for its own use.
+  const lookup = /^(?:Service|Gateway|Cluster.*)$|Issuer$|Store$/.test(target.kind) ? cluster : own
+  const intended = new Set(namedEdgesOf(from, purpose).flatMap((edge) => lookup.find(edge.target)))
+  const others = lookup.named(target.name).filter((one) => !intended.has(one))
+  const confused = others.find(
+    (one) =>
+      isConfusable(kindOf(one), target.kind) && ['', target.namespace || namespaceOf(from)].includes(scopeOf(one)),
+  )
+  if (confused) return { fix: `The input has a ${kindOf(confused)} of that name. Correct the kind in the reference.` }
+  const moved = others.find((one) => isOfKind(one, target) && isPlaced(scene, one))
+  if (!moved || (!isPlaced(scene, from) && target.namespace === namespaceOf(from))) return undefined
+  return {
+    fix: `The input has it in namespace "${namespaceOf(moved)}". Correct the namespace of the ${target.kind} or of the reference.`,
+  }
+}
+
+/** Keyed by purpose and title. */
+const referencedIn = memoize((scene: Scene): ReadonlySet<string> => {
+  const edges = viewOf(scene).inventory.manifests.flatMap(edgesOf).filter(isNamed)
+  return new Set(edges.map(({ purpose, target }) => `${purpose} ${targetTitle(target)}`))
+})
+
+const extendsName = (long: string, short: string): boolean => long.startsWith(`${short}-`) || long.endsWith(`-${short}`)
+
+function misspelling(scene: Scene, { target }: NamedEdge): Evidence | undefined {
+  const names = viewOf(scene)
+    .cluster.siblings(target)
+    .flatMap((one) => nameOf(one) ?? [])
+  const meant = names.find((name) => isMisspelling(target.name, name))
+  return meant === undefined ? undefined : { fix: `Did you mean "${meant}"?` }
+}
+
+/** The same name with a prefix or a suffix, as kustomize and charts add them, on an object that nothing else uses in this way. */
+function renamed(scene: Scene, { target, purpose }: NamedEdge): Evidence | undefined {
+  const { own } = viewOf(scene)
+  const generated = generatedObjects(own.inNamespace(target.namespace)).filter(({ kind }) => kind === target.kind)
+  const meant = [...own.siblings(target).flatMap((one) => nameOf(one) ?? []), ...generated.map(({ name }) => name)]
+    .filter(
+      (name) => extendsName(name, target.name) || extendsName(target.name, name) || isMisspelling(name, target.name),
+    )
+    .find((name) => !referencedIn(scene).has(`${purpose} ${targetTitle({ ...target, name })}`))
+  return meant === undefined ? undefined : { fix: `Did you mean "${meant}"?` }
+}
+
+/** Users supply these to a chart, under a name that the chart proposes. */
+const SUPPLIED_BY_USERS = /^(?:Secret|Gateway|ClusterIssuer|.*Store)$/
+
+function sameRelease(scene: Scene, { from, target }: NamedEdge): Evidence | undefined {
+  const { own, inventory } = viewOf(scene)
+  if (!scene.isRelease || SUPPLIED_BY_USERS.test(target.kind) || inventory.workloads.length === 0) return undefined
+  if (
+    target.namespace !== '' &&
+    own.selected({ kind: 'Pod', namespaces: [target.namespace], selector: {} }).length === 0
+  )
+    return undefined
+  const releases = RELEASE_LABELS.flatMap((label) => labelsOf(from)[label] ?? [])
+  const isOwnName = [nameOf(from) ?? '', ...releases].some((name) => `${target.name}-`.startsWith(`${name}-`))
+  return isOwnName
+    ? { reason: 'Its name belongs to this release, and the chart does not render it with these values.' }
+    : undefined
+}
+
+function describedCluster(scene: IndexedScene, { from, target, purpose }: NamedEdge): Evidence | undefined {
+  const { kind, namespace, name } = target
+  if (kind === 'Service' && lacksService(scene, namespace, name)) return {}
+  if (purpose === 'role' && !scene.isIncomplete(namespaceOf(from))) return {}
+  if (scene.isClosed && namespace !== 'kube-system') return { reason: 'It is not in cluster.existing either.' }
+  const { cluster } = viewOf(scene)
+  if (!scene.unrenderedIn || namespace === 'kube-system') return undefined
+  const isDeclaredKind = purpose === 'parent' || purpose === 'issuer' || purpose === 'scale-target'
+  const others = isDeclaredKind ? cluster.siblings(target) : []
+  return others.length > 0
+    ? {
+        reason: `The environment has only ${others.slice(0, 3).map(titleOf).join(', ')}${others.length > 3 ? ' and others' : ''}.`,
+      }
+    : undefined
+}
+
+function mayBeCreated(scene: Scene, { from, target }: NamedEdge): boolean {
+  const { cluster, inventory } = viewOf(scene)
+  const resource = `${target.kind.toLowerCase()}s`
+  if (target.kind === 'Secret' && possibleCreator({ ...inventory, manifests: [] }, resource)) return true
+  return cluster.inNamespace(target.namespace).some((one) => one !== from && mayCreateNamed(one, resource, target.name))
+}
+
+function isPresent(scene: Scene, target: Target): boolean {
+  const { anywhere } = viewOf(scene)
+  if (anywhere.find(target).length > 0 || anywhere.generated(target).length > 0) return true
+  if (isDefaultRole(target) || isAlwaysPresent(target)) return true
+  return target.kind === 'Service' && serviceNamed(scene, target.namespace, target.name) !== undefined
+}
+
+function evidenceOf(scene: IndexedScene, edge: NamedEdge): Evidence | undefined {
+  const { target, isOptional } = edge
+  if (isOptional || scene.hasUnreadInput) return undefined
+  if (isPlaceholder(target.name) || isPlaceholder(target.namespace)) return undefined
+  const isCertain = target.kind === 'Service' && lacksService(scene, target.namespace, target.name)
+  const isOpen = !isCertain && (hasUnseenObjects(scene, target.namespace) || mayBeCreated(scene, edge))
+  if (isOpen) return misspelling(scene, edge) ?? (edge.purpose === 'parent' ? namesake(scene, edge) : undefined)
+  return (
+    misspelling(scene, edge) ??
+    namesake(scene, edge) ??
+    renamed(scene, edge) ??
+    describedCluster(scene, edge) ??
+    sameRelease(scene, edge)
+  )
+}
+
+function missingTarget(scene: IndexedScene, edge: NamedEdge, message: string): readonly Problem[] {
+  const evidence = evidenceOf(scene, edge)
+  return evidence ? [problemAt(edge.path, message, evidence.fix, evidence.reason ? [evidence.reason] : [])] : []
+}
+
+export const notInInput = ({ target }: NamedEdge): string => `${targetTitle(target)} is not in the manifests`
+
+/** A check for all edges of a purpose: the target is missing, or `inspect` finds that it lacks a part. */
+export const checkEdges =
+  (
+    purpose: Purpose,
+    messageOf: (edge: NamedEdge) => string,
+    inspect: (edge: NamedEdge, scene: IndexedScene) => readonly Problem[] = () => [],
+  ) =>
+  (manifest: Manifest, { scene }: Context): readonly Problem[] =>
+    namedEdgesOf(manifest, purpose).flatMap((edge) =>
+      isPresent(scene, edge.target) ? inspect(edge, scene) : missingTarget(scene, edge, messageOf(edge)),
+    )

@@ -1,0 +1,51 @@
+/** The containers of workloads and the keys of Secrets that edges name. */
+import { isMap } from '../../../std/json-value.ts'
+import { type NamedEdge, type Part, targetTitle } from '../../graph/edge.ts'
+import { containersOf } from '../../manifests/inventory.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { didYouMean } from '../../schema/did-you-mean.ts'
+import type { Problem } from '../lint.ts'
+import type { Scene } from '../scene.ts'
+import { joinNames, quote, unique } from '../wording.ts'
+import { isInjected } from './ports.ts'
+import { problemAt, viewOf } from './view.ts'
+
+const missingParts = (
+  { target }: NamedEdge,
+  what: string,
+  parts: readonly Part[],
+  names: readonly string[],
+): readonly Problem[] =>
+  parts
+    .filter(({ value }) => names.length > 0 && !names.includes(value))
+    .map(({ value, path }) =>
+      problemAt(
+        path,
+        `${targetTitle(target)} has no ${what} "${value}", only ${joinNames(unique(names).map(quote))}`,
+        didYouMean(value, names),
+      ),
+    )
+
+export function missingContainers(edge: NamedEdge, scene: Scene): readonly Problem[] {
+  const { cluster } = viewOf(scene)
+  const workloads = cluster.find(edge.target).flatMap((one) => cluster.workloadOf(one) ?? [])
+  const names = workloads.flatMap(containersOf).map(({ container }) => container.name)
+  return missingParts(
+    edge,
+    'container',
+    (edge.containers ?? []).filter(({ value }) => !isInjected(value)),
+    names,
+  )
+}
+
+const keysOf = ({ object: { data, stringData } }: Manifest): readonly string[] =>
+  [data, stringData].flatMap((values) => (isMap(values) ? Object.keys(values) : []))
+
+/** A Secret without data is filled in at run time. */
+export function missingKeys(edge: NamedEdge, scene: Scene): readonly Problem[] {
+  const { cluster } = viewOf(scene)
+  const generated = cluster.generated(edge.target)
+  if (edge.isOptional || generated.some(({ keys }) => !keys)) return []
+  const names = [...cluster.find(edge.target).flatMap(keysOf), ...generated.flatMap(({ keys = [] }) => keys)]
+  return missingParts(edge, 'key', edge.keys ?? [], names)
+}

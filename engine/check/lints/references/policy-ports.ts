@@ -1,0 +1,200 @@
+/**
+ * Compares the ports in NetworkPolicies with those of their Pods, and with those to which the input sends traffic. A policy sees the
+ * port of the Pod, after the Service has translated it. Peers are not compared: where a Gateway or Prometheus runs is rarely in the input.
+ */
+import { matchesSelector } from '../../../api/selector.ts'
+import type { ContainerPort, NetworkPolicy, NetworkPolicyPort, Service } from '../../../api/types.generated.ts'
+import { memoize } from '../../../std/cache.ts'
+import type { Port } from '../../graph/edge.ts'
+import { namedEdgesOf, selectorEdgeOf } from '../../graph/edges.ts'
+import { placeText } from '../../manifests/finding.ts'
+import { type FieldPath, groupOf, kindOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import { type Entry, inventoryOf, type Workload } from '../../manifests/inventory.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Context, Problem, Result } from '../lint.ts'
+import { admitsOnlyPods } from '../network-policies.ts'
+import type { Scene } from '../scene.ts'
+import { joinNames, unique } from '../wording.ts'
+import { containerPortsOf, isInjected, isPort, portText, scrapedWorkloads } from './ports.ts'
+import { hasUnseenObjects, problemAt, viewOf } from './view.ts'
+
+const decodedOf = memoize((manifest: Manifest) => inventoryOf([manifest]).all(kindOf(manifest))[0])
+
+const servicePortsOf = (service: Manifest): NonNullable<Service['spec']['ports']> =>
+  (decodedOf(service)?.object as Partial<Service> | undefined)?.spec?.ports ?? []
+
+/** A named port that the Pods lack gets no traffic. */
+function portOn(
+  workload: Workload,
+  target: Port,
+  protocol: ContainerPort['protocol'] = 'TCP',
+): ContainerPort | undefined {
+  const declared = containerPortsOf(workload).find((one) => isPort(one, target) && (one.protocol ?? 'TCP') === protocol)
+  return declared ?? (typeof target === 'number' ? { containerPort: target, protocol } : undefined)
+}
+
+function allows({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, one: ContainerPort): boolean {
+  if (protocol !== (one.protocol ?? 'TCP')) return false
+  if (typeof port === 'number') return port <= one.containerPort && one.containerPort <= (endPort ?? port)
+  return port === undefined || port === one.name
+}
+
+const restrictsIngress = ({ spec }: NetworkPolicy): boolean =>
+  !spec?.policyTypes?.length || spec.policyTypes.includes('Ingress')
+
+function ingressPoliciesOf(scene: Scene, { namespace, labels }: Workload): readonly Entry<NetworkPolicy>[] {
+  return viewOf(scene)
+    .anywhere.siblings({ kind: 'NetworkPolicy', group: 'networking.k8s.io', namespace })
+    .filter((one) => matchesSelector(selectorEdgeOf(one)?.selector, labels))
+    .flatMap((one) => (decodedOf(one) as Entry<NetworkPolicy> | undefined) ?? [])
+    .filter(({ object }) => restrictsIngress(object))
+}
+
+const isOpen = (policies: readonly Entry<NetworkPolicy>[], port: ContainerPort): boolean =>
+  policies.some(({ object }) =>
+    object.spec?.ingress?.some(({ ports = [] }) => ports.length === 0 || ports.some((one) => allows(one, port))),
+  )
+
+/** The policies of Cilium, Calico and the cluster's administrator can allow more. */
+const isOtherPolicy = (one: Manifest): boolean =>
+  kindOf(one).endsWith('NetworkPolicy') && groupOf(one) !== 'networking.k8s.io'
+
+interface Traffic {
+  readonly path: FieldPath
+  readonly workload: Workload
+  readonly port: ContainerPort
+}
+
+function trafficFrom(scene: Scene, source: Manifest): readonly Traffic[] {
+  const { cluster } = viewOf(scene)
+  const to = (
+    path: FieldPath,
+    workloads: readonly Workload[],
+    target: Port,
+    protocol?: ContainerPort['protocol'],
+  ): readonly Traffic[] =>
+    workloads.flatMap((workload) => {
+      const port = portOn(workload, target, protocol)
+      return port ? [{ path, workload, port }] : []
+    })
+  const through = (
+    service: Manifest,
+    { value, path }: { readonly value: Port; readonly path: FieldPath },
+  ): readonly Traffic[] =>
+    servicePortsOf(service)
+      .filter(
+        ({ name, port, protocol }) =>
+          (name === value || port === value) && (protocol === 'UDP') === (kindOf(source) === 'UDPRoute'),
+      )
+      .flatMap(({ port, targetPort, protocol }) => to(path, cluster.podsOf(service), targetPort || port, protocol))
+  const monitor = selectorEdgeOf(source)
+  return [
+    ...[...namedEdgesOf(source, 'backend'), ...namedEdgesOf(source, 'webhook')].flatMap(({ target, port }) =>
+      port ? cluster.find(target).flatMap((service) => through(service, port)) : [],
+    ),
+    ...(monitor?.ports ?? []).flatMap((port) =>
+      port.of === 'Service'
+        ? cluster.selected(monitor!).flatMap(({ manifest }) => through(manifest, port))
+        : to(port.path, scrapedWorkloads(cluster, monitor!), port.value),
+    ),
+  ]
+}
+
+export function blockedPorts(source: Manifest, { scene }: Context): Result {
+  const { cluster, anywhere } = viewOf(scene)
+  return trafficFrom(scene, source).flatMap(({ path, workload, port }): readonly Problem[] => {
+    const { namespace, manifest, spec } = workload
+    const policies = ingressPoliciesOf(scene, workload)
+    if (policies.length === 0 || spec.hostNetwork || isOpen(policies, port) || hasUnseenObjects(scene, namespace))
+      return []
+    const isolating = policies.filter(({ manifest, name }) => cluster.named(name).includes(manifest))
+    if (isolating.length === 0 || [namespace, 'default', ''].flatMap(anywhere.inNamespace).some(isOtherPolicy))
+      return []
+    // The lint blocked-webhook reports this.
+    if (kindOf(source).endsWith('WebhookConfiguration') && admitsOnlyPods(policies.map(({ object }) => object)))
+      return []
+    const nearest = (isolating.find(({ object }) => object.spec?.ingress?.length) ?? isolating[0]!).manifest
+    const message = `it sends traffic to port ${portText(port)} of ${titleOf(manifest)}, which ${titleOf(nearest)} does not allow`
+    const rule = `{ports: [{port: ${port.name ?? port.containerPort}${port.protocol === 'UDP' ? ', protocol: UDP' : ''}}]}`
+    const fix = `Add the rule ${rule} to spec.ingress of the policy (${placeText(nearest.placeOf(['spec', 'ingress']))}), with the sender in "from".`
+    return [problemAt(path, message, fix)]
+  })
+}
+
+/** Declaring a port is optional, so one that occurs anywhere in the Pod's containers may be in use. */
+function mayHave(workload: Workload, rule: NetworkPolicyPort): boolean {
+  const ports = containerPortsOf(workload)
+  if (ports.some((one) => allows(rule, one))) return true
+  if (typeof rule.port !== 'number') return false
+  const others = (workload.spec.containers ?? []).map(({ ports: _, ...container }) => container)
+  return ports.length === 0 || JSON.stringify(others).split(/\D+/).includes(`${rule.port}`)
+}
+
+/** The ports of the Pods that Services forward to, each with the port of its Service. */
+function servedPorts(
+  scene: Scene,
+  workload: Workload,
+): readonly { readonly port: ContainerPort; readonly front: number }[] {
+  return viewOf(scene)
+    .cluster.siblings({ kind: 'Service', group: '', namespace: workload.namespace })
+    .filter((service) => matchesSelector(selectorEdgeOf(service)?.selector, workload.labels))
+    .flatMap(servicePortsOf)
+    .flatMap(({ port: front, targetPort, protocol }) => {
+      const port = portOn(workload, targetPort || front, protocol)
+      return port ? [{ port, front }] : []
+    })
+}
+
+/** Allowing a spare port is harmless, so a number is only reported while a port that the Pods use is closed. */
+function unknownPort(
+  scene: Scene,
+  workloads: readonly Workload[],
+  [rule, path]: readonly [NetworkPolicyPort, FieldPath],
+  isClosed: (workload: Workload, port: ContainerPort) => boolean,
+): readonly Problem[] {
+  const { port, protocol = 'TCP' } = rule
+  if (port === undefined || workloads.length === 0 || isInjected(port) || workloads.some((one) => mayHave(one, rule)))
+    return []
+  const served = workloads.flatMap((workload) => servedPorts(scene, workload).map((one) => ({ ...one, workload })))
+  if (served.some((one) => allows(rule, one.port))) return []
+  const declared = workloads.flatMap((workload) =>
+    containerPortsOf(workload).map((one) => ({ workload, port: one, front: 0 })),
+  )
+  const closed = (served.length > 0 ? served : declared).filter((one) => isClosed(one.workload, one.port))
+  if (closed.length === 0 && typeof port === 'number') return []
+  const meant = closed.find(({ front }) => front === port)?.port
+  const message = `a rule allows port ${JSON.stringify(port)} (${protocol}), which no Pod of ${joinNames(workloads.map(({ manifest }) => titleOf(manifest)))} has`
+  const details = [`The Pods declare ${joinNames(unique(declared.map((one) => portText(one.port)))) || 'no ports'}.`]
+  const fix =
+    meant && `Use port ${meant.containerPort}. ${port} is the port of the Service, and a policy sees that of the Pod.`
+  return [problemAt([...path, 'port'], message, fix, details)]
+}
+
+export function unknownPolicyPorts({ spec }: NetworkPolicy, { scene, manifest }: Context): Result {
+  const { cluster } = viewOf(scene)
+  const namespaces = [namespaceOf(manifest)]
+  const isBroad = (selector: NetworkPolicy['spec']['podSelector']): boolean =>
+    Object.keys(selector?.matchLabels ?? {}).length === 0
+  const placed = (ports: readonly NetworkPolicyPort[] = [], ...path: FieldPath) =>
+    ports.map((port, index) => [port, ['spec', ...path, 'ports', index]] as const)
+  const selected = isBroad(spec.podSelector) && scene.isIncomplete(namespaces[0]) ? [] : cluster.podsOf(manifest)
+  const ingress = (spec.ingress ?? [])
+    .flatMap(({ ports }, index) => placed(ports, 'ingress', index))
+    .flatMap((one) =>
+      unknownPort(scene, selected, one, (workload, port) => !isOpen(ingressPoliciesOf(scene, workload), port)),
+    )
+  const egress = (spec.egress ?? []).flatMap(({ to = [], ports = [] }, index) => {
+    const peers = to.map(({ podSelector, namespaceSelector }) =>
+      namespaceSelector || isBroad(podSelector)
+        ? []
+        : cluster.selected({ kind: 'Pod', namespaces, selector: podSelector! }),
+    )
+    if (peers.some(({ length }) => length === 0)) return []
+    const workloads = unique(peers.flat().flatMap((one) => cluster.workloadOf(one.manifest) ?? []))
+    const isUseless = !ports.some((rule) => workloads.some((workload) => mayHave(workload, rule)))
+    return isUseless
+      ? placed(ports, 'egress', index).flatMap((one) => unknownPort(scene, workloads, one, () => true))
+      : []
+  })
+  return [...ingress, ...egress]
+}

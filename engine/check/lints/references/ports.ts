@@ -1,0 +1,91 @@
+/** The ports of Services and containers that edges lead to. */
+import type { ContainerPort, Service } from '../../../api/types.generated.ts'
+import type { NamedEdge, Port, ScrapedPort, SelectorEdge } from '../../graph/edge.ts'
+import { selectorEdgeOf } from '../../graph/edges.ts'
+import type { Labelled, Lookup } from '../../graph/lookup.ts'
+import { containersOf, type Workload } from '../../manifests/inventory.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { didYouMean } from '../../schema/did-you-mean.ts'
+import type { Context, Problem, Result } from '../lint.ts'
+import type { Scene } from '../scene.ts'
+import { missingPort, serviceNamed } from '../surroundings.ts'
+import { joinNames, quote, unique } from '../wording.ts'
+import { problemAt, viewOf } from './view.ts'
+
+export const containerPortsOf = (workload: Workload): readonly ContainerPort[] =>
+  containersOf(workload).flatMap(({ container }) => container.ports ?? [])
+
+export const isPort = ({ name, containerPort }: ContainerPort, port: Port): boolean =>
+  name === port || containerPort === port
+
+/** `8080 ("http")` */
+export const portText = ({ name, containerPort }: ContainerPort): string =>
+  name ? `${containerPort} ("${name}")` : `${containerPort}`
+
+export const servicePortsOf = ({ object }: Labelled): NonNullable<Service['spec']['ports']> =>
+  (object as Partial<Service>).spec?.ports ?? []
+
+/** The containers and ports that service meshes and similar webhooks add to Pods. */
+export const isInjected = (name: Port): boolean =>
+  typeof name === 'number'
+    ? [4191, 15020, 15021, 15090].includes(name)
+    : /istio|envoy|linkerd|dapr|vault-agent|consul-/.test(name)
+
+/** @param subject How the message names the Service. */
+export function missingServicePort({ target, port }: NamedEdge, scene: Scene, subject: string): readonly Problem[] {
+  const service = serviceNamed(scene, target.namespace, target.name)
+  const problem = service && port && missingPort(service, port.value)
+  if (!problem) return []
+  const meant = service.spec?.ports?.find(({ targetPort }) => targetPort === port.value)
+  const fix =
+    meant && `Use port ${meant.port}. ${JSON.stringify(port.value)} is its targetPort, which is the port of the Pods.`
+  return [problemAt(port.path, `${subject} ${problem}`, fix)]
+}
+
+/** The workloads that a monitor scrapes, directly or behind its Services. */
+export const scrapedWorkloads = (lookup: Lookup, edge: SelectorEdge): readonly Workload[] =>
+  unique(
+    lookup
+      .selected(edge)
+      .flatMap(({ manifest }) =>
+        edge.kind === 'Service' ? lookup.podsOf(manifest) : (lookup.workloadOf(manifest) ?? []),
+      ),
+  )
+
+function unknownServicePort(services: readonly Labelled[], { value, path }: ScrapedPort): readonly Problem[] {
+  const ports = services.flatMap(servicePortsOf)
+  const names = unique(ports.flatMap(({ name }) => name ?? []))
+  if (names.includes(`${value}`)) return []
+  const selected = joinNames(unique(services.map(({ name }) => quote(name))))
+  const meant = ports.find(({ port, targetPort }) => [`${port}`, `${targetPort}`].includes(`${value}`))?.name
+  const details = [
+    names.length > 0 ? `Its ports are named ${joinNames(names.map(quote))}.` : 'Its ports have no names.',
+  ]
+  const fix = meant ? `Did you mean "${meant}"?` : didYouMean(`${value}`, names)
+  return [
+    problemAt(path, `port "${value}" is not the name of a port of the selected Service ${selected}`, fix, details),
+  ]
+}
+
+function unknownContainerPort(workloads: readonly Workload[], { value, path }: ScrapedPort): readonly Problem[] {
+  const ports = workloads.flatMap(containerPortsOf)
+  if (workloads.length === 0 || isInjected(value) || ports.some((one) => isPort(one, value))) return []
+  const message = `${path.at(-1)} ${JSON.stringify(value)} is not a port that the Pods of ${joinNames(workloads.map(({ name }) => quote(name)))} declare`
+  const details = [`They declare ${joinNames(unique(ports.map(portText))) || 'no ports'}.`]
+  return [problemAt(path, message, 'Use a port that a container declares, or declare this one.', details)]
+}
+
+/** A monitor for the whole cluster also selects objects that the input does not have, unless it names its own release. */
+export function unknownMonitorPorts(monitor: Manifest, { scene }: Context): Result {
+  const edge = selectorEdgeOf(monitor)
+  if (edge?.purpose !== 'monitor') return undefined
+  const isSpecific = Object.keys(edge.selector.matchLabels ?? {}).length > 0
+  if (edge.namespaces ? !isSpecific && !scene.isRelease : !isSpecific || !scene.isRelease) return undefined
+  const { anywhere } = viewOf(scene)
+  const selected = anywhere.selected(edge)
+  return (selected.length > 0 ? (edge.ports ?? []) : []).flatMap((port) =>
+    port.of === 'Service'
+      ? unknownServicePort(selected, port)
+      : unknownContainerPort(scrapedWorkloads(anywhere, edge), port),
+  )
+}

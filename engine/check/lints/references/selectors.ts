@@ -1,0 +1,97 @@
+/** Decides whether a selector that matches nothing is a mistake, from the objects that it nearly matches. */
+import { type LabelSelector, matchesSelector } from '../../../api/selector.ts'
+import { possibleCreator } from '../../cluster/operators.ts'
+import { isNear } from '../../cluster/selectors.ts'
+import type { SelectorEdge } from '../../graph/edge.ts'
+import { selectorEdgeOf } from '../../graph/edges.ts'
+import type { Labelled } from '../../graph/lookup.ts'
+import { nameOf, pathText, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import { type IndexedScene, selectsNothing, usesControllerLabels } from '../indexed-scene.ts'
+import type { Context, Result } from '../lint.ts'
+import type { Scene } from '../scene.ts'
+import { formatSelector, joinNames, quote } from '../wording.ts'
+import { type Evidence, isPlaceholder } from './missing-targets.ts'
+import { hasUnseenObjects, isPlaced, problemAt, RELEASE_LABELS, viewOf } from './view.ts'
+
+const labelsIn = ({ matchLabels = {} }: LabelSelector): readonly (readonly [string, string])[] =>
+  Object.entries(matchLabels ?? {})
+
+function inOtherNamespace(scene: Scene, edge: SelectorEdge): Evidence | undefined {
+  if (labelsIn(edge.selector).length === 0 || !isPlaced(scene, edge.from)) return undefined
+  const moved = viewOf(scene)
+    .own.selected({ ...edge, namespaces: undefined })
+    .find(({ manifest }) => isPlaced(scene, manifest))
+  const remedy =
+    edge.purpose === 'monitor'
+      ? 'List that namespace in spec.namespaceSelector.matchNames.'
+      : 'Put both in the same namespace.'
+  return moved && { fix: `It matches ${titleOf(moved.manifest)}. ${remedy}` }
+}
+
+function differenceTo({ manifest, labels }: Labelled, { selector, kind }: SelectorEdge): Evidence {
+  const lacking = labelsIn(selector).filter(([key, value]) => labels[key] !== value)
+  const owner = kind === 'Pod' ? `the Pods of ${titleOf(manifest)}` : titleOf(manifest)
+  const text = lacking.map(([key, value]) =>
+    Object.hasOwn(labels, key) ? `${key} is "${labels[key]}", not "${value}"` : `${key} is not set`,
+  )
+  return { fix: `Did you mean ${owner}? There, the label ${joinNames(text)}.` }
+}
+
+function nearlyMatched(scene: Scene, edge: SelectorEdge): Evidence | undefined {
+  const { own, inventory } = viewOf(scene)
+  const { from, selector, kind } = edge
+  const wanted = labelsIn(selector)
+  const matching = ({ labels }: Labelled): number => wanted.filter(([key, value]) => labels[key] === value).length
+  const hasSameName = ({ name }: Labelled): number => Number(name === nameOf(from))
+  const candidates = own
+    .selected({ ...edge, selector: {} })
+    .filter((one) => matching(one) < wanted.length)
+    .toSorted((one, other) => matching(other) - matching(one) || hasSameName(other) - hasSameName(one))
+  const misspelt = candidates.find(({ labels }) => isNear(selector.matchLabels ?? {}, labels))
+  if (misspelt) return differenceTo(misspelt, edge)
+  if (edge.namespaces?.some((namespace) => hasUnseenObjects(scene, namespace))) return undefined
+  // A ServiceMonitor selects by the labels of the Service, which are often confused with those of its Pods.
+  const selectsItsPods = ({ manifest }: Labelled): boolean =>
+    kind === 'Service' && own.podsOf(manifest).some(({ labels }) => matchesSelector(selector, labels))
+  const confused = candidates.find(selectsItsPods)
+  if (confused) return differenceTo(confused, edge)
+  const [closest] = candidates
+  if (!closest) return undefined
+  const namesRelease = wanted.some(([key, value]) => RELEASE_LABELS.includes(key) && closest.labels[key] === value)
+  if (scene.isRelease && namesRelease) return differenceTo(closest, edge)
+  if (possibleCreator(inventory, kind === 'Pod' ? 'pods' : 'services')) return undefined
+  const meant = candidates.find(hasSameName) ?? (scene.isRelease && matching(closest) > 0 ? closest : undefined)
+  return meant && differenceTo(meant, edge)
+}
+
+function evidenceOf(scene: IndexedScene, edge: SelectorEdge): Evidence | undefined {
+  const { selector, namespaces, purpose, kind } = edge
+  if (scene.hasUnreadInput || usesControllerLabels(selector) || viewOf(scene).anywhere.selected(edge).length > 0)
+    return undefined
+  // Custom resources have Pod templates too.
+  if (kind === 'Pod' && namespaces?.some((one) => scene.selectPods(one, selector).length > 0)) return undefined
+  if ([...labelsIn(selector).flat(), ...(namespaces ?? [])].some(isPlaceholder)) return undefined
+  const evidence = inOtherNamespace(scene, edge) ?? nearlyMatched(scene, edge)
+  if (evidence || !namespaces) return evidence
+  const isDescribed = (namespace: string): boolean =>
+    purpose === 'monitor'
+      ? scene.isClosed === true && namespace !== 'kube-system' && !scene.isIncomplete(namespace)
+      : selectsNothing(scene, namespace, selector)
+  return namespaces.every(isDescribed) ? {} : undefined
+}
+
+export const emptySelector =
+  (purpose: SelectorEdge['purpose']) =>
+  (manifest: Manifest, { scene }: Pick<Context, 'scene'>): Result => {
+    const edge = selectorEdgeOf(manifest)
+    const evidence = edge?.purpose === purpose ? evidenceOf(scene, edge) : undefined
+    if (!edge || !evidence) return undefined
+    const { path, selector, kind, namespaces } = edge
+    const where = namespaces ? `namespace ${joinNames(namespaces.map(quote))}` : 'any namespace'
+    return problemAt(
+      path,
+      `${pathText(path)} (${formatSelector(selector)}) matches no ${kind} in ${where}`,
+      evidence.fix,
+    )
+  }

@@ -1,0 +1,49 @@
+/** The graph of references as one application sees it, and what its lints may conclude from an object that is absent. */
+import { memoize } from '../../../std/cache.ts'
+import { jsonAtPath } from '../../../std/json-value.ts'
+import { type Lookup, lookupIn, scopeOf } from '../../graph/lookup.ts'
+import type { FieldPath } from '../../manifests/identity.ts'
+import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Problem } from '../lint.ts'
+import type { Scene } from '../scene.ts'
+import { ownManifests } from '../surroundings.ts'
+
+export interface View {
+  readonly inventory: Inventory
+  /** The application itself. */
+  readonly own: Lookup
+  /** What is known to share its cluster. Only this is evidence of a mistake. */
+  readonly cluster: Lookup
+  /** Also what may share it. A target that is here is never reported as missing. */
+  readonly anywhere: Lookup
+}
+
+export const viewOf = memoize((scene: Scene): View => {
+  const { neighbours = [], existing, unrenderedIn } = scene
+  const inventory = inventoryOf(ownManifests(scene))
+  const anywhere = lookupIn([inventory, ...neighbours])
+  const cluster = unrenderedIn ? anywhere : lookupIn([inventory, ...(existing ? [existing] : [])])
+  return { inventory, own: lookupIn([inventory]), cluster, anywhere }
+})
+
+/** Whether the namespace of an object is settled. A plain manifest without one goes where `kubectl apply -n` puts it. */
+export const isPlaced = (scene: Scene, manifest: Manifest): boolean =>
+  scene.isRelease === true ||
+  scene.unrenderedIn !== undefined ||
+  scopeOf(manifest) === '' ||
+  typeof jsonAtPath(manifest.object, 'metadata', 'namespace') === 'string'
+
+/** Whether something that was not read or rendered may add objects to the namespace. */
+export const hasUnseenObjects = (scene: Scene, namespace: string): boolean =>
+  scene.hasUnreadInput === true || (scene.unrenderedIn?.(namespace).length ?? 0) > 0
+
+/** The labels in which charts put the name of their release. */
+export const RELEASE_LABELS = ['app.kubernetes.io/instance', 'release']
+
+export const problemAt = (path: FieldPath, message: string, fix?: string, details?: readonly string[]): Problem => ({
+  message,
+  path: path.map(String),
+  fix,
+  ...(details && { details }),
+})
