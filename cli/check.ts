@@ -14,7 +14,7 @@ import {
   apiVersionsOf,
   CHECK_FLAGS,
   nodeCountOf,
-  releaseOf,
+  releaseOf, repeatedFlagsOf,
   runsOf,
   scenariosOf,
   stopAfterOf,
@@ -57,7 +57,7 @@ import { seedOf } from './world-flags.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
-  const unsupported = ['base', 'jobs', 'time', 'shard', 'stop-after', 'fetch', 'baseline', 'write-baseline'].find(
+  const unsupported = ['base', 'jobs', 'time', 'shard', 'stop-after', 'fetch', 'baseline', 'write-baseline', 'search-values'].find(
     (flag) => args.given.includes(flag),
   )
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
@@ -104,6 +104,8 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     stopAfter: stopAfterOf(args),
     lints: choiceOf(args),
     scenarios: scenariosOf(args),
+    searchesValues: args.isSet('search-values'),
+    otherFlags: repeatedFlagsOf(args),
     isStatic: args.isSet('static'),
     forbidsAssumptions: args.isSet('no-assumptions'),
     allowsEmpty: args.isSet('allow-empty'),

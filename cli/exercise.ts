@@ -6,7 +6,7 @@ import { type ExerciseFolder, readExerciseFolder } from './exercise/folder.ts'
 import { mutateExercise, type Verdict } from './exercise/mutate/mutate.ts'
 import { proofsOf, standaloneProofsOf } from './exercise/proofs.ts'
 import { scaffold } from './exercise/scaffold.ts'
-import { shellWord } from './shell-word.ts'
+import { shellWord } from '../engine/std/shell-word.ts'
 import { unknownName } from './suggest.ts'
 
 function create([path = '', extra]: readonly string[]): number {

@@ -4,7 +4,7 @@ import { devNull } from 'node:os'
 import { dirname } from 'node:path'
 import { openable } from '../../engine/check/sources/read-gate.ts'
 import { UsageError } from '../command.ts'
-import { shellWord } from '../shell-word.ts'
+import { shellWord } from '../../engine/std/shell-word.ts'
 
 /** The output, or the reason that git gave for failing. */
 export type GitResult = { readonly output: Buffer } | { readonly failure: string }

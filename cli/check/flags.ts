@@ -8,7 +8,7 @@ import { parseDuration } from '../../engine/std/duration.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from '../fetch/flags.ts'
-import { JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
+import { flagWords, JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
 import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
@@ -57,6 +57,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     isList: true,
     help: 'Further APIs that charts find in .Capabilities, such as monitoring.coreos.com/v1.',
   },
+  'search-values': { help: 'Also check each chart with generated values, and print the smallest --set that fails.' },
   namespace: { value: 'NAME', help: 'The namespace of Helm releases and of objects that specify none.' },
   nodes: { value: 'N', help: 'Use N nodes with 2 CPUs and 4 GiB each instead of inferring the nodes.' },
   timeout: { value: 'TIME', default: '15m', help: 'How long to wait for readiness, in simulated time.' },
@@ -75,14 +76,14 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   'require-coverage': { help: 'The result is inconclusive if anything was left out.' },
   'allow-inconclusive': { help: 'Exit with 0 instead of 4 if the result is inconclusive.' },
   'allow-empty': { help: 'Pass instead of exiting with 2 if the paths contain no Kubernetes objects.' },
-  runs: { value: 'N', help: 'The number of runs of each Check, instead of its spec.runs.' },
+  runs: { value: 'N', help: 'The number of runs of each Check, and of candidates for each chart.' },
   'stop-after': {
     value: 'N',
-    help: 'End each Check after the first N of its runs. This repeats a search with --time.',
+    help: 'End each Check and chart after the first N of its runs. This repeats a search with --time.',
   },
   time: {
     value: 'TIME',
-    help: 'A budget of real time, such as 10m. The Checks share it, and run until it ends or --runs is reached.',
+    help: 'A budget of real time, such as 10m. The Checks and charts share it, and run until it ends or --runs is reached.',
   },
   jobs: JOBS_FLAG,
   shard: SHARD_FLAG,
@@ -103,6 +104,16 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   },
   verbose: { help: 'Print every application, finding, assumption and skipped file in full.' },
 }
+
+/** Besides those for values, these flags decide whether a finding occurs. The commands that `--search-values` prints repeat them. */
+const REPEATED = ['static', 'config', 'allow-path', 'cache', 'kubernetes-version', 'nodes', 'timeout', 'seed', 'lint']
+
+export const repeatedFlagsOf = (args: ParsedArgs): readonly string[] =>
+  flagWords(
+    { flags: CHECK_FLAGS },
+    args,
+    Object.keys(CHECK_FLAGS).filter((name) => !REPEATED.includes(name)),
+  )
 
 const MAX_NODES = 5000
 

@@ -16,11 +16,15 @@ Examples:
   kubefold check . --fetch                            also download remote charts and bases (see kubefold fetch --help)
   kubefold check deploy/prod --scenarios all          also drain nodes, roll out, lose a node and a zone, and re-apply
   kubefold check charts/web --values prod.yaml        render a chart with values
+  kubefold check charts/web --search-values           find the values with which a chart fails
   kubefold check checks/ --time 10m                   search for counterexamples on all cores for ten minutes
   kubectl get all -o yaml | kubefold check -          check what a cluster runs today
 
 With --base, the old revision is deployed first and the new one is applied as its tool would. Only what changed is simulated,
 and findings that the base has too do not fail the run. A git ref stands for its merge base with HEAD.
+
+With --search-values, each chart is also rendered with its switches turned over and its empty values filled, alone and in
+combinations. Each failure is shrunk to the fewest settings, and printed with the helm command that shows it.
 
 A document of kind Check states what must hold for the other documents of its file, or for the manifests that it names.
 kubefold searches for faults that violate it and shrinks the counterexample:

@@ -1,7 +1,8 @@
-/** Tells how far each Check got within `--time`, and how to repeat those runs without a clock. */
+/** Tells how far each Check and each search of values got within `--time`, and how to repeat those runs without a clock. */
 import type { Finding } from '../../engine/check/manifests/finding.ts'
 import type { Report } from '../../engine/check/report.ts'
 import type { CheckResult } from '../../engine/check/spec/result.ts'
+import type { ValuesSearch } from '../../engine/check/values/result.ts'
 
 function noteFor({ name, place, runs }: CheckResult, time: string, maxRuns: number): Finding {
   return {
@@ -14,9 +15,18 @@ function noteFor({ name, place, runs }: CheckResult, time: string, maxRuns: numb
   }
 }
 
+const searchNote = ({ name, place, runs }: ValuesSearch, time: string): Finding => ({
+  severity: 'note',
+  rule: 'check/time-budget',
+  place,
+  message: `the search of ${name} made ${runs} ${runs === 1 ? 'run' : 'runs'} with a time budget of ${time}`,
+  because: [`To repeat them, replace --time with: --runs ${runs}`],
+})
+
 /** A Check with a counterexample has its own instructions. */
 export const withTimeNotes = (report: Report, time: string, maxRuns: number): Report => ({
   ...report,
+  findings: [...report.findings, ...(report.searches ?? []).filter(({ runs }) => runs > 0).map((one) => searchNote(one, time))],
   checks: report.checks.map((check) =>
     check.runs === 0 || check.shared
       ? check

@@ -9,7 +9,7 @@ import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 import { UsageError } from '../command.ts'
-import { shellWord } from '../shell-word.ts'
+import { shellWord } from '../../engine/std/shell-word.ts'
 import { API_SERVER_HELP, ETCD_HELP } from './help.ts'
 
 /** The words that start kubefold: the path of Node, then that of the entry point. */

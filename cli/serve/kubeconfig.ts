@@ -15,7 +15,7 @@ import { dirname, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { UsageError } from '../command.ts'
 import { replaceFile } from '../replace-file.ts'
-import { shellWord } from '../shell-word.ts'
+import { shellWord } from '../../engine/std/shell-word.ts'
 import type { Certificates } from './certificates.ts'
 import { hasOnlyCluster, mergeKubeconfig } from './kubeconfig-merge.ts'
 

@@ -24,7 +24,7 @@ export interface Executor {
   readonly wholeChecksFrom?: number
 }
 
-export const BATCH_IDS = { applications: 0, checks: 1, firstSearch: 2 } as const
+export const BATCH_IDS = { applications: 0, checks: 1, firstSearch: 2, firstChart: 32_768 } as const
 
 /** Computes everything on the calling thread. */
 export const IN_ORDER: Executor = {

@@ -8,6 +8,7 @@ import type { ScenarioName, ScenarioResult } from './scenarios/result.ts'
 import type { Secrets } from './secrets/secrets.ts'
 import type { Skipped, SourceType } from './sources/application.ts'
 import type { CheckResult } from './spec/result.ts'
+import type { ValuesSearch } from './values/result.ts'
 
 /** A finding that the user has accepted, or that the base has too. It is counted, and does not affect the exit code. */
 export interface AcceptedFinding extends Finding {
@@ -64,6 +65,8 @@ export interface Report {
   readonly isStatic: boolean
   readonly applications: readonly ApplicationResult[]
   readonly checks: readonly CheckResult[]
+  /** Present with `--search-values`. */
+  readonly searches?: readonly ValuesSearch[]
   /** Findings that belong to no application and no Check. */
   readonly findings: readonly Finding[]
   readonly accepted?: readonly AcceptedFinding[]

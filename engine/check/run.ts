@@ -26,6 +26,7 @@ import type { FileTree } from './sources/file-tree.ts'
 import { NOT_EVALUATED } from './sources/other-tools.ts'
 import type { CheckResult } from './spec/result.ts'
 import { runChecks } from './spec/run-checks.ts'
+import { sharingTime, targetsOf, withValuesSearches } from './values/search-charts.ts'
 
 export { loadEnvironment } from './revision.ts'
 
@@ -40,6 +41,10 @@ export interface RunOptions extends SourceOptions {
   readonly runs: number | undefined
   /** Ends the search of each Check after this many of its runs. */
   readonly stopAfter?: number | undefined
+  /** `--search-values`. `runs` and `stopAfter` then also count the candidates of each chart. */
+  readonly searchesValues?: boolean
+  /** Flags of this run that the commands for its findings repeat, besides those for values. */
+  readonly otherFlags?: readonly string[]
   readonly executor?: Executor
   readonly lints: Choice
   readonly scenarios: readonly ScenarioName[] | undefined
@@ -108,7 +113,8 @@ function applicationOptionsOf({ environment, schemasOf }: Revision, options: Mas
 function checkWhole(revision: Revision, options: MaskedOptions): Examined {
   const { files, applications, sources } = revision
   const { environmentName, isStatic, executor, paths } = options
-  if (!options.allowsEmpty) requireInput(files, sources, paths)
+  const hasChartToSearch = options.searchesValues && sources.emptyCharts.length > 0
+  if (!options.allowsEmpty && !hasChartToSearch) requireInput(files, sources, paths)
   const only = environmentName === undefined ? undefined : selectEnvironment(files, applications, environmentName)
   const isSelected = ({ environment }: Application): boolean => only === undefined || environment === only
   return {
@@ -134,7 +140,11 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
   if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
   const revisions = base && loadBase(base, revision, options)
   const secrets = secretsOfInput(revisions ?? [revision], base)
-  const masking = { ...options, secrets, executor: maskingExecutor(options.executor ?? IN_ORDER, secrets) }
+  const before = base && 'dump' in base ? undefined : revisions?.[0]
+  const optionsOf = (one: Revision): ApplicationOptions => applicationOptionsOf(one, { ...options, secrets })
+  const charts = options.searchesValues ? targetsOf(revision, before, options.environmentName, optionsOf) : []
+  const executor = maskingExecutor(sharingTime(options.executor ?? IN_ORDER, charts), secrets)
+  const masking = { ...options, secrets, executor }
   const examined = base && revisions ? checkAgainst(base, revisions, masking) : checkWhole(revision, masking)
   const { checks } = examined
   const assumptions = [...examined.applications, ...checks].flatMap((one) => one.assumptions)
@@ -152,8 +162,9 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
     allowsEmpty: options.allowsEmpty === true,
     requiresCoverage: options.requiresCoverage === true,
   }
+  const searched = options.searchesValues ? withValuesSearches(report, charts, options) : report
   const { checkFiles } = sources
   const input = { files, options, applications, checkFiles, baseline, base: maskResult(examined.baseFindings, secrets) }
-  const accepted = { ...acceptFindings(maskResult(report, secrets), input), secrets }
+  const accepted = { ...acceptFindings(maskResult(searched, secrets), input), secrets }
   return options.buildsGraphs ? withGraphs(accepted, applications, revision.environment.existing) : accepted
 }

@@ -38,8 +38,10 @@ export interface CheckOptions {
   readonly timeout?: Duration | undefined
   /** @defaultValue 1 */
   readonly seed?: number | undefined
-  /** The number of runs of each Check, instead of its `spec.runs`. */
+  /** The number of runs of each Check, instead of its `spec.runs`, and of candidates for each chart. */
   readonly runs?: number | undefined
+  /** Also checks each chart with generated values. */
+  readonly searchValues?: boolean | undefined
   /** Only validates and lints. */
   readonly static?: boolean | undefined
   /** Warnings fail the check. */

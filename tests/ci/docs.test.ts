@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { shellWord } from '../../cli/shell-word.ts'
+import { shellWord } from '../../engine/std/shell-word.ts'
 import { ACTION, folderWith, ROOT, repositoryWithChange, runAction, runBash, SOUND_APP } from './runner.ts'
 
 interface Hook {

@@ -9,6 +9,7 @@ import { groupBy } from '../../../engine/std/group-by.ts'
 import { acceptedText, leftOutText } from './coverage-wording.ts'
 import { withoutUnchanged } from './plan-wording.ts'
 import { printable, printableLines } from './printable.ts'
+import { searchText, searchTitle } from './search-wording.ts'
 import {
   assumptionText,
   expectationTitle,
@@ -132,6 +133,12 @@ function checkSuite({ name, expectations, findings, assumptions, isWaived }: Che
   return { name, cases: [...cases, ...others.filter((testCase) => testCase !== own)], output }
 }
 
+/** The findings of a search are in the cases of their objects. */
+function searchSuite({ searches = [] }: Report): readonly Suite[] {
+  const cases = searches.map((one) => ({ name: searchTitle(one), [one.problem ? 'skipped' : 'output']: searchText(one) }))
+  return cases.length > 0 ? [{ name: 'search-values', cases }] : []
+}
+
 /** Only present if the coverage keeps the run from passing, or if findings were accepted. */
 function coverageSuite(report: Report): readonly Suite[] {
   const [problem, accepted] = [coverageProblem(report), acceptedText(report)]
@@ -149,6 +156,7 @@ export function junit(whole: Report, exit: number): string {
     ...(report.findings.length > 0 ? [{ name: 'input', cases: objectCases([], report.findings, strict) }] : []),
     ...applications.map((application) => applicationSuite(application, strict)),
     ...report.checks.map((check) => checkSuite(check, strict)),
+    ...searchSuite(whole),
     ...coverageSuite(whole),
   ]
   return [

@@ -11,6 +11,7 @@ import { acceptedText, coverageText, leftOutText, outcomeCounts, problemText, wi
 import { details, fenced, inline, preformatted, section, table } from './markdown-syntax.ts'
 import { PLAN_LIMITS, type PlanLimits, type PlanLine, planLines } from './plan-lines.ts'
 import { baseText, planCounts, plannedApplications, planTitle, withoutUnchanged } from './plan-wording.ts'
+import { searchLines } from './search-wording.ts'
 import {
   applicationText,
   assumptionGroups,
@@ -59,7 +60,7 @@ function findingItem(cause: Cause, showsReach: boolean): readonly string[] {
 function coverageBlocks(report: Report): readonly string[] {
   const text = [coverageText(report), acceptedText(report), problemText(report)].filter(Boolean).join(' ')
   const gaps = coverageOf(report).leftOut.map((gap) => `- ${inline(leftOutText(gap))}`)
-  return [inline(text), gaps.join('\n')].filter(Boolean)
+  return [inline(text), ...searchLines(report).map(inline), gaps.join('\n')].filter(Boolean)
 }
 
 /** A line for each environment, and a row for each application that did not pass. */

@@ -74,7 +74,8 @@ function explainedCause(cause: Cause, detail: Detail, style: FindingStyle, shows
 function listedCause({ findings }: Cause, paint: Paint): string {
   const first = findings[0]!
   const message = first.message.length > MAX_HEADLINE ? `${first.message.slice(0, MAX_HEADLINE)}…` : first.message
-  const [headline] = headlineLines({ ...first, message }, paint)
+  const [title] = headlineLines({ ...first, message }, paint)
+  const headline = first.trigger ? `${title} with ${printable(first.trigger.flags)}` : title
   return findings.length > 1 ? `${headline}${paint('dim', ` (and ${findings.length - 1} more)`)}` : headline!
 }
 

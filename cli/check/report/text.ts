@@ -11,6 +11,7 @@ import { causesOf } from './causes.ts'
 import { acceptedText, coverageText, leftOutText, problemText, withOutcome } from './coverage-wording.ts'
 import { baseText, withoutUnchanged } from './plan-wording.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
+import { searchLines, unreachedLines, unreachedTitle } from './search-wording.ts'
 import { lineReader, sourceReader } from './source-lines.ts'
 import { type Paint, painter, type Tone, wantsColor } from './style.ts'
 import { applicationBlocks, sign } from './text-applications.ts'
@@ -168,7 +169,12 @@ function acceptedBlock(report: Report, { verbose, paint }: FindingStyle): Block 
   return lines.length > 0 ? [paint('bold', 'Accepted findings'), ...lines] : []
 }
 
-function summaryBlock(report: Report, exit: number, paint: Paint, maxGaps = Number.POSITIVE_INFINITY): Block {
+const unreachedBlocks = ({ searches = [] }: Report, { verbose, paint }: FindingStyle): readonly Block[] =>
+  searches
+    .filter(({ unreached }) => verbose && unreached.length > 0)
+    .map((one) => [paint('bold', printable(unreachedTitle(one))), ...unreachedLines(one).map((line) => `  ${printable(line)}`)])
+
+function summaryBlock(report: Report, exit: number, { paint, verbose }: FindingStyle, maxGaps = Number.POSITIVE_INFINITY): Block {
   const gaps = coverageOf(report).leftOut.map((gap) => printable(leftOutText(gap)))
   const outcome = outcomeAt(report, exit)
   const offer = 'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
@@ -176,7 +182,7 @@ function summaryBlock(report: Report, exit: number, paint: Paint, maxGaps = Numb
     ...(report.configFile ? [paint('dim', `Configured by ${printable(report.configFile)}.`)] : []),
     ...[printable(baseText(report))].filter(Boolean),
     scopeText(withoutUnchanged(report)),
-    ...[coverageText(report), ...capped(gaps, maxGaps, paint), acceptedText(report)].filter(Boolean),
+    ...[coverageText(report), ...searchLines(report, verbose).map(printable), ...capped(gaps, maxGaps, paint), acceptedText(report)].filter(Boolean),
     ...(outcome === 'failed' ? [] : [problemText(report)].filter(Boolean)),
     paint(outcome === 'failed' ? 'error' : outcome, `${verdictText(report, exit)}.`),
     ...(offersScenarios(report) ? [paint('dim', offer)] : []),
@@ -213,10 +219,11 @@ function detailedText(whole: Report, exit: number, style: FindingStyle): string 
     ...applicationBlocks(report, format, paint),
     ...scenarioBlocks(report, paint),
     ...report.checks.flatMap((check) => [...format(check.findings), checkBlock(check, paint)]),
+    ...unreachedBlocks(report, style),
     assumptionBlock(report, style),
     acceptedBlock(report, style),
     failedApplications(report, style),
-    [...skippedBlock(report, style), ...summaryBlock(whole, exit, paint)],
+    [...skippedBlock(report, style), ...summaryBlock(whole, exit, style)],
   ])
 }
 
@@ -249,7 +256,7 @@ function* compactTexts(whole: Report, exit: number, style: FindingStyle): Genera
         ? assumed
         : assumptionSummary(report, detail, paint),
       overviewBlock(report, detail, paint),
-      [...skippedBlock(report, style), ...summaryBlock(whole, exit, paint, detail.lines)],
+      [...skippedBlock(report, style), ...summaryBlock(whole, exit, style, detail.lines)],
     ])
 }
 

@@ -224,10 +224,11 @@ export function foldedGroups(findings: readonly Finding[]): readonly (readonly F
   return [...groupBy(findings, (finding) => foldKey(finding) ?? positions.get(finding)!).values()]
 }
 
-/** Scenario findings are never folded, since each has its own timeline. The errors of `--no-assumptions` are. */
+/** Findings with their own timeline or commands are never folded. The errors of `--no-assumptions` are. */
 export function foldKey(finding: Finding): string | undefined {
   const { lint, rule, message, because, fix } = finding
   const level = levelOf(finding)
+  if (finding.trigger) return undefined
   if (rule === 'assumption') return `${rule} ${because}`
   if (rule === 'api-warning' && level === 'warning') return `${rule} ${message.replace(/^\S+: |"[^"]*"|\[\d+]/g, '')}`
   if (level === 'error' || level === 'inconclusive' || rule?.startsWith('scenario/')) return undefined

@@ -1,6 +1,6 @@
 /** Mutants that do more than the solution: they grant further permissions, or damage an object of the scene. */
 import type { Deployment, RoleBinding, Service } from '../../../engine/api/types.generated.ts'
-import { shellWord } from '../../shell-word.ts'
+import { shellWord } from '../../../engine/std/shell-word.ts'
 import { isOwned, type Outcome, objectsIn, type StoredEntry } from './outcome.ts'
 import type { Mutant, Reference } from './reference.ts'
 import { mentions, namesAs } from './wording.ts'

@@ -40,7 +40,8 @@ function isNarrowed(options: RunOptions): boolean {
   return (
     [exclude, values, set, apiVersions].some((list) => list?.length) ||
     Boolean(release || namespace || isShard || environmentName || base) ||
-    paths.includes('-')
+    paths.includes('-') ||
+    (options.searchesValues === true && (options.runs ?? options.stopAfter) !== undefined)
   )
 }
 

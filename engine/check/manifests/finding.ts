@@ -1,4 +1,5 @@
 /** A problem that the checker reports: its place, severity, object, cause and fix. */
+import type { Trigger } from '../values/result.ts'
 
 export type Severity = 'error' | 'warning' | 'note'
 
@@ -41,6 +42,8 @@ export interface Finding {
   readonly because?: readonly string[]
   /** What the user can do about it, as a sentence. */
   readonly fix?: string
+  /** For a finding of `--search-values`, the values with which it occurs. */
+  readonly trigger?: Trigger
 }
 
 /** `Deployment default/web: it runs only one replica [single-replica]` */

@@ -2,12 +2,13 @@
 import { groupBy } from '../../std/group-by.ts'
 import type { Finding, Gap } from '../manifests/finding.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../report.ts'
+import type { ValuesSearch } from '../values/result.ts'
 import { allAccepted, allFindings, levelOf } from './findings.ts'
 
 export interface LeftOut extends Gap {
   readonly count: number
   /** What is counted, in the singular. */
-  readonly unit: 'source' | 'object' | 'workload' | 'scenario' | 'Check'
+  readonly unit: 'source' | 'object' | 'workload' | 'scenario' | 'Check' | 'chart'
   /** The user has accepted it, so `--require-coverage` allows it. */
   readonly accepted?: true
 }
@@ -87,6 +88,17 @@ function scenarioItems({ scenarios, objects }: ApplicationResult): readonly Item
   })
 }
 
+const searchItem = ({ problem }: ValuesSearch): readonly Item[] =>
+  problem ? [{ reason: `its values were not searched, because ${problem}`, remedy: 'supply values with which it renders', unit: 'chart' }] : []
+
+const hasSearched = ({ searches = [] }: Report): boolean => searches.some(({ problem }) => !problem)
+
+/** With a base, only the charts that changed are searched. */
+function lacksSearch(report: Report): boolean {
+  const { searches, base, allowsEmpty } = report
+  return searches !== undefined && !hasSearched(report) && (searches.length > 0 || !(base || allowsEmpty))
+}
+
 function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly Item[] {
   const open = report.checks.filter(({ expectations }) =>
     expectations.some(({ verdict }) => verdict === 'not reached' || verdict === 'undecided'),
@@ -98,6 +110,7 @@ function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly Ite
       .filter((one) => isWorkload(one) && one.verdict === 'unjudged')
       .map((): Item => ({ ...NO_PODS, unit: 'workload' })),
     ...report.applications.flatMap(scenarioItems),
+    ...(report.searches ?? []).flatMap(searchItem),
     ...open.map(({ isWaived }): Item => ({ ...OPEN_CHECK, unit: 'Check', ...(isWaived && { accepted: true }) })),
     ...allAccepted(report)
       .flatMap(findingItem)
@@ -137,6 +150,7 @@ function hasJudged(report: Report, { leftOut }: Coverage): boolean {
   const isRejection = ({ object, rule }: Finding): boolean => object !== undefined && rule === 'invalid-manifest'
   return (
     report.checks.length > 0 ||
+    hasSearched(report) ||
     report.applications.some(({ objects }) => objects.some(counts)) ||
     [...allFindings(report), ...allAccepted(report)].some(isRejection)
   )
@@ -161,6 +175,7 @@ function changeProblem(report: Report, coverage: Coverage): string | undefined {
 /** Why the run cannot pass, whatever its findings are. */
 export function coverageProblem(report: Report): string | undefined {
   const coverage = coverageOf(report)
+  if (lacksSearch(report)) return '--search-values examined no chart'
   if (report.base) return changeProblem(report, coverage)
   if (report.allowsEmpty && coverage.objects + coverage.leftOut.length + report.checks.length === 0) return undefined
   if (!hasJudged(report, coverage)) return 'nothing that would be deployed was validated or simulated'

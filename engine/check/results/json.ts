@@ -109,7 +109,8 @@ function environmentsJson(report: Report) {
     const worst = (['failed', 'inconclusive', 'passed', 'unchanged'] as const).find((outcome) =>
       outcomes.includes(outcome),
     )
-    const coverage = coverageOf({ ...report, applications, checks: [], findings: [], accepted: [] })
+    const searches = report.searches?.filter(({ environment }) => environment === name) ?? []
+    const coverage = coverageOf({ ...report, applications, checks: [], findings: [], accepted: [], searches })
     return [{ name, outcome: worst ?? 'not checked', applications: applications.map((one) => one.name), coverage }]
   })
 }
@@ -134,6 +135,7 @@ export function reportJson(report: Report, exit: number) {
       objects.map(({ object, place, verdict }) => ({ object, ...place, verdict, application: name })),
     ),
     checks: report.checks.map(checkJson),
+    ...(report.searches && { searches: report.searches }),
     findings: allFindings(report).map(findingJson),
     accepted: allAccepted(report).map(findingJson),
     assumptions: [

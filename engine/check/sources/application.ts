@@ -24,7 +24,7 @@ export interface Application {
   readonly deployedBy?: Manifest | undefined
   /** How it is installed and upgraded. By default, with `kubectl apply`. */
   readonly delivery?: Delivery | undefined
-  /** For a chart that could be rendered. The manifests of its `renderer` are ready to apply, like those of the application. */
+  /** For a chart that renders, or refuses its values. The manifests of its `renderer` are ready to apply, like those of the application. */
   readonly release?: RenderedRelease | undefined
   /** A chart whose defaults led to it, although the real values of that chart are unknown. Its errors count as warnings. */
   readonly defaultsOf?: string | undefined

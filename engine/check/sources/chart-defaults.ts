@@ -5,6 +5,7 @@ import type { Finding, Gap, Place } from '../manifests/finding.ts'
 import { containersOf, inventoryOf } from '../manifests/inventory.ts'
 import { type Application, coverageGap, failed, type Loaded } from './application.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
+import type { LoadedChart } from './helm.ts'
 import { join } from './paths.ts'
 import { textOf } from './text.ts'
 
@@ -75,11 +76,11 @@ function isSetElsewhere(files: FileTree, chart: string, { message, because = [] 
 export function withDefaultsOnly(
   files: FileTree,
   chart: string,
-  loaded: Loaded,
-): Loaded & Pick<Application, 'blankValues'> {
+  loaded: LoadedChart,
+): Omit<LoadedChart, 'fileCount'> & Pick<Application, 'blankValues'> {
   const leaves = leavesOf(valuesIn(files, join(chart, 'values.yaml')))
   const incomplete = incompleteImage(chart, loaded, leaves)
-  if (incomplete) return failed([incomplete])
+  if (incomplete) return { ...failed([incomplete]), ...(loaded.rendered && { needsValues: loaded.rendered }) }
   const findings = loaded.findings.map((finding) => {
     const { message, place, because } = finding
     const cause = finding.isInconclusive

@@ -16,16 +16,16 @@ import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
 /** An application before `prepare`, with the namespace that the user chose for it. */
-export type Draft = Application & { readonly namespace: string | undefined } & Pick<LoadedChart, 'rendered'>
+export type Draft = Application & { readonly namespace: string | undefined } & Pick<LoadedChart, 'rendered' | 'needsValues'>
 
 export function draftOf(
   { source, options }: Context,
   type: SourceType,
   path: string,
-  loaded: Loaded & Pick<Draft, 'blankValues' | 'rendered'>,
+  loaded: Loaded & Pick<Draft, 'blankValues' | 'rendered' | 'needsValues'>,
   name = path,
 ): Draft {
-  const { manifests, findings, assumptions, blankValues, rendered } = loaded
+  const { manifests, findings, assumptions, blankValues, rendered, needsValues } = loaded
   const installed = options.installed && (rendered?.namespace ?? options.installed.namespace)
   const namespace = options.namespace ?? source?.namespace ?? installed
   return {
@@ -38,6 +38,7 @@ export function draftOf(
     namespace,
     ...(blankValues && { blankValues }),
     ...(rendered && { rendered }),
+    ...(needsValues && { needsValues }),
   }
 }
 
@@ -53,15 +54,16 @@ export function finish(
   withStandIns: (draft: Draft) => Draft,
 ): Record<'applications' | 'emptyCharts', readonly Application[]> & { skipped: readonly Skipped[] } {
   const prepared = drafts.map((original) => {
-    const { namespace, rendered, ...draft } = original
+    const { namespace, rendered, needsValues, ...draft } = original
     const prepareDraft = (loaded: Loaded, keepsAllHooks: boolean): ReturnType<typeof prepare> =>
       prepare(withStandIns({ ...original, ...loaded }), { namespace, variables: config.variables, keepsAllHooks })
     const { skipped, ...loaded } = prepareDraft(draft, false)
     const delivery =
       rendered && helmDelivery({ rendered, prepare: (one) => prepareDraft(one, true), client: HELM_COMMAND })
     const isEmpty = loaded.manifests.length + loaded.findings.length === 0
-    const release = rendered && withAdjustment(rendered, (one) => prepareDraft(one, false))
-    const application = { ...draft, ...loaded, ...(delivery && { delivery, release }) }
+    const chart = rendered ?? needsValues
+    const release = chart && withAdjustment(chart, (one) => prepareDraft(one, false))
+    const application = { ...draft, ...loaded, ...(delivery && { delivery }), ...(release && { release }) }
     if (!isEmpty) return { applications: [application], emptyCharts: [], skipped }
     return {
       applications: [],

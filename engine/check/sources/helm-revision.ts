@@ -5,6 +5,7 @@ import type { DocumentCache } from '../../helm/manifests.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import type { ChartRenderer } from '../values/renderer.ts'
 import type { Loaded } from './application.ts'
+import type { Release } from './helm.ts'
 
 export type LookupArguments = Parameters<RenderEnvironment['lookup']>
 
@@ -48,6 +49,10 @@ export interface RenderedRelease {
   /** False if the name is only that of the chart, because the input gives none. */
   readonly isNamed: boolean
   readonly namespace: string
+  /** The folder or archive of the chart. */
+  readonly path: string
+  /** The files and flags that `values` come from. */
+  readonly given: Release
   readonly chartName: string
   readonly chart: Chart
   /** The values that the user supplies. */

@@ -143,6 +143,8 @@ export type LoadedChart = Loaded & {
   readonly missedApiVersions?: readonly string[]
   /** Absent if the chart could not be rendered. */
   readonly rendered?: RenderedRelease
+  /** Instead of `rendered`, for a chart that renders only with further values. A search may find them. */
+  readonly needsValues?: RenderedRelease
 }
 
 /** Loads a chart from a folder or a .tgz archive. */
@@ -203,7 +205,8 @@ function renderFirst(
   const rendering = startRendering(FIRST_REVISION)
   const first = renderWithDependencies(files, source, parsed, values, [release, rendering])
   const missedApiVersions = [...rendering.missedApiVersions]
-  if (first.manifests.length === 0 && first.findings.length > 0) return { ...first, missedApiVersions }
+  const isRefused = rendering.refusal !== undefined
+  if (first.manifests.length === 0 && first.findings.length > 0 && !isRefused) return { ...first, missedApiVersions }
   const heads = [...source.files].filter(
     ([name, file]) => name.endsWith('Chart.yaml') && file.source && !isRemotePath(file.source),
   )
@@ -226,6 +229,8 @@ function renderFirst(
     name: releaseNameOf(release, chart),
     isNamed: release.name !== undefined,
     namespace: release.namespace ?? 'default',
+    path: source.path,
+    given: release,
     chartName: chart.metadata.name,
     chart,
     values,
@@ -237,7 +242,7 @@ function renderFirst(
     render: renderAgain,
     renderer: () => chartRenderer({ chart, source, values, render: renderVariation }),
   }
-  return { ...first, missedApiVersions, rendered }
+  return { ...first, missedApiVersions, ...(isRefused ? { needsValues: rendered } : { rendered }) }
 }
 
 function readAndRender(files: FileTree, path: string, head: string, release: Release): LoadedChart {

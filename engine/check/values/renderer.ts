@@ -10,6 +10,8 @@ export interface Branch {
   /** The same in every thread and shard. */
   readonly id: number
   readonly place: Place
+  /** The way that skips the body. */
+  readonly isElse: boolean
 }
 
 export interface RenderedCandidate extends Loaded {

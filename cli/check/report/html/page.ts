@@ -14,6 +14,7 @@ import { acceptedText, coverageText, leftOutText, problemText } from '../coverag
 import type { ReportContext } from '../files.ts'
 import { baseText, withoutUnchanged } from '../plan-wording.ts'
 import { printable } from '../printable.ts'
+import { searchLines } from '../search-wording.ts'
 import { lineReader } from '../source-lines.ts'
 import { scopeText, verdictText } from '../wording.ts'
 import { applicationsSection, OUTCOME_TONES } from './applications.ts'
@@ -24,6 +25,7 @@ import { findingLinks, findingsSection } from './findings.ts'
 import { arrowDefinition } from './graph.ts'
 import { planSection } from './plan.ts'
 import { scenariosSection } from './scenarios.ts'
+import { searchesSection } from './searches.ts'
 
 function sectionsOf(report: Report, { readSource, page }: ReportContext): readonly Section[] {
   const causes = causesOf(report)
@@ -38,6 +40,7 @@ function sectionsOf(report: Report, { readSource, page }: ReportContext): readon
     }),
     planSection(report),
     checksSection(report, links),
+    searchesSection(report),
     scenariosSection(report),
     applicationsSection(withoutUnchanged(report), links),
     assumptionsSection(report),
@@ -51,6 +54,7 @@ function summary(report: Report, exit: number): ComponentChildren {
     baseText(report),
     scopeText(report),
     [coverageText(report), acceptedText(report), problemText(report)].filter(Boolean).join(' '),
+    ...searchLines(report),
   ]
   const outcome = outcomeAt(report, exit)
   const hasWarnings = allFindings(report).some((finding) => levelOf(finding) === 'warning')

@@ -14,7 +14,7 @@ import type { Manifest } from '../../manifests/manifest.ts'
 import { isRemotePath } from '../../remote/source.ts'
 import { coverageGap, failed, type Loaded, type SourceType } from '../../sources/application.ts'
 import { type FileTree, isFile, isFolder } from '../../sources/file-tree.ts'
-import type { RenderedRelease } from '../../sources/helm-revision.ts'
+import type { LoadedChart } from '../../sources/helm.ts'
 import { hookEvents } from '../../sources/hooks.ts'
 import { join } from '../../sources/paths.ts'
 import { lazyManifest } from '../../sources/positions.ts'
@@ -34,7 +34,7 @@ import { type Source, withOverrides } from './source.ts'
 import { missingPath } from './tree.ts'
 
 type Part = Loaded &
-  Partial<Pick<Target, 'type' | 'path' | 'missedApiVersions'>> & { readonly rendered?: RenderedRelease }
+  Partial<Pick<Target, 'type' | 'path' | 'missedApiVersions'>> & Pick<LoadedChart, 'rendered' | 'needsValues'>
 
 const TOOLS = ['helm', 'kustomize', 'directory', 'plugin'] as const
 
@@ -228,7 +228,8 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
     })
     return [...namespace, ...withoutRepeated(again).manifests]
   }
-  const chart = parts.find(({ rendered }) => rendered)
+  const chart = parts.find(({ rendered, needsValues }) => rendered ?? needsValues)
+  const release = chart?.rendered ?? chart?.needsValues
   const withOtherSources = (loaded: Loaded): Loaded => {
     const own = prepareForSync(loaded, preparation)
     const all = parts.map((part, index) => (part === chart ? own : prepared[index]!))
@@ -240,7 +241,7 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
     path: parts.find(({ path }) => path)?.path ?? deployer.place.file,
     destination: clusterNameOf(scope, at(spec, 'destination')),
     manifests: [...namespace, ...manifests],
-    release: chart?.rendered && withAdjustment(chart.rendered, withOtherSources),
+    release: release && withAdjustment(release, withOtherSources),
     delivery: argoDelivery(
       deployer,
       renderFor,

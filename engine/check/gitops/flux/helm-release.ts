@@ -125,6 +125,7 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
   const installed = (loaded: Loaded): ReturnType<typeof prepare> =>
     prepared(files, deployer, { ...loaded, manifests: loaded.manifests.filter(isWanted) }, false)
   const { manifests, findings, assumptions, skipped } = installed(rendered)
+  const release = rendered.rendered ?? rendered.needsValues
   const delivery =
     rendered.rendered &&
     helmDelivery({
@@ -137,7 +138,7 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
     ...(!isRemotePath(chart.path) && { path: chart.path }),
     manifests,
     delivery,
-    release: rendered.rendered && withAdjustment(rendered.rendered, installed),
+    release: release && withAdjustment(release, installed),
     findings: areKnown || manifests.length > 0 ? findings : findings.map((one) => asGap(deployer, one)),
     assumptions,
     skipped,

@@ -41,6 +41,7 @@ function placeAt(source: Source, chart: Chart, [reported, text]: Template, offse
 
 const lazyBranch = (id: number, place: () => Place): Branch => ({
   id,
+  isElse: id % 2 === 1,
   get place(): Place {
     return place()
   },

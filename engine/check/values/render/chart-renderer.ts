@@ -37,7 +37,7 @@ export interface LoadedRelease {
 }
 
 /** `--set` reads an integer as an int64. Lists and maps need `--set-json`, whose numbers are float64. */
-const helmValueOf = (value: JsonValue): Value =>
+export const helmValueOf = (value: JsonValue): Value =>
   typeof value === 'number' && Number.isSafeInteger(value) ? BigInt(value) : fromJson(value)
 
 function withValueAt(table: Value, [key, ...rest]: ValuePath, value: Value): Value {
@@ -49,7 +49,7 @@ function withValueAt(table: Value, [key, ...rest]: ValuePath, value: Value): Val
 export const valuesWith = (values: ValueMap, settings: readonly Setting[]): ValueMap =>
   settings.reduce((table, { path, value }) => withValueAt(table, path, helmValueOf(value)) as ValueMap, values)
 
-const overlaps = (one: ValuePath, other: ValuePath): boolean =>
+export const overlaps = (one: ValuePath, other: ValuePath): boolean =>
   one.every((key, index) => index >= other.length || key === other[index])
 
 /** A value that a setting replaces is no longer the line to edit. */

@@ -1,0 +1,52 @@
+/** The phrases about `--search-values` that all formats share. They are not yet escaped. */
+import type { Report } from '../../../engine/check/report.ts'
+import type { ValuesSearch } from '../../../engine/check/values/result.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from './wording.ts'
+
+export const searchTitle = ({ name, environment }: ValuesSearch): string =>
+  environment === undefined ? name : `${name} in ${environment}`
+
+type Counts = Pick<ValuesSearch, 'candidates' | 'refused' | 'simulated' | 'branches' | 'branchesReached'>
+
+/** `120 candidates, 8 refused, 31 simulated; reached 45 of 50 template branches (90%)` */
+function countsText({ candidates, refused, simulated, branches, branchesReached }: Counts): string {
+  const tried = `${counted(candidates, 'candidate')}, ${refused} refused, ${simulated} simulated`
+  if (branches === 0) return `${tried}; the templates have no branches`
+  const percent = Math.floor((100 * branchesReached) / branches)
+  return `${tried}; reached ${branchesReached} of ${branches} template branches (${percent}%)`
+}
+
+export function searchText(search: ValuesSearch): string {
+  const { problem, runs, systematic } = search
+  if (problem) return `Did not search the values of ${searchTitle(search)}: ${problem}.`
+  const more = runs < systematic ? ` --runs ${systematic} tries every systematic candidate.` : ''
+  return `Searched the values of ${searchTitle(search)}: ${countsText(search)}.${more}`
+}
+
+const MAX_LISTED = 5
+
+/** A line for each chart. Unless `listsAll` is set, many charts share one, and the coverage counts those that were left out. */
+export function searchLines({ searches, base }: Report, listsAll = false): readonly string[] {
+  if (!searches) return []
+  if (searches.length === 0) return [`Searched no values, because ${base ? 'no chart changed' : 'there is no chart'}.`]
+  if (listsAll || searches.length <= MAX_LISTED) return searches.map(searchText)
+  const done = searches.filter(({ problem }) => !problem)
+  const sum = (field: keyof Counts): number => done.reduce((total, one) => total + one[field], 0)
+  const counts = countsText({
+    ...{ candidates: sum('candidates'), refused: sum('refused'), simulated: sum('simulated') },
+    ...{ branches: sum('branches'), branchesReached: sum('branchesReached') },
+  })
+  return done.length > 0 ? [`Searched the values of ${counted(done.length, 'chart')}: ${counts}.`] : []
+}
+
+/** For each file, the lines of its branches that no candidate took: `templates/a.yaml: 3, 17 (else)`. */
+export const unreachedLines = ({ unreached }: ValuesSearch): readonly string[] =>
+  [...groupBy(unreached, ({ file }) => file)].map(([file, branches]) => {
+    const lines = branches
+      .toSorted((one, other) => one.line - other.line)
+      .map(({ line, isElse }) => `${line}${isElse ? ' (else)' : ''}`)
+    return `${file}: ${[...new Set(lines)].join(', ')}`
+  })
+
+export const unreachedTitle = (search: ValuesSearch): string => `Lines of ${searchTitle(search)} with a branch that was not reached`

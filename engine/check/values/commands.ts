@@ -1,0 +1,111 @@
+/** The commands that show a finding of a values search, for Helm and for `kubefold check`. */
+import { shellWord } from '../../std/shell-word.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { isRemotePath } from '../remote/source.ts'
+import type { Secrets } from '../secrets/secrets.ts'
+import type { Application } from '../sources/application.ts'
+import type { SourceOptions } from '../sources/context.ts'
+import type { RenderedRelease } from '../sources/helm-revision.ts'
+import type { NamedSetFlag } from '../sources/set-flags.ts'
+import type { Candidate } from './candidate.ts'
+import type { Trigger } from './result.ts'
+import { flagsFor, remainingFlags } from './set-flags.ts'
+
+export interface CommandContext {
+  readonly application: Application
+  readonly release: RenderedRelease
+  readonly options: SourceOptions & { readonly otherFlags?: readonly string[] | undefined }
+  readonly secrets: Secrets
+}
+
+/** Stands for the values of a HelmRelease or an Application, which are in no file that Helm could read. */
+const DEPLOYER_VALUES = 'VALUES.yaml'
+
+/** Stands for a fetched chart. */
+const REMOTE_CHART = 'CHART'
+
+type Words = readonly string[]
+
+const commandText = (words: Words): string =>
+  words.map((word) => (/^[\w-][\w@+:./=-]*$/.test(word) ? word : shellWord(word))).join(' ')
+
+const flag = (name: string, values: readonly (string | undefined)[] = []): Words =>
+  values.flatMap((value) => {
+    if (value === undefined) return []
+    return value.startsWith('-') ? `--${name}=${value}` : [`--${name}`, value]
+  })
+
+const setWords = (flags: readonly NamedSetFlag[]): Words => flags.flatMap(({ name, argument }) => flag(name, [argument]))
+
+function chartWord({ path }: RenderedRelease): string {
+  if (isRemotePath(path)) return REMOTE_CHART
+  return path.startsWith('-') ? `./${path}` : path
+}
+
+const changeWords = ({ settings, apiVersions }: Candidate): Words => [
+  ...flag('api-versions', apiVersions),
+  ...setWords(flagsFor(settings)),
+]
+
+/** A cluster may have hundreds of custom APIs. Only those that a template names can matter. */
+function namedApiVersions({ chart, given }: RenderedRelease): Words {
+  const textsOf = (one: typeof chart): Words => [...Object.values(one.templates), ...one.parts.flatMap(textsOf)]
+  const text = textsOf(chart).join('\n')
+  return [...new Set(given.apiVersions)].filter((api) => text.includes(`"${api}"`))
+}
+
+function helmWords({ application, release, secrets }: CommandContext, candidate: Candidate): Words {
+  const { name, namespace, given, values } = release
+  return [
+    ...['helm', 'template', candidate.releaseName ?? name, chartWord(release)],
+    ...flag('namespace', namespace === 'default' ? [] : [namespace]),
+    ...(given.skipsSchemaValidation ? ['--skip-schema-validation'] : []),
+    ...flag('api-versions', namedApiVersions(release)),
+    ...flag('values', application.deployedBy ? [DEPLOYER_VALUES] : given.values),
+    ...setWords(remainingFlags(given.set, values, candidate.settings, secrets)),
+    ...changeWords(candidate),
+  ]
+}
+
+/** The Config applies again, so only the flags are repeated. */
+function kubefoldWords({ application, release, options, secrets }: CommandContext, candidate: Candidate): Words {
+  const own = application.deployedBy
+    ? { release: release.name, namespace: release.namespace, apiVersions: namedApiVersions(release), values: [DEPLOYER_VALUES], set: [] }
+    : options
+  return [
+    ...['kubefold', 'check', chartWord(release), ...(options.otherFlags ?? [])],
+    ...flag('release', [candidate.releaseName ?? own.release]),
+    ...flag('namespace', [own.namespace]),
+    ...flag('api-versions', own.apiVersions),
+    ...flag('values', own.values),
+    ...setWords(remainingFlags(own.set ?? [], release.values, candidate.settings, secrets)),
+    ...changeWords(candidate),
+  ]
+}
+
+function triggerOf(context: CommandContext, candidate: Candidate): Trigger {
+  const { settings, ...others } = candidate
+  return {
+    settings: settings.map(({ path, value, origin }) => ({ keys: path, value, origin })),
+    ...others,
+    flags: commandText([...flag('release', [candidate.releaseName]), ...changeWords(candidate)]),
+    commands: {
+      helm: commandText(helmWords(context, candidate)),
+      kubefold: commandText(kubefoldWords(context, candidate)),
+    },
+  }
+}
+
+function introduction({ application: { deployedBy }, release }: CommandContext): string {
+  if (!deployedBy) return 'It occurs with other values. To reproduce it:'
+  const chart = isRemotePath(release.path) ? `, and pull its chart to ${REMOTE_CHART}` : ''
+  return `It occurs with other values. To reproduce it, save the values of ${titleOf(deployedBy)} as ${DEPLOYER_VALUES}${chart}:`
+}
+
+/** The commands come first among the details, because a short report shows only the first ones. */
+export function withCommands(context: CommandContext, candidate: Candidate, finding: Finding): Finding {
+  const trigger = triggerOf(context, candidate)
+  const { helm, kubefold } = trigger.commands
+  return { ...finding, trigger, because: [introduction(context), `  ${helm}`, `  ${kubefold}`, ...(finding.because ?? [])] }
+}

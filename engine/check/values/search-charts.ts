@@ -1,0 +1,160 @@
+/** `--search-values`: searches each chart of the input, and adds the bugs to the report as findings. */
+import { equalJson } from '../../api/equal.ts'
+import { lazy } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { annotationFinder } from '../accept/ignores.ts'
+import { ruleNameOf } from '../accept/rules.ts'
+import { stableMessage, withoutValues } from '../accept/stable-text.ts'
+import type { ApplicationOptions } from '../application.ts'
+import { neighbourhoodFinder } from '../applications.ts'
+import { knownAmong } from '../changes/known-findings.ts'
+import { pairApplications } from '../changes/select/pairs.ts'
+import { selectEnvironment } from '../environments.ts'
+import { BATCH_IDS, type Executor, IN_ORDER } from '../executor.ts'
+import { type Finding, placeText } from '../manifests/finding.ts'
+import type { AcceptedFinding, ApplicationResult, Report } from '../report.ts'
+import type { Revision } from '../revision.ts'
+import type { RunOptions } from '../run.ts'
+import { maskResult } from '../secrets/mask-results.ts'
+import { secretsOf } from '../secrets/secrets.ts'
+import type { Application } from '../sources/application.ts'
+import { join } from '../sources/paths.ts'
+import { startOf } from '../sources/positions.ts'
+import { withCommands } from './commands.ts'
+import { judgeOf } from './judge/judge.ts'
+import type { ValuesSearch } from './result.ts'
+import { notSearched, type Searched, searchChart } from './search.ts'
+import type { Bug } from './triage.ts'
+import { candidateOf, partsKey, type Trials, trialsOf } from './trials.ts'
+
+/** A chart to search. */
+export interface Target {
+  readonly application: Application
+  readonly options: () => ApplicationOptions
+  /** With `--base`, its old revision. */
+  readonly before?: Target | undefined
+}
+
+function chartsOf(revision: Revision, options: ApplicationOptions): readonly Target[] {
+  const { applications, sources } = revision
+  const neighbourhoodOf = lazy(() => neighbourhoodFinder(applications))
+  return [...new Set([...applications, ...sources.emptyCharts])]
+    .filter(({ type, release }) => type === 'helm' || release)
+    .map((application) => ({ application, options: () => ({ ...options, ...neighbourhoodOf()(application) }) }))
+}
+
+/** A change behind a switch leaves the rendered objects as they were, so the chart's files and values are compared. */
+function isUnchanged({ application: { release }, before }: Target): boolean {
+  const old = before?.application.release
+  if (!old || !release) return before !== undefined && old === release
+  return old.name === release.name && old.namespace === release.namespace && equalJson(old.inputs, release.inputs)
+}
+
+/** @param base The old revision, if it has sources. Then only the charts that differ from it are searched. */
+export function targetsOf(
+  revision: Revision,
+  base: Revision | undefined,
+  environmentName: string | undefined,
+  optionsOf: (revision: Revision) => ApplicationOptions,
+): readonly Target[] {
+  const { files, applications } = revision
+  const all = [...applications, ...(base?.applications ?? [])]
+  const only = environmentName === undefined ? undefined : selectEnvironment(files, all, environmentName)
+  const charts = chartsOf(revision, optionsOf(revision))
+  const old = base ? chartsOf(base, optionsOf(base)) : []
+  const pairs = pairApplications(
+    old.map(({ application }) => application),
+    charts.map(({ application }) => application),
+  )
+  return charts
+    .map((chart, index) => ({ ...chart, before: old.find(({ application }) => application === pairs[index]!.before) }))
+    .filter((chart) => (only === undefined || chart.application.environment === only) && !isUnchanged(chart))
+}
+
+/** Leaves the charts their part of a time budget. */
+export const sharingTime = (executor: Executor, targets: readonly Target[]): Executor => ({
+  ...executor,
+  results: (batch) =>
+    executor.results(batch.timeShares ? { ...batch, timeShares: batch.timeShares + targets.length } : batch),
+})
+
+function trialsFor({ application, options }: Target, isStatic: boolean): Trials {
+  const renderer = application.release!.renderer()
+  return trialsOf(renderer, judgeOf(application, renderer, { ...options(), isStatic }))
+}
+
+/** One line of a template that fails in one way is one bug, whichever objects and values show it. */
+function mergedBugs(bugs: readonly Bug[]): readonly Bug[] {
+  const causeOf = ({ failure: { finding } }: Bug): string =>
+    [placeText(finding.place), ruleNameOf(finding), withoutValues(stableMessage(finding))].join('\0')
+  const bySize = bugs.toSorted((one, other) => one.parts.length - other.parts.length)
+  return [...groupBy(bySize, causeOf).values()].map(([first, ...others]) => {
+    const { parts, failure } = first!
+    const alike = others.filter((one) => partsKey(one.parts) === partsKey(parts))
+    const objects = new Set(alike.flatMap((one) => one.failure.finding.object ?? []))
+    objects.delete(failure.finding.object ?? '')
+    if (objects.size === 0) return first!
+    const because = [...(failure.finding.because ?? []), `The same line also affects ${[...objects].join(', ')}.`]
+    return { parts, failure: { ...failure, finding: { ...failure.finding, because } } }
+  })
+}
+
+/** The Secrets and the annotations that only the candidate renders count too. */
+function findingsOf(target: Target, bugs: readonly Bug[], options: RunOptions): readonly Finding[] {
+  const { application, before } = target
+  if (bugs.length === 0) return []
+  const old = before?.application.release && trialsFor(before, options.isStatic)
+  const renderer = application.release!.renderer()
+  return mergedBugs(bugs).map(({ parts, failure }): Finding | AcceptedFinding => {
+    const candidate = candidateOf(parts)
+    const { manifests } = renderer.render(candidate)
+    const secrets = secretsOf(manifests, target.options().secrets)
+    const context = { application, release: application.release!, options, secrets }
+    const finding = withCommands(context, candidate, maskResult(failure.finding, secrets))
+    const [annotation] = annotationFinder(manifests, [])(finding)
+    if (annotation) return { ...finding, acceptedBy: 'annotation', reason: annotation.reason }
+    const inBase = old?.trialOf(parts).failures.map((one) => one.finding) ?? []
+    return knownAmong([failure.finding], inBase).length > 0 ? { ...finding, acceptedBy: 'base' } : finding
+  })
+}
+
+type Part = Pick<Report, 'findings' | 'accepted'>
+
+const isAccepted = (finding: Finding): finding is AcceptedFinding => 'acceptedBy' in finding
+
+function withFindings<One extends Part>(part: One, found: readonly Finding[]): One {
+  const accepted = [...(part.accepted ?? []), ...found.filter(isAccepted)]
+  const findings = [...part.findings, ...found.filter((one) => !isAccepted(one))]
+  return { ...part, findings, ...(accepted.length > 0 && { accepted }) }
+}
+
+/** Reports leave out an unchanged application, and a chart that renders nothing has none. Their findings belong to the whole run. */
+function withSearch(report: Report, application: Application, { summary }: Searched, found: readonly Finding[]): Report {
+  const { name, environment, path, deployedBy } = application
+  const place = deployedBy?.place ?? startOf(path.endsWith('.tgz') ? path : join(path, 'Chart.yaml'))
+  const isOwn = (one: ApplicationResult): boolean =>
+    one.name === name && one.environment === environment && one.change?.status !== 'unchanged'
+  const index = report.applications.findIndex(isOwn)
+  const search: ValuesSearch = { name, ...(environment !== undefined && { environment }), place, ...summary }
+  const searches = [...(report.searches ?? []), search]
+  if (index < 0) return { ...withFindings(report, found), searches }
+  const applications = report.applications.with(index, withFindings(report.applications[index]!, found))
+  return { ...report, applications, searches }
+}
+
+export function withValuesSearches(report: Report, targets: readonly Target[], options: RunOptions): Report {
+  const { executor = IN_ORDER } = options
+  return targets.reduce<Report>(
+    (current, target, index) => {
+      const { application } = target
+      const id = BATCH_IDS.firstChart + index
+      if (executor.isDone?.(id)) return current
+      if (!application.release) return withSearch(current, application, notSearched('the chart could not be loaded or rendered'), [])
+      const onProgress = (text: string): void => options.onProgress?.(`${application.name}: ${text}`)
+      const timeShares = targets.length - index
+      const searched = searchChart({ ...options, executor, id, timeShares, onProgress, trialsOf: (isStatic) => trialsFor(target, isStatic) })
+      return withSearch(current, application, searched, findingsOf(target, searched.bugs, options))
+    },
+    { ...report, searches: [] },
+  )
+}

@@ -1,0 +1,69 @@
+/** Writes values as the `--set`, `--set-string` and `--set-json` flags that Helm reads back as the same values. */
+import { isTable, valueOfKey } from '../../helm/chart/coalesce.ts'
+import { typedValue } from '../../helm/chart/strvals.ts'
+import { toJson } from '../../helm/functions/formats.ts'
+import type { Value, ValueMap } from '../../lang/go-template/values.ts'
+import { stringifyJson } from '../../std/int64.ts'
+import { isCredentialKey, MASK } from '../secrets/credentials.ts'
+import type { Secrets } from '../secrets/secrets.ts'
+import { applySetFlag, type NamedSetFlag, namedFlag, type SetFlag } from '../sources/set-flags.ts'
+import type { Setting, ValuePath } from './candidate.ts'
+import { helmValueOf, overlaps } from './render/chart-renderer.ts'
+
+/** Every report format prints these characters as they are. A backtick would start a code span. */
+const isPlain = (text: string): boolean => /^[ -_a-~]*$/.test(text)
+
+const jsonText = (value: Value): string =>
+  stringifyJson(toJson(value)).replace(/[^ -_a-~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
+
+function flagFor(path: ValuePath, value: Value): NamedSetFlag {
+  if (!path.every((key) => key !== '' && isPlain(key)))
+    return { name: 'set-json', argument: jsonText(path.reduceRight<Value>((inner, key) => ({ [key]: inner }), value)) }
+  const key = path.map((one) => one.replace(/[\\.,=[{]/g, '\\$&')).join('.')
+  if (value === null || typeof value === 'boolean' || typeof value === 'bigint')
+    return { name: 'set', argument: `${key}=${value}` }
+  if (typeof value !== 'string' || !isPlain(value)) return { name: 'set-json', argument: `${key}=${jsonText(value)}` }
+  return {
+    name: typedValue(value) === value ? 'set' : 'set-string',
+    argument: `${key}=${value.replace(/[\\,]|^\{/g, '\\$&')}`,
+  }
+}
+
+const startsWith = (path: ValuePath, start: ValuePath): boolean => start.length <= path.length && overlaps(start, path)
+
+/** Helm orders the flags by their names, so a setting that a later one replaces is left out. */
+export const flagsFor = (settings: readonly Setting[]): readonly NamedSetFlag[] =>
+  settings
+    .filter(({ path }, index) => !settings.slice(index + 1).some((later) => startsWith(path, later.path)))
+    .map(({ path, value }) => flagFor(path, helmValueOf(value)))
+
+const leafPaths = (value: Value): readonly ValuePath[] =>
+  isTable(value) && Object.keys(value).length > 0
+    ? Object.entries(value).flatMap(([key, inner]) => leafPaths(inner).map((rest) => [key, ...rest]))
+    : [[]]
+
+/**
+ * The user's own flags, without the values that the settings replace, and with credentials masked. Other flags stay as they were typed.
+ * @param values All values that the user supplies.
+ */
+export function remainingFlags(
+  flags: readonly SetFlag[],
+  values: ValueMap,
+  settings: readonly Setting[],
+  secrets: Secrets,
+): readonly NamedSetFlag[] {
+  const valueAt = (path: ValuePath): Value => path.reduce<Value>(valueOfKey, values)
+  const isReplaced = (path: ValuePath): boolean => settings.some((setting) => overlaps(setting.path, path))
+  const isCredential = (path: ValuePath): boolean => {
+    const value = valueAt(path)
+    return (typeof value === 'bigint' || (typeof value === 'string' && value !== '')) && isCredentialKey(path.at(-1)!)
+  }
+  const remaining = flags.flatMap((flag) => {
+    const paths = leafPaths(applySetFlag({}, flag)).filter((path) => path.length > 0)
+    if (!paths.some((path) => isReplaced(path) || isCredential(path))) return namedFlag(flag)
+    return paths
+      .filter((path) => !isReplaced(path) && valueAt(path) !== undefined)
+      .map((path) => flagFor(path, isCredential(path) ? MASK : valueAt(path)))
+  })
+  return remaining.map(({ name, argument }) => ({ name, argument: secrets.mask(argument) }))
+}
