@@ -14,7 +14,8 @@ import {
   apiVersionsOf,
   CHECK_FLAGS,
   nodeCountOf,
-  releaseOf, repeatedFlagsOf,
+  releaseOf,
+  repeatedFlagsOf,
   runsOf,
   scenariosOf,
   stopAfterOf,
@@ -48,7 +49,7 @@ import { baselineWriter } from './check/write-baseline.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { NETWORK_FLAGS } from './fetch/flags.ts'
 import { type FoundShard, shardLine } from './merge/shard-file.ts'
-import { flagWords, jobsOf, ONE_JOB, type Shard, shardOf, timeOf } from './parallel/flags.ts'
+import { flagWords, JOB_FLAGS, jobsOf, ONE_JOB, type Shard, shardOf, timeOf } from './parallel/flags.ts'
 import { type HelperData, help, helperData } from './parallel/helper.ts'
 import { type PoolOptions, withPool } from './parallel/pool.ts'
 import { type RecordedBatches, shardExecutor } from './parallel/shard-executor.ts'
@@ -57,9 +58,19 @@ import { seedOf } from './world-flags.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
-  const unsupported = ['base', 'jobs', 'time', 'shard', 'stop-after', 'fetch', 'baseline', 'write-baseline', 'search-values'].find(
-    (flag) => args.given.includes(flag),
-  )
+  const unsupported = [
+    'base',
+    'jobs',
+    'time',
+    'shard',
+    'stop-after',
+    'fetch',
+    'baseline',
+    'write-baseline',
+    'search-values',
+    'emit-job',
+    'shards',
+  ].find((flag) => args.given.includes(flag))
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const { files, config } = await openInput(args, paths)
   const [runs, checks] = [runsOf(args), manifestFiles(files, args.positionals)]
@@ -174,7 +185,7 @@ const exitOptionsOf = (args: ParsedArgs): ExitOptions => ({
 /** The flags that choose the form of the report. With shards, they belong to `kubefold merge`. */
 const OUTPUT_FLAGS = ['json', 'report', 'verbose']
 
-async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
+function requireShardable(args: ParsedArgs): void {
   requireNoControllers(args)
   if ([...args.positionals, args.text('base')].includes('-') || readsPipe(args))
     throw new UsageError('--shard cannot read standard input or a pipe, because `kubefold merge` reads the files again')
@@ -186,6 +197,25 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
     throw new UsageError('a shard writes no reports. Give --report to `kubefold merge`')
   if (args.text('write-baseline') !== undefined)
     throw new UsageError('a shard sees only a part of the findings. Use --write-baseline without --shard')
+}
+
+/** The arguments that determine the result, but not who computes it or how it is printed. */
+const searchWords = (args: ParsedArgs): readonly string[] =>
+  wordsOf(args, [...OUTPUT_FLAGS, ...Object.keys({ ...NETWORK_FLAGS, ...JOB_FLAGS }), 'jobs', 'shard'])
+
+async function emitJob(args: ParsedArgs): Promise<number> {
+  // A wrong flag fails here, and not in every Pod.
+  requireShardable(args)
+  timeOf(args)
+  await optionsToCheck(args)
+  const { indexedJob } = await import('./parallel/job.ts')
+  const needs = ['the files to check, at the same paths as here']
+  process.stdout.write(indexedJob(args, { command: 'check', words: searchWords(args), needs }))
+  return EXIT.ok
+}
+
+async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
+  requireShardable(args)
   const [opened, inputs] = [await optionsToCheck(args), new Map<string, string>()]
   const options = { ...opened, base: recordingBase(opened.base, inputs), isShard: true }
   const files = recordingInputs(withoutShardFiles(options.files), inputs)
@@ -194,7 +224,7 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
   const report = withPool(poolOptions(args, options), (pool) =>
     checkWithProgress(files, { ...options, executor: shardExecutor(pool, shard, result) }, pool.poll),
   )
-  const words = wordsOf(args, [...OUTPUT_FLAGS, ...Object.keys(NETWORK_FLAGS), 'jobs', 'shard'])
+  const words = searchWords(args)
   console.log(shardLine({ command: 'check', arguments: words, inputs: Object.fromEntries(inputs), shard, result }))
   // Only all shards together can tell whether the result is inconclusive.
   return exitCodeOf(report, { allowInconclusive: true })
@@ -251,6 +281,8 @@ async function run(args: ParsedArgs): Promise<number> {
     console.log(listOfLints())
     return EXIT.ok
   }
+  if (args.isSet('emit-job') && !args.text('each')) return emitJob(args)
+  if (args.text('image') !== undefined) throw new UsageError('--image is only used with --emit-job')
   const [each, shard, data] = [args.text('each'), shardOf(args), helperData()]
   if (each) return runEach(args, each.split(','))
   if (data) return runAsHelper(args, data)

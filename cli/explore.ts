@@ -3,14 +3,14 @@
  * the faults and waits for recovery. A counterexample is shrunk and printed so that it can be replayed.
  */
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
-import { EXPLORE_FLAGS, exploreShardOf, rangeOf } from './explore/flags.ts'
+import { EXPLORE_FLAGS, rangeOf } from './explore/flags.ts'
 import { jobManifest } from './explore/job.ts'
 import { presetTarget } from './explore/preset.ts'
 import { listProperties } from './explore/properties.ts'
 import { printExploration } from './explore/report.ts'
 import { searchRange } from './explore/search.ts'
 import { printShard, rangeOfShard } from './explore/shards.ts'
-import { flagWords, jobsOf, timeOf } from './parallel/flags.ts'
+import { flagWords, jobsOf, shardOf, timeOf } from './parallel/flags.ts'
 import { help, helperData } from './parallel/helper.ts'
 import { withPool } from './parallel/pool.ts'
 
@@ -25,7 +25,7 @@ async function run(args: ParsedArgs): Promise<number> {
     process.stdout.write(jobManifest(args))
     return EXIT.ok
   }
-  const shard = exploreShardOf(args)
+  const shard = shardOf(args)
   const range = shard ? rangeOfShard(rangeOf(args), shard) : rangeOf(args)
   const data = helperData()
   if (data) {

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { devNull } from 'node:os'
 import { dirname } from 'node:path'
 import { openable } from '../../engine/check/sources/read-gate.ts'
-import { UsageError } from '../command.ts'
 import { shellWord } from '../../engine/std/shell-word.ts'
+import { UsageError } from '../command.ts'
 
 /** The output, or the reason that git gave for failing. */
 export type GitResult = { readonly output: Buffer } | { readonly failure: string }

@@ -8,7 +8,7 @@ import { parseDuration } from '../../engine/std/duration.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from '../fetch/flags.ts'
-import { flagWords, JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
+import { flagWords, JOB_FLAGS, JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
 import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
@@ -87,6 +87,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   },
   jobs: JOBS_FLAG,
   shard: SHARD_FLAG,
+  ...JOB_FLAGS,
   each: {
     value: 'FILES',
     isList: true,

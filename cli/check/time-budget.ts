@@ -26,7 +26,10 @@ const searchNote = ({ name, place, runs }: ValuesSearch, time: string): Finding 
 /** A Check with a counterexample has its own instructions. */
 export const withTimeNotes = (report: Report, time: string, maxRuns: number): Report => ({
   ...report,
-  findings: [...report.findings, ...(report.searches ?? []).filter(({ runs }) => runs > 0).map((one) => searchNote(one, time))],
+  findings: [
+    ...report.findings,
+    ...(report.searches ?? []).filter(({ runs }) => runs > 0).map((one) => searchNote(one, time)),
+  ],
   checks: report.checks.map((check) =>
     check.runs === 0 || check.shared
       ? check

@@ -1,6 +1,7 @@
 /** The completion script for bash. It needs neither the bash-completion package nor a newer bash than the 3.2 of macOS. */
-import type { Completion } from '../command.ts'
+
 import { shellWord } from '../../engine/std/shell-word.ts'
+import type { Completion } from '../command.ts'
 import type { CommandModel } from './model.ts'
 
 function action(completion: Completion | undefined, isList = false): string {

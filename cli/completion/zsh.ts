@@ -1,6 +1,7 @@
 /** The completion script for zsh. It works both when sourced and as a file `_kubefold` in `$fpath`. */
-import type { Completion } from '../command.ts'
+
 import { shellWord } from '../../engine/std/shell-word.ts'
+import type { Completion } from '../command.ts'
 import type { CommandModel } from './model.ts'
 
 function action(completion: Completion | undefined, isList = false): string {

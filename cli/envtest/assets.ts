@@ -8,8 +8,8 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
-import { UsageError } from '../command.ts'
 import { shellWord } from '../../engine/std/shell-word.ts'
+import { UsageError } from '../command.ts'
 import { API_SERVER_HELP, ETCD_HELP } from './help.ts'
 
 /** The words that start kubefold: the path of Node, then that of the entry point. */

@@ -1,6 +1,6 @@
 /** The flags of `kubefold explore`, and how their values are read. */
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
-import { flagWords, JOBS_FLAG, MAX_SHARDS, SHARD_FLAG, type Shard, shardOf } from '../parallel/flags.ts'
+import { type Flag, type ParsedArgs } from '../command.ts'
+import { flagWords, JOB_FLAGS, JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
 import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
 const DEFAULT_RUNS = 300
@@ -19,12 +19,7 @@ export const EXPLORE_FLAGS: Readonly<Record<string, Flag>> = {
   time: { value: 'TIME', help: 'A budget of real time, such as 10m. No run starts after it.' },
   jobs: JOBS_FLAG,
   shard: SHARD_FLAG,
-  'emit-job': { help: 'Print a Kubernetes Indexed Job that runs this search in shards, and exit.' },
-  shards: {
-    value: 'N',
-    help: 'The number of shards of the Job (default 4). Without --emit-job, run the one that JOB_COMPLETION_INDEX names.',
-  },
-  image: { value: 'IMAGE', help: 'The image of the Job. It must have kubefold on its PATH.' },
+  ...JOB_FLAGS,
   only: { value: 'TEXT', help: 'Check only the properties whose description contains this text.' },
   'require-coverage': {
     help: 'Fail if a property had nothing to judge in any run, or a type of fault never had an effect.',
@@ -60,21 +55,4 @@ export function searchWords(args: ParsedArgs): readonly string[] {
     ...flagWords({ flags: EXPLORE_FLAGS }, args, omitted),
     ...(hasOwnSeed ? [`--seed=${args.text('seed')}`] : []),
   ]
-}
-
-export const shardCountOf = (args: ParsedArgs): number | undefined =>
-  args.text('shards') === undefined ? undefined : args.number('shards', { min: 1, max: MAX_SHARDS })
-
-/** From `--shard`, or from `--shards` and the variable that the Job controller sets in each Pod of an Indexed Job. */
-export function exploreShardOf(args: ParsedArgs): Shard | undefined {
-  const count = shardCountOf(args)
-  if (count === undefined) return shardOf(args)
-  if (shardOf(args)) throw new UsageError('--shard and --shards both choose a shard. Use one of the two.')
-  const index = process.env.JOB_COMPLETION_INDEX
-  if (index === undefined)
-    throw new UsageError(
-      `--shards needs JOB_COMPLETION_INDEX, which an Indexed Job sets. Add --emit-job, or use --shard 1/${count}.`,
-    )
-  if (/^\d+$/.test(index) && Number(index) < count) return { index: Number(index) + 1, count }
-  throw new UsageError(`JOB_COMPLETION_INDEX must be from 0 to ${count - 1} with --shards ${count}, not "${index}"`)
 }

@@ -3,16 +3,16 @@ import type { Executor } from '../../engine/check/executor.ts'
 import type { ExploreOptions, ExploreReport } from '../../engine/index.ts'
 import { exploreWith } from '../../engine/library/explore/explore.ts'
 import { mergedReport, type SearchPart } from '../../engine/library/explore/merge.ts'
+import { shellWord } from '../../engine/std/shell-word.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
 import { fileDigest } from '../merge/inputs.ts'
 import { damaged, type FoundShard, shardLine } from '../merge/shard-file.ts'
-import { jobsOf, type Shard, timeOf } from '../parallel/flags.ts'
+import { jobsOf, type Shard, shardOf, timeOf } from '../parallel/flags.ts'
 import { help, helperData } from '../parallel/helper.ts'
 import { withPool } from '../parallel/pool.ts'
 import { shardExecutor } from '../parallel/shard-executor.ts'
-import { shellWord } from '../../engine/std/shell-word.ts'
 import { readTextFile } from '../text-file.ts'
-import { exploreShardOf, searchWords } from './flags.ts'
+import { searchWords } from './flags.ts'
 import { jobManifest } from './job.ts'
 import { loadOptions } from './module-loader.ts'
 
@@ -96,7 +96,7 @@ export async function exploreModule(file: string, args: ParsedArgs): Promise<num
     process.stdout.write(jobManifest(args))
     return EXIT.ok
   }
-  const [shard, data] = [exploreShardOf(args), helperData()]
+  const [shard, data] = [shardOf(args), helperData()]
   const load = async (): Promise<ExploreOptions> => ({ ...(await loadOptions(file)), ...overrides })
   if (data) {
     await help(data, async (executor) => searchWith(file, await load(), executor, shard))

@@ -1,9 +1,9 @@
 /** The result of `kubefold explore`, as text and as JSON, and its exit code. */
 import { coverageGaps } from '../../engine/check/properties/coverage.ts'
 import { type Counterexample, formatCounterexample } from '../../engine/check/properties/search.ts'
+import { shellWord } from '../../engine/std/shell-word.ts'
 import { linkFor } from '../../lessons/site/page/link.ts'
 import { EXIT, type ParsedArgs } from '../command.ts'
-import { shellWord } from '../../engine/std/shell-word.ts'
 import { presetOf, seedOf } from '../world-flags.ts'
 import { coverageJson, coverageText, noViolationText } from './coverage.ts'
 import type { RunRange } from './flags.ts'

@@ -14,6 +14,15 @@ export const SHARD_FLAG: Flag = {
   help: 'Do only part I of N (from 1), and print a result for `kubefold merge`.',
 }
 
+export const JOB_FLAGS = {
+  'emit-job': { help: 'Print a Kubernetes Indexed Job that runs this search in shards, and exit.' },
+  shards: {
+    value: 'N',
+    help: 'The number of shards of the Job (default 4). Without --emit-job, run the one that JOB_COMPLETION_INDEX names.',
+  },
+  image: { value: 'IMAGE', help: 'The image of the Job. It must have kubefold on its PATH.' },
+} satisfies Readonly<Record<string, Flag>>
+
 const MAX_JOBS = 256
 export const MAX_SHARDS = 10_000
 
@@ -44,7 +53,7 @@ export interface Shard {
   readonly count: number
 }
 
-export function shardOf(args: ParsedArgs): Shard | undefined {
+function namedShard(args: ParsedArgs): Shard | undefined {
   const text = args.text('shard')
   if (text === undefined) return undefined
   const [, index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? []
@@ -52,6 +61,23 @@ export function shardOf(args: ParsedArgs): Shard | undefined {
   throw new UsageError(
     `--shard must be I/N, such as 1/4, with I from 1 to N and N at most ${MAX_SHARDS}, not "${text}"`,
   )
+}
+
+export const shardCountOf = (args: ParsedArgs): number | undefined =>
+  args.text('shards') === undefined ? undefined : args.number('shards', { min: 1, max: MAX_SHARDS })
+
+/** From `--shard`, or from `--shards` and the variable that the Job controller sets in each Pod of an Indexed Job. */
+export function shardOf(args: ParsedArgs): Shard | undefined {
+  const count = shardCountOf(args)
+  if (count === undefined) return namedShard(args)
+  if (namedShard(args)) throw new UsageError('--shard and --shards both choose a shard. Use one of the two.')
+  const index = process.env.JOB_COMPLETION_INDEX
+  if (index === undefined)
+    throw new UsageError(
+      `--shards needs JOB_COMPLETION_INDEX, which an Indexed Job sets. Add --emit-job, or use --shard 1/${count}.`,
+    )
+  if (/^\d+$/.test(index) && Number(index) < count) return { index: Number(index) + 1, count }
+  throw new UsageError(`JOB_COMPLETION_INDEX must be from 0 to ${count - 1} with --shards ${count}, not "${index}"`)
 }
 
 /** The flags that differ from their defaults, as arguments in the order of `--help`. */

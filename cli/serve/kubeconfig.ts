@@ -13,9 +13,9 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
+import { shellWord } from '../../engine/std/shell-word.ts'
 import { UsageError } from '../command.ts'
 import { replaceFile } from '../replace-file.ts'
-import { shellWord } from '../../engine/std/shell-word.ts'
 import type { Certificates } from './certificates.ts'
 import { hasOnlyCluster, mergeKubeconfig } from './kubeconfig-merge.ts'
 

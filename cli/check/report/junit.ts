@@ -135,7 +135,10 @@ function checkSuite({ name, expectations, findings, assumptions, isWaived }: Che
 
 /** The findings of a search are in the cases of their objects. */
 function searchSuite({ searches = [] }: Report): readonly Suite[] {
-  const cases = searches.map((one) => ({ name: searchTitle(one), [one.problem ? 'skipped' : 'output']: searchText(one) }))
+  const cases = searches.map((one) => ({
+    name: searchTitle(one),
+    [one.problem ? 'skipped' : 'output']: searchText(one),
+  }))
   return cases.length > 0 ? [{ name: 'search-values', cases }] : []
 }
 

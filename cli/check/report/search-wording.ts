@@ -49,4 +49,5 @@ export const unreachedLines = ({ unreached }: ValuesSearch): readonly string[] =
     return `${file}: ${[...new Set(lines)].join(', ')}`
   })
 
-export const unreachedTitle = (search: ValuesSearch): string => `Lines of ${searchTitle(search)} with a branch that was not reached`
+export const unreachedTitle = (search: ValuesSearch): string =>
+  `Lines of ${searchTitle(search)} with a branch that was not reached`

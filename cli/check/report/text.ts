@@ -172,9 +172,17 @@ function acceptedBlock(report: Report, { verbose, paint }: FindingStyle): Block 
 const unreachedBlocks = ({ searches = [] }: Report, { verbose, paint }: FindingStyle): readonly Block[] =>
   searches
     .filter(({ unreached }) => verbose && unreached.length > 0)
-    .map((one) => [paint('bold', printable(unreachedTitle(one))), ...unreachedLines(one).map((line) => `  ${printable(line)}`)])
+    .map((one) => [
+      paint('bold', printable(unreachedTitle(one))),
+      ...unreachedLines(one).map((line) => `  ${printable(line)}`),
+    ])
 
-function summaryBlock(report: Report, exit: number, { paint, verbose }: FindingStyle, maxGaps = Number.POSITIVE_INFINITY): Block {
+function summaryBlock(
+  report: Report,
+  exit: number,
+  { paint, verbose }: FindingStyle,
+  maxGaps = Number.POSITIVE_INFINITY,
+): Block {
   const gaps = coverageOf(report).leftOut.map((gap) => printable(leftOutText(gap)))
   const outcome = outcomeAt(report, exit)
   const offer = 'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
@@ -182,7 +190,12 @@ function summaryBlock(report: Report, exit: number, { paint, verbose }: FindingS
     ...(report.configFile ? [paint('dim', `Configured by ${printable(report.configFile)}.`)] : []),
     ...[printable(baseText(report))].filter(Boolean),
     scopeText(withoutUnchanged(report)),
-    ...[coverageText(report), ...searchLines(report, verbose).map(printable), ...capped(gaps, maxGaps, paint), acceptedText(report)].filter(Boolean),
+    ...[
+      coverageText(report),
+      ...searchLines(report, verbose).map(printable),
+      ...capped(gaps, maxGaps, paint),
+      acceptedText(report),
+    ].filter(Boolean),
     ...(outcome === 'failed' ? [] : [problemText(report)].filter(Boolean)),
     paint(outcome === 'failed' ? 'error' : outcome, `${verdictText(report, exit)}.`),
     ...(offersScenarios(report) ? [paint('dim', offer)] : []),

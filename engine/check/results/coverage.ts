@@ -89,7 +89,15 @@ function scenarioItems({ scenarios, objects }: ApplicationResult): readonly Item
 }
 
 const searchItem = ({ problem }: ValuesSearch): readonly Item[] =>
-  problem ? [{ reason: `its values were not searched, because ${problem}`, remedy: 'supply values with which it renders', unit: 'chart' }] : []
+  problem
+    ? [
+        {
+          reason: `its values were not searched, because ${problem}`,
+          remedy: 'supply values with which it renders',
+          unit: 'chart',
+        },
+      ]
+    : []
 
 const hasSearched = ({ searches = [] }: Report): boolean => searches.some(({ problem }) => !problem)
 

@@ -31,7 +31,8 @@ const VERBATIM: ReadonlySet<string> = new Set(
 /** A lone, short word is a constant of kubefold, such as `changed`, or a value that the plan has masked already. */
 const KEYWORD = /^[a-z]{0,9}$/i
 
-const isFinding = (result: object): result is Finding => 'severity' in result && 'message' in result && 'place' in result
+const isFinding = (result: object): result is Finding =>
+  'severity' in result && 'message' in result && 'place' in result
 
 function maskFinding(finding: Finding, secrets: Secrets): Finding {
   const masked = maskToolError(maskFields(finding, secrets))

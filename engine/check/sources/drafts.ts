@@ -16,7 +16,10 @@ import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
 /** An application before `prepare`, with the namespace that the user chose for it. */
-export type Draft = Application & { readonly namespace: string | undefined } & Pick<LoadedChart, 'rendered' | 'needsValues'>
+export type Draft = Application & { readonly namespace: string | undefined } & Pick<
+    LoadedChart,
+    'rendered' | 'needsValues'
+  >
 
 export function draftOf(
   { source, options }: Context,

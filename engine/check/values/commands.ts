@@ -36,7 +36,8 @@ const flag = (name: string, values: readonly (string | undefined)[] = []): Words
     return value.startsWith('-') ? `--${name}=${value}` : [`--${name}`, value]
   })
 
-const setWords = (flags: readonly NamedSetFlag[]): Words => flags.flatMap(({ name, argument }) => flag(name, [argument]))
+const setWords = (flags: readonly NamedSetFlag[]): Words =>
+  flags.flatMap(({ name, argument }) => flag(name, [argument]))
 
 function chartWord({ path }: RenderedRelease): string {
   if (isRemotePath(path)) return REMOTE_CHART
@@ -71,7 +72,13 @@ function helmWords({ application, release, secrets }: CommandContext, candidate:
 /** The Config applies again, so only the flags are repeated. */
 function kubefoldWords({ application, release, options, secrets }: CommandContext, candidate: Candidate): Words {
   const own = application.deployedBy
-    ? { release: release.name, namespace: release.namespace, apiVersions: namedApiVersions(release), values: [DEPLOYER_VALUES], set: [] }
+    ? {
+        release: release.name,
+        namespace: release.namespace,
+        apiVersions: namedApiVersions(release),
+        values: [DEPLOYER_VALUES],
+        set: [],
+      }
     : options
   return [
     ...['kubefold', 'check', chartWord(release), ...(options.otherFlags ?? [])],
@@ -107,5 +114,9 @@ function introduction({ application: { deployedBy }, release }: CommandContext):
 export function withCommands(context: CommandContext, candidate: Candidate, finding: Finding): Finding {
   const trigger = triggerOf(context, candidate)
   const { helm, kubefold } = trigger.commands
-  return { ...finding, trigger, because: [introduction(context), `  ${helm}`, `  ${kubefold}`, ...(finding.because ?? [])] }
+  return {
+    ...finding,
+    trigger,
+    because: [introduction(context), `  ${helm}`, `  ${kubefold}`, ...(finding.because ?? [])],
+  }
 }

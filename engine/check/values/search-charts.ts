@@ -129,7 +129,12 @@ function withFindings<One extends Part>(part: One, found: readonly Finding[]): O
 }
 
 /** Reports leave out an unchanged application, and a chart that renders nothing has none. Their findings belong to the whole run. */
-function withSearch(report: Report, application: Application, { summary }: Searched, found: readonly Finding[]): Report {
+function withSearch(
+  report: Report,
+  application: Application,
+  { summary }: Searched,
+  found: readonly Finding[],
+): Report {
   const { name, environment, path, deployedBy } = application
   const place = deployedBy?.place ?? startOf(path.endsWith('.tgz') ? path : join(path, 'Chart.yaml'))
   const isOwn = (one: ApplicationResult): boolean =>
@@ -149,10 +154,18 @@ export function withValuesSearches(report: Report, targets: readonly Target[], o
       const { application } = target
       const id = BATCH_IDS.firstChart + index
       if (executor.isDone?.(id)) return current
-      if (!application.release) return withSearch(current, application, notSearched('the chart could not be loaded or rendered'), [])
+      if (!application.release)
+        return withSearch(current, application, notSearched('the chart could not be loaded or rendered'), [])
       const onProgress = (text: string): void => options.onProgress?.(`${application.name}: ${text}`)
       const timeShares = targets.length - index
-      const searched = searchChart({ ...options, executor, id, timeShares, onProgress, trialsOf: (isStatic) => trialsFor(target, isStatic) })
+      const searched = searchChart({
+        ...options,
+        executor,
+        id,
+        timeShares,
+        onProgress,
+        trialsOf: (isStatic) => trialsFor(target, isStatic),
+      })
       return withSearch(current, application, searched, findingsOf(target, searched.bugs, options))
     },
     { ...report, searches: [] },

@@ -69,7 +69,17 @@ function outcomeOf(trials: Trials, required: Parts, parts: Parts): Outcome {
 }
 
 export const notSearched = (problem: string): Searched => ({
-  summary: { runs: 0, systematic: 0, candidates: 0, refused: 0, simulated: 0, branches: 0, branchesReached: 0, unreached: [], problem },
+  summary: {
+    runs: 0,
+    systematic: 0,
+    candidates: 0,
+    refused: 0,
+    simulated: 0,
+    branches: 0,
+    branchesReached: 0,
+    unreached: [],
+    problem,
+  },
   bugs: [],
 })
 

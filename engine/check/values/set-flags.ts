@@ -1,8 +1,7 @@
 /** Writes values as the `--set`, `--set-string` and `--set-json` flags that Helm reads back as the same values. */
 import { isTable, valueOfKey } from '../../helm/chart/coalesce.ts'
 import { typedValue } from '../../helm/chart/strvals.ts'
-import { toJson } from '../../helm/functions/formats.ts'
-import type { Value, ValueMap } from '../../lang/go-template/values.ts'
+import { toJson, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import { isCredentialKey, MASK } from '../secrets/credentials.ts'
 import type { Secrets } from '../secrets/secrets.ts'

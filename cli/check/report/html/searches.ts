@@ -6,7 +6,8 @@ import { el, list, panel, type Section } from './elements.ts'
 export function searchesSection({ searches = [] }: Report): Section {
   const content = searches.map((search) => [
     el('p', searchText(search)),
-    search.unreached.length > 0 && panel({ isOpen: false, title: unreachedTitle(search) }, list(unreachedLines(search))),
+    search.unreached.length > 0 &&
+      panel({ isOpen: false, title: unreachedTitle(search) }, list(unreachedLines(search))),
   ])
   return { title: 'Values', count: searches.length, content }
 }

@@ -34,7 +34,8 @@ import { type Source, withOverrides } from './source.ts'
 import { missingPath } from './tree.ts'
 
 type Part = Loaded &
-  Partial<Pick<Target, 'type' | 'path' | 'missedApiVersions'>> & Pick<LoadedChart, 'rendered' | 'needsValues'>
+  Partial<Pick<Target, 'type' | 'path' | 'missedApiVersions'>> &
+  Pick<LoadedChart, 'rendered' | 'needsValues'>
 
 const TOOLS = ['helm', 'kustomize', 'directory', 'plugin'] as const
 

@@ -22,7 +22,8 @@ export interface Simulation {
 const shapeOf = (workload: Workload): string =>
   `${kindOf(workload.manifest)} ${workload.manifest.place.file} ${containersOf(workload).length}`
 
-export const shapesIn = (manifests: readonly Manifest[]): readonly string[] => inventoryOf(manifests).workloads.map(shapeOf)
+export const shapesIn = (manifests: readonly Manifest[]): readonly string[] =>
+  inventoryOf(manifests).workloads.map(shapeOf)
 
 /** The other settings of the first candidate that has a workload must not decide the verdict for all later ones. */
 function smallestWith(shape: string, candidate: Candidate, render: Render): Candidate {
