@@ -5,6 +5,7 @@
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
+import { memoize } from '../../std/cache.ts'
 import type { JsonObject, JsonValue } from '../../std/json-value.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Assumption } from '../manifests/assumption.ts'
@@ -76,12 +77,21 @@ export interface PlaceholderOptions {
   readonly isNamed: (manifest: Manifest) => boolean
 }
 
+const isCandidate = (text: string): boolean => text.length <= 300 && isPlaceholderImage(text)
+
+/** A search of a chart's values asks this of the same objects for every candidate. */
+const mayHavePlaceholder = memoize((object: JsonObject): boolean => {
+  if (object.kind === 'CustomResourceDefinition' || !hasString(object, isCandidate)) return false
+  const blanked = (text: string, path: readonly string[]): string =>
+    isCandidate(text) && (isImagePath(path) || hasMark(text)) ? '' : text
+  return mapStrings(object, blanked) !== object
+}, 2000)
+
 export function withoutPlaceholders<T extends Loaded>(loaded: T, { rules, isNamed }: PlaceholderOptions): T {
   const assumptions = new Map<string, Assumption>()
   const manifests = loaded.manifests.map((manifest) => {
     const { object } = manifest
-    const isCandidate = (text: string): boolean => text.length <= 300 && isPlaceholderImage(text)
-    if (object.kind === 'CustomResourceDefinition' || !hasString(object, isCandidate)) return manifest
+    if (!mayHavePlaceholder(object)) return manifest
     const replaced = mapStrings(object, (text, path) => {
       if (!isCandidate(text)) return text
       const isImage = isImagePath(path) && builtInKindOf(manifest) !== undefined

@@ -5,6 +5,7 @@
 
 import type { FieldType } from '../../api/schema.ts'
 import { kindOfObject, typeOf } from '../../api/schema-table.ts'
+import { memoize } from '../../std/cache.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import { type Slot, standInValue } from './stand-in-values.ts'
@@ -80,13 +81,10 @@ export const isSubstitutionDisabled = (object: JsonObject): boolean =>
     (field) => jsonAtPath(object, 'metadata', field, 'kustomize.toolkit.fluxcd.io/substitute') === 'disabled',
   )
 
+const hasDollar = memoize((object: JsonObject): boolean => hasString(object, (text) => text.includes('$')), 2000)
+
 export function withVariables(object: JsonObject, variables: Variables, onUnresolved: OnUnresolved): JsonObject {
-  if (
-    isSubstitutionDisabled(object) ||
-    object.kind === 'CustomResourceDefinition' ||
-    !hasString(object, (text) => text.includes('$'))
-  )
-    return object
+  if (isSubstitutionDisabled(object) || object.kind === 'CustomResourceDefinition' || !hasDollar(object)) return object
   return mapStrings(object, (text, path) => {
     if (!text.includes('$') || path.length < 2) return text
     return substitute(text, slotAt(object, path), variables, onUnresolved)

@@ -18,7 +18,9 @@ export const valueOfKey = (table: Value, key: string): Value => (isMap(table) ? 
 export const deepCopy = <Copied extends Value>(value: Copied): Copied => {
   if (isList(value)) return value.map(deepCopy) as readonly Value[] as Copied
   if (!isMap(value) || isInt(value)) return value
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, deepCopy(item)])) as ValueMap as Copied
+  const copy: Table = {}
+  for (const key of Object.keys(value)) setOwn(copy, key, deepCopy(value[key]))
+  return copy as ValueMap as Copied
 }
 
 /** Merges two maps; the second takes precedence. Nulls are kept for later coalescing. */
@@ -32,7 +34,8 @@ export function mergeMaps(base: ValueMap, overrides: ValueMap): ValueMap {
 }
 
 function dropNulls(table: Table): Table {
-  for (const [key, value] of Object.entries(table)) {
+  for (const key of Object.keys(table)) {
+    const value = table[key]
     if (value === null) delete table[key]
     else if (isTable(value)) dropNulls(value)
   }

@@ -87,8 +87,9 @@ const COSTS: readonly (readonly [Cost, string])[] = [
 
 const mustVariant = (name: string): string => `must${name[0]!.toUpperCase()}${name.slice(1)}`
 
-export const withHelmCosts = (table: Functions): Functions =>
-  withCosts(
-    table,
-    COSTS.map(([cost, names]) => [cost, names.split(' ').flatMap((name) => [name, mustVariant(name)])]),
-  )
+const COSTS_WITH_VARIANTS: Parameters<typeof withCosts>[1] = COSTS.map(([cost, names]) => [
+  cost,
+  names.split(' ').flatMap((name) => [name, mustVariant(name)]),
+])
+
+export const withHelmCosts = (table: Functions): Functions => withCosts(table, COSTS_WITH_VARIANTS)
