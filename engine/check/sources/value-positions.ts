@@ -3,6 +3,7 @@
  * matched by their content, and ranked by how much of their path the field's own path and names repeat.
  */
 import { toJson, type ValueMap } from '../../lang/go-template/values.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
 import type { Place } from '../manifests/finding.ts'
 import { follow, type Step, stepsOf } from './positions.ts'
@@ -25,13 +26,14 @@ export interface GivenValue {
 const isScalar = (value: JsonValue | undefined): boolean => value !== undefined && !isMap(value) && !isList(value)
 
 /** `replicaCount` and `replicas` share the word `replica`. */
-const wordsOf = (text: string): readonly string[] =>
+const wordsOf = memoizeByString((text: string): readonly string[] =>
   text
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .toLowerCase()
     .split(/[^a-z\d]+/)
     .filter((word) => /[a-z]/.test(word))
-    .map((word) => word.replace(/s$/, ''))
+    .map((word) => word.replace(/s$/, '')),
+)
 
 /** Later layers come first. `merged` holds the result of all layers and of `--set`. */
 export function givenValues(layers: readonly ValuesLayer[], merged: ValueMap): readonly GivenValue[] {
@@ -114,14 +116,15 @@ const COMMON: readonly string[] = ['spec', 'template', 'metadata']
 
 function scalarMatch(given: GivenValue, { value, key, item, objectName }: Field): number {
   const [text, own] = [String(value), isScalar(given.value) ? String(given.value) : '']
-  const hasKey = isSameKey(keyOf(given), key) || keyOf(given) === item
+  const hasKey = (): boolean => isSameKey(keyOf(given), key) || keyOf(given) === item
   // Many values repeat the name of the release.
-  const isDistinctive =
+  const isDistinctive = (): boolean =>
     text === objectName ? /name/i.test(keyOf(given)) : text.length > 2 && !/^(true|false|null)$/.test(text)
-  if (isScalar(given.value) && own === text) return hasKey ? 4 : isDistinctive || /^-\d/.test(text) ? 3 : 0
+  if (isScalar(given.value) && own === text) return hasKey() ? 4 : isDistinctive() || /^-\d/.test(text) ? 3 : 0
   if (key === 'name' && given.path.at(-1) === text) return 2
   // An image is put together from several values.
-  const isPart = own !== '' && text.split(own).length === 2 && sharesWord(given.words, wordsOf(key))
+  const isPart =
+    own !== '' && text.includes(own) && text.split(own).length === 2 && sharesWord(given.words, wordsOf(key))
   return isPart && /^([\s\S]*[^\w.])?$/.test(text.split(own)[0]!) && !/^[\w.]/.test(text.split(own)[1]!) ? 1 : 0
 }
 
