@@ -32,7 +32,7 @@ const kubefold = (copies: number, ...flags: readonly string[]): Command => ({
 const kubeScore = (): Command => ({ name: 'kube-score', argv: ['kube-score', 'score', manifestFile(COPIES)] })
 
 /** The shell's `times` counts the children of a command too. Exit code 1 means findings, for both tools. */
-function cpuSeconds({ name, argv }: Command): number {
+export function cpuSeconds({ name, argv }: Command): number {
   const script = '"$@" >/dev/null 2>&1; code=$?; times; exit $code'
   const { stdout, status } = spawnSync('sh', ['-c', script, 'sh', ...argv], { encoding: 'utf8' })
   if (status !== 0 && status !== 1) throw new Error(`${name} exited with ${status}`)

@@ -17,6 +17,7 @@ import { GALLERY_GOAL } from './bench-gallery.ts'
 import { JOBS_GOAL } from './bench-jobs.ts'
 import { RELEASE_GOALS } from './bench-releases.ts'
 import { SERVE_GOALS } from './bench-serve.ts'
+import { VALUES_GOALS } from './bench-values.ts'
 import { build } from './build/main.ts'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
@@ -24,7 +25,7 @@ const YARDSTICKS = process.env.YARDSTICKS ?? join(ROOT, '../shared/bench')
 const FLOOR = join(YARDSTICKS, 'floor.mjs')
 const PEER = join(YARDSTICKS, 'peer-webernetes.mjs')
 
-const HELP = `usage: npm run bench -- [--only G1,G5] [--json] [--nodes N] [--pods N] [--rounds N]
+const HELP = `usage: npm run bench -- [--only G1,G5] [--json] [--nodes N] [--pods N] [--rounds N] [--chart DIR]
 
 Benchmarks the engine and compares the results with its goals:
   G1    CPU time until all Pods of a large cluster are ready, relative to the lower bound (floor.mjs objects)
@@ -44,6 +45,8 @@ Benchmarks the engine and compares the results with its goals:
   scenarios  kubefold check --scenarios all against a plain check, on 35 objects
   releases   kubefold check on a Flux environment with 100 releases of one chart against one release
   releases-memory  the peak resident memory of that run
+  candidate  one candidate of check --search-values against one helm template; helm must be on PATH
+  search     check --search-values against a plain check of the same chart
   kivi       finding and shrinking a Kivi case against a plain check of its manifests, for the worst of the eight
   jobs       runs of kubefold explore in the same real time, with two jobs against one
 
@@ -55,6 +58,7 @@ Benchmarks the engine and compares the results with its goals:
   --nodes N     nodes of the large cluster; default 5000
   --pods N      Pods of the large cluster; default 150000
   --rounds N    rounds per measurement; the best counts (default 3). A round on the large cluster takes minutes
+  --chart DIR   the chart for candidate and search; by default, a generated one of the size of argo-cd
 
 G1 needs floor.mjs and G5 needs peer-webernetes.mjs; they are looked for in the folder that the environment variable
 YARDSTICKS names, or in ../shared/bench. The real control plane needs up.sh and down.sh in the folder ORACLE
@@ -74,6 +78,7 @@ interface Sizes {
   readonly nodes: number
   readonly pods: number
   readonly rounds: number
+  readonly chart: string | undefined
 }
 
 interface Result {
@@ -383,6 +388,7 @@ const GOALS: readonly Goal[] = [
   },
   ...CHECK_GOALS,
   ...RELEASE_GOALS,
+  ...VALUES_GOALS,
   GALLERY_GOAL,
   JOBS_GOAL,
   ...SERVE_GOALS,
@@ -470,12 +476,14 @@ try {
       nodes: { type: 'string' },
       pods: { type: 'string' },
       rounds: { type: 'string' },
+      chart: { type: 'string' },
     },
   })
   const sizes = {
     nodes: parseCount('nodes', values.nodes, 5000),
     pods: parseCount('pods', values.pods, 150_000),
     rounds: parseCount('rounds', values.rounds, 3),
+    chart: values.chart,
   }
   if (values.help) console.log(HELP)
   else await measureAll(selectGoals(values.only), sizes, values.json ?? false)
