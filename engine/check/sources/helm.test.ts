@@ -136,3 +136,9 @@ test('a library chart is skipped, and a named template stands for its chart', ()
   expect(load(repository).skipped).toEqual([{ file: 'lib/Chart.yaml', reason: 'a library chart' }])
   expect(layoutOf(load(repository, { paths: ['web/templates/a.yaml'] }))).toEqual({ web: ['ConfigMap/c'] })
 })
+
+test('a block that keeps its line breaks gets the one that Helm adds to the last document of a file', () => {
+  const kept = (name: string) => configMap(name, '\n  a: |+\n    x')
+  const { manifests } = load(chart(`${kept('a')}\n\n---\n${kept('b')}`)).applications[0]!
+  expect(manifests.map(({ object }) => object.data)).toEqual([{ a: 'x\n' }, { a: 'x\n\n' }])
+})

@@ -125,8 +125,9 @@ function render(source: Source, chart: Chart, values: ValueMap, release: Release
       .filter(({ events }) => events.includes('pre-install') === isEarly)
       .toSorted((a, b) => (a.weight ?? 0) - (b.weight ?? 0))
       .flatMap((hook) => renderedManifests(source, chart, hook.path, objectsIn(hook, hook.manifest)))
+  // Helm ends each document of a release with another line break, which a `|+` block keeps.
   const regular = result.manifests.flatMap((one) =>
-    renderedManifests(source, chart, one.path, objectsIn(one, one.text)),
+    renderedManifests(source, chart, one.path, objectsIn(one, `${one.text}\n`)),
   )
   const crds = definitions.flatMap(({ manifests }) => manifests)
   for (const one of crds) rendering.definitions.add(`${kindOf(one)} ${nameOf(one)}`)
