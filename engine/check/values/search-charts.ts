@@ -1,17 +1,14 @@
 /** `--search-values`: searches each chart of the input, and adds the bugs to the report as findings. */
 import { equalJson } from '../../api/equal.ts'
 import { lazy } from '../../std/cache.ts'
-import { groupBy } from '../../std/group-by.ts'
 import { annotationFinder } from '../accept/ignores.ts'
-import { ruleNameOf } from '../accept/rules.ts'
-import { stableMessage, withoutValues } from '../accept/stable-text.ts'
 import type { ApplicationOptions } from '../application.ts'
 import { neighbourhoodFinder } from '../applications.ts'
 import { knownAmong } from '../changes/known-findings.ts'
 import { pairApplications } from '../changes/select/pairs.ts'
 import { selectEnvironment } from '../environments.ts'
 import { BATCH_IDS, type Executor, IN_ORDER } from '../executor.ts'
-import { type Finding, placeText } from '../manifests/finding.ts'
+import type { Finding } from '../manifests/finding.ts'
 import type { AcceptedFinding, ApplicationResult, Report } from '../report.ts'
 import type { Revision } from '../revision.ts'
 import type { RunOptions } from '../run.ts'
@@ -22,10 +19,11 @@ import { join } from '../sources/paths.ts'
 import { startOf } from '../sources/positions.ts'
 import { withCommands } from './commands.ts'
 import { judgeOf } from './judge/judge.ts'
+import { mergedBugs } from './merge.ts'
 import type { ValuesSearch } from './result.ts'
 import { notSearched, type Searched, searchChart } from './search.ts'
 import type { Bug } from './triage.ts'
-import { candidateOf, partsKey, type Trials, trialsOf } from './trials.ts'
+import { candidateOf, type Trials, trialsOf } from './trials.ts'
 
 /** A chart to search. */
 export interface Target {
@@ -36,9 +34,9 @@ export interface Target {
 }
 
 function chartsOf(revision: Revision, options: ApplicationOptions): readonly Target[] {
-  const { applications, sources } = revision
+  const applications = [...new Set([...revision.applications, ...revision.sources.emptyCharts])]
   const neighbourhoodOf = lazy(() => neighbourhoodFinder(applications))
-  return [...new Set([...applications, ...sources.emptyCharts])]
+  return applications
     .filter(({ type, release }) => type === 'helm' || release)
     .map((application) => ({ application, options: () => ({ ...options, ...neighbourhoodOf()(application) }) }))
 }
@@ -81,22 +79,6 @@ export const sharingTime = (executor: Executor, targets: readonly Target[]): Exe
 function trialsFor({ application, options }: Target, isStatic: boolean): Trials {
   const renderer = application.release!.renderer()
   return trialsOf(renderer, judgeOf(application, renderer, { ...options(), isStatic }))
-}
-
-/** One line of a template that fails in one way is one bug, whichever objects and values show it. */
-function mergedBugs(bugs: readonly Bug[]): readonly Bug[] {
-  const causeOf = ({ failure: { finding } }: Bug): string =>
-    [placeText(finding.place), ruleNameOf(finding), withoutValues(stableMessage(finding))].join('\0')
-  const bySize = bugs.toSorted((one, other) => one.parts.length - other.parts.length)
-  return [...groupBy(bySize, causeOf).values()].map(([first, ...others]) => {
-    const { parts, failure } = first!
-    const alike = others.filter((one) => partsKey(one.parts) === partsKey(parts))
-    const objects = new Set(alike.flatMap((one) => one.failure.finding.object ?? []))
-    objects.delete(failure.finding.object ?? '')
-    if (objects.size === 0) return first!
-    const because = [...(failure.finding.because ?? []), `The same line also affects ${[...objects].join(', ')}.`]
-    return { parts, failure: { ...failure, finding: { ...failure.finding, because } } }
-  })
 }
 
 /** The Secrets and the annotations that only the candidate renders count too. */

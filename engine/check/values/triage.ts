@@ -1,7 +1,7 @@
 /** Turns the failing candidates of a chart into its bugs: shrinks each distinct failure, and looks for others that it has hidden. */
 import type { Failure } from './judge/judge.ts'
 import { fewest, simplest } from './shrink.ts'
-import { candidateOf, idOf, isSetting, type Parts, partKey, partsKey, type Trials } from './trials.ts'
+import { candidateOf, idOf, includes, isSetting, type Parts, partsKey, type Trials } from './trials.ts'
 
 /** A candidate, with the ids of its failures. */
 export interface Sighting {
@@ -24,11 +24,6 @@ interface Cause extends Bug {
 const MAX_CAUSES_PER_FAILURE = 3
 const MAX_TRIALS_PER_SHRINK = 150
 const MAX_RETRIES = 100
-
-function includes(whole: Parts, some: Parts): boolean {
-  const keys = new Set(whole.map(partKey))
-  return some.every((part) => keys.has(partKey(part)))
-}
 
 const failureIn = ({ trialOf }: Trials, parts: Parts, id: number): Failure | undefined =>
   trialOf(parts).failures.find((failure) => idOf(failure) === id)

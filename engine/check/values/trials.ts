@@ -29,6 +29,11 @@ export const partKey = (part: Part): string => stringifyJson(isSetting(part) ? [
 
 export const partsKey = (parts: Parts): string => parts.map(partKey).join('\n')
 
+export function includes(whole: Parts, some: Parts): boolean {
+  const keys = new Set(whole.map(partKey))
+  return some.every((part) => keys.has(partKey(part)))
+}
+
 const digestOf = (text: string): number => draw(1, text) * 2 ** 52 + Math.floor(draw(2, text) * 2 ** 20)
 
 /** A failure's key may quote a Secret, so only this digest leaves a thread or a shard. */

@@ -1,0 +1,45 @@
+/** Merges the bugs of a chart that have one cause. */
+import { ruleNameOf } from '../accept/rules.ts'
+import { stableMessage, withoutValues } from '../accept/stable-text.ts'
+import { type Finding, placeText } from '../manifests/finding.ts'
+import type { Bug } from './triage.ts'
+import { includes } from './trials.ts'
+
+/** One line of a template that fails in one way, whichever objects and values show it. */
+const lineOf = (finding: Finding): string => `${placeText(finding.place)} ${withoutValues(stableMessage(finding))}`
+
+const invalidValueOf = ({ message }: Finding): string | undefined => /Invalid value: "([^"]+)"/.exec(message)?.[1]
+
+/** A name that is too long is invalid in its object, and in each reference to it. */
+function explains(first: Bug, other: Bug): boolean {
+  const [one, another] = [first.failure.finding, other.failure.finding]
+  if (ruleNameOf(one) !== ruleNameOf(another)) return false
+  const value = invalidValueOf(one)
+  const hasSameValue = value !== undefined && value === invalidValueOf(another) && includes(other.parts, first.parts)
+  return hasSameValue || lineOf(one) === lineOf(another)
+}
+
+function withOthers([first, ...others]: readonly Bug[]): Bug {
+  const { parts, failure } = first!
+  const subjectOf = ({ object = 'a template', place }: Finding): string => `${object} (${place.file}:${place.line})`
+  const subjects = new Set(others.map((one) => subjectOf(one.failure.finding)))
+  subjects.delete(subjectOf(failure.finding))
+  if (subjects.size === 0) return first!
+  const because = [...(failure.finding.because ?? []), `The same cause affects ${[...subjects].join(', ')}.`]
+  return { parts, failure: { ...failure, finding: { ...failure.finding, because } } }
+}
+
+/** The bug with the fewest settings stands for its cause. The order of the lines breaks ties, because that of the search may vary. */
+export function mergedBugs(bugs: readonly Bug[]): readonly Bug[] {
+  const byLine = (one: Bug, other: Bug): number => {
+    const [a, b] = [one.failure.finding.place, other.failure.finding.place]
+    return a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1
+  }
+  const groups: Bug[][] = []
+  for (const bug of bugs.toSorted((one, other) => one.parts.length - other.parts.length || byLine(one, other))) {
+    const group = groups.find(([first]) => explains(first!, bug))
+    if (group) group.push(bug)
+    else groups.push([bug])
+  }
+  return groups.map(withOthers)
+}

@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest'
+import { check } from '../../library/check.ts'
+import { configMap } from '../sources/fixtures.ts'
+
+const chart = (values: string, templates: Record<string, string>, folder = 'web') => ({
+  [`${folder}/Chart.yaml`]: 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+  [`${folder}/values.yaml`]: values,
+  ...Object.fromEntries(Object.entries(templates).map(([name, text]) => [`${folder}/templates/${name}.yaml`, text])),
+})
+
+const search = (files, options = {}, paths = ['web']) =>
+  check({ files, paths }, { searchValues: true, static: true, ...options })
+
+const flagsOf = ({ findings }) => findings.flatMap(({ trigger }) => trigger?.flags ?? [])
+
+const when = (condition: string, text: string) => `{{- if ${condition} }}\n${text}\n{{- end }}\n`
+const INVALID = configMap('Not_Valid')
+const PLAIN = configMap('plain')
+
+test('a template error and a refusal do not hide the bugs of the same candidates', () => {
+  const templates = {
+    a: when('.Values.crashes', '{{ .Values.no.such }}') + when('.Values.refuses', '{{ fail "no" }}') + PLAIN,
+    b: when('and .Values.x .Values.w .Values.z', INVALID),
+  }
+  const report = search(chart('{crashes: false, refuses: false, x: false, w: false, z: false}', templates))
+  expect(flagsOf(report)).toEqual(['--set crashes=true', '--set x=true --set w=true --set z=true'])
+  expect(report.searches[0].refused).toBeGreaterThan(0)
+})
+
+test('a chart that requires values is searched with them', () => {
+  const data = '{a: {{ required "set host" .Values.host | quote }}, b: {{ required "who?" .Values.user | quote }} }'
+  const files = chart('{host: "", user: "", x: false}', { a: configMap('a', data), b: when('.Values.x', INVALID) })
+  const { trigger } = search(files).findings.find(({ rule }) => rule === 'invalid-manifest')
+  expect(trigger.settings.map(({ keys }) => keys[0]).sort()).toEqual(['host', 'user', 'x'])
+})
+
+test('a chart that renders nothing by default is searched', () => {
+  expect(flagsOf(search(chart('x: false', { a: when('.Values.x', INVALID) })))).toEqual(['--set x=true'])
+})
+
+test.each([
+  ['no chart', { 'web/a.yaml': PLAIN }, []],
+  ['a chart that refuses everything', chart('x: false', { a: '{{ fail "never" }}' }), [/no generated values/]],
+  [
+    'a chart that does not render',
+    chart('x: false', { a: '{{ .Values.no.such }}' }),
+    [/could not be loaded or rendered/],
+  ],
+  [
+    'a chart that refuses every candidate',
+    chart('x: false', { a: when('or .Values.x (ne .Release.Name "web")', '{{ fail "no" }}') + PLAIN }),
+    [/refused every candidate/],
+  ],
+])('a search of %s does not pass', (_name, files, problems) => {
+  const { exit, coverage, searches } = search(files)
+  expect(exit).not.toBe(0)
+  expect(coverage.problem).toBe('--search-values examined no chart')
+  expect(searches.map(({ problem }) => problem)).toEqual(problems.map((one) => expect.stringMatching(one)))
+})
+
+test('with a base, only changed charts are searched, and only new failures count', () => {
+  const [values, old] = ['{x: false, w: false}', { a: PLAIN, b: when('.Values.x', INVALID) }]
+  const base = chart(values, old, 'old')
+  const report = search(
+    { ...base, ...chart(values, { ...old, c: when('.Values.w', configMap('a', '[]')) }) },
+    { base: 'old' },
+  )
+  expect([report.exit, flagsOf(report)]).toEqual([1, ['--set w=true']])
+  expect(report.accepted).toMatchObject([{ acceptedBy: 'base', trigger: { flags: '--set x=true' } }])
+  expect(search({ ...base, ...chart(values, old) }, { base: 'old' })).toMatchObject({ exit: 0, searches: [] })
+})
+
+test('a baseline accepts a finding of the search, and the same finding of a plain check', () => {
+  const files = chart('x: false', { a: PLAIN, b: when('.Values.x', INVALID) })
+  const withBaseline = { ...files, 'known.json': search(files, { writeBaseline: true }).baseline }
+  for (const options of [{ seed: 2 }, { searchValues: false, set: ['x=true'] }])
+    expect(search(withBaseline, { baseline: 'known.json', ...options })).toMatchObject({ exit: 0, findings: [] })
+})
+
+test('a Secret that only the candidate renders is masked', () => {
+  const secret = 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {a: {{ .Values.phrase }} }'
+  const templates = { a: PLAIN, b: when('.Values.x', `${secret}\n---\n${INVALID}`) }
+  const report = search(chart('{x: false, phrase: a}', templates), { set: ['phrase=correct-horse-9'] })
+  expect(report.findings[0].trigger.commands.helm).toBe("helm template web web --set 'phrase=***' --set x=true")
+  expect(JSON.stringify(report)).not.toContain('horse')
+})
+
+test('the objects that one line makes invalid are one finding', () => {
+  const range = `{{ range list "A" "B" }}\n---\n${configMap('{{ . }} ')}\n{{ end }}`
+  expect(flagsOf(search(chart('x: false', { a: PLAIN, b: when('.Values.x', range) })))).toEqual(['--set x=true'])
+})
