@@ -112,8 +112,8 @@ export function requestsText({ before, after }: ChangePlan['requests']): string 
   return parts.length > 0 ? `Requests: ${parts.join(', ')}` : ''
 }
 
-export const connectionText = ({ change, from, to, ports, cause }: ConnectionChange): string =>
-  `${change === 'opened' ? 'Opens' : 'Closes'} ${from} → ${to}${ports.length > 0 ? ` on ${ports.join(', ')}` : ''}${cause ? ` (${cause})` : ''}`
+export const connectionText = ({ change, from, to, ports, cause, usedBy }: ConnectionChange): string =>
+  `${change === 'opened' ? 'Opens' : 'Closes'} ${from} → ${to}${ports.length > 0 ? ` on ${ports.join(', ')}` : ''}${cause ? ` (${cause})` : ''}${usedBy ? `, which ${usedBy} uses` : ''}`
 
 /** Permissions that differ only in their resource share a line. */
 export const mergedPermissions = (permissions: readonly PermissionChange[]): readonly PermissionChange[] =>

@@ -52,6 +52,7 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'unlisted-file': 'A manifest lies beside a deployed kustomization that does not list it.',
   'too-large': 'An application has too many Pods to simulate.',
   'left-behind': 'An object that the change removes from the manifests stays in the cluster.',
+  'connection-closed': 'A change closes a connection to an address that a workload is still configured with.',
   'rollout-stuck': 'The new Pods of a change never become ready, although a first installation works.',
   'upgrade-outage': 'A Service or a workload is unavailable during or after a change.',
   'upgrade-rejected': 'The API server or the deployment tool refuses a change.',

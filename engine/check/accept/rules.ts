@@ -15,6 +15,7 @@ export const SIMULATION_RULES: readonly string[] = [
 /** The rules that only a run with `--base` can report. */
 export const CHANGE_RULES: readonly string[] = [
   'change-not-checked',
+  'connection-closed',
   'data-loss',
   'left-behind',
   'rollout-stuck',
@@ -39,6 +40,7 @@ const STATIC_RULES: readonly string[] = [
   'assumption',
   'change-not-checked',
   'check-not-run',
+  'connection-closed',
   'data-loss',
   'dependency-cycle',
   'dropped-field',

@@ -13,7 +13,7 @@ import { effectFindings } from './effects/effects.ts'
 import { findingsOf } from './findings/change-findings.ts'
 import { availabilityOf } from './findings/outages.ts'
 import { type RolledBack, rollBack, withoutRollback } from './findings/rollback.ts'
-import { planOf } from './plan/plan.ts'
+import { plannedChange } from './plan/plan.ts'
 import type { ChangeResult } from './result.ts'
 import type { Transition } from './transition.ts'
 import { type Attempt, attempt } from './watch/attempt.ts'
@@ -93,7 +93,7 @@ function installed(revision: Revision, status: ChangeResult['status']): Applicat
   const rollback = () => withoutRollback('the base does not deploy it')
   if (!installation) return withChange(revision, { status }, rollback)
   const { history, applied, unvalidated, deployed } = installation
-  const plan = planOf({
+  const { plan, findings } = plannedChange({
     before: { manifests: [], world: startCluster(NO_NODES, options.seed).world },
     after: { manifests: installedManifests(revision), world: history.world },
     delivery,
@@ -102,7 +102,7 @@ function installed(revision: Revision, status: ChangeResult['status']): Applicat
     isStatic: !deployed,
   })
   return withChange(
-    revision,
+    withFindings(revision, { findings: [...result.findings, ...findings], assumptions: result.assumptions }),
     { status, plan, ...(result.readyAfter !== undefined && { duration: result.readyAfter }) },
     rollback,
   )
@@ -163,13 +163,14 @@ function upgraded(base: Base, next: Revision, status: ChangeResult['status']): A
   const action = status === 'removed' ? 'the removal of the application' : delivery.action
   const change = attempt(history, { isRollback: false, from: base, to, action, manifests, steps, peers: peersOf(next) })
   const transition = transitionOf(change, previous, delivery)
+  const { plan, findings: closed } = plannedChange(transition, next.options.secrets)
   const summary = {
     status,
-    plan: planOf(transition, next.options.secrets),
+    plan,
     ...(change.duration !== undefined && { duration: change.duration }),
     ...(!transition.isStatic && { availability: availabilityOf(change) }),
   }
-  return withChange(withFindings(to, findingsOf(change, effectFindings(transition))), summary, () =>
+  return withChange(withFindings(to, findingsOf(change, [...effectFindings(transition), ...closed])), summary, () =>
     transition.isStatic ? withoutRollback('nothing was simulated') : rollBack(change, previous),
   )
 }

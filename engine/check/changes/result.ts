@@ -69,6 +69,8 @@ export interface ConnectionChange {
   readonly ports: readonly string[]
   /** The object that decides it: `NetworkPolicy default/db`. */
   readonly cause?: string
+  /** For a closed connection, the setting that still names its address: `variable DB_URL of container "web"`. */
+  readonly usedBy?: string
 }
 
 export interface PermissionChange {

@@ -25,7 +25,8 @@ function warningOf({ name, lint }: NamedLint, manifest: Manifest, subject: Subje
     severity: 'warning',
     lint: lint.formerName ?? name,
     ...(lint.formerName && { rule: name }),
-    place: manifest.placeOf([...subject.path, ...(problem.path ?? lint.field.split('.'))], problem.value),
+    place:
+      problem.place ?? manifest.placeOf([...subject.path, ...(problem.path ?? lint.field.split('.'))], problem.value),
     object: titleOf(manifest),
     message: problem.message,
     because: [...(problem.details ?? []), lint.why],

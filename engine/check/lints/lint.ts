@@ -21,6 +21,7 @@ import type {
 } from '../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
 import type { JsonObject } from '../../std/json-value.ts'
+import type { Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { IndexedScene, Workload } from './indexed-scene.ts'
 
@@ -69,6 +70,8 @@ export interface Problem {
   readonly value?: string | undefined
   /** Replaces the lint's `field`. */
   readonly path?: readonly string[]
+  /** Replaces `path`, for a cause in another object. */
+  readonly place?: Place
   /** Evidence, one line each. */
   readonly details?: readonly string[]
   /** Replaces the lint's general fix. */

@@ -1,6 +1,7 @@
 /** The catalogue of lints, and how users turn them on and off by name or by group. */
 import { own } from '../../std/own.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
+import { ADDRESSES } from './addresses.ts'
 import { AVAILABILITY } from './availability.ts'
 import { CONFIGURATION } from './configuration.ts'
 import { CONTROLLER_PERMISSIONS } from './controller-permissions.ts'
@@ -20,7 +21,7 @@ export const GROUPS: Readonly<Record<string, Lints>> = {
   configuration: { ...CONFIGURATION, ...CONFIGURATION_REFERENCES, ...VOLUMES },
   images: IMAGES,
   lifecycle: LIFECYCLE,
-  network: { ...NETWORK, ...REFERENCES },
+  network: { ...NETWORK, ...REFERENCES, ...ADDRESSES },
   permissions: { ...PERMISSIONS, ...CONTROLLER_PERMISSIONS },
   resources: RESOURCES,
   security: { ...SECURITY, ...FILE_PERMISSIONS },

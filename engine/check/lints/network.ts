@@ -1,5 +1,6 @@
 /** Lints about Services, Ingresses and NetworkPolicies. */
 
+import { dnsRuleText } from '../calls/policy-fix.ts'
 import { duplicateRoutes, uncoveredHosts } from './ingresses.ts'
 import type { Lints } from './lint.ts'
 import { blockedDns, unknownPeers } from './network-policies.ts'
@@ -119,7 +120,7 @@ export const NETWORK: Lints = {
     subject: 'NetworkPolicy',
     description: 'A NetworkPolicy allows some egress, but no policy allows DNS.',
     why: 'The Pods cannot resolve any name, not even those of the Services that they may connect to.',
-    fix: 'Add an egress rule that allows UDP and TCP port 53 to kube-dns.',
+    fix: `Add this rule to spec.egress: \`${dnsRuleText()}\`.`,
     field: 'spec.egress',
     check: blockedDns,
   },

@@ -55,9 +55,9 @@ const ingress = (name: string, port: number) => ({
 
 test.each([
   [address('postgres://db:5433/shop'), 'has no port 5433'],
-  [address('cache.default.svc.cluster.local:6379'), 'default/cache, which is not'],
-  [{ ...address('redis://shop-cache'), release: 'wiki' }, 'default/shop-cache, which is not'],
-  [address('postgres://shop-cluster'), 'default/shop-cluster, which is not'],
+  [address('cache.default.svc.cluster.local:6379'), 'there is no Service default/cache'],
+  [{ ...address('redis://shop-cache'), release: 'wiki' }, 'there is no Service default/shop-cache'],
+  [address('postgres://shop-cluster'), 'there is no Service default/shop-cluster'],
   [mount('a.yml'), 'which has only "a.yaml"'],
   [mount('a.yaml', '{key: a.yaml, path: b}'), 'which has only "b"'],
   [probe(8080), 'uses port 8080'],

@@ -1,5 +1,4 @@
 /** Lints about edges of the graph of references that lead nowhere. */
-import { unknownAddresses } from './addresses.ts'
 import type { Lints } from './lint.ts'
 import { missingCaSources, uncoveredServices } from './references/certificates.ts'
 import {
@@ -46,15 +45,6 @@ export const REFERENCES: Lints = {
     fix: 'Use the name of a port of the Service, not of the container.',
     field: 'spec.endpoints',
     check: unknownMonitorPorts,
-  },
-  'unknown-service-address': {
-    subject: 'Container',
-    description:
-      'A variable holds the address of a Service or a Service port that the Flux or Argo CD environment lacks.',
-    why: 'The name does not resolve, or connections to the port fail.',
-    fix: 'Correct the address, or deploy the Service to this environment.',
-    field: 'env',
-    check: unknownAddresses,
   },
 }
 

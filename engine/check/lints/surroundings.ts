@@ -63,13 +63,19 @@ function knowsNamespace(scene: Scene, namespace: string): boolean {
   return surroundingsOf(scene).inventories.some(({ selected }) => selected(namespace, {}).length > 0)
 }
 
+/** Whether the cluster, another application, an operator or input that was not read may provide a Service. */
+export function mayBeProvided(scene: IndexedScene, namespace: string, name: string): boolean {
+  if (scene.hasUnreadInput || serviceNamed(scene, namespace, name) || isInNeighbour(scene, 'Service', namespace, name))
+    return true
+  if (scene.unrenderedIn?.(namespace).some((one) => mayDeployService(scene, one, name))) return true
+  return (surroundingsOf(scene).byNamespace.get(namespace) ?? []).some((one) => mayCreateNamed(one, 'services', name))
+}
+
 /** Whether it is certain that a Service does not exist. */
 export function lacksService(scene: IndexedScene, namespace: string, name: string): boolean {
   if (serviceNamed(scene, namespace, name) || isInNeighbour(scene, 'Service', namespace, name)) return false
   if (!scene.unrenderedIn) return knowsAllPods(scene, namespace)
-  const nearby = surroundingsOf(scene).byNamespace.get(namespace) ?? []
-  if (scene.unrenderedIn(namespace).some((one) => mayDeployService(scene, one, name))) return false
-  return knowsNamespace(scene, namespace) && !nearby.some((one) => mayCreateNamed(one, 'services', name))
+  return knowsNamespace(scene, namespace) && !mayBeProvided(scene, namespace, name)
 }
 
 export function serviceHint(scene: Scene, namespace: string, name: string): string | undefined {

@@ -101,7 +101,11 @@ function mergeOptions(base: readonly string[], own: readonly string[]): readonly
 }
 
 /** `host` is the node's resolver when the Pod's sandbox was created. */
-export function resolvConf(pod: Pod, identity: MachineIdentity, host = hostResolver(identity)): string {
+export const resolvConf = (pod: Pod, identity: MachineIdentity, host = hostResolver(identity)): string =>
+  resolvConfOn(pod, host)
+
+/** The resolv.conf of a Pod on a node that has this resolver. */
+export function resolvConfOn(pod: Pod, host: Resolver): string {
   const base = baseResolver(pod, host)
   const config = pod.spec.dnsConfig
   const own = (config?.options ?? []).map(({ name, value }) => (value === undefined ? `${name}` : `${name}:${value}`))

@@ -14,6 +14,7 @@ import { stuckRollouts } from './stuck-rollouts.ts'
 /** A lint or a scenario that predicts what the change has shown. */
 function isPredictionOf(shown: Finding, finding: Finding): boolean {
   if (shown.rule === 'upgrade-rejected') return finding.rule === 'hook-failed' && finding.object === shown.object
+  if (shown.rule === 'connection-closed') return finding.object === shown.object && finding.message === shown.message
   if (shown.rule === 'upgrade-outage') return finding.object === shown.object && isAboutBackend(shown, finding)
   const isPrediction = finding.lint === 'stuck-rollout' || finding.predictedBy?.includes('stuck-rollout') === true
   return shown.rule === 'rollout-stuck' && finding.object === shown.object && isPrediction

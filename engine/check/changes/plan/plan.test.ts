@@ -6,8 +6,10 @@ import { KUBECTL } from '../../delivery/kubectl.ts'
 import { runSteps } from '../../delivery/run-steps.ts'
 import { readManifests } from '../../manifests/manifest.ts'
 import { hookEvents } from '../../sources/hooks.ts'
-import { planOf } from './plan.ts'
+import { plannedChange } from './plan.ts'
 import { byKey, keyOf } from './revision.ts'
+
+const planOf = (transition) => plannedChange(transition).plan
 
 const history = startCluster(NO_NODES, 1)
 

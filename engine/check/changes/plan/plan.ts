@@ -1,12 +1,14 @@
 /** The plan of a change. It compares what the two revisions ask for, so it is complete even if the tool gave up half-way. */
 import { jsonEquals } from '../../../std/json-value.ts'
 import type { Step } from '../../delivery/delivery.ts'
+import type { Finding } from '../../manifests/finding.ts'
 import { kindOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { type Secrets, secretsOf } from '../../secrets/secrets.ts'
 import { isDeletedAfterInstall } from '../../sources/hooks.ts'
 import type { ChangePlan, FieldChange, ObjectChange } from '../result.ts'
 import type { Transition } from '../transition.ts'
+import { closedCalls, withClosedCalls } from './calls.ts'
 import { policyChanges } from './connections.ts'
 import { exposureChanges } from './exposure.ts'
 import { type Planned, plannedObjects } from './objects.ts'
@@ -57,8 +59,14 @@ function changesAccess(before: readonly Manifest[], after: readonly Manifest[]):
   return !jsonEquals(old, next)
 }
 
+export interface PlannedChange {
+  readonly plan: ChangePlan
+  /** Warnings about the connections that it closes although they are in use. */
+  readonly findings: readonly Finding[]
+}
+
 /** @param known The Secrets of the whole input. Values of a HelmRelease may go into the Secret of another application. */
-export function planOf(transition: Transition, known?: Secrets): ChangePlan {
+export function plannedChange(transition: Transition, known?: Secrets): PlannedChange {
   const { before, after, delivery, neighbours } = transition
   const secrets = secretsOf([...before.manifests, ...after.manifests, ...(known ? [] : neighbours)], known)
   const steps = stepsOf(transition)
@@ -80,11 +88,13 @@ export function planOf(transition: Transition, known?: Secrets): ChangePlan {
     [...neighbours, ...left, ...hookManifests(next)],
     after.world,
   )
-  return {
+  const calls = closedCalls(from, to)
+  const plan = {
     objects: objects.map(published),
     restarts: restartsOf(transition, objects, from, to),
     requests: { before: requestsOf(from), after: requestsOf(to, from) },
-    connections: [...exposureChanges(from, to), ...policyChanges(from, to)],
+    connections: withClosedCalls([...exposureChanges(from, to), ...policyChanges(from, to)], calls),
     permissions: changesAccess(before.manifests, after.manifests) ? permissionChanges(from, to) : [],
   }
+  return { plan, findings: calls.map(({ finding }) => finding) }
 }

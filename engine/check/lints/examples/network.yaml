@@ -223,6 +223,32 @@ spec:
     env:
     - name: WEB_URL
       value: http://wbe:80 # fix: value: http://web:80
+### blocked-connection
+apiVersion: v1
+kind: Pod
+metadata: {name: client, labels: {app: client}}
+spec:
+  containers:
+  - name: client
+    image: shop:1.0
+    env: [{name: WEB_URL, value: "http://web"}]
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web, labels: {app: web}}
+spec: {containers: [{name: web, image: "nginx:1.27"}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80}]}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: web}
+spec:
+  podSelector: {matchLabels: {app: web}}
+  ingress: [] # fix: ingress: [{from: [{podSelector: {matchLabels: {app: client}}}]}]
 ### monitor-selects-nothing
 apiVersion: v1
 kind: Service

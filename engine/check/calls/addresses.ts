@@ -1,0 +1,130 @@
+/** Recognises the addresses that a program connects to: URLs, DSNs, lists of `host:port`, and pairs such as DB_HOST and DB_PORT. */
+import { groupBy } from '../../std/group-by.ts'
+import type { Field } from './fields.ts'
+
+export interface Address {
+  readonly host: string
+  readonly port?: number | undefined
+  /** Undefined unless a scheme tells. */
+  readonly protocol?: 'TCP' | 'UDP' | undefined
+  /** The scheme whose default the port is. */
+  readonly defaultOf?: string | undefined
+  /** It only has the form of an address: neither a scheme nor its key says that it is one. */
+  readonly isGuess?: boolean
+}
+
+/** With their default ports. In other schemes, such as s3, the authority is not a host. */
+const SCHEMES: ReadonlyMap<string, number | undefined> = new Map([
+  ...Object.entries({ http: 80, ws: 80, https: 443, wss: 443, ftp: 21, ssh: 22, sftp: 22, ldap: 389, ldaps: 636 }),
+  ...Object.entries({ postgres: 5432, postgresql: 5432, mysql: 3306, mysql2: 3306, mariadb: 3306, mongodb: 27017 }),
+  ...Object.entries({ sqlserver: 1433, mssql: 1433, redis: 6379, rediss: 6379, valkey: 6379, memcached: 11211 }),
+  ...Object.entries({ amqp: 5672, amqps: 5671, mqtt: 1883, mqtts: 8883, nats: 4222, bolt: 7687, neo4j: 7687 }),
+  ...'tcp udp tls ssl h2c grpc grpcs dns kafka plaintext sasl_plaintext sasl_ssl smtp smtps clickhouse cassandra thrift'
+    .split(' ')
+    .map((scheme) => [scheme, undefined] as const),
+])
+
+/** Keys of addresses that a program listens on, announces, accepts, bypasses or hands to a browser, and of values that are no addresses. */
+const NOT_A_TARGET =
+  /no_?proxy|origin|allow|trusted|whitelist|cors|audience|issuer|listen|bind|advertis|announce|redirect|callback|public|react_app|^vite_|(?:external|root|site).?ur[il]|virtual.?host|server_name|header|referr?er|image|version|regex|pattern|xmlns|(?:^|[_.-])(?:sans?|cn|tag|user|password)$/i
+
+const TARGET_SUFFIX =
+  /[_.-]?(?:host(?:_?name)?|server|addr(?:ess)?(?:es)?|ur[il]|endpoint|broker|upstream|backend|target|dsn|node|peer|seed)s?$/i
+const HOST_KEY = /(?:host|[_.-]host_?name|server|addr|address|endpoint|broker|seed)s?$/i
+
+const LABEL = '[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?'
+const HOST_AND_PORT = new RegExp(`^((?=[a-z])${LABEL}(?:\\.${LABEL}){0,8}\\.?)(?::(\\d{1,5}|\\$\\w*))?$`)
+
+export const isQualified = (host: string): boolean => /\.(?:svc(?:\.|$)|cluster\.local\.?$)/.test(host)
+
+/** The port is 0 if it is a variable. */
+function hostAndPort(text: string): Address | undefined {
+  const [, host, port] = HOST_AND_PORT.exec(text) ?? []
+  if (host === undefined || Number(port) > 65_535) return undefined
+  return { host, port: port === undefined ? undefined : Number(port) || 0 }
+}
+
+const URL = /(?<![\w+.-])([A-Za-z][\w-]{0,20})(\+[\w+]{1,20})?:\/\/\/?([^/?#]*)/g
+
+function urlsIn(value: string): readonly Address[] {
+  return value.split(/,(?=[\w=.:+-]{1,80}:\/\/)/).flatMap((url) => {
+    const [match] = url.matchAll(URL)
+    const [whole = '', name = '', variant, authority = ''] = match ?? []
+    const scheme = name.toLowerCase()
+    if (!SCHEMES.has(scheme) || (whole.includes(':///') && scheme !== 'dns')) return []
+    // A password with a slash ends the authority early.
+    if (!authority.includes('@') && /^[^?]*@/.test(url)) return []
+    const port = /srv|sentinel|unix/.test(variant ?? '') ? undefined : SCHEMES.get(scheme)
+    const protocol = scheme === 'udp' ? 'UDP' : scheme === 'dns' ? undefined : 'TCP'
+    const hosts = authority.slice(authority.lastIndexOf('@') + 1).replace(/\)+$/, '')
+    return hosts.split(',').flatMap((text): readonly Address[] => {
+      const address = hostAndPort(text)
+      if (!address) return []
+      return [{ ...address, protocol, ...(address.port === undefined && port && { port, defaultOf: scheme }) }]
+    })
+  })
+}
+
+/** Go's MySQL driver, Oracle's JDBC driver and SQL Server have notations of their own. */
+const withoutDriverSyntax = (value: string): string =>
+  /(?:^|@)tcp\(([^()]*)\)/.exec(value)?.[1] ??
+  /^jdbc:oracle:\w+:[^@]*@\/{0,2}([^:/]+:\d+)/.exec(value)?.[1] ??
+  value.replace(/^(?:tcp:)?([\w.-]+),(\d+)$/, '$1:$2')
+
+/** Ports below this one are more often the tags of images, as in `redis:7`. */
+const MIN_GUESSED_PORT = 80
+
+function addressesOf({ key, value, isAssigned }: Field): readonly Address[] {
+  const plain = withoutDriverSyntax(value)
+  if (plain.includes('://')) return urlsIn(plain)
+  const isTarget = plain !== value || TARGET_SUFFIX.test(key)
+  return plain.split(',').flatMap((item): readonly Address[] => {
+    const address = hostAndPort(item.replace(/^\d+@/, '').replace(/(:\d+)(?:\/.*|:\d+)$/, '$1'))
+    if (!address) return []
+    if (address.port === undefined) return isAssigned && HOST_KEY.test(key) ? [address] : []
+    if (isTarget || isQualified(address.host)) return [address]
+    return address.port >= MIN_GUESSED_PORT ? [{ ...address, isGuess: true }] : []
+  })
+}
+
+const normalised = (key: string): string => key.toLowerCase().replace(/[_.-]/g, '')
+
+/** In a file, the same key occurs in many sections. */
+const MAX_LINES_APART = 3
+
+export interface Found<Source extends Field> extends Address {
+  readonly field: Source
+  /** The field that has the port, if that is another one. */
+  readonly portField?: Source
+}
+
+/** The fields are those of one file, one command line or one environment. */
+export function addressesIn<Source extends Field>(fields: readonly Source[]): readonly Found<Source>[] {
+  const byKey = groupBy(fields, ({ key }) => normalised(key))
+  const sibling = ({ line }: Field, ...keys: readonly string[]): Source | undefined =>
+    keys
+      .flatMap((key) => byKey.get(key) ?? [])
+      .filter((one) => Math.abs(one.line - line) <= MAX_LINES_APART)
+      .sort((one, other) => Math.abs(one.line - line - 0.1) - Math.abs(other.line - line - 0.1))[0]
+  return fields.flatMap((field) => {
+    const addresses = isNotTarget(field.key) ? [] : addressesOf(field)
+    if (addresses.length === 0) return []
+    const stem = normalised(field.key.replace(TARGET_SUFFIX, ''))
+    if (/^(?:false|no|off|0)$/i.test(sibling(field, `${stem}enabled`, `enable${stem}`)?.value ?? '')) return []
+    const portField = sibling(
+      field,
+      `${stem}port`,
+      `${stem}portnumber`,
+      `${stem}portvalue`,
+      `${normalised(field.key)}port`,
+    )
+    return addresses.map((address): Found<Source> => {
+      const isOpen = address.port === undefined || (address.defaultOf !== undefined && stem !== '')
+      if (!isOpen || !portField) return { ...address, port: address.port || undefined, field }
+      const port = /^\d{1,5},?$/.test(portField.value) ? Number.parseInt(portField.value, 10) : undefined
+      return { ...address, port: port || undefined, defaultOf: undefined, field, portField }
+    })
+  })
+}
+
+export const isNotTarget = (key: string): boolean => NOT_A_TARGET.test(key)

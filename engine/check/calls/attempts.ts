@@ -1,0 +1,34 @@
+/** The calls of an application's workloads, each with its outcome. Lints, the graph and the plan of a change all start here. */
+import type { Service } from '../../api/types.generated.ts'
+import type { Entry, Workload } from '../manifests/inventory.ts'
+import { type Call, callsOf } from './calls.ts'
+import { type Outcome, outcomeOf } from './outcome.ts'
+import type { Surroundings } from './surroundings.ts'
+
+export interface Attempt {
+  readonly call: Call
+  readonly outcome: Outcome
+}
+
+export const attemptsOf = (workload: Workload, surroundings: Surroundings): readonly Attempt[] =>
+  callsOf(workload, surroundings).map((call) => ({ call, outcome: outcomeOf(call, surroundings) }))
+
+/** The Service that the host resolves to, whether or not the connection succeeds. */
+export const serviceOf = ({ outcome }: Attempt): Entry<Service> | undefined =>
+  outcome.is === 'unknown' ? outcome.alias : outcome.service
+
+/**
+ * Workloads that share a ConfigMap get all of its addresses, and each uses only some. So a blocked address counts only if none of them
+ * reaches it.
+ */
+export function isForAnother({ call }: Attempt, attempts: readonly Attempt[]): boolean {
+  const { setting, host, port } = call
+  const isSame = (other: Call): boolean =>
+    other.setting.manifest === setting.manifest && other.host === host && other.port === port
+  const isOwnService = (one: Attempt): boolean => {
+    const selector = Object.entries(serviceOf(one)?.object.spec?.selector ?? {})
+    return selector.length > 0 && selector.every(([key, value]) => one.call.from.labels[key] === value)
+  }
+  const sharing = setting.isBulk ? attempts.filter((one) => one.call.from !== call.from && isSame(one.call)) : []
+  return sharing.some((one) => one.outcome.is === 'open' && !isOwnService(one))
+}

@@ -1,0 +1,122 @@
+/** Says why a call fails and how to fix it. A host or a port that comes from a Secret is never shown. */
+import type { Service } from '../../api/types.generated.ts'
+import { joinNames, unique } from '../lints/wording.ts'
+import type { Place } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import type { Entry } from '../manifests/inventory.ts'
+import type { Call } from './calls.ts'
+import type { Blocked, Outcome } from './outcome.ts'
+import type { Denial } from './policies.ts'
+import { allowingFix, dnsFix, policyTitle } from './policy-fix.ts'
+import { backendsOf, ordinalIn, statefulSpecOf } from './resolve.ts'
+import type { Surroundings } from './surroundings.ts'
+import type { ServiceName } from './unknown-host.ts'
+
+export interface CallProblem {
+  readonly message: string
+  readonly place: Place
+  readonly details: readonly string[]
+  readonly fix: string | undefined
+}
+
+export type Failure = Exclude<Outcome, { readonly is: 'open' | 'outside' | 'unknown' }>
+
+const addressText = ({ host, port, defaultOf, isSecret }: Call): string =>
+  isSecret ? 'an address from a Secret' : `"${host}${port === undefined || defaultOf ? '' : `:${port}`}"`
+
+function problemAt(call: Call, cause: string, fix: string | undefined, details: readonly string[] = []): CallProblem {
+  const { setting, line } = call
+  return {
+    message: `${setting.subject} names ${addressText(call)}, ${cause}`,
+    place: setting.manifest.placeOf(setting.path.map(String)),
+    details: [...(line === undefined ? [] : [`The address is on line ${line} of this value.`]), ...details],
+    fix,
+  }
+}
+
+export function unknownHost(
+  call: Call,
+  wanted: ServiceName | undefined,
+  fix: string | undefined,
+  alias?: Entry<Service>,
+): CallProblem {
+  if (alias)
+    return problemAt(
+      call,
+      `but the externalName of ${titleOf(alias.manifest)} does not resolve`,
+      'Correct its spec.externalName.',
+    )
+  const cause = wanted && !call.isSecret ? `: there is no Service ${wanted.namespace}/${wanted.name}` : ''
+  return problemAt(call, `which does not resolve${cause}`, fix)
+}
+
+function unknownPort(call: Call, { manifest, object }: Entry<Service>): CallProblem {
+  const ports = (object.spec?.ports ?? []).filter(Boolean)
+  const offered = unique(
+    ports.map(({ port, protocol = 'TCP' }) => (protocol === 'TCP' ? `${port}` : `${port}/${protocol}`)),
+  )
+  const asked = call.isSecret
+    ? 'such port'
+    : `port ${call.port}${call.defaultOf ? ` (the default of ${call.defaultOf})` : ''}`
+  const forwarding = call.isSecret
+    ? undefined
+    : ports.find(({ port, targetPort }) => targetPort === call.port && port !== call.port)
+  const fix = forwarding
+    ? `Use port ${forwarding.port}. ${call.port} is the targetPort, on which only the Pods listen.`
+    : 'Use a port of the Service, or add this port to it.'
+  return problemAt(
+    call,
+    `but ${titleOf(manifest)} has no ${asked}${offered.length > 0 ? `, only ${joinNames(offered)}` : ''}`,
+    fix,
+  )
+}
+
+function unknownPod(call: Call, service: Entry<Service>, hostname: string, surroundings: Surroundings): CallProblem {
+  const set = backendsOf(service, surroundings).find((one) => ordinalIn(one, hostname) !== undefined)
+  const cause = `but ${titleOf(service.manifest)} has no Pod of that host name`
+  if (!set) return problemAt(call, cause, 'Name the Service, or a Pod of a StatefulSet whose spec.serviceName it is.')
+  const fix =
+    statefulSpecOf(set).serviceName === service.name
+      ? `Name an existing Pod, or raise the replicas of StatefulSet "${set.name}", which has ${set.replicas}.`
+      : `Use the Service in spec.serviceName of StatefulSet "${set.name}", or set that field to "${service.name}".`
+  return problemAt(call, cause, fix)
+}
+
+const denier = ({ policies }: Denial): string =>
+  `${joinNames(unique(policies.map(policyTitle)))} ${policies.length > 1 ? 'allow' : 'allows'}`
+
+function blocked(call: Call, outcome: Blocked): CallProblem {
+  const { backend, ports, denials } = outcome
+  const causes = denials.map((one) =>
+    one.type === 'Egress' ? `${denier(one)} no egress to it` : `${denier(one)} no ingress from this workload`,
+  )
+  const target = `${titleOf(backend.manifest)} on ${joinNames(ports.map(({ port, protocol }) => `${port}/${protocol}`))}`
+  const details = [`The connection goes to ${target}. Policies see the port of the Pod, not that of the Service.`]
+  return problemAt(call, `but ${causes.join(', and ')}`, allowingFix(call.from, outcome), details)
+}
+
+export const blockedLookup = (call: Call, denial: Denial): CallProblem =>
+  problemAt(call, `but ${denier(denial)} no egress to DNS (port 53)`, dnsFix(call.from, denial))
+
+export function describeFailure(call: Call, failure: Failure, surroundings: Surroundings): CallProblem {
+  switch (failure.is) {
+    case 'blocked':
+      return blocked(call, failure)
+    case 'unknown-port':
+      return unknownPort(call, failure.service)
+    case 'unknown-pod':
+      return unknownPod(call, failure.service, failure.hostname, surroundings)
+    case 'untranslated-port':
+      return problemAt(
+        call,
+        `but that name resolves to the Pods of ${titleOf(failure.service.manifest)}, which listen on port ${failure.targetPort}`,
+        `Use port ${failure.targetPort}. Only a cluster IP translates a port to its targetPort.`,
+      )
+    case 'node-dns':
+      return problemAt(
+        call,
+        "but the Pod uses its node's DNS server, which does not know Services",
+        `Set dnsPolicy: ${call.from.spec.hostNetwork ? 'ClusterFirstWithHostNet' : 'ClusterFirst'}.`,
+      )
+  }
+}

@@ -1,0 +1,99 @@
+/** Tries a call: resolves its host, finds the port of the Service, and asks the NetworkPolicies. */
+import type { Service, ServicePort } from '../../api/types.generated.ts'
+import { kindOf } from '../manifests/identity.ts'
+import type { Entry, Workload } from '../manifests/inventory.ts'
+import type { Call } from './calls.ts'
+import { allowsDns } from './dns-policy.ts'
+import { type Denial, denialsOf, hasOtherPolicies, isolatingPolicies, type TargetPort } from './policies.ts'
+import { type Resolution, type Resolved, resolve } from './resolve.ts'
+import type { Surroundings } from './surroundings.ts'
+
+export interface Blocked {
+  readonly is: 'blocked'
+  readonly service: Entry<Service>
+  readonly backend: Workload
+  readonly ports: readonly TargetPort[]
+  readonly denials: readonly Denial[]
+}
+
+export type Outcome =
+  | Exclude<Resolution, Resolved>
+  | { readonly is: 'open'; readonly service: Entry<Service> }
+  | { readonly is: 'unknown-port'; readonly service: Entry<Service> }
+  /** The Service would translate the port, but the name resolves to its Pods. */
+  | { readonly is: 'untranslated-port'; readonly service: Entry<Service>; readonly targetPort: number }
+  | Blocked
+
+const declaredPorts = ({ spec }: Workload) =>
+  [...(spec.containers ?? []), ...(spec.initContainers ?? [])].flatMap((container) => container?.ports ?? [])
+
+const declares = (workload: Workload, port: number | undefined): boolean =>
+  declaredPorts(workload).some((one) => one?.containerPort === port)
+
+function targetOf({ port, targetPort, protocol = 'TCP' }: ServicePort, backend: Workload): readonly TargetPort[] {
+  const number =
+    typeof targetPort === 'string'
+      ? declaredPorts(backend).find((one) => one?.name === targetPort)?.containerPort
+      : targetPort || port
+  return number === undefined ? [] : [{ port: number, protocol }]
+}
+
+function portProblem(
+  { port }: Call,
+  { service, backends, isDirect }: Resolved,
+  offered: readonly ServicePort[],
+): Outcome | undefined {
+  if (port === undefined) return undefined
+  if (!isDirect) return offered.length === 0 ? { is: 'unknown-port', service } : undefined
+  const [target] = backends.flatMap((backend) => offered.flatMap((one) => targetOf(one, backend)))
+  const isTranslated = target && target.port !== port && !backends.some((one) => declares(one, port))
+  return isTranslated ? { is: 'untranslated-port', service, targetPort: target.port } : undefined
+}
+
+/** A workload's own Service in its configuration is mostly the address that it announces. The names of its Pods are its peers. */
+const isCallee = ({ from }: Call, { isDirect }: Resolved, backend: Workload): boolean =>
+  backend.manifest === from.manifest ? isDirect && from.maxReplicas > 1 : !/Job$/.test(kindOf(backend.manifest))
+
+/** Without a port, a call is blocked only if every port of the Service is. */
+function blockedAt(
+  call: Call,
+  resolved: Resolved,
+  offered: readonly ServicePort[],
+  surroundings: Surroundings,
+): Blocked | undefined {
+  const { port, protocol = offered[0]?.protocol ?? 'TCP' } = call
+  const targets = resolved.backends.map((backend) => ({
+    backend,
+    ports: resolved.isDirect && port ? [{ port, protocol }] : offered.flatMap((one) => targetOf(one, backend)),
+  }))
+  const listening = targets.filter(({ backend, ports }) => ports.some((one) => declares(backend, one.port)))
+  for (const { backend, ports } of listening.length > 0 ? listening : targets) {
+    const denied = isCallee(call, resolved, backend)
+      ? ports.map((one) => denialsOf(call.from, backend, one, surroundings))
+      : []
+    if (denied.length === 0 || denied.some(({ length }) => length === 0)) continue
+    const denials = [...new Map(denied.flat().map((one) => [one.type, one])).values()]
+    return { is: 'blocked', service: resolved.service, backend, ports, denials }
+  }
+  return undefined
+}
+
+export function outcomeOf(call: Call, surroundings: Surroundings): Outcome {
+  const resolved = resolve(call.from, call.host, surroundings)
+  if (resolved.is !== 'service') return resolved
+  const { service } = resolved
+  const offered = (service.object.spec?.ports ?? []).filter(
+    (one) =>
+      one && (call.port ?? one.port) === one.port && (!call.protocol || call.protocol === (one.protocol ?? 'TCP')),
+  )
+  return (
+    portProblem(call, resolved, offered) ?? blockedAt(call, resolved, offered, surroundings) ?? { is: 'open', service }
+  )
+}
+
+/** The policies that keep a workload from asking the cluster DNS. */
+export function dnsDenialOf(workload: Workload, surroundings: Surroundings): Denial | undefined {
+  const policies = isolatingPolicies(workload, 'Egress', surroundings)
+  if (policies.length === 0 || policies.some(allowsDns) || workload.spec.dnsPolicy === 'None') return undefined
+  return hasOtherPolicies(surroundings, workload.namespace) ? undefined : { type: 'Egress', policies }
+}

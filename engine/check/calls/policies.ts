@@ -1,0 +1,128 @@
+/** Finds the NetworkPolicies that drop a connection between two workloads. The policy engine of the nodes decides. */
+import type { LabelSelector } from '../../api/selector.ts'
+import type { NetworkPolicy, NetworkPolicyPeer, Pod, PolicyType } from '../../api/types.generated.ts'
+import { allowingRuleIndex, type PodWithPolicies, selectsPod } from '../../node/network/network-policy.ts'
+import type { Packet } from '../../node/network/packet.ts'
+import { memoize } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { storedFormOf } from '../changes/plan/defaulted.ts'
+import { groupOf, kindOf, namespaceOf } from '../manifests/identity.ts'
+import type { Inventory, Workload } from '../manifests/inventory.ts'
+import { findIn, type Surroundings } from './surroundings.ts'
+
+export const NAME_LABEL = 'kubernetes.io/metadata.name'
+
+export interface TargetPort {
+  readonly port: number
+  readonly protocol: string
+}
+
+/** The policies that isolate one end, none of which allows the connection. */
+export interface Denial {
+  readonly type: PolicyType
+  readonly policies: readonly NetworkPolicy[]
+}
+
+const policiesIn = memoize(({ all }: Inventory) =>
+  groupBy(
+    all('NetworkPolicy')
+      .map(({ manifest }) => storedFormOf(manifest) as NetworkPolicy)
+      .filter(({ spec }) => spec),
+    ({ metadata }) => metadata.namespace ?? '',
+  ),
+)
+
+const podOf = ({ name, namespace, labels, spec }: Workload): Pod =>
+  ({ metadata: { name, namespace, labels }, spec: { ...spec, containers: spec.containers ?? [] } }) as Pod
+
+/** Policies do not apply to Pods in the network of their node. */
+export function isolatingPolicies(
+  workload: Workload,
+  type: PolicyType,
+  surroundings: Surroundings,
+): readonly NetworkPolicy[] {
+  const policies = new Set(surroundings.flatMap((one) => policiesIn(one).get(workload.namespace) ?? []))
+  const pod = podOf(workload)
+  return workload.spec.hostNetwork
+    ? []
+    : [...policies].filter((policy) => policy.spec.policyTypes?.includes(type) && selectsPod(policy, pod))
+}
+
+const otherPoliciesIn = memoize(({ manifests }: Inventory) =>
+  manifests.filter((one) => /NetworkPolicy$/.test(kindOf(one)) && groupOf(one) !== 'networking.k8s.io'),
+)
+
+/** Policies of Cilium, Calico and the like can allow what no NetworkPolicy does. */
+export const hasOtherPolicies = (surroundings: Surroundings, namespace: string): boolean =>
+  surroundings.some((inventory) =>
+    otherPoliciesIn(inventory).some(
+      (one) => /Cluster|Global|Admin/.test(kindOf(one)) || namespaceOf(one) === namespace,
+    ),
+  )
+
+const POD_ADDRESS = '10.244.0.1'
+
+/** A private range with room for many Pods. */
+const POD_RANGE = /^(?:10|100|172\.(?:1[6-9]|2\d|3[01])|192\.168)\.[\d.]+\/(?:\d|1\d|2[0-4])$/
+
+const withKeys = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector, keeps: (key: string) => boolean) => ({
+  matchLabels: Object.fromEntries(Object.entries(matchLabels).filter(([key]) => keeps(key))),
+  matchExpressions: matchExpressions.filter(({ key }) => keeps(key)),
+})
+
+/** Labels that controllers and service meshes add to Pods, and that templates therefore lack. */
+const ADDED_LABEL =
+  /^(?:(?:statefulset|apps|batch)\.kubernetes\.io\/|job-name$|controller-|pod-template-)|(?:istio|linkerd)\.io\//
+
+/** Drops the conditions that the manifests cannot decide, so that a denial is certain. */
+function lenient(peer: NetworkPolicyPeer, knowsNamespace: boolean): NetworkPolicyPeer {
+  const { ipBlock, namespaceSelector, podSelector } = peer
+  if (ipBlock) return POD_RANGE.test(ipBlock.cidr) ? { namespaceSelector: {} } : peer
+  return {
+    ...(podSelector && { podSelector: withKeys(podSelector, (key) => !ADDED_LABEL.test(key)) }),
+    ...(namespaceSelector && {
+      namespaceSelector: withKeys(namespaceSelector, (key) => knowsNamespace || key === NAME_LABEL),
+    }),
+  }
+}
+
+function withLenientPeers(policy: NetworkPolicy, knowsNamespace: boolean): NetworkPolicy {
+  const peers = (list: readonly NetworkPolicyPeer[] = []) => list.map((peer) => lenient(peer ?? {}, knowsNamespace))
+  const ingress = (policy.spec.ingress ?? []).map((rule) => ({ ...rule, from: peers(rule?.from) }))
+  const egress = (policy.spec.egress ?? []).map((rule) => ({ ...rule, to: peers(rule?.to) }))
+  return { ...policy, spec: { ...policy.spec, ingress, egress } }
+}
+
+/** What a node's address matches depends on the network plugin, so a connection with an end in its network is never denied. */
+export function denialsOf(
+  from: Workload,
+  to: Workload,
+  { port, protocol }: TargetPort,
+  surroundings: Surroundings,
+): readonly Denial[] {
+  if (from.spec.hostNetwork || to.spec.hostNetwork) return []
+  const namespaceObject = ({ namespace }: Workload) => findIn(surroundings, 'Namespace', '', namespace)?.object
+  const memberOf = (workload: Workload): PodWithPolicies => ({
+    pod: podOf(workload),
+    namespaceLabels: { ...namespaceObject(workload)?.metadata?.labels, [NAME_LABEL]: workload.namespace },
+    policies: [],
+  })
+  const packet = {
+    protocol: protocol.toLowerCase(),
+    source: POD_ADDRESS,
+    destination: POD_ADDRESS,
+    destinationPort: port,
+  }
+  const connection = { packet: packet as Packet, source: memberOf(from), target: memberOf(to) }
+  const ends = [['Egress', from, to] as const, ['Ingress', to, from] as const]
+  return ends.flatMap(([type, isolated, peer]) => {
+    const policies = isolatingPolicies(isolated, type, surroundings)
+    const knowsNamespace = namespaceObject(peer) !== undefined
+    const isAllowed = policies.some(
+      (one) => allowingRuleIndex(withLenientPeers(one, knowsNamespace), type, connection) >= 0,
+    )
+    return policies.length === 0 || isAllowed || hasOtherPolicies(surroundings, isolated.namespace)
+      ? []
+      : [{ type, policies }]
+  })
+}

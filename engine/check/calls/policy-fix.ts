@@ -1,0 +1,76 @@
+/** Writes the NetworkPolicy rule that allows a connection, as one line of YAML. */
+import type { Labels } from '../../api/selector.ts'
+import type { NetworkPolicy } from '../../api/types.generated.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { formatYaml } from '../../std/yaml.ts'
+import type { Workload } from '../manifests/inventory.ts'
+import type { Blocked } from './outcome.ts'
+import { type Denial, NAME_LABEL } from './policies.ts'
+
+function flowYaml(value: JsonValue): string {
+  if (isList(value)) return `[${value.map(flowYaml).join(', ')}]`
+  if (!isMap(value)) return formatYaml(value).trimEnd()
+  return `{${Object.entries(value)
+    .map(([key, inner]) => `${flowYaml(key)}: ${flowYaml(inner)}`)
+    .join(', ')}}`
+}
+
+/** A workload's own selector has the labels that last from one version to the next. */
+function selectorOf({ object, labels }: Workload): JsonObject {
+  const selector = jsonAtPath(object, 'spec', 'selector', 'matchLabels')
+  return { matchLabels: isMap(selector) ? (selector as Labels) : labels }
+}
+
+const namespaceSelector = (name: string): JsonObject => ({ matchLabels: { [NAME_LABEL]: name } })
+
+const peerOf = (peer: Workload, { namespace }: Workload): JsonObject => ({
+  ...(peer.namespace !== namespace && { namespaceSelector: namespaceSelector(peer.namespace) }),
+  podSelector: selectorOf(peer),
+})
+
+const selectsAll = ({ spec: { podSelector } }: NetworkPolicy): boolean =>
+  Object.keys(podSelector?.matchLabels ?? {}).length + (podSelector?.matchExpressions?.length ?? 0) === 0
+
+export const policyTitle = ({ metadata }: NetworkPolicy): string =>
+  `NetworkPolicy ${metadata.namespace}/${metadata.name}`
+
+/** A rule in a policy for the whole namespace would apply to every Pod there, so the workload gets a policy of its own. */
+function addition({ type, policies }: Denial, isolated: Workload, name: string, rule: JsonObject): string {
+  const [list, specific] = [type.toLowerCase(), policies.find((one) => !selectsAll(one))]
+  if (specific) return `Add to spec.${list} of ${policyTitle(specific)}: \`${flowYaml(rule)}\``
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name, namespace: isolated.namespace },
+    spec: { podSelector: selectorOf(isolated), policyTypes: [type], [list]: [rule] },
+  }
+  return `Add the policy \`${flowYaml(policy)}\``
+}
+
+export function allowingFix(from: Workload, { backend, ports: targets, denials }: Blocked): string {
+  const ports = targets.map(({ port, protocol }) => ({ port, protocol }))
+  const additions = denials.map((denial) =>
+    denial.type === 'Egress'
+      ? addition(denial, from, `${from.name}-to-${backend.name}-${ports[0]!.port}`, {
+          to: [peerOf(backend, from)],
+          ports,
+        })
+      : addition(denial, backend, `${backend.name}-${ports[0]!.port}-from-${from.name}`, {
+          from: [peerOf(from, backend)],
+          ports,
+        }),
+  )
+  return `${additions.join('. ')}.`
+}
+
+const DNS_RULE = {
+  to: [
+    { namespaceSelector: namespaceSelector('kube-system'), podSelector: { matchLabels: { 'k8s-app': 'kube-dns' } } },
+  ],
+  ports: ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol })),
+}
+
+export const dnsFix = (from: Workload, denial: Denial): string =>
+  `${addition(denial, from, `${from.name}-to-dns`, DNS_RULE)}.`
+
+export const dnsRuleText = (): string => flowYaml(DNS_RULE)

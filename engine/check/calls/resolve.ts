@@ -1,0 +1,104 @@
+/**
+ * Resolves a host name for the Pods of a workload. The kubelet's resolv.conf and the stub resolver choose the names to try, and the
+ * manifests stand for the records of the cluster DNS.
+ */
+import type { Pod, Service, StatefulSet } from '../../api/types.generated.ts'
+import { candidates, parseResolvConf } from '../../images/dns/resolver.ts'
+import { DEFAULT_DNS, resolvConfOn } from '../../node/kubelet/pod-dns.ts'
+import { kindOf } from '../manifests/identity.ts'
+import type { Entry, Workload } from '../manifests/inventory.ts'
+import { findIn, type Surroundings, selectedIn } from './surroundings.ts'
+
+export type Resolution =
+  /** /etc/hosts has the name, or a DNS server answers that the manifests do not describe. */
+  | { readonly is: 'outside'; readonly service?: Entry<Service> }
+  /** `alias` is the ExternalName Service that leads to `host`. */
+  | { readonly is: 'unknown'; readonly host: string; readonly alias?: Entry<Service> }
+  /** The Service exists, but the Pod does not ask the cluster DNS. */
+  | { readonly is: 'node-dns'; readonly service: Entry<Service> }
+  | { readonly is: 'unknown-pod'; readonly service: Entry<Service>; readonly hostname: string }
+  | Resolved
+
+export interface Resolved {
+  readonly is: 'service'
+  readonly service: Entry<Service>
+  readonly backends: readonly Workload[]
+  /** The name resolves to Pods, so the Service does not translate the port. */
+  readonly isDirect: boolean
+}
+
+const ZONE = `.svc.${DEFAULT_DNS.domain}.`
+const NODE_RESOLVER = { search: [], nameservers: ['node'], options: [] }
+const MAX_ALIASES = 5
+
+export function backendsOf({ namespace, object }: Entry<Service>, surroundings: Surroundings): readonly Workload[] {
+  const matchLabels = object.spec?.selector ?? {}
+  return Object.keys(matchLabels).length > 0 ? selectedIn(surroundings, namespace, { matchLabels }) : []
+}
+
+/** The ordinal of the StatefulSet's Pod that would have this name. */
+export function ordinalIn({ manifest, name }: Workload, hostname: string): number | undefined {
+  const suffix = hostname.startsWith(`${name}-`) ? hostname.slice(name.length + 1) : ''
+  return kindOf(manifest) === 'StatefulSet' && /^\d+$/.test(suffix) ? Number(suffix) : undefined
+}
+
+export const statefulSpecOf = ({ object }: Workload): Partial<StatefulSet['spec']> => (object as StatefulSet).spec ?? {}
+
+/** A StatefulSet without replicas is scaled by something else. */
+function hasRecord(workload: Workload, hostname: string, service: string): boolean {
+  const ordinal = ordinalIn(workload, hostname)
+  if (ordinal === undefined) return workload.spec.hostname === hostname && workload.spec.subdomain === service
+  const { serviceName, ordinals } = statefulSpecOf(workload)
+  const index = ordinal - (ordinals?.start ?? 0)
+  return serviceName === service && index >= 0 && (index < workload.maxReplicas || workload.replicas === 0)
+}
+
+/** CoreDNS has records for the Pods of a Service even if that is not headless. */
+function resolveName(name: string, surroundings: Surroundings, aliases: number): Resolution | undefined {
+  const [namespace = '', serviceName = '', hostname, ...rest] = name.slice(0, -ZONE.length).split('.').toReversed()
+  const service = findIn<Service>(surroundings, 'Service', namespace, serviceName)
+  if (!name.endsWith(ZONE) || rest.length > 0 || !service) return undefined
+  const { type, externalName = '', clusterIP } = service.object.spec ?? {}
+  if (type === 'ExternalName') {
+    const host = externalName.replace(/\.?$/, '.')
+    if (aliases >= MAX_ALIASES || !host.endsWith(ZONE)) return { is: 'outside', service }
+    return resolveName(host, surroundings, aliases + 1) ?? { is: 'unknown', host: externalName, alias: service }
+  }
+  const backends = backendsOf(service, surroundings)
+  if (hostname === undefined) return { is: 'service', service, backends, isDirect: clusterIP === 'None' }
+  const named = backends.filter((one) => hasRecord(one, hostname, serviceName))
+  if (named.length === 0 && backends.length > 0) return { is: 'unknown-pod', service, hostname }
+  return { is: 'service', service, backends: named, isDirect: true }
+}
+
+function isInHostsFile(workload: Workload, host: string): boolean {
+  const { hostname, hostAliases = [] } = workload.spec
+  const names = ['localhost', hostname, ...hostAliases.flatMap((alias) => alias?.hostnames ?? [])]
+  const isOwnName =
+    kindOf(workload.manifest) === 'Pod' ? host === workload.name : ordinalIn(workload, host) !== undefined
+  return names.includes(host) || (isOwnName && workload.replicas <= 1)
+}
+
+function lookUp(pod: Pod, host: string, surroundings: Surroundings): Resolution | undefined {
+  const config = parseResolvConf(resolvConfOn(pod, NODE_RESOLVER))
+  if (config.nameservers[0] === NODE_RESOLVER.nameservers[0]) return undefined
+  const answers = candidates(host, config).flatMap((name) => resolveName(name, surroundings, 0) ?? [])
+  return answers.find(({ is }) => is !== 'unknown-pod') ?? answers[0]
+}
+
+export function resolve(workload: Workload, host: string, surroundings: Surroundings): Resolution {
+  if (isInHostsFile(workload, host)) return { is: 'outside' }
+  const { namespace, spec } = workload
+  const pod = { metadata: { namespace }, spec } as Pod
+  const found = lookUp(pod, host, surroundings)
+  if (found) return found
+  const { dnsPolicy = 'ClusterFirst', hostNetwork, dnsConfig } = spec
+  if (dnsPolicy === 'Default' || (dnsPolicy === 'ClusterFirst' && hostNetwork)) {
+    const inCluster = lookUp({ ...pod, spec: { ...spec, dnsPolicy: 'ClusterFirstWithHostNet' } }, host, surroundings)
+    return inCluster?.is === 'service' ? { is: 'node-dns', service: inCluster.service } : { is: 'outside' }
+  }
+  const hasOtherDomains = dnsConfig?.searches?.some((domain) => !domain?.includes(DEFAULT_DNS.domain))
+  return dnsPolicy === 'None' || (hasOtherDomains && !host.includes('.svc'))
+    ? { is: 'outside' }
+    : { is: 'unknown', host }
+}

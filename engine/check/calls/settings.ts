@@ -1,0 +1,142 @@
+/** The texts that configure a container: its variables, its command line and the ConfigMaps that it mounts. */
+import type { ConfigMap, Container, EnvVar, KeyToPath, Secret } from '../../api/types.generated.ts'
+import { textOfBase64 } from '../../std/base64.ts'
+import { memoize } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
+import type { FieldPath } from '../manifests/identity.ts'
+import type { Entry, PlacedContainer, Workload } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { findIn, type Surroundings } from './surroundings.ts'
+
+export interface Setting {
+  /** `variable DB_URL of container "web"` */
+  readonly subject: string
+  /** The name of the variable or of the flag. */
+  readonly key: string
+  readonly text: string
+  /** The text without what comes from a Secret. */
+  readonly publicText: string
+  /** Where the text is written. */
+  readonly manifest: Manifest
+  readonly path: FieldPath
+  /** The container gets the whole ConfigMap or Secret, and may not read this key. */
+  readonly isBulk?: true
+}
+
+type Value = Omit<Setting, 'subject' | 'key'>
+
+type DataObject = Entry<Pick<ConfigMap, 'data'> & Pick<Secret, 'stringData'>>
+
+const valuesOf = memoize(({ manifest, object }: DataObject): ReadonlyMap<string, Value> => {
+  const isSecret = manifest.object.kind === 'Secret'
+  const values = (['data', 'stringData'] as const).flatMap((field) =>
+    Object.entries(object[field] ?? {}).map(([key, stored]) => {
+      const text = isSecret && field === 'data' ? textOfBase64(stored ?? '') : (stored ?? '')
+      return [key, { text, publicText: isSecret ? '' : text, manifest, path: [field, key] }] as const
+    }),
+  )
+  return new Map(values)
+})
+
+type Lookup = (kind: 'ConfigMap' | 'Secret', name: string | undefined) => ReadonlyMap<string, Value>
+
+type Variables = ReadonlyMap<string, Value>
+
+/** References can double a text with every variable. */
+const MAX_EXPANDED_LENGTH = 2000
+
+function written(text: string, variables: Variables, manifest: Manifest, path: FieldPath): Value {
+  const expanded = (form: 'text' | 'publicText'): string =>
+    text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
+      const value = name === undefined ? '$' : variables.get(name)?.[form]
+      return value === undefined || value.length > MAX_EXPANDED_LENGTH ? whole : value
+    })
+  return { text: expanded('text'), publicText: expanded('publicText'), manifest, path }
+}
+
+function referencedValue({ valueFrom }: EnvVar, lookUp: Lookup): Value | undefined {
+  const reference = valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef
+  return reference && lookUp(valueFrom?.configMapKeyRef ? 'ConfigMap' : 'Secret', reference.name).get(reference.key)
+}
+
+function variablesOf(
+  { manifest, namespace }: Workload,
+  { container, path }: PlacedContainer,
+  lookUp: Lookup,
+): Variables {
+  const variables = new Map<string, Value>()
+  for (const { configMapRef, secretRef, prefix = '' } of container.envFrom ?? [])
+    for (const [key, value] of lookUp(configMapRef ? 'ConfigMap' : 'Secret', (configMapRef ?? secretRef)?.name))
+      variables.set(prefix + key, { ...value, isBulk: true })
+  for (const [index, variable] of (container.env ?? []).entries()) {
+    const { name = '', valueFrom } = variable
+    const unknown = valueFrom?.fieldRef?.fieldPath === 'metadata.namespace' ? namespace : '$(unknown)'
+    const text = valueFrom ? unknown : (variable.value ?? '')
+    const value = referencedValue(variable, lookUp)
+    variables.set(name, value ?? written(text, variables, manifest, [...path, 'env', index, 'value']))
+  }
+  return variables
+}
+
+function argumentsOf(
+  { manifest }: Workload,
+  { container, path }: PlacedContainer,
+  variables: Variables,
+): readonly Setting[] {
+  const words = (['command', 'args'] as const).flatMap((list) =>
+    (container[list] ?? []).map((text, index) => written(text ?? '', variables, manifest, [...path, list, index])),
+  )
+  return words.map((value, index) => {
+    const flag = /^(--?[\w.-]+)=/.exec(value.publicText) ?? /^(--?[\w.-]{2,})$/.exec(words[index - 1]?.publicText ?? '')
+    const subject = `${flag ? `argument ${flag[1]}` : 'the command line'} of container "${container.name}"`
+    return { ...value, subject, key: flag?.[1]?.replace(/^-+/, '') ?? '' }
+  })
+}
+
+/** Files that a program serves or shows, and does not read as configuration. */
+const CONTENT = /\.(?:html?|md|txt|css|svg|crt|pem|sql|csv)$|dashboard/i
+
+function filesOf(
+  { spec }: Workload,
+  { name: container, volumeMounts = [] }: Container,
+  lookUp: Lookup,
+): readonly Setting[] {
+  return volumeMounts.flatMap(({ name: volumeName, subPath }) => {
+    const volume = spec.volumes?.find(({ name }) => name === volumeName)
+    const sources = [volume?.configMap, ...(volume?.projected?.sources ?? []).map((one) => one?.configMap)]
+    return sources.flatMap((source) => {
+      const paths = Object.fromEntries((source?.items ?? []).map(({ key, path }: KeyToPath) => [key, path]))
+      return [...lookUp('ConfigMap', source?.name)].flatMap(([key, value]): readonly Setting[] => {
+        const file = source?.items?.length ? own(paths, key) : key
+        if (file === undefined || (subPath && !`${file}/`.startsWith(`${subPath}/`))) return []
+        if (CONTENT.test(key) || /dashboard.*\.json$/.test(`${source?.name} ${key}`)) return []
+        const subject = `file ${key} of ConfigMap "${source?.name}" in container "${container}"`
+        return [{ ...value, subject, key, isBulk: true }]
+      })
+    })
+  })
+}
+
+export interface Settings {
+  readonly variables: readonly Setting[]
+  readonly commandLine: readonly Setting[]
+  readonly files: readonly Setting[]
+}
+
+export function settingsOf(workload: Workload, placed: PlacedContainer, surroundings: Surroundings): Settings {
+  const lookUp: Lookup = (kind, name) => {
+    const entry =
+      name === undefined ? undefined : findIn<DataObject['object']>(surroundings, kind, workload.namespace, name)
+    return entry ? valuesOf(entry) : new Map()
+  }
+  const variables = variablesOf(workload, placed, lookUp)
+  return {
+    variables: [...variables].map(([key, value]) => ({
+      ...value,
+      key,
+      subject: `variable ${key} of container "${placed.container.name}"`,
+    })),
+    commandLine: argumentsOf(workload, placed, variables),
+    files: filesOf(workload, placed.container, lookUp),
+  }
+}

@@ -1,0 +1,33 @@
+/** The objects among which a call is tried: those of the application, and those that share its cluster. */
+import type { KubeObject } from '../../api/object.ts'
+import type { LabelSelector } from '../../api/selector.ts'
+import type { Entry, Inventory, Workload } from '../manifests/inventory.ts'
+
+/** The application's own objects come first. */
+export type Surroundings = readonly Inventory[]
+
+export function findIn<T = KubeObject>(
+  surroundings: Surroundings,
+  kind: string,
+  namespace: string,
+  name: string,
+): Entry<T> | undefined {
+  return surroundings.map(({ find }) => find<T>(kind, namespace, name)).find(Boolean)
+}
+
+/** The inventory of an environment includes the application's own objects. */
+const distinct = <T extends Pick<Entry, 'manifest'>>(entries: readonly T[]): readonly T[] => [
+  ...new Map(entries.map((entry) => [entry.manifest, entry])).values(),
+]
+
+export const allIn = <T = KubeObject>(surroundings: Surroundings, kind: string): readonly Entry<T>[] =>
+  distinct(surroundings.flatMap(({ all }) => all<T>(kind)))
+
+export const selectedIn = (
+  surroundings: Surroundings,
+  namespace: string,
+  selector: LabelSelector,
+): readonly Workload[] => distinct(surroundings.flatMap(({ selected }) => selected(namespace, selector)))
+
+export const hasNamespace = (surroundings: Surroundings, name: string): boolean =>
+  surroundings.some(({ find, selected }) => find('Namespace', '', name) || selected(name, {}).length > 0)

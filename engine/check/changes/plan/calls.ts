@@ -1,0 +1,98 @@
+/** The calls that work before a change and fail after it, although the workload is still configured with the same address. */
+import { type Attempt, attemptsOf, isForAnother, serviceOf } from '../../calls/attempts.ts'
+import { blockedLookup, type CallProblem, describeFailure, unknownHost } from '../../calls/describe.ts'
+import { dnsDenialOf } from '../../calls/outcome.ts'
+import { policyTitle } from '../../calls/policy-fix.ts'
+import type { Surroundings } from '../../calls/surroundings.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { titleOf } from '../../manifests/identity.ts'
+import { inventoryOf } from '../../manifests/inventory.ts'
+import type { ConnectionChange } from '../result.ts'
+import { DNS } from './endpoints.ts'
+import type { State } from './revision.ts'
+
+export interface ClosedCall {
+  readonly connection: ConnectionChange
+  readonly finding: Finding
+}
+
+interface Side {
+  readonly surroundings: Surroundings
+  readonly attempts: readonly Attempt[]
+}
+
+function sideOf({ manifests }: State): Side {
+  const inventory = inventoryOf(manifests)
+  return { surroundings: [inventory], attempts: inventory.workloads.flatMap((one) => attemptsOf(one, [inventory])) }
+}
+
+const keyOf = ({ call }: Attempt): string => `${titleOf(call.from.manifest)} ${call.host}:${call.port}`
+
+function closed(
+  { call }: Attempt,
+  problem: CallProblem,
+  end: Pick<ConnectionChange, 'to' | 'ports' | 'cause'>,
+): ClosedCall {
+  const { message, place, details, fix } = problem
+  const from = titleOf(call.from.manifest)
+  const because = ['The connection works in the base, and this change closes it.', ...details]
+  return {
+    connection: { change: 'closed', from, ...end, usedBy: call.setting.subject },
+    finding: {
+      severity: 'warning',
+      rule: 'connection-closed',
+      place,
+      object: from,
+      message,
+      because,
+      ...(fix && { fix }),
+    },
+  }
+}
+
+function closedCall(attempt: Attempt, earlier: Attempt, { surroundings, attempts }: Side): readonly ClosedCall[] {
+  const { call, outcome } = attempt
+  if (outcome.is === 'open' || outcome.is === 'outside') return []
+  if (outcome.is === 'blocked') {
+    const ports = outcome.ports.map(({ port, protocol }) => `${port}/${protocol}`)
+    const end = { to: titleOf(outcome.backend.manifest), ports, cause: policyTitle(outcome.denials[0]!.policies[0]!) }
+    return isForAnother(attempt, attempts) ? [] : [closed(attempt, describeFailure(call, outcome, surroundings), end)]
+  }
+  const service = serviceOf(earlier)!
+  const to = titleOf(service.manifest)
+  const problem =
+    outcome.is === 'unknown'
+      ? unknownHost(call, service, `Keep ${to}, or change the address too.`, outcome.alias)
+      : describeFailure(call, outcome, surroundings)
+  const ports = call.port === undefined || call.isSecret ? [] : [`${call.port}/${call.protocol ?? 'TCP'}`]
+  return [closed(attempt, problem, { to, ports })]
+}
+
+export function closedCalls(before: State, after: State): readonly ClosedCall[] {
+  const old = sideOf(before)
+  const working = old.attempts.filter(
+    ({ call, outcome }) => outcome.is === 'open' && !dnsDenialOf(call.from, old.surroundings),
+  )
+  if (working.length === 0) return []
+  const [earlier, next] = [new Map(working.map((one) => [keyOf(one), one])), sideOf(after)]
+  const lasting = next.attempts.filter((one) => earlier.has(keyOf(one)))
+  const lookups = [...new Map(lasting.toReversed().map((one) => [one.call.from, one])).values()].flatMap((attempt) => {
+    const denial = dnsDenialOf(attempt.call.from, next.surroundings)
+    const end = denial && { to: DNS, ports: ['53/UDP', '53/TCP'], cause: policyTitle(denial.policies[0]!) }
+    return end ? [closed(attempt, blockedLookup(attempt.call, denial), end)] : []
+  })
+  return [...lasting.flatMap((one) => closedCall(one, earlier.get(keyOf(one))!, next)), ...lookups]
+}
+
+/** The connections that are in use come first, so that a short plan shows them. */
+export function withClosedCalls(
+  changes: readonly ConnectionChange[],
+  calls: readonly ClosedCall[],
+): readonly ConnectionChange[] {
+  const endsOf = ({ change, from, to }: ConnectionChange): string => `${change} ${from} ${to}`
+  const listed = new Map(changes.map((one) => [endsOf(one), one]))
+  const used = new Map(
+    calls.map(({ connection }) => [endsOf(connection), { ...connection, ...listed.get(endsOf(connection)) }]),
+  )
+  return [...used.values(), ...changes.filter((one) => !used.has(endsOf(one)))]
+}
