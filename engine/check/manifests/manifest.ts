@@ -9,7 +9,7 @@ import type { YamlNode } from '../../std/yaml/node.ts'
 import { catchProblem, type Position } from '../../std/yaml/problem.ts'
 import { parseSyntax, splitYaml, type YamlPart, type YamlProblem } from '../../std/yaml.ts'
 import type { Finding, Place } from './finding.ts'
-import { yamlFix } from './yaml-fix.ts'
+import { taggedCondition, yamlFix } from './yaml-fix.ts'
 
 export interface Manifest {
   readonly object: JsonObject
@@ -132,6 +132,14 @@ function invalidYaml({ line, column = 1, message }: YamlProblem, part: YamlPart,
   return { severity: 'error', rule: 'invalid-yaml', place, message: `invalid YAML: ${message}`, ...(fix && { fix }) }
 }
 
+const unquotedNegation = (place: Place): Finding => ({
+  severity: 'error',
+  rule: 'invalid-yaml',
+  place,
+  message: 'YAML reads the "!" at the start of this condition as a tag, not as a negation',
+  fix: `Put the whole condition in double quotes, as in always: "!reaches('app=client', 'db:5432')".`,
+})
+
 function readDocuments(part: YamlPart, file: string, aliases: AliasUse): ReadFile {
   const documentAt = documentsOf(part, file)
   const isJson = /^\s*\[\s*\{\s*"/.test(part.text)
@@ -151,6 +159,8 @@ function readPart(part: YamlPart, file: string, aliases: AliasUse): ReadFile {
     const message = `invalid Yaml document separator: ${part.onSeparatorLine}`
     return only(invalidYaml({ line: 1, message, says: message }, part, file))
   }
+  const tag = taggedCondition(part.text)
+  if (tag) return only(unquotedNegation(placeIn(part, file, tag)))
   const read = catchProblem(() => readDocuments(part, file, aliases))
   return 'problem' in read ? only(invalidYaml(read.problem, part, file)) : read
 }

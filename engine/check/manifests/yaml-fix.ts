@@ -21,6 +21,17 @@ const FIXES: readonly (readonly [message: RegExp, fix: string])[] = [
   [/excessive aliasing|contains itself/, 'Write the values out instead of nesting aliases.'],
 ]
 
+const TAGGED_CONDITION = /(?:^[ -]*|[{,] *)(?:always|never|sometimes|eventually|stable|steady|when|then):\s+!(?!!str )/m
+
+/** Where a condition of a Check starts with an unquoted `!`. YAML reads it as a tag, and drops it or fails further on. */
+export function taggedCondition(text: string): { readonly line: number; readonly column: number } | undefined {
+  if (!text.includes('kubefold') || !/\bkind: *["']?Check\b/.test(text)) return undefined
+  const code = text.replace(/"[^"\n]*"|(?:^| )#.*/gm, (skipped) => '_'.repeat(skipped.length))
+  const match = TAGGED_CONDITION.exec(code)
+  const lines = match && code.slice(0, match.index + match[0].length).split('\n')
+  return lines ? { line: lines.length, column: lines.at(-1)!.length } : undefined
+}
+
 /** How to fix a YAML error, given its message and the line that it points at. */
 export function yamlFix(message: string, line: string): string | undefined {
   if (/^ *\t/.test(line)) return 'Indent with spaces, not tabs.'

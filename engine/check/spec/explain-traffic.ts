@@ -4,6 +4,7 @@ import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { podAt } from '../../node/network/machine-network.ts'
 import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
+import { explainAdmission, explainBlockedDns, explainDenial } from './explain-policies.ts'
 import { nameOf } from './objects.ts'
 import type { Problem } from './problem.ts'
 import type { Failure, Traffic } from './traffic.ts'
@@ -39,15 +40,27 @@ function diagnosePod(world: World, pod: Pod, { error }: Failure): Problem {
 }
 
 function diagnose(world: World, failure: Failure): Problem | undefined {
-  if (failure.address === undefined) return undefined
+  if (failure.address === undefined)
+    return failure.error.endsWith('times out') ? explainBlockedDns(world, failure.pod) : undefined
   const pod = podWithAddress(world, failure.address)
-  if (failure.isDenied) return pod && { message: `a NetworkPolicy denies the connection to ${nameOf(pod)}` }
+  if (failure.isDenied) return failure.denied && explainDenial(world, failure.pod, pod, failure.denied)
   if (pod) return diagnosePod(world, pod, failure)
   const isService = listObjects(world.server.store, 'services').some(
     (service) => (service as { readonly spec?: { readonly clusterIP?: string } }).spec?.clusterIP === failure.address,
   )
   if (isService) return { message: 'the Service has no ready endpoint for this port' }
   return { message: `it is sent to ${failure.address}, whose Pod no longer exists` }
+}
+
+export function explainSuccess(world: World, destination: string, { firstSuccess }: Traffic): Problem | undefined {
+  if (!firstSuccess) return undefined
+  const { client, pod, packet } = firstSuccess
+  const server = podWithAddress(world, packet.destination)
+  const reason = pod
+    ? `, and ${explainAdmission(world, pod, server, { ...packet, source: pod.status?.podIP ?? packet.source })}`
+    : ''
+  const target = server ? nameOf(server) : packet.destination
+  return { message: `a connection from ${client} to ${destination} succeeds: it reaches ${target}${reason}` }
 }
 
 export function explainTraffic(world: World, destination: string, { successes, failures }: Traffic): Problem {

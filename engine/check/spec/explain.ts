@@ -4,7 +4,9 @@ import { type Activation, evaluate } from '../../lang/cel/interpreter.ts'
 import type { Call, Comprehension, Node } from '../../lang/cel/parser.ts'
 import { isErrorValue, isList, isMap, jsonOfValue, type Value } from '../../lang/cel/values.ts'
 import type { Verdict } from '../manifests/readiness.ts'
-import { explainTraffic } from './explain-traffic.ts'
+import { type Access, accessOf } from './access.ts'
+import { explainAccess } from './explain-access.ts'
+import { explainSuccess, explainTraffic } from './explain-traffic.ts'
 import { type Library, newContext, objectOf, workloadsFor } from './library.ts'
 import { nameOf, objectAt, pendingRollout, readinessAt, readinessOf, type Snapshot } from './objects.ts'
 import type { Problem } from './problem.ts'
@@ -50,15 +52,22 @@ function explainRollout({ world }: Snapshot, workloads: readonly KubeObject[]): 
   return { message: `${nameOf(pending)} is not rolled out: ${pendingRollout(pending)}`, details }
 }
 
-function explainFunction({ name, args }: Call, scope: Scope): Problem | undefined {
+function explainFunction({ name, args }: Call, scope: Scope, actual: boolean): Problem | undefined {
   const { snapshot, library } = scope
-  const [first, second] = args.map((argument) => evaluate(argument, scope))
+  const values = args.map((argument) => evaluate(argument, scope))
+  const [first, second] = values
+  if (name === 'can') return explainAccess(snapshot.world, accessOf(values) as Access)
+  if (actual && name !== 'answers' && name !== 'reaches') return undefined
   if (name === 'rolledOut') return explainRollout(snapshot, workloadsFor(snapshot.world, first))
   const object = name === 'ready' && first !== undefined ? objectOf(first) : undefined
   if (object) return notReady(nameOf(object), readinessOf(snapshot.world, object))
   if (name !== 'answers' && name !== 'reaches') return undefined
   const [destination, selector] = (name === 'answers' ? [first] : [second, first]) as [string, string?]
-  return explainTraffic(snapshot.world, destination, library.probe(destination, selector)(snapshot.world))
+  return (actual ? explainSuccess : explainTraffic)(
+    snapshot.world,
+    destination,
+    library.probe(destination, selector)(snapshot.world),
+  )
 }
 
 function explainCall(call: Call, scope: Scope, actual: boolean): Problem | undefined {
@@ -66,7 +75,7 @@ function explainCall(call: Call, scope: Scope, actual: boolean): Problem | undef
   if (call.name === '!_') return explainNode(left!, scope, !actual)
   if (call.name === (actual ? '_||_' : '_&&_'))
     return explainNode(evaluate(left!, scope) === actual ? left! : right!, scope, actual)
-  if (!COMPARISONS.includes(call.name)) return actual ? undefined : explainFunction(call, scope)
+  if (!COMPARISONS.includes(call.name)) return explainFunction(call, scope, actual)
   const sides = call.args.filter((side) => side.is !== 'literal')
   const values = sides.map((side) => `${sourceOf(side)} is ${valueText(evaluate(side, scope))}`)
   return sides.length > 0 ? { message: values.join(' and ') } : undefined

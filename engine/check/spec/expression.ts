@@ -3,6 +3,8 @@ import { jsonType } from '../../api/expressions/native-type.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
+import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES } from '../../apiserver/rbac.ts'
+import { CRD_RESOURCE } from '../../apiserver/resources.ts'
 import { collectionOf } from '../../etcd/store.ts'
 import { compile, isCompileFailure } from '../../lang/cel/cel.ts'
 import { evaluate } from '../../lang/cel/interpreter.ts'
@@ -14,8 +16,8 @@ import { explain } from './explain.ts'
 import { createLibrary, isPartial, kindNamed, type Library, newContext } from './library.ts'
 import { objectAt, readinessAt, runningPods, type Snapshot, visibleObjects } from './objects.ts'
 import type { Problem } from './problem.ts'
-import { type Reference, referencesIn } from './references.ts'
-import { allNodes, freeNames } from './syntax.ts'
+import { constantAccess, type Reference, referencesIn } from './references.ts'
+import { allNodes, freeNames, stringLiteral } from './syntax.ts'
 import { isSameList, type Probe, type Traffic } from './traffic.ts'
 
 /** Both are false if the evaluation fails. They differ only if some connections succeed and others do not. */
@@ -66,14 +68,18 @@ function evaluateNow(root: Node, library: Library, snapshot: Snapshot): Omit<Cac
   return { evaluation, traffic: contexts.flatMap(({ traffic }) => [...traffic]) }
 }
 
+const AUTHORIZATION_INPUTS = [ROLES, ROLE_BINDINGS, CLUSTER_ROLES, CLUSTER_ROLE_BINDINGS, CRD_RESOURCE]
+
 /** The parts of the store that the value of an expression depends on. */
 function inputsOf(root: Node, kinds: readonly ServedKind[]): (snapshot: Snapshot) => readonly unknown[] {
   const names = allNodes(root).flatMap((node) => ('name' in node && node.is !== 'field' ? [node.name] : []))
   const uses = (...wanted: readonly string[]) => names.some((name) => wanted.includes(name))
   if (uses('runningPods')) return ({ world }) => [world.server.store, world.machines, world.faults]
   if (uses('events', 'objects')) return ({ world }) => [world.server.store]
-  if (uses('ready', 'rolledOut')) return ({ world }) => [world.server.store.collections]
-  const resources = kinds.map(resourceNameOf)
+  // The Node authorizer reads Pods and what they refer to.
+  const asksAboutNode = allNodes(root).some((node) => stringLiteral(node)?.includes('system:node'))
+  if (uses('ready', 'rolledOut') || asksAboutNode) return ({ world }) => [world.server.store.collections]
+  const resources = [...kinds.map(resourceNameOf), ...(uses('can') ? AUTHORIZATION_INPUTS : [])]
   return ({ world }) => resources.map((resource) => collectionOf(world.server.store, resource))
 }
 
@@ -114,6 +120,10 @@ export function compileCondition(text: string, type: 'bool' | 'int' = 'bool'): C
     return { message: `must be an integer, but has the type ${typeText(program.type)}`, fix: 'Use size() or int().' }
   if (typeText(program.type) !== type)
     return { message: `must be true or false, but has the type ${typeText(program.type)}`, fix: 'Add a comparison.' }
+  for (const node of allNodes(root as Node)) {
+    const access = node.is === 'call' && constantAccess(node, library)
+    if (access && 'message' in access) return { ...access, message: `can(): ${access.message}` }
+  }
   const references = referencesIn(root as Node, library)
   const subjects = (snapshot: Snapshot): readonly KubeObject[] => {
     const named = references.flatMap((reference) => reference.subjects?.(snapshot) ?? [])

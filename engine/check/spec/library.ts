@@ -11,6 +11,7 @@ import type { World } from '../../cluster/world.ts'
 import { type Functions, type FunctionTable, functionsOf } from '../../lang/cel/functions.ts'
 import { errorValue, isList, isMap, jsonOfValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
 import { weakCache } from '../../std/cache.ts'
+import { accessOf, isAuthorized } from './access.ts'
 import {
   allReady,
   allWorkloads,
@@ -155,6 +156,11 @@ function withMatcher(selector: string, use: (matches: Matcher) => Value): Value 
   return typeof matches === 'string' ? errorValue(matches) : use(matches)
 }
 
+function can({ snapshot }: Context, values: readonly Value[]): Value {
+  const access = accessOf(values)
+  return 'message' in access ? errorValue(`${access.message}. ${access.fix}`) : isAuthorized(snapshot.world, access)
+}
+
 /** The environment of one condition. It keeps the condition's probes, and with them their cached results. */
 export interface Library {
   readonly functions: Functions
@@ -173,6 +179,8 @@ const functionTable = (context: () => Context, probe: Library['probe'], readsSta
   'runningPods(): list(dyn)': () => runningPods(context().snapshot.world).map(celValueOf),
   'rolledOut(): bool': () => isRolledOut(workloadsFor(context().snapshot.world, undefined)),
   'rolledOut(dyn): bool': (workload: Value) => isRolledOut(workloadsFor(context().snapshot.world, workload)),
+  'can(string, string, string): bool': (...values: readonly Value[]) => can(context(), values),
+  'can(string, string, string, map(string, string)): bool': (...values: readonly Value[]) => can(context(), values),
   'answers(string): bool': (destination: string) => isAnswered(context(), destination, probe(destination)),
   'reaches(string, string): bool': (selector: string, destination: string) =>
     withMatcher(selector, () => isAnswered(context(), destination, probe(destination, selector))),

@@ -12,6 +12,8 @@ import type { Call, Comprehension, Node } from '../../lang/cel/parser.ts'
 import { isList, isMap, type Value } from '../../lang/cel/values.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
+import { type Access, accessOf } from './access.ts'
+import { accessReferences } from './access-references.ts'
 import { type Library, matcherFor, newContext, objectsIn, workloadsFor } from './library.ts'
 import { allWorkloads, nameOf, type Snapshot, visibleObjects } from './objects.ts'
 import type { Problem } from './problem.ts'
@@ -19,6 +21,8 @@ import { allNodes, freeNames, sourceOf, stringLiteral } from './syntax.ts'
 import { parseDestination, readyEndpoints, serviceNamed } from './traffic.ts'
 
 export interface Reference {
+  /** If it never matches, the Check is invalid, and not only inconclusive. */
+  readonly isRequired?: true
   readonly matches: (snapshot: Snapshot) => boolean
   /** What to report if it never matched. */
   readonly describe: (snapshot: Snapshot) => Problem
@@ -123,6 +127,16 @@ function toWorkloads(reference: string | undefined): Reference {
 
 type Evaluate = (node: Node, snapshot: Snapshot, names?: Readonly<Record<string, Value>>) => Value
 
+/** What a call of `can` asks. Valid arguments stand in for those that are not constants. */
+export function constantAccess({ name, args }: Call, { functions }: Library): Access | Problem | undefined {
+  if (name !== 'can') return undefined
+  const isConstant = (node: Node): boolean => allNodes(node).every(({ is }) => is === 'literal' || is === 'map')
+  const standIns = ['group:system:authenticated', 'get', '*']
+  return accessOf(
+    args.map((node, index) => (isConstant(node) ? answer(node, { names: {}, functions }) : standIns[index])),
+  )
+}
+
 function callReferences({ name, target, args }: Call, evaluate: Evaluate): readonly Reference[] {
   const [first, second] = args.map(stringLiteral)
   if (name === 'rolledOut' && (args.length === 0 || first !== undefined)) return [toWorkloads(first)]
@@ -200,6 +214,8 @@ export function referencesIn(root: Node, library: Library): readonly Reference[]
   const isClosed = (node: Node) => !freeNames(node).some((name) => variables.includes(name))
   return allNodes(root).flatMap((node) => {
     if (node.is === 'name') return node.name === 'ready' ? [TO_MANIFESTS] : []
+    const access = node.is === 'call' && constantAccess(node, library)
+    if (access && !('message' in access)) return accessReferences(access)
     if (node.is === 'call') return isClosed(node) ? callReferences(node, evaluate) : []
     return node.is === 'walk' && isClosed(node.range) ? walkReferences(node, evaluate) : []
   })

@@ -132,6 +132,80 @@ describe('steps', () => {
   })
 })
 
+describe('permissions', () => {
+  const RBAC = `${CLIENT}---
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: web}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reader}, rules: [
+  {apiGroups: [""], resources: [secrets], resourceNames: [db], verbs: [get]},
+  {apiGroups: [apps, example.com], resources: [deployments/scale, widgets], verbs: [patch]}]}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: web}, roleRef: {kind: Role, name: reader},
+  subjects: [{kind: ServiceAccount, name: web}, {kind: Group, name: dev}, {kind: User, name: ann}]}`
+  const expecting = (form: string, ...conditions: string[]) =>
+    once(`expect: [${conditions.map((one) => `{${form}: "${one}"}`)}]`, RBAC)
+
+  test('can() follows names, groups, subresources and namespaces', () => {
+    const { text, outcome } = expecting(
+      'always',
+      "can('serviceaccount:default/web', 'get', 'secrets', {'name': 'db'})",
+      "can('group:dev', 'patch', 'deployments/scale') && !can('group:dev', 'patch', 'deployments.apps')",
+      "can('user:ann', 'patch', 'widgets.example.com') && can('user:ann', 'get', '/healthz')",
+      "!can('user:ann', 'get', 'secrets', {'name': 'db', 'namespace': '*'})",
+      "['get', 'list'].all(verb, !can('serviceaccount:default/default', verb, 'secrets'))",
+    )
+    expect([text, outcome]).toEqual(['', 'passed'])
+  })
+
+  test('can() sees a binding that a step deletes', () => {
+    const spec = `steps: [{run: kubectl delete rolebinding web}], expect: [{always: "can('group:dev', 'patch', 'deployments/scale')"}]`
+    expect(once(spec, RBAC).text).toContain('no binding names it')
+  })
+
+  test.each([
+    ['always', "'serviceaccount:default/web', 'get', 'secrets'", 'default/web (Role reader) grants it only for "db"'],
+    ['never', "'user:ann', 'patch', 'deployments/scale'", 'through RoleBinding default/web (Role reader)'],
+    ['never', "'serviceaccount:default/wbe', 'get', 'secrets'", 'Did you mean "default/web"?'],
+    ['never', "'group:dve', 'get', 'secrets'", 'Did you mean "dev"?'],
+    ['never', "'user:ann', 'get', 'widget.example.com'", 'Did you mean "widgets.example.com"?'],
+    ['never', "'sa:web', 'get', 'secrets'", 'invalid subject'],
+    ['never', "'user:ann', 'gte', 'secrets'", 'Did you mean "get"?'],
+    ['never', "'user:ann', 'get', 'secret'", 'Did you mean "secrets"?'],
+    ['never', "'user:ann', 'get', 'pods/logs'", 'Did you mean "log"?'],
+    ['never', "'user:ann', 'get', 'pods', {'ns': 'a'}", 'invalid option "ns"'],
+  ])('%s can(%s) fails', (form, question, text) =>
+    expect(expecting(form, `can(${question})`)).toMatchObject({
+      outcome: 'failed',
+      text: expect.stringContaining(text),
+    }),
+  )
+})
+
+describe('reaches', () => {
+  const policy = (spec: string) =>
+    `${WEB}${CLIENT}---\n{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {}, ${spec}}}`
+
+  test.each([
+    [
+      'always',
+      'policyTypes: [Ingress]',
+      /from Pod client-.* port 80 of Pod web-.* no ingress rule of NetworkPolicy default\/a/,
+    ],
+    ['always', 'policyTypes: [Egress]', /no egress rule of NetworkPolicy default\/a allows DNS/],
+    ['never', 'ingress: [{}]', /from Pod client-.* reaches Pod web-.* spec.ingress\[0\] of NetworkPolicy default\/a/],
+  ])('a broken %s names the Pods and the policy with %s', (form, spec, text) =>
+    expect(once(`expect: [{${form}: "reaches('app=client', 'web:80')"}]`, policy(spec)).text).toMatch(text),
+  )
+
+  test.each(["!reaches('app=client', 'web:80')", "!answers('web:80')", '! ready'])('%s needs quotes', (condition) => {
+    const { findings } = readManifests(
+      `apiVersion: kubefold/v1\nkind: Check\nspec:\n  expect:\n  - always: ${condition}\n`,
+      'a.yaml',
+    )
+    expect(findings).toMatchObject([{ place: { line: 5, column: 13 }, fix: expect.stringContaining('double quotes') }])
+  })
+})
+
 describe('inconclusive results', () => {
   test.each([
     [`never: "reaches('app=clinet', 'web:80')"`, 'Did you mean "app=client"?'],

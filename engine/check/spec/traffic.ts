@@ -8,7 +8,7 @@ import { isAddress, machinesOf, placeOfPod, resolveHost } from '../../cluster/ne
 import { sharedInformerOf, type World } from '../../cluster/world.ts'
 import { collectionOf, getObject, listObjects, type Store } from '../../etcd/store.ts'
 import { podAt, podLink } from '../../node/network/machine-network.ts'
-import type { NetworkLocation } from '../../node/network/packet.ts'
+import type { NetworkLocation, Packet } from '../../node/network/packet.ts'
 import { innerPacket } from '../../node/network/packet.ts'
 import type { NetworkTopology } from '../../node/network/topology.ts'
 import { type Connection, connect } from '../../node/network/trace.ts'
@@ -82,10 +82,22 @@ export interface Failure {
   /** The address that the connection was sent to in the end. */
   readonly address?: string
   readonly isDenied?: boolean
+  /** Undefined if the client is a node. */
+  readonly pod?: Pod | undefined
+  /** The packet that NetworkPolicies denied. */
+  readonly denied?: Packet | undefined
+}
+
+export interface Success {
+  readonly client: string
+  readonly pod: Pod | undefined
+  /** The packet as it arrived. */
+  readonly packet: Packet
 }
 
 export interface Traffic {
   readonly successes: number
+  readonly firstSuccess?: Success | undefined
   readonly failures: readonly Failure[]
 }
 
@@ -111,6 +123,7 @@ interface Client {
   readonly place: NetworkLocation
   readonly addresses: readonly string[]
   readonly lookupError?: string
+  readonly pod?: Pod
 }
 
 const isUp = (world: World, node: string): boolean => !hasSorted(world.faults.down, node)
@@ -129,9 +142,10 @@ function hasNetwork(world: World, { metadata, spec, status }: Pod): boolean {
 }
 
 /** A Pod that cannot resolve a name can still connect to the address, so both are tried. */
-function podClient(world: World, { metadata, spec }: Pod, host: string): Client {
+function podClient(world: World, pod: Pod, host: string): Client {
+  const { metadata, spec } = pod
   const from = { machine: spec.nodeName!, pod: metadata.uid }
-  const client = { name: `Pod ${metadata.name}`, place: placeOfPod(world, from) }
+  const client = { name: `Pod ${metadata.name}`, place: placeOfPod(world, from), pod }
   const addresses = addressesOf(world, metadata.namespace!, host)
   const found = resolveHost({ ...world, happened: 0 }, from, host)
   if ('address' in found) return { ...client, addresses: addresses.length > 0 ? addresses : [found.address] }
@@ -156,17 +170,30 @@ function failureOf(client: string, dialled: string, { error = '', hops, turn, ve
 
 function send(machines: NetworkTopology, clients: readonly Client[], port: number): Traffic {
   let successes = 0
+  let firstSuccess: Success | undefined
   const failures: Failure[] = []
-  for (const { name, place, addresses, lookupError } of clients) {
+  const denials: Packet[] = []
+  const judge: NetworkTopology['judge'] = (node, hook, packet) => {
+    const decision = machines.judge!(node, hook, packet)
+    if (decision?.allowed === false) denials.push(packet)
+    return decision
+  }
+  const watched = machines.judge ? { ...machines, judge } : machines
+  for (const { name, place, addresses, lookupError, pod } of clients) {
     if (lookupError || addresses.length === 0)
-      failures.push({ client: name, error: lookupError ?? 'the name has no address' })
+      failures.push({ client: name, pod, error: lookupError ?? 'the name has no address' })
     for (const address of addresses)
-      for (const connection of connectToEachEndpoint(machines, place, address, port)) {
-        if (connection.verdict.outcome === 'answered') successes++
-        else failures.push(failureOf(name, address, connection))
+      for (const connection of connectToEachEndpoint(watched, place, address, port)) {
+        if (connection.verdict.outcome === 'answered') {
+          successes++
+          firstSuccess ??= connection.reached && { client: name, pod, packet: connection.reached.packet }
+        } else {
+          const failure = failureOf(name, address, connection)
+          failures.push({ ...failure, pod, denied: denials.findLast((one) => one.destination === failure.address) })
+        }
       }
   }
-  return { successes, failures }
+  return { successes, firstSuccess, failures }
 }
 
 const POLICIES = 'networkpolicies.networking.k8s.io'

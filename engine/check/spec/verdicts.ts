@@ -40,9 +40,13 @@ const withReproduction = (problem: Problem, { seed, run }: FailedRun): Problem =
   ],
 })
 
-function unmatchedReference({ result, initial }: Judging, expectation: Expectation): Problem | undefined {
+function unmatchedReference(
+  { result, initial }: Judging,
+  expectation: Expectation,
+  onlyRequired = false,
+): Problem | undefined {
   const references = conditionsOf(expectation).flatMap((condition) => condition.references)
-  return references.find((reference) => result.unmatched.has(reference))?.describe(initial)
+  return references.find((one) => result.unmatched.has(one) && (one.isRequired || !onlyRequired))?.describe(initial)
 }
 
 function verdictsAfterFailure({ check }: Judging, { run }: FailedRun, stopped: string): readonly ExpectationResult[] {
@@ -132,6 +136,12 @@ function judgeWithoutFailure(judging: Judging): Verdicts {
   const findings = general.map((problem) => inconclusive(judging, '', problem))
   const expectations = check.expect.map((expectation) => {
     const unmodelled = result.unmodelled.get(expectation)
+    const mistake = unmatchedReference(judging, expectation, true)
+    if (mistake) {
+      const message = `${titleOf(expectation)} is invalid: ${mistake.message}`
+      findings.push(judging.report('invalid-check', { ...mistake, message, path: expectation.path }))
+      return verdictOf(expectation, 'not reached', mistake.message)
+    }
     const isUnreached = !result.reached.has(expectation) && general.length === 0
     const own =
       unmodelled ??

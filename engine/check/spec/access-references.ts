@@ -1,0 +1,110 @@
+/** The subject, the custom resource and the namespace that `can` names. If one never exists, the answer is false only because of a typo. */
+import {
+  type BindingObject,
+  CLUSTER_ROLE_BINDINGS,
+  CLUSTER_ROLES,
+  ROLE_BINDINGS,
+  ROLES,
+  type RoleObject,
+  type Subject,
+} from '../../apiserver/rbac.ts'
+import { CRD_RESOURCE } from '../../apiserver/resources.ts'
+import type { World } from '../../cluster/world.ts'
+import { listObjects, type Store } from '../../etcd/store.ts'
+import { didYouMean } from '../schema/did-you-mean.ts'
+import { type Access, isBuiltInGroup, policyOf, resourceText } from './access.ts'
+import type { Reference } from './references.ts'
+
+export const bindingsIn = (store: Store): readonly BindingObject[] =>
+  [ROLE_BINDINGS, CLUSTER_ROLE_BINDINGS].flatMap((resource) => listObjects(store, resource) as readonly BindingObject[])
+
+const namesOf = ({ server }: World, resource: string): readonly string[] =>
+  listObjects(server.store, resource).map(({ metadata: { namespace, name } }) =>
+    namespace ? `${namespace}/${name}` : name,
+  )
+
+function toName(wanted: string, namesIn: (world: World) => readonly string[], message: string, fix: string): Reference {
+  return {
+    isRequired: true,
+    matches: ({ world }) => namesIn(world).includes(wanted),
+    describe: ({ world }) => ({ message, fix: didYouMean(wanted, namesIn(world)) ?? fix }),
+  }
+}
+
+const IMPLICIT = [
+  'system:anonymous',
+  'system:authenticated',
+  'system:unauthenticated',
+  'system:serviceaccounts',
+  'system:nodes',
+]
+
+/** Users and groups are not objects, so only a binding shows how one is spelt. */
+function toSubject({ kind, namespace, name }: Subject): Reference {
+  const key = `${namespace}/${name}`
+  const accountsIn = (world: World) => [
+    ...namesOf(world, 'serviceaccounts'),
+    ...namesOf(world, 'namespaces').map((one) => `${one}/default`),
+  ]
+  if (kind === 'ServiceAccount')
+    return toName(key, accountsIn, `there is no ServiceAccount "${key}"`, 'Name a ServiceAccount of the manifests.')
+  const knownIn = (world: World): readonly string[] => [
+    ...bindingsIn(policyOf(world)).flatMap(({ subjects = [] }) =>
+      subjects.flatMap((one) => (one.kind === kind ? one.name : [])),
+    ),
+    ...IMPLICIT,
+    ...namesOf(world, 'namespaces').map((one) => `system:serviceaccounts:${one}`),
+    ...namesOf(world, 'nodes').map((one) => `system:node:${one}`),
+  ]
+  const fix = "To ask about anyone without a binding of their own, use 'group:system:authenticated'."
+  return toName(name, knownIn, `no binding names the ${kind.toLowerCase()} "${name}"`, fix)
+}
+
+/** A role may grant a resource whose CRD is installed separately. */
+function customResourcesIn(world: World): readonly string[] {
+  const roles = [ROLES, CLUSTER_ROLES].flatMap(
+    (resource) => listObjects(world.server.store, resource) as readonly RoleObject[],
+  )
+  const granted = roles
+    .flatMap(({ rules }) => rules ?? [])
+    .flatMap(({ apiGroups = [], resources = [] }) =>
+      apiGroups.flatMap((group) => resources.map((one) => `${one.split('/')[0]}.${group}`)),
+    )
+  return [...namesOf(world, CRD_RESOURCE), ...granted]
+}
+
+function toCustomResource(access: Access): Reference {
+  const [wanted, any] = [resourceText(access), `*.${access.group}`]
+  const knownIn = (world: World): readonly string[] => {
+    const names = customResourcesIn(world)
+    const defined = namesOf(world, CRD_RESOURCE).some((name) => name.endsWith(`.${access.group}`))
+    return (
+      access.resource === '*'
+        ? names.some((name) => name.endsWith(`.${access.group}`))
+        : names.includes(any) && !defined
+    )
+      ? [wanted]
+      : names
+  }
+  return toName(
+    wanted,
+    knownIn,
+    `no CustomResourceDefinition and no role names the resource "${wanted}"`,
+    'Add its CustomResourceDefinition to the manifests.',
+  )
+}
+
+export function accessReferences(access: Access): readonly Reference[] {
+  const { subject, group, namespace = '*' } = access
+  const toNamespace = toName(
+    namespace,
+    (world) => namesOf(world, 'namespaces'),
+    `there is no namespace "${namespace}"`,
+    "Name a namespace of the cluster, or '*' for all.",
+  )
+  return [
+    toSubject(subject),
+    ...(isBuiltInGroup(group) ? [] : [toCustomResource(access)]),
+    ...(namespace === '*' ? [] : [toNamespace]),
+  ]
+}
