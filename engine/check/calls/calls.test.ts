@@ -7,6 +7,7 @@ import { parseYaml } from '../../std/yaml.ts'
 import { examineApplication } from '../application.ts'
 import { checkChange } from '../changes/check-change.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'
+import { withGraphs } from '../graph/graph.ts'
 import { findingText } from '../manifests/finding.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import { readManifests } from '../manifests/manifest.ts'
@@ -181,6 +182,14 @@ describe('names and ports', () => {
     expect(report).toContain('an address from a Secret')
     expect(report).not.toMatch(/hunter2|apj|4711/)
   })
+})
+
+test('a call is an edge of the graph', () => {
+  const shop = application([...SHOP, web({ A: 'redis://cache.data' })])
+  const { graph } = withGraphs({ applications: [shop] }, [shop], []).applications[0]
+  expect(graph.edges.filter(({ relation }) => relation === 'calls')).toEqual([
+    { from: 'Deployment default/web', to: 'Service data/cache', relation: 'calls' },
+  ])
 })
 
 describe('NetworkPolicies', () => {

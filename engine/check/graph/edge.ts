@@ -23,11 +23,12 @@ export type Port = number | string
 
 /**
  * What the target is to the source. `dependency` is what Pods, claims and Ingresses cannot work without; `credentials` is the same for a
- * custom resource; `webhook` is a Service that the API server calls.
+ * custom resource; `webhook` is a Service that the API server calls, and `call` one that a workload calls.
  */
 export type Purpose =
   | 'backend'
   | 'ca-source'
+  | 'call'
   | 'credentials'
   | 'dependency'
   | 'governing-service'

@@ -2,12 +2,13 @@
 import { groupBy } from '../../std/group-by.ts'
 import { isAlwaysPresent } from '../cluster/missing-objects.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
-import { inventoryOf } from '../manifests/inventory.ts'
+import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { ApplicationResult, Report } from '../report.ts'
 import { bySeverity, levelOf } from '../results/findings.ts'
 import type { Application } from '../sources/application.ts'
 import { isDefaultRole } from './built-in-edges.ts'
+import { callEdgesOf } from './call-edges.ts'
 import { type Edge, type NamedEdge, type Target, targetTitle } from './edge.ts'
 import { edgesOf, isNamed } from './edges.ts'
 import { type Lookup, lookupIn } from './lookup.ts'
@@ -17,6 +18,7 @@ const RELATIONS: Readonly<Record<Edge['purpose'], Relation>> = {
   parent: 'attaches to',
   backend: 'routes to',
   webhook: 'calls',
+  call: 'calls',
   monitor: 'scrapes',
   endpoints: 'selects',
   'scale-target': 'scales',
@@ -41,12 +43,20 @@ function presenceOf(edges: readonly NamedEdge[], environment: Lookup): Presence 
 /** Nearly everything refers to a namespace or a class. */
 const isDrawn = ({ kind }: Target): boolean => kind !== 'Namespace' && !kind.endsWith('Class')
 
-function graphOf(manifests: readonly Manifest[], environment: Lookup): ApplicationGraph {
-  const own = lookupIn([inventoryOf(manifests)])
+interface Environment {
+  readonly lookup: Lookup
+  /** What is certain to share the cluster. */
+  readonly inventory: Inventory
+}
+
+function graphOf(manifests: readonly Manifest[], environment: Environment): ApplicationGraph {
+  const inventory = inventoryOf(manifests)
+  const own = lookupIn([inventory])
+  const calls = inventory.workloads.flatMap((workload) => callEdgesOf(workload, [inventory, environment.inventory]))
   const isAbsent = ({ target }: NamedEdge): boolean => own.find(target).length === 0
-  const drawn = manifests
-    .flatMap(edgesOf)
-    .filter((edge) => !isNamed(edge) || (isDrawn(edge.target) && !(isAbsent(edge) && isAlwaysPresent(edge.target))))
+  const drawn = [...manifests.flatMap(edgesOf), ...calls].filter(
+    (edge) => !isNamed(edge) || (isDrawn(edge.target) && !(isAbsent(edge) && isAlwaysPresent(edge.target))),
+  )
   const endsOf = (edge: Edge): readonly string[] => {
     if (!isNamed(edge)) return own.selected(edge).map(({ manifest }) => titleOf(manifest))
     return [isAbsent(edge) ? targetTitle(edge.target) : titleOf(own.find(edge.target)[0]!)]
@@ -62,7 +72,11 @@ function graphOf(manifests: readonly Manifest[], environment: Lookup): Applicati
   const absent = [...groupBy(drawn.filter(isNamed).filter(isAbsent), ({ target }) => targetTitle(target))]
     .filter(([object]) => !declared.some((one) => one.object === object))
     .map(
-      ([object, same]): GraphNode => ({ object, kind: same[0]!.target.kind, presence: presenceOf(same, environment) }),
+      ([object, same]): GraphNode => ({
+        object,
+        kind: same[0]!.target.kind,
+        presence: presenceOf(same, environment.lookup),
+      }),
     )
   const edges = drawn.flatMap((edge) =>
     endsOf(edge).map((to): GraphEdge => ({ from: titleOf(edge.from), to, relation: RELATIONS[edge.purpose] })),
@@ -99,10 +113,10 @@ export function withGraphs(
 ): Report {
   const inputs = new Map(applications.map((one) => [identityOf(one), one.manifests]))
   const providers = new Map(
-    [...groupBy(applications, ({ environment = '' }) => environment)].map(([environment, members]) => [
-      environment,
-      lookupIn([inventoryOf([...existing, ...members.flatMap(({ manifests }) => manifests)])]),
-    ]),
+    [...groupBy(applications, ({ environment = '' }) => environment)].map(([environment, members]) => {
+      const all = inventoryOf([...existing, ...members.flatMap(({ manifests }) => manifests)])
+      return [environment, { lookup: lookupIn([all]), inventory: environment ? all : inventoryOf(existing) }]
+    }),
   )
   const withGraph = (result: ApplicationResult): ApplicationResult => {
     if (result.change?.status === 'unchanged') return result

@@ -9,9 +9,9 @@ import { findIn } from '../calls/surroundings.ts'
 import { connectsInSimulation } from '../calls/trace.ts'
 import { serviceNameOf, suspicionOf } from '../calls/unknown-host.ts'
 import { possibleCreator } from '../cluster/operators.ts'
+import { namedEdgesOf } from '../graph/edges.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { inventoryOf, type Workload } from '../manifests/inventory.ts'
-import { ingressBackendsOf, routeBackendsOf } from '../graph/routes.ts'
 import type { IndexedScene } from './indexed-scene.ts'
 import type { Context, Lints, Problem, Result } from './lint.ts'
 import { podsOwnedBy, templatePathOf } from './pods.ts'
@@ -38,10 +38,7 @@ const callsIn = memoize((scene: IndexedScene) => {
     }),
   )
   const all = [...byPod.values()].flat()
-  const routed = [
-    ...own.all<Parameters<typeof ingressBackendsOf>[0]>('Ingress').flatMap(({ object }) => ingressBackendsOf(object)),
-    ...own.manifests.flatMap(routeBackendsOf),
-  ]
+  const routed = own.manifests.flatMap((one) => namedEdgesOf(one, 'backend')).map(({ target }) => target)
   const used = new Set([...routed, ...all.flatMap((one) => serviceOf(one) ?? [])].map(({ name }) => name))
   return { own, certain, possible: [own, ...neighbours], byPod, all, used }
 })

@@ -150,9 +150,16 @@ function withMergedLeaves(graph: ApplicationGraph): ApplicationGraph {
   }
 }
 
+/** A Service stays in the band of the workload that it selects, and not of one that calls it. */
+function withoutCalls({ nodes, edges }: ApplicationGraph): ApplicationGraph {
+  const workloads = new Set(nodes.filter(({ isWorkload }) => isWorkload).map(({ object }) => object))
+  const selecting = new Set(edges.filter(({ relation }) => relation === 'selects').map(({ from }) => from))
+  return { nodes, edges: edges.filter(({ from, to }) => !(workloads.has(from) && selecting.has(to))) }
+}
+
 export function layoutOf(whole: ApplicationGraph): GraphLayout {
   const graph = withMergedLeaves(whole)
-  const neighbours = neighboursIn(graph)
+  const neighbours = neighboursIn(withoutCalls(graph))
   const [columnOf, all] = [columnFinder(graph, neighbours), bandsOf(graph, neighbours)]
   const bands = bandsThatFit(all)
   const labelOf = labelFinder(bands.flat())
