@@ -64,9 +64,9 @@ const overridesOf = (root: ValueNode): Settings =>
     .flatMap((node) => choicesOf(node).slice(0, 1))
 
 /** Other names and another namespace, with the defaults and with every component. */
-function renamed(space: Space, overrides: Settings, everything: Settings): readonly Candidate[] {
+function renamed(space: Space, overrides: Settings, large: readonly Settings[]): readonly Candidate[] {
   const outermost = overrides.filter(({ path }) => path.length === 1 || path[0] === 'global')
-  return [[], everything].flatMap((settings) => [
+  return [[], ...large].flatMap((settings) => [
     ...outermost.map((override) => candidateOf(space, [...settings, override])),
     { ...candidateOf(space, settings), releaseName: LONG_RELEASE_NAME },
   ])
@@ -94,7 +94,8 @@ export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates 
   const switches = singles.filter((goal) => !isFill(goal))
   const random = randomCandidates(space, seed)
   const inTemplates = byTemplate([...space.settings, ...space.branches])
-  const large = [...switchedOn(space), ...failing, ...chartPacks(space)]
+  const [switched, packs] = [switchedOn(space), chartPacks(space)]
+  const large = [...switched, ...failing, ...packs]
   const small = [
     ...singles.filter(({ setting }) => space.masking.has(setting!)).map((goal) => alone([goal])),
     ...interleaved([
@@ -106,7 +107,7 @@ export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates 
   ]
   const systematic = withoutRepeats([
     ...large.map((settings) => candidateOf(space, settings)),
-    ...renamed(space, overrides, switchedOn(space)[0] ?? []),
+    ...renamed(space, overrides, [...switched.slice(0, 1), ...packs.slice(0, 1)]),
     ...Array.from({ length: EARLY_RANDOM }, (_, index) => random(-1 - index)),
     ...suspectCandidates(renderer),
     ...small.map((settings) => candidateOf(space, settings)),

@@ -5,7 +5,19 @@ import { parseYaml } from '../../../std/yaml.ts'
 import type { Setting, ValueOrigin } from '../candidate.ts'
 import { ANY, type Condition } from '../uses/use.ts'
 import { offeredWords } from './comments.ts'
-import { agrees, assembled, comparedWith, fieldOf, fitsSchema, formsOf, isScalar, isSwitchName } from './fill.ts'
+import {
+  agrees,
+  assembled,
+  comparedWith,
+  fieldOf,
+  fitsSchema,
+  formsOf,
+  isScalar,
+  isSwitchName,
+  itemPerField,
+} from './fill.ts'
+import { shapesFor } from './shapes.ts'
+import { textVariantsOf } from './texts.ts'
 import {
   isOptional,
   isOutput,
@@ -80,14 +92,16 @@ function fillsOf(node: ValueNode): readonly Setting[] {
             ? settingOf(node, best, 'chart')
             : { ...settingOf(node, best, best === true ? 'switch' : 'generated'), alternatives },
         ]
-  if (node.children.size === 0) return first
+  const texts = best === undefined ? [] : textVariantsOf(node, best).map((one) => settingOf(node, one, 'generated'))
+  if (node.children.size === 0) return [...first, ...texts]
   const examples = /volume/i.test(nameOf(node)) ? [] : node.examples.filter((one) => !hasGaps(one) && agrees(node, one))
   const isCopied = [node, node.children.get(ANY)].some((one) => one?.uses.some(({ usage }) => usage.is === 'whole'))
-  const minimal = isCopied ? undefined : assembled(node, id, 'minimal')
+  const partial = isCopied ? [] : [assembled(node, id, 'minimal'), ...(volumes ? [] : [itemPerField(node, id)])]
   return [
     ...examples.slice(0, 1).map((one) => settingOf(node, one, 'chart')),
     ...first,
-    ...(isSet(minimal) && agrees(node, minimal!) ? [settingOf(node, minimal!, 'generated')] : []),
+    ...partial.filter((one) => isSet(one) && agrees(node, one!)).map((one) => settingOf(node, one!, 'generated')),
+    ...texts,
   ]
 }
 
@@ -105,6 +119,20 @@ function removalOf(node: ValueNode): readonly Setting[] {
   return empty === null || fitsSchema(node, empty) ? [settingOf(node, empty, 'generated')] : []
 }
 
+const countOf = (value: JsonValue | undefined, text: string): number =>
+  isScalar(value)
+    ? Number(String(value).includes(text))
+    : itemsOf(value).reduce<number>((sum, item) => sum + countOf(item, text), 0)
+
+/** A port that no other value of its component repeats, so that a user can change it alone. */
+function isIndependentPort(node: ValueNode): boolean {
+  const { current, path } = node
+  const isPort = /port$/i.test(nameOf(node)) || /ports$/i.test(path.at(-2) ?? '')
+  if (typeof current !== 'number' || !isPort || /(target|node|host)Port/i.test(path.join())) return false
+  const component = node.parent?.parent?.parent ?? node.parent?.parent ?? node.parent
+  return countOf(component?.current, String(current)) === 1
+}
+
 function allChoicesOf(node: ValueNode): readonly Setting[] {
   const { current } = node
   const isRead = usesBelow(node).length > 0
@@ -120,7 +148,8 @@ function allChoicesOf(node: ValueNode): readonly Setting[] {
     return [...fills.filter((one) => !isKnown(one)), ...words, ...(isTernary ? [settingOf(node, false, 'switch')] : [])]
   }
   const isReplicas = typeof current === 'number' && /^(replicas|replicaCount|shards)$/.test(nameOf(node))
-  return [...words, ...(isReplicas ? [settingOf(node, current + 2, 'generated')] : []), ...removalOf(node)]
+  const numbers = isReplicas ? [current + 2] : isIndependentPort(node) ? [shapesFor('port', node.id)[0]!] : []
+  return [...words, ...numbers.map((one) => settingOf(node, one, 'generated')), ...removalOf(node)]
 }
 
 export function choicesOf(node: ValueNode): readonly Setting[] {

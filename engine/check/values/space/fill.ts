@@ -19,7 +19,9 @@ const SERIALISES = /^to(Yaml|Json|PrettyJson|RawJson|Toml)/
 export const isSwitchName = (node: ValueNode): boolean => SWITCH_NAME.test(nameOf(node))
 export const isScalar = (value: JsonValue | undefined): boolean => typeof value !== 'object'
 
-const passesThrough = ({ uses }: ValueNode, pattern: RegExp): boolean =>
+export const isMetadata = (node: ValueNode): boolean => /(labels|annotations)$/i.test(nameOf(node))
+
+export const passesThrough = ({ uses }: ValueNode, pattern: RegExp): boolean =>
   uses.some(({ functions }) => functions.some((name) => pattern.test(name)))
 
 /** The first field of a manifest that the value is written to. */
@@ -73,7 +75,9 @@ export function fitsSchema({ schemas }: ValueNode, value: JsonValue): boolean {
   return typed.length === 0 || typed.some((schema) => fits(ofSchema(schema), value))
 }
 
-function fitsDefault({ current }: ValueNode, value: JsonValue): boolean {
+function fitsDefault(node: ValueNode, value: JsonValue): boolean {
+  const { current } = node
+  if (isMetadata(node) && isMap(value) && !itemsOf(value).every((item) => typeof item === 'string')) return false
   if (current === undefined || current === null) return true
   return isList(current) ? isList(value) : isMap(current) ? isMap(value) : isScalar(value) && typeof value !== 'boolean'
 }
@@ -86,6 +90,10 @@ export const agrees = (node: ValueNode, value: JsonValue): boolean =>
   fitsField(node, value)
 
 const MAX_DEPTH = 6
+/** Each nested loop doubles the size of a value. */
+const MAX_LOOPS = 4
+const MAX_PATH = 16
+const MAX_ITEMS = 12
 
 /** A small value of an API type: its required fields, or else one well-known field. */
 function ofType(expected: Expected | undefined, name: string, id: number, depth = 0): JsonValue | undefined {
@@ -118,11 +126,13 @@ const keyed = (id: number, items: readonly JsonValue[]): JsonValue =>
 /** A value that is put together from what templates read below it. */
 export function assembled(node: ValueNode, id: number, detail: Detail): JsonValue | undefined {
   const item = node.children.get(ANY)
+  if (node.path.filter((key) => key === ANY).length > MAX_LOOPS || node.path.length > MAX_PATH) return undefined
   if (item) {
     const isKeyed = node.uses.some(({ usage }) => usage.is === 'ranged' && usage.hasKey)
     const model = [node.current, ...node.examples].find((one) => isList(one) || isMap(one))
     const items = itemIds(id).map((one, index) => {
-      const value = formsOf(item, one, detail)[0]
+      const forms = formsOf(item, one, detail)
+      const value = (item.examples.includes(forms[0]!) ? forms[index] : undefined) ?? forms[0]
       // The name is that of a volume in `shapes.ts`, so that mounts find their volumes.
       return isMap(value) && typeof value.name === 'string' ? { ...value, name: `extra-${id}${'ab'[index]}` } : value
     })
@@ -135,21 +145,36 @@ export function assembled(node: ValueNode, id: number, detail: Detail): JsonValu
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as JsonValue
 }
 
+/** A list with one item for each optional field, which reaches every arm of an `if` ... `else if` on those fields. */
+export function itemPerField(node: ValueNode, id: number): JsonValue | undefined {
+  const item = node.children.get(ANY)
+  const optional = [...(item?.children ?? [])].filter(([key, child]) => key !== ANY && isOptional(child))
+  if (!item || optional.length < 2 || optional.length > MAX_ITEMS) return undefined
+  return optional.map(([key, child], index) => {
+    const own = 20_000 + ((id * MAX_ITEMS + index) % 4000)
+    const [base, field] = [assembled(item, own, 'minimal'), formsOf(child, own, 'full')[0]]
+    return { ...(isMap(base) ? base : {}), ...(field !== undefined && { [key]: field }) }
+  })
+}
+
 /** The strings and numbers that templates compare the value with. */
 export const comparedWith = ({ uses }: ValueNode): readonly JsonValue[] =>
   uses
     .flatMap(({ usage }) => (usage.is === 'compared' ? usage.literals : []))
     .filter((one) => one !== null && isScalar(one))
 
+const isOnlyTested = ({ uses }: ValueNode): boolean =>
+  uses.length > 0 && uses.every(({ usage }) => usage.is === 'tested')
+
+const isSwitch = (node: ValueNode): boolean =>
+  isSwitchName(node) || (isOnlyTested(node) && node.current === undefined && node.examples.length === 0)
+
 /** For a value about which little is known. A failure that one of these avoids is not the chart's. */
 function guesses(node: ValueNode, id: number): readonly JsonValue[] {
   const { expected } = fieldOf(node)
-  const isOnlyTested = node.uses.length > 0 && node.uses.every(({ usage }) => usage.is === 'tested')
-  const isBoolean = isSwitchName(node) || (isOnlyTested && node.current === undefined)
-  if (isBoolean && node.children.size === 0 && agrees(node, true)) return [true]
   if (node.uses.length === 0 || /version/i.test(nameOf(node))) return []
   const words = [`extra-${id}a`, `extra-${id}b`]
-  const isFreeForm = isOnlyTested || (expected !== undefined && !isCollection(expected))
+  const isFreeForm = isOnlyTested(node) || (expected !== undefined && !isCollection(expected))
   const collections = isFreeForm || passesThrough(node, TAKES_LIST) ? [words, keyed(id, words)] : []
   const isPrinted = node.uses.every(({ usage }) => usage.is !== 'whole')
   const isBlock = passesThrough(node, /^n?indent$/)
@@ -172,6 +197,7 @@ export function formsOf(node: ValueNode, id: number, detail: Detail): readonly J
   const isCopied = node.uses.some(({ usage }) => usage.is === 'whole')
   const enums = node.schemas.flatMap((schema) => itemsOf(schema.enum)).filter(isSet)
   const tiers = [
+    isSwitch(node) ? [true] : [],
     isCopied ? [] : built,
     [...shapes, ...shapes.filter((one) => typeof one === 'number').map(String)],
     node.examples.filter(isSet),

@@ -7,6 +7,7 @@ import type { ChartRenderer } from '../renderer.ts'
 import { candidateOf, type Space } from './packing.ts'
 
 const MAX_RENDERS = 120
+const REFUSED = 'refused: '
 /** These APIs stand for another platform, on which charts behave differently throughout. */
 const PLATFORM_API = /openshift\.io|gke\.io|cloud\.google\.com/
 
@@ -33,25 +34,27 @@ export function probe(
   const space: Space = { ...start, masking, apiVersions }
   const failing: (readonly Setting[])[] = []
   let renders = 0
-  const outcomeOf = (settings: readonly Setting[]): 'rendered' | 'refused' | 'failed' => {
+  /** Why nothing is rendered, or undefined. */
+  const obstacleOf = (settings: readonly Setting[]): string | undefined => {
     renders++
     const { refusal, manifests, findings, missedApiVersions } = renderer.render(candidateOf(space, settings))
     const missed = missedApiVersions.filter((one) => !PLATFORM_API.test(one) && !apiVersions.includes(one))
     apiVersions.push(...new Set(missed))
-    if (missed.length > 0 && renders < MAX_RENDERS) return outcomeOf(settings)
-    if (refusal !== undefined) return 'refused'
-    return manifests.length === 0 && findings.some(({ severity }) => severity === 'error') ? 'failed' : 'rendered'
+    if (missed.length > 0 && renders < MAX_RENDERS) return obstacleOf(settings)
+    const error = manifests.length === 0 ? findings.find(({ severity }) => severity === 'error') : undefined
+    // The line of a YAML error moves with other settings.
+    return refusal === undefined ? error?.message.replace(/line \d+.*/s, '') : REFUSED + refusal
   }
-  if (outcomeOf([]) !== 'rendered') return { space, failing }
+  if (obstacleOf([]) !== undefined) return { space, failing }
   for (const pack of packsOf(space)) {
     let settings = pack.filter((one) => !masking.has(one))
-    let good = 0
-    while (renders < MAX_RENDERS && outcomeOf(settings) !== 'rendered') {
-      const length = firstBad(good, settings.length, (count) => outcomeOf(settings.slice(0, count)) !== 'rendered')
-      if (outcomeOf(settings.slice(0, length)) === 'failed') failing.push(settings.slice(0, length))
+    while (renders < MAX_RENDERS && settings.length > 0) {
+      const obstacle = obstacleOf(settings)
+      if (obstacle === undefined) break
+      const length = firstBad(0, settings.length, (count) => obstacleOf(settings.slice(0, count)) === obstacle)
+      if (!obstacle.startsWith(REFUSED)) failing.push(settings.slice(0, length))
       masking.add(settings[length - 1]!)
       settings = settings.toSpliced(length - 1, 1)
-      good = length - 1
     }
   }
   return { space, failing }

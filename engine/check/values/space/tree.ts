@@ -83,6 +83,9 @@ function documentationOfAll(chart: Chart): ReadonlyMap<string, Documented> {
   return new Map(entries.reverse())
 }
 
+/** A use inside a loop over a map is copied to each key. Beyond this many steps, uses are left out and fewer values are tried. */
+const MAX_STEPS = 1_000_000
+
 export function treeOf(chart: Chart, values: ValueMap, uses: readonly ValueUse[]): ValueNode {
   const documentation = documentationOfAll(chart)
   const levels = new Map<ValueNode, Level>()
@@ -108,8 +111,10 @@ export function treeOf(chart: Chart, values: ValueMap, uses: readonly ValueUse[]
     node.children.set(key, child)
     return child
   }
+  let steps = 0
   const insert = (node: ValueNode, use: ValueUse): void => {
     const key = use.path[node.path.length]
+    if (++steps > MAX_STEPS) return
     if (key === undefined) node.uses.push(use)
     else if (key !== ANY || !isSection(node)) insert(childOf(node, key), use)
     else for (const name of Object.keys(node.current!)) insert(childOf(node, name), use)

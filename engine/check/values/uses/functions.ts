@@ -122,6 +122,15 @@ const has: Model = (analysis, args, name) => {
   return items && literalsIn(items) ? booleanOf(isOneOf(analysis, args[0]!, items)) : computed(analysis, args, name)
 }
 
+/** `contains "NodePort" .Values.service.type` is a common way to compare. Other strings can match too. */
+const matching: Model = (analysis, args, name) => {
+  const [word, text] = [literalOf(args[0] ?? NIL), args[1] ?? NIL]
+  const isComparison = typeof word === 'string' && /^\w+$/.test(word) && onlyOption(text)?.is === 'reference'
+  if (!isComparison) return computed(analysis, args, name)
+  consume(analysis, computed(analysis, args, name).options)
+  return booleanOf(undecided(isOneOf(analysis, text, [literal(word)])))
+}
+
 const typeTest: Model = (analysis, args, name) => {
   const type = args.length > 1 ? literalOf(args[0]!) : undefined
   const truth = test(analysis, named(args.at(-1) ?? NIL, type === undefined ? name : `${name} ${type}`))
@@ -210,6 +219,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   prepend: (analysis, [list = NIL, item = NIL]) => joined(analysis, [listOf([item], true), list]),
   concat: joined,
   has,
+  contains: matching,
   eq: (analysis, [term = NIL, ...others]) => booleanOf(isOneOf(analysis, term, others)),
   ne: (analysis, [term = NIL, ...others]) => booleanOf(not(isOneOf(analysis, term, others))),
   len: (analysis, [term = NIL], name) => ({ ...OPAQUE, truth: test(analysis, named(term, name)) }),
