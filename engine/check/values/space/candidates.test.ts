@@ -68,6 +68,31 @@ test('an empty value gets the shape of its target field, whatever its name', () 
   expect(valuesOf('gates')).toEqual([[{ conditionType: expect.any(String) }, { conditionType: expect.any(String) }]])
 })
 
+test('a list with the wrong indentation still gets the shape that its name promises', () => {
+  const { valuesOf } = spaceOf(
+    'volumes: []',
+    pod('  volumes:\n    - name: a\n  {{- with .Values.volumes }}{{ toYaml . | nindent 2 }}{{ end }}'),
+  )
+  const volume = { name: expect.any(String), emptyDir: {} }
+  expect(valuesOf('volumes')).toEqual([[volume, volume]])
+})
+
+test('a port is changed only if no other value repeats it', () => {
+  const { valuesOf } = spaceOf(
+    '{httpPort: 80, probePort: 80, adminPort: 9000}',
+    configMap('data: {a: "{{ .Values.httpPort }} {{ .Values.probePort }} {{ .Values.adminPort }}"}'),
+  )
+  expect(['httpPort', 'probePort', 'adminPort'].map((path) => valuesOf(path).length)).toEqual([0, 0, 1])
+})
+
+test('annotations that a loop writes get a string that needs quotes', () => {
+  const { valuesOf } = spaceOf(
+    'annotations: {}',
+    configMap('data:\n{{- range $key, $value := .Values.annotations }}\n  {{ $key }}: {{ $value }}\n{{- end }}'),
+  )
+  expect(valuesOf('annotations').flatMap(Object.values)).toContain('true')
+})
+
 test('mounts come with their volumes', () => {
   const { sets } = spaceOf(
     '{extraVolumes: [], extraVolumeMounts: []}',

@@ -12,9 +12,11 @@ import {
   fieldOf,
   fitsSchema,
   formsOf,
+  isMetadata,
   isScalar,
   isSwitchName,
   itemPerField,
+  withOneBudget,
 } from './fill.ts'
 import { shapesFor } from './shapes.ts'
 import { textVariantsOf } from './texts.ts'
@@ -31,6 +33,8 @@ import {
 } from './tree.ts'
 
 const MAX_WORDS = 8
+/** Words that are valid only with further fields, after the name of their field. */
+const NEEDS_MORE = ['type ExternalName', 'dnsPolicy None']
 const SERVICE_TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer']
 
 const settingOf = ({ path }: ValueNode, value: JsonValue, origin: ValueOrigin): Setting => ({ path, value, origin })
@@ -55,7 +59,10 @@ function wordsOf(node: ValueNode): readonly Setting[] {
     ...[...new Set([...named, ...examples])]
       .filter(
         (word) =>
-          isSet(word) && word !== '<nil>' && !(isServiceType && word === 'ExternalName') && fitsSchema(node, word),
+          isSet(word) &&
+          word !== '<nil>' &&
+          !NEEDS_MORE.includes(`${fieldOf(node).name} ${word}`) &&
+          fitsSchema(node, word),
       )
       .slice(0, MAX_WORDS)
       .map((word) => settingOf(node, word, 'chart')),
@@ -94,7 +101,10 @@ function fillsOf(node: ValueNode): readonly Setting[] {
         ]
   const texts = best === undefined ? [] : textVariantsOf(node, best).map((one) => settingOf(node, one, 'generated'))
   if (node.children.size === 0) return [...first, ...texts]
-  const examples = /volume/i.test(nameOf(node)) ? [] : node.examples.filter((one) => !hasGaps(one) && agrees(node, one))
+  const isShapeEnough = isMetadata(node) || /volume/i.test(nameOf(node))
+  const examples = isShapeEnough
+    ? []
+    : node.examples.map(withOneBudget).filter((one) => !hasGaps(one) && agrees(node, one))
   const isCopied = [node, node.children.get(ANY)].some((one) => one?.uses.some(({ usage }) => usage.is === 'whole'))
   const partial = isCopied ? [] : [assembled(node, id, 'minimal'), ...(volumes ? [] : [itemPerField(node, id)])]
   return [
@@ -113,7 +123,7 @@ const rivalOf = (node: ValueNode): ValueNode | undefined => sibling(node, own(EX
 function removalOf(node: ValueNode): readonly Setting[] {
   const { current, uses } = node
   const isTested = uses.some(({ usage }) => usage.is === 'tested') && uses.some(isOutput)
-  if (!isTested || !isOptional(node)) return []
+  if (!isTested || !isOptional(node) || typeof current === 'number') return []
   if (isMap(current) && settableBelow(node).some((one) => one.uses.length > 0 || isSwitchName(one))) return []
   const empty = isList(current) ? [] : typeof current === 'string' ? '' : null
   return empty === null || fitsSchema(node, empty) ? [settingOf(node, empty, 'generated')] : []

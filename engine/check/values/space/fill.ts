@@ -1,9 +1,17 @@
 /** Makes up values for what a chart leaves empty. A value must agree with the chart's schema, its templates and the target field. */
 import { memoize } from '../../../std/cache.ts'
-import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import {
+  isList,
+  isMap,
+  type JsonObject,
+  type JsonValue,
+  jsonAtPath,
+  jsonEquals,
+  withoutKey,
+} from '../../../std/json-value.ts'
 import { ANY } from '../uses/use.ts'
 import { type Expected, expectedAt, fits, ofSchema } from './expected.ts'
-import { shapesFor } from './shapes.ts'
+import { fieldShapesFor, shapesFor } from './shapes.ts'
 import { isOptional, isOutput, isSet, itemsOf, nameOf, type ValueNode } from './tree.ts'
 
 /** `full` has every field that a template reads, and `minimal` only those that it cannot do without. */
@@ -16,7 +24,8 @@ const TAKES_LIST = /^(join|first|last|uniq|sortAlpha|concat|append|compact|witho
 const TAKES_NUMBER = /^(int|int64|float64|add|sub|mul|div|until)$/
 const SERIALISES = /^to(Yaml|Json|PrettyJson|RawJson|Toml)/
 
-export const isSwitchName = (node: ValueNode): boolean => SWITCH_NAME.test(nameOf(node))
+export const isSwitchName = (node: ValueNode): boolean =>
+  SWITCH_NAME.test(nameOf(node)) && !/Existing/.test(nameOf(node))
 export const isScalar = (value: JsonValue | undefined): boolean => typeof value !== 'object'
 
 export const isMetadata = (node: ValueNode): boolean => /(labels|annotations)$/i.test(nameOf(node))
@@ -24,15 +33,36 @@ export const isMetadata = (node: ValueNode): boolean => /(labels|annotations)$/i
 export const passesThrough = ({ uses }: ValueNode, pattern: RegExp): boolean =>
   uses.some(({ functions }) => functions.some((name) => pattern.test(name)))
 
-/** The first field of a manifest that the value is written to. */
-export const fieldOf = memoize((node: ValueNode): { readonly name: string; readonly expected?: Expected } => {
+interface Field {
+  readonly name: string
+  readonly expected?: Expected
+}
+
+const WELL_KNOWN =
+  /(volumes|volumeMounts|env|envVars|envFrom|tolerations|containers|labels|annotations|nodeSelector|affinity)$/i
+
+/** A template with the wrong indentation writes to the wrong field. A value that suits that field would hide the bug. */
+function isMisplaced(node: ValueNode, expected: Expected): boolean {
+  if (!isCollection(expected) || !node.uses.some(({ usage }) => usage.is === 'whole')) return false
+  if (isList(node.current) && expected.fields.length > 0) return true
+  const shapes = WELL_KNOWN.test(nameOf(node)) ? shapesFor(nameOf(node), node.id) : []
+  const usual = shapes.filter((form) => fitsDefault(node, form))
+  return usual.length > 0 && !usual.some((form) => fits(expected, form))
+}
+
+/** The first field of a manifest that the value is written to, by itself or as a part of its parent. */
+export const fieldOf: (node: ValueNode) => Field = memoize((node: ValueNode): Field => {
   const targets = node.uses.filter(isOutput).flatMap(({ target }) => target ?? [])
   for (const target of targets) {
     const expected = expectedAt(target)
-    if (expected) return { name: target.keys.at(-1)!, expected }
+    if (expected) return isMisplaced(node, expected) ? { name: '' } : { name: target.keys.at(-1)!, expected }
   }
-  return { name: targets[0]?.keys.at(-1) ?? '' }
+  const expected = copiedInto(node.parent)?.below(node.path.at(-1)!)
+  return expected ? { name: node.path.at(-1)!, expected } : { name: targets[0]?.keys.at(-1) ?? '' }
 })
+
+const copiedInto = (node: ValueNode | undefined): Expected | undefined =>
+  node?.uses.some(({ usage }) => usage.is === 'whole') ? fieldOf(node).expected : undefined
 
 const isCollection = (expected: Expected | undefined): boolean =>
   expected?.types.some((type) => type === 'array' || type === 'object') ?? false
@@ -40,12 +70,14 @@ const isCollection = (expected: Expected | undefined): boolean =>
 /** A string target may hold more than the value, as in `--port={{ .port }}`, or be a file that contains it. */
 function fitsField(node: ValueNode, value: JsonValue): boolean {
   const { expected } = fieldOf(node)
-  if (!expected || expected.types.length === 0) return true
+  // A new key in a map that is copied to a struct would be an unknown field.
+  if (!expected) return node.current !== undefined || !copiedInto(node.parent)?.fields.length
+  if (expected.types.length === 0) return true
   if (!isCollection(expected)) {
     const isText = expected.types.includes('string') && expected.allowed.length === 0
     return isText || fits(expected, value)
   }
-  if (isScalar(value)) return !passesThrough(node, SERIALISES)
+  if (isScalar(value)) return node.uses.some(isOutput) && !passesThrough(node, SERIALISES)
   // A template can write the value as one item of a list, or add it to fields of its own.
   const target =
     isMap(value) && expected.types.includes('array') && !isList(node.current) ? expected.below(ANY) : expected
@@ -99,7 +131,7 @@ const MAX_ITEMS = 12
 function ofType(expected: Expected | undefined, name: string, id: number, depth = 0): JsonValue | undefined {
   if (!expected || depth > MAX_DEPTH) return undefined
   const { types, allowed, fields, required, below } = expected
-  const shape = shapesFor(name, id).find((form) => fits(expected, form))
+  const shape = fieldShapesFor(name, id).find((form) => fits(expected, form))
   if (shape !== undefined || allowed.length > 0) return shape ?? allowed.find(isSet)
   if (types.includes('boolean')) return true
   if (types.includes('integer') || types.includes('number')) return 1
@@ -123,6 +155,16 @@ const itemIds = (id: number): readonly number[] => [10_000 + 2 * (id % 4000), 10
 const keyed = (id: number, items: readonly JsonValue[]): JsonValue =>
   Object.fromEntries(items.map((item, index) => [`extra-${id}${'ab'[index]}`, item]))
 
+/** The names are those of the volumes in `shapes.ts`, so that mounts find their volumes. */
+const withItemName = <Item extends JsonValue | undefined>(item: Item, id: number, index: number): Item | JsonObject =>
+  isMap(item) && typeof item.name === 'string'
+    ? { ...item, name: `extra-${id}${String.fromCharCode(97 + index)}` }
+    : item
+
+/** Charts list both fields of a PodDisruptionBudget, of which only one may be set. */
+export const withOneBudget = (value: JsonValue): JsonValue =>
+  isMap(value) && value.minAvailable !== undefined ? withoutKey(value, 'maxUnavailable') : value
+
 /** A value that is put together from what templates read below it. */
 export function assembled(node: ValueNode, id: number, detail: Detail): JsonValue | undefined {
   const item = node.children.get(ANY)
@@ -133,15 +175,17 @@ export function assembled(node: ValueNode, id: number, detail: Detail): JsonValu
     const items = itemIds(id).map((one, index) => {
       const forms = formsOf(item, one, detail)
       const value = (item.examples.includes(forms[0]!) ? forms[index] : undefined) ?? forms[0]
-      // The name is that of a volume in `shapes.ts`, so that mounts find their volumes.
-      return isMap(value) && typeof value.name === 'string' ? { ...value, name: `extra-${id}${'ab'[index]}` } : value
+      return withItemName(value, id, index)
     })
     if (!items.every((one) => one !== undefined)) return undefined
-    return (model === undefined ? isKeyed : isMap(model)) ? keyed(id, items) : items
+    const isRepeated = isSet(items[0]) && jsonEquals(items[0], items[1])
+    return (model === undefined ? isKeyed : isMap(model)) ? keyed(id, items) : isRepeated ? items.slice(1) : items
   }
   if (node.children.size === 0) return undefined
   const wanted = [...node.children].filter(([, child]) => detail === 'full' || !isOptional(child))
-  const entries = wanted.map(([key, child]) => [key, formsOf(child, id, detail)[0]] as const)
+  const entries = wanted.map(
+    ([key, child]) => [key, formsOf(child, node.path.includes(ANY) ? id : child.id, detail)[0]] as const,
+  )
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as JsonValue
 }
 
@@ -153,7 +197,7 @@ export function itemPerField(node: ValueNode, id: number): JsonValue | undefined
   return optional.map(([key, child], index) => {
     const own = 20_000 + ((id * MAX_ITEMS + index) % 4000)
     const [base, field] = [assembled(item, own, 'minimal'), formsOf(child, own, 'full')[0]]
-    return { ...(isMap(base) ? base : {}), ...(field !== undefined && { [key]: field }) }
+    return withItemName({ ...(isMap(base) ? base : {}), ...(field !== undefined && { [key]: field }) }, id, index)
   })
 }
 
@@ -172,7 +216,8 @@ const isSwitch = (node: ValueNode): boolean =>
 /** For a value about which little is known. A failure that one of these avoids is not the chart's. */
 function guesses(node: ValueNode, id: number): readonly JsonValue[] {
   const { expected } = fieldOf(node)
-  if (node.uses.length === 0 || /version/i.test(nameOf(node))) return []
+  if (node.uses.length === 0 || /version|^kind$/i.test(nameOf(node)) || /^(apiVersion|kind)$/.test(fieldOf(node).name))
+    return []
   const words = [`extra-${id}a`, `extra-${id}b`]
   const isFreeForm = isOnlyTested(node) || (expected !== undefined && !isCollection(expected))
   const collections = isFreeForm || passesThrough(node, TAKES_LIST) ? [words, keyed(id, words)] : []
@@ -188,8 +233,10 @@ export function formsOf(node: ValueNode, id: number, detail: Detail): readonly J
   const { name, expected } = fieldOf(node)
   const own = nameOf(node)
   const isItem = node.path.at(-1) === ANY
-  const byName = isItem ? shapesFor(own, id).flatMap((form) => itemsOf(form).slice(0, 1)) : shapesFor(own, id)
-  const shapes = isCollection(expected) ? [...shapesFor(name, id), ...byName] : [...byName, ...shapesFor(name, id)]
+  const byName = isItem
+    ? shapesFor(own, id).flatMap((form) => itemsOf(form).slice(id % 2, 1 + (id % 2)))
+    : shapesFor(own, id)
+  const shapes = isCollection(expected) ? [...fieldShapesFor(name, id), ...byName] : [...byName, ...shapesFor(name, id)]
   // Fields that are added to a whole spec could repeat those of the template.
   const isMerged = name === 'spec' || (name === ANY && !isItem && isCollection(expected))
   const typed = isMerged ? [] : [ofType(expected, name, id)].filter((one) => one !== undefined)
@@ -207,7 +254,7 @@ export function formsOf(node: ValueNode, id: number, detail: Detail): readonly J
     guesses(node, id),
   ]
   for (const tier of tiers) {
-    const forms = tier.filter((form) => agrees(node, form))
+    const forms = tier.map(withOneBudget).filter((form) => agrees(node, form))
     if (forms.length > 0) return forms
   }
   return []

@@ -38,13 +38,13 @@ function guardKeys(): (guards: readonly Condition[]) => string {
 const distinct = <Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] =>
   [...groupBy(items, keyOf).values()].map((group) => group[0]!)
 
-const ADDRESSES = /^(hosts?|hostnames?|parentRefs|minAvailable)$/
+const ESSENTIAL = /^(hosts?|hostnames?|paths|parentRefs|minAvailable|values)$/
 
 /** A route without hosts, or a field that is written empty, fails through the user's omission. */
 function isObligatory(node: ValueNode, use: ValueUse): boolean {
   if (use.usage.is === 'required') return true
   const isWritten = use.usage.is === 'printed' && use.target !== undefined && use.path.length === node.path.length
-  return ADDRESSES.test(nameOf(node)) || (isWritten && node.current !== undefined && !toleratesMissing(use, node.path))
+  return ESSENTIAL.test(nameOf(node)) || (isWritten && node.current !== undefined && !toleratesMissing(use, node.path))
 }
 
 function obligationsOf(node: ValueNode, root: ValueNode): readonly Goal[] {

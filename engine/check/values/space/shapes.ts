@@ -154,6 +154,31 @@ const OTHER_SHAPES: readonly Shape[] = [
   ],
 ]
 
+/** These names mean too many things to be trusted, unless the type of the target field is known. */
+const FIELD_SHAPES: readonly Shape[] = [
+  [
+    /^rules$/,
+    (id) => [
+      ['configmaps', 'pods'].map((resource) => ({ apiGroups: [''], resources: [resource], verbs: ['get'] })),
+      two(id, (name) => ({ alert: variable(name), expr: 'up == 0' })),
+    ],
+  ],
+  [/^groups$/, (id) => [two(id, (name) => ({ name, rules: [{ alert: variable(name), expr: 'up == 0' }] }))]],
+  [
+    /^metrics$/,
+    (id) => [
+      two(id, (name) => ({
+        type: 'Pods',
+        pods: { metric: { name }, target: { type: 'AverageValue', averageValue: 1 } },
+      })),
+    ],
+  ],
+  [/^items$/, (id) => [two(id, (name) => ({ key: name, path: name }))]],
+  [/^dataSource(Ref)?$/, (id) => [{ kind: 'PersistentVolumeClaim', name: `extra-${id}` }]],
+  [/^hostPath$/, (id) => [{ path: `/extra-${id}` }]],
+  [/^selector$/, (id) => [selector(id)]],
+]
+
 const SHAPES = [...POD_SHAPES, ...NETWORK_SHAPES, ...OTHER_SHAPES]
 
 /** `extraVolumeMounts`, `volumeMounts` and `mounts`. */
@@ -161,6 +186,12 @@ function endingsOf(name: string): readonly string[] {
   const words = name.split(/(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})/).slice(-5)
   return words.map((word, index) => word.toLowerCase() + words.slice(index + 1).join(''))
 }
+
+/** The forms for a field of the API. The caller picks those that fit its type. */
+export const fieldShapesFor = (name: string, id: number): readonly JsonValue[] => [
+  ...(FIELD_SHAPES.find(([pattern]) => pattern.test(name))?.[1](id) ?? []),
+  ...shapesFor(name, id),
+]
 
 /** The forms for the longest known ending of a name, or none. */
 export function shapesFor(name: string, id: number): readonly JsonValue[] {
