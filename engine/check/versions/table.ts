@@ -1,0 +1,80 @@
+/**
+ * How the API differs between Kubernetes versions. `scripts/generate/kubernetes-versions.ts` writes the table, and an entry is parsed when
+ * it is first needed.
+ *
+ * A history has one `State` for each minor version, from the oldest on. A kind is `HISTORY TYPE DEPRECATED REMOVED`. A type has a token
+ * for each field, `name:TYPE:HISTORY:GATE`, where `name!` is required and an omitted history means always. TYPE is a scalar, the name of
+ * a type, `[TYPE` for a list or `{TYPE` for a map. A type lists all of its fields only if the simulated API server may never see it;
+ * otherwise it lists those that differ or lead to a difference.
+ */
+import { lazy, lazyTable } from '../../std/cache.ts'
+import { own } from '../../std/own.ts'
+import generated from './table.generated.json' with { type: 'json' }
+import { OLDEST_MINOR } from './version.ts'
+
+/** Absent, off by default, available, or available and deprecated. */
+export type State = '-' | 'g' | '+' | 'd'
+
+export type History = string
+
+export const stateIn = (history: History, minor: number): State => (history[minor - OLDEST_MINOR] ?? '+') as State
+
+export const isAvailableIn = (history: History, minor: number): boolean => '+d'.includes(stateIn(history, minor))
+
+export const minorsWith = (history: History, states: string): readonly number[] =>
+  [...history].flatMap((state, index) => (states.includes(state) ? [OLDEST_MINOR + index] : []))
+
+export interface KindHistory {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly history: History
+  readonly type: string
+  readonly deprecated: number | undefined
+  readonly removed: number | undefined
+}
+
+export interface FieldHistory {
+  readonly type: string
+  readonly history: History
+  readonly isRequired: boolean
+  readonly gate: string | undefined
+}
+
+export const allKinds = lazy((): readonly KindHistory[] =>
+  Object.entries(generated.kinds).map(([key, text]) => {
+    const [apiVersion, kind] = key.split(' ') as [string, string]
+    const [history = '', type = '', deprecated, removed] = text.split(' ')
+    return {
+      apiVersion,
+      kind,
+      history,
+      type,
+      deprecated: Number(deprecated) || undefined,
+      removed: Number(removed) || undefined,
+    }
+  }),
+)
+
+const TYPES: Readonly<Record<string, string>> = generated.types
+
+/** Null for a scalar, and for a type in which nothing differs. */
+export const fieldsOf = lazyTable((type: string): ReadonlyMap<string, FieldHistory> | null => {
+  const tokens = own(TYPES, type)?.match(/\S+/g)
+  if (!tokens) return null
+  return new Map(
+    tokens.map((token) => {
+      const [name = '', type = '', history = '', gate] = token.split(':')
+      return [name.replace('!', ''), { type, history, isRequired: name.endsWith('!'), gate }]
+    }),
+  )
+})
+
+const ENUMS: Readonly<Record<string, Readonly<Record<string, History>>>> = generated.enums
+
+/** The values of a field such as `core.v1.Toleration.operator`. */
+export const enumOf = (field: string): Readonly<Record<string, History>> | undefined => own(ENUMS, field)
+
+const GATES: Readonly<Record<string, History>> = generated.gates
+
+/** Only for the gates of `VALUE_RULES`. */
+export const gateHistory = (gate: string): History => own(GATES, gate)!

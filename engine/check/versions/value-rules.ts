@@ -1,0 +1,136 @@
+/**
+ * Values that only some Kubernetes versions accept in a field that all of them have. After a change here, generate the table again.
+ *
+ * Upstream: the validation options in pkg/api/pod/util.go and pkg/registry.
+ * Left out: CEL libraries, the profiles of Pod Security admission, and validation that became stricter.
+ */
+import type { JsonObject, JsonValue } from '../../std/json-value.ts'
+import { isMap } from '../../std/json-value.ts'
+import type { FieldPath } from '../manifests/identity.ts'
+
+export interface ValueRule {
+  /** For a list, the rule applies to each item. */
+  readonly fields: readonly string[]
+  /** The value is accepted where this feature gate is on. */
+  readonly gate: string
+  /** Completes "Kubernetes v1.30 does not accept …". */
+  readonly what: string
+  readonly matches: (value: JsonValue, parent: JsonObject, path: FieldPath) => boolean
+  /** The field within the value that is reported. */
+  readonly at?: string
+  /** A version that has the gate, and has it off, drops the value instead of rejecting it. */
+  readonly isDropped?: true
+  /** What the simulation uses if it cannot take the value. By default, the field is left out. */
+  readonly simulatedAs?: JsonValue
+}
+
+const oneOf =
+  (...values: readonly JsonValue[]) =>
+  (value: JsonValue): boolean =>
+    values.includes(value)
+
+const matching =
+  (pattern: RegExp) =>
+  (value: JsonValue | undefined): boolean =>
+    typeof value === 'string' && pattern.test(value)
+
+const startsWithDigit = matching(/^\d[-a-z0-9]*$/)
+
+const isPrintableName = matching(/^[ -<>-~]+$/)
+const isStrictName = matching(/^(?!\.$|\.\.)[-._a-zA-Z][-._a-zA-Z0-9]*$/)
+
+export const VALUE_RULES: readonly ValueRule[] = [
+  {
+    fields: ['core.v1.EnvVar.name', 'core.v1.EnvFromSource.prefix'],
+    gate: 'RelaxedEnvironmentVariableValidation',
+    what: 'a variable name that starts with a digit or has characters other than letters, digits, "_", "-" and "."',
+    matches: (value) => isPrintableName(value) && !isStrictName(value),
+  },
+  {
+    fields: ['core.v1.PodDNSConfig.searches'],
+    gate: 'RelaxedDNSSearchValidation',
+    what: 'a search domain that is "." or has an underscore',
+    matches: matching(/^\.$|_/),
+  },
+  {
+    fields: ['core.v1.SleepAction.seconds'],
+    gate: 'PodLifecycleSleepActionAllowZero',
+    what: 'a sleep of 0 seconds',
+    matches: oneOf(0),
+  },
+  {
+    fields: ['core.v1.Container.restartPolicy'],
+    gate: 'ContainerRestartRules',
+    what: 'a restartPolicy for one container, other than Always for an init container',
+    matches: (value, _, path) =>
+      oneOf('Never', 'OnFailure')(value) || (value === 'Always' && path.at(-3) === 'containers'),
+    isDropped: true,
+  },
+  {
+    fields: ['core.v1.ContainerRestartRule.action'],
+    gate: 'RestartAllContainersOnContainerExits',
+    what: 'the action RestartAllContainers',
+    matches: oneOf('RestartAllContainers'),
+  },
+  {
+    fields: ['core.v1.SecurityContext.procMount'],
+    gate: 'ProcMountType',
+    what: 'the value Unmasked',
+    matches: oneOf('Unmasked'),
+    isDropped: true,
+  },
+  {
+    fields: ['core.v1.PodSecurityContext.seLinuxChangePolicy'],
+    gate: 'SELinuxMount',
+    what: 'the value MountOption',
+    matches: oneOf('MountOption'),
+  },
+  {
+    fields: ['core.v1.SeccompProfile.type'],
+    gate: 'SecurityProfileOCI',
+    what: 'the type OCI',
+    matches: oneOf('OCI'),
+  },
+  {
+    fields: ['core.v1.Toleration.operator'],
+    gate: 'TaintTolerationComparisonOperators',
+    what: 'the operators Lt and Gt',
+    matches: oneOf('Lt', 'Gt'),
+  },
+  {
+    fields: ['core.v1.Service.metadata'],
+    gate: 'RelaxedServiceNameValidation',
+    what: 'a Service name that starts with a digit',
+    matches: (value) => isMap(value) && startsWithDigit(value.name),
+    at: 'name',
+  },
+  {
+    fields: ['networking.v1.IngressServiceBackend.name'],
+    gate: 'RelaxedServiceNameValidation',
+    what: 'a Service name that starts with a digit',
+    matches: startsWithDigit,
+  },
+  {
+    fields: ['core.v1.ServiceSpec.trafficDistribution'],
+    gate: 'PreferSameTrafficDistribution',
+    what: 'PreferSameZone and PreferSameNode, only PreferClose',
+    matches: oneOf('PreferSameZone', 'PreferSameNode'),
+  },
+  {
+    fields: ['apps.v1.StatefulSetUpdateStrategy.type'],
+    gate: 'StatefulSetRecreateStrategy',
+    what: 'the strategy Recreate for a StatefulSet',
+    matches: oneOf('Recreate'),
+  },
+  {
+    fields: ['autoscaling.v2.HorizontalPodAutoscalerSpec.minReplicas'],
+    gate: 'HPAScaleToZero',
+    what: 'scaling to 0 replicas',
+    // Without such a metric, every version rejects the value.
+    matches: (value, { metrics }) =>
+      value === 0 &&
+      Array.isArray(metrics) &&
+      metrics.some((one) => isMap(one) && oneOf('Object', 'External')(one.type ?? null)),
+    simulatedAs: 1,
+  },
+]
