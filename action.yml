@@ -14,6 +14,9 @@ inputs:
   scenarios:
     description: Scenarios to run, separated by commas, such as "drain,rollout" or "all". By default, those of kubefold.yaml.
     default: ''
+  kubernetes-version:
+    description: The Kubernetes version of the cluster, in quotes, such as "1.32". By default, that of kubefold.yaml.
+    default: ''
   config:
     description: The Config file to use instead of the nearest kubefold.yaml.
     default: ''
@@ -79,6 +82,7 @@ runs:
         INPUT_PATHS: ${{ inputs.paths }}
         INPUT_BASE: ${{ inputs.base }}
         INPUT_SCENARIOS: ${{ inputs.scenarios }}
+        INPUT_KUBERNETES_VERSION: ${{ inputs.kubernetes-version }}
         INPUT_CONFIG: ${{ inputs.config }}
         INPUT_FETCH: ${{ inputs.fetch }}
         INPUT_FETCH_CACHE: ${{ inputs.fetch-cache }}

@@ -6,6 +6,7 @@ import type { FileTree } from '../engine/check/sources/file-tree.ts'
 import { setFlagsOf } from '../engine/check/sources/set-flags.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
+import { withTarget } from '../engine/check/versions/with-target.ts'
 import { filesAfterFetch, type Input, openInput, valuesOf } from './check/access.ts'
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
 import { manifestFiles } from './check/each-files.ts'
@@ -13,6 +14,7 @@ import { diskFiles, readStandardInput } from './check/files.ts'
 import {
   apiVersionsOf,
   CHECK_FLAGS,
+  kubernetesVersionOf,
   nodeCountOf,
   releaseOf,
   repeatedFlagsOf,
@@ -74,7 +76,7 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const { files, config } = await openInput(args, paths)
   const [runs, checks] = [runsOf(args), manifestFiles(files, args.positionals)]
-  const { environment } = loadEnvironment(files, config, nodeCountOf(args))
+  const { environment } = loadEnvironment(files, withTarget(config, kubernetesVersionOf(args)), nodeCountOf(args))
   const controllers = await controllersOf(args)
   const options = {
     seed: seedOf(args),
@@ -108,6 +110,7 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     apiVersions: apiVersionsOf(args),
     namespace: args.text('namespace'),
     environmentName: args.text('environment'),
+    kubernetesVersion: kubernetesVersionOf(args),
     seed: seedOf(args),
     timeout: timeoutOf(args),
     nodeCount: nodeCountOf(args),

@@ -4,6 +4,7 @@ import { similarName } from '../../engine/check/manifests/similar-name.ts'
 import { SCENARIO_NAMES, type ScenarioName } from '../../engine/check/scenarios/result.ts'
 import { isReleaseName, RELEASE_NAME_RULE } from '../../engine/check/sources/release-name.ts'
 import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
+import { type KubernetesVersion, parseKubernetesVersion, VERSION_RANGE } from '../../engine/check/versions/version.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
@@ -24,6 +25,10 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     help: `Scenarios to run, separated by commas: all, none, ${SCENARIO_NAMES.join(', ')}.`,
   },
   environment: { value: 'NAME', help: 'Check only what Flux or Argo CD deploys to this cluster.' },
+  'kubernetes-version': {
+    value: 'VERSION',
+    help: `Check against the API of this version, from ${VERSION_RANGE}. Behavior stays that of v1.36.`,
+  },
   static: { help: 'Only decode, validate and lint. Nothing is simulated, and Checks are not run.' },
   config: { value: 'FILE', completion: 'file', help: 'The Config to use instead of the nearest kubefold.yaml.' },
   controllers: {
@@ -137,6 +142,14 @@ export const apiVersionsOf = (args: ParsedArgs): readonly string[] =>
   args.list('api-versions').flatMap((list) => list.split(',').filter(Boolean))
 
 export const stopAfterOf = (args: ParsedArgs): number | undefined => optionalCount(args, 'stop-after', MAX_RUNS)
+
+export function kubernetesVersionOf(args: ParsedArgs): KubernetesVersion | undefined {
+  const text = args.text('kubernetes-version')
+  if (text === undefined) return undefined
+  const parsed = parseKubernetesVersion(text)
+  if ('problem' in parsed) throw new UsageError(`--kubernetes-version: ${parsed.problem}. ${parsed.fix}`)
+  return parsed
+}
 
 export function timeoutOf(args: ParsedArgs): Millis {
   const text = args.text('timeout') ?? ''

@@ -178,7 +178,12 @@ function validateOrSimulate(
     delivery: application.delivery,
   })
   const later = nextVersionFindings(application, installed.findings, options)
-  const outcome = { ...installed, findings: [...installed.findings, ...later] }
+  const leftOut = manifests.filter((one) => installed.installation?.planning.substitutes.get(one)?.isLeftOut)
+  const outcome = {
+    ...installed,
+    objects: [...installed.objects, ...leftOut.map((one) => objectResult(one, isStatic ? 'valid' : 'unjudged'))],
+    findings: [...installed.findings, ...later],
+  }
   if (!schemas) return { ...outcome, objects: [...outcome.objects, ...unvalidated.map(unvalidatedResult)] }
   const custom = validateCustomResources(unvalidated, schemas, isLenient)
   return {

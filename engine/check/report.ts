@@ -9,6 +9,7 @@ import type { Secrets } from './secrets/secrets.ts'
 import type { Skipped, SourceType } from './sources/application.ts'
 import type { CheckResult } from './spec/result.ts'
 import type { ValuesSearch } from './values/result.ts'
+import type { KubernetesVersion } from './versions/version.ts'
 
 /** A finding that the user has accepted, or that the base has too. It is counted, and does not affect the exit code. */
 export interface AcceptedFinding extends Finding {
@@ -58,6 +59,8 @@ export interface Report {
   readonly nodes?: number
   /** The `kubefold.yaml` that applied. */
   readonly configFile?: string
+  /** `--kubernetes-version` or `cluster.version` */
+  readonly kubernetesVersion?: KubernetesVersion
   /** `--base` */
   readonly base?: BaseInfo
   readonly seed: number

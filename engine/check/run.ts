@@ -27,11 +27,15 @@ import { NOT_EVALUATED } from './sources/other-tools.ts'
 import type { CheckResult } from './spec/result.ts'
 import { runChecks } from './spec/run-checks.ts'
 import { sharingTime, targetsOf, withValuesSearches } from './values/search-charts.ts'
+import type { KubernetesVersion } from './versions/version.ts'
+import { withTarget } from './versions/with-target.ts'
 
 export { loadEnvironment } from './revision.ts'
 
 export interface RunOptions extends SourceOptions {
   readonly config: Config
+  /** `--kubernetes-version` */
+  readonly kubernetesVersion?: KubernetesVersion | undefined
   /** `--base` */
   readonly base?: Base | undefined
   readonly controllers?: Environment['controllers']
@@ -131,7 +135,8 @@ function checkAgainst(base: Base, [before, after]: Revisions, options: MaskedOpt
   return checkRevisions(base, [before, after], options, (revision) => applicationOptionsOf(revision, options))
 }
 
-export function checkSources(files: FileTree, options: RunOptions): Report {
+export function checkSources(files: FileTree, given: RunOptions): Report {
+  const options = { ...given, config: withTarget(given.config, given.kubernetesVersion) }
   const { config, seed, timeout, nodeCount, isStatic, base } = options
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
   const installed = base && 'dump' in base ? defaultsFrom(files, base.dump) : undefined
@@ -152,6 +157,7 @@ export function checkSources(files: FileTree, options: RunOptions): Report {
   const report: Report = {
     files: sources.fileCount,
     ...(config.file && { configFile: config.file }),
+    ...(config.version && { kubernetesVersion: config.version }),
     ...(nodeCount && { nodes: nodeCount }),
     ...(base && { base: base.info }),
     ...{ seed, timeout, isStatic, checks },

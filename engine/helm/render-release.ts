@@ -63,6 +63,9 @@ function jsonTable(line: string): ValueMap {
 
 const VERSION = /^v?(\d+)\.(\d+)/
 
+/** Helm compares and prints a version without the suffix of its provider, such as `-eks-abc`. */
+const withoutSuffix = (version: string): string => version.replace(/[-+].*/, '')
+
 /** `onMiss` is called with each API that a template asks for and that is not listed. */
 export function capabilitiesWith(
   version: string,
@@ -79,8 +82,8 @@ export function capabilitiesWith(
     [TYPE]: '*common.Capabilities',
     KubeVersion: {
       [TYPE]: 'common.KubeVersion',
-      [PRINTED]: version,
-      [METHODS]: functions({ 'GitVersion() string': () => version, 'String() string': () => version }),
+      [PRINTED]: withoutSuffix(version),
+      [METHODS]: functions({ 'GitVersion() string': () => version, 'String() string': () => withoutSuffix(version) }),
       Version: version,
       Major,
       Minor,
@@ -157,7 +160,7 @@ export function checkDependencies(chart: Chart): void {
 function checkKubeVersion({ metadata: { kubeVersion } }: Chart, capabilities: Value): void {
   const version = isMap(capabilities) && isMap(capabilities.KubeVersion) ? String(capabilities.KubeVersion.Version) : ''
   const constraint = kubeVersion ? parseConstraint(kubeVersion) : undefined
-  const found = parseSemver(version)
+  const found = parseSemver(withoutSuffix(version))
   if (kubeVersion && !(constraint && found && satisfies(constraint, found)))
     fail(`chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${version}`)
 }

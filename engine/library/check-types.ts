@@ -60,6 +60,8 @@ export interface CheckOptions {
   readonly namespace?: string | undefined
   /** Checks only what Flux or Argo CD deploys to this cluster. */
   readonly environment?: string | undefined
+  /** Checks against the API of this version, such as `'1.32'`, instead of `cluster.version`. Behavior stays that of v1.36. */
+  readonly kubernetesVersion?: string | number | undefined
   /** Paths of values files for Helm charts. */
   readonly values?: readonly string[] | undefined
   /** Values for Helm charts, as for `helm --set`. */

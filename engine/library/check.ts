@@ -14,6 +14,7 @@ import { setFlagsOf } from '../check/sources/set-flags.ts'
 import { textOf } from '../check/sources/text.ts'
 import { MAX_RUNS } from '../check/spec/check-file.ts'
 import { DEFAULT_PAGE } from '../check/spec/link.ts'
+import { type KubernetesVersion, parseKubernetesVersion } from '../check/versions/version.ts'
 import { stringifyJson } from '../std/int64.ts'
 import {
   ARRAY,
@@ -73,6 +74,7 @@ const OPTIONS = {
   writeBaseline: BOOLEAN,
   namespace: NAME,
   environment: NAME,
+  kubernetesVersion: type('a version such as "1.32"', (value) => ['string', 'number'].includes(typeof value)),
   values: STRINGS,
   set: STRINGS,
   setString: STRINGS,
@@ -174,6 +176,13 @@ function openSource(source: Source, options: CheckOptions): ReturnType<typeof op
   return { ...opened, base: loadBase(found, { ...opened, paths, values: options.values ?? [] }, options) }
 }
 
+function versionOf({ kubernetesVersion }: CheckOptions): KubernetesVersion | undefined {
+  if (kubernetesVersion === undefined) return undefined
+  const parsed = parseKubernetesVersion(kubernetesVersion)
+  if ('problem' in parsed) fail(`check: the option "kubernetesVersion": ${parsed.problem}. ${parsed.fix}`)
+  return parsed
+}
+
 export function checkOn(disk: Disk | undefined, input: CheckInput, options: CheckOptions = {}): CheckReport {
   requireOptions('check', options, OPTIONS)
   const source = sourceOf(input, disk)
@@ -199,6 +208,7 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
   const report = checkSources(files, {
     ...{ seed, runs, namespace, values, release, apiVersions, exclude, page, lints, base },
     set: setFlagsOf((name) => options[SET_OPTIONS[name]] ?? []),
+    kubernetesVersion: versionOf(options),
     environmentName: options.environment,
     paths: source.paths,
     stdin: source.stdin,

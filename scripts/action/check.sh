@@ -70,6 +70,9 @@ fi
 command+=("--report=$reports/report.sarif,$reports/report.md,$reports/report.json,$reports/report.html")
 [[ -z $INPUT_BASE ]] || command+=("--base=$INPUT_BASE")
 [[ -z $INPUT_SCENARIOS ]] || command+=("--scenarios=$INPUT_SCENARIOS")
+# An unquoted 1.30 in a workflow arrives as 1.3.
+[[ $INPUT_KUBERNETES_VERSION != 1.3 ]] || INPUT_KUBERNETES_VERSION=1.30
+[[ -z $INPUT_KUBERNETES_VERSION ]] || command+=("--kubernetes-version=$INPUT_KUBERNETES_VERSION")
 [[ -z $INPUT_CONFIG ]] || command+=("--config=$INPUT_CONFIG")
 split_input args "$INPUT_ARGS"
 while IFS= read -r -d '' word; do command+=("$word"); done <"$reports/words"

@@ -3,6 +3,7 @@ import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
 import { coverageOf, coverageProblem, type LeftOut } from '../../../engine/check/results/coverage.ts'
 import { type ApplicationOutcome, applicationOutcome } from '../../../engine/check/results/environments.ts'
 import { allAccepted } from '../../../engine/check/results/findings.ts'
+import { minorText, SIMULATED_MINOR } from '../../../engine/check/versions/version.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from './wording.ts'
 
@@ -17,6 +18,13 @@ export function coverageText(report: Report): string {
   if (workloadsSimulated === 0)
     return `${validated}. No Pod ran${report.checks.length > 0 ? ' outside the Checks' : ''}.`
   return `${validated} and simulated ${share(workloadsSimulated, workloads, 'workload')}.`
+}
+
+/** Empty if no version was given. */
+export function versionText({ kubernetesVersion }: Report): string {
+  if (!kubernetesVersion) return ''
+  const checked = `Checked against the API of Kubernetes ${minorText(kubernetesVersion.minor)}`
+  return `${checked}. The simulated behavior is that of ${minorText(SIMULATED_MINOR)}.`
 }
 
 /** `Left out 3 sources: a remote source has not been fetched (add --fetch).` */

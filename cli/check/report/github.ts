@@ -6,7 +6,7 @@ import { outcomeOf } from '../../../engine/check/results/exit-code.ts'
 import { allFindings, bySeverity, levelOf, type ReportedFinding } from '../../../engine/check/results/findings.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { lineKey } from './causes.ts'
-import { leftOutText, problemText } from './coverage-wording.ts'
+import { leftOutText, problemText, versionText } from './coverage-wording.ts'
 import { hosted, portablePath } from './paths.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { ruleIdOf } from './rules.ts'
@@ -54,7 +54,7 @@ const summaryAnnotation = (command: string, text: string): string =>
 export function annotations(report: Report): readonly string[] {
   const findings = bySeverity(allFindings(report).filter((finding) => !isGapNote(finding)))
   const problem = outcomeOf(report) === 'inconclusive' ? problemText(report) : ''
-  const gaps = coverageOf(report).leftOut.map(leftOutText).join(' ')
+  const gaps = [versionText(report), ...coverageOf(report).leftOut.map(leftOutText)].filter(Boolean).join(' ')
   return [
     ...[...groupBy(findings, lineKey).values()].map(lineAnnotation),
     ...(problem ? [summaryAnnotation('warning', problem)] : []),

@@ -6,7 +6,7 @@ import { environmentsOf } from '../../../engine/check/results/environments.ts'
 import { levelOf, uniqueNames } from '../../../engine/check/results/findings.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { acceptedText, leftOutText } from './coverage-wording.ts'
+import { acceptedText, leftOutText, versionText } from './coverage-wording.ts'
 import { withoutUnchanged } from './plan-wording.ts'
 import { printable, printableLines } from './printable.ts'
 import { searchText, searchTitle } from './search-wording.ts'
@@ -142,12 +142,14 @@ function searchSuite({ searches = [] }: Report): readonly Suite[] {
   return cases.length > 0 ? [{ name: 'search-values', cases }] : []
 }
 
-/** Only present if the coverage keeps the run from passing, or if findings were accepted. */
+/** Only present if the coverage keeps the run from passing, if findings were accepted, or if a Kubernetes version was given. */
 function coverageSuite(report: Report): readonly Suite[] {
   const [problem, accepted] = [coverageProblem(report), acceptedText(report)]
-  const output = [...coverageOf(report).leftOut.map(leftOutText), accepted].filter(Boolean).join('\n')
+  const output = [versionText(report), ...coverageOf(report).leftOut.map(leftOutText), accepted]
+    .filter(Boolean)
+    .join('\n')
   const cases = [{ name: 'coverage', skipped: problem && `Inconclusive: ${problem}` }]
-  return problem || accepted ? [{ name: 'coverage', cases, output }] : []
+  return problem || accepted || report.kubernetesVersion ? [{ name: 'coverage', cases, output }] : []
 }
 
 export function junit(whole: Report, exit: number): string {

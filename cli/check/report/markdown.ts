@@ -7,7 +7,15 @@ import { allAssumptions, levelOf } from '../../../engine/check/results/findings.
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { type Cause, causesOf, reachText, ruleCounts, sectionOf } from './causes.ts'
-import { acceptedText, coverageText, leftOutText, outcomeCounts, problemText, withOutcome } from './coverage-wording.ts'
+import {
+  acceptedText,
+  coverageText,
+  leftOutText,
+  outcomeCounts,
+  problemText,
+  versionText,
+  withOutcome,
+} from './coverage-wording.ts'
 import { details, fenced, inline, preformatted, section, table } from './markdown-syntax.ts'
 import { PLAN_LIMITS, type PlanLimits, type PlanLine, planLines } from './plan-lines.ts'
 import { baseText, planCounts, plannedApplications, planTitle, withoutUnchanged } from './plan-wording.ts'
@@ -58,7 +66,9 @@ function findingItem(cause: Cause, showsReach: boolean): readonly string[] {
 }
 
 function coverageBlocks(report: Report): readonly string[] {
-  const text = [coverageText(report), acceptedText(report), problemText(report)].filter(Boolean).join(' ')
+  const text = [versionText(report), coverageText(report), acceptedText(report), problemText(report)]
+    .filter(Boolean)
+    .join(' ')
   const gaps = coverageOf(report).leftOut.map((gap) => `- ${inline(leftOutText(gap))}`)
   return [inline(text), ...searchLines(report).map(inline), gaps.join('\n')].filter(Boolean)
 }

@@ -352,6 +352,17 @@ test.each([reportOf(OPEN), report({ checks: [check('not reached')] })])(
   },
 )
 
+test('each format says which version was checked and which was simulated', () => {
+  const checked = report({ kubernetesVersion: { minor: 32, gitVersion: 'v1.32.4' } })
+  const texts = [
+    reportText(checked),
+    annotations(checked).join(),
+    ...[markdown, junit, sarif].map((format) => format(checked, 0)),
+  ]
+  for (const text of texts) expect(text).toContain('API of Kubernetes v1.32. The simulated behavior is that of v1.36.')
+  expect(reportJson(checked, 0).kubernetesVersion).toEqual({ api: 'v1.32.4', behavior: 'v1.36' })
+})
+
 test('JUnit fails a Check whose step failed', () => {
   const failed = check('undecided', [{ ...ERROR, object: 'Check survives' }])
   expect(junit(report({ checks: [failed] }), 1)).toContain('tests="2" failures="1" errors="0" skipped="1"')

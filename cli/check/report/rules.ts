@@ -22,9 +22,10 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'change-not-checked':
     'A change could not be judged in full, because a revision does not render or the base does not run.',
   'data-loss': 'A change deletes data, or separates a workload from its data.',
+  'deprecated-api': 'A manifest uses an API or a field that the target version of Kubernetes has deprecated.',
   'duplicate-key': 'A YAML mapping has the same key twice.',
   'duplicate-object': 'An object is defined twice.',
-  'feature-gate': 'A manifest is valid only on a cluster that enables a feature gate.',
+  'feature-gate': 'A manifest is valid, or a field takes effect, only on a cluster that enables a feature gate.',
   'hook-failed': 'A hook or a sync wave cannot finish on a first installation.',
   'ignored-content': 'A file has content that kubectl ignores.',
   'ignored-value': 'A chart documents a value that changes nothing.',
@@ -56,6 +57,7 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'rollout-stuck': 'The new Pods of a change never become ready, although a first installation works.',
   'upgrade-outage': 'A Service or a workload is unavailable during or after a change.',
   'upgrade-rejected': 'The API server or the deployment tool refuses a change.',
+  'not-in-version': 'The target version of Kubernetes does not have an API, a field or a value that a manifest uses.',
   'not-ready': 'An object does not become ready.',
 }
 

@@ -12,7 +12,7 @@ import {
   allFindings,
   type ReportedFinding,
 } from '../../../engine/check/results/findings.ts'
-import { leftOutText, problemText } from './coverage-wording.ts'
+import { leftOutText, problemText, versionText } from './coverage-wording.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
 import { jsonText, printable } from './printable.ts'
 import { ruleIdOf, ruleOf } from './rules.ts'
@@ -77,6 +77,7 @@ const result = (finding: ReportedFinding, ruleIndex: number, fingerprint: string
 
 const coverageNotifications = (report: Report) => [
   ...[problemText(report)].filter(Boolean).map((text) => ({ level: 'warning', message: message(text) })),
+  ...[versionText(report)].filter(Boolean).map((text) => ({ level: 'note', message: message(text) })),
   ...coverageOf(report).leftOut.map((gap) => ({ level: 'note', message: message(printable(leftOutText(gap))) })),
 ]
 

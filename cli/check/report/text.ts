@@ -8,7 +8,7 @@ import type { WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { causesOf } from './causes.ts'
-import { acceptedText, coverageText, leftOutText, problemText, withOutcome } from './coverage-wording.ts'
+import { acceptedText, coverageText, leftOutText, problemText, versionText, withOutcome } from './coverage-wording.ts'
 import { baseText, withoutUnchanged } from './plan-wording.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { searchLines, unreachedLines, unreachedTitle } from './search-wording.ts'
@@ -191,6 +191,7 @@ function summaryBlock(
     ...[printable(baseText(report))].filter(Boolean),
     scopeText(withoutUnchanged(report)),
     ...[
+      versionText(report),
       coverageText(report),
       ...searchLines(report, verbose).map(printable),
       ...capped(gaps, maxGaps, paint),

@@ -134,7 +134,9 @@ function invalidHook(hook: Manifest, event: string, { environment, seed }: Optio
   return install(empty, planning, [])
     .findings.filter(
       ({ severity, rule = '', message }) =>
-        severity === 'error' && /^(invalid-manifest|unknown-kind)$/.test(rule) && !message.includes(' is forbidden: '),
+        severity === 'error' &&
+        /^(invalid-manifest|unknown-kind|not-in-version)$/.test(rule) &&
+        !message.includes(' is forbidden: '),
     )
     .map((one) => ({
       ...one,

@@ -77,7 +77,7 @@ function planScaleToZero(planning: Planning, { manifest, object: { spec } }: Ent
     findingAt(manifest, path, 'warning', {
       rule: 'feature-gate',
       message: 'spec.minReplicas: 0 is rejected unless the cluster enables the feature gate HPAScaleToZero',
-      fix: 'Set it to at least 1. If your cluster enables the gate, ignore this rule in kubefold.yaml.',
+      fix: 'Set it to at least 1. If your cluster enables the gate, ignore this rule in kubefold.yaml. It is on by default from v1.37 on: add --kubernetes-version.',
     }),
   )
 }

@@ -83,6 +83,7 @@ export function install(
   const result = applyInput(prepared?.history ?? history, planning, prepared ? [] : placeholders, timeout)
   const assumed = new Set(placeholders.map(titleOf))
   const isOwn = (manifest: Manifest): boolean => !assumed.has(titleOf(manifest))
+  const findings = [...result.findings, ...planning.findings]
   return {
     ...result,
     applied: result.applied.filter(({ manifest }) => isOwn(manifest)),
@@ -90,8 +91,7 @@ export function install(
     succeededHooks: planning.writesAsTool ? result.succeededHooks : [],
     findings: [
       ...(prepared?.findings ?? []).filter(({ rule }) => rule === 'invalid-manifest').map(aboutExisting),
-      ...result.findings,
-      ...planning.findings,
+      ...(planning.target?.explain(findings, planning) ?? findings),
     ],
     assumptions: [...planning.assumptions, ...customResourceAssumptions(result.unvalidated)],
   }

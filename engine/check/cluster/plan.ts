@@ -72,6 +72,7 @@ export function planCluster(
     ignoresUnknownFields: options.ignoresUnknownFields,
     delivery: options.delivery,
     writesAsTool: options.writesAsTool,
+    target: environment.config.target,
     findings: [],
     assumptions: [],
     placeholders: [...shared],
@@ -80,6 +81,7 @@ export function planCluster(
     skipped: new Set(),
     usingPlaceholders: new Set(),
   }
+  planning.target?.plan(planning, environment.existing, later)
   planMissingObjects(planning, options, ({ kind, namespace, name }) => has(world, kind, namespace, name))
   if (later.length > 0) planLater(planning, later, options, world)
   planSelectors(planning, options)

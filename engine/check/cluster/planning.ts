@@ -7,6 +7,7 @@ import type { Finding } from '../manifests/finding.ts'
 import type { FieldPath } from '../manifests/identity.ts'
 import type { Inventory } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import type { Target } from '../versions/target.ts'
 
 export interface Planning {
   /** The manifests to check. */
@@ -19,6 +20,7 @@ export interface Planning {
   readonly ignoresUnknownFields?: boolean | undefined
   readonly delivery?: Delivery | undefined
   readonly writesAsTool?: boolean | undefined
+  readonly target?: Target | undefined
   readonly findings: Finding[]
   readonly assumptions: Assumption[]
   /** Objects that stand in for those that the input lacks. */

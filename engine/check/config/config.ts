@@ -3,6 +3,8 @@ import type { ImageRule } from '../../images/registry/image-settings.ts'
 import type { Choice } from '../lints/lints.ts'
 import type { Place, Severity } from '../manifests/finding.ts'
 import type { ScenarioName } from '../scenarios/result.ts'
+import type { Target } from '../versions/target.ts'
+import type { KubernetesVersion } from '../versions/version.ts'
 
 /** One application. Paths are relative to the working directory once the Config has been read. */
 export type SourceConfig = { readonly name?: string; readonly namespace?: string } & (
@@ -63,6 +65,10 @@ export interface Config {
   /** The folder that holds the file. */
   readonly directory: string
   readonly variables: Readonly<Record<string, string>>
+  /** `cluster.version`, or `--kubernetes-version`. */
+  readonly version?: KubernetesVersion
+  /** Not in the file: the command and the library add it for `version`. */
+  readonly target?: Target
   /** `cluster.nodes`. Undefined if the nodes are to be inferred. */
   readonly nodes?: readonly NodePool[]
   /** `cluster.existing`: files and folders. Undefined if missing objects are to be assumed. */

@@ -126,7 +126,10 @@ describe('an invalid Config', () => {
   test.each([
     ['image: []', 'unknown field "image". Did you mean "images"?'],
     ['nodes: []', 'unknown field "nodes". Move it under "cluster".'],
-    ['cluster: {size: 3}', 'cluster: unknown field "size". Remove it. The fields here are nodes, existing, crds.'],
+    [
+      'cluster: {size: 3}',
+      'cluster: unknown field "size". Remove it. The fields here are version, nodes, existing, crds.',
+    ],
     ['kind: Check', 'kind: must be Config, but is "Check"'],
     ['- a', 'must be a mapping, but is a list'],
     ['a: [', 'invalid YAML'],

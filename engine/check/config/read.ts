@@ -65,6 +65,7 @@ function toConfig(fields: Fields, directory: string, placeOf: PlaceOf): Config {
     exclude: exclude ?? [],
     directory,
     variables: variables ?? {},
+    ...(cluster?.version && { version: cluster.version }),
     ...(cluster?.nodes && { nodes: cluster.nodes }),
     ...(cluster?.existing && { existing: cluster.existing.map((path) => resolvePath(directory, path)) }),
     ...(cluster?.crds && { crds: cluster.crds.map((one) => (isUrl(one) ? one : resolvePath(directory, one))) }),

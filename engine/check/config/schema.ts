@@ -5,6 +5,7 @@ import { SCENARIO_NAMES } from '../scenarios/result.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { reject } from '../schema/problems.ts'
 import { looseString } from '../schema/scalars.ts'
+import { parseKubernetesVersion, VERSION_RANGE } from '../versions/version.ts'
 import { ignoreEntry, severities } from './accept-schema.ts'
 import { crdLocation } from './crds-schema.ts'
 import { imageRule } from './images-schema.ts'
@@ -34,7 +35,19 @@ const scenarios = z.union([scenarioName, z.array(scenarioName)]).transform((inpu
   return SCENARIO_NAMES.filter((name) => names.includes(name) || names.includes('all'))
 })
 
+const kubernetesVersion = z
+  .union([z.string(), z.number()])
+  .meta({ title: 'version' })
+  .transform((input, context) => {
+    const parsed = parseKubernetesVersion(input)
+    return 'problem' in parsed ? reject(context, parsed.problem, parsed.fix) : parsed
+  })
+
 const cluster = z.strictObject({
+  version: kubernetesVersion.nullish().meta({
+    description: `The Kubernetes version, from ${VERSION_RANGE}, against whose API the manifests are checked and charts are rendered. Behavior is always that of v1.36.`,
+    examples: ['v1.32'],
+  }),
   nodes: nodePools.nullish().meta({
     description: 'The node pools. By default, nodes are inferred so that the manifests fit.',
     examples: [[{ count: 3, cpu: 8, memory: '32Gi' }]],

@@ -42,7 +42,10 @@ interface Attempt {
 function attempt(run: Run, write: Write, live: JsonObject | undefined, isDryRun: boolean): Attempt {
   const { manifest, method } = write
   const substitute = run.session.substitutes?.get(manifest)
-  const validated = substitute && !substitute.skipsValidation && sendWrite(run, write, manifest.object, live, true)
+  const validated =
+    substitute &&
+    !substitute.skipsValidation &&
+    sendWrite(run, write, substitute.validated ?? manifest.object, live, true)
   if (validated && isRejection(validated)) {
     const isReal = !isImmutableError(validated) || changesSubstituted(write, substitute.object)
     if (isReal) return { response: validated, validated }

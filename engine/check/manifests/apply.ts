@@ -33,6 +33,12 @@ export interface Substitute {
   readonly object: JsonObject
   /** Whether the API server accepts the original depends on how the cluster is set up, so only the substitute is validated. */
   readonly skipsValidation?: true
+  /** What is validated in place of the original, which has fields of another Kubernetes version. */
+  readonly validated?: JsonObject
+  /** Why the user's Kubernetes version refuses the original. Nothing is written. */
+  readonly rejections?: readonly Finding[]
+  /** Only the user's Kubernetes version serves its kind. It is valid, and nothing is written. */
+  readonly isLeftOut?: true
 }
 
 export interface ApplyOptions {
@@ -150,6 +156,12 @@ function skipDuplicate(session: Session, manifest: Manifest, first: Manifest): v
 
 /** Undefined, after recording why, for a manifest of an unknown kind and for one that repeats an object. */
 export function kindToWrite(session: Session, manifest: Manifest): ServedKind | undefined {
+  const { rejections, isLeftOut } = session.substitutes?.get(manifest) ?? {}
+  if (rejections) {
+    session.rejected.push(manifest)
+    session.findings.push(...rejections)
+  }
+  if (rejections || isLeftOut) return undefined
   const served = servedKindOf(session, manifest)
   if (!served) return void skipUnknown(session, manifest)
   const first = nameOf(manifest) === undefined ? undefined : session.seen.get(objectIdOf(manifest))
@@ -169,7 +181,8 @@ export function applyOne(
   if (!served) return
   const substitute = session.substitutes?.get(original)
   const manifest = substitute ? { ...original, object: substitute.object } : original
-  const validated = substitute && !substitute.skipsValidation ? write(session, original, served, true) : undefined
+  const written = substitute?.validated ? { ...original, object: substitute.validated } : original
+  const validated = substitute && !substitute.skipsValidation ? write(session, written, served, true) : undefined
   const response = validated && isRejection(validated) ? validated : write(session, manifest, served, false)
   const body: unknown = response.body
   if (isRejection(response)) {

@@ -6,6 +6,7 @@ import type { Assumption } from '../manifests/assumption.ts'
 import type { ApplicationResult, Report } from '../report.ts'
 import type { ReplicaSeries, WorkloadOutcome } from '../scenarios/result.ts'
 import type { CheckResult, Counterexample } from '../spec/result.ts'
+import { minorText, SIMULATED_MINOR } from '../versions/version.ts'
 import { coverageOf, coverageProblem } from './coverage.ts'
 import { applicationOutcome, environmentsOf } from './environments.ts'
 import { outcomeAt } from './exit-code.ts'
@@ -126,6 +127,9 @@ export function reportJson(report: Report, exit: number) {
     seed: report.seed,
     config: report.configFile ?? null,
     static: report.isStatic,
+    ...(report.kubernetesVersion && {
+      kubernetesVersion: { api: report.kubernetesVersion.gitVersion, behavior: minorText(SIMULATED_MINOR) },
+    }),
     ...(report.base && { base: report.base }),
     readyAfterSeconds: inSeconds(readyAfterOf(report)),
     coverage: { ...coverageOf(report), problem: coverageProblem(report) ?? null },

@@ -8,6 +8,7 @@ import { chartField, localDependencies } from './chart-files.ts'
 import type { Context } from './context.ts'
 import type { Found } from './find.ts'
 import { type LoadedChart, loadChart, type Release } from './helm.ts'
+import { versionCapabilities } from './helm-environment.ts'
 import { loadKustomization } from './kustomize.ts'
 import { readKustomization } from './kustomize-references.ts'
 import { clean, join, nameOf } from './paths.ts'
@@ -81,13 +82,14 @@ export function finish(
   }
 }
 
-function releaseOf({ files, options, source, existing }: Context): Release {
+function releaseOf({ files, options, config, source, existing }: Context): Release {
   const own = source && 'chart' in source ? source : undefined
   return {
     name: options.release ?? own?.release,
     namespace: options.namespace ?? source?.namespace,
     values: [...(own?.values ?? []), ...(options.values ?? [])].map((path) => clean(files.normalize(path))),
     set: [...(own?.set ?? []), ...(options.set ?? [])],
+    ...versionCapabilities(config),
     apiVersions: [...existing.flatMap(apiVersionsOf), ...(options.apiVersions ?? [])],
   }
 }

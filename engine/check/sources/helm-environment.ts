@@ -5,6 +5,7 @@ import { capabilitiesWith } from '../../helm/render-release.ts'
 import { lazy } from '../../std/cache.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { hours, seconds } from '../../std/time.ts'
+import type { Config } from '../config/config.ts'
 import type { Rendering, Revision } from './helm-revision.ts'
 import { RENDER_TIME } from './offline-client.ts'
 
@@ -26,14 +27,26 @@ export const startRendering = (revision: Revision): Rendering => ({
   definitions: new Set(),
 })
 
-export function environmentOf(apiVersions: readonly string[], rendering: Rendering): RenderEnvironment {
+/** What `.Capabilities` says about the cluster. By default, it has v1.36 and no custom APIs. */
+export interface ClusterCapabilities {
+  readonly kubeVersion?: string | undefined
+  readonly builtInApis?: readonly string[] | undefined
+  /** Custom APIs. */
+  readonly apiVersions?: readonly string[] | undefined
+}
+
+export const versionCapabilities = ({ version, target }: Config): ClusterCapabilities => ({
+  kubeVersion: version?.gitVersion,
+  builtInApis: target?.builtInApis,
+})
+
+export function environmentOf(cluster: ClusterCapabilities, rendering: Rendering): RenderEnvironment {
+  const { kubeVersion = 'v1.36.0', builtInApis = servedVersions(), apiVersions = [] } = cluster
   const { revision, observed, missedApiVersions } = rendering
   return {
     draw: drawForSeed(revision.seed),
     nowUnix: RENDER_TIME + (revision.seed - 1) * RENDER_INTERVAL,
-    capabilities: capabilitiesWith('v1.36.0', [...servedVersions(), ...apiVersions], (api) =>
-      missedApiVersions.add(api),
-    ),
+    capabilities: capabilitiesWith(kubeVersion, [...builtInApis, ...apiVersions], (api) => missedApiVersions.add(api)),
     lookup: (...query) => {
       observed.lookups.push(query)
       return revision.lookup?.(...query) ?? {}

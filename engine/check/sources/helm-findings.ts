@@ -24,6 +24,8 @@ export interface Source {
   readonly given: () => readonly GivenValue[]
   /** The line of the deployer that names the chart. */
   readonly place?: Place | undefined
+  /** The version of the cluster, if it is known. */
+  readonly kubeVersion?: string | undefined
 }
 
 /** The outermost Chart.yaml or requirements.yaml on disk that lists a dependency. */
@@ -140,6 +142,14 @@ function placeOfFault(source: Source, chart: Chart | undefined, fault: string): 
   return { file: file.source, line: Math.min(Number(line ?? yamlLine), lastLine), column: Number(column ?? 0) + 1 }
 }
 
+function incompatibleVersion({ path, kubeVersion }: Source, place: Place, cause: string): Finding {
+  const unknown =
+    "Give your cluster's version with --kubernetes-version, or widen kubeVersion if the chart supports v1.36."
+  if (kubeVersion === undefined) return notChecked(RULE, place, `${path} was not checked: ${cause}`, unknown)
+  const fix = `Use a version of the chart that supports ${kubeVersion}, or widen its kubeVersion.`
+  return { severity: 'error', rule: RULE, place, message: `Helm cannot render ${path}: ${cause}`, fix }
+}
+
 export function faultFinding(source: Source, chart: Chart | undefined, hasValues: boolean, fault: string): Finding {
   const place = placeOfFault(source, chart, fault)
   const lines = fault
@@ -152,13 +162,7 @@ export function faultFinding(source: Source, chart: Chart | undefined, hasValues
   const details = because.length > 0 ? { because } : {}
   const needsValues = /^(execution error at|values don't meet)/.test(fault)
   const fix = 'Pass the values with --values FILE or --set KEY=VALUE, or list them under "sources" in kubefold.yaml.'
-  if (fault.startsWith('chart requires kubeVersion'))
-    return notChecked(
-      RULE,
-      place,
-      `${source.path} was not checked: ${cause}`,
-      'Widen kubeVersion if the chart supports v1.36.',
-    )
+  if (fault.startsWith('chart requires kubeVersion')) return incompatibleVersion(source, place, fault)
   if (needsValues && !hasValues)
     return {
       ...notChecked(RULE, place, `${source.path} was not checked, because it needs values: ${cause}`, fix),

@@ -1,4 +1,4 @@
-/** Renders a chart as `helm install` would on Kubernetes v1.36. */
+/** Renders a chart as `helm install` would. */
 
 import { type Chart, crdFilesOf, readValues } from '../../helm/chart/chart.ts'
 import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
@@ -16,7 +16,7 @@ import { chartRenderer, type Variation } from '../values/render/chart-renderer.t
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
-import { environmentOf, startRendering } from './helm-environment.ts'
+import { type ClusterCapabilities, environmentOf, startRendering } from './helm-environment.ts'
 import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source } from './helm-findings.ts'
 import { misspeltValues } from './helm-misspelt-values.ts'
 import { renderPartially } from './helm-partial.ts'
@@ -38,7 +38,7 @@ import { applySetFlag, type SetFlag, setFlagError } from './set-flags.ts'
 import { decodeText } from './text.ts'
 import { givenValues, type ValuesLayer } from './value-positions.ts'
 
-export interface Release {
+export interface Release extends ClusterCapabilities {
   /** Defaults to the name of the chart. */
   readonly name: string | undefined
   readonly namespace: string | undefined
@@ -47,8 +47,6 @@ export interface Release {
   readonly set: readonly SetFlag[]
   /** Values that a deployer supplies. They apply after the files and before `set`. */
   readonly layers?: readonly ValuesLayer[] | undefined
-  /** Custom APIs that `.Capabilities` lists. */
-  readonly apiVersions?: readonly string[] | undefined
   /** The field of the deployer that names the chart. A finding that has no line in the repository is reported there. */
   readonly place?: Place | undefined
   readonly skipsCrds?: boolean | undefined
@@ -107,14 +105,17 @@ const releaseNameOf = ({ name }: Release, chart: Chart): string =>
 function render(source: Source, chart: Chart, values: ValueMap, release: Release, rendering: Rendering): Loaded {
   const { namespace = 'default', skipsCrds, skipsSchemaValidation = false } = release
   const { name = releaseNameOf(release, chart), number } = rendering.revision
-  const key = { release: `${namespace}/${name}`, inputs: [values, release.apiVersions, skipsSchemaValidation] }
+  const key = {
+    release: `${namespace}/${name}`,
+    inputs: [values, release.apiVersions, release.kubeVersion, release.builtInApis, skipsSchemaValidation],
+  }
   const result = cachedRender(chart, key, rendering, () =>
     renderRelease(chart, {
       release: { name, namespace, revision: number, isUpgrade: number > 1 },
       values,
       skipsSchemaValidation,
       documents: rendering.search?.documents,
-      environment: { ...rendering.search?.environment, ...environmentOf(release.apiVersions ?? [], rendering) },
+      environment: { ...rendering.search?.environment, ...environmentOf(release, rendering) },
     }),
   )
   const definitions = (skipsCrds ? [] : crdFilesOf(result.chart)).map(([path, text]) =>
@@ -247,7 +248,14 @@ function renderFirst(
 }
 
 function readAndRender(files: FileTree, path: string, head: string, release: Release): LoadedChart {
-  let source: Source = { path, files: new Map(), head, given: () => [], place: release.place }
+  let source: Source = {
+    path,
+    files: new Map(),
+    head,
+    given: () => [],
+    place: release.place,
+    kubeVersion: release.kubeVersion,
+  }
   let chart: Chart | undefined
   const loaded = orFaultOrLimit(() => {
     const read = cachedChart(files, path)

@@ -10,7 +10,7 @@ import { replayLink } from '../../../../engine/check/spec/link.ts'
 import manifest from '../../../../package.json' with { type: 'json' }
 import { reportStyles } from '../../../../scripts/build/report-styles.js'
 import { causesOf } from '../causes.ts'
-import { acceptedText, coverageText, leftOutText, problemText } from '../coverage-wording.ts'
+import { acceptedText, coverageText, leftOutText, problemText, versionText } from '../coverage-wording.ts'
 import type { ReportContext } from '../files.ts'
 import { baseText, withoutUnchanged } from '../plan-wording.ts'
 import { printable } from '../printable.ts'
@@ -53,6 +53,7 @@ function summary(report: Report, exit: number): ComponentChildren {
   const lines = [
     baseText(report),
     scopeText(report),
+    versionText(report),
     [coverageText(report), acceptedText(report), problemText(report)].filter(Boolean).join(' '),
     ...searchLines(report),
   ]

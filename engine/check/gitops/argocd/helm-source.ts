@@ -3,7 +3,6 @@
  * `parameters`, `fileParameters`.
  *
  * Upstream: github.com/argoproj/argo-cd/reposerver/repository, util/helm
- * Left out: `kubeVersion`.
  */
 import { readValues } from '../../../helm/chart/chart.ts'
 import { mergeMaps } from '../../../helm/chart/coalesce.ts'
@@ -16,6 +15,7 @@ import type { Finding } from '../../manifests/finding.ts'
 import { failed, type Loaded } from '../../sources/application.ts'
 import type { FileTree } from '../../sources/file-tree.ts'
 import { type LoadedChart, loadChart, type ValuesLayer } from '../../sources/helm.ts'
+import { versionCapabilities } from '../../sources/helm-environment.ts'
 import { textOf } from '../../sources/text.ts'
 import { withAdjustment } from '../../values/render/adjust.ts'
 import { valuesSetBy } from '../set-values.ts'
@@ -112,15 +112,12 @@ function ignoredValues({ title }: Source, helm: Field): readonly Finding[] {
 }
 
 export function loadHelmSource(source: Source): LoadedChart {
-  const { scope, application, settings, folder, title, assumptions } = source
+  const { scope, application, settings, folder } = source
   const helm = at(settings, 'helm')
   const results = layersOf(source, helm)
   const layers = results.filter((one): one is ValuesLayer => !isFinding(one))
   if (layers.length < results.length) return { ...failed(results.filter(isFinding)), fileCount: 0 }
-  if (textAt(helm, 'kubeVersion')) {
-    const message = 'sets helm.kubeVersion; the chart was rendered for v1.36 instead'
-    assumptions.push({ topic: 'input', subject: title, message, place: placeAt(helm, 'kubeVersion') })
-  }
+  const kubeVersion = textAt(helm, 'kubeVersion')
   const apiVersions = itemsAt(helm, 'apiVersions').map((one) => textAt(one))
   const loaded = loadChart(scope.context.files, folder, {
     name: textAt(helm, 'releaseName') || textAt(application, 'metadata', 'name'),
@@ -128,6 +125,8 @@ export function loadHelmSource(source: Source): LoadedChart {
     values: [],
     set: [],
     layers,
+    ...versionCapabilities(scope.context.config),
+    ...(kubeVersion && { kubeVersion: kubeVersion.replace(/^v?/, 'v') }),
     apiVersions: apiVersions.length > 0 ? apiVersions : scope.apiVersions,
     place: placeAt(settings, textAt(settings, 'chart') ? 'chart' : 'path'),
     skipsCrds: isSetAt(helm, 'skipCrds'),

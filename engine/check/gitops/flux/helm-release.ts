@@ -15,6 +15,7 @@ import { isRemotePath } from '../../remote/source.ts'
 import { coverageGap, type Loaded } from '../../sources/application.ts'
 import type { FileTree } from '../../sources/file-tree.ts'
 import { loadChart } from '../../sources/helm.ts'
+import { versionCapabilities } from '../../sources/helm-environment.ts'
 import { hookEvents } from '../../sources/hooks.ts'
 import { loadOverlay } from '../../sources/overlay.ts'
 import { prepare } from '../../sources/prepare.ts'
@@ -112,6 +113,7 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
     values: [],
     set: [],
     layers: [...chart.layers, ...layers],
+    ...versionCapabilities(scope.context.config),
     apiVersions: scope.apiVersions,
     place: deployer.placeOf(
       valueAt(deployer, 'spec', 'chartRef') ? ['spec', 'chartRef'] : ['spec', 'chart', 'spec', 'chart'],

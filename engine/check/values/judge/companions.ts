@@ -26,7 +26,7 @@ function valuesNear({ candidate, values }: Trial, levels: number): readonly (rea
 /** A field is empty because a blank value beside the settings is. */
 export function needsBlankValue(trial: Trial): boolean {
   const { message, rule } = trial.failure.finding
-  const isRejection = rule === 'invalid-manifest' || rule === 'helm-render'
+  const isRejection = rule === 'invalid-manifest' || rule === 'not-in-version' || rule === 'helm-render'
   if (isRejection && !IS_EMPTY.test(message)) return false
   const isNamed = (path: ValuePath): boolean => message.toLowerCase().includes(path.at(-1)!.toLowerCase())
   const blanks = valuesNear(trial, 1).filter(([path, value]) => isBlank(value) && !/Override$/.test(path.at(-1)!))

@@ -17,6 +17,7 @@ const REFUSALS: ReadonlySet<string> = new Set([
   'invalid-manifest',
   'invalid-yaml',
   'not-an-object',
+  'not-in-version',
   'unknown-kind',
 ])
 
@@ -25,6 +26,8 @@ const REPEATED_ENTRY = /duplicate|hides previous/
 
 export function isFailure(finding: Finding): boolean {
   if (finding.severity === 'note' || finding.isInconclusive || finding.gap) return false
+  // These depend on the cluster, and a chart may offer them.
+  if (finding.rule === 'feature-gate' || finding.rule === 'deprecated-api') return false
   return finding.rule !== 'api-warning' || REPEATED_ENTRY.test(finding.message)
 }
 

@@ -21,6 +21,7 @@ const FOR_REFERENCES: readonly Excuse[] = [
 const EXCUSES: ReadonlyMap<string, readonly Excuse[]> = new Map([
   ['helm-render', [hasWrongStructure, hasBetterValue, needsBlankValue]],
   ['invalid-manifest', FOR_REJECTIONS],
+  ['not-in-version', FOR_REJECTIONS],
   ['unknown-field', FOR_REJECTIONS],
   ['unknown-value', FOR_REJECTIONS],
   ['duplicate-key', [namesOwnValue, hasBetterValue]],

@@ -64,7 +64,7 @@ export function validatorOf(application: Application, own: readonly Manifest[], 
     const admitted = admit(manifests.map(definitions.abridged), planning)
     const findings = [
       ...duplicates,
-      ...admitted.findings,
+      ...(planning.target?.explain(admitted.findings, planning) ?? admitted.findings),
       ...admitted.unvalidated.flatMap((resource) => customFindings(resource, manifests)),
       ...planning.findings,
       ...missingOwnObjects(planning, releaseName),

@@ -1,0 +1,165 @@
+/** Finds the fields and values of an object that one Kubernetes version treats differently from others. */
+import { lazy } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
+import type { FieldPath } from '../manifests/identity.ts'
+import { similarName } from '../manifests/similar-name.ts'
+import { enumOf, type FieldHistory, fieldsOf, gateHistory, type History, isAvailableIn, stateIn } from './table.ts'
+import { VALUE_RULES } from './value-rules.ts'
+import { SIMULATED_MINOR } from './version.ts'
+
+export type Difference = { readonly path: FieldPath } & (
+  | {
+      /** `absent` is a field that the version lacks, and `refused` a value. `unsimulated` works there, and not in the simulation. */
+      readonly is: 'absent' | 'refused' | 'dropped' | 'deprecated' | 'unsimulated'
+      readonly history: History
+      readonly gate?: string | undefined
+      /** Describes the value. Absent if the difference is the field itself. */
+      readonly what?: string
+      readonly simulatedAs?: JsonValue | undefined
+    }
+  /** A mistake in something that the simulated API server will not see. */
+  | { readonly is: 'invalid' | 'unknown'; readonly message: string; readonly fix?: string | undefined }
+  /** It has no effect, and the simulated API server might refuse it. */
+  | { readonly is: 'ignored' }
+)
+
+interface Walk {
+  readonly minor: number
+  readonly found: Difference[]
+  /** The simulated API server will not see this part, so it is validated here. */
+  readonly validates: boolean
+  /** The version discards this part after decoding it, so only unknown fields matter. */
+  readonly isDiscarded: boolean
+}
+
+const rulesByField = lazy(() =>
+  groupBy(
+    VALUE_RULES.flatMap((rule) => rule.fields.map((field) => ({ field, rule }))),
+    ({ field }) => field,
+  ),
+)
+
+/** Charts often write these out. Dropping them changes nothing. */
+const DEFAULTS: Readonly<Record<string, JsonValue>> = {
+  hostUsers: true,
+  maxUnavailable: 1,
+  recursiveReadOnly: 'Disabled',
+  supplementalGroupsPolicy: 'Merge',
+}
+
+const hasEffect = (name: string, value: JsonValue): boolean =>
+  value !== null &&
+  value !== '' &&
+  value !== own(DEFAULTS, name) &&
+  (typeof value !== 'object' || Object.keys(value).length > 0)
+
+function checkEnum({ minor, found, validates }: Walk, id: string, value: JsonValue, path: FieldPath): void {
+  const values = enumOf(id)
+  if (!values || typeof value !== 'string' || value === '') return
+  const [history, what] = [own(values, value), `the value ${JSON.stringify(value)}`]
+  if (history === undefined) {
+    const fix = `Use one of ${Object.keys(values)
+      .filter((one) => isAvailableIn(values[one]!, minor))
+      .join(', ')}.`
+    if (validates) found.push({ is: 'invalid', path, message: `${what} is not supported`, fix })
+  } else if (!isAvailableIn(history, minor)) found.push({ is: 'refused', path, history, what })
+  else if (!validates && !isAvailableIn(history, SIMULATED_MINOR))
+    found.push({ is: 'unsimulated', path, history, what })
+}
+
+function checkValue(walk: Walk, id: string, value: JsonValue, parent: JsonObject, at: FieldPath): void {
+  const { minor, found, validates } = walk
+  const rule = rulesByField()
+    .get(id)
+    ?.find(({ rule }) => rule.matches(value, parent, at))?.rule
+  if (!rule) {
+    checkEnum(walk, id, value, at)
+    return
+  }
+  const { gate, what, simulatedAs } = rule
+  const [history, path] = [gateHistory(gate), rule.at ? [...at, rule.at] : at]
+  const isDropped = rule.isDropped && stateIn(history, minor) === 'g'
+  if (!isAvailableIn(history, minor)) found.push({ is: isDropped ? 'dropped' : 'refused', path, history, gate, what })
+  else if (!validates && !isAvailableIn(history, SIMULATED_MINOR))
+    found.push({ is: 'unsimulated', path, history, what, simulatedAs })
+}
+
+/** Records how the version treats a field that it has, and returns how to walk its value. */
+function enterField(walk: Walk, { history, gate }: FieldHistory, value: JsonValue, path: FieldPath): Walk {
+  const { minor, found } = walk
+  const state = stateIn(history, minor)
+  const matters = !walk.isDiscarded && hasEffect(String(path.at(-1)), value)
+  if (state === 'g') {
+    found.push(matters ? { is: 'dropped', path, history, gate } : { is: 'ignored', path })
+    return { ...walk, isDiscarded: true }
+  }
+  if (state === 'd' && matters) found.push({ is: 'deprecated', path, history })
+  if (walk.validates || isAvailableIn(history, SIMULATED_MINOR)) return walk
+  found.push(matters ? { is: 'unsimulated', path, history } : { is: 'ignored', path })
+  return { ...walk, validates: true }
+}
+
+function walkObject(walk: Walk, type: string, object: JsonObject, path: FieldPath): void {
+  const fields = fieldsOf(type)
+  if (!fields) return
+  const { minor, found, validates } = walk
+  for (const name of Object.keys(object)) {
+    const field = fields.get(name)
+    if (!field && !validates) continue
+    const at = [...path, name]
+    if (!field) {
+      const meant = similarName(name, [...fields.keys()])
+      found.push({ is: 'unknown', path: at, message: 'unknown field', fix: meant && `Did you mean "${meant}"?` })
+    } else if (stateIn(field.history, minor) === '-') found.push({ is: 'absent', path: at, ...field })
+    else walkField(at.length === 1 && name === 'status' ? { ...walk, isDiscarded: true } : walk, type, object, at)
+  }
+  if (!validates || walk.isDiscarded) return
+  for (const [name, { isRequired, history }] of fields)
+    if (isRequired && isAvailableIn(history, minor) && (own(object, name) ?? null) === null)
+      found.push({ is: 'invalid', path: [...path, name], message: 'Required value' })
+}
+
+function walkField(outer: Walk, owner: string, parent: JsonObject, path: FieldPath): void {
+  const name = String(path.at(-1))
+  const [field, value] = [fieldsOf(owner)!.get(name)!, own(parent, name)!]
+  const walk = enterField(outer, field, value, path)
+  const items = isList(value) ? value.map((one, index) => [one, [...path, index]] as const) : [[value, path] as const]
+  if (!walk.isDiscarded) for (const [one, at] of items) checkValue(walk, `${owner}.${name}`, one, parent, at)
+  walkValue(walk, field.type, value, path)
+}
+
+function shapeOfType(type: string): string {
+  if (type.startsWith('[')) return 'list'
+  return type.startsWith('{') || type.includes('.') ? 'mapping' : type
+}
+
+function shapeOfValue(value: JsonValue): string {
+  if (typeof value === 'object') return isList(value) ? 'list' : 'mapping'
+  return typeof value === 'bigint' ? 'number' : typeof value
+}
+
+function walkValue(walk: Walk, type: string, value: JsonValue, path: FieldPath): void {
+  if (value === null || type === 'any') return
+  const [expected, shape] = [shapeOfType(type), shapeOfValue(value)]
+  if (expected !== shape) {
+    if (walk.validates) walk.found.push({ is: 'invalid', path, message: `expected a ${expected}, found a ${shape}` })
+  } else if (isList(value))
+    for (const [index, one] of value.entries()) walkValue(walk, type.slice(1), one, [...path, index])
+  else if (isMap(value) && type.startsWith('{'))
+    for (const [key, one] of Object.entries(value)) walkValue(walk, type.slice(1), one, [...path, key])
+  else if (isMap(value)) walkObject(walk, type, value, path)
+}
+
+/** @param validates The simulated API server does not serve the object's kind. */
+export function differencesOf(
+  object: JsonObject,
+  type: string,
+  minor: number,
+  validates: boolean,
+): readonly Difference[] {
+  const found: Difference[] = []
+  walkObject({ minor, found, validates, isDiscarded: false }, type, object, [])
+  return found
+}

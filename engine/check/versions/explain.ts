@@ -1,0 +1,73 @@
+/** Adapts the findings of the simulated API server to the user's version, or says which other version would accept the manifest. */
+import { groupBy } from '../../std/group-by.ts'
+import { type Finding, placeText } from '../manifests/finding.ts'
+import { builtInKindOf, pathText, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { differencesOf } from './differences.ts'
+import { DEPRECATED, rangeText } from './findings.ts'
+import { kindHistoryOf } from './judge.ts'
+import { type History, isAvailableIn, minorsWith, stateIn } from './table.ts'
+import { minorText, SIMULATED_MINOR } from './version.ts'
+
+/** Warnings that do not name the version that introduced them. */
+const LATER_WARNINGS: readonly (readonly [text: string, since: number])[] = [
+  ['"PreferClose" is deprecated', 35],
+  ['spec.externalIPs is deprecated', 36],
+]
+
+const deprecatedSince = ({ message }: Finding): number =>
+  LATER_WARNINGS.find(([text]) => message.includes(text))?.[1] ??
+  Number(/deprecated (?:in|since) v1\.(\d+)/.exec(message)?.[1] ?? 0)
+
+export function explainForVersion(findings: readonly Finding[], minor: number): readonly Finding[] {
+  const isWarning = ({ rule }: Finding): boolean => rule === 'api-warning'
+  const warned = new Set(findings.filter(isWarning).map(({ place }) => placeText(place)))
+  return findings.flatMap((one) => {
+    if (one.rule === DEPRECATED && one.severity === 'note' && warned.has(placeText(one.place))) return []
+    // The verdict of the version replaces the doubt about a gate.
+    if (one.rule === 'feature-gate' && one.message.includes(' is rejected unless ')) return []
+    if (one.rule === 'unknown-kind')
+      return { ...one, message: one.message.replace(/^Kubernetes v1\.\d+/, `Kubernetes ${minorText(minor)}`) }
+    const since = isWarning(one) ? deprecatedSince(one) : 0
+    if (since > minor) return []
+    const isUnnamed = since > 0 && !one.message.includes(minorText(since))
+    return isUnnamed ? { ...one, because: [`It is deprecated since ${minorText(since)}.`] } : one
+  })
+}
+
+function hint(history: History, what: string): string | undefined {
+  const isGated = !rangeText(history)
+  if (isGated && stateIn(history, SIMULATED_MINOR) === 'g') return undefined
+  const minors = minorsWith(history, isGated ? 'g' : '+d')
+  const nearest = minors.find((one) => one > SIMULATED_MINOR) ?? minors.at(-1)
+  const range = isGated ? `${rangeText(history, 'g')}, off by default` : rangeText(history)
+  return `Kubernetes has this ${what} ${range}. To check against your cluster's version, add --kubernetes-version 1.${nearest} or set cluster.version.`
+}
+
+function hintFor({ rule, message }: Finding, manifest: Manifest): string | undefined {
+  const kind = kindHistoryOf(manifest)
+  if (!kind) return undefined
+  if (!builtInKindOf(manifest))
+    return rule === 'unknown-kind' && kind.history.includes('+') ? hint(kind.history, 'API') : undefined
+  const named = differencesOf(manifest.object, kind.type, SIMULATED_MINOR, false).find(({ is, path }) =>
+    is === 'absent'
+      ? message.includes(`"${pathText(path)}"`)
+      : is === 'refused' && message.startsWith(pathText(path.slice(0, -1))),
+  )
+  if (!named || !('history' in named) || isAvailableIn(named.history, SIMULATED_MINOR)) return undefined
+  return hint(named.history, named.what ? 'value' : 'field')
+}
+
+const REFUSALS: readonly (string | undefined)[] = ['unknown-kind', 'unknown-field', 'invalid-manifest']
+
+/** The message stays as it is, because baselines refer to it. The table is read only if something was refused. */
+export function withVersionHints(findings: readonly Finding[], manifests: readonly Manifest[]): readonly Finding[] {
+  if (!findings.some(({ rule }) => REFUSALS.includes(rule))) return findings
+  const byTitle = groupBy(manifests, titleOf)
+  return findings.map((one) => {
+    const owners = REFUSALS.includes(one.rule) ? (byTitle.get(one.object ?? '') ?? []) : []
+    const [text] = owners.flatMap((manifest) => hintFor(one, manifest) ?? [])
+    if (!text) return one
+    return { ...one, fix: one.fix?.startsWith('Use apiVersion') ? `${one.fix} ${text}` : text }
+  })
+}

@@ -1,0 +1,140 @@
+/** The findings about a kind, a field or a value that depends on the Kubernetes version. */
+import type { Finding } from '../manifests/finding.ts'
+import { findingAt, pathText } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Difference } from './differences.ts'
+import { allKinds, type History, isAvailableIn, type KindHistory, minorsWith, stateIn } from './table.ts'
+import { minorText, NEWEST_MINOR, OLDEST_MINOR } from './version.ts'
+
+const NOT_IN_VERSION = 'not-in-version'
+export const DEPRECATED = 'deprecated-api'
+
+/** `from v1.33 on`, `up to v1.31`: the last unbroken range. Undefined if no version has any of the states. */
+export function rangeText(history: History, states = '+d'): string | undefined {
+  const minors = minorsWith(history, states)
+  const [first, last] = [minors.findLast((one) => !minors.includes(one - 1)), minors.at(-1)!]
+  if (first === undefined) return undefined
+  if (last === NEWEST_MINOR) return `from ${minorText(first)} on`
+  if (first === last) return `only in ${minorText(first)}`
+  return first === OLDEST_MINOR ? `up to ${minorText(last)}` : `from ${minorText(first)} to ${minorText(last)}`
+}
+
+const groupOf = ({ apiVersion }: KindHistory): string => apiVersion.replace(/[^/]*$/, '')
+
+/** The other API versions of the kind that some release serves by default. */
+const alternativesOf = (kind: KindHistory): readonly KindHistory[] =>
+  allKinds().filter(
+    (one) => one !== kind && one.kind === kind.kind && groupOf(one) === groupOf(kind) && one.history.includes('+'),
+  )
+
+function kindFix(kind: KindHistory, minor: number): string {
+  const alternatives = alternativesOf(kind)
+  const served = alternatives.find(({ history }) => isAvailableIn(history, minor))
+  if (served) return `Use apiVersion: ${served.apiVersion}.`
+  const later = [kind, ...alternatives].find(({ history }) => minorsWith(history, '+').some((one) => one > minor))
+  const upgrade = later ? `, or upgrade the cluster to ${minorText(minorsWith(later.history, '+')[0]!)}` : ''
+  const change = later && later !== kind ? ` and use apiVersion: ${later.apiVersion}` : ''
+  const enabled =
+    stateIn(kind.history, minor) === 'g' ? ' If your cluster enables this API, ignore this rule for the object.' : ''
+  return `Remove the object${upgrade}${change}.${enabled}`
+}
+
+export function unservedKindFinding(manifest: Manifest, kind: KindHistory, minor: number): Finding {
+  const { history } = kind
+  const head = `Kubernetes ${minorText(minor)} does not serve ${kind.kind} in ${kind.apiVersion}`
+  const last = minorsWith(history, '+g').at(-1)!
+  const served = rangeText(history)
+  const reason =
+    stateIn(history, minor) === 'g'
+      ? ' by default'
+      : last < minor
+        ? `: it was removed in ${minorText(last + 1)}`
+        : served
+          ? `: it is served ${served}`
+          : `: it exists ${rangeText(history, 'g')}, and is off by default`
+  const details = { rule: NOT_IN_VERSION, message: head + reason, fix: kindFix(kind, minor) }
+  return findingAt(manifest, ['apiVersion'], 'error', details)
+}
+
+export function deprecatedKindFindings(manifest: Manifest, kind: KindHistory, minor: number): readonly Finding[] {
+  const { deprecated, removed } = kind
+  if (deprecated === undefined || deprecated > minor) return []
+  const removal = removed === undefined ? '' : `, and is removed in ${minorText(removed)}`
+  const successor = alternativesOf(kind).find(({ history }) => isAvailableIn(history, minor))
+  return [
+    findingAt(manifest, ['apiVersion'], 'warning', {
+      rule: DEPRECATED,
+      message: `${kind.kind} in ${kind.apiVersion} is deprecated since ${minorText(deprecated)}${removal}`,
+      ...(successor && { fix: `Use apiVersion: ${successor.apiVersion}.` }),
+    }),
+  ]
+}
+
+type Versioned = Extract<Difference, { readonly history: History }>
+
+function availability({ history, gate }: Versioned, minor: number): string {
+  const last = minorsWith(history, '+dg').at(-1)!
+  if (last < minor) return `it was removed in ${minorText(last + 1)}`
+  const range = rangeText(history)
+  if (range) return `it works by default ${range}`
+  return `it needs the feature gate ${gate}, which is off by default ${rangeText(history, 'g')}`
+}
+
+function fieldFix({ history, gate, what }: Versioned, minor: number): string {
+  const next = minorsWith(history, '+d').find((one) => one > minor)
+  const upgrade = next === undefined ? '' : `, or upgrade the cluster to ${minorText(next)}`
+  const enabled =
+    stateIn(history, minor) === 'g' ? ` If your cluster enables ${gate}, ignore this rule for the object.` : ''
+  return `${what ? 'Change the value' : 'Remove the field'}${upgrade}.${enabled}`
+}
+
+function versionedFinding(manifest: Manifest, one: Versioned, minor: number, isLenient: boolean): Finding | undefined {
+  const [field, server] = [pathText(one.path), `Kubernetes ${minorText(minor)}`]
+  const report = (severity: Finding['severity'], rule: string, text: string): Finding =>
+    findingAt(manifest, one.path, severity, {
+      rule,
+      message: `${field}: ${server} ${text}; ${availability(one, minor)}`,
+      fix: fieldFix(one, minor),
+    })
+  switch (one.is) {
+    case 'absent':
+      return report(
+        isLenient ? 'warning' : 'error',
+        NOT_IN_VERSION,
+        `does not have this field${isLenient ? ', and drops it' : ''}`,
+      )
+    case 'refused':
+      return report('error', NOT_IN_VERSION, `does not accept ${one.what}`)
+    case 'dropped':
+      return report(
+        'warning',
+        'feature-gate',
+        `silently drops this ${one.what ? 'value' : 'field'}, because the feature gate ${one.gate} is off`,
+      )
+    case 'deprecated':
+      return findingAt(manifest, one.path, 'note', {
+        rule: DEPRECATED,
+        message: `${field}: the API reference marks this field as deprecated ${rangeText(one.history, 'd')}`,
+        fix: 'Run "kubectl explain" for the field to see what replaces it.',
+      })
+    default:
+      return undefined
+  }
+}
+
+/** @param isLenient The tool that applies the manifest lets the API server drop unknown fields. */
+export function differenceFinding(
+  manifest: Manifest,
+  one: Difference,
+  minor: number,
+  isLenient: boolean,
+): Finding | undefined {
+  if ('history' in one) return versionedFinding(manifest, one, minor, isLenient)
+  if (one.is === 'ignored') return undefined
+  const isDropped = one.is === 'unknown' && isLenient
+  return findingAt(manifest, one.path, isDropped ? 'warning' : 'error', {
+    rule: isDropped ? 'unknown-field' : 'invalid-manifest',
+    message: `${pathText(one.path)}: ${one.message}`,
+    ...(one.fix && { fix: one.fix }),
+  })
+}

@@ -1,0 +1,86 @@
+/** What the API server of one Kubernetes version would do with a manifest, as far as that differs from the simulated one. */
+import { lazy } from '../../std/cache.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withoutKey } from '../../std/json-value.ts'
+import { own } from '../../std/own.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { builtInKindOf, type FieldPath, kindOf, nameOf, pathText, titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { type Difference, differencesOf } from './differences.ts'
+import { deprecatedKindFindings, differenceFinding, unservedKindFinding } from './findings.ts'
+import { allKinds, isAvailableIn, type KindHistory } from './table.ts'
+import { minorText, SIMULATED_MINOR } from './version.ts'
+
+export interface Verdict {
+  /** An error means that the version rejects the manifest. */
+  readonly findings: readonly Finding[]
+  readonly assumptions: readonly Assumption[]
+  /** The object without what the version drops and what the simulation lacks. Undefined if the simulation lacks its kind. */
+  readonly simulated: JsonObject | undefined
+}
+
+const kindsByName = lazy(() => new Map(allKinds().map((one) => [`${one.apiVersion} ${one.kind}`, one])))
+
+/** Undefined for a custom resource, and for a kind that no known version has. */
+export const kindHistoryOf = (manifest: Manifest): KindHistory | undefined =>
+  typeof manifest.object.apiVersion === 'string'
+    ? kindsByName().get(`${manifest.object.apiVersion} ${kindOf(manifest)}`)
+    : undefined
+
+/** Removes the value if `to` is undefined. A path that no longer exists changes nothing. */
+function replaced(value: JsonValue, [step, ...rest]: FieldPath, to: JsonValue | undefined): JsonValue | undefined {
+  if (step === undefined) return to
+  if (isList(value))
+    return value
+      .map((one, index) => (index === step ? replaced(one, rest, to) : one))
+      .filter((one) => one !== undefined)
+  const old = isMap(value) ? own(value, String(step)) : undefined
+  if (old === undefined || !isMap(value)) return value
+  const next = replaced(old, rest, to)
+  return next === undefined ? withoutKey(value, String(step)) : { ...value, [step]: next }
+}
+
+const KEPT: readonly Difference['is'][] = ['refused', 'deprecated', 'invalid']
+
+const simulatedForm = (object: JsonObject, differences: readonly Difference[]): JsonObject =>
+  differences
+    .filter(({ is }) => !KEPT.includes(is))
+    .reduceRight(
+      (result, one) => replaced(result, one.path, 'simulatedAs' in one ? one.simulatedAs : undefined) as JsonObject,
+      object,
+    )
+
+const notSimulated = (manifest: Manifest, path: FieldPath, minor: number): Assumption => ({
+  topic: 'behavior',
+  subject: path.length > 0 ? `${pathText(path)} of ${titleOf(manifest)}` : titleOf(manifest),
+  message: `Kubernetes ${minorText(minor)} has this and ${minorText(SIMULATED_MINOR)} does not. It was checked against the schema, and left out of the simulation.`,
+  place: manifest.placeOf(path.map(String)),
+})
+
+const missingName = (manifest: Manifest): readonly Difference[] =>
+  nameOf(manifest) === undefined && !jsonAtPath(manifest.object, 'metadata', 'generateName')
+    ? [{ is: 'invalid', path: ['metadata', 'name'], message: 'Required value' }]
+    : []
+
+export function verdictOn(manifest: Manifest, minor: number, isLenient: boolean): Verdict {
+  const [{ object }, kind] = [manifest, kindHistoryOf(manifest)]
+  if (!kind) return { findings: [], assumptions: [], simulated: object }
+  if (!isAvailableIn(kind.history, minor))
+    return { findings: [unservedKindFinding(manifest, kind, minor)], assumptions: [], simulated: object }
+  const isSimulated = builtInKindOf(manifest) !== undefined
+  const differences = [
+    ...differencesOf(object, kind.type, minor, !isSimulated),
+    ...(isSimulated ? [] : missingName(manifest)),
+  ]
+  const unsimulated = isSimulated ? differences.filter(({ is }) => is === 'unsimulated').map(({ path }) => path) : [[]]
+  // The simulated API server warns of the deprecations up to its own version.
+  const isWarnedOf = isSimulated && (kind.deprecated ?? 0) <= SIMULATED_MINOR
+  return {
+    findings: [
+      ...(isWarnedOf ? [] : deprecatedKindFindings(manifest, kind, minor)),
+      ...differences.flatMap((one) => differenceFinding(manifest, one, minor, isLenient) ?? []),
+    ],
+    assumptions: unsimulated.map((path) => notSimulated(manifest, path, minor)),
+    simulated: isSimulated ? simulatedForm(object, differences) : undefined,
+  }
+}

@@ -1,0 +1,16 @@
+/**
+ * What the checker asks about the version of the user's cluster. The answers come from a table that the course must not download, so
+ * `withTarget` adds them to the Config.
+ */
+import type { Planning } from '../cluster/planning.ts'
+import type { Finding } from '../manifests/finding.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+
+export interface Target {
+  /** For Helm's `.Capabilities`: each built-in `group/version` and `group/version/Kind`. Undefined if no version is given. */
+  readonly builtInApis: readonly string[] | undefined
+  /** Reports what the version refuses, drops or deprecates, and plans substitutes that the simulated API server can take. */
+  readonly plan: (planning: Planning, existing: readonly Manifest[], later: readonly Manifest[]) => void
+  /** Adapts what the simulated API server said about the input. */
+  readonly explain: (findings: readonly Finding[], planning: Planning) => readonly Finding[]
+}

@@ -1,0 +1,66 @@
+/** Gives a Config its `Target`. Only the command and the library import this file, so the course does not download the table. */
+import type { Planning } from '../cluster/planning.ts'
+import type { Config } from '../config/config.ts'
+import type { Finding } from '../manifests/finding.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { explainForVersion, withVersionHints } from './explain.ts'
+import { verdictOn } from './judge.ts'
+import { allKinds, isAvailableIn } from './table.ts'
+import type { Target } from './target.ts'
+import { type KubernetesVersion, minorText, SIMULATED_MINOR } from './version.ts'
+
+const isError = ({ severity }: Finding): boolean => severity === 'error'
+
+function planInput(planning: Planning, manifest: Manifest, minor: number): void {
+  const { findings, assumptions, simulated } = verdictOn(manifest, minor, planning.ignoresUnknownFields === true)
+  const rejections = findings.filter(isError)
+  planning.findings.push(...findings.filter((one) => !isError(one)))
+  if (rejections.length === 0) planning.assumptions.push(...assumptions)
+  const object = simulated ?? manifest.object
+  if (rejections.length > 0) planning.substitutes.set(manifest, { object, validated: object, rejections })
+  else if (!simulated) planning.substitutes.set(manifest, { object, isLeftOut: true })
+  else if (simulated !== manifest.object) planning.substitutes.set(manifest, { object, validated: object })
+}
+
+/** The cluster has the object, so it is only reduced to what the simulation can take. */
+function planExisting({ substitutes }: Planning, manifest: Manifest, minor: number): void {
+  const { simulated: object = manifest.object } = verdictOn(manifest, minor, true)
+  if (object !== manifest.object) substitutes.set(manifest, { object, validated: object })
+}
+
+const IN_STEP = `A step of the Check may apply it. Steps run against Kubernetes ${minorText(SIMULATED_MINOR)}.`
+
+/** A step may be meant to fail, or may never apply the manifest. */
+function planLater(planning: Planning, manifest: Manifest, minor: number): void {
+  const { findings, assumptions } = verdictOn(manifest, minor, false)
+  planning.findings.push(
+    ...findings.map((one): Finding => ({ ...one, ...(isError(one) && { severity: 'warning' }), because: [IN_STEP] })),
+  )
+  const message = `Kubernetes ${minorText(minor)} has this, and the simulation does not. ${IN_STEP}`
+  planning.assumptions.push(...assumptions.map((one) => ({ ...one, message })))
+}
+
+function targetOf(minor: number): Target {
+  const served = allKinds().filter(({ history }) => isAvailableIn(history, minor))
+  return {
+    builtInApis: [...new Set(served.flatMap(({ apiVersion, kind }) => [apiVersion, `${apiVersion}/${kind}`]))],
+    plan(planning, existing, later) {
+      for (const manifest of existing) planExisting(planning, manifest, minor)
+      for (const manifest of planning.input.manifests) planInput(planning, manifest, minor)
+      for (const manifest of later) planLater(planning, manifest, minor)
+    },
+    explain: (findings) => explainForVersion(findings, minor),
+  }
+}
+
+const NO_VERSION: Target = {
+  builtInApis: undefined,
+  plan: () => {},
+  explain: (findings, { input }) => withVersionHints(findings, input.manifests),
+}
+
+/** @param given `--kubernetes-version`, which overrides `cluster.version`. */
+export function withTarget(config: Config, given: KubernetesVersion | undefined): Config {
+  const version = given ?? config.version
+  return version ? { ...config, version, target: targetOf(version.minor) } : { ...config, target: NO_VERSION }
+}
