@@ -26,7 +26,7 @@ const isModelledDefinition = (manifest: Manifest): boolean =>
 
 function withStored(history: History, { history: source, applied }: Admitted): History {
   const [one] = applied
-  if (!one || isDefinition(one.manifest)) return history
+  if (!one || isModelledDefinition(one.manifest)) return history
   const { world } = history
   const [resource, key] = [resourceNameOf(one.served), keyFor(one.object.metadata.namespace, one.object.metadata.name)]
   const stored = getObject(source.world.server.store, resource, key)

@@ -2,10 +2,12 @@
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { ruleNameOf } from '../../accept/rules.ts'
 import type { Setting, ValuePath } from '../candidate.ts'
+import { usesOf } from '../uses/uses.ts'
+import { subjectOf } from './failure.ts'
 import { adding, FEATURE_SWITCHES, isBlank, isRenaming, leavesOf, overlaps, startsWith } from './settings.ts'
-import { isCuredBy, type Trial } from './trial.ts'
+import { fieldIn, isCuredBy, type Trial } from './trial.ts'
 
-const MAX_COMPANIONS = 24
+const MAX_COMPANIONS = 10
 
 const IS_EMPTY =
   /Required value|required field|Invalid value: (?:""|0|null|"null"|\[\])|Unsupported value: ""|at least|must (?:specify|have|be specified)|\bnil\b|out of range|invalid value; expected/
@@ -23,13 +25,23 @@ function valuesNear({ candidate, values }: Trial, levels: number): readonly (rea
   return [...new Set(scopes.flatMap((level) => level.toSorted((a, b) => b.length - a.length).flatMap(within)))]
 }
 
+function readByFailingTemplate({ chart, candidate, failure, render }: Trial): (path: ValuePath) => boolean {
+  const { file } = (subjectOf(failure.finding, render(candidate).manifests) ?? failure.finding).place
+  const isIn = (template: string): boolean => file.endsWith(template.replace(/^[^/]*/, ''))
+  const uses = usesOf(chart).filter(({ rendered, place }) => isIn(rendered) || isIn(place.template))
+  return (path) => uses.length === 0 || uses.some((use) => startsWith(use.path, path))
+}
+
 /** A field is empty because a blank value beside the settings is. */
 export function needsBlankValue(trial: Trial): boolean {
   const { message, rule } = trial.failure.finding
   const isRejection = rule === 'invalid-manifest' || rule === 'not-in-version' || rule === 'helm-render'
   if (isRejection && !IS_EMPTY.test(message)) return false
   const isNamed = (path: ValuePath): boolean => message.toLowerCase().includes(path.at(-1)!.toLowerCase())
-  const blanks = valuesNear(trial, 1).filter(([path, value]) => isBlank(value) && !/Override$/.test(path.at(-1)!))
+  const isRead = readByFailingTemplate(trial)
+  const blanks = valuesNear(trial, 1).filter(
+    ([path, value]) => isBlank(value) && !/Override$/.test(path.at(-1)!) && (!isRejection || isRead(path)),
+  )
   // A value such as `existingSecret` replaces a part of the chart, so it hides a bug in that part.
   const isReplacement = (path: ValuePath): boolean => /^(?:existing|custom|extra)/.test(path.at(-1)!)
   const isSwitchedOff = trial.candidate.settings.some(({ value }) => value === false)
@@ -38,7 +50,7 @@ export function needsBlankValue(trial: Trial): boolean {
     .slice(0, MAX_COMPANIONS)
     .some(([path, blank]) =>
       fillingsFor(blank).some((value) =>
-        isCuredBy(trial, adding(trial.candidate, { path, value, origin: 'generated' })),
+        isCuredBy(trial, adding(trial.candidate, { path, value, origin: 'generated' }), fieldIn(trial.failure.finding)),
       ),
     )
 }
@@ -54,7 +66,7 @@ export const needsOtherSwitch = (trial: Trial): boolean =>
 
 /** The last keys of a switch that only decides whether the chart creates an object. */
 const CREATES_OBJECT =
-  /(?:^|\.)(?:create|install)\w*$|(?:^|\.)(?:\w*(?:service|secret|configmap|serviceaccount|role|rolebinding|rbac|crds?)|cm)(?:\.enabled?)?$/i
+  /(?:^|\.)(?:create|install)\w*$|(?:^|\.)(?:\w*(?:service|secret|configmap|serviceaccount|role|rolebinding|rbac|crds?)|cm|config)(?:\.enabled?)?$/i
 
 /** The candidate switches off an object or a component that the user would then supply. */
 export function switchesOffTarget({ candidate, failure, values }: Trial): boolean {

@@ -37,6 +37,7 @@ const patternOf = (message: string): string =>
     .replace(/Invalid value: [[{].*[\]}.]: /, 'Invalid value: ')
     .replace(/\b(unknown field|duplicate key) "([^"]*)"/g, '$1 <$2>')
     .replace(/"(?:[^"\\]|\\.)*"|\[[^\]]*\]|\S+\/\S+|\d+/g, '')
+    .replace(/(?: ,)* {2,}and $/, ' ')
 
 export const subjectOf = ({ object }: Finding, manifests: readonly Manifest[]): Manifest | undefined =>
   object === undefined ? undefined : manifests.findLast((manifest) => titleOf(manifest) === object)

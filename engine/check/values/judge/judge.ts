@@ -8,6 +8,7 @@ import { type Candidate, UNCHANGED } from '../candidate.ts'
 import type { ChartRenderer, RenderedCandidate } from '../renderer.ts'
 import { type Failure, failureOf, isFailure } from './failure.ts'
 import { ignoredValues } from './ignored-values.ts'
+import { oncePerLongName } from './long-names.ts'
 import { namespaceFindings } from './namespaces.ts'
 import { candidateKey, outputsOf } from './outputs.ts'
 import { isChartsFault } from './triage.ts'
@@ -44,7 +45,7 @@ export function judgeOf(application: Application, renderer: ChartRenderer, optio
     const asFailures = (findings: readonly Finding[]): readonly Failure[] =>
       [...rendered.findings, ...findings].filter(isFailure).map((finding) => failureOf(finding, manifests))
     if (hasFailed) return asFailures([])
-    const invalid = validator()(manifests, candidate.releaseName ?? name)
+    const invalid = oncePerLongName(validator()(manifests, candidate.releaseName ?? name), candidate.releaseName)
     const stranded = namespaceFindings(candidate, render, namespace)
     // Every reference to an object that stays behind is broken too, for the same reason.
     if (stranded.length > 0)
@@ -64,6 +65,7 @@ export function judgeOf(application: Application, renderer: ChartRenderer, optio
     return { ...verdict, isSimulated: simulated?.isSimulated ?? false }
   }
   const trial = {
+    chart: renderer.chart,
     values: renderer.values as JsonObject,
     render,
     failuresOf: (candidate: Candidate) => failuresOf(candidate).failures,

@@ -6,7 +6,7 @@ import type { Setting } from '../candidate.ts'
 import { subjectOf } from './failure.ts'
 import { isSameOutput } from './outputs.ts'
 import { isBlank, isRenaming, overlaps, partsOf, replacing, without } from './settings.ts'
-import { isCuredBy, type Trial } from './trial.ts'
+import { fieldIn, isCuredBy, type Trial } from './trial.ts'
 
 const chosenIn = ({ candidate }: Trial): readonly Setting[] =>
   candidate.settings.filter((one) => typeof one.value !== 'boolean' && !isRenaming(one))
@@ -50,8 +50,7 @@ export function hasWrongStructure({ candidate, failure: { finding } }: Trial): b
 /** The maps and lists around the field that a finding names, outermost first, and then its value if it has one. */
 function surroundingsOf({ candidate, failure: { finding }, render }: Trial): readonly (JsonValue | undefined)[] {
   const object = subjectOf(finding, render(candidate).manifests)?.object
-  const field = unknownFieldIn(finding.message) ?? /^([\w.[\]/-]+):? /.exec(finding.message)?.[1] ?? ''
-  const path = fieldPath(field)
+  const path = fieldIn(finding)
   if (!object || jsonAtPath(object, path[0] ?? '') === undefined) return []
   return path.map((_, index) => jsonAtPath(object, ...path.slice(0, index + 1)))
 }
@@ -105,3 +104,42 @@ export function namesOwnValue(trial: Trial): boolean {
         typeof part === 'string' && part.length >= MIN_NAME_LENGTH && (words.has(part) || text.includes(`"${part}"`)),
     )
 }
+
+const IS_INCONSISTENT = /Required value|Forbidden|Not found|cannot be both|already allocated|must have at least/
+
+/** A list or a map of the candidate lacks a field, or combines fields that exclude each other. */
+export const isInconsistent = (trial: Trial): boolean =>
+  IS_INCONSISTENT.test(trial.failure.finding.message) && chosenIn(trial).some(({ value }) => isStructure(value))
+
+/** The field is required for a mode that the candidate chose, or it holds an address that the candidate chose. */
+export const followsFromChoice = (trial: Trial): boolean =>
+  /Required value|provided IP/.test(trial.failure.finding.message) && namesOwnValue(trial)
+
+/** The candidate removes a default that other values rely on. A template that then writes invalid YAML is still wrong. */
+export function removesDefault({ candidate, failure: { finding }, values }: Trial): boolean {
+  const removed = candidate.settings.filter(
+    ({ path, value }) => isBlank(value) && !isBlank(jsonAtPath(values, ...path)),
+  )
+  if (finding.rule === 'helm-render') return removed.length > 0 && TYPE_ERROR.test(finding.message)
+  return removed.length > 0 && unknownFieldIn(finding.message) === undefined
+}
+
+/** The entries that the API server takes for duplicates are two of the candidate's own. */
+export function repeatsOwnValue(trial: Trial): boolean {
+  if (!/duplicate|hides previous|must be unique/i.test(trial.failure.finding.message)) return false
+  const settings = chosenIn(trial)
+  const numbers = settings.flatMap(({ value }) => partsOf(value)).filter((part) => typeof part === 'number' && part > 1)
+  const isCuredByOneItem = (setting: Setting): boolean =>
+    isList(setting.value) &&
+    setting.value.length > 1 &&
+    isCuredBy(trial, replacing(trial.candidate, setting, setting.value.slice(0, 1)))
+  return new Set(numbers).size < numbers.length || settings.some(isCuredByOneItem)
+}
+
+/** The candidate supplies whole manifests, as through `extraObjects`. */
+export const suppliesObjects = (trial: Trial): boolean =>
+  chosenIn(trial)
+    .flatMap(({ value }) => partsOf(value))
+    .some((part) =>
+      typeof part === 'string' ? /^kind: /m.test(part) : isMap(part) && 'kind' in part && 'metadata' in part,
+    )

@@ -1,36 +1,85 @@
 /** Decides whether a maintainer would fix a failure, or would tell the user to choose other values. */
 import { ruleNameOf } from '../../accept/rules.ts'
 import { needsBlankValue, needsOtherSwitch, switchesOffTarget } from './companions.ts'
-import { hasBetterValue, hasWrongStructure, namesOwnValue, rejectsOwnValue } from './made-up.ts'
+import {
+  followsFromChoice,
+  hasBetterValue,
+  hasWrongStructure,
+  isInconsistent,
+  namesOwnValue,
+  rejectsOwnValue,
+  removesDefault,
+  repeatsOwnValue,
+  suppliesObjects,
+} from './made-up.ts'
 import type { Trial } from './trial.ts'
 
 type Excuse = (trial: Trial) => boolean
 
-const FOR_REJECTIONS: readonly Excuse[] = [rejectsOwnValue, hasBetterValue, needsBlankValue]
+/** A kind that was removed without a successor is behind a switch for the clusters that still have it. */
+const isForOlderClusters: Excuse = ({ failure }) => failure.finding.object?.startsWith('PodSecurityPolicy ') === true
 
-const FOR_REFERENCES: readonly Excuse[] = [
+const FOR_REJECTIONS: readonly Excuse[] = [
+  suppliesObjects,
+  removesDefault,
+  isInconsistent,
+  followsFromChoice,
+  rejectsOwnValue,
+  repeatsOwnValue,
+  hasBetterValue,
+  needsBlankValue,
+]
+
+const FOR_LINTS: readonly Excuse[] = [
+  suppliesObjects,
+  removesDefault,
   namesOwnValue,
   switchesOffTarget,
   rejectsOwnValue,
   hasBetterValue,
-  needsOtherSwitch,
-  needsBlankValue,
+]
+
+/** The chart creates the target once it has the content. */
+const NEED_CONTENT = [
+  'missing-object',
+  'missing-key',
+  'missing-credentials',
+  'missing-issuer',
+  'missing-route-parent',
+  'not-ready',
+]
+
+/** The object is an addition to a feature that has its own switch. */
+const NEED_FEATURE = [
+  'monitor-selects-nothing',
+  'unknown-monitor-port',
+  'missing-ingress-backend',
+  'missing-route-backend',
+  'missing-scale-target',
+  'budget-selects-no-pods',
+  'policy-selects-no-pods',
 ]
 
 /** By rule, the cheapest first. */
-const EXCUSES: ReadonlyMap<string, readonly Excuse[]> = new Map([
-  ['helm-render', [hasWrongStructure, hasBetterValue, needsBlankValue]],
+const EXCUSES: ReadonlyMap<string, readonly Excuse[]> = new Map<string, readonly Excuse[]>([
+  ...NEED_CONTENT.map((rule) => [rule, [...FOR_LINTS, needsBlankValue]] as const),
+  ...NEED_FEATURE.map((rule) => [rule, [...FOR_LINTS, needsOtherSwitch]] as const),
+  // The lint is silent if the chart leaves all roles to the user.
+  ['unreadable-custom-resources', [removesDefault]],
+  ['helm-render', [removesDefault, hasWrongStructure, hasBetterValue, needsBlankValue]],
   ['invalid-manifest', FOR_REJECTIONS],
   ['not-in-version', FOR_REJECTIONS],
   ['unknown-field', FOR_REJECTIONS],
   ['unknown-value', FOR_REJECTIONS],
   ['duplicate-key', [namesOwnValue, hasBetterValue]],
-  ['duplicate-object', [hasBetterValue]],
+  ['api-warning', FOR_REJECTIONS],
+  ['unknown-kind', [isForOlderClusters, suppliesObjects, namesOwnValue]],
+  ['duplicate-object', [suppliesObjects, hasBetterValue]],
   ['ignored-value', []],
   ['namespace-override', []],
 ])
 
 export function isChartsFault(trial: Trial): boolean {
   if (trial.render(trial.candidate).rendered.refusal !== undefined) return false
-  return !(EXCUSES.get(ruleNameOf(trial.failure.finding)) ?? FOR_REFERENCES).some((excuses) => excuses(trial))
+  return !(EXCUSES.get(ruleNameOf(trial.failure.finding)) ?? FOR_LINTS).some((excuses) => excuses(trial))
 }

@@ -1,25 +1,41 @@
 /** A failure under triage, and the experiments that show what causes it. */
+import type { Chart } from '../../../helm/chart/chart.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { fieldPath } from '../../manifests/manifest.ts'
+import { unknownFieldIn } from '../../manifests/unknown-field.ts'
 import type { Candidate } from '../candidate.ts'
 import type { Failure } from './failure.ts'
 import type { Render } from './outputs.ts'
+import { startsWith } from './settings.ts'
 
 export interface Trial {
   readonly candidate: Candidate
   readonly failure: Failure
+  readonly chart: Chart
   /** The chart's defaults with the user's values. */
   readonly values: JsonObject
   readonly render: Render
   readonly failuresOf: (candidate: Candidate) => readonly Failure[]
 }
 
-/** Whether another candidate avoids the failure. One that fails earlier, or in the same object, only hides it. */
-export function isCuredBy({ candidate, failure, render, failuresOf }: Trial, other: Candidate): boolean {
+/** The field that the message of a rejection names. */
+export const fieldIn = ({ message }: Finding): readonly string[] =>
+  fieldPath(unknownFieldIn(message) ?? /^([\w.[\]/-]+):? /.exec(message)?.[1] ?? '')
+
+/**
+ * Whether another candidate avoids the failure. One that fails earlier, or in the same object, only hides it.
+ *
+ * @param filled A field that the other candidate fills with a guess. Errors inside it do not count.
+ */
+export function isCuredBy(trial: Trial, other: Candidate, filled?: readonly string[]): boolean {
+  const { candidate, failure, render, failuresOf } = trial
   if (render(other).hasFailed) return false
   const before = new Set(failuresOf(candidate).map(({ key }) => key))
   const hides = ({ key, finding }: Failure): boolean =>
     !before.has(key) &&
     finding.severity === 'error' &&
-    (failure.finding.object === undefined || finding.object === failure.finding.object)
+    (failure.finding.object === undefined || finding.object === failure.finding.object) &&
+    !(filled?.length && startsWith(fieldIn(finding), filled))
   return !failuresOf(other).some((one) => one.key === failure.key || hides(one))
 }

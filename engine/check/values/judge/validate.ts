@@ -40,10 +40,12 @@ export function validatorOf(application: Application, own: readonly Manifest[], 
   const definitions = knownDefinitions(own)
   const schemas = options.schemasOf?.(application)
   const isLenient = ignoresUnknownFields(application.deployedBy)
-  const planOptions = { ...options, isClosed: false, ignoresUnknownFields: isLenient }
+  const planOptions = { ...options, isClosed: false, isRelease: true, ignoresUnknownFields: isLenient }
   const lints = correctnessLints(options.lints ?? [])
   const context = {
     isStatic: true,
+    isRelease: true,
+    existing: inventoryOf(existing),
     images: { unknownImages: 'stand-in', rules: config.images },
     neighbours: [inventoryOf(existing), ...(options.peers ? [options.peers.inventory] : [])],
   } as const

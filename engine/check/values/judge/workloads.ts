@@ -1,16 +1,16 @@
 /** Simulates the workloads that the user's own values do not produce, each of them once. */
-import type { ApplicationOptions } from '../../application.ts'
-import { MAX_PODS } from '../../application.ts'
+import { isMap } from '../../../std/json-value.ts'
+import { type ApplicationOptions, MAX_PODS } from '../../application.ts'
 import { deploy } from '../../cluster/deploy.ts'
 import { isDefinition } from '../../custom-resources/definitions.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { kindOf, titleOf } from '../../manifests/identity.ts'
 import { containersOf, inventoryOf, type Workload } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
-import { type Candidate, UNCHANGED } from '../candidate.ts'
+import { type Candidate, type Setting, UNCHANGED } from '../candidate.ts'
 import { type Failure, failureOf } from './failure.ts'
 import type { Render } from './outputs.ts'
-import { without } from './settings.ts'
+import { partsOf, without } from './settings.ts'
 
 export interface Simulation {
   readonly failures: readonly Failure[]
@@ -24,6 +24,10 @@ const shapeOf = (workload: Workload): string =>
 
 export const shapesIn = (manifests: readonly Manifest[]): readonly string[] =>
   inventoryOf(manifests).workloads.map(shapeOf)
+
+/** Whether a made-up container runs says nothing about the chart. */
+const addsContainer = ({ value }: Setting): boolean =>
+  partsOf(value).some((part) => (typeof part === 'string' ? /\bimage: /.test(part) : isMap(part) && 'image' in part))
 
 /** The other settings of the first candidate that has a workload must not decide the verdict for all later ones. */
 function smallestWith(shape: string, candidate: Candidate, render: Render): Candidate {
@@ -40,7 +44,9 @@ function notReady(manifests: readonly Manifest[], options: ApplicationOptions): 
   if (pods > MAX_PODS) return []
   const { onProgress: _, ...rest } = options
   const simulated = manifests.filter((one) => !isDefinition(one))
-  return deploy(simulated, { ...rest, isClosed: false }).findings.filter(({ rule }) => rule === 'not-ready')
+  return deploy(simulated, { ...rest, isClosed: false, isRelease: true }).findings.filter(
+    ({ rule }) => rule === 'not-ready',
+  )
 }
 
 export function simulatorOf(render: Render, options: ApplicationOptions): (candidate: Candidate) => Simulation {
@@ -52,7 +58,8 @@ export function simulatorOf(render: Render, options: ApplicationOptions): (candi
     const workloads = inventoryOf(manifests).workloads.filter((one) => shapeOf(one) === shape)
     return failures.filter(({ finding }) => workloads.some(({ manifest }) => titleOf(manifest) === finding.object))
   }
-  return (candidate) => {
+  return ({ settings, ...rest }) => {
+    const candidate = { ...rest, settings: settings.filter((one) => !addsContainer(one)) }
     const shapes = [...new Set(shapesIn(render(candidate).manifests))]
     const unseen = shapes.filter((shape) => !verdicts.has(shape))
     for (const shape of unseen) verdicts.set(shape, simulate(shape, candidate))

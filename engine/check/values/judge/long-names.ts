@@ -1,0 +1,19 @@
+/** A name that the release name makes too long is rejected in every field that holds it. That is one bug. */
+import { groupBy } from '../../../std/group-by.ts'
+import type { Finding } from '../../manifests/finding.ts'
+
+const FIX = 'Shorten the name in the template, such as with trunc, or refuse long release names with fail.'
+
+export function oncePerLongName(findings: readonly Finding[], releaseName: string | undefined): readonly Finding[] {
+  if (releaseName === undefined) return findings
+  const nameIn = ({ rule, message }: Finding): string =>
+    (rule === 'invalid-manifest' && message.split('"').find((part) => part.includes(releaseName))) || ''
+  const rankOf = ({ message }: Finding): number =>
+    message.startsWith('metadata.name') ? 0 : message.includes('no more than') ? 1 : 2
+  return [...groupBy(findings, nameIn)].flatMap(([name, group]) => {
+    const first = group.toSorted((one, other) => rankOf(one) - rankOf(other))[0]!
+    return name === '' || !group.some(({ message }) => message.includes('no more than'))
+      ? group
+      : { ...first, fix: FIX }
+  })
+}
