@@ -10,7 +10,7 @@ import { type NamedLint, namesOf } from './lints.ts'
 export const IGNORE_PREFIX = 'ignore.kubefold/'
 
 export const isIgnored = ({ metadata: { annotations } }: KubeObject, named: NamedLint): boolean =>
-  annotations !== undefined && namesOf(named).some((name) => annotations[IGNORE_PREFIX + name]?.trim())
+  namesOf(named).some((name) => String(annotations?.[IGNORE_PREFIX + name] ?? '').trim())
 
 function problemOf(key: string, reason: string): Pick<Finding, 'message' | 'fix'> | undefined {
   const name = key.slice(IGNORE_PREFIX.length)
