@@ -8,7 +8,7 @@ import type { Application } from '../sources/application.ts'
 import type { SourceOptions } from '../sources/context.ts'
 import type { RenderedRelease } from '../sources/helm-revision.ts'
 import type { NamedSetFlag } from '../sources/set-flags.ts'
-import type { Candidate } from './candidate.ts'
+import { type Candidate, UNCHANGED } from './candidate.ts'
 import type { Trigger } from './result.ts'
 import { flagsFor, remainingFlags } from './set-flags.ts'
 
@@ -17,6 +17,8 @@ export interface CommandContext {
   readonly release: RenderedRelease
   readonly options: SourceOptions & { readonly otherFlags?: readonly string[] | undefined }
   readonly secrets: Secrets
+  /** A plain check does not report the finding, because it takes a comparison of two renders. */
+  readonly needsSearch: boolean
 }
 
 /** Stands for the values of a HelmRelease or an Application, which are in no file that Helm could read. */
@@ -99,7 +101,11 @@ function triggerOf(context: CommandContext, candidate: Candidate): Trigger {
     flags: commandText([...flag('release', [candidate.releaseName]), ...changeWords(candidate)]),
     commands: {
       helm: commandText(helmWords(context, candidate)),
-      kubefold: commandText(kubefoldWords(context, candidate)),
+      kubefold: commandText(
+        context.needsSearch
+          ? [...kubefoldWords(context, UNCHANGED), '--search-values']
+          : kubefoldWords(context, candidate),
+      ),
     },
   }
 }

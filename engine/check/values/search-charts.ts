@@ -2,7 +2,8 @@
 import { equalJson } from '../../api/equal.ts'
 import { lazy } from '../../std/cache.ts'
 import { annotationFinder } from '../accept/ignores.ts'
-import type { ApplicationOptions } from '../application.ts'
+import { ruleNameOf, SIMULATION_RULES } from '../accept/rules.ts'
+import { type ApplicationOptions, checkApplication } from '../application.ts'
 import { neighbourhoodFinder } from '../applications.ts'
 import { knownAmong } from '../changes/known-findings.ts'
 import { pairApplications } from '../changes/select/pairs.ts'
@@ -14,7 +15,7 @@ import type { Revision } from '../revision.ts'
 import type { RunOptions } from '../run.ts'
 import { maskResult } from '../secrets/mask-results.ts'
 import { secretsOf } from '../secrets/secrets.ts'
-import type { Application } from '../sources/application.ts'
+import type { Application, Loaded } from '../sources/application.ts'
 import { join } from '../sources/paths.ts'
 import { startOf } from '../sources/positions.ts'
 import { withCommands } from './commands.ts'
@@ -81,6 +82,18 @@ function trialsFor({ application, options }: Target, isStatic: boolean): Trials 
   return trialsOf(renderer, judgeOf(application, renderer, { ...options(), isStatic }))
 }
 
+/** Whether a plain check of these manifests has the finding too. */
+function isPlainFinding({ application, options }: Target, loaded: Loaded, finding: Finding): boolean {
+  const { manifests, findings } = loaded
+  const rule = ruleNameOf(finding)
+  if (rule === 'invalid-manifest' || SIMULATION_RULES.includes(rule)) return true
+  const plain = checkApplication(
+    { ...application, manifests, findings, delivery: undefined },
+    { ...options(), isStatic: true },
+  )
+  return plain.findings.some((one) => one.object === finding.object && ruleNameOf(one) === rule)
+}
+
 /** The Secrets and the annotations that only the candidate renders count too. */
 function findingsOf(target: Target, bugs: readonly Bug[], options: RunOptions): readonly Finding[] {
   const { application, before } = target
@@ -89,9 +102,16 @@ function findingsOf(target: Target, bugs: readonly Bug[], options: RunOptions): 
   const renderer = application.release!.renderer()
   return mergedBugs(bugs).map(({ parts, failure }): Finding | AcceptedFinding => {
     const candidate = candidateOf(parts)
-    const { manifests } = renderer.render(candidate)
+    const rendered = renderer.render(candidate)
+    const { manifests } = rendered
     const secrets = secretsOf(manifests, target.options().secrets)
-    const context = { application, release: application.release!, options, secrets }
+    const context = {
+      application,
+      release: application.release!,
+      options,
+      secrets,
+      needsSearch: !isPlainFinding(target, rendered, failure.finding),
+    }
     const finding = withCommands(context, candidate, maskResult(failure.finding, secrets))
     const [annotation] = annotationFinder(manifests, [])(finding)
     if (annotation) return { ...finding, acceptedBy: 'annotation', reason: annotation.reason }
