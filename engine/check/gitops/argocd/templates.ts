@@ -49,7 +49,7 @@ function goTemplates(spec: Field): (text: string, parameters: JsonObject) => str
   const all = withHelmCosts({
     ...PURE_FUNCTIONS,
     ...dateFunctions(() => RENDER_TIME),
-    ...randomFunctions(drawForSeed(1), RENDER_TIME),
+    ...randomFunctions(drawForSeed(1), RENDER_TIME, { draws: 0 }),
     ...comparingFunctions(meter.steps),
     ...functions({ 'normalize(string) string': normalized, 'slugify(...any) string': slugify }),
   })
