@@ -1,7 +1,7 @@
 /** Reuses the output of a template in later renders of a chart, for as long as everything that the template read is the same. */
 import { type BranchObserver, execute, type TemplateSet } from '../../lang/go-template/execute.ts'
 import type { Control, Definition } from '../../lang/go-template/parser.ts'
-import { matchesTrace, type ReadTrace, traceReads } from '../../lang/go-template/read-trace.ts'
+import { type ReadTrace, replayTrace, traceReads } from '../../lang/go-template/read-trace.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { type Cache, optimizationsEnabled, sizedCache } from '../../std/cache.ts'
 import type { DrawCounter } from '../functions/random.ts'
@@ -89,7 +89,7 @@ export function templateRunner(
         one.files === files &&
         (one.draws === 0 || one.firstDraw === counter.draws) &&
         steps.spent + one.steps <= steps.limit.max &&
-        matchesTrace(scope, one.trace),
+        replayTrace(scope, one.trace),
     )
     if (!known) {
       const { trace, ...output } = executeTraced(set, path, scope, counter)

@@ -1,6 +1,6 @@
 /**
  * Records what a template reads from its data. A template is deterministic, so if other data gives the same answer to each read,
- * the template would print the same text.
+ * the template would print the same text. Assignments of scalars are recorded too, and repeated.
  *
  * The template runs on views (proxies) of the maps and lists. A view belongs to the path by which it was reached, so the trace also
  * holds for reads by functions, by `include` and by `tpl`, and for data that an earlier template has changed.
@@ -16,6 +16,7 @@ type Container = Record<PropertyKey, unknown>
 type Read = { readonly from: number } & (
   | { readonly is: 'keys'; readonly keys: readonly PropertyKey[] }
   | { readonly is: 'entry'; readonly key: PropertyKey; readonly found: unknown }
+  | { readonly is: 'assignment'; readonly key: string; readonly value: unknown }
   | { readonly is: 'call'; readonly name: string; readonly args: readonly never[]; readonly found: unknown }
 )
 
@@ -58,6 +59,8 @@ interface Recorder {
   /** Undefined once the trace has ended or has been given up. */
   reads: Read[] | undefined
   containers: number
+  /** Two paths may lead to one map, so after any write every read is recorded anew. */
+  writes: number
 }
 
 function record(recorder: Recorder, read: Read): void {
@@ -90,18 +93,21 @@ function tracedMethods(recorder: Recorder, from: number, methods: Functions): Fu
 
 function viewOf(recorder: Recorder, target: Container): Container {
   const from = recorder.containers++
-  const seen = new Map<PropertyKey, { readonly found: unknown; readonly result: unknown }>()
-  let [isListed, methods] = [false, undefined as Functions | undefined]
+  const seen = new Map<PropertyKey, { readonly writes: number; readonly result: unknown }>()
+  let [listedAt, methods] = [-1, undefined as Functions | undefined]
   const read = (key: PropertyKey): unknown => {
-    const [found, known] = [entryOf(target, key), seen.get(key)]
-    if (known && Object.is(known.found, found)) return known.result
+    const known = seen.get(key)
+    if (known?.writes === recorder.writes) return known.result
+    const found = entryOf(target, key)
     record(recorder, { from, is: 'entry', key, found: summaryOf(found) })
     const result = found === ABSENT ? target[key] : wrapped(recorder, found)
-    seen.set(key, { found, result })
+    seen.set(key, { writes: recorder.writes, result })
     return result
   }
-  const write = (change: () => void): boolean => {
-    recorder.reads = undefined
+  const write = (change: () => void, assignment?: Read): boolean => {
+    if (assignment) record(recorder, assignment)
+    else recorder.reads = undefined
+    recorder.writes++
     change()
     return true
   }
@@ -118,16 +124,20 @@ function viewOf(recorder: Recorder, target: Container): Container {
       return key in target
     },
     getOwnPropertyDescriptor: (_, key) => {
-      if (!isListed) read(key)
+      if (listedAt !== recorder.writes) read(key)
       return Reflect.getOwnPropertyDescriptor(target, key)
     },
     ownKeys: () => {
       const keys = Reflect.ownKeys(target)
-      if (!isListed) record(recorder, { from, is: 'keys', keys })
-      isListed = true
+      if (listedAt !== recorder.writes) record(recorder, { from, is: 'keys', keys })
+      listedAt = recorder.writes
       return keys
     },
-    set: (_, key, value) => write(() => setOwn(target, key as string, value)),
+    set: (_, key, value) =>
+      write(
+        () => setOwn(target, key as string, value),
+        isContainer(value) ? undefined : { from, is: 'assignment', key: key as string, value },
+      ),
     defineProperty: (_, key, descriptor) => write(() => Object.defineProperty(target, key, descriptor)),
     deleteProperty: (_, key) => write(() => delete target[key]),
   })
@@ -136,12 +146,12 @@ function viewOf(recorder: Recorder, target: Container): Container {
 
 export interface Traced<Result> {
   readonly result: Result
-  /** Undefined if `run` changed the data, which a trace cannot repeat. */
+  /** Undefined if `run` deleted a key, or stored a map or list. A trace cannot repeat that. */
   readonly trace: ReadTrace | undefined
 }
 
 export function traceReads<Result>(data: ValueMap, run: (view: Value) => Result): Traced<Result> {
-  const recorder: Recorder = { reads: [], containers: 0 }
+  const recorder: Recorder = { reads: [], containers: 0, writes: 0 }
   const result = run(viewOf(recorder, data as Container) as ValueMap)
   const trace = recorder.reads
   recorder.reads = undefined
@@ -161,13 +171,19 @@ function hasKeys(container: Container, keys: readonly PropertyKey[]): boolean {
 const isSameScalar = (value: unknown, expected: unknown): boolean =>
   isInt(value) && isInt(expected) ? exactInteger(value) === exactInteger(expected) : Object.is(value, expected)
 
-/** Repeats the reads on other data until one has another answer. Until then, it calls the methods that the template would call. */
-export function matchesTrace(data: ValueMap, trace: ReadTrace): boolean {
+type Overwritten = readonly [container: Container, key: string, value: unknown]
+
+function followTrace(data: ValueMap, trace: ReadTrace, overwritten: Overwritten[]): boolean {
   const containers = [data as Container]
   for (const read of trace) {
     const container = containers[read.from]!
     if (read.is === 'keys') {
       if (!hasKeys(container, read.keys)) return false
+      continue
+    }
+    if (read.is === 'assignment') {
+      overwritten.push([container, read.key, entryOf(container, read.key)])
+      setOwn(container, read.key, read.value)
       continue
     }
     const value = read.is === 'entry' ? entryOf(container, read.key) : callMethod(container, read.name, read.args)
@@ -177,4 +193,17 @@ export function matchesTrace(data: ValueMap, trace: ReadTrace): boolean {
     else return false
   }
   return true
+}
+
+/**
+ * Repeats a trace on other data, which calls the methods that the template would call. If a read has another answer, returns false
+ * and leaves the data as it was.
+ */
+export function replayTrace(data: ValueMap, trace: ReadTrace): boolean {
+  const overwritten: Overwritten[] = []
+  if (followTrace(data, trace, overwritten)) return true
+  for (const [container, key, value] of overwritten.toReversed())
+    if (value === ABSENT) delete container[key]
+    else setOwn(container, key, value)
+  return false
 }
