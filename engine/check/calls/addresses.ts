@@ -26,7 +26,7 @@ const SCHEMES: ReadonlyMap<string, number | undefined> = new Map([
 
 /** Keys of addresses that a program listens on, announces, accepts, bypasses or hands to a browser, and of values that are no addresses. */
 const NOT_A_TARGET =
-  /no_?proxy|origin|allow|trusted|whitelist|cors|audience|issuer|listen|bind|advertis|announce|redirect|callback|public|react_app|^vite_|(?:external|root|site).?ur[il]|virtual.?host|server_name|header|referr?er|image|version|regex|pattern|xmlns|(?:^|[_.-])(?:sans?|cn|tag|user|password)$/i
+  /no_?proxy|origin|allow|trusted|whitelist|cors|audience|issuer|listen|bind|advertis|announce|redirect|callback|public|react_app|^vite_|(?:external|root|site).?ur[il]|virtual.?host|server_name|header|referr?er|regex|pattern|xmlns|(?:^|[_.-])(?:sans?|cn|tag|user|password|version|domain)$|image$/i
 
 const TARGET_SUFFIX =
   /[_.-]?(?:host(?:_?name)?|server|addr(?:ess)?(?:es)?|ur[il]|endpoint|broker|upstream|backend|target|dsn|node|peer|seed)s?$/i
@@ -81,7 +81,8 @@ function addressesOf({ key, value, isAssigned }: Field): readonly Address[] {
   return plain.split(',').flatMap((item): readonly Address[] => {
     const address = hostAndPort(item.replace(/^\d+@/, '').replace(/(:\d+)(?:\/.*|:\d+)$/, '$1'))
     if (!address) return []
-    if (address.port === undefined) return isAssigned && HOST_KEY.test(key) ? [address] : []
+    const isHost = HOST_KEY.test(key) || /\.[^.]+\.svc(?:\.|$)/.test(address.host)
+    if (address.port === undefined) return isAssigned && isHost ? [address] : []
     if (isTarget || isQualified(address.host)) return [address]
     return address.port >= MIN_GUESSED_PORT ? [{ ...address, isGuess: true }] : []
   })

@@ -64,6 +64,10 @@ describe('addresses', () => {
     [{ A: 'Server=tcp:ms,1433;Database=shop' }, 'ms:1433'],
     [{ KAFKA_BROKERS: 'a:9092, b:9092', VOTERS: '0@k-0.k:9093' }, 'a:9092 b:9092 k-0.k:9093'],
     [{ DB_HOST: 'db', DB_PORT: '5432', PGHOST: 'pg', REDIS_HOST: 'redis', PORT: '80' }, 'db:5432 pg redis'],
+    [
+      { IMAGE_API: 'http://echo/message', CONVERSION: 'a.shop.svc', SUFFIX: 'shop.svc.cluster.local' },
+      'echo:80 a.shop.svc',
+    ],
     [{ ES_HOST: 'http://es', ES_PORT: '9200' }, 'es:9200'],
     [{ NAME: 'api', URL: 'http://$(NAME):81/v1', LATER: 'http://$(UNSET):80', P: 'http://b:$(UNSET)' }, 'api:81 b'],
     [{ JAVA_OPTS: '-Xmx1g -Ddb.host=db -Ddb.port=5432' }, 'db:5432'],

@@ -13,9 +13,10 @@ export interface Field {
 /** Longer lines are data, such as minified code. */
 const MAX_LINE_LENGTH = 4000
 const MAX_LINES = 5000
+const MAX_FIELDS = 5000
 
 const COMMENT = /(?:^|\s)(?:#|\/\/\s).*|^\s*(?:;|\/\/|--\s|<!--|\/?\*\s).*/
-const MESSAGE = /\b(?:echo|printf|print|description|summary|message)\b[^;&|]*/g
+const MESSAGE = /(?<=^|[\s;&|("'])(?:echo|printf|(?:description|summary|message)"?:)\s[^;&|]*/g
 const SUBSTITUTION = /\$\{[^{}]*\}|\{\{[^{}]*\}\}|\$\([\w.-]*\)|%\(\w*\)s|<[\w -]*>|\{\w*\}/g
 
 /** Commands that take a host and a port as separate words. */
@@ -44,6 +45,7 @@ export function fieldsIn(text: string, outerKey: string): readonly Field[] {
   const fields: Field[] = []
   let key = outerKey
   for (const [index, line] of text.split('\n', MAX_LINES).entries()) {
+    if (fields.length >= MAX_FIELDS) break
     const words = line.length > MAX_LINE_LENGTH ? [] : wordsOf(line)
     let isAssigned = words.length === 1 && !text.trim().includes('\n')
     for (const [position, word] of words.entries()) {
