@@ -45,14 +45,15 @@ export function needsBlankValue(trial: Trial): boolean {
   // A value such as `existingSecret` replaces a part of the chart, so it hides a bug in that part.
   const isReplacement = (path: ValuePath): boolean => /^(?:existing|custom|extra)/.test(path.at(-1)!)
   const isSwitchedOff = trial.candidate.settings.some(({ value }) => value === false)
-  return [...blanks.filter(([path]) => isNamed(path)), ...blanks.filter(([path]) => !isNamed(path))]
+  const companions = [...blanks.filter(([path]) => isNamed(path)), ...blanks.filter(([path]) => !isNamed(path))]
     .filter(([path]) => isRejection || isSwitchedOff || !isReplacement(path))
     .slice(0, MAX_COMPANIONS)
-    .some(([path, blank]) =>
-      fillingsFor(blank).some((value) =>
-        isCuredBy(trial, adding(trial.candidate, { path, value, origin: 'generated' }), fieldIn(trial.failure.finding)),
-      ),
-    )
+    .map(([path, blank]) => fillingsFor(blank).map((value): Setting => ({ path, value, origin: 'generated' })))
+  // A certificate needs its key too, so the strings are also filled together.
+  const strings = companions.flatMap(([first]) => (typeof first!.value === 'string' ? first! : []))
+  return [...companions.flat().map((one) => [one]), strings].some((settings) =>
+    isCuredBy(trial, adding(trial.candidate, ...settings), fieldIn(trial.failure.finding)),
+  )
 }
 
 const isFeatureSwitch = (path: ValuePath): boolean => FEATURE_SWITCHES.includes(path.at(-1)!)
@@ -66,7 +67,7 @@ export const needsOtherSwitch = (trial: Trial): boolean =>
 
 /** The last keys of a switch that only decides whether the chart creates an object. */
 const CREATES_OBJECT =
-  /(?:^|\.)(?:create|install)\w*$|(?:^|\.)(?:\w*(?:service|secret|configmap|serviceaccount|role|rolebinding|rbac|crds?)|cm|config)(?:\.enabled?)?$/i
+  /(?:^|\.)(?:create|install|(?:auto)?generate|manage)\w*$|(?:^|\.)(?:\w*(?:service|secret|configmap|serviceaccount|role|rolebinding|rbac|crds?)|cm|config)(?:\.enabled?)?$/i
 
 /** The candidate switches off an object or a component that the user would then supply. */
 export function switchesOffTarget({ candidate, failure, values }: Trial): boolean {
@@ -75,3 +76,16 @@ export function switchesOffTarget({ candidate, failure, values }: Trial): boolea
   const isAboutConnection = /address|call|connection|not-ready|permission/.test(ruleNameOf(failure.finding))
   return off.some(({ path }) => isAboutConnection || CREATES_OBJECT.test(path.join('.')))
 }
+
+export const switchesOffRbac = ({ candidate }: Trial): boolean =>
+  candidate.settings.some(
+    ({ path, value }) => value === false && /(?:^|\.)rbac\.(?:create|enabled)$/i.test(path.join('.')),
+  )
+
+/** A Pod in the node's network resolves Services only with this policy, and the chart has a value for it. */
+export const needsDnsPolicy = (trial: Trial): boolean =>
+  valuesNear(trial, 1)
+    .filter(([path]) => /dnsPolicy$/i.test(path.at(-1)!))
+    .some(([path]) =>
+      isCuredBy(trial, adding(trial.candidate, { path, value: 'ClusterFirstWithHostNet', origin: 'chart' })),
+    )

@@ -51,12 +51,15 @@ function originOf(finding: Finding, manifests: readonly Manifest[]): string {
   return hasOwnLine ? `${finding.place.file}:${finding.place.line}` : finding.place.file
 }
 
+/** One template often renders any kind of workload, and repeats a mistake in each probe. */
+const INTERCHANGEABLE = /\b(?:Deployment|StatefulSet|DaemonSet|(?:startup|liveness|readiness)Probe)\b/g
+
 export function failureOf(finding: Finding, manifests: readonly Manifest[]): Failure {
   const rule = ruleNameOf(finding)
   const isLowered = finding.severity === 'error' && !REFUSALS.has(rule)
   const pattern = rule === 'ignored-value' ? finding.message : patternOf(finding.message)
   return {
-    key: `${rule} ${originOf(finding, manifests)} ${pattern}`,
+    key: `${rule} ${originOf(finding, manifests)} ${pattern}`.replace(INTERCHANGEABLE, ''),
     finding: isLowered ? { ...finding, severity: 'warning' } : finding,
   }
 }

@@ -115,6 +115,14 @@ describe('a generated value', () => {
     ['has the wrong shape', web(block(8)), 'x', 'values'],
     ['is indented wrongly', web(block(4)), [{ name: 'B' }], 'chart'],
     ['names an object', web('envFrom: [{configMapRef: {name: {{ .Values.v | default "base" }} }}]'), 'mine', 'values'],
+    ['is an incomplete item', web('ports: {{ toJson .Values.v }}'), [{ name: 'x' }], 'values'],
+    ['needs quotes', configMap('a', '\n  a: x{{ .Values.v }}'), 'a: b', 'chart'],
+    [
+      'is invalid even in quotes',
+      `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: s\n  labels:\n    a: {{ .Values.v | default "a" }}`,
+      'a: b',
+      'values',
+    ],
     ['lacks a field', '{{ range .Values.v }}{{ .a.b }}{{ end }}', [{ name: 'x' }], 'values'],
     ['hides the root context', '{{ range .Values.v }}{{ .Values.a }}{{ end }}', [{ name: 'x' }], 'chart'],
   ])('that %s', (_, template, value, expected) => {

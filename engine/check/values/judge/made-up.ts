@@ -85,7 +85,8 @@ export function rejectsOwnValue(trial: Trial): boolean {
     return true
   const holdsSetting = (map: JsonValue | undefined): boolean =>
     isMap(map) && candidate.settings.some((one) => jsonEquals(jsonAtPath(map, one.path.at(-1)!), one.value))
-  return CONFLICT.test(message) && [parent, value].some(holdsSetting)
+  const isOwnField = chosenIn(trial).some(({ path }) => path.at(-1) === fieldIn(failure.finding).at(-1))
+  return CONFLICT.test(message) && (isOwnField || [parent, value].some(holdsSetting))
 }
 
 const MIN_NAME_LENGTH = 3
@@ -113,7 +114,7 @@ export const isInconsistent = (trial: Trial): boolean =>
 
 /** The field is required for a mode that the candidate chose, or it holds an address that the candidate chose. */
 export const followsFromChoice = (trial: Trial): boolean =>
-  /Required value|provided IP/.test(trial.failure.finding.message) && namesOwnValue(trial)
+  /Required value|provided IP|^namespaces /.test(trial.failure.finding.message) && namesOwnValue(trial)
 
 /** The candidate removes a default that other values rely on. A template that then writes invalid YAML is still wrong. */
 export function removesDefault({ candidate, failure: { finding }, values }: Trial): boolean {
@@ -121,7 +122,7 @@ export function removesDefault({ candidate, failure: { finding }, values }: Tria
     ({ path, value }) => isBlank(value) && !isBlank(jsonAtPath(values, ...path)),
   )
   if (finding.rule === 'helm-render') return removed.length > 0 && TYPE_ERROR.test(finding.message)
-  return removed.length > 0 && unknownFieldIn(finding.message) === undefined
+  return removed.some(({ value }) => value === null || unknownFieldIn(finding.message) === undefined)
 }
 
 /** The entries that the API server takes for duplicates are two of the candidate's own. */
@@ -143,3 +144,18 @@ export const suppliesObjects = (trial: Trial): boolean =>
     .some((part) =>
       typeof part === 'string' ? /^kind: /m.test(part) : isMap(part) && 'kind' in part && 'metadata' in part,
     )
+
+/** The rules of a NetworkPolicy are the candidate's own. */
+export const suppliesPolicy = (trial: Trial): boolean =>
+  /NetworkPolic/.test(`${trial.failure.finding.object} ${trial.failure.finding.message}`) &&
+  chosenIn(trial).some(({ path, value }) => isStructure(value) && /networkPolic/i.test(path.join()))
+
+/** A string breaks the YAML because the template does not quote it, but its field would not accept it in quotes either. */
+export function isInvalidInQuotes({ candidate, render, failuresOf }: Trial): boolean {
+  return candidate.settings
+    .filter(({ value, origin }) => origin === 'generated' && typeof value === 'string')
+    .map((setting) => replacing(candidate, setting, JSON.stringify(setting.value)))
+    .some(
+      (quoted) => !render(quoted).hasFailed && failuresOf(quoted).some(({ finding }) => finding.severity === 'error'),
+    )
+}

@@ -1,16 +1,18 @@
 /** Decides whether a maintainer would fix a failure, or would tell the user to choose other values. */
 import { ruleNameOf } from '../../accept/rules.ts'
-import { needsBlankValue, needsOtherSwitch, switchesOffTarget } from './companions.ts'
+import { needsBlankValue, needsDnsPolicy, needsOtherSwitch, switchesOffRbac, switchesOffTarget } from './companions.ts'
 import {
   followsFromChoice,
   hasBetterValue,
   hasWrongStructure,
   isInconsistent,
+  isInvalidInQuotes,
   namesOwnValue,
   rejectsOwnValue,
   removesDefault,
   repeatsOwnValue,
   suppliesObjects,
+  suppliesPolicy,
 } from './made-up.ts'
 import type { Trial } from './trial.ts'
 
@@ -31,6 +33,7 @@ const FOR_REJECTIONS: readonly Excuse[] = [
 ]
 
 const FOR_LINTS: readonly Excuse[] = [
+  suppliesPolicy,
   suppliesObjects,
   removesDefault,
   namesOwnValue,
@@ -64,9 +67,9 @@ const NEED_FEATURE = [
 const EXCUSES: ReadonlyMap<string, readonly Excuse[]> = new Map<string, readonly Excuse[]>([
   ...NEED_CONTENT.map((rule) => [rule, [...FOR_LINTS, needsBlankValue]] as const),
   ...NEED_FEATURE.map((rule) => [rule, [...FOR_LINTS, needsOtherSwitch]] as const),
-  // The lint is silent if the chart leaves all roles to the user.
-  ['unreadable-custom-resources', [removesDefault]],
-  ['helm-render', [removesDefault, hasWrongStructure, hasBetterValue, needsBlankValue]],
+  ['unreadable-custom-resources', [removesDefault, switchesOffRbac]],
+  ['unknown-service-address', [...FOR_LINTS, needsDnsPolicy]],
+  ['helm-render', [removesDefault, hasWrongStructure, isInvalidInQuotes, hasBetterValue, needsBlankValue]],
   ['invalid-manifest', FOR_REJECTIONS],
   ['not-in-version', FOR_REJECTIONS],
   ['unknown-field', FOR_REJECTIONS],
@@ -74,9 +77,9 @@ const EXCUSES: ReadonlyMap<string, readonly Excuse[]> = new Map<string, readonly
   ['duplicate-key', [namesOwnValue, hasBetterValue]],
   ['api-warning', FOR_REJECTIONS],
   ['unknown-kind', [isForOlderClusters, suppliesObjects, namesOwnValue]],
-  ['duplicate-object', [suppliesObjects, hasBetterValue]],
+  ['duplicate-object', [removesDefault, suppliesObjects, hasBetterValue]],
   ['ignored-value', []],
-  ['namespace-override', []],
+  ['namespace-override', [suppliesObjects]],
 ])
 
 export function isChartsFault(trial: Trial): boolean {
