@@ -116,7 +116,7 @@ describe('a generated value', () => {
     ['is indented wrongly', web(block(4)), [{ name: 'B' }], 'chart'],
     ['names an object', web('envFrom: [{configMapRef: {name: {{ .Values.v | default "base" }} }}]'), 'mine', 'values'],
     ['is an incomplete item', web('ports: {{ toJson .Values.v }}'), [{ name: 'x' }], 'values'],
-    ['needs quotes', configMap('a', '\n  a: x{{ .Values.v }}'), 'a: b', 'chart'],
+    ['needs quotes', configMap('a', '\n  a: {{ .Values.v | default "a" }}'), 'a: b', 'chart'],
     [
       'is invalid even in quotes',
       `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: s\n  labels:\n    a: {{ .Values.v | default "a" }}`,

@@ -24,7 +24,10 @@ export function hasBetterValue(trial: Trial): boolean {
   const isMalformed =
     failure.finding.rule === 'helm-render' || /cannot unmarshal (?:array|object|string)/.test(failure.finding.message)
   return candidate.settings.some((setting) => {
-    const shapes = isMalformed && setting.origin === 'generated' ? otherShapes(setting.value) : []
+    const needsQuotes = (): boolean =>
+      typeof setting.value === 'string' &&
+      isCuredBy(trial, replacing(candidate, setting, JSON.stringify(setting.value)))
+    const shapes = isMalformed && setting.origin === 'generated' && !needsQuotes() ? otherShapes(setting.value) : []
     return [...(setting.alternatives ?? []), ...shapes]
       .map((value) => replacing(candidate, setting, value))
       .some((other) => isCuredBy(trial, other) && !isSameOutput(render(other), render(without(candidate, setting))))
