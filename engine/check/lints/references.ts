@@ -9,6 +9,7 @@ import {
   missingScaleTargets,
   missingWebhookServices,
 } from './references/checks.ts'
+import { internalExternalUrl } from './references/external-url.ts'
 import { unknownMonitorPorts } from './references/ports.ts'
 import { emptySelector } from './references/selectors.ts'
 
@@ -29,6 +30,14 @@ export const REFERENCES: Lints = {
     fix: "Name an existing Gateway and listener in parentRefs. The namespace defaults to the route's own.",
     field: 'spec.parentRefs',
     check: missingParents,
+  },
+  'internal-external-url': {
+    subject: 'CustomResource',
+    description: 'A route publishes a Prometheus or an Alertmanager whose externalUrl is the name of a Service.',
+    why: 'The links in alerts and notifications lead to an address that browsers cannot resolve.',
+    fix: 'Set spec.externalUrl to the address of the route.',
+    field: 'spec.externalUrl',
+    check: internalExternalUrl,
   },
   'monitor-selects-nothing': {
     subject: 'CustomResource',

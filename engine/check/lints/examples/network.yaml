@@ -325,3 +325,22 @@ kind: HTTPRoute
 metadata: {name: web}
 spec:
   rules: [{backendRefs: [{name: web, port: 80}]}]
+### internal-external-url
+apiVersion: monitoring.coreos.com/v1
+kind: Alertmanager
+metadata: {name: main}
+spec:
+  externalUrl: http://alerts.default:9093 # fix: externalUrl: https://alerts.example
+---
+apiVersion: v1
+kind: Service
+metadata: {name: alerts}
+spec: {selector: {alertmanager: main}, ports: [{port: 9093}]}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: alerts}
+spec:
+  parentRefs: [{name: public}]
+  hostnames: [alerts.example]
+  rules: [{backendRefs: [{name: alerts, port: 9093}]}]

@@ -6,9 +6,10 @@ import { memoize } from '../../../std/cache.ts'
 import { generatedObjects } from '../../cluster/generated-objects.ts'
 import { isAlwaysPresent } from '../../cluster/missing-objects.ts'
 import { possibleCreator } from '../../cluster/operators.ts'
-import { isDefaultRole } from '../../graph/built-in-edges.ts'
+import { isDefaultRole, specOf } from '../../graph/built-in-edges.ts'
 import { type NamedEdge, type Purpose, type Target, targetTitle } from '../../graph/edge.ts'
 import { edgesOf, isNamed, namedEdgesOf } from '../../graph/edges.ts'
+import { textAt } from '../../graph/fields.ts'
 import { isOfKind, labelsOf, scopeOf } from '../../graph/lookup.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -84,6 +85,17 @@ function renamed(scene: Scene, { target, purpose }: NamedEdge): Evidence | undef
 /** Users supply these to a chart, under a name that the chart proposes. */
 const SUPPLIED_BY_USERS = /^(?:Secret|Gateway|ClusterIssuer|.*Store)$/
 
+/** Many StatefulSets need no DNS names, and name a Service that nobody meant to create. A headless one for their Pods shows the intent. */
+function headlessService(scene: Scene, { from, target }: NamedEdge): Evidence | undefined {
+  const { own } = viewOf(scene)
+  const meant = own
+    .siblings(target)
+    .find(
+      (one) => textAt(specOf(one), 'clusterIP') === 'None' && own.podsOf(one).some(({ manifest }) => manifest === from),
+    )
+  return meant && { fix: `Did you mean "${nameOf(meant)}"?` }
+}
+
 function sameRelease(scene: Scene, { from, target }: NamedEdge): Evidence | undefined {
   const { own, inventory } = viewOf(scene)
   if (!scene.isRelease || SUPPLIED_BY_USERS.test(target.kind) || inventory.workloads.length === 0) return undefined
@@ -136,6 +148,10 @@ function evidenceOf(scene: IndexedScene, edge: NamedEdge): Evidence | undefined 
   const isCertain = target.kind === 'Service' && lacksService(scene, target.namespace, target.name)
   const isOpen = !isCertain && (hasUnseenObjects(scene, target.namespace) || mayBeCreated(scene, edge))
   if (isOpen) return misspelling(scene, edge) ?? (edge.purpose === 'parent' ? namesake(scene, edge) : undefined)
+  if (edge.purpose === 'governing-service')
+    return (
+      misspelling(scene, edge) ?? namesake(scene, edge) ?? headlessService(scene, edge) ?? describedCluster(scene, edge)
+    )
   return (
     misspelling(scene, edge) ??
     namesake(scene, edge) ??

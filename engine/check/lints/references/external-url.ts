@@ -1,0 +1,42 @@
+/**
+ * Compares the address that Prometheus and Alertmanager put into their links with the route at which users reach them.
+ *
+ * Upstream: the CRDs of the Prometheus Operator (spec.externalUrl)
+ */
+import { specOf } from '../../graph/built-in-edges.ts'
+import type { NamedEdge } from '../../graph/edge.ts'
+import { namedEdgesOf, selectorEdgeOf } from '../../graph/edges.ts'
+import { partAt } from '../../graph/fields.ts'
+import { isMeshRoute } from '../../graph/routes.ts'
+import { groupOf, kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { Context, Result } from '../lint.ts'
+import { problemAt, viewOf } from './view.ts'
+
+/** By kind, the labels in which the operator puts the name of the resource on its Pods. */
+const NAME_LABELS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['Alertmanager', ['alertmanager']],
+  ['Prometheus', ['prometheus', 'operator.prometheus.io/name']],
+])
+
+export function internalExternalUrl(resource: Manifest, { scene }: Context): Result {
+  const labels = groupOf(resource) === 'monitoring.coreos.com' ? NAME_LABELS.get(kindOf(resource)) : undefined
+  const url = labels && partAt(specOf(resource), 'externalUrl')
+  if (!labels || !url) return undefined
+  const { own, inventory } = viewOf(scene)
+  const [, name = '', namespace] = /^https?:\/\/([^./:]+)\.([^./:]+)(?:\.svc[^/:]*)?(?:[:/]|$)/.exec(url.value) ?? []
+  if (namespace !== namespaceOf(resource) || own.find({ kind: 'Service', group: '', namespace, name }).length === 0)
+    return undefined
+  const selectsResource = (service: Manifest): boolean =>
+    labels.some((label) => selectorEdgeOf(service)?.selector.matchLabels?.[label] === nameOf(resource))
+  const isPublic = ({ from, target, entries: [entry] = [] }: NamedEdge): boolean =>
+    entry !== undefined &&
+    !entry.startsWith('*') &&
+    !isMeshRoute(from) &&
+    target.namespace === namespace &&
+    own.find(target).some(selectsResource)
+  const route = inventory.manifests.flatMap((one) => namedEdgesOf(one, 'backend')).find(isPublic)
+  if (!route) return undefined
+  const message = `spec.externalUrl (${url.value}) resolves only inside the cluster, although ${titleOf(route.from)} publishes it`
+  return problemAt(url.path, message, `Set it to the address of the route, such as https://${route.entries![0]}.`)
+}
