@@ -46,7 +46,10 @@ function namesake(scene: Scene, { from, target, purpose }: NamedEdge): Evidence 
     (one) =>
       isConfusable(kindOf(one), target.kind) && ['', target.namespace || namespaceOf(from)].includes(scopeOf(one)),
   )
-  if (confused) return { fix: `The input has a ${kindOf(confused)} of that name. Correct the kind in the reference.` }
+  // A Role and a ClusterRole often share a name, each with its own binding.
+  const isBound = confused && purpose === 'role' && referencedIn(scene).has(`${purpose} ${titleOf(confused)}`)
+  if (confused && !isBound)
+    return { fix: `The input has a ${kindOf(confused)} of that name. Correct the kind in the reference.` }
   const moved = others.find((one) => isOfKind(one, target) && isPlaced(scene, one))
   if (!moved || (!isPlaced(scene, from) && target.namespace === namespaceOf(from))) return undefined
   return {
