@@ -172,7 +172,7 @@ test.each([
   ['policy-selects-no-pods', 'It matches Pod default/web', [WEB, policy({}, OTHER)]],
   ['unknown-policy-port', 'Use port 8080.', [...APP, allowing({ port: 80 })]],
   ['unknown-policy-port', '8080 (UDP)', [...APP, allowing({ port: 8080, protocol: 'UDP' })]],
-  ['unknown-policy-port', 'port "www"', [...APP, allowing({ port: 'www' }, { port: 8080 })]],
+  ['unknown-policy-port', 'port "www"', [...APP, allowing({ port: 'www' })]],
   [
     'unknown-policy-port',
     'Use port 8080.',
@@ -211,6 +211,12 @@ test.each([
   ['service-selects-other-pods', 'a named target port', [WEB, service('http'), pod('worker')]],
   ['service-selects-other-pods', 'a canary', [...APP, pod('canary', { image: 'web:2' })]],
   ['unknown-policy-port', 'a spare number', [...APP, allowing({ port: 8080 }, { port: 9090 })]],
+  ['unknown-policy-port', 'a spare name', [...APP, allowing({ port: 'http' }, { port: 'https' })]],
+  [
+    'policy-selects-no-pods',
+    'Pods that are created at run time',
+    [pod('hub'), OPERATED, policy({ podSelector: { matchLabels: { ...LABELS, app: 'user' } } })],
+  ],
   ['blocked-port', 'a range', [...APP, allowing({ port: 8000, endPort: 9000 }), backend()]],
   ['blocked-port', 'an egress policy', [...APP, policy({ policyTypes: ['Egress'] }), backend()]],
   [

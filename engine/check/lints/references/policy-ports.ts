@@ -145,7 +145,7 @@ function servedPorts(
     })
 }
 
-/** Allowing a spare port is harmless, so a number is only reported while a port that the Pods use is closed. */
+/** Allowing a spare port is harmless, so it is only reported while a port that the Pods use is closed. */
 function unknownPort(
   scene: Scene,
   workloads: readonly Workload[],
@@ -160,8 +160,10 @@ function unknownPort(
   const declared = workloads.flatMap((workload) =>
     containerPortsOf(workload).map((one) => ({ workload, port: one, front: 0 })),
   )
-  const closed = (served.length > 0 ? served : declared).filter((one) => isClosed(one.workload, one.port))
-  if (closed.length === 0 && typeof port === 'number') return []
+  const closed = (served.length > 0 && typeof port === 'number' ? served : declared).filter((one) =>
+    isClosed(one.workload, one.port),
+  )
+  if (closed.length === 0) return []
   const meant = closed.find(({ front }) => front === port)?.port
   const message = `a rule allows port ${JSON.stringify(port)} (${protocol}), which no Pod of ${joinNames(workloads.map(({ manifest }) => titleOf(manifest)))} has`
   const details = [`The Pods declare ${joinNames(unique(declared.map((one) => portText(one.port)))) || 'no ports'}.`]

@@ -59,8 +59,11 @@ function nearlyMatched(scene: Scene, edge: SelectorEdge): Evidence | undefined {
   const [closest] = candidates
   if (!closest) return undefined
   const namesRelease = wanted.some(([key, value]) => RELEASE_LABELS.includes(key) && closest.labels[key] === value)
-  if (scene.isRelease && namesRelease) return differenceTo(closest, edge)
-  if (possibleCreator(inventory, kind === 'Pod' ? 'pods' : 'services')) return undefined
+  const hasCreator = possibleCreator(inventory, kind === 'Pod' ? 'pods' : 'services') !== undefined
+  // The Pods that a workload creates at run time often get the labels of its release.
+  const isOwn = !hasCreator || kind === 'Service' || hasSameName(closest) === 1
+  if (scene.isRelease && namesRelease && isOwn) return differenceTo(closest, edge)
+  if (hasCreator) return undefined
   const meant = candidates.find(hasSameName) ?? (scene.isRelease && matching(closest) > 0 ? closest : undefined)
   return meant && differenceTo(meant, edge)
 }
