@@ -45,7 +45,8 @@ const OPERATED = object('example.com/v1', 'Database', 'db')
 
 const GATEWAY_API = 'gateway.networking.k8s.io/v1'
 const route = (spec) => object(GATEWAY_API, 'HTTPRoute', 'web', { spec })
-const backend = (reference = {}) => route({ rules: [{ backendRefs: [{ name: 'web', port: 80, ...reference }] }] })
+const backend = (reference = {}) =>
+  route({ parentRefs: [{ name: 'edge' }], rules: [{ backendRefs: [{ name: 'web', port: 80, ...reference }] }] })
 const gateway = (listener, metadata = {}) =>
   object(
     GATEWAY_API,
