@@ -1,6 +1,6 @@
 /**
  * The schemas that kubefold ships for well-known operators. `scripts/generate/operator-schemas.ts` writes their table, and a type is
- * parsed when it is first needed. Only `run.ts` imports this file, so the course does not download it.
+ * parsed when it is first needed. Only `run.ts` and its values search import this file, so the course does not download it.
  *
  * An entry of the table is a JSON list of allowed strings, or an object with one token for each field: `name:TYPE`, or `name!:TYPE` if it
  * is required. TYPE is a letter of `LEAVES`, `[TYPE` for a list, `{TYPE` for a map, or the index of an entry.

@@ -24,6 +24,7 @@ const LONG_RELEASE_NAME = 'a-release-with-the-longest-name-that-helm-will-accept
 const MAX_CHART_PACKS = 24
 /** Large random candidates try most pairs of values long before the list of pairs is reached. */
 const EARLY_RANDOM = 40
+const MIN_MASKED_GOALS = 10
 const MAX_PAIRS = 1000
 
 const isFill = ({ setting, node }: TemplateGoal): boolean => setting?.origin !== 'switch' && !isSet(node?.current)
@@ -33,6 +34,23 @@ const isSwitchOn = ({ setting }: TemplateGoal): boolean => setting?.value === tr
 function chartPacks(space: Space): readonly Settings[] {
   const goals = [...space.settings, ...space.branches].sort((a, b) => b.guards.length - a.guards.length)
   return pack(space, goals, MAX_CHART_PACKS, space.settings.filter(isFill))
+}
+
+/** A masking setting may only conflict with another one. What it guards is packed apart from the rest of the chart. */
+function maskedPacks(space: Space): readonly Settings[] {
+  const { root, masking } = space
+  const needed = (goal: TemplateGoal) => together(root, [goal]).filter((one) => masking.has(one))
+  const groups = groupBy([...space.settings, ...space.branches], (goal) =>
+    needed(goal)
+      .map(({ path }) => path.join('.'))
+      .join(),
+  )
+  return [...groups]
+    .filter(([key, goals]) => key !== '' && goals.length >= MIN_MASKED_GOALS)
+    .flatMap(([, goals]) => {
+      const allowed = needed(goals[0]!)
+      return pack({ ...space, masking: new Set([...masking].filter((one) => !allowed.includes(one))) }, goals, 3)
+    })
 }
 
 /** The first item of each list, then the second, and so on. */
@@ -95,12 +113,14 @@ export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates 
   const random = randomCandidates(space, seed)
   const inTemplates = byTemplate([...space.settings, ...space.branches])
   const [switched, packs] = [switchedOn(space), chartPacks(space)]
-  const large = [...switched, ...failing, ...packs]
+  const large = [...switched, ...failing, ...packs, ...maskedPacks(space)]
   const small = [
     ...singles.filter(({ setting }) => space.masking.has(setting!)).map((goal) => alone([goal])),
     ...interleaved([
       interleaved(byTemplate(switches)).map((goal) => alone([goal])),
-      interleaved(inTemplates.map((goals) => pack(space, goals, 3, goals.filter(isFill)))),
+      interleaved(
+        inTemplates.map((goals) => pack({ ...space, masking: start.masking }, goals, 3, goals.filter(isFill))),
+      ),
     ]),
     ...interleaved(byTemplate(switches).map(pairsOf)).slice(0, MAX_PAIRS).map(alone),
     ...singles.filter(isFill).map((goal) => alone([goal])),

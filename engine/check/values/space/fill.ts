@@ -165,6 +165,12 @@ const withItemName = <Item extends JsonValue | undefined>(item: Item, id: number
 export const withOneBudget = (value: JsonValue): JsonValue =>
   isMap(value) && value.minAvailable !== undefined ? withoutKey(value, 'maxUnavailable') : value
 
+/** A loop over a missing list renders, but leaves the key before it empty. */
+function isDispensable(node: ValueNode): boolean {
+  const kinds = node.uses.map(({ usage }) => usage.is)
+  return isOptional(node) && (kinds.includes('tested') || !kinds.includes('ranged'))
+}
+
 /** A value that is put together from what templates read below it. */
 export function assembled(node: ValueNode, id: number, detail: Detail): JsonValue | undefined {
   const item = node.children.get(ANY)
@@ -182,7 +188,7 @@ export function assembled(node: ValueNode, id: number, detail: Detail): JsonValu
     return (model === undefined ? isKeyed : isMap(model)) ? keyed(id, items) : isRepeated ? items.slice(1) : items
   }
   if (node.children.size === 0) return undefined
-  const wanted = [...node.children].filter(([, child]) => detail === 'full' || !isOptional(child))
+  const wanted = [...node.children].filter(([, child]) => detail === 'full' || !isDispensable(child))
   const entries = wanted.map(
     ([key, child]) => [key, formsOf(child, node.path.includes(ANY) ? id : child.id, detail)[0]] as const,
   )
@@ -192,7 +198,7 @@ export function assembled(node: ValueNode, id: number, detail: Detail): JsonValu
 /** A list with one item for each optional field, which reaches every arm of an `if` ... `else if` on those fields. */
 export function itemPerField(node: ValueNode, id: number): JsonValue | undefined {
   const item = node.children.get(ANY)
-  const optional = [...(item?.children ?? [])].filter(([key, child]) => key !== ANY && isOptional(child))
+  const optional = [...(item?.children ?? [])].filter(([key, child]) => key !== ANY && isDispensable(child))
   if (!item || optional.length < 2 || optional.length > MAX_ITEMS) return undefined
   return optional.map(([key, child], index) => {
     const own = 20_000 + ((id * MAX_ITEMS + index) % 4000)
@@ -224,7 +230,7 @@ function guesses(node: ValueNode, id: number): readonly JsonValue[] {
   const isPrinted = node.uses.every(({ usage }) => usage.is !== 'whole')
   const isBlock = passesThrough(node, /^n?indent$/)
   if (isBlock && !isFreeForm) return collections
-  const scalars = isBlock ? [`extra-${id}: value`] : isPrinted || isFreeForm ? [`extra-${id}`, 1, '30s'] : []
+  const scalars = isPrinted || isFreeForm ? [`extra-${id}`, 1, '30s'] : []
   return [...scalars, ...collections]
 }
 
