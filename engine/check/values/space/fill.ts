@@ -156,7 +156,7 @@ const keyed = (id: number, items: readonly JsonValue[]): JsonValue =>
   Object.fromEntries(items.map((item, index) => [`extra-${id}${'ab'[index]}`, item]))
 
 /** The names are those of the volumes in `shapes.ts`, so that mounts find their volumes. */
-const withItemName = <Item extends JsonValue | undefined>(item: Item, id: number, index: number): Item | JsonObject =>
+const withItemName = (item: JsonValue, id: number, index: number): JsonValue =>
   isMap(item) && typeof item.name === 'string'
     ? { ...item, name: `extra-${id}${String.fromCharCode(97 + index)}` }
     : item
@@ -181,7 +181,7 @@ export function assembled(node: ValueNode, id: number, detail: Detail): JsonValu
     const items = itemIds(id).map((one, index) => {
       const forms = formsOf(item, one, detail)
       const value = (item.examples.includes(forms[0]!) ? forms[index] : undefined) ?? forms[0]
-      return withItemName(value, id, index)
+      return value === undefined ? value : withItemName(value, id, index)
     })
     if (!items.every((one) => one !== undefined)) return undefined
     const isRepeated = isSet(items[0]) && jsonEquals(items[0], items[1])
