@@ -1,14 +1,6 @@
 /** Makes up values for what a chart leaves empty. A value must agree with the chart's schema, its templates and the target field. */
 import { memoize } from '../../../std/cache.ts'
-import {
-  isList,
-  isMap,
-  type JsonObject,
-  type JsonValue,
-  jsonAtPath,
-  jsonEquals,
-  withoutKey,
-} from '../../../std/json-value.ts'
+import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals, withoutKey } from '../../../std/json-value.ts'
 import { ANY } from '../uses/use.ts'
 import { type Expected, expectedAt, fits, ofSchema } from './expected.ts'
 import { fieldShapesFor, shapesFor } from './shapes.ts'
