@@ -122,6 +122,7 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     otherFlags: repeatedFlagsOf(args),
     isStatic: args.isSet('static'),
     forbidsAssumptions: args.isSet('no-assumptions'),
+    skipsCiValues: args.isSet('no-ci-values'),
     allowsEmpty: args.isSet('allow-empty'),
     requiresCoverage: args.isSet('require-coverage'),
     baseline: args.text('baseline'),

@@ -74,6 +74,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     help: 'Turn lints or groups on and off: all,latest-tag=off.',
   },
   'list-lints': { help: 'List the lints. A star marks those that are on by default.' },
+  'no-ci-values': { help: 'Do not check a chart with each of its files ci/*-values.yaml.' },
   strict: { help: 'Fail on warnings too.' },
   'no-assumptions': { help: 'Report every assumption as an error.' },
   baseline: { value: 'FILE', completion: 'file', help: 'Accept the findings that this file lists.' },

@@ -140,7 +140,11 @@ export function checkSources(files: FileTree, given: RunOptions): Report {
   const { config, seed, timeout, nodeCount, isStatic, base } = options
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
   const installed = base && 'dump' in base ? defaultsFrom(files, base.dump) : undefined
-  const revision = loadRevision(files, { ...options, installed })
+  const revision = loadRevision(files, {
+    ...options,
+    installed,
+    skipsCiValues: options.skipsCiValues || base !== undefined,
+  })
   const { sources, applications } = revision
   if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
   const revisions = base && loadBase(base, revision, options)

@@ -147,6 +147,8 @@ export interface Rendered {
   readonly manifests: readonly Manifest[]
   readonly hooks: readonly Hook[]
   readonly notes: string
+  /** The output of each template, before it is split into documents. */
+  readonly files: Files
 }
 
 export function checkDependencies(chart: Chart): void {
@@ -195,7 +197,7 @@ export function renderRelease(loaded: Chart, options: RenderOptions): Rendered {
   const files = render(chart, values, release, environment)
   const objects = Object.fromEntries(Object.entries(files).filter(([path]) => !path.endsWith(NOTES)))
   const sorted = orFault(() => sortManifests(objects, options.documents))
-  if (!isFault(sorted)) return { chart, ...sorted, notes: notesIn(files, chart, withAllNotes) }
+  if (!isFault(sorted)) return { chart, ...sorted, files: objects, notes: notesIn(files, chart, withAllNotes) }
   const texts = Object.entries(objects).filter(([, text]) => text.trim() !== '')
   options.onInvalidYaml?.(texts.map(([path, text]) => sourceText(path, text)).join(''))
   return fail(sorted.fault)

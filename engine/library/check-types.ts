@@ -70,6 +70,8 @@ export interface CheckOptions {
   readonly setString?: readonly string[] | undefined
   /** As for `helm --set-json`. */
   readonly setJson?: readonly string[] | undefined
+  /** Charts are not checked with each of their files `ci/*-values.yaml`. */
+  readonly noCiValues?: boolean | undefined
   /** The name of Helm releases. By default, the name of the chart. */
   readonly release?: string | undefined
   /** Further APIs that charts find in `.Capabilities`. */

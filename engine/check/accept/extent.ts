@@ -39,7 +39,9 @@ function isNarrowed(options: RunOptions): boolean {
   const { exclude, values, set, apiVersions, release, namespace, paths, isShard, environmentName, base } = options
   return (
     [exclude, values, set, apiVersions].some((list) => list?.length) ||
-    Boolean(release || namespace || isShard || environmentName || base || options.kubernetesVersion) ||
+    Boolean(
+      options.skipsCiValues || release || namespace || isShard || environmentName || base || options.kubernetesVersion,
+    ) ||
     paths.includes('-') ||
     (options.searchesValues === true && (options.runs ?? options.stopAfter) !== undefined)
   )

@@ -47,7 +47,7 @@ export function loadBase(base: Base, after: Revision, options: RunOptions): Revi
   const config = withTarget(base.config, options.kubernetesVersion)
   const files = withRemoteSources(base.files, after.files)
   shareCharts(after.files, files)
-  const before = loadRevision(files, { ...options, config, paths, values })
+  const before = loadRevision(files, { ...options, config, paths, values, skipsCiValues: true })
   const emptied = after.sources.emptyCharts.filter(({ path }) =>
     before.applications.some((old) => old.path === path && old.type === 'helm' && !old.deployedBy),
   )

@@ -26,6 +26,8 @@ export interface Application {
   readonly delivery?: Delivery | undefined
   /** For a chart that renders, or refuses its values. The manifests of its `renderer` are ready to apply, like those of the application. */
   readonly release?: RenderedRelease | undefined
+  /** The file in the chart's `ci/` folder that has its values. */
+  readonly ciValues?: string | undefined
   /** A chart whose defaults led to it, although the real values of that chart are unknown. Its errors count as warnings. */
   readonly defaultsOf?: string | undefined
   /** For a chart that was only discovered, the keys whose default value is blank, in lower case. */

@@ -30,6 +30,8 @@ export interface SourceOptions {
   /** Values files and `--set` arguments for every chart. */
   readonly values?: readonly string[] | undefined
   readonly set?: readonly SetFlag[] | undefined
+  /** The files `ci/*-values.yaml` of charts are not checked. */
+  readonly skipsCiValues?: boolean | undefined
   /** The name of Helm releases. */
   readonly release?: string | undefined
   /** Further APIs that `.Capabilities` lists. */

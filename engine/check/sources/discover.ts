@@ -5,7 +5,9 @@ import { followDeployments } from '../gitops/deployments.ts'
 import { unlistedFiles } from '../gitops/unlisted-files.ts'
 import type { Finding } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import { withoutSharedValues } from '../values/unused/shared-values.ts'
 import { type Application, type Loaded, merged, type Skipped } from './application.ts'
+import { ciDraftsOf } from './ci-values.ts'
 import type { SourceFile } from './classify.ts'
 import type { Context, SourceOptions } from './context.ts'
 import { type Draft, draftOf, finish, loadCharts, loadKustomizations } from './drafts.ts'
@@ -92,7 +94,7 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
   const left = built
     .filter((draft) => isLeft(headOf(files, draft)))
     .map((draft) => inEnvironment(draft, headOf(files, draft)))
-  const drafts = [...plain, ...left].sort(byName)
+  const drafts = [...plain, ...left, ...left.flatMap((draft) => ciDraftsOf(context, draft))].sort(byName)
   const finished = finish(context, drafts, (draft) => withStandIns(context, found, draft))
   const checkFiles = read.filter(({ hasCheck }) => hasCheck)
   const unused = [...read, ...parts].flatMap(({ skipped }) => skipped).filter(({ file }) => isLeft(file))
@@ -190,7 +192,9 @@ export function loadSources(files: FileTree, options: SourceOptions): Sources {
   const { sources } = context.config
   const parts = sources ? loadConfigured(context, paths, sources) : [discover(context, paths, false)]
   const checkFiles = parts.flatMap((part) => part.checkFiles)
-  const applications = withSharedConfigMaps(withUniqueNames(parts.flatMap((part) => part.applications)))
+  const applications = withSharedConfigMaps(
+    withUniqueNames(withoutSharedValues(parts.flatMap((part) => part.applications))),
+  )
   return {
     applications,
     emptyCharts: parts.flatMap(({ emptyCharts }) => emptyCharts),

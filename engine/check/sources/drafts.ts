@@ -82,7 +82,7 @@ export function finish(
   }
 }
 
-function releaseOf({ files, options, config, source, existing }: Context): Release {
+export function releaseOf({ files, options, config, source, existing }: Context): Release {
   const own = source && 'chart' in source ? source : undefined
   return {
     name: options.release ?? own?.release,

@@ -26,7 +26,7 @@ function owningKustomization({ files, referencesOf }: Context, path: string): st
 }
 
 /** Patterns that match the named folder itself do not apply: naming it overrides them. */
-function excludesOf({ files, options, config }: Context, root: string): readonly Rules[] {
+export function excludesOf({ files, options, config }: Context, root: string): readonly Rules[] {
   const patterns = (options.exclude ?? []).map((pattern) => files.normalize(pattern).replace(/^\.\//, '/'))
   const flags = patterns.length > 0 ? ['.', root].map((base) => rulesOf(files.realPath(base), patterns)) : []
   const configured = rulesOf(files.realPath(files.normalize(config.directory)), config.exclude)

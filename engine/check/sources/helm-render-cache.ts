@@ -41,14 +41,26 @@ export function cachedRender(
   return result
 }
 
-const parsed = weakCache<object, readonly JsonObject[]>()
-
-/** The objects in the text of `document`, which is a manifest or a hook of a render. */
-export function objectsIn(document: { readonly path: string }, text: string): readonly JsonObject[] {
-  const objects = parsed.get(document) ?? readManifests(text, document.path).manifests.map(({ object }) => object)
-  parsed.set(document, objects)
-  return objects
+interface ReadDocument {
+  readonly objects: readonly JsonObject[]
+  readonly hasDuplicateKeys: boolean
 }
+
+const parsed = weakCache<object, ReadDocument>()
+
+/** Reads the text of `document`, which is a manifest or a hook of a render. */
+export function readDocument(document: { readonly path: string }, text: string): ReadDocument {
+  const known = parsed.get(document)
+  if (known) return known
+  const { manifests, findings } = readManifests(text, document.path)
+  const hasDuplicateKeys = findings.some(({ rule }) => rule === 'duplicate-key')
+  const read = { objects: manifests.map(({ object }) => object), hasDuplicateKeys }
+  parsed.set(document, read)
+  return read
+}
+
+export const objectsIn = (document: { readonly path: string }, text: string): readonly JsonObject[] =>
+  readDocument(document, text).objects
 
 interface Definitions {
   readonly file: string

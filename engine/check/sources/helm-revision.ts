@@ -4,6 +4,7 @@ import type { RenderEnvironment, RenderInput } from '../../helm/chart/render.ts'
 import type { DocumentCache } from '../../helm/manifests.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import type { ChartRenderer } from '../values/renderer.ts'
+import type { ValuesReport } from '../values/unused/unread-values.ts'
 import type { Loaded } from './application.ts'
 import type { Release } from './helm.ts'
 
@@ -65,6 +66,7 @@ export interface RenderedRelease {
   readonly inputs: readonly unknown[]
   readonly observed: Observed
   readonly first: Loaded
+  readonly valuesReport?: ValuesReport
   readonly render: (revision: Revision) => Loaded
   /** Starts a series of renders with other values. They share caches, which last as long as the renderer. */
   readonly renderer: () => ChartRenderer

@@ -1,6 +1,6 @@
 /** Renders a chart as `helm install` would. */
 
-import { type Chart, crdFilesOf, readValues } from '../../helm/chart/chart.ts'
+import { type Chart, crdFilesOf, isLibrary, readValues } from '../../helm/chart/chart.ts'
 import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { processDependencies } from '../../helm/chart/dependencies.ts'
 import { renderRelease } from '../../helm/render-release.ts'
@@ -13,12 +13,14 @@ import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { isRemotePath } from '../remote/source.ts'
 import { withAdjustment } from '../values/render/adjust.ts'
 import { chartRenderer, type Variation } from '../values/render/chart-renderer.ts'
+import { strandedObjects } from '../values/unused/namespace-override.ts'
+import { checkValues, type GivenLayer, type ValuesReport } from '../values/unused/unread-values.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
 import { type ClusterCapabilities, environmentOf, startRendering } from './helm-environment.ts'
 import { faultFinding, fileAt, missingDependency, placeOfArchived, type Source } from './helm-findings.ts'
-import { misspeltValues } from './helm-misspelt-values.ts'
+import { outputFindings } from './helm-output.ts'
 import { renderPartially } from './helm-partial.ts'
 import { renderedManifests } from './helm-positions.ts'
 import { cachedRender, definitionsIn, objectsIn } from './helm-render-cache.ts'
@@ -134,7 +136,7 @@ function render(source: Source, chart: Chart, values: ValueMap, release: Release
   for (const one of crds) rendering.definitions.add(`${kindOf(one)} ${nameOf(one)}`)
   return {
     manifests: [...crds, ...hooks(true), ...regular, ...hooks(false)],
-    findings: definitions.flatMap(({ findings }) => findings),
+    findings: [...definitions.flatMap(({ findings }) => findings), ...outputFindings(source, chart, result)],
     assumptions: [],
   }
 }
@@ -247,6 +249,29 @@ function renderFirst(
   return { ...first, missedApiVersions, ...(isRefused ? { needsValues: rendered } : { rendered }) }
 }
 
+/** The values.yaml of a chart is the values file of its subcharts. */
+const valuesForSubcharts = ({ parts }: Chart, layer: ValuesLayer): readonly GivenLayer[] =>
+  parts.some((part) => !isLibrary(part) && Object.keys(part.templates).length > 0) &&
+  !isRemotePath(layer.placeOf([]).file)
+    ? [{ ...layer, origin: 'defaults' }]
+    : []
+
+function withValuesReport(
+  loaded: Omit<LoadedChart, 'fileCount'>,
+  valuesReport: ValuesReport,
+): Omit<LoadedChart, 'fileCount'> {
+  const { findings, rendered } = loaded
+  const unread = valuesReport.unread.map(({ finding }) => finding)
+  // Without a release, keys that another chart needs cannot be told apart. A misspelling may explain the failure.
+  if (!rendered)
+    return { ...loaded, findings: [...findings, ...unread.filter(({ rule }) => rule === 'misspelt-value')] }
+  return {
+    ...loaded,
+    findings: [...findings, ...unread, ...strandedObjects(rendered)],
+    rendered: { ...rendered, valuesReport },
+  }
+}
+
 function readAndRender(files: FileTree, path: string, head: string, release: Release): LoadedChart {
   let source: Source = {
     path,
@@ -267,7 +292,13 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
     const own = file?.source ? [fileLayer(file.source, file.text, defaults)] : []
     source = { ...source, given: lazy(() => givenValues([...own, ...layers], mergeMaps(defaults, values))) }
     const rendered = renderFirst(files, source, read.parsed(), values, release)
-    return { ...rendered, findings: [...rendered.findings, ...misspeltValues(read.parsed(), layers)] }
+    const flags: GivenLayer = {
+      values: mergedValues(files, [], release.set),
+      placeOf: () => startOf(head),
+      origin: 'flag',
+    }
+    const given = [...own.flatMap((layer) => valuesForSubcharts(read.parsed().chart, layer)), ...layers, flags]
+    return withValuesReport(rendered, checkValues(files, read.parsed(), given))
   })
   const fileCount = [...source.files].filter(
     ([name, file]) => file.source && /(^|\/)(templates|crds)\/|^(Chart|values)\.yaml$/.test(name),

@@ -38,7 +38,7 @@ function chartsOf(revision: Revision, options: ApplicationOptions): readonly Tar
   const applications = [...new Set([...revision.applications, ...revision.sources.emptyCharts])]
   const neighbourhoodOf = lazy(() => neighbourhoodFinder(applications))
   return applications
-    .filter(({ type, release }) => type === 'helm' || release)
+    .filter(({ type, release, ciValues }) => (type === 'helm' || release) && !ciValues)
     .map((application) => ({ application, options: () => ({ ...options, ...neighbourhoodOf()(application) }) }))
 }
 

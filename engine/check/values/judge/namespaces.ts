@@ -68,22 +68,30 @@ function stayingFinding([first, ...others]: readonly Manifest[], move: Move): Fi
   })
 }
 
-function findingsFor(candidate: Candidate, setting: Setting, render: Render, from: string): readonly Finding[] {
-  const to = String(setting.value)
-  const { manifests } = render(candidate)
+/** The objects and references that a value has not moved, although it has moved others. */
+export function strandedFindings(
+  manifests: readonly Manifest[],
+  { key, from, to }: Omit<Move, 'names'>,
+): readonly Finding[] {
   const moved = manifests.filter((one) => isIn(one, to))
   if (moved.length === 0 || to === from) return []
   const charts = new Set(moved.map(chartOf))
   const old = manifests.filter((one) => isIn(one, from))
   const oldNames = new Set(old.map(nameOf))
   const names = new Set(moved.flatMap((one) => nameOf(one) ?? []).filter((name) => !oldNames.has(name)))
-  const move = { key: setting.path.join('.'), from, to, names }
-  // The override of one component, such as `serviceMonitor.namespaceOverride`, moves only that component.
-  const before = render(without(candidate, setting)).manifests.filter((one) => isIn(one, to))
-  if (before.length >= moved.length || (setting.path.length > 1 && setting.path[0] !== 'global')) return []
+  const move = { key, from, to, names }
   const staying = old.filter((one) => charts.has(chartOf(one)))
   if (staying.length > 0) return [stayingFinding(staying, move)]
   return manifests.filter((one) => charts.has(chartOf(one))).flatMap((one) => referenceFindings(one, move))
+}
+
+function findingsFor(candidate: Candidate, setting: Setting, render: Render, from: string): readonly Finding[] {
+  // The override of one component, such as `serviceMonitor.namespaceOverride`, moves only that component.
+  if (setting.path.length > 1 && setting.path[0] !== 'global') return []
+  const to = String(setting.value)
+  const countMoved = (one: Candidate): number => render(one).manifests.filter((manifest) => isIn(manifest, to)).length
+  if (countMoved(without(candidate, setting)) >= countMoved(candidate)) return []
+  return strandedFindings(render(candidate).manifests, { key: setting.path.join('.'), from, to })
 }
 
 /** @param namespace That of the release. */

@@ -2,8 +2,8 @@
 import type { Chart } from '../../../helm/chart/chart.ts'
 import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
-import { type Level, levelBelow, topLevel } from '../../sources/helm-known-keys.ts'
 import type { Setting, ValuePath } from '../candidate.ts'
+import { type Level, levelBelow, topLevel } from '../known-keys.ts'
 import { ANY, type Condition, type ValueUse } from '../uses/use.ts'
 import { type Documented, documentationOf } from './comments.ts'
 

@@ -1,15 +1,12 @@
-/** Finds given values that a chart ignores because their key is misspelt. */
-import type { Chart } from '../../helm/chart/chart.ts'
-import { editDistance } from '../../kubectl/suggest.ts'
-import { toJson } from '../../lang/go-template/values.ts'
-import { lazy, memoize } from '../../std/cache.ts'
-import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
-import type { Finding } from '../manifests/finding.ts'
-import { type FieldPath, pathText } from '../manifests/identity.ts'
-import { isMisspelling } from '../manifests/similar-name.ts'
-import type { ParsedChart } from './chart-cache.ts'
-import { hasChosenKeys, keysAt, type Level, levelBelow, topLevel } from './helm-known-keys.ts'
-import type { ValuesLayer } from './value-positions.ts'
+/** Finds misspelt keys by their spelling alone, for a chart in which any value may be read. */
+import type { Chart } from '../../../helm/chart/chart.ts'
+import { editDistance } from '../../../kubectl/suggest.ts'
+import { lazy, memoize } from '../../../std/cache.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
+import type { FieldPath } from '../../manifests/identity.ts'
+import { isMisspelling } from '../../manifests/similar-name.ts'
+import type { ParsedChart } from '../../sources/chart-cache.ts'
+import { hasChosenKeys, keysAt, type Level, levelBelow, topLevel } from '../known-keys.ts'
 
 const wordsIn = (text: string): readonly string[] => [...(text.match(/\w+/g) ?? []), ...(text.match(/[\w-]+/g) ?? [])]
 
@@ -29,12 +26,12 @@ const FREE_FORM = /(labels|annotations|selector|env|envs|vars|variables|environm
 const lettersOf = (text: string): string => [...text].sort().join('')
 
 /** One wrong letter, or two swapped ones. Two wrong letters make another word, as in `minReplicas` and `maxReplicas`. */
-const isNearMiss = (key: string, known: string): boolean =>
+export const isNearMiss = (key: string, known: string): boolean =>
   known.length > 3 &&
   isMisspelling(key, known) &&
   (editDistance(key.toLowerCase(), known.toLowerCase()) <= 1 || lettersOf(key) === lettersOf(known))
 
-interface Misspelling {
+export interface Misspelling {
   readonly path: FieldPath
   readonly meant: string
 }
@@ -65,20 +62,9 @@ function misspellingsIn(parsed: ParsedChart, level: Level, value: JsonValue, pat
   ]
 }
 
-export function misspeltValues(parsed: ParsedChart, layers: readonly ValuesLayer[]): readonly Finding[] {
+export function nearMisses(parsed: ParsedChart, values: JsonValue): readonly Misspelling[] {
   const { chart } = parsed
-  const given = layers.map(({ values }) => toJson(values))
-  const embedded = lazy(() => new Set(actionsIn(JSON.stringify(given)).flatMap(wordsIn)))
+  const embedded = lazy(() => new Set(actionsIn(JSON.stringify(values)).flatMap(wordsIn)))
   const isRead = (key: string): boolean => wordsOfChart(chart).has(key) || embedded().has(key)
-  return layers.flatMap((layer, index) =>
-    misspellingsIn(parsed, topLevel(chart), given[index]!, [])
-      .filter(({ path }) => !isRead(String(path.at(-1))))
-      .map(({ path, meant }) => ({
-        severity: 'warning',
-        rule: 'misspelt-value',
-        place: layer.placeOf(path.map(String)),
-        message: `the chart ${chart.metadata.name} has no value "${pathText(path)}"`,
-        fix: `Did you mean "${meant}"?`,
-      })),
-  )
+  return misspellingsIn(parsed, topLevel(chart), values, []).filter(({ path }) => !isRead(String(path.at(-1))))
 }

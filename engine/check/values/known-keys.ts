@@ -4,7 +4,7 @@ import { toJson } from '../../lang/go-template/values.ts'
 import { memoize } from '../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import { valuesNamedIn } from './value-positions.ts'
+import { valuesNamedIn } from '../sources/value-positions.ts'
 
 interface Schema {
   readonly node: JsonObject

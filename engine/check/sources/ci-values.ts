@@ -1,0 +1,33 @@
+/**
+ * A chart keeps the values of its own tests in `ci/*-values.yaml`. Each file gives one more application.
+ *
+ * Upstream: github.com/helm/chart-testing
+ */
+import type { Context } from './context.ts'
+import { type Draft, draftOf, releaseOf } from './drafts.ts'
+import { matches } from './exclusions.ts'
+import { isFile, isFolder, sortedNames } from './file-tree.ts'
+import { excludesOf } from './find.ts'
+import { loadChart } from './helm.ts'
+import { join } from './paths.ts'
+
+function ciFilesOf(context: Context, chart: string): readonly string[] {
+  const { files } = context
+  const [folder, excludes] = [join(chart, 'ci'), excludesOf(context, chart)]
+  const isExcluded = (path: string): boolean => excludes.some((rules) => matches([rules], files.realPath(path), false))
+  return (isFolder(files, folder) ? sortedNames(files, folder) : [])
+    .filter((name) => name.endsWith('-values.yaml'))
+    .filter((name) => isFile(files, join(folder, name)) && !isExcluded(join(folder, name)))
+}
+
+/** Values that the user chooses, in flags or in the Config, take the place of those for CI. */
+export function ciDraftsOf(context: Context, { type, path }: Draft): readonly Draft[] {
+  const { files, options, source } = context
+  const release = releaseOf(context)
+  if (type !== 'helm' || options.skipsCiValues || source || release.values.length + release.set.length > 0) return []
+  return ciFilesOf(context, path).map((name) => {
+    const ciValues = join(path, `ci/${name}`)
+    const loaded = loadChart(files, path, { ...release, values: [ciValues] })
+    return { ...draftOf(context, 'helm', path, loaded, `${path} (ci/${name})`), ciValues }
+  })
+}

@@ -1,0 +1,30 @@
+/** A key may exist only to define a YAML anchor, and an alias may bring keys that another place needs. */
+import type { Place } from '../../manifests/finding.ts'
+
+const indentOf = (line: string): number => line.search(/[^\s-]|$/)
+
+const isContent = (line: string): boolean => !/^\s*(#|$)/.test(line)
+
+const namesIn = (text: string, sign: string): readonly string[] =>
+  [...text.matchAll(/(?<=^|[\s[{,])([&*])([\w.-]+)/g)].flatMap(([, found, name]) => (found === sign ? [name!] : []))
+
+/** Returns whether the key at a place of the text has an anchor on, in or around it that is used, or comes from an alias. */
+export function sharedKeyFinder(text: string): (place: Place, key: string) => boolean {
+  const anchors = new Set(namesIn(text, '&'))
+  const used = new Set(namesIn(text, '*').filter((name) => anchors.has(name)))
+  if (used.size === 0) return () => false
+  const lines = text.split('\n')
+  return ({ line }, key) => {
+    const own = lines[line - 1] ?? ''
+    if (!own.includes(key)) return true
+    const end = lines.findIndex((one, at) => at >= line && isContent(one) && indentOf(one) <= indentOf(own))
+    const related = lines.slice(line - 1, end < 0 ? undefined : end)
+    let indent = indentOf(own)
+    for (const above of lines.slice(0, line - 1).reverse())
+      if (isContent(above) && indentOf(above) < indent) {
+        related.push(above)
+        indent = indentOf(above)
+      }
+    return namesIn(related.join('\n'), '&').some((name) => used.has(name))
+  }
+}

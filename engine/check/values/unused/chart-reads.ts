@@ -1,0 +1,53 @@
+/** What a chart may read with given values: its templates, and the templates that values and files hold for `tpl`. */
+import type { Chart } from '../../../helm/chart/chart.ts'
+import { toJson } from '../../../lang/go-template/values.ts'
+import { memoize } from '../../../std/cache.ts'
+import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
+import type { ParsedChart } from '../../sources/chart-cache.ts'
+import { analyzeChart } from '../uses/uses.ts'
+import { type ReadNode, readTreeOf, type Tops, topsOf } from './read-tree.ts'
+
+export interface ChartReads {
+  readonly root: ReadNode
+  readonly tops: Tops
+  /** Words that follow `.Values` in a text. The text may be a fragment that the analysis cannot parse. */
+  readonly mentioned: ReadonlySet<string>
+}
+
+function templatesIn(value: JsonValue): readonly string[] {
+  if (typeof value === 'string') return value.includes('{{') ? [value] : []
+  if (isList(value)) return value.flatMap(templatesIn)
+  return isMap(value) ? Object.entries(value).flat().flatMap(templatesIn) : []
+}
+
+const isTemplate = (text: string): boolean => text.includes('{{') && /\bValues\b|\b(include|template) /.test(text)
+
+function ownTemplatesOf(chart: Chart): readonly string[] {
+  const files = Object.entries(chart.files).flatMap(([name, text]) =>
+    !/\.md(\.gotmpl)?$/.test(name) && isTemplate(text) ? [text] : [],
+  )
+  return [...templatesIn(toJson(chart.values)), ...files, ...chart.parts.flatMap(ownTemplatesOf)]
+}
+
+const mentionsIn = (text: string): readonly string[] =>
+  (text.match(/\bValues\b[^{}\n]{0,200}/g) ?? []).flatMap((rest) => rest.match(/[\w-]+/g) ?? [])
+
+function readsWith({ chart, absent }: ParsedChart, given: readonly string[]): ChartReads {
+  const { uses, scopes, isComplete, usesInTexts } = analyzeChart(chart)
+  const tops = topsOf(scopes.map(({ prefix }) => prefix))
+  const texts = [...new Set([...ownTemplatesOf(chart), ...given])]
+  const embedded = usesInTexts(texts)
+  // In the templates of another program, such as Alertmanager, `.` is not the scope of the chart.
+  const namesTop = texts.some((text) => /\.Values(?![.\w])/.test(text))
+  const inTexts = (embedded ?? []).filter(({ path }) => namesTop || !tops.has(path))
+  const missing = scopes.filter((scope) => absent.has(scope.chart.raw)).map(({ prefix }) => prefix)
+  const root = readTreeOf([...uses, ...inTexts], isComplete && embedded ? missing : [[]], tops)
+  return { root, tops, mentioned: new Set(texts.flatMap(mentionsIn)) }
+}
+
+const readsWithDefaults = memoize((parsed: ParsedChart): ChartReads => readsWith(parsed, []))
+
+export function chartReads(parsed: ParsedChart, given: readonly JsonValue[]): ChartReads {
+  const texts = given.flatMap(templatesIn)
+  return texts.length > 0 ? readsWith(parsed, texts) : readsWithDefaults(parsed)
+}

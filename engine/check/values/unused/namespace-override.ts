@@ -1,0 +1,30 @@
+/** A `namespaceOverride` that the user sets, and that only some of the templates read. */
+import { valueAt } from '../../../helm/chart/coalesce.ts'
+import { isMap, jsonAtPath } from '../../../std/json-value.ts'
+import type { Finding } from '../../manifests/finding.ts'
+import { builtInKindOf } from '../../manifests/identity.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
+import type { RenderedRelease } from '../../sources/helm-revision.ts'
+import { withObject } from '../../sources/positions.ts'
+import { strandedFindings } from '../judge/namespaces.ts'
+
+const KEYS = ['namespaceOverride', 'forceNamespace', 'global.namespaceOverride']
+
+/** Helm installs an object without a namespace in that of the release. */
+function asInstalled(manifest: Manifest, namespace: string): Manifest {
+  const { metadata } = manifest.object
+  if (!isMap(metadata) || metadata.namespace || !builtInKindOf(manifest)?.namespaced) return manifest
+  return withObject(manifest, { ...manifest.object, metadata: { ...metadata, namespace } })
+}
+
+const isTest = ({ object }: Manifest): boolean =>
+  String(jsonAtPath(object, 'metadata', 'annotations', 'helm.sh/hook')).startsWith('test')
+
+export function strandedObjects({ values, namespace, first }: RenderedRelease): readonly Finding[] {
+  return KEYS.flatMap((key) => {
+    const to = valueAt(values, key)
+    if (typeof to !== 'string' || to === '') return []
+    const manifests = first.manifests.filter((one) => !isTest(one)).map((one) => asInstalled(one, namespace))
+    return strandedFindings(manifests, { key, from: namespace, to })
+  })
+}

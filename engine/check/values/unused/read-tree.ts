@@ -1,0 +1,66 @@
+/** The paths that a chart reads, as a tree that the keys of given values are looked up in. */
+import type { ValuePath } from '../candidate.ts'
+import { ANY, type ValueUse } from '../uses/use.ts'
+
+export interface ReadNode {
+  readonly children: Map<string, ReadNode>
+  /** Everything below it is read. */
+  isWhole: boolean
+}
+
+const newNode = (): ReadNode => ({ children: new Map(), isWhole: false })
+
+function nodeAt(root: ReadNode, path: ValuePath): ReadNode {
+  return path.reduce((node, key) => {
+    if (!node.children.has(key)) node.children.set(key, newNode())
+    return node.children.get(key)!
+  }, root)
+}
+
+const idOf = (path: readonly unknown[]): string => path.join('\n')
+
+/** The keys under which subcharts have their values, and the empty path of the chart itself. */
+export interface Tops {
+  readonly has: (path: readonly unknown[]) => boolean
+}
+
+export function topsOf(prefixes: readonly ValuePath[]): Tops {
+  const ids = new Set(prefixes.map(idOf))
+  return { has: (path) => ids.has(idOf(path)) }
+}
+
+/** Helm copies `global` into the values of every subchart. */
+function withSharedGlobal(path: ValuePath, tops: Tops): ValuePath {
+  const index = path.indexOf('global')
+  return index > 0 && tops.has(path.slice(0, index)) ? path.slice(index) : path
+}
+
+/** @param unknown Paths below which anything may be read. */
+export function readTreeOf(uses: readonly ValueUse[], unknown: readonly ValuePath[], tops: Tops): ReadNode {
+  const root = newNode()
+  const markWhole = (path: ValuePath): void => {
+    nodeAt(root, withSharedGlobal(path, tops)).isWhole = true
+    if (tops.has(path)) nodeAt(root, ['global']).isWhole = true
+  }
+  for (const { path, usage } of uses) {
+    if (usage.is === 'whole' || usage.is === 'printed') markWhole(path)
+    else nodeAt(root, withSharedGlobal(usage.is === 'ranged' ? [...path, ANY] : path, tops))
+  }
+  for (const path of unknown) markWhole(path)
+  return root
+}
+
+/** The nodes that a key leads to. A number is the index of a list item. */
+export const below = (nodes: readonly ReadNode[], key: string | number): readonly ReadNode[] =>
+  nodes.flatMap(({ children }) => [...new Set([String(key), ANY])].flatMap((name) => children.get(name) ?? []))
+
+/** A map that is only tested is affected by each of its keys. */
+export const readsAllBelow = (nodes: readonly ReadNode[]): boolean =>
+  nodes.some(({ isWhole }) => isWhole) || nodes.every(({ children }) => children.size === 0)
+
+/** Every path in the tree, shortest first. */
+export function pathsOf(root: ReadNode): readonly ValuePath[] {
+  const queue: (readonly [ValuePath, ReadNode])[] = [[[], root]]
+  for (const [path, { children }] of queue) for (const [key, child] of children) queue.push([[...path, key], child])
+  return queue.map(([path]) => path)
+}

@@ -1,0 +1,144 @@
+/** Finds the keys in given values that no template of the chart reads, whatever the other values are. */
+import { equalJson } from '../../../api/equal.ts'
+import { toJson } from '../../../lang/go-template/values.ts'
+import { memoizeByString } from '../../../std/cache.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { type Finding, type Place, placeText } from '../../manifests/finding.ts'
+import { type FieldPath, pathText } from '../../manifests/identity.ts'
+import type { ParsedChart } from '../../sources/chart-cache.ts'
+import type { FileTree } from '../../sources/file-tree.ts'
+import { textOf } from '../../sources/text.ts'
+import type { ValuesLayer } from '../../sources/value-positions.ts'
+import { type Level, levelBelow, topLevel } from '../known-keys.ts'
+import { ANY } from '../uses/use.ts'
+import { sharedKeyFinder } from './anchors.ts'
+import { type ChartReads, chartReads } from './chart-reads.ts'
+import { nearMisses } from './near-misses.ts'
+import { below, type ReadNode, readsAllBelow } from './read-tree.ts'
+import { type Suggestion, suggestionFor } from './suggest.ts'
+
+/** Values that the user gives. `flag` is `--set`, and `defaults` is what a chart's values.yaml gives to its subcharts. */
+export type GivenLayer = ValuesLayer & { readonly origin?: 'flag' | 'defaults' }
+
+export interface UnreadValue {
+  readonly path: FieldPath
+  /** The same for all releases that get the key from one line or flag. */
+  readonly origin: string
+  readonly finding: Finding
+}
+
+export interface ValuesReport {
+  readonly unread: readonly UnreadValue[]
+  /** Whether this release gets the key from the same origin, and may read it. */
+  readonly needs: (value: UnreadValue) => boolean
+}
+
+interface Unread {
+  readonly path: FieldPath
+  readonly isDocumented: boolean
+  readonly suggest: () => Suggestion
+}
+
+/** Names that mark a key as a note, or that SOPS adds to a file. */
+const NOT_A_VALUE = /^(x-|[._$]|sops$)/
+
+const isRequired = ({ schemas }: Level, key: string): boolean =>
+  schemas.some(({ node }) => isList(node.required) && node.required.includes(key))
+
+/** Whether a value says nothing but what the defaults say, as in a copy of values.yaml. */
+const repeats = (value: JsonValue, known: JsonValue | undefined): boolean =>
+  isMap(value) && isMap(known)
+    ? Object.entries(value).every(([key, inner]) => repeats(inner, jsonAtPath(known, key)))
+    : equalJson(value, known)
+
+function unreadIn(
+  reads: ChartReads,
+  nodes: readonly ReadNode[],
+  level: Level,
+  value: JsonValue,
+  path: FieldPath,
+): readonly Unread[] {
+  if (path.length > 0 ? readsAllBelow(nodes) : reads.root.isWhole) return []
+  if (isList(value)) {
+    const [items, inner] = [below(nodes, ANY), levelBelow(level, 0)]
+    return value.flatMap((item, index) => unreadIn(reads, items, inner, item, [...path, index]))
+  }
+  if (!isMap(value)) return []
+  const siblings = (): readonly string[] =>
+    [...new Set(nodes.flatMap(({ children }) => [...children.keys()]))].filter(
+      (key) => key !== ANY && !Object.hasOwn(value, key),
+    )
+  return Object.entries(value).flatMap(([key, item]) => {
+    const [at, inner] = [[...path, key], levelBelow(level, key)]
+    const found = below(key === 'global' && reads.tops.has(path) ? [reads.root] : nodes, key)
+    if (found.length > 0) return unreadIn(reads, found, inner, item, at)
+    const defaults = inner.defaults.filter((one) => one !== undefined)
+    const isIntended = item === null || NOT_A_VALUE.test(key) || reads.mentioned.has(key) || isRequired(level, key)
+    if (isIntended || defaults.some((one) => repeats(item, one))) return []
+    return [{ path: at, isDocumented: defaults.length > 0, suggest: () => suggestionFor(reads.root, at, siblings()) }]
+  })
+}
+
+function unreadInLayer(parsed: ParsedChart, reads: ChartReads, layer: GivenLayer, value: JsonValue): readonly Unread[] {
+  const top = topLevel(parsed.chart)
+  if (layer.origin !== 'defaults' && reads.root.isWhole) return nearMissesIn(parsed, value)
+  if (layer.origin !== 'defaults') return unreadIn(reads, [reads.root], top, value, [])
+  const found = unreadIn(reads, [reads.root], { ...top, defaults: [] }, value, [])
+  return found.filter(({ path }) => path.length > 1 && reads.tops.has(path.slice(0, 1)))
+}
+
+/** All that can be told if the chart passes on its values as a whole. */
+const nearMissesIn = (parsed: ParsedChart, value: JsonValue): readonly Unread[] =>
+  nearMisses(parsed, value).map(({ path, meant }) => ({
+    path,
+    isDocumented: false,
+    suggest: () => ({ isMisspelling: true, fix: `Did you mean "${meant}"?` }),
+  }))
+
+function findingOf(chart: string, layer: GivenLayer, { path, isDocumented, suggest }: Unread, place: Place): Finding {
+  const { isMisspelling, fix } = suggest()
+  const name = `"${pathText(path)}"${layer.origin === 'flag' ? ' (from --set)' : ''}`
+  const warning = { severity: 'warning', rule: 'unread-value', place, fix } as const
+  if (isDocumented) {
+    const message = `the chart ${chart} has a default for the value ${name}, but no template reads it`
+    const remedy = 'Read it in a template, or report this to the maintainers of the chart.'
+    return { ...warning, message, fix: fix.startsWith('Did') ? `${fix} Otherwise: ${remedy.toLowerCase()}` : remedy }
+  }
+  if (isMisspelling) return { ...warning, rule: 'misspelt-value', message: `the chart ${chart} has no value ${name}` }
+  return { ...warning, message: `no template of the chart ${chart} reads the value ${name}` }
+}
+
+const originOf = (layer: GivenLayer, path: FieldPath): string =>
+  layer.origin === 'flag' ? '--set' : placeText(layer.placeOf(path.map(String)))
+
+const startsWith = (path: FieldPath, prefix: FieldPath): boolean => prefix.every((key, index) => key === path[index])
+
+/** More than this for one file means that it is meant for another chart. */
+const MAX_FINDINGS = 100
+
+export function checkValues(files: FileTree, parsed: ParsedChart, layers: readonly GivenLayer[]): ValuesReport {
+  const given = layers.map((layer) => ({ layer, value: toJson(layer.values) }))
+  if (layers.every(({ values }) => Object.keys(values).length === 0)) return { unread: [], needs: () => false }
+  const reads = chartReads(
+    parsed,
+    given.map(({ value }) => value),
+  )
+  const all = given.map((one) => ({ ...one, unread: unreadInLayer(parsed, reads, one.layer, one.value) }))
+  const sharedKeysOf = memoizeByString((file) => sharedKeyFinder(textOf(files, file)))
+  const report = (layer: GivenLayer, one: Unread): readonly UnreadValue[] => {
+    const place = layer.placeOf(one.path.map(String))
+    if (layer.origin !== 'flag' && sharedKeysOf(place.file)(place, String(one.path.at(-1)))) return []
+    const finding = findingOf(parsed.chart.metadata.name, layer, one, place)
+    return [{ path: one.path, origin: originOf(layer, one.path), finding }]
+  }
+  return {
+    unread: all.flatMap(({ layer, unread }) => unread.slice(0, MAX_FINDINGS).flatMap((one) => report(layer, one))),
+    needs: ({ path, origin }) =>
+      all.some(
+        ({ layer, value, unread }) =>
+          jsonAtPath(value, ...path) !== undefined &&
+          !unread.some((one) => startsWith(path, one.path)) &&
+          originOf(layer, path) === origin,
+      ),
+  }
+}
