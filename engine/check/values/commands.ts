@@ -63,6 +63,7 @@ function helmWords({ application, release, secrets }: CommandContext, candidate:
   return [
     ...['helm', 'template', candidate.releaseName ?? name, chartWord(release)],
     ...flag('namespace', namespace === 'default' ? [] : [namespace]),
+    ...flag('kube-version', [given.kubeVersion]),
     ...(given.skipsSchemaValidation ? ['--skip-schema-validation'] : []),
     ...flag('api-versions', namedApiVersions(release)),
     ...flag('values', application.deployedBy ? [DEPLOYER_VALUES] : given.values),
