@@ -88,16 +88,12 @@ function scenarioItems({ scenarios, objects }: ApplicationResult): readonly Item
   })
 }
 
-const searchItem = ({ problem }: ValuesSearch): readonly Item[] =>
-  problem
-    ? [
-        {
-          reason: `its values were not searched, because ${problem}`,
-          remedy: 'supply values with which it renders',
-          unit: 'chart',
-        },
-      ]
-    : []
+function searchItem({ problem, unexamined }: ValuesSearch): readonly Item[] {
+  const gap: Gap = problem
+    ? { reason: `its values were not searched, because ${problem}`, remedy: 'supply values with which it renders' }
+    : { reason: 'some failures of its search were not examined', remedy: 'fix the others, or raise --runs' }
+  return problem || unexamined > 0 ? [{ ...gap, unit: 'chart' }] : []
+}
 
 const hasSearched = ({ searches = [] }: Report): boolean => searches.some(({ problem }) => !problem)
 

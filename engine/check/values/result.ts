@@ -26,6 +26,8 @@ export interface ValuesSearch {
   readonly candidates: number
   readonly refused: number
   readonly simulated: number
+  /** The failures that were seen, but not shrunk and judged, because the limit for that work was reached. */
+  readonly unexamined: number
   readonly branches: number
   readonly branchesReached: number
   /** `isElse`: the condition at that place was never false. Otherwise it was never true. */

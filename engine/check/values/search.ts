@@ -29,6 +29,9 @@ export interface Searched {
 const RANDOM_RUNS = 50
 const MAX_DEFAULT_RUNS = 600
 
+/** Limits the trials that shrinking may take in all. */
+const EFFORT_PER_RUN = 2.5
+
 /** How many parts of a candidate may be dropped to get it rendered. */
 const MAX_CULPRITS = 6
 
@@ -75,6 +78,7 @@ export const notSearched = (problem: string): Searched => ({
     candidates: 0,
     refused: 0,
     simulated: 0,
+    unexamined: 0,
     branches: 0,
     branchesReached: 0,
     unreached: [],
@@ -128,12 +132,13 @@ function problemOf({ keys, refused, rendered }: Tally): string | undefined {
   return refused === keys.size ? 'the chart refused every candidate' : 'the chart rendered no candidate'
 }
 
-type FollowUp = Pick<Searched, 'bugs'> & Pick<ValuesSearch, 'simulated'>
+type FollowUp = Pick<Searched, 'bugs'> & Pick<ValuesSearch, 'simulated' | 'unexamined'>
 
 /** A helper thread gets no results, so it has nothing to follow up. */
 function followUp(tally: Tally, required: Parts, { isStatic, onProgress, trialsOf }: SearchOptions): FollowUp {
   const toSimulate = isStatic ? [] : [...new Set(tally.workloads.values())]
-  if (tally.runs === 0 || tally.sightings.length + toSimulate.length === 0) return { bugs: [], simulated: 0 }
+  if (tally.runs === 0 || tally.sightings.length + toSimulate.length === 0)
+    return { bugs: [], simulated: 0, unexamined: 0 }
   const trials = trialsOf(isStatic)
   const simulated = toSimulate
     .toSorted((one, other) => one.length - other.length)
@@ -142,8 +147,9 @@ function followUp(tally: Tally, required: Parts, { isStatic, onProgress, trialsO
       return { parts, ids: trials.trialOf(parts).failures.map(idOf) }
     })
   const onShrink = (number: number): void => onProgress(`shrinking failure ${number}`)
-  const bugs = bugsAmong(trials, [...tally.sightings, ...simulated], required, onShrink)
-  return { bugs, simulated: trials.simulations() }
+  const maxEffort = EFFORT_PER_RUN * Math.max(tally.runs, MAX_DEFAULT_RUNS)
+  const triaged = bugsAmong(trials, [...tally.sightings, ...simulated], required, maxEffort, onShrink)
+  return { ...triaged, simulated: trials.simulations() }
 }
 
 export function searchChart(options: SearchOptions): Searched {
@@ -165,14 +171,14 @@ export function searchChart(options: SearchOptions): Searched {
     tally.runs = index + 1
     count(tally, required, partsAt(index), outcome)
   }
-  const { bugs, simulated } = followUp(tally, required, options)
+  const { bugs, simulated, unexamined } = followUp(tally, required, options)
   const { branches } = trials.renderer
   const unreached = branches.filter((branch) => !tally.reached.has(branch.id))
   const problem = problemOf(tally)
   return {
     summary: {
       ...{ runs: tally.runs, systematic: systematic.length, candidates: tally.keys.size },
-      ...{ refused: tally.refused, simulated, branches: branches.length },
+      ...{ refused: tally.refused, simulated, unexamined, branches: branches.length },
       branchesReached: branches.length - unreached.length,
       unreached: unreached.map(({ place, isElse }) => ({ ...place, isElse })),
       ...(problem && { problem }),

@@ -1,7 +1,17 @@
 /** Turns the failing candidates of a chart into its bugs: shrinks each distinct failure, and looks for others that it has hidden. */
 import type { Failure } from './judge/judge.ts'
 import { fewest, simplest } from './shrink.ts'
-import { candidateOf, idOf, includes, isSetting, type Parts, partsKey, type Trials } from './trials.ts'
+import {
+  candidateOf,
+  idOf,
+  includes,
+  isSetting,
+  type Part,
+  type Parts,
+  partKey,
+  partsKey,
+  type Trials,
+} from './trials.ts'
 
 /** A candidate, with the ids of its failures. */
 export interface Sighting {
@@ -33,13 +43,40 @@ function limited(holds: (parts: Parts) => boolean): (parts: Parts) => boolean {
   return (parts) => left-- > 0 && holds(parts)
 }
 
-/** Several failures often have one cause, so a known one is tried first. */
-function causeOf(trials: Trials, parts: Parts, id: number, known: readonly Cause[]): Cause | undefined {
+const lettersOf = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '')
+
+/** The parts of the components that the failure names: `server.*` for `templates/argocd-server/service.yaml`. */
+function namedParts(parts: Parts, { finding }: Failure): Parts {
+  const names = lettersOf(`global ${finding.place.file.split('/templates/').at(-1)} ${finding.object}`)
+  return parts.filter((part) => !isSetting(part) || names.includes(lettersOf(part.path[0] ?? '')))
+}
+
+/** The settings of one component are removed together, so they are made neighbours. Their own order stays. */
+function fewestParts(parts: Parts, fails: (parts: Parts) => boolean): Parts {
+  const paths = parts.map((part) => (isSetting(part) ? part.path.join('\0') : ''))
+  const partsAt = (positions: readonly number[]): Parts => parts.filter((_, at) => positions.includes(at))
+  const byPath = [...parts.keys()].sort((a, b) => Number(paths[a]! > paths[b]!) - Number(paths[a]! < paths[b]!))
+  return partsAt(fewest(byPath, (positions) => fails(partsAt(positions))))
+}
+
+/** The likely causes are tried first: a known cause, the parts that all candidates with this failure share, and those that it names. */
+function causeOf(
+  trials: Trials,
+  parts: Parts,
+  id: number,
+  known: readonly Cause[],
+  all: readonly Sighting[],
+): Cause | undefined {
   const fails = (some: Parts): boolean => failureIn(trials, some, id) !== undefined
-  const start = known.find((cause) => includes(parts, cause.parts) && fails(cause.parts))?.parts ?? parts
-  const kept = fewest(start, limited(fails))
-  const failure = failureIn(trials, kept, id)
-  return failure && { id, parts: kept, failure, isChartsFault: trials.judge.isChartsFault(candidateOf(kept), failure) }
+  const others = all.filter(({ ids }) => ids.includes(id)).map((one) => new Set(one.parts.map(partKey)))
+  const shared = parts.filter((part) => others.every((keys) => keys.has(partKey(part))))
+  const guesses = [...known.map((cause) => cause.parts).filter((some) => includes(parts, some)), shared, parts]
+  const start = guesses.find(fails)
+  if (!start) return undefined
+  const named = namedParts(start, failureIn(trials, start, id)!)
+  const kept = fewestParts(fails(named) ? named : start, limited(fails))
+  const failure = failureIn(trials, kept, id)!
+  return { id, parts: kept, failure, isChartsFault: trials.judge.isChartsFault(candidateOf(kept), failure) }
 }
 
 /** A simpler value must not bring a failure of its own. */
@@ -65,25 +102,34 @@ function withoutCulprits(parts: Parts, causes: readonly Cause[], required: Parts
 const weightOf = ({ parts }: Sighting): number =>
   parts.length + parts.filter((part) => isSetting(part) && part.origin === 'generated').length
 
+export interface Triaged {
+  readonly bugs: readonly Bug[]
+  /** The failures for which no effort was left. Without their causes, nobody can tell whether the chart is to blame. */
+  readonly unexamined: number
+}
+
 /** @param required Every candidate starts with these parts. */
 export function bugsAmong(
   trials: Trials,
   sightings: readonly Sighting[],
   required: Parts,
+  maxEffort: number,
   onProgress: (bugs: number) => void,
-): readonly Bug[] {
+): Triaged {
   const queue = sightings.toSorted((one, other) => weightOf(one) - weightOf(other))
   const causes: Cause[] = []
   const retried = new Set<string>()
+  const isSpent = (): boolean => trials.effort() >= maxEffort
   for (const { parts, ids } of queue) {
     for (const id of ids) {
       const same = causes.filter((cause) => cause.id === id)
       const isExplained = same.some((cause) => cause.isChartsFault || includes(parts, cause.parts))
-      if (isExplained || same.length >= MAX_CAUSES_PER_FAILURE) continue
+      if (isExplained || same.length >= MAX_CAUSES_PER_FAILURE || isSpent()) continue
       onProgress(causes.length + 1)
-      const cause = causeOf(trials, parts, id, causes)
+      const cause = causeOf(trials, parts, id, causes, queue)
       if (cause) causes.push(cause)
     }
+    if (isSpent()) break
     const own = causes.filter(({ id }) => ids.includes(id))
     const rest = withoutCulprits(parts, own, required)
     const isWorthTrying = rest.length < parts.length && rest.length > required.length + 1
@@ -91,5 +137,9 @@ export function bugsAmong(
     retried.add(partsKey(rest))
     queue.push({ parts: rest, ids: trials.trialOf(rest).failures.map(idOf) })
   }
-  return causes.filter(({ isChartsFault }) => isChartsFault).map((cause) => simplified(trials, cause))
+  const open = queue.flatMap(({ ids }) => ids).filter((id) => !causes.some((cause) => cause.id === id))
+  return {
+    bugs: causes.filter(({ isChartsFault }) => isChartsFault).map((cause) => simplified(trials, cause)),
+    unexamined: isSpent() ? new Set(open).size : 0,
+  }
 }

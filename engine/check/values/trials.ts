@@ -61,6 +61,8 @@ export interface Trials {
   readonly obstacleOf: (parts: Parts) => string
   /** For how many trials so far a cluster was simulated. */
   readonly simulations: () => number
+  /** The work of the trials so far. One with few parts counts as about 1. */
+  readonly effort: () => number
 }
 
 const obstacleIn = ({ refusal, manifests, findings }: RenderedCandidate): string =>
@@ -75,14 +77,18 @@ function memoizeByParts<Answer extends object | string>(compute: (parts: Parts) 
   }
 }
 
+/** Many settings change many objects, which must all be rendered and validated again. */
+const PARTS_PER_EFFORT = 64
+
 export function trialsOf(renderer: ChartRenderer, judge: Judge): Trials {
   const own = judge.failuresOf(candidateOf([]))
   const [ownKeys, ownBranches] = [new Set(own.failures.map(({ key }) => key)), own.rendered.branches]
   const ownShapes = new Set(shapesIn(own.rendered.manifests))
-  let simulations = 0
+  let [simulations, effort] = [0, 0]
   const trialOf = memoizeByParts((parts): Trial => {
     const { failures, rendered, isSimulated } = parts.length === 0 ? own : judge.failuresOf(candidateOf(parts))
     simulations += Number(isSimulated)
+    effort += 1 + parts.length / PARTS_PER_EFFORT
     return {
       failures: failures.filter(({ key }) => !ownKeys.has(key)),
       refusal: rendered.refusal,
@@ -92,5 +98,5 @@ export function trialsOf(renderer: ChartRenderer, judge: Judge): Trials {
     }
   })
   const obstacleOf = memoizeByParts((parts) => obstacleIn(renderer.render(candidateOf(parts))))
-  return { renderer, judge, ownBranches, trialOf, obstacleOf, simulations: () => simulations }
+  return { renderer, judge, ownBranches, trialOf, obstacleOf, simulations: () => simulations, effort: () => effort }
 }
