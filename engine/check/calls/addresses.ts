@@ -119,6 +119,8 @@ export function addressesIn<Source extends Field>(fields: readonly Source[]): re
       `${stem}portvalue`,
       `${normalised(field.key)}port`,
     )
+    // A list of single words without a port is more often one of names to match than one of servers.
+    if (!portField && /^[a-z0-9-]+(?:,[a-z0-9-]+)+$/.test(field.value)) return []
     return addresses.map((address): Found<Source> => {
       const isOpen = address.port === undefined || (address.defaultOf !== undefined && stem !== '')
       if (!isOpen || !portField) return { ...address, port: address.port || undefined, field }

@@ -68,6 +68,7 @@ describe('addresses', () => {
       { IMAGE_API: 'http://echo/message', CONVERSION: 'a.shop.svc', SUFFIX: 'shop.svc.cluster.local' },
       'echo:80 a.shop.svc',
     ],
+    [{ SHORT_HOSTS: 'a,b', ES_HOSTS: 'c,d', ES_PORT: '9200' }, 'c:9200 d:9200'],
     [{ ES_HOST: 'http://es', ES_PORT: '9200' }, 'es:9200'],
     [{ NAME: 'api', URL: 'http://$(NAME):81/v1', LATER: 'http://$(UNSET):80', P: 'http://b:$(UNSET)' }, 'api:81 b'],
     [{ JAVA_OPTS: '-Xmx1g -Ddb.host=db -Ddb.port=5432' }, 'db:5432'],
