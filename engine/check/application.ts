@@ -44,6 +44,8 @@ export interface ApplicationOptions {
   /** The objects of other applications that may share the cluster. */
   readonly neighbours?: Inventory | undefined
   readonly peers?: Peers | undefined
+  /** The NetworkPolicies of the applications that only set up a namespace. */
+  readonly namespacePolicies?: Inventory | undefined
   /** An upgrade follows, so the objects are written as the application's tool writes them. */
   readonly writesAsTool?: boolean | undefined
   /** Schemas for the custom resources whose CRDs the application does not hold. */
@@ -101,6 +103,7 @@ function lintContext(manifests: readonly Manifest[], options: ApplicationOptions
     manifests,
     existing,
     keepsIgnored: options.keepsIgnored === true,
+    namespacePolicies: options.namespacePolicies,
     hasUnreadInput: options.isIncomplete === true,
     isClosed: options.isClosed === true,
     isRelease: options.isRelease === true,

@@ -6,6 +6,7 @@ import { BATCH_IDS, type Executor, IN_ORDER, mapWith } from './executor.ts'
 import type { Assumption } from './manifests/assumption.ts'
 import type { Finding } from './manifests/finding.ts'
 import { inventoryOf } from './manifests/inventory.ts'
+import type { Manifest } from './manifests/manifest.ts'
 import type { ApplicationResult } from './report.ts'
 import type { Application } from './sources/application.ts'
 
@@ -19,7 +20,16 @@ export const assumptionError = ({ subject, message, place }: Assumption): Findin
   fix: 'Describe it in kubefold.yaml, or run without --no-assumptions.',
 })
 
-export type Neighbourhood = Pick<ApplicationOptions, 'peers' | 'neighbours'>
+export type Neighbourhood = Pick<ApplicationOptions, 'peers' | 'neighbours' | 'namespacePolicies'>
+
+/** An application that has policies for a namespace and no workloads there sets that namespace up for others. */
+function namespacePoliciesOf({ manifests, environment }: Application): readonly Manifest[] {
+  if (environment || !manifests.some(({ object }) => object.kind === 'NetworkPolicy')) return []
+  const { all, selected } = inventoryOf(manifests)
+  return all('NetworkPolicy')
+    .filter(({ namespace }) => namespace !== 'default' && selected(namespace, {}).length === 0)
+    .map(({ manifest }) => manifest)
+}
 
 /**
  * A folder of plain manifests may be only a part of what is deployed, so it may use objects of the other applications.
@@ -29,12 +39,13 @@ export function neighbourhoodFinder(applications: readonly Application[]): (appl
   const isSplit =
     applications.length > 1 && applications.some(({ type, deployedBy }) => type === 'manifests' || deployedBy)
   const everything = lazy(() => inventoryOf(applications.flatMap(({ manifests }) => manifests)))
+  const policies = lazy(() => inventoryOf(applications.flatMap(namespacePoliciesOf)))
   const peersOf = peerFinder(applications)
   return (application) => {
     const peers = peersOf(application)
     if (application.environment) return { peers, neighbours: peers?.inventory }
     const isPart = application.type === 'manifests' || application.deployedBy !== undefined
-    return { peers, neighbours: isPart && isSplit ? everything() : undefined }
+    return { peers, neighbours: isPart && isSplit ? everything() : undefined, namespacePolicies: policies() }
   }
 }
 

@@ -5,6 +5,7 @@ import { listObjects } from '../../etcd/store.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { examineApplication } from '../application.ts'
+import { checkApplications } from '../applications.ts'
 import { checkChange } from '../changes/check-change.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'
 import { withGraphs } from '../graph/graph.ts'
@@ -242,6 +243,13 @@ describe('NetworkPolicies', () => {
   ])('what the manifests cannot decide is not reported, case %#', (objects) =>
     expect(reportOn([...BASE, ...objects])).not.toContain('blocked-connection'),
   )
+
+  test('the policies of an application that sets up the namespace may allow a call', () => {
+    const shop = { ...application([...BASE, policy('deny.data', '', 'Ingress')]), type: 'kustomize' }
+    const setUp = { ...application([from({ namespaceSelector: {} })]), name: 'namespace', type: 'kustomize' }
+    expect(checkApplications([shop], OPTIONS)[0].findings).toHaveLength(1)
+    expect(checkApplications([shop, setUp], OPTIONS)[0].findings).toEqual([])
+  })
 
   test('an address in a shared ConfigMap needs to work for only one workload', () => {
     const sharing = ['web', 'job'].map((name) => workload(name, { envFrom: [{ configMapRef: { name: 'settings' } }] }))

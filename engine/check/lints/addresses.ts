@@ -40,7 +40,14 @@ const callsIn = memoize((scene: IndexedScene) => {
   const all = [...byPod.values()].flat()
   const routed = own.manifests.flatMap((one) => namedEdgesOf(one, 'backend')).map(({ target }) => target)
   const used = new Set([...routed, ...all.flatMap((one) => serviceOf(one) ?? [])].map(({ name }) => name))
-  return { own, certain, possible: [own, ...neighbours], byPod, all, used }
+  return {
+    own,
+    certain,
+    possible: [own, ...neighbours, ...(scene.namespacePolicies ? [scene.namespacePolicies] : [])],
+    byPod,
+    all,
+    used,
+  }
 })
 
 function unresolved(scene: IndexedScene, { call, outcome }: Attempt): readonly Problem[] {

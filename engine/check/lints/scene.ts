@@ -32,6 +32,8 @@ export interface Scene {
   readonly isRelease?: boolean
   /** Only set for an application in an environment: the deployers to a namespace that were not rendered. */
   readonly unrenderedIn?: ((namespace: string) => readonly Manifest[]) | undefined
+  /** Policies elsewhere in the input that may be deployed too, and allow more. */
+  readonly namespacePolicies?: Inventory | undefined
   readonly images?: ImageSettings
   /** Annotations do not turn lints off, because the caller applies them. */
   readonly keepsIgnored?: boolean
