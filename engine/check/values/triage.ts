@@ -1,17 +1,7 @@
 /** Turns the failing candidates of a chart into its bugs: shrinks each distinct failure, and looks for others that it has hidden. */
 import type { Failure } from './judge/judge.ts'
 import { fewest, simplest } from './shrink.ts'
-import {
-  candidateOf,
-  idOf,
-  includes,
-  isSetting,
-  type Part,
-  type Parts,
-  partKey,
-  partsKey,
-  type Trials,
-} from './trials.ts'
+import { candidateOf, idOf, includes, isSetting, type Parts, partKey, partsKey, type Trials } from './trials.ts'
 
 /** A candidate, with the ids of its failures. */
 export interface Sighting {
