@@ -122,7 +122,7 @@ function include(analysis: Analysis, name: Term, data: Term): Term {
   consume(analysis, name.options)
   const results = name.options.map((option) => {
     const definition = option.is === 'literal' ? analysis.definitions.get(String(option.value)) : undefined
-    if (!definition) return release(analysis, data)
+    if (!definition) return option.is === 'literal' && !analysis.lacksTemplates ? OPAQUE : release(analysis, data)
     const isTooDeep = analysis.calls.filter((one) => one === definition.name).length >= MAX_RECURSION
     return isTooDeep ? release(analysis, data, true) : run(analysis, definition, data)
   })

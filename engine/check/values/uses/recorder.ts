@@ -41,6 +41,8 @@ export interface Analysis {
   readonly tplScopes: Term[]
   /** The named templates that are running. */
   readonly calls: string[]
+  /** Whether a dependency is missing, so that a named template may exist without being known. */
+  lacksTemplates: boolean
   guards: readonly Condition[]
   rendered: string
   site: Site

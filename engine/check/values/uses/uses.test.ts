@@ -74,6 +74,12 @@ test('a subchart reads under each alias, and a library reads the values of its c
   ])
 })
 
+test('an unknown named template reads its argument only if a dependency is missing', () => {
+  const template = '{{ include "lib.name" .Values.a }}'
+  expect(reads(template)).toEqual([])
+  expect(reads(template, { 'Chart.yaml': head('web', 'dependencies: [{name: lib}]') })).toEqual(['a whole'])
+})
+
 test('a use has its line and the keys under which it is written', () => {
   const template = 'kind: Pod\nspec:\n  containers:\n  - name: a\n    env:\n    {{- toYaml .Values.env | nindent 4 }}'
   expect(usesOf(chartOf(template))).toMatchObject([

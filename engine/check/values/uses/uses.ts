@@ -1,5 +1,6 @@
 /** Finds where the templates of a chart read its values, without rendering them. */
 import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
+import { missingDependencies } from '../../../helm/chart/dependencies.ts'
 import { inParsingOrder } from '../../../helm/chart/render.ts'
 import { isFault, recovering } from '../../../lang/go-template/fault.ts'
 import type { Definition } from '../../../lang/go-template/parser.ts'
@@ -59,6 +60,7 @@ const newAnalysis = (definitions: Analysis['definitions']): Analysis => ({
   writes: [],
   tplScopes: [],
   calls: [],
+  lacksTemplates: false,
   guards: [],
   rendered: '',
   site: { source: { name: '', text: '' }, at: 0 },
@@ -74,10 +76,15 @@ function usesInTexts(earlier: Analysis, scopes: readonly Term[], texts: readonly
   return [...analysis.uses.values()].flat()
 }
 
+/** An empty chart stands in for a dependency that has not been fetched. */
+const isMissingOrHasMissing = (chart: Chart): boolean =>
+  Object.keys(chart.raw).length <= 1 || missingDependencies(chart).length > 0
+
 export const analyzeChart: (chart: Chart) => ChartUses = memoize((chart: Chart): ChartUses => {
   const [analysis, scopes] = [newAnalysis(new Map()), [] as Scope[]]
   const isValid = recovering(() => {
     collectScopes(analysis, chart, scopes)
+    analysis.lacksTemplates = scopes.some((scope) => isMissingOrHasMissing(scope.chart))
     return runTemplates(analysis, scopes)
   })
   return {
