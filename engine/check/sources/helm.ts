@@ -13,6 +13,7 @@ import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { isRemotePath } from '../remote/source.ts'
 import { withAdjustment } from '../values/render/adjust.ts'
 import { chartRenderer, type Variation } from '../values/render/chart-renderer.ts'
+import { forgottenValues } from '../values/unused/forgotten-values.ts'
 import { strandedObjects } from '../values/unused/namespace-override.ts'
 import { checkValues, type GivenLayer, type ValuesReport } from '../values/unused/unread-values.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
@@ -259,6 +260,7 @@ const valuesForSubcharts = ({ parts }: Chart, layer: ValuesLayer): readonly Give
 function withValuesReport(
   loaded: Omit<LoadedChart, 'fileCount'>,
   valuesReport: ValuesReport,
+  layers: readonly ValuesLayer[],
 ): Omit<LoadedChart, 'fileCount'> {
   const { findings, rendered } = loaded
   const unread = valuesReport.unread.map(({ finding }) => finding)
@@ -267,7 +269,7 @@ function withValuesReport(
     return { ...loaded, findings: [...findings, ...unread.filter(({ rule }) => rule === 'misspelt-value')] }
   return {
     ...loaded,
-    findings: [...findings, ...unread, ...strandedObjects(rendered)],
+    findings: [...findings, ...unread, ...forgottenValues(rendered, layers), ...strandedObjects(rendered)],
     rendered: { ...rendered, valuesReport },
   }
 }
@@ -298,7 +300,7 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
       origin: 'flag',
     }
     const given = [...own.flatMap((layer) => valuesForSubcharts(read.parsed().chart, layer)), ...layers, flags]
-    return withValuesReport(rendered, checkValues(files, read.parsed(), given))
+    return withValuesReport(rendered, checkValues(files, read.parsed(), given), given)
   })
   const fileCount = [...source.files].filter(
     ([name, file]) => file.source && /(^|\/)(templates|crds)\/|^(Chart|values)\.yaml$/.test(name),

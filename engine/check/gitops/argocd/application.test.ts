@@ -253,7 +253,8 @@ test('a wrong value is reported where it is set', () => {
   const places = (repository) => validate(deployedBy(load(repository), 'web')).map(({ place }) => placeText(place))
   const inline = application('web', 'path: charts/web\nhelm:\n  values: |\n    other: 1\n    replicas: -1')
   const { 'charts/apps/templates/apps.yaml': _, ...plain } = APP_OF_APPS
-  expect(places({ ...plain, 'apps/web.yaml': inline })).toEqual(['apps/web.yaml:13:9'])
+  // No template reads `other`.
+  expect(places({ ...plain, 'apps/web.yaml': inline })).toEqual(['apps/web.yaml:12:9', 'apps/web.yaml:13:9'])
   expect(places({ ...APP_OF_APPS, 'charts/apps/values-production.yaml': appsWith(-1) })).toEqual([
     'charts/apps/values-production.yaml:6:5',
   ])

@@ -17,7 +17,7 @@ const closedSwitches = (values: unknown, path: ValuePath): readonly ValuePath[] 
     .filter((one) => one.length > 1 && !isSamePath(one, path) && jsonAtPath(values, ...one) === false)
 
 /** Another value of the same type that is not blank. */
-function varied(value: JsonValue | undefined): JsonValue {
+export function varied(value: JsonValue | undefined): JsonValue {
   if (typeof value === 'boolean') return !value
   if (typeof value === 'number' || typeof value === 'bigint') return Number(value) + 1
   if (isList(value)) return [...value, value[0] ?? 'example']

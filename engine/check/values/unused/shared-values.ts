@@ -1,14 +1,23 @@
-/** One values file or flag may serve several charts. A key of it does nothing only if none of them reads it. */
+/**
+ * One values file or flag may serve several charts, so a key of it is reported only if none of them reads it. A block of values that Flux or
+ * Argo CD gives to several charts is meant for whichever needs it, which may be one that has not been fetched or a later one.
+ */
 import { findingKey } from '../../results/findings.ts'
 import type { Application } from '../../sources/application.ts'
+import type { UnreadValue } from './unread-values.ts'
 
 export function withoutSharedValues(applications: readonly Application[]): readonly Application[] {
-  const reports = applications.flatMap(({ release }) => release?.valuesReport ?? [])
+  const releases = applications.flatMap(({ release }) => release ?? [])
   return applications.map((application) => {
-    const unread = application.release?.valuesReport?.unread ?? []
-    const needed = unread.filter((value) => reports.some(({ needs }) => needs(value)))
-    if (needed.length === 0) return application
-    const keys = new Set(needed.map(({ finding }) => findingKey(finding)))
-    return { ...application, findings: application.findings.filter((one) => !keys.has(findingKey(one))) }
+    const { release, deployedBy, findings } = application
+    const isShared = (value: UnreadValue): boolean => {
+      const mayBeCommon = deployedBy !== undefined && value.finding.rule !== 'misspelt-value'
+      return releases.some(({ chartName, valuesReport }) =>
+        mayBeCommon && chartName !== release?.chartName ? valuesReport?.gets(value) : valuesReport?.needs(value),
+      )
+    }
+    const keys = new Set(release?.valuesReport?.unread.filter(isShared).map(({ finding }) => findingKey(finding)))
+    if (keys.size === 0) return application
+    return { ...application, findings: findings.filter((one) => !keys.has(findingKey(one))) }
   })
 }

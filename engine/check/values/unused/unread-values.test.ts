@@ -129,3 +129,48 @@ test('a namespaceOverride that only some templates read is reported', () => {
     expect.stringMatching(/^web\/templates\/a.yaml:3 namespace-override: it stays in namespace "default"/),
   ])
 })
+
+test('a key that Argo CD gives to several charts is common, and one for a single chart is reported', () => {
+  const application = (name) => ({
+    [`${name}/Chart.yaml`]: head(name),
+    [`${name}/templates/a.yaml`]: object(''),
+    [`${name}.yaml`]: `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: ${name}, namespace: argocd}
+spec:
+  project: default
+  destination: {server: "https://kubernetes.default.svc", namespace: ${name}}
+  source:
+    repoURL: https://example.com/repo.git
+    path: ${name}
+    helm:
+      valueFiles: [../common.yaml]
+      valuesObject: {replicas: 2}`,
+  })
+  const found = findingsOf({ ...application('a'), ...application('b'), 'common.yaml': 'region: north' })
+  expect(found.map((one) => one.split(':', 2).join(':'))).toEqual(['a.yaml:12 unread-value', 'b.yaml:12 unread-value'])
+})
+
+test('a value that only the other of two alternative templates reads is reported', () => {
+  const template = (condition, volumeName) => `{{ if ${condition} }}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: a}
+spec:
+  accessModes: [{{ .Values.disk.mode }}]
+  storageClassName: {{ .Values.disk.class }}
+  volumeMode: {{ .Values.disk.volumeMode }}
+  volumeName: ${volumeName}
+{{ end }}`
+  const files = {
+    'web/Chart.yaml': head('web'),
+    'web/values.yaml': 'shared: false\ndisk: {mode: ReadWriteOnce, class: a, volumeMode: Block, volumeName: ""}',
+    'web/templates/a.yaml': template('.Values.shared', '{{ .Values.disk.volumeName }}'),
+    'web/templates/b.yaml': template('not .Values.shared', '""'),
+  }
+  const run = (values) => findingsOf({ ...files, 'prod.yaml': values }, { paths: ['web'], values: ['prod.yaml'] })
+  expect(run('shared: true\ndisk: {volumeName: pv1}')).toEqual([])
+  expect(run('shared: false\ndisk: {volumeName: pv1}')).toEqual([
+    expect.stringContaining('prod.yaml:2 ignored-value: disk.volumeName is ignored: templates/a.yaml reads it'),
+  ])
+})

@@ -31,6 +31,8 @@ export interface ValuesReport {
   readonly unread: readonly UnreadValue[]
   /** Whether this release gets the key from the same origin, and may read it. */
   readonly needs: (value: UnreadValue) => boolean
+  /** Whether this release gets the key from the same origin. */
+  readonly gets: (value: UnreadValue) => boolean
 }
 
 interface Unread {
@@ -118,7 +120,8 @@ const MAX_FINDINGS = 100
 
 export function checkValues(files: FileTree, parsed: ParsedChart, layers: readonly GivenLayer[]): ValuesReport {
   const given = layers.map((layer) => ({ layer, value: toJson(layer.values) }))
-  if (layers.every(({ values }) => Object.keys(values).length === 0)) return { unread: [], needs: () => false }
+  if (layers.every(({ values }) => Object.keys(values).length === 0))
+    return { unread: [], needs: () => false, gets: () => false }
   const reads = chartReads(
     parsed,
     given.map(({ value }) => value),
@@ -131,14 +134,11 @@ export function checkValues(files: FileTree, parsed: ParsedChart, layers: readon
     const finding = findingOf(parsed.chart.metadata.name, layer, one, place)
     return [{ path: one.path, origin: originOf(layer, one.path), finding }]
   }
+  const layersWith = ({ path, origin }: UnreadValue): typeof all =>
+    all.filter(({ layer, value }) => jsonAtPath(value, ...path) !== undefined && originOf(layer, path) === origin)
   return {
     unread: all.flatMap(({ layer, unread }) => unread.slice(0, MAX_FINDINGS).flatMap((one) => report(layer, one))),
-    needs: ({ path, origin }) =>
-      all.some(
-        ({ layer, value, unread }) =>
-          jsonAtPath(value, ...path) !== undefined &&
-          !unread.some((one) => startsWith(path, one.path)) &&
-          originOf(layer, path) === origin,
-      ),
+    gets: (value) => layersWith(value).length > 0,
+    needs: (value) => layersWith(value).some(({ unread }) => !unread.some((one) => startsWith(value.path, one.path))),
   }
 }
