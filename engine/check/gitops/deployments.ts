@@ -65,6 +65,7 @@ export function followDeployments(context: Context, discovered: readonly Discove
           deployedBy: deployer,
           defaultsOf: target.defaultsOf,
           delivery: target.delivery,
+          release: target.release,
         }
         return { application, skipped }
       }),
