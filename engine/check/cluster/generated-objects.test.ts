@@ -18,3 +18,19 @@ test.each([
     { rule, fix: expect.stringContaining(fix) },
   ])
 })
+
+const sealed = (template: string) =>
+  `{apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: db}, spec: {encryptedData: {a: x}, template: ${template}}}`
+const DECLARED = '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {own: b}}'
+
+test.each([
+  [
+    'kept by a patch',
+    [],
+    [sealed('{metadata: {annotations: {sealedsecrets.bitnami.com/patch: "true"}}}'), reading('db', 'b')],
+  ],
+  ['added to a declared Secret', [], [DECLARED, sealed('{}'), reading('db', 'a')]],
+  ['in neither', ['missing-key'], [DECLARED, sealed('{}'), reading('db', 'b')]],
+])('a key that is %s has the findings %j', (_, rules, documents) => {
+  expect(checkDocuments(documents).findings.map(({ rule }) => rule)).toEqual(rules)
+})

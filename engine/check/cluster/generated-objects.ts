@@ -36,9 +36,13 @@ function externalSecretKeys(spec: JsonValue | undefined): GeneratedObject['keys'
   return [...templated, ...itemsOf(jsonAtPath(spec, 'data')).map((item) => String(jsonAtPath(item, 'secretKey')))]
 }
 
-function sealedSecretKeys({ metadata, spec }: JsonObject): GeneratedObject['keys'] {
-  if (jsonAtPath(metadata, 'annotations', 'sealedsecrets.bitnami.com/patch') || jsonAtPath(spec, 'data'))
-    return undefined
+/** The annotation belongs to the Secret, so kubeseal puts it into the template. It keeps the keys that the Secret already has. */
+const isPatch = (owner: JsonValue | undefined): boolean =>
+  jsonAtPath(owner, 'metadata', 'annotations', 'sealedsecrets.bitnami.com/patch') === 'true'
+
+function sealedSecretKeys(object: JsonObject): GeneratedObject['keys'] {
+  const { spec } = object
+  if ([object, jsonAtPath(spec, 'template')].some(isPatch) || jsonAtPath(spec, 'data')) return undefined
   const keys = [...keysOf(jsonAtPath(spec, 'encryptedData')), ...keysOf(jsonAtPath(spec, 'template', 'data'))]
   return keys.length > 0 ? keys : undefined
 }
@@ -66,7 +70,7 @@ function describe(manifest: Manifest): readonly Description[] {
   const [{ spec }, name] = [object, nameOf(manifest)]
   switch (`${groupOf(manifest)} ${kindOf(manifest)}`) {
     case 'external-secrets.io ExternalSecret':
-      return [{ kind: 'Secret', name: jsonAtPath(spec, 'target', 'name') ?? name, keys: externalSecretKeys(spec) }]
+      return [{ kind: 'Secret', name: jsonAtPath(spec, 'target', 'name') || name, keys: externalSecretKeys(spec) }]
     case 'external-secrets.io ClusterExternalSecret': {
       const target = jsonAtPath(spec, 'externalSecretSpec', 'target', 'name') ?? jsonAtPath(spec, 'externalSecretName')
       return [{ kind: 'Secret', name: target ?? name, isEverywhere: true }]

@@ -175,15 +175,17 @@ function keysOf({ object }: Entry<DataObject>): readonly string[] {
 }
 
 /** A Secret without data is a slot that a controller or a person fills in. */
-function fillEmptySecret(planning: Planning, secret: Entry, references: readonly Reference[]): void {
+const FILLED = 'These Secrets have no data in the input and were assumed to be filled in at run time.'
+const MERGED = 'An operator was assumed to add keys to these Secrets.'
+
+function fillSecret(planning: Planning, secret: Entry, references: readonly Reference[], message: string): void {
   const data = placeholderData(references, base64OfText(VALUE))
   for (const { from } of references) planning.usingPlaceholders.add(from)
   if (Object.keys(data).length === 0) return
-  const message = 'These Secrets have no data in the input and were assumed to be filled in at run time.'
   assume(planning, secret.manifest, [], { topic: 'objects', subject: titleOf(secret.manifest), message })
   substitute(planning, secret.manifest, (object) => ({
     ...object,
-    data: { ...(isMap(object.data) && object.data), ...data },
+    data: { ...data, ...(isMap(object.data) && object.data) },
   }))
 }
 
@@ -191,10 +193,23 @@ const producedKeys = (producers: readonly GeneratedObject[]): readonly string[] 
   ...new Set(producers.flatMap(({ keys = [] }) => keys)),
 ]
 
-function checkKeys(planning: Planning, target: Entry<DataObject>, references: readonly Reference[]): void {
-  const present = keysOf(target)
-  if (present.length === 0 && references[0]!.kind === 'Secret') fillEmptySecret(planning, target, references)
-  else reportMissingKeys(planning, target.manifest, present, references)
+/** @param producers They add their keys to those that the target declares. */
+function checkKeys(
+  planning: Planning,
+  target: Entry<DataObject>,
+  references: readonly Reference[],
+  producers: readonly GeneratedObject[],
+): void {
+  const [present, isSecret] = [keysOf(target), references[0]!.kind === 'Secret']
+  if (isSecret && present.length === 0) return fillSecret(planning, target, references, FILLED)
+  const isAdded = (key: string): boolean =>
+    isSecret && !present.includes(key) && producers.some(({ keys }) => keys?.includes(key) ?? true)
+  const merged = references
+    .map((one) => ({ ...one, keys: (one.keys ?? []).filter(({ key }) => isAdded(key)) }))
+    .filter(({ keys }) => keys.length > 0)
+  if (merged.length > 0) fillSecret(planning, target, merged, MERGED)
+  const added = merged.flatMap(({ keys }) => keys.map(({ key }) => key))
+  reportMissingKeys(planning, target.manifest, [...new Set([...present, ...added])], references)
 }
 
 function reportMissingKeys(
@@ -230,7 +245,7 @@ export function planMissingObjects(
     const { kind, namespace, name } = reference
     const target = planning.known.find<DataObject>(kind, namespace, name)
     const producers = generated.filter(isGeneratedAs(reference))
-    if (target && RESOURCES[kind]) checkKeys(planning, target, references)
+    if (target && RESOURCES[kind]) checkKeys(planning, target, references, producers)
     const isStaticClass = kind === 'StorageClass' && hasVolumesOfClass(planning.known, name)
     if (target || isStaticClass || isAlwaysPresent(reference) || isInCluster(reference)) continue
     const [made] = producers
