@@ -88,6 +88,13 @@ function addressesOf({ key, value, isAssigned }: Field): readonly Address[] {
   })
 }
 
+/** Under these keys, a single word is more often the program's own name or a product, unless the key says what is called. */
+const AMBIGUOUS_KEY = /(?:server|seed|host_?name)s?$/i
+const CALLEE = /db|database|sql|postgres|pg|redis|valkey|cache|mongo|cassandra|kafka|mq|elastic|smtp|mail|ldap/i
+
+const isOnlyName = ({ host, port }: Address, { key, value }: Field): boolean =>
+  port === undefined && value === host && !host.includes('.') && AMBIGUOUS_KEY.test(key) && !CALLEE.test(key)
+
 const normalised = (key: string): string => key.toLowerCase().replace(/[_.-]/g, '')
 
 /** In a file, the same key occurs in many sections. */
@@ -121,7 +128,8 @@ export function addressesIn<Source extends Field>(fields: readonly Source[]): re
     )
     // A list of single words without a port is more often one of names to match than one of servers.
     if (!portField && /^[a-z0-9-]+(?:,[a-z0-9-]+)+$/.test(field.value)) return []
-    return addresses.map((address): Found<Source> => {
+    const called = addresses.filter((address) => portField || !isOnlyName(address, field))
+    return called.map((address): Found<Source> => {
       const isOpen = address.port === undefined || (address.defaultOf !== undefined && stem !== '')
       if (!isOpen || !portField) return { ...address, port: address.port || undefined, field }
       const port = /^\d{1,5},?$/.test(portField.value) ? Number.parseInt(portField.value, 10) : undefined

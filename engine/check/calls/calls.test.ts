@@ -70,6 +70,7 @@ describe('addresses', () => {
       'echo:80 a.shop.svc',
     ],
     [{ SHORT_HOSTS: 'a,b', ES_HOSTS: 'c,d', ES_PORT: '9200' }, 'c:9200 d:9200'],
+    [{ TS_HOSTNAME: 'grafana', APP_SERVER: 'puma', DB_HOSTNAME: 'db', A_SERVER: 'a', A_PORT: '81' }, 'db a:81'],
     [{ ES_HOST: 'http://es', ES_PORT: '9200' }, 'es:9200'],
     [{ NAME: 'api', URL: 'http://$(NAME):81/v1', LATER: 'http://$(UNSET):80', P: 'http://b:$(UNSET)' }, 'api:81 b'],
     [{ JAVA_OPTS: '-Xmx1g -Ddb.host=db -Ddb.port=5432' }, 'db:5432'],
@@ -95,6 +96,9 @@ describe('addresses', () => {
       '',
     ],
   ])('in %j', (variables, hosts) => expect(hostsOf(env(variables))).toBe(hosts))
+
+  test('references cannot expand a variable without limit', () =>
+    expect(hostsOf(env({ A: 'a'.repeat(2000), B: '$(A)'.repeat(300_000), C: 'http://c' }))).toBe('c:80'))
 
   test.each([
     [['--db-host', 'db', '--db-port=5432', '--upstream=http://api', '--listen-address', 'web:80'], 'db:5432 api:80'],
@@ -180,6 +184,8 @@ describe('names and ports', () => {
     [[web({ A: 'http://api:8080' }, { hostAliases: [{ ip: '10.0.0.1', hostnames: ['api'] }] })]],
     [[web({ A: 'redis://cache' }, { dnsConfig: { searches: ['data.svc.cluster.local'] } })]],
     [[web({ A: 'redis://old' }), alias('redis.example.com')]],
+    [[web({ A: 'postgres://postgres.db' })]],
+    [[web({ A: 'redis://queue.old:1' }), alias('cache.data.svc.cluster.local')]],
     [[web({ A: 'http://api:8080' }), object('serving.knative.dev/v1', 'Service', 'api', {})]],
   ])('accepts case %#', (objects) => expect(reportOn([...SHOP, ...objects])).not.toMatch(/unknown-service-address/))
 

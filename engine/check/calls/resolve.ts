@@ -7,6 +7,7 @@ import { candidates, parseResolvConf } from '../../images/dns/resolver.ts'
 import { DEFAULT_DNS, resolvConfOn } from '../../node/kubelet/pod-dns.ts'
 import { kindOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
+import { isQualified } from './addresses.ts'
 import { findIn, type Surroundings, selectedIn } from './surroundings.ts'
 
 export type Resolution =
@@ -60,6 +61,7 @@ function resolveName(name: string, surroundings: Surroundings, aliases: number):
   if (!name.endsWith(ZONE) || rest.length > 0 || !service) return undefined
   const { type, externalName = '', clusterIP } = service.object.spec ?? {}
   if (type === 'ExternalName') {
+    if (hostname !== undefined) return undefined
     const host = externalName.replace(/\.?$/, '.')
     if (aliases >= MAX_ALIASES || !host.endsWith(ZONE)) return { is: 'outside', service }
     return resolveName(host, surroundings, aliases + 1) ?? { is: 'unknown', host: externalName, alias: service }
@@ -83,7 +85,9 @@ function lookUp(pod: Pod, host: string, surroundings: Surroundings): Resolution 
   const config = parseResolvConf(resolvConfOn(pod, NODE_RESOLVER))
   if (config.nameservers[0] === NODE_RESOLVER.nameservers[0]) return undefined
   const answers = candidates(host, config).flatMap((name) => resolveName(name, surroundings, 0) ?? [])
-  return answers.find(({ is }) => is !== 'unknown-pod') ?? answers[0]
+  // `redis.cache` more likely means a namespace "cache" than a Pod of a Service "cache".
+  const namesPod = isQualified(host) || /^[^.]*-\d+\./.test(host)
+  return answers.find(({ is }) => is !== 'unknown-pod') ?? (namesPod ? answers[0] : undefined)
 }
 
 export function resolve(workload: Workload, host: string, surroundings: Surroundings): Resolution {

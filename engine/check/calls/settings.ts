@@ -42,15 +42,19 @@ type Lookup = (kind: 'ConfigMap' | 'Secret', name: string | undefined) => Readon
 
 type Variables = ReadonlyMap<string, Value>
 
-/** References can double a text with every variable. */
-const MAX_EXPANDED_LENGTH = 2000
+/** How much references may add to one text. They can double it with every variable. */
+const MAX_EXPANSION = 4000
 
 function written(text: string, variables: Variables, manifest: Manifest, path: FieldPath): Value {
-  const expanded = (form: 'text' | 'publicText'): string =>
-    text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
+  const expanded = (form: 'text' | 'publicText'): string => {
+    let room = MAX_EXPANSION
+    return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
       const value = name === undefined ? '$' : variables.get(name)?.[form]
-      return value === undefined || value.length > MAX_EXPANDED_LENGTH ? whole : value
+      if (value === undefined || value.length > room) return whole
+      room -= value.length
+      return value
     })
+  }
   return { text: expanded('text'), publicText: expanded('publicText'), manifest, path }
 }
 

@@ -28,8 +28,9 @@ function workloadOf(scene: IndexedScene, pod: Pod): Workload {
 
 /** Outside an environment, the other folders of a repository may belong to other clusters. They excuse a failure, and prove none. */
 const callsIn = memoize((scene: IndexedScene) => {
-  const [own, neighbours] = [inventoryOf(ownManifests(scene)), scene.neighbours ?? []]
-  const certain = [own, ...(scene.unrenderedIn ? neighbours : neighbours.slice(0, 1))]
+  const { neighbours = [], existing = [], unrenderedIn } = scene
+  const own = inventoryOf(ownManifests(scene))
+  const certain = [own, unrenderedIn ? neighbours : existing].flat()
   const workloads = groupBy(own.workloads, ({ manifest }) => titleOf(manifest))
   const byPod = new Map(
     scene.entries.flatMap(({ pod, applied }) => {
