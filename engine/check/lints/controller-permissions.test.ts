@@ -35,6 +35,15 @@ test.each([
   ['the flag turned off', 0, [pod(['--leader-elect=false']), ...onlyPods]],
   ['a kubeconfig of its own', 0, [pod(['--leader-elect', '--kubeconfig=/k']), ...onlyPods]],
   ['no binding in the input', 0, [pod(['--leader-elect'])]],
+  [
+    'only a binding for a group',
+    0,
+    [
+      pod(['--leader-elect']),
+      onlyPods[0],
+      { ...binding('own'), subjects: [{ kind: 'Group', name: 'system:serviceaccounts' }] },
+    ],
+  ],
   ['a role outside the input', 0, [pod(['--leader-elect']), ...onlyPods, binding('other', 'ClusterRole')]],
   [
     'one named Lease',

@@ -41,14 +41,14 @@ function boundRules(scene: IndexedScene, binding: BindingObject): Rules | undefi
   return role && !('aggregationRule' in role) ? (role.rules ?? []) : undefined
 }
 
-/** The rules of a Pod's ServiceAccount in all namespaces. Undefined if the input binds nothing to it, or does not show them all. */
+/** The rules of a Pod's ServiceAccount in all namespaces. Undefined if no binding of the input names it, or if one of its roles is unknown. */
 function knownRules(scene: IndexedScene, pod: Pod): Rules | undefined {
   const name = `system:serviceaccount:${pod.metadata.namespace}:${accountNameOf(pod)}`
   const user = { name, groups: groupsOf({ name, groups: [] }) }
-  const bound = bindingsOf(scene)
-    .filter((binding) => bindsUser(binding, user))
-    .map((binding) => boundRules(scene, binding))
-  const isKnown = !scene.hasUnreadInput && bound.length > 0 && !bound.includes(undefined)
+  const bindings = bindingsOf(scene).filter((binding) => bindsUser(binding, user))
+  const bound = bindings.map((binding) => boundRules(scene, binding))
+  const isNamed = bindings.some((binding) => bindsUser(binding, { name, groups: [] }))
+  const isKnown = !scene.hasUnreadInput && isNamed && !bound.includes(undefined)
   return isKnown ? bound.flatMap((rules) => rules ?? []) : undefined
 }
 

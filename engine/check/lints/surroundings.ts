@@ -8,7 +8,6 @@ import { mayCreate } from '../cluster/operators.ts'
 import { groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import { similarName } from '../manifests/similar-name.ts'
 import { type IndexedScene, isInNeighbour, knowsAllPods } from './indexed-scene.ts'
 import { type Scene, storedObject } from './scene.ts'
 import { joinNames } from './wording.ts'
@@ -76,15 +75,6 @@ export function lacksService(scene: IndexedScene, namespace: string, name: strin
   if (serviceNamed(scene, namespace, name) || isInNeighbour(scene, 'Service', namespace, name)) return false
   if (!scene.unrenderedIn) return knowsAllPods(scene, namespace)
   return knowsNamespace(scene, namespace) && !mayBeProvided(scene, namespace, name)
-}
-
-export function serviceHint(scene: Scene, namespace: string, name: string): string | undefined {
-  const services = surroundingsOf(scene).byKind.get('Service') ?? []
-  const names = services.filter((one) => namespaceOf(one) === namespace).flatMap((one) => nameOf(one) ?? [])
-  const meant = similarName(name, names)
-  if (meant) return `Did you mean "${meant}"?`
-  const elsewhere = services.find((one) => nameOf(one) === name)
-  return elsewhere && `There is a Service of that name in namespace "${namespaceOf(elsewhere)}".`
 }
 
 /** `has no port 81, only 80 ("http")`, or undefined if the Service has the port. */

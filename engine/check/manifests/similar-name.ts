@@ -1,13 +1,15 @@
 /** Finds the name that was probably meant. */
 import { editDistance } from '../../kubectl/suggest.ts'
 
-const withoutDigits = (name: string): string => name.replace(/\d+/g, '')
+/** Removes what tells the members of a set apart: numbers, a final letter, and pairs such as internal and external. */
+const stemOf = (name: string): string =>
+  name.replace(/\d+|(?:in|ex)(?=ternal)|(?:in|e)(?=gress)/g, '').replace(/-(?:[a-z]|r[ow]|int|ext)$/, '-')
 
-/** Whether two names differ as a typing error would. `db-1` and `db-2` do not. */
+/** Whether two names differ as a typing error would. `db-1` and `db-2` do not, nor do `db-ro` and `db-rw`. */
 export function isMisspelling(one: string, other: string): boolean {
   const limit = Math.min(one.length, other.length) < 6 ? 1 : 2
   if (one === other || Math.abs(one.length - other.length) > limit) return false
-  if (withoutDigits(one) === withoutDigits(other)) return false
+  if (stemOf(one) === stemOf(other)) return false
   const isTransposed = [...one].sort().join() === [...other].sort().join()
   return editDistance(one.toLowerCase(), other.toLowerCase()) <= (isTransposed ? 2 : limit)
 }

@@ -5,6 +5,7 @@ import { newCluster } from '../../../cluster/presets/cluster.ts'
 import '../../../parts/index.ts'
 import { generatedObjects } from '../../cluster/generated-objects.ts'
 import { applyManifests } from '../../manifests/apply.ts'
+import { inventoryOf } from '../../manifests/inventory.ts'
 import { readManifests } from '../../manifests/manifest.ts'
 import { findLints } from '../find.ts'
 
@@ -143,6 +144,11 @@ test.each([
   ['missing-webhook-service', 'has no port 443', [...APP, apiService({})]],
   ['missing-webhook-service', 'in namespace "default"', [...APP, apiService({ namespace: 'system' })]],
   ['missing-ca-source', 'has no namespace', [apiService({}, { 'cert-manager.io/inject-ca-from': 'web' })]],
+  [
+    'missing-issuer',
+    'Did you mean "ca-issuer"?',
+    [certificate({ name: 'ca-isuer' }, { annotations: null }), object('cert-manager.io/v1', 'Issuer', 'ca-issuer')],
+  ],
   ['missing-subject', 'belongs to this release', [...APP, binding(['shop-agent'])]],
   ['missing-subject', 'cluster.existing', [binding(['agent', 'ci'])], { isClosed: true }],
   ['missing-role', 'Role "shop"', [...APP, OPERATED, binding()]],
@@ -190,6 +196,27 @@ test.each([
   ['missing-route-parent', 'a Gateway that is installed separately', [...APP, attached()]],
   ['missing-route-parent', 'unknown labels of a namespace', [bySelector({ team: 'a' }), attached(OTHER)]],
   ['missing-route-parent', 'a wildcard', [gateway({ hostname: '*.example' }), attached({}, ['a.shop.example'])]],
+  [
+    'missing-route-parent',
+    'the counterpart of a Gateway',
+    [gateway({}, { name: 'edge-internal' }), attached({ name: 'edge-external' })],
+  ],
+  [
+    'missing-subject',
+    'an account that is created separately for the Pods',
+    [{ ...WEB, spec: { ...WEB.spec, serviceAccountName: 'shop' } }, binding(['shop'])],
+  ],
+  [
+    'unknown-monitor-port',
+    'a Service that may be in another cluster',
+    [monitor('ServiceMonitor', LABELS, { port: 'metrics' })],
+    { neighbours: [inventoryOf(read(APP))] },
+  ],
+  [
+    'blocked-port',
+    'a cluster-wide policy that was given a namespace',
+    [...APP, policy({}), backend(), object('cilium.io/v2', 'CiliumClusterwideNetworkPolicy', 'a', {}, OTHER)],
+  ],
   ['missing-subject', 'a foreign account', [...APP, binding(['prometheus', 'monitoring'])]],
   ['missing-subject', 'a namesake that is bound too', [account('web'), binding(['web'], ['web', 'staging'])]],
   [

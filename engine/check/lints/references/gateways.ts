@@ -4,6 +4,7 @@
  * Upstream: sigs.k8s.io/gateway-api (apis/v1: ParentReference, AllowedRoutes, Listener.Hostname, ReferenceGrant)
  */
 import { matchesSelector } from '../../../api/selector.ts'
+import { NAME_LABEL } from '../../calls/policies.ts'
 import { type NamedEdge, targetTitle } from '../../graph/edge.ts'
 import { type Field, fieldAt, itemsAt, rootOf, selectorIn, textAt, textsAt } from '../../graph/fields.ts'
 import { labelsOf } from '../../graph/lookup.ts'
@@ -15,8 +16,6 @@ import type { Scene } from '../scene.ts'
 import { joinNames, quote, unique } from '../wording.ts'
 import { isPlaceholder } from './missing-targets.ts'
 import { hasUnseenObjects, isPlaced, problemAt, viewOf } from './view.ts'
-
-const NAME_LABEL = 'kubernetes.io/metadata.name'
 
 function allowsNamespace(scene: Scene, listener: Field, { from, target }: NamedEdge): boolean {
   const [namespaces, name] = [fieldAt(listener, 'allowedRoutes', 'namespaces'), namespaceOf(from)]

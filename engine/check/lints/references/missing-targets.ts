@@ -148,6 +148,8 @@ function evidenceOf(scene: IndexedScene, edge: NamedEdge): Evidence | undefined 
   const { target, isOptional } = edge
   if (isOptional || scene.hasUnreadInput) return undefined
   if (isPlaceholder(target.name) || isPlaceholder(target.namespace)) return undefined
+  // Pods that run as the same ServiceAccount agree with the binding. The rule missing-object judges their reference.
+  if (edge.purpose === 'subject' && referencedIn(scene).has(`dependency ${targetTitle(target)}`)) return undefined
   const isCertain = target.kind === 'Service' && lacksService(scene, target.namespace, target.name)
   const isOpen = !isCertain && (hasUnseenObjects(scene, target.namespace) || mayBeCreated(scene, edge))
   if (isOpen) return misspelling(scene, edge) ?? (edge.purpose === 'parent' ? namesake(scene, edge) : undefined)

@@ -5,15 +5,17 @@
 import { matchesSelector } from '../../../api/selector.ts'
 import type { ContainerPort, NetworkPolicy, NetworkPolicyPort, Service } from '../../../api/types.generated.ts'
 import { memoize } from '../../../std/cache.ts'
+import { hasOtherPolicies } from '../../calls/policies.ts'
 import type { Port } from '../../graph/edge.ts'
 import { namedEdgesOf, selectorEdgeOf } from '../../graph/edges.ts'
 import { placeText } from '../../manifests/finding.ts'
-import { type FieldPath, groupOf, kindOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import { type FieldPath, kindOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import { type Entry, inventoryOf, type Workload } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Context, Problem, Result } from '../lint.ts'
 import { admitsOnlyPods } from '../network-policies.ts'
 import type { Scene } from '../scene.ts'
+import { surroundingsOf } from '../surroundings.ts'
 import { joinNames, unique } from '../wording.ts'
 import { containerPortsOf, isInjected, isPort, portText, scrapedWorkloads } from './ports.ts'
 import { hasUnseenObjects, problemAt, viewOf } from './view.ts'
@@ -54,10 +56,6 @@ const isOpen = (policies: readonly Entry<NetworkPolicy>[], port: ContainerPort):
   policies.some(({ object }) =>
     object.spec?.ingress?.some(({ ports = [] }) => ports.length === 0 || ports.some((one) => allows(one, port))),
   )
-
-/** The policies of Cilium, Calico and the cluster's administrator can allow more. */
-const isOtherPolicy = (one: Manifest): boolean =>
-  kindOf(one).endsWith('NetworkPolicy') && groupOf(one) !== 'networking.k8s.io'
 
 interface Traffic {
   readonly path: FieldPath
@@ -101,15 +99,14 @@ function trafficFrom(scene: Scene, source: Manifest): readonly Traffic[] {
 }
 
 export function blockedPorts(source: Manifest, { scene }: Context): Result {
-  const { cluster, anywhere } = viewOf(scene)
+  const { cluster } = viewOf(scene)
   return trafficFrom(scene, source).flatMap(({ path, workload, port }): readonly Problem[] => {
     const { namespace, manifest, spec } = workload
     const policies = ingressPoliciesOf(scene, workload)
     if (policies.length === 0 || spec.hostNetwork || isOpen(policies, port) || hasUnseenObjects(scene, namespace))
       return []
     const isolating = policies.filter(({ manifest, name }) => cluster.named(name).includes(manifest))
-    if (isolating.length === 0 || [namespace, 'default', ''].flatMap(anywhere.inNamespace).some(isOtherPolicy))
-      return []
+    if (isolating.length === 0 || hasOtherPolicies(surroundingsOf(scene).inventories, namespace)) return []
     // The lint blocked-webhook reports this.
     if (kindOf(source).endsWith('WebhookConfiguration') && admitsOnlyPods(policies.map(({ object }) => object)))
       return []

@@ -81,9 +81,9 @@ export function unknownMonitorPorts(monitor: Manifest, { scene }: Context): Resu
   if (edge?.purpose !== 'monitor') return undefined
   const isSpecific = Object.keys(edge.selector.matchLabels ?? {}).length > 0
   if (edge.namespaces ? !isSpecific && !scene.isRelease : !isSpecific || !scene.isRelease) return undefined
-  const { anywhere } = viewOf(scene)
+  const { anywhere, cluster } = viewOf(scene)
   const selected = anywhere.selected(edge)
-  return (selected.length > 0 ? (edge.ports ?? []) : []).flatMap((port) =>
+  return (cluster.selected(edge).length > 0 ? (edge.ports ?? []) : []).flatMap((port) =>
     port.of === 'Service'
       ? unknownServicePort(selected, port)
       : unknownContainerPort(scrapedWorkloads(anywhere, edge), port),
