@@ -15,8 +15,9 @@ function explains(first: Bug, other: Bug): boolean {
   const [one, another] = [first.failure.finding, other.failure.finding]
   if (ruleNameOf(one) !== ruleNameOf(another)) return false
   const value = invalidValueOf(one)
-  const hasSameValue = value !== undefined && value === invalidValueOf(another) && includes(other.parts, first.parts)
-  return hasSameValue || lineOf(one) === lineOf(another)
+  const hasSameValue = value !== undefined && value === invalidValueOf(another)
+  const isOtherObject = placeText(one.place) === placeText(another.place) && one.object !== another.object
+  return ((hasSameValue || isOtherObject) && includes(other.parts, first.parts)) || lineOf(one) === lineOf(another)
 }
 
 function withOthers([first, ...others]: readonly Bug[]): Bug {

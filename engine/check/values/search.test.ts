@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { check } from '../../library/check.ts'
 import { configMap } from '../sources/fixtures.ts'
+import { mergedBugs } from './merge.ts'
 
 const chart = (values: string, templates: Record<string, string>, folder = 'web') => ({
   [`${folder}/Chart.yaml`]: 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
@@ -88,4 +89,18 @@ test('a Secret that only the candidate renders is masked', () => {
 test('the objects that one line makes invalid are one finding', () => {
   const range = `{{ range list "A" "B" }}\n---\n${configMap('{{ . }} ')}\n{{ end }}`
   expect(flagsOf(search(chart('x: false', { a: PLAIN, b: when('.Values.x', range) })))).toEqual(['--set x=true'])
+})
+
+test('one line that breaks the same rule in several objects is one finding, although the messages differ', () => {
+  const bugOf = (object, message, parts) => ({
+    parts,
+    failure: {
+      finding: { rule: 'duplicate-object', place: { file: 'values.yaml', line: 6, column: 1 }, object, message },
+    },
+  })
+  const [name, more] = [{ releaseName: 'long' }, { path: ['x'], value: true }]
+  const merged = mergedBugs([bugOf('Service a', 'at b.yaml', [name, more]), bugOf('Pod a', 'at a.yaml', [name])])
+  expect(merged.map(({ failure }) => failure.finding.because)).toEqual([
+    ['The same cause affects Service a (values.yaml:6).'],
+  ])
 })
