@@ -44,7 +44,7 @@ export interface ApplicationOptions {
   /** The objects of other applications that may share the cluster. */
   readonly neighbours?: Inventory | undefined
   readonly peers?: Peers | undefined
-  /** The NetworkPolicies of the applications that only set up a namespace. */
+  /** The NetworkPolicies that set a namespace up for all applications in it. */
   readonly namespacePolicies?: Inventory | undefined
   /** An upgrade follows, so the objects are written as the application's tool writes them. */
   readonly writesAsTool?: boolean | undefined

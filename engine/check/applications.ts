@@ -1,6 +1,8 @@
 /** Checks all applications of a repository, each in a cluster of its own. */
+import type { NetworkPolicy } from '../api/types.generated.ts'
 import { lazy } from '../std/cache.ts'
 import { type ApplicationOptions, checkApplication } from './application.ts'
+import { selectsAll } from './calls/policy-fix.ts'
 import { peerFinder } from './environments.ts'
 import { BATCH_IDS, type Executor, IN_ORDER, mapWith } from './executor.ts'
 import type { Assumption } from './manifests/assumption.ts'
@@ -22,12 +24,13 @@ export const assumptionError = ({ subject, message, place }: Assumption): Findin
 
 export type Neighbourhood = Pick<ApplicationOptions, 'peers' | 'neighbours' | 'namespacePolicies'>
 
-/** An application that has policies for a namespace and no workloads there sets that namespace up for others. */
+/** The policies that set a namespace up for others: they select all its Pods, or their application has no workloads there. */
 function namespacePoliciesOf({ manifests, environment }: Application): readonly Manifest[] {
   if (environment || !manifests.some(({ object }) => object.kind === 'NetworkPolicy')) return []
   const { all, selected } = inventoryOf(manifests)
-  return all('NetworkPolicy')
-    .filter(({ namespace }) => namespace !== 'default' && selected(namespace, {}).length === 0)
+  return all<NetworkPolicy>('NetworkPolicy')
+    .filter(({ namespace }) => namespace !== 'default')
+    .filter(({ namespace, object }) => selectsAll(object) || selected(namespace, {}).length === 0)
     .map(({ manifest }) => manifest)
 }
 

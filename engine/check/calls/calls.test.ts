@@ -254,7 +254,8 @@ describe('NetworkPolicies', () => {
     const shop = { ...application([...BASE, policy('deny.data', '', 'Ingress')]), type: 'kustomize' }
     const setUp = { ...application([from({ namespaceSelector: {} })]), name: 'namespace', type: 'kustomize' }
     expect(checkApplications([shop], OPTIONS)[0].findings).toHaveLength(1)
-    expect(checkApplications([shop, setUp], OPTIONS)[0].findings).toEqual([])
+    const platform = { ...setUp, manifests: read([workload('other.data'), policy('all.data', '', 'Ingress', [{}])]) }
+    for (const other of [setUp, platform]) expect(checkApplications([shop, other], OPTIONS)[0].findings).toEqual([])
   })
 
   test('an address in a shared ConfigMap needs to work for only one workload', () => {

@@ -28,8 +28,8 @@ const peerOf = (peer: Workload, { namespace }: Workload): JsonObject => ({
   podSelector: selectorOf(peer),
 })
 
-const selectsAll = ({ spec: { podSelector } }: NetworkPolicy): boolean =>
-  Object.keys(podSelector?.matchLabels ?? {}).length + (podSelector?.matchExpressions?.length ?? 0) === 0
+export const selectsAll = ({ spec }: NetworkPolicy): boolean =>
+  Object.keys(spec?.podSelector?.matchLabels ?? {}).length + (spec?.podSelector?.matchExpressions?.length ?? 0) === 0
 
 export const policyTitle = ({ metadata }: NetworkPolicy): string =>
   `NetworkPolicy ${metadata.namespace}/${metadata.name}`
