@@ -96,6 +96,8 @@ function viewOf(recorder: Recorder, target: Container): Container {
   const seen = new Map<PropertyKey, { readonly writes: number; readonly result: unknown }>()
   let [listedAt, methods] = [-1, undefined as Functions | undefined]
   const read = (key: PropertyKey): unknown => {
+    // A view that a template has stored outlives its trace, and does not learn of later writes.
+    if (!recorder.reads) return target[key]
     const known = seen.get(key)
     if (known?.writes === recorder.writes) return known.result
     const found = entryOf(target, key)

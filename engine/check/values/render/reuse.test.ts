@@ -128,3 +128,15 @@ test('each candidate has the whole budget, and a reused template counts against 
   )
   expect(messages).toEqual([[], [], [expect.stringContaining("kubefold's limit")], []])
 })
+
+test('a map that one template has read and stored shows what a later one assigns', () => {
+  const { render } = rendererOf({
+    'web/Chart.yaml': '{apiVersion: v2, name: web, version: 1.0.0}',
+    'web/values.yaml': 'a: {x: old}',
+    'web/templates/c.yaml': '{{ if .Values.a.x }}{{ $_ := set $ "kept" .Values.a }}{{ end }}',
+    'web/templates/b.yaml': '{{ if .Values.on }}{{ $_ := set .Values.a "x" "new" }}{{ end }}',
+    'web/templates/a.yaml': configMap('a', '{x: "{{ .kept.x }}"}'),
+  })
+  const on = { settings: [{ path: ['on'], value: true, origin: 'switch' }] }
+  expect([UNCHANGED, on].map((one) => render(one).manifests[0].object.data.x)).toEqual(['old', 'new'])
+})
