@@ -41,8 +41,10 @@ function namespacePoliciesOf({ manifests, environment }: Application): readonly 
 export function neighbourhoodFinder(applications: readonly Application[]): (application: Application) => Neighbourhood {
   const isSplit =
     applications.length > 1 && applications.some(({ type, deployedBy }) => type === 'manifests' || deployedBy)
-  const everything = lazy(() => inventoryOf(applications.flatMap(({ manifests }) => manifests)))
-  const policies = lazy(() => inventoryOf(applications.flatMap(namespacePoliciesOf)))
+  // What a chart renders with its values for CI is never deployed.
+  const deployed = applications.filter(({ ciValues }) => !ciValues)
+  const everything = lazy(() => inventoryOf(deployed.flatMap(({ manifests }) => manifests)))
+  const policies = lazy(() => inventoryOf(deployed.flatMap(namespacePoliciesOf)))
   const peersOf = peerFinder(applications)
   return (application) => {
     const peers = peersOf(application)

@@ -43,3 +43,10 @@ test('they are left out of a change', () => {
   const { applications } = check({ files, paths: ['web'] }, { static: true, base: 'old' })
   expect(applications.map(({ name }) => name)).toEqual(['web'])
 })
+
+test('what only they render is not there for other applications', () => {
+  const container = '{name: a, image: "nginx:1.27", envFrom: [{configMapRef: {name: test}}]}'
+  const pod = `{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [${container}]}}`
+  const files = { ...FILES, 'web/ci/upper-values.yaml': 'name: test', 'plain/pod.yaml': pod }
+  expect(check({ files }, { static: true }).findings.map(({ rule }) => rule)).toContain('missing-object')
+})

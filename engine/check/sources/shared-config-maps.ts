@@ -54,7 +54,10 @@ export function withSharedConfigMaps(applications: readonly Application[]): read
     const versions = [
       ...new Set(workloads.flatMap((one) => index.get(identityOf(one) ?? '') ?? []).map(({ owner }) => owner)),
     ]
+    // What a chart renders with its values for CI is never deployed, and replaces what it renders by default.
     const isAvailable = (owner: Application): boolean =>
+      !owner.ciValues &&
+      !(application.ciValues && owner.path === application.path) &&
       !versions.some((version) => version === owner || closeness(version, owner) > closeness(application, owner))
     const borrowed = [...needsOf(workloads).objects].flatMap((key) => {
       const all = (key.startsWith('ConfigMap ') && index.get(key)) || []
