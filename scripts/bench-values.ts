@@ -46,7 +46,7 @@ function helmTemplate(chart: string): Command | undefined {
 function measureTimes(chart: string, report: string, rounds: number, onProgress: (text: string) => void): Times {
   const check = (...flags: readonly string[]): Command => ({
     name: ['check', ...flags].join(' '),
-    argv: [process.execPath, KUBEFOLD, 'check', chart, '--jobs', '1', '--report', report, ...flags],
+    argv: [process.execPath, KUBEFOLD, 'check', chart, '--no-ci-values', '--jobs', '1', '--report', report, ...flags],
   })
   const commands = [check(), check('--search-values'), helmTemplate(chart)].filter((one) => one !== undefined)
   const times = Array.from({ length: rounds }, (_item, round) =>
