@@ -192,12 +192,18 @@ export function loadSources(files: FileTree, options: SourceOptions): Sources {
   const { sources } = context.config
   const parts = sources ? loadConfigured(context, paths, sources) : [discover(context, paths, false)]
   const checkFiles = parts.flatMap((part) => part.checkFiles)
+  const emptyCharts = parts.flatMap((part) => part.emptyCharts)
   const applications = withSharedConfigMaps(
-    withUniqueNames(withoutSharedValues(parts.flatMap((part) => part.applications))),
+    withUniqueNames(
+      withoutSharedValues(
+        parts.flatMap((part) => part.applications),
+        emptyCharts,
+      ),
+    ),
   )
   return {
     applications,
-    emptyCharts: parts.flatMap(({ emptyCharts }) => emptyCharts),
+    emptyCharts,
     checkFiles: [...new Map(checkFiles.map((file) => [files.realPath(file.path), file])).values()],
     findings: [...parts.flatMap(({ findings }) => findings), ...unusedValues(options, applications)],
     skipped: parts.flatMap(({ skipped }) => skipped),

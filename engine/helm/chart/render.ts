@@ -158,6 +158,9 @@ function emptySet(environment: RenderEnvironment, counter: DrawCounter): Templat
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
+/** A partial only defines named templates, and is not rendered. */
+export const isPartial = (path: string): boolean => baseName(path).startsWith('_')
+
 const asTable = (files: Files, write: (text: string) => string): string =>
   formatYaml(Object.fromEntries(Object.entries(files).map(([path, text]) => [baseName(path), write(text)]))).replace(
     /\n$/,
@@ -225,7 +228,7 @@ function collectTemplates(
   })
   scope.Subcharts = Object.fromEntries(subcharts)
   for (const [name, text] of Object.entries(chart.templates))
-    if (!isLibrary(chart) || baseName(name).startsWith('_'))
+    if (!isLibrary(chart) || isPartial(name))
       into.set(`${path}/${name}`, { text, folder: `${path}/templates`, scope, owner: chart.raw })
   return scope
 }
@@ -328,7 +331,7 @@ function executeTemplates(
   templates: ReadonlyMap<string, Renderable>,
 ): Files {
   const rendered: Record<string, string> = {}
-  for (const path of paths.filter((one) => !baseName(one).startsWith('_'))) {
+  for (const path of paths.filter((one) => !isPartial(one))) {
     const { scope, folder } = templates.get(path)!
     scope.Template = { Name: path, BasePath: folder }
     const text = orFault(() => run(path, scope))

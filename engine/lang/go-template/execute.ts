@@ -80,7 +80,7 @@ export function addTemplate(set: TemplateSet, name: string, text: string): void 
   addDefinitions(set, parseFor(set, name, text))
 }
 
-export function addDefinitions({ definitions }: TemplateSet, added: readonly Definition[]): void {
+export function addDefinitions({ definitions }: Pick<TemplateSet, 'definitions'>, added: readonly Definition[]): void {
   for (const definition of added)
     if (!isEmpty(definition) || !definitions.has(definition.name)) definitions.set(definition.name, definition)
 }

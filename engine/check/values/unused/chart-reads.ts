@@ -20,28 +20,37 @@ function templatesIn(value: JsonValue): readonly string[] {
   return isMap(value) ? Object.entries(value).flat().flatMap(templatesIn) : []
 }
 
-const isTemplate = (text: string): boolean => text.includes('{{') && /\bValues\b|\b(include|template) /.test(text)
+const REACHES_VALUES = /\bValues\b|\b(include|template) /
 
-function ownTemplatesOf(chart: Chart): readonly string[] {
+/** `.Values.%s`, or `.Values.` before a key that the template appends. */
+const COMPUTED_KEY = /\.Values[\w.]{0,200}(%[sv]|\.$)/
+
+function ownTemplatesOf(chart: Chart, hasOtherScope: boolean): readonly string[] {
+  const isTemplate = (text: string): boolean => text.includes('{{') && (hasOtherScope || REACHES_VALUES.test(text))
   const files = Object.entries(chart.files).flatMap(([name, text]) =>
     !/\.md(\.gotmpl)?$/.test(name) && isTemplate(text) ? [text] : [],
   )
-  return [...templatesIn(toJson(chart.values)), ...files, ...chart.parts.flatMap(ownTemplatesOf)]
+  return [
+    ...templatesIn(toJson(chart.values)),
+    ...files,
+    ...chart.parts.flatMap((part) => ownTemplatesOf(part, hasOtherScope)),
+  ]
 }
 
 const mentionsIn = (text: string): readonly string[] =>
   (text.match(/\bValues\b[^{}\n]{0,200}/g) ?? []).flatMap((rest) => rest.match(/[\w-]+/g) ?? [])
 
 function readsWith({ chart, absent }: ParsedChart, given: readonly string[]): ChartReads {
-  const { uses, scopes, isComplete, usesInTexts } = analyzeChart(chart)
+  const { uses, scopes, isComplete, quotedTemplates, hasOtherTplScope, usesInTexts } = analyzeChart(chart)
   const tops = topsOf(scopes.map(({ prefix }) => prefix))
-  const texts = [...new Set([...ownTemplatesOf(chart), ...given])]
+  const texts = [...new Set([...ownTemplatesOf(chart, hasOtherTplScope), ...quotedTemplates, ...given])]
   const embedded = usesInTexts(texts)
   // In the templates of another program, such as Alertmanager, `.` is not the scope of the chart.
   const namesTop = texts.some((text) => /\.Values(?![.\w])/.test(text))
   const inTexts = (embedded ?? []).filter(({ path }) => namesTop || !tops.has(path))
   const missing = scopes.filter((scope) => absent.has(scope.chart.raw)).map(({ prefix }) => prefix)
-  const root = readTreeOf([...uses, ...inTexts], isComplete && embedded ? missing : [[]], tops)
+  const isKnown = isComplete && embedded && !quotedTemplates.some((text) => COMPUTED_KEY.test(text))
+  const root = readTreeOf([...uses, ...inTexts], isKnown ? missing : [[]], tops)
   return { root, tops, mentioned: new Set(texts.flatMap(mentionsIn)) }
 }
 

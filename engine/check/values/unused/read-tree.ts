@@ -42,9 +42,10 @@ export function readTreeOf(uses: readonly ValueUse[], unknown: readonly ValuePat
     nodeAt(root, withSharedGlobal(path, tops)).isWhole = true
     if (tops.has(path)) nodeAt(root, ['global']).isWhole = true
   }
-  for (const { path, usage } of uses) {
+  for (const { path, usage, functions } of uses) {
+    const seesEachKey = usage.is === 'ranged' || functions.at(-1) === 'len'
     if (usage.is === 'whole' || usage.is === 'printed') markWhole(path)
-    else nodeAt(root, withSharedGlobal(usage.is === 'ranged' ? [...path, ANY] : path, tops))
+    else nodeAt(root, withSharedGlobal(seesEachKey ? [...path, ANY] : path, tops))
   }
   for (const path of unknown) markWhole(path)
   return root

@@ -4,10 +4,21 @@
  */
 import { findingKey } from '../../results/findings.ts'
 import type { Application } from '../../sources/application.ts'
-import type { UnreadValue } from './unread-values.ts'
+import type { UnreadValue, ValuesReport } from './unread-values.ts'
 
-export function withoutSharedValues(applications: readonly Application[]): readonly Application[] {
-  const releases = applications.flatMap(({ release }) => release ?? [])
+/** The report of an application that has several charts. */
+export const joinedReports = (reports: readonly ValuesReport[]): ValuesReport => ({
+  unread: reports.flatMap(({ unread }) => unread),
+  gets: (value) => reports.some(({ gets }) => gets(value)),
+  needs: (value) => reports.some(({ needs }) => needs(value)),
+})
+
+/** @param emptyCharts They render nothing, but may read a key. */
+export function withoutSharedValues(
+  applications: readonly Application[],
+  emptyCharts: readonly Application[],
+): readonly Application[] {
+  const releases = [...applications, ...emptyCharts].flatMap(({ release }) => release ?? [])
   return applications.map((application) => {
     const { release, deployedBy, findings } = application
     const isShared = (value: UnreadValue): boolean => {

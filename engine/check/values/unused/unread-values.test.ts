@@ -88,6 +88,21 @@ test.each([
   expect(warningsFor(values)).toEqual([])
 })
 
+test.each([
+  ['{{ tpl (.Values.a | default "{{ .Values.b }}") . }}', 'b: 1'],
+  ['{{ define "x" }}{{ "{{ .Values.b }}" }}{{ end }}{{ tpl (include "x" . | indent 0) . }}', 'b: 1'],
+  ['{{ tpl (printf "{{ .Values.%s }}" .Release.Name) . }}', 'web: 1'],
+  ['{{ .Values.c.a }}{{ tpl (.Files.Glob "*.txt").AsConfig .Values.c | quote }}', 'c: {b: 1}'],
+  ['{{ len .Values.c }} {{ .Values.c.a }}', 'c: {b: 1}'],
+])('%s reads %j', (action, values) => {
+  expect(warningsFor(values, { 'web/templates/b.yaml': `# ${action}`, 'web/b.txt': '{{ .b }}' })).toEqual([])
+})
+
+test('a chart that renders nothing reads its keys of a shared file', () => {
+  const files = { ...CHART, 'off/Chart.yaml': head('off'), 'off/templates/a.yaml': '{{ if .Values.x }}{{ end }}' }
+  expect(findingsOf({ ...files, 'all.yaml': 'x: false' }, { paths: ['web', 'off'], values: ['all.yaml'] })).toEqual([])
+})
+
 test('only misspellings are reported if the chart passes on all of its values', () => {
   expect(warningsFor('other: a\nreplicaCuont: 2', { 'web/templates/b.yaml': '# {{ toJson .Values }}' })).toEqual([
     'prod.yaml:3 misspelt-value: the chart web has no value "replicaCuont". Did you mean "replicaCount"?',

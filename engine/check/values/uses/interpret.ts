@@ -189,6 +189,7 @@ function evaluateOperand(frame: Frame, operand: Operand, dot: Term, args: readon
     case 'nil':
       return NIL
     case 'constant':
+      if (String(operand.value).includes('{{')) analysis.quotedTemplates.add(String(operand.value))
       return literal(operand.value)
     case 'number':
       return /^-?(0|[1-9]\d{0,14})(\.\d+)?$/.test(operand.text) ? literal(Number(operand.text)) : OPAQUE

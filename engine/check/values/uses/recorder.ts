@@ -39,6 +39,7 @@ export interface Analysis {
   readonly writes: Write[]
   /** What `tpl` was given as the scope of a text that is not in the templates. */
   readonly tplScopes: Term[]
+  readonly quotedTemplates: Set<string>
   /** The named templates that are running. */
   readonly calls: string[]
   /** Whether a dependency is missing, so that a named template may exist without being known. */

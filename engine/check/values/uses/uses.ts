@@ -1,7 +1,8 @@
 /** Finds where the templates of a chart read its values, without rendering them. */
 import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
 import { missingDependencies } from '../../../helm/chart/dependencies.ts'
-import { inParsingOrder } from '../../../helm/chart/render.ts'
+import { inParsingOrder, isPartial } from '../../../helm/chart/render.ts'
+import { addDefinitions } from '../../../lang/go-template/execute.ts'
 import { isFault, recovering } from '../../../lang/go-template/fault.ts'
 import type { Definition } from '../../../lang/go-template/parser.ts'
 import { newBudget } from '../../../std/budget.ts'
@@ -20,16 +21,12 @@ export interface ChartUses {
   readonly scopes: readonly Omit<Scope, 'top'>[]
   /** False if a template is invalid or a limit was reached. Then other values may be read as well. */
   readonly isComplete: boolean
+  /** The string constants of the templates that hold an action, which `tpl` may run. */
+  readonly quotedTemplates: readonly string[]
+  /** Whether `tpl` may run a text with another scope than `$`, in which it reaches values without the word `Values`. */
+  readonly hasOtherTplScope: boolean
   /** The uses in texts that the chart may pass to `tpl`, such as its values. Undefined if a limit was reached. */
   readonly usesInTexts: (texts: readonly string[]) => readonly ValueUse[] | undefined
-}
-
-const isPartial = (path: string): boolean => path.slice(path.lastIndexOf('/') + 1).startsWith('_')
-
-const isEmpty = ({ nodes }: Definition): boolean => nodes.every((node) => node.is === 'text' && node.text.trim() === '')
-
-function define({ definitions }: Analysis, added: readonly Definition[]): void {
-  for (const one of added) if (!isEmpty(one) || !definitions.has(one.name)) definitions.set(one.name, one)
 }
 
 /** Returns whether all templates are valid. */
@@ -42,7 +39,7 @@ function runTemplates(analysis: Analysis, scopes: readonly Scope[]): boolean {
         templates.set(path, { scope, parsed: parse(analysis, { name: path, text }) })
     }
   const paths = inParsingOrder(templates.keys())
-  for (const path of paths) define(analysis, templates.get(path)!.parsed ?? [])
+  for (const path of paths) addDefinitions(analysis, templates.get(path)!.parsed ?? [])
   for (const path of paths.filter((one) => !isPartial(one))) {
     const { scope, parsed } = templates.get(path)!
     Object.assign(analysis, { rendered: path, guards: scope.guards })
@@ -59,6 +56,7 @@ const newAnalysis = (definitions: Analysis['definitions']): Analysis => ({
   branches: new Map(),
   writes: [],
   tplScopes: [],
+  quotedTemplates: new Set(),
   calls: [],
   lacksTemplates: false,
   guards: [],
@@ -71,7 +69,7 @@ function usesInTexts(earlier: Analysis, scopes: readonly Term[], texts: readonly
   const analysis = newAnalysis(new Map(earlier.definitions))
   const dot = union([...new Set(scopes)])
   const parsed = texts.map((text) => parse(analysis, { name: 'tpl', text }) ?? [])
-  for (const definitions of parsed) define(analysis, definitions.slice(1))
+  for (const definitions of parsed) addDefinitions(analysis, definitions.slice(1))
   for (const [definition] of parsed) if (definition) consume(analysis, run(analysis, definition, dot).options)
   return [...analysis.uses.values()].flat()
 }
@@ -92,6 +90,10 @@ export const analyzeChart: (chart: Chart) => ChartUses = memoize((chart: Chart):
     branches: [...analysis.branches.values()].flat(),
     scopes,
     isComplete: isValid === true,
+    quotedTemplates: [...analysis.quotedTemplates],
+    hasOtherTplScope: analysis.tplScopes.some(({ options }) =>
+      options.some((one) => one.is === 'reference' || (one.is === 'map' && !one.table.fields.has('Values'))),
+    ),
     usesInTexts: (texts) => {
       const uses =
         analysis.tplScopes.length > 0 ? recovering(() => usesInTexts(analysis, analysis.tplScopes, texts)) : []
