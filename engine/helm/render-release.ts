@@ -101,7 +101,7 @@ export function capabilitiesWith(
 }
 
 /** The Kubernetes version that `helm template` assumes. */
-const DEFAULT_KUBE_VERSION = 'v1.36.0'
+export const DEFAULT_KUBE_VERSION = 'v1.36.0'
 
 const defaultCapabilities = (ctx: HelmContext): Value => {
   const { flags } = ctx

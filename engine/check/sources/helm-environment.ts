@@ -1,7 +1,7 @@
 /** What the templates of a chart see of the cluster, the time and random values in one render. */
 import { allServed } from '../../api/schema-table.ts'
 import type { RenderEnvironment } from '../../helm/chart/render.ts'
-import { capabilitiesWith } from '../../helm/render-release.ts'
+import { capabilitiesWith, DEFAULT_KUBE_VERSION } from '../../helm/render-release.ts'
 import { lazy } from '../../std/cache.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { hours, seconds } from '../../std/time.ts'
@@ -41,7 +41,7 @@ export const versionCapabilities = ({ version, target }: Config): ClusterCapabil
 })
 
 export function environmentOf(cluster: ClusterCapabilities, rendering: Rendering): RenderEnvironment {
-  const { kubeVersion = 'v1.36.0', builtInApis = servedVersions(), apiVersions = [] } = cluster
+  const { kubeVersion = DEFAULT_KUBE_VERSION, builtInApis = servedVersions(), apiVersions = [] } = cluster
   const { revision, observed, missedApiVersions } = rendering
   return {
     draw: drawForSeed(revision.seed),

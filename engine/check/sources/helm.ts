@@ -216,19 +216,19 @@ function renderFirst(
     ([name, file]) => name.endsWith('Chart.yaml') && file.source && !isRemotePath(file.source),
   )
   const isOwn = ({ raw }: Chart): boolean => heads.some(([, { text }]) => text === raw['Chart.yaml'])
+  const orFinding = (renderOnce: () => Loaded): Loaded => {
+    const loaded = orFaultOrLimit(renderOnce)
+    return isFault(loaded) ? failed([faultFinding(source, chart, true, loaded.fault)]) : loaded
+  }
   const renderAgain = (revision: Revision): Loaded => {
     const next = revision.isNextVersion ? { ...parsed, chart: withNextVersion(chart, isOwn) } : parsed
-    const again = orFaultOrLimit(() =>
-      renderWithDependencies(files, source, next, values, [release, startRendering(revision)]),
-    )
-    return isFault(again) ? failed([faultFinding(source, chart, true, again.fault)]) : again
+    return orFinding(() => renderWithDependencies(files, source, next, values, [release, startRendering(revision)]))
   }
   const renderVariation = (variation: Variation): Loaded => {
     const varied = { ...release, apiVersions: [...(release.apiVersions ?? []), ...variation.apiVersions] }
-    const loaded = orFaultOrLimit(() =>
+    return orFinding(() =>
       renderWithDependencies(files, variation.source, parsed, variation.values, [varied, variation.rendering]),
     )
-    return isFault(loaded) ? failed([faultFinding(source, chart, true, loaded.fault)]) : loaded
   }
   const rendered: RenderedRelease = {
     name: releaseNameOf(release, chart),
