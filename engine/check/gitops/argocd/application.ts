@@ -21,6 +21,7 @@ import { lazyManifest } from '../../sources/positions.ts'
 import { type Preparation, prepare } from '../../sources/prepare.ts'
 import { kustomizationFile } from '../../sources/walk.ts'
 import { withAdjustment } from '../../values/render/adjust.ts'
+import { joinedReports } from '../../values/unused/shared-values.ts'
 import { pathInSource } from '../repository.ts'
 import type { Deployer, Scope, Target } from '../tool.ts'
 import { isHook, phasesOf } from './annotations.ts'
@@ -233,16 +234,19 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
   const release = chart?.rendered ?? chart?.needsValues
   const withOtherSources = (loaded: Loaded): Loaded => {
     const own = prepareForSync(loaded, preparation)
-    const all = parts.map((part, index) => (part === chart ? own : prepared[index]!))
-    return { ...own, manifests: own.manifests.length > 0 ? [...namespace, ...withoutRepeated(all).manifests] : [] }
+    if (own.manifests.length === 0) return own
+    const all = withoutRepeated(parts.map((part, index) => (part === chart ? own : prepared[index]!)))
+    const manifests = [...createdNamespace(spec, all.manifests), ...all.manifests]
+    return { ...own, manifests, findings: [...own.findings, ...all.findings] }
   }
+  const valuesReport = joinedReports(parts.flatMap(({ rendered }) => rendered?.valuesReport ?? []))
   return {
     name: title,
     type: parts.find(({ type }) => type)?.type ?? 'manifests',
     path: parts.find(({ path }) => path)?.path ?? deployer.place.file,
     destination: clusterNameOf(scope, at(spec, 'destination')),
     manifests: [...namespace, ...manifests],
-    release: release && withAdjustment(release, withOtherSources),
+    release: release && { ...withAdjustment(release, withOtherSources), valuesReport },
     delivery: argoDelivery(
       deployer,
       renderFor,

@@ -118,6 +118,11 @@ export function loadHelmSource(source: Source): LoadedChart {
   const layers = results.filter((one): one is ValuesLayer => !isFinding(one))
   if (layers.length < results.length) return { ...failed(results.filter(isFinding)), fileCount: 0 }
   const kubeVersion = textAt(helm, 'kubeVersion')
+  if (kubeVersion && !/^v?\d+\.\d+/.test(kubeVersion)) {
+    const message = `${source.title}: helm.kubeVersion ${JSON.stringify(kubeVersion)} is not a version`
+    const finding = errorAt(placeAt(helm, 'kubeVersion'), 'helm-render', message, 'Write a version such as "1.36.0".')
+    return { ...failed([finding]), fileCount: 0 }
+  }
   const apiVersions = itemsAt(helm, 'apiVersions').map((one) => textAt(one))
   const loaded = loadChart(scope.context.files, folder, {
     name: textAt(helm, 'releaseName') || textAt(application, 'metadata', 'name'),
