@@ -38,7 +38,9 @@ function atOtherDepth(root: ReadNode, path: ValuePath): readonly string[] {
     isReordered(one) ||
     (isSubsequence(one, path) && (!isCommon || one.at(-2) === path.at(-2)))
   const distance = (one: ValuePath): number => Math.abs(one.length - path.length)
-  const fitting = same.filter(fits).toSorted((a, b) => distance(a) - distance(b))
+  const fitting = same
+    .filter((one) => fits(one) && !(isCommon && path.length === 1 && distance(one) > 1))
+    .toSorted((a, b) => distance(a) - distance(b))
   const nearest = fitting.filter((one) => distance(one) === distance(fitting[0]!))
   return nearest.slice(0, MAX_ALTERNATIVES).map((one) => one.join('.'))
 }

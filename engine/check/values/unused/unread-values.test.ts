@@ -166,6 +166,29 @@ spec:
   expect(found.map((one) => one.split(':', 2).join(':'))).toEqual(['a.yaml:12 unread-value', 'b.yaml:12 unread-value'])
 })
 
+test('a key that the template of an app of apps writes for several charts is common', () => {
+  const chart = (name) => ({ [`${name}/Chart.yaml`]: head(name), [`${name}/templates/a.yaml`]: object('') })
+  const apps = (names) => ({
+    'apps/Chart.yaml': head('apps'),
+    'apps/templates/all.yaml': `{{ range list ${names} }}
+---
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: {{ . }}, namespace: argocd}
+spec:
+  project: default
+  destination: {server: "https://kubernetes.default.svc", namespace: {{ . }} }
+  source:
+    repoURL: https://example.com/repo.git
+    path: {{ . }}
+    helm:
+      valuesObject: {repoName: {{ . }} }
+{{ end }}`,
+  })
+  expect(findingsOf({ ...chart('a'), ...apps('"a"') })).toEqual([expect.stringContaining('"repoName"')])
+  expect(findingsOf({ ...chart('a'), ...chart('b'), ...apps('"a" "b"') })).toEqual([])
+})
+
 test('a value that only the other of two alternative templates reads is reported', () => {
   const template = (condition, volumeName) => `{{ if ${condition} }}
 apiVersion: v1

@@ -22,8 +22,10 @@ export type GivenLayer = ValuesLayer & { readonly origin?: 'flag' | 'defaults' }
 
 export interface UnreadValue {
   readonly path: FieldPath
-  /** The same for all releases that get the key from one line or flag. */
-  readonly origin: string
+  /** Undefined if any value counts. */
+  readonly value: JsonValue | undefined
+  /** The same for all releases that get the key from one line or flag. Absent if any origin with an equal value counts. */
+  readonly origin?: string
   readonly finding: Finding
 }
 
@@ -110,8 +112,11 @@ function findingOf(chart: string, layer: GivenLayer, { path, isDocumented, sugge
   return { ...warning, message: `no template of the chart ${chart} reads the value ${name}` }
 }
 
-const originOf = (layer: GivenLayer, path: FieldPath): string =>
-  layer.origin === 'flag' ? '--set' : placeText(layer.placeOf(path.map(String)))
+const originOf = (layer: GivenLayer, place: () => Place): string =>
+  layer.origin === 'flag' ? '--set' : placeText(place())
+
+const isGiven = (given: JsonValue | undefined, wanted: JsonValue | undefined): boolean =>
+  given !== undefined && (wanted === undefined || equalJson(given, wanted))
 
 const startsWith = (path: FieldPath, prefix: FieldPath): boolean => prefix.every((key, index) => key === path[index])
 
@@ -128,16 +133,20 @@ export function checkValues(files: FileTree, parsed: ParsedChart, layers: readon
   )
   const all = given.map((one) => ({ ...one, unread: unreadInLayer(parsed, reads, one.layer, one.value) }))
   const sharedKeysOf = memoizeByString((file) => sharedKeyFinder(textOf(files, file)))
-  const report = (layer: GivenLayer, one: Unread): readonly UnreadValue[] => {
+  const report = (layer: GivenLayer, values: JsonValue, one: Unread): readonly UnreadValue[] => {
     const place = layer.placeOf(one.path.map(String))
     if (layer.origin !== 'flag' && sharedKeysOf(place.file)(place, String(one.path.at(-1)))) return []
     const finding = findingOf(parsed.chart.metadata.name, layer, one, place)
-    return [{ path: one.path, origin: originOf(layer, one.path), finding }]
+    return [{ path: one.path, value: jsonAtPath(values, ...one.path), origin: originOf(layer, () => place), finding }]
   }
-  const layersWith = ({ path, origin }: UnreadValue): typeof all =>
-    all.filter(({ layer, value }) => jsonAtPath(value, ...path) !== undefined && originOf(layer, path) === origin)
+  const layersWith = ({ path, value, origin }: UnreadValue): typeof all =>
+    all
+      .filter((one) => isGiven(jsonAtPath(one.value, ...path), value))
+      .filter(({ layer }) => origin === undefined || originOf(layer, () => layer.placeOf(path.map(String))) === origin)
   return {
-    unread: all.flatMap(({ layer, unread }) => unread.slice(0, MAX_FINDINGS).flatMap((one) => report(layer, one))),
+    unread: all.flatMap(({ layer, value, unread }) =>
+      unread.slice(0, MAX_FINDINGS).flatMap((one) => report(layer, value, one)),
+    ),
     gets: (value) => layersWith(value).length > 0,
     needs: (value) => layersWith(value).some(({ unread }) => !unread.some((one) => startsWith(value.path, one.path))),
   }
