@@ -82,7 +82,9 @@ function addressesOf({ key, value, isAssigned }: Field): readonly Address[] {
     const address = hostAndPort(item.replace(/^\d+@/, '').replace(/(:\d+)(?:\/.*|:\d+)$/, '$1'))
     if (!address) return []
     const isHost = HOST_KEY.test(key) || /\.[^.]+\.svc(?:\.|$)/.test(address.host)
-    if (address.port === undefined) return isAssigned && isHost ? [address] : []
+    // Under a key such as ENDPOINT or SERVER, a single word may also name a cloud resource or a product.
+    const isGuess = !address.host.includes('.') && !/host|addr/i.test(key)
+    if (address.port === undefined) return isAssigned && isHost ? [{ ...address, isGuess }] : []
     if (isTarget || isQualified(address.host)) return [address]
     return address.port >= MIN_GUESSED_PORT ? [{ ...address, isGuess: true }] : []
   })
