@@ -208,6 +208,10 @@ const searchWords = (args: ParsedArgs): readonly string[] =>
   wordsOf(args, [...OUTPUT_FLAGS, ...Object.keys({ ...NETWORK_FLAGS, ...JOB_FLAGS }), 'jobs', 'shard'])
 
 async function emitJob(args: ParsedArgs): Promise<number> {
+  if (args.isSet('fetch'))
+    throw new UsageError(
+      'the Pods of --emit-job do not fetch. Run "kubefold fetch --cache DIR", copy DIR into the image, and replace --fetch with --cache DIR',
+    )
   // A wrong flag fails here, and not in every Pod.
   requireShardable(args)
   timeOf(args)

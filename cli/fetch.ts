@@ -6,7 +6,20 @@ import { CACHE_FLAG, NETWORK_FLAGS } from './fetch/flags.ts'
 import { flagWords } from './parallel/flags.ts'
 
 /** The flags of `check` that decide which sources are loaded. */
-const SOURCE_FLAGS = ['base', 'config', 'exclude', 'allow-path', 'values', 'set', 'namespace', 'kubernetes-version']
+const SOURCE_FLAGS = [
+  'base',
+  'config',
+  'exclude',
+  'allow-path',
+  'values',
+  'set',
+  'set-string',
+  'set-json',
+  'release',
+  'api-versions',
+  'namespace',
+  'kubernetes-version',
+]
 
 async function run(args: ParsedArgs): Promise<number> {
   const { fetchSources, outcomeLine, summaryOf } = await import('./fetch/run.ts')

@@ -113,7 +113,18 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
 }
 
 /** Besides those for values, these flags decide whether a finding occurs. The commands that `--search-values` prints repeat them. */
-const REPEATED = ['static', 'config', 'allow-path', 'cache', 'kubernetes-version', 'nodes', 'timeout', 'seed', 'lint']
+const REPEATED = [
+  'static',
+  'config',
+  'controllers',
+  'allow-path',
+  'cache',
+  'kubernetes-version',
+  'nodes',
+  'timeout',
+  'seed',
+  'lint',
+]
 
 export const repeatedFlagsOf = (args: ParsedArgs): readonly string[] =>
   flagWords(

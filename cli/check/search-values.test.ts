@@ -87,3 +87,7 @@ test('the Pods of the Job run the shards', async () => {
   vi.unstubAllEnvs()
   expect(inPod).toEqual(await runCommand(check, ...SEARCH, '--runs=4', '--shard=2/2'))
 })
+
+test('the Job refuses --fetch, because its Pods would not fetch', async () => {
+  await expect(runCommand(check, ...SEARCH, '--emit-job', '--fetch')).rejects.toThrow(/kubefold fetch --cache/)
+})
