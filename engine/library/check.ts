@@ -184,6 +184,15 @@ function versionOf({ kubernetesVersion }: CheckOptions): KubernetesVersion | und
   return parsed
 }
 
+/** The options that decide whether a finding occurs, as flags for the commands of `searchValues`. */
+function repeatedFlagsOf(options: CheckOptions): readonly string[] {
+  const flags = { 'kubernetes-version': versionOf(options)?.gitVersion, nodes: options.nodes, seed: options.seed }
+  return [
+    ...(options.static ? ['--static'] : []),
+    ...Object.entries(flags).flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`)),
+  ]
+}
+
 export function checkOn(disk: Disk | undefined, input: CheckInput, options: CheckOptions = {}): CheckReport {
   requireOptions('check', options, OPTIONS)
   const source = sourceOf(input, disk)
@@ -220,7 +229,7 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     nodeCount: options.nodes,
     scenarios: options.scenarios === undefined ? undefined : scenarios,
     searchesValues: options.searchValues ?? false,
-    otherFlags: options.static ? ['--static'] : [],
+    otherFlags: repeatedFlagsOf(options),
     isStatic: options.static ?? false,
     forbidsAssumptions: options.noAssumptions ?? false,
     requiresCoverage: options.requireCoverage ?? false,

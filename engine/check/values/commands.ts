@@ -7,6 +7,7 @@ import type { Secrets } from '../secrets/secrets.ts'
 import type { Application } from '../sources/application.ts'
 import type { SourceOptions } from '../sources/context.ts'
 import type { RenderedRelease } from '../sources/helm-revision.ts'
+import { isReleaseName } from '../sources/release-name.ts'
 import type { NamedSetFlag } from '../sources/set-flags.ts'
 import { type Candidate, UNCHANGED } from './candidate.ts'
 import type { Trigger } from './result.ts'
@@ -26,6 +27,9 @@ const DEPLOYER_VALUES = 'VALUES.yaml'
 
 /** Stands for a fetched chart. */
 const REMOTE_CHART = 'CHART'
+
+/** Helm refuses an invalid name, and reads one that starts with `-` as a flag. */
+const releaseWord = (name: string): string => (isReleaseName(name) ? name : 'release-name')
 
 type Words = readonly string[]
 
@@ -61,7 +65,7 @@ function namedApiVersions({ chart, given }: RenderedRelease): Words {
 function helmWords({ application, release, secrets }: CommandContext, candidate: Candidate): Words {
   const { name, namespace, given, values } = release
   return [
-    ...['helm', 'template', candidate.releaseName ?? name, chartWord(release)],
+    ...['helm', 'template', releaseWord(candidate.releaseName ?? name), chartWord(release)],
     ...flag('namespace', namespace === 'default' ? [] : [namespace]),
     ...flag('kube-version', [given.kubeVersion]),
     ...(given.skipsSchemaValidation ? ['--skip-schema-validation'] : []),
@@ -76,7 +80,7 @@ function helmWords({ application, release, secrets }: CommandContext, candidate:
 function kubefoldWords({ application, release, options, secrets }: CommandContext, candidate: Candidate): Words {
   const own = application.deployedBy
     ? {
-        release: release.name,
+        release: releaseWord(release.name),
         namespace: release.namespace,
         apiVersions: namedApiVersions(release),
         values: [DEPLOYER_VALUES],

@@ -1,6 +1,7 @@
 /** `--search-values`: searches each chart of the input, and adds the bugs to the report as findings. */
 import { equalJson } from '../../api/equal.ts'
 import { lazy } from '../../std/cache.ts'
+import { groupBy } from '../../std/group-by.ts'
 import { annotationFinder } from '../accept/ignores.ts'
 import { ruleNameOf, SIMULATION_RULES } from '../accept/rules.ts'
 import { type ApplicationOptions, checkApplication } from '../application.ts'
@@ -16,6 +17,7 @@ import type { RunOptions } from '../run.ts'
 import { maskResult } from '../secrets/mask-results.ts'
 import { secretsOf } from '../secrets/secrets.ts'
 import type { Application, Loaded } from '../sources/application.ts'
+import type { RenderedRelease } from '../sources/helm-revision.ts'
 import { join } from '../sources/paths.ts'
 import { startOf } from '../sources/positions.ts'
 import { withCommands } from './commands.ts'
@@ -42,11 +44,17 @@ function chartsOf(revision: Revision, options: ApplicationOptions): readonly Tar
     .map((application) => ({ application, options: () => ({ ...options, ...neighbourhoodOf()(application) }) }))
 }
 
-/** A change behind a switch leaves the rendered objects as they were, so the chart's files and values are compared. */
+/** A change behind a switch leaves the rendered objects as they were, so the inputs of the chart are compared. */
 function isUnchanged({ application: { release }, before }: Target): boolean {
   const old = before?.application.release
   if (!old || !release) return before !== undefined && old === release
-  return old.name === release.name && old.namespace === release.namespace && equalJson(old.inputs, release.inputs)
+  const inputsOf = ({ name, namespace, given, inputs }: RenderedRelease): readonly unknown[] => [
+    name,
+    namespace,
+    given.kubeVersion ?? null,
+    inputs,
+  ]
+  return equalJson(inputsOf(old), inputsOf(release))
 }
 
 /** @param base The old revision, if it has sources. Then only the charts that differ from it are searched. */
@@ -94,17 +102,29 @@ function isPlainFinding({ application, options }: Target, loaded: Loaded, findin
   return plain.findings.some((one) => one.object === finding.object && ruleNameOf(one) === rule)
 }
 
-/** The Secrets and the annotations that only the candidate renders count too. */
+type Acceptance = Pick<AcceptedFinding, 'acceptedBy' | 'reason'> | undefined
+
+/**
+ * The Secrets and the annotations that only the candidate renders count too. Only bugs that are accepted in the same way are merged,
+ * so that an accepted one does not hide a new one.
+ */
 function findingsOf(target: Target, bugs: readonly Bug[], options: RunOptions): readonly Finding[] {
   const { application, before } = target
   if (bugs.length === 0) return []
   const old = before?.application.release && trialsFor(before, options.isStatic)
   const renderer = application.release!.renderer()
-  return mergedBugs(bugs).map(({ parts, failure }): Finding | AcceptedFinding => {
+  const acceptanceOf = ({ parts, failure: { finding } }: Bug): Acceptance => {
+    const [annotation] = annotationFinder(renderer.render(candidateOf(parts)).manifests, [])(finding)
+    if (annotation) return { acceptedBy: 'annotation', reason: annotation.reason }
+    const inBase = old?.trialOf(parts).failures.map((one) => one.finding) ?? []
+    return knownAmong([finding], inBase).length > 0 ? { acceptedBy: 'base' } : undefined
+  }
+  const groups = groupBy(bugs, (bug) => acceptanceOf(bug)?.acceptedBy ?? '')
+  return [...groups.values()].flatMap(mergedBugs).map((bug): Finding | AcceptedFinding => {
+    const { parts, failure } = bug
     const candidate = candidateOf(parts)
     const rendered = renderer.render(candidate)
-    const { manifests } = rendered
-    const secrets = secretsOf(manifests, target.options().secrets)
+    const secrets = secretsOf(rendered.manifests, target.options().secrets)
     const context = {
       application,
       release: application.release!,
@@ -112,11 +132,7 @@ function findingsOf(target: Target, bugs: readonly Bug[], options: RunOptions): 
       secrets,
       needsSearch: !isPlainFinding(target, rendered, failure.finding),
     }
-    const finding = withCommands(context, candidate, maskResult(failure.finding, secrets))
-    const [annotation] = annotationFinder(manifests, [])(finding)
-    if (annotation) return { ...finding, acceptedBy: 'annotation', reason: annotation.reason }
-    const inBase = old?.trialOf(parts).failures.map((one) => one.finding) ?? []
-    return knownAmong([failure.finding], inBase).length > 0 ? { ...finding, acceptedBy: 'base' } : finding
+    return { ...withCommands(context, candidate, maskResult(failure.finding, secrets)), ...acceptanceOf(bug) }
   })
 }
 

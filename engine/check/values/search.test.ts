@@ -47,6 +47,7 @@ test.each([
     chart('x: false', { a: '{{ .Values.no.such }}' }),
     [/could not be loaded or rendered/],
   ],
+  ['a chart that never renders an object', chart('{}', { a: when('false', PLAIN) }), [/no candidate rendered/]],
   [
     'a chart that refuses every candidate',
     chart('x: false', { a: when('or .Values.x (ne .Release.Name "web")', '{{ fail "no" }}') + PLAIN }),
@@ -103,4 +104,48 @@ test('one line that breaks the same rule in several objects is one finding, alth
   expect(merged.map(({ failure }) => failure.finding.because)).toEqual([
     ['The same cause affects Service a (values.yaml:6).'],
   ])
+})
+
+const BROKEN = chart('x: false', { a: PLAIN, b: when('.Values.x', INVALID) })
+const commandsOf = ({ findings }) => findings.find(({ trigger }) => trigger).trigger.commands
+
+test('a failure that the base has does not hide a new one with the same cause', () => {
+  const old = { a: PLAIN, b: when('.Values.x', INVALID) }
+  const c = when('.Values.x', 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: Not_Valid}')
+  const report = search({ ...chart('x: false', old, 'old'), ...chart('x: false', { ...old, c }) }, { base: 'old' })
+  expect(report.findings).toMatchObject([{ object: 'ServiceAccount default/Not_Valid' }])
+  expect(report.accepted).toMatchObject([{ object: 'ConfigMap default/Not_Valid', acceptedBy: 'base' }])
+})
+
+test('a change of the Kubernetes version searches the charts again', () => {
+  const template = when('and .Values.x (eq .Capabilities.KubeVersion.Minor "33")', INVALID)
+  const revision = (folder, version) => ({
+    ...chart('x: false', { a: PLAIN, b: template }, `${folder}/web`),
+    [`${folder}/kubefold.yaml`]: `cluster: {version: v${version}}`,
+  })
+  const files = { ...revision('old', '1.32'), ...revision('new', '1.33') }
+  expect(flagsOf(search(files, { base: 'old' }, ['new']))).toEqual(['--set x=true'])
+})
+
+test('a release name of the repository does not become a flag of helm', () => {
+  const source = { repoURL: 'https://example.com/a.git', path: 'web', helm: { releaseName: '--post-renderer=x' } }
+  const application = JSON.stringify({
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'Application',
+    metadata: { name: 'a', namespace: 'argocd' },
+    spec: { project: 'default', destination: { server: 'https://kubernetes.default.svc', namespace: 'a' }, source },
+  })
+  const { helm } = commandsOf(search({ ...BROKEN, 'app.yaml': application }, {}, ['.']))
+  expect(helm).toBe('helm template release-name web --namespace a --values VALUES.yaml --set x=true')
+})
+
+test('the command repeats the version, and masks the credentials in lists', () => {
+  const report = search(BROKEN, {
+    kubernetesVersion: 1.3,
+    set: ['a[0].name=me,a[0].auth.password=hunter2'],
+    setJson: ['b=[{"name": "me", "token": "hunter2"}]'],
+  })
+  expect(commandsOf(report).kubefold).toBe(
+    `kubefold check web --static --kubernetes-version=v1.30.0 --set-json 'b=[{"name": "me", "token": "***"}]' --set 'a[0].name=me,a[0].auth.password=***' --set x=true`,
+  )
 })

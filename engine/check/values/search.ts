@@ -63,7 +63,7 @@ function outcomeOf(trials: Trials, required: Parts, parts: Parts): Outcome {
   }
   return {
     isRefused: attempts[0]!.refusal !== undefined,
-    isRendered: attempts.at(-1)!.obstacle === '',
+    isRendered: attempts.at(-1)!.hasObjects,
     branches: [...new Set(attempts.flatMap(({ branches }) => branches))],
     attempts: attempts
       .filter(({ failures, workloads }) => failures.length + workloads.length > 0)
@@ -129,7 +129,7 @@ function startTally({ trialOf, ownBranches }: Trials, required: Parts): Tally {
 function problemOf({ keys, refused, rendered }: Tally): string | undefined {
   if (rendered > 0) return undefined
   if (keys.size === 0) return 'the chart has no values to vary'
-  return refused === keys.size ? 'the chart refused every candidate' : 'the chart rendered no candidate'
+  return refused === keys.size ? 'the chart refused every candidate' : 'no candidate rendered an object'
 }
 
 type FollowUp = Pick<Searched, 'bugs'> & Pick<ValuesSearch, 'simulated' | 'unexamined'>

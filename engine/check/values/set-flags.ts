@@ -41,6 +41,20 @@ const leafPaths = (value: Value): readonly ValuePath[] =>
     ? Object.entries(value).flatMap(([key, inner]) => leafPaths(inner).map((rest) => [key, ...rest]))
     : [[]]
 
+/** The values in `users[0].password=…` and in `"password": …`. The group is the key. */
+const INDEXED_PAIR = /(?<=\]\.(?:[\w-]+\.)*([\w-]+)=)(?:"(?:\\.|[^"\\])*"|(?:\\.|[^,\\])+)/g
+const JSON_PAIR = /(?<="([\w-]+)"\s*:\s*)(?:"(?:\\.|[^"\\])+"|\d+)/g
+
+/** A path ends at a list, so the credentials in its items are masked in the text. */
+function maskedInLists({ name, argument }: NamedSetFlag): string {
+  const masked = (value: string, key: string): string => {
+    if (!isCredentialKey(key) || /^(?:true|false|null)$/.test(value)) return value
+    return name === 'set-json' ? `"${MASK}"` : MASK
+  }
+  const text = argument.replace(INDEXED_PAIR, masked)
+  return name === 'set-json' ? text.replace(JSON_PAIR, masked) : text
+}
+
 /**
  * The user's own flags, without the values that the settings replace, and with credentials masked. Other flags stay as they were typed.
  * @param values All values that the user supplies.
@@ -64,5 +78,5 @@ export function remainingFlags(
       .filter((path) => !isReplaced(path) && valueAt(path) !== undefined)
       .map((path) => flagFor(path, isCredential(path) ? MASK : valueAt(path)))
   })
-  return remaining.map(({ name, argument }) => ({ name, argument: secrets.mask(argument) }))
+  return remaining.map((flag) => ({ name: flag.name, argument: secrets.mask(maskedInLists(flag)) }))
 }

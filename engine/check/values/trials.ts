@@ -45,6 +45,7 @@ export interface Trial {
   readonly refusal: string | undefined
   /** The refusal or the error that left it without manifests. Empty if there is none. */
   readonly obstacle: string
+  readonly hasObjects: boolean
   /** A digest for each kind of workload that the user's own values do not produce. */
   readonly workloads: readonly number[]
   /** Those that the user's own values do not take. */
@@ -93,6 +94,7 @@ export function trialsOf(renderer: ChartRenderer, judge: Judge): Trials {
       failures: failures.filter(({ key }) => !ownKeys.has(key)),
       refusal: rendered.refusal,
       obstacle: obstacleIn(rendered),
+      hasObjects: rendered.manifests.length > 0,
       workloads: [...new Set(shapesIn(rendered.manifests))].filter((shape) => !ownShapes.has(shape)).map(digestOf),
       branches: [...rendered.branches].filter((id) => !ownBranches.has(id)).sort((one, other) => one - other),
     }
