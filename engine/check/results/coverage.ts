@@ -65,8 +65,9 @@ const UNBUILT_RULES = [
   'missing-chart',
 ]
 
-export const isUnbuilt = ({ rule = '', severity }: Finding): boolean =>
-  severity === 'error' && UNBUILT_RULES.includes(rule)
+/** A chart that fails only with the values of a search was built with the user's own. */
+export const isUnbuilt = ({ rule = '', severity, trigger }: Finding): boolean =>
+  severity === 'error' && !trigger && UNBUILT_RULES.includes(rule)
 
 function findingItem(finding: Finding): readonly Item[] {
   const { rule } = finding

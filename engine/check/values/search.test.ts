@@ -26,6 +26,7 @@ test('a template error and a refusal do not hide the bugs of the same candidates
   const report = search(chart('{crashes: false, refuses: false, x: false, w: false, z: false}', templates))
   expect(flagsOf(report)).toEqual(['--set crashes=true', '--set x=true --set w=true --set z=true'])
   expect(report.searches[0].refused).toBeGreaterThan(0)
+  expect(report.coverage.leftOut).toEqual([])
 })
 
 test('a chart that requires values is searched with them', () => {
