@@ -11,7 +11,14 @@ import { boundedCache, weakCache } from '../../../std/cache.ts'
 import { BUNDLED_GROUPS } from '../../cluster/bundled-crds.ts'
 import type { Planning } from '../../cluster/planning.ts'
 import { definedGroupOf, isDefinition } from '../../custom-resources/definitions.ts'
-import { applyManifests, applyOne, createMissingNamespaces, newSession, type Session } from '../../manifests/apply.ts'
+import {
+  applyManifests,
+  applyOne,
+  createMissingNamespaces,
+  newSession,
+  type Session,
+  send,
+} from '../../manifests/apply.ts'
 import { isBuiltIn, nameOf, namespaceOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 
@@ -35,6 +42,14 @@ function withStored(history: History, { history: source, applied }: Admitted): H
   return { ...history, world: { ...world, server: { ...world.server, store } } }
 }
 
+/** The API server creates their default objects at the first request. Otherwise it would do so again for each verdict. */
+const BOOTSTRAPPED_PATHS = [
+  ...['clusterroles', 'clusterrolebindings', 'roles', 'rolebindings'].map(
+    (name) => `/apis/rbac.authorization.k8s.io/v1/${name}`,
+  ),
+  ...['configmaps', 'serviceaccounts'].map((name) => `/api/v1/${name}`),
+]
+
 const MAX_CLUSTERS = 32
 
 /** @param start A cluster without nodes, with what exists before the chart is installed. */
@@ -48,6 +63,7 @@ export function admissionOf(start: History): (manifests: readonly Manifest[], pl
     if (known) return known
     const session = newSession(start, {})
     createMissingNamespaces(session, manifests)
+    for (const path of BOOTSTRAPPED_PATHS) send(session, 'GET', `${path}?limit=1`)
     const { history } = applyManifests(session.history, definitions)
     clusters.set(key, history)
     return history
