@@ -27,10 +27,17 @@ export interface Searched {
 
 /** Without `--runs`, this many random candidates follow the systematic ones. */
 const RANDOM_RUNS = 50
-const MAX_DEFAULT_RUNS = 600
+const MAX_DEFAULT_RUNS = 200
+/** The large candidates come first, and these are enough to include them. */
+const MIN_DEFAULT_RUNS = 50
+/** A candidate costs more in a chart with more branches than this, so the default is lower in proportion. */
+const LARGE_CHART = 1500
+
+const defaultRunsOf = ({ renderer }: Trials): number =>
+  Math.max(MIN_DEFAULT_RUNS, Math.round(MAX_DEFAULT_RUNS * Math.min(1, LARGE_CHART / renderer.branches.length)))
 
 /** Limits the trials that shrinking may take in all. */
-const EFFORT_PER_RUN = 2.5
+const EFFORT_PER_RUN = 6
 
 /** How many parts of a candidate may be dropped to get it rendered. */
 const MAX_CULPRITS = 6
@@ -147,7 +154,7 @@ function followUp(tally: Tally, required: Parts, { isStatic, onProgress, trialsO
       return { parts, ids: trials.trialOf(parts).failures.map(idOf) }
     })
   const onShrink = (number: number): void => onProgress(`shrinking failure ${number}`)
-  const maxEffort = EFFORT_PER_RUN * Math.max(tally.runs, MAX_DEFAULT_RUNS)
+  const maxEffort = EFFORT_PER_RUN * Math.max(tally.runs, defaultRunsOf(trials))
   const triaged = bugsAmong(trials, [...tally.sightings, ...simulated], required, maxEffort, onShrink)
   return { ...triaged, simulated: trials.simulations() }
 }
@@ -160,7 +167,7 @@ export function searchChart(options: SearchOptions): Searched {
   const { systematic, random } = candidatesOf(trials.renderer, seed)
   const required = own.obstacle ? requiredParts(trials, systematic.map(partsOf)) : []
   if (!required) return notSearched('the chart refuses its own values, and no generated values satisfy it')
-  const runs = Math.min(options.runs ?? Math.min(systematic.length + RANDOM_RUNS, MAX_DEFAULT_RUNS), stopAfter)
+  const runs = Math.min(options.runs ?? Math.min(systematic.length + RANDOM_RUNS, defaultRunsOf(trials)), stopAfter)
   const partsAt = (index: number): Parts => partsOf(systematic[index] ?? random(index - systematic.length))
   const compute = (index: number): Outcome => {
     onProgress(`candidate ${index + 1}${options.runs === undefined ? ` of ${runs}` : ''}`)
