@@ -78,6 +78,7 @@ describe('addresses', () => {
       {
         HOST: 'web',
         LISTEN_ADDR: 'web:80',
+        DNS_NAME: 'web.default.svc',
         NO_PROXY: 'a.default.svc:80',
         IMAGE: 'redis:700',
         A: 'redis:7',
