@@ -3,15 +3,21 @@ import { ruleNameOf } from '../accept/rules.ts'
 import { stableMessage, withoutValues } from '../accept/stable-text.ts'
 import { type Finding, placeText } from '../manifests/finding.ts'
 import type { Bug } from './triage.ts'
-import { includes } from './trials.ts'
+import { candidateOf, includes } from './trials.ts'
 
 /** One line of a template that fails in one way, whichever objects and values show it. */
 const lineOf = (finding: Finding): string => `${placeText(finding.place)} ${withoutValues(stableMessage(finding))}`
 
-const invalidValueOf = ({ message }: Finding): string | undefined => /Invalid value: "([^"]+)"/.exec(message)?.[1]
+/** The value that is invalid, or the object that is missing. */
+const invalidValueOf = ({ message }: Finding): string | undefined =>
+  /Invalid value: "[^"]+"|\w+ \S+ is named after the release/.exec(message)?.[0]
 
-/** A name that is too long is invalid in its object, and in each reference to it. */
+/** The length of the release name that the bug needs, or 0. */
+const nameLengthOf = ({ parts }: Bug): number => candidateOf(parts).releaseName?.length ?? 0
+
+/** A long release name is one cause, whatever it breaks. Another invalid name is so in its object, and in each reference to it. */
 function explains(first: Bug, other: Bug): boolean {
+  if (nameLengthOf(first) > 0 && nameLengthOf(other) > 0) return true
   const [one, another] = [first.failure.finding, other.failure.finding]
   if (ruleNameOf(one) !== ruleNameOf(another)) return false
   const value = invalidValueOf(one)
@@ -30,14 +36,19 @@ function withOthers([first, ...others]: readonly Bug[]): Bug {
   return { parts, failure: { ...failure, finding: { ...failure.finding, because } } }
 }
 
-/** The bug with the fewest settings stands for its cause. The order of the lines breaks ties, because that of the search may vary. */
+/** The error with the fewest settings stands for its cause. The order of the lines breaks ties, because that of the search may vary. */
 export function mergedBugs(bugs: readonly Bug[]): readonly Bug[] {
   const byLine = (one: Bug, other: Bug): number => {
     const [a, b] = [one.failure.finding.place, other.failure.finding.place]
     return a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1
   }
+  const isWarning = ({ failure }: Bug): number => Number(failure.finding.severity !== 'error')
+  const byWeight = (one: Bug, other: Bug): number =>
+    isWarning(one) - isWarning(other) ||
+    one.parts.length - other.parts.length ||
+    nameLengthOf(one) - nameLengthOf(other)
   const groups: Bug[][] = []
-  for (const bug of bugs.toSorted((one, other) => one.parts.length - other.parts.length || byLine(one, other))) {
+  for (const bug of bugs.toSorted((one, other) => byWeight(one, other) || byLine(one, other))) {
     const group = groups.find(([first]) => explains(first!, bug))
     if (group) group.push(bug)
     else groups.push([bug])

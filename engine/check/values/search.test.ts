@@ -150,3 +150,15 @@ test('the command repeats the version, and masks the credentials in lists', () =
     `kubefold check web --static --kubernetes-version=v1.30.0 --set-json 'b=[{"name": "me", "token": "***"}]' --set 'a[0].name=me,a[0].auth.password=***' --set x=true`,
   )
 })
+
+test('all that a long release name breaks is one finding', () => {
+  const service = (suffix) =>
+    `apiVersion: v1\nkind: Service\nmetadata: {name: {{ .Release.Name }}-${suffix}}\nspec: {ports: [{port: 80}]}`
+  const templates = { a: service('controller-api'), b: service('controller-metrics') }
+  const { findings } = search(chart('{}', templates))
+  expect(
+    findings
+      .filter(({ trigger }) => trigger)
+      .map(({ trigger, because }) => [trigger.releaseName.length, because.at(-1)]),
+  ).toEqual([[45, expect.stringMatching(/^The same cause affects Service .*-controller-api /)]])
+})
