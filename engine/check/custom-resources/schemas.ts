@@ -30,7 +30,7 @@ export interface Strictness {
   readonly ignoresUnknownFields: boolean
 }
 
-const IF_NEWER = 'If your operator is newer than this schema, add its CRDs to cluster.crds in kubefold.yaml.'
+export const IF_NEWER = 'If your operator is newer than this schema, add its CRDs to cluster.crds in kubefold.yaml.'
 
 function unknownFieldFinding(manifest: Manifest, text: string, known: KindSchema, strictness: Strictness): Finding {
   const field = unknownFieldIn(text) ?? ''

@@ -1,11 +1,15 @@
 /** Recognises a failure that a user would avoid by setting one more value, or by supplying what they switched off. */
+import { toJson } from '../../../lang/go-template/values.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { ruleNameOf } from '../../accept/rules.ts'
 import type { Setting, ValuePath } from '../candidate.ts'
+import type { Condition } from '../uses/use.ts'
 import { usesOf } from '../uses/uses.ts'
 import { subjectOf } from './failure.ts'
-import { adding, FEATURE_SWITCHES, isBlank, isRenaming, leavesOf, overlaps, startsWith } from './settings.ts'
+import { isOverride } from './namespaces.ts'
+import { adding, FEATURE_SWITCHES, isBlank, isRenaming, leavesOf, overlaps, startsWith, without } from './settings.ts'
 import { fieldIn, isCuredBy, type Trial } from './trial.ts'
+import { shapesIn } from './workloads.ts'
 
 const MAX_COMPANIONS = 10
 
@@ -15,10 +19,18 @@ const IS_EMPTY =
 const fillingsFor = (blank: JsonValue): readonly JsonValue[] =>
   isList(blank) ? [['example'], [{ name: 'example' }]] : isMap(blank) ? [{ example: 'example' }] : ['example', 1]
 
+/** Helm removes the defaults that are null, but a user can still set them. */
+const allValues = ({ chart, values }: Trial): readonly (readonly [ValuePath, JsonValue])[] => [
+  ...leavesOf(values),
+  ...leavesOf(toJson(chart.values)).filter(
+    ([path, value]) => value === null && jsonAtPath(values, ...path) === undefined,
+  ),
+]
+
 /** The values beside the settings, or up to `levels` further out, nearest first. */
-function valuesNear({ candidate, values }: Trial, levels: number): readonly (readonly [ValuePath, JsonValue])[] {
-  const paths = candidate.settings.filter((one) => !isRenaming(one)).map(({ path }) => path)
-  const leaves = leavesOf(values).filter(([path]) => !paths.some((other) => overlaps(path, other)))
+function valuesNear(trial: Trial, levels: number): readonly (readonly [ValuePath, JsonValue])[] {
+  const paths = trial.candidate.settings.filter((one) => !isRenaming(one)).map(({ path }) => path)
+  const leaves = allValues(trial).filter(([path]) => !paths.some((other) => overlaps(path, other)))
   const scopes = Array.from({ length: levels + 1 }, (_, level) => paths.map((path) => path.slice(0, -1 - level)))
   const within = (scope: ValuePath) =>
     leaves.filter(([path]) => startsWith(path, scope) && path.length <= scope.length + 2)
@@ -73,7 +85,7 @@ const CREATES_OBJECT =
 export function switchesOffTarget({ candidate, failure, values }: Trial): boolean {
   const isOff = ({ path, value }: Setting): boolean => value === false && jsonAtPath(values, ...path) !== false
   const off = candidate.settings.filter(isOff)
-  const isAboutConnection = /address|call|connection|not-ready|permission/.test(ruleNameOf(failure.finding))
+  const isAboutConnection = /address|blocked|call|connection|not-ready|permission/.test(ruleNameOf(failure.finding))
   return off.some(({ path }) => isAboutConnection || CREATES_OBJECT.test(path.join('.')))
 }
 
@@ -89,3 +101,54 @@ export const needsDnsPolicy = (trial: Trial): boolean =>
     .some(([path]) =>
       isCuredBy(trial, adding(trial.candidate, { path, value: 'ClusterFirstWithHostNet', origin: 'chart' })),
     )
+
+/** The switch has a value beside it for the name of its Secret. In contrast, `existingSecret` replaces one that the chart creates. */
+export const leavesSecretToUser = (trial: Trial): boolean =>
+  trial.candidate.settings.some(({ value }) => value === true) &&
+  valuesNear(trial, 0)
+    .filter(([path]) => /secret\.?name$/i.test(path.join('.')) && !/existing/i.test(path.join()))
+    .slice(0, MAX_COMPANIONS)
+    .some(([path]) => isCuredBy(trial, adding(trial.candidate, { path, value: 'example', origin: 'generated' })))
+
+/** The objects that stay behind have a value of their own for their namespace. */
+export function hasOwnNamespace(trial: Trial): boolean {
+  const override = trial.candidate.settings.find(isOverride)
+  if (!override || !trial.failure.finding.message.startsWith('it stays')) return false
+  const isRead = readByFailingTemplate(trial)
+  return allValues(trial)
+    .filter(
+      ([path, value]) =>
+        isBlank(value) && /namespace$/i.test(path.at(-1) ?? '') && path.at(-1) !== override.path.at(-1),
+    )
+    .filter(([path]) => isRead(path))
+    .slice(0, MAX_COMPANIONS)
+    .some(([path]) => isCuredBy(trial, adding(trial.candidate, { ...override, path })))
+}
+
+/** A setting removes the workload that a monitor, a policy or a budget is for, which then does no harm. */
+export function removesWorkload(trial: Trial): boolean {
+  const { candidate, render } = trial
+  const count = shapesIn(render(candidate).manifests).length
+  return candidate.settings
+    .map((setting) => without(candidate, setting))
+    .some((other) => shapesIn(render(other).manifests).length > count && isCuredBy(trial, other))
+}
+
+const switchesIn = (condition: Condition): readonly ValuePath[] =>
+  condition.is === 'and' ? condition.of.flatMap(switchesIn) : condition.is === 'truthy' ? [condition.path] : []
+
+/** The values beside a switch are used by another feature, which is off. */
+export function servesOtherFeature(trial: Trial): boolean {
+  const { candidate, chart, values } = trial
+  const sections = candidate.settings.filter(({ path }) => path.length > 1).map(({ path }) => path.slice(0, -1))
+  const isOff = (path: ValuePath): boolean =>
+    jsonAtPath(values, ...path) === false && !candidate.settings.some((one) => overlaps(one.path, path))
+  const lists = usesOf(chart)
+    .filter((use) => sections.some((section) => startsWith(use.path, section)))
+    .map(({ guards }) => guards.flatMap(switchesIn).filter(isOff))
+    .filter((paths) => paths.length > 0)
+  return [...new Map(lists.map((paths) => [paths.join(' '), paths])).values()]
+    .slice(0, MAX_COMPANIONS)
+    .map((paths) => paths.map((path): Setting => ({ path, value: true, origin: 'switch' })))
+    .some((switches) => isCuredBy(trial, adding(candidate, ...switches)))
+}

@@ -39,8 +39,11 @@ const patternOf = (message: string): string =>
     .replace(/"(?:[^"\\]|\\.)*"|\[[^\]]*\]|\S+\/\S+|\d+/g, '')
     .replace(/(?: ,)* {2,}and $/, ' ')
 
-export const subjectOf = ({ object }: Finding, manifests: readonly Manifest[]): Manifest | undefined =>
-  object === undefined ? undefined : manifests.findLast((manifest) => titleOf(manifest) === object)
+/** Of several objects with one name, only the first is validated. */
+export function subjectOf({ object, rule }: Finding, manifests: readonly Manifest[]): Manifest | undefined {
+  const isSubject = (manifest: Manifest): boolean => object !== undefined && titleOf(manifest) === object
+  return rule === 'duplicate-object' ? manifests.findLast(isSubject) : manifests.find(isSubject)
+}
 
 /** The name of an object changes with the values, so its kind and its template identify it. */
 function originOf(finding: Finding, manifests: readonly Manifest[]): string {

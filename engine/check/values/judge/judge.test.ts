@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { DEFAULT_CONFIG } from '../../config/config.ts'
+import { bundledKinds } from '../../custom-resources/bundled.ts'
 import { configMap, deployment, load } from '../../sources/fixtures.ts'
 import { suspectCandidates } from './ignored-values.ts'
 import { judgeOf } from './judge.ts'
+
+const schemasOf = () => ({ definitions: [], catalog: new Map(), bundled: bundledKinds })
 
 function judgeFor(values, templates, isStatic = true) {
   const files = Object.entries(templates).map(([name, text]) => [`web/templates/${name}.yaml`, text])
@@ -13,7 +16,7 @@ function judgeFor(values, templates, isStatic = true) {
     'web/templates/base.yaml': configMap('base'),
     ...Object.fromEntries(files),
   }).applications
-  const options = { environment: { config: DEFAULT_CONFIG, existing: [] }, seed: 1, isStatic }
+  const options = { environment: { config: DEFAULT_CONFIG, existing: [] }, seed: 1, isStatic, schemasOf }
   const renderer = application.release.renderer()
   return { ...judgeOf(application, renderer, options), renderer }
 }
@@ -136,6 +139,134 @@ describe('a generated value', () => {
   })
 })
 
+describe('the values are to blame for', () => {
+  const pod = (spec, container = '') =>
+    `apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: [{name: c, image: a, ${container}}], ${spec}}`
+  const probed = (port, served) =>
+    web(
+      `ports: [{containerPort: ${served} }]\n        readinessProbe: {tcpSocket: {port: ${served} }}\n        livenessProbe: {httpGet: {port: ${port} }}`,
+    )
+  const monitor = (field) =>
+    `apiVersion: monitoring.coreos.com/v1\nkind: PodMonitor\nmetadata: {name: m}\nspec: {selector: {}, ${field}}\n---\n${web()}`
+  const policy =
+    'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: np}\nspec: {podSelector: {matchLabels: {app: web}}}'
+  const usesSecret = (key) =>
+    when(ON, web(`envFrom: [{secretRef: {name: {{ .Values.a.${key} | default "web-tls" }} }}]`))
+  const ENABLED = { 'a.enabled': true }
+  const blamed = (values, template, settings) => [
+    ...new Set(blame(judgeFor(values, { a: template }), candidateOf(settings)).map((one) => one.split(' ')[0])),
+  ]
+
+  test.each([
+    ['a made-up probe port', 'probe: {port: 80}', probed('{{ .Values.probe.port }}', 80), { 'probe.port': 81 }],
+    ['the Secret of a switch', 'a: {enabled: false, secretName: web-tls}', usesSecret('secretName'), ENABLED],
+    ['a companion that is null', 'a: {enabled: false, cert: null}', usesSecret('cert'), ENABLED],
+    [
+      'a key that the template writes',
+      'v: {}',
+      configMap('a', '\n  os: a\n  {{ with .Values.v }}{{ toYaml . }}{{ end }}'),
+      { v: { os: 'b' } },
+    ],
+    [
+      'two alternatives',
+      '{min: "", a: {min: ""}}',
+      configMap('a', '\n  {{ with .Values.min }}min: a{{ end }}\n  {{ with .Values.a.min }}min: b{{ end }}'),
+      { min: 'x', 'a.min': 'y' },
+    ],
+    [
+      'a conflict with a default',
+      's: {privileged: false, allowPrivilegeEscalation: false}',
+      web('securityContext: {{ toJson .Values.s }}'),
+      { 's.privileged': true },
+    ],
+    [
+      'a conflict of two settings',
+      '{hostNetwork: false, sysctls: {}}',
+      pod(
+        'hostNetwork: {{ .Values.hostNetwork }}, securityContext: {sysctls: [{{ range $k, $v := .Values.sysctls }}{name: {{ $k }}, value: "1"}{{ end }}]}',
+      ),
+      { hostNetwork: true, sysctls: { 'net.core.somaxconn': '1' } },
+    ],
+    ['a long prefix', 'v: b', web('ports: [{containerPort: 80, name: {{ .Values.v }}-8080-tcp}]'), { v: 'extra-414' }],
+    [
+      'the policy of a removed workload',
+      '{a: {enabled: false}, external: false}',
+      `${when('not .Values.external', web())}\n---\n${deployment('other', 'example.com/a:1')}\n---\n${when(ON, policy)}`,
+      { ...ENABLED, external: true },
+    ],
+    [
+      'the volume of a feature that is off',
+      '{a: {enabled: false, name: v}, proxy: false}',
+      when(
+        ON,
+        pod(
+          'volumes: [{name: v, secret: {secretName: s}}]',
+          '{{ if .Values.proxy }}volumeMounts: [{name: {{ .Values.a.name }}, mountPath: /v}]{{ end }}',
+        ),
+      ),
+      ENABLED,
+    ],
+    [
+      'an object with its own namespace',
+      '{namespaceOverride: "", scopedNamespace: ""}',
+      ['namespaceOverride', 'scopedNamespace']
+        .map((key, index) => configMap(`c${index}, namespace: {{ .Values.${key} | default "default" }} `))
+        .join('\n---\n')
+        .concat('\n'),
+      { namespaceOverride: 'other' },
+    ],
+    [
+      'a policy without its ingress rules',
+      'policy: {ingress: true}',
+      [
+        web('ports: [{containerPort: 80}, {containerPort: 81}]'),
+        service('web', 'selector: {app: web}, ports: [{port: 80}]'),
+        'apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: i}\nspec: {defaultBackend: {service: {name: web, port: {number: 80}}}}',
+        policy.replace(/}$/, ', ingress: [{ports: [{port: {{ ternary 80 81 .Values.policy.ingress }} }]}]}'),
+      ].join('\n---\n'),
+      { 'policy.ingress': false },
+    ],
+    [
+      'true for a number',
+      'n1: false',
+      when('.Values.n1', web().replace('replicas: 1', 'replicas: {{ .Values.n1 }}')),
+      { n1: true },
+    ],
+    ['a subchart that is absent', 'a: {enabled: false}', when(ON, '{{ include "a.fullname" . }}'), ENABLED],
+    ['a list that is too short', 'v: []', '{{ with .Values.v }}{{ index . 2 }}{{ end }}', { v: ['a'] }],
+    ['a field that may be new', 'a: {enabled: false}', when(ON, monitor('brandNew: 1')), ENABLED],
+    [
+      'a made-up field of a custom resource',
+      'v: {}',
+      monitor('{{ range $k, $v := .Values.v }}{{ $k }}: a{{ end }}'),
+      { v: { joblabel: 'a' } },
+    ],
+  ])('%s', (name, values, template, settings) => {
+    const file = name.includes('namespace') ? 'base' : 'a'
+    const verdicts = blame(judgeFor(values, { [file]: template }), candidateOf(settings))
+    expect([...new Set(verdicts.map((one) => one.split(' ')[0]))]).toEqual(['values'])
+  })
+
+  test.each([
+    ['a probe that keeps the old port', 'port: 80', probed(80, '{{ .Values.port }}'), { port: 81 }],
+    [
+      'a Secret that existingSecret replaces',
+      'a: {enabled: false, existingSecretName: ""}',
+      usesSecret('existingSecretName'),
+      ENABLED,
+    ],
+    [
+      'a loop without a dash',
+      'v: []',
+      configMap('a', '\n{{- range .Values.v }}\n  os: {{ .os }}{{ end }}'),
+      { v: [{ os: 'a' }, { os: 'b' }] },
+    ],
+    ['a misspelt field', 'a: {enabled: false}', when(ON, monitor('joblabel: a')), ENABLED],
+  ])('nothing in %s', (_, values, template, settings) => {
+    expect(blamed(values, template, settings)).toEqual(['chart'])
+  })
+})
+
 describe('namespaceOverride', () => {
   const moved = (text) =>
     text.replace(/metadata: \{/, 'metadata: {namespace: {{ .Values.namespaceOverride | default "default" }}, ')
@@ -168,6 +299,16 @@ test('a long release name makes a name invalid, or two names equal', () => {
   ])
 })
 
+test('what follows from two equal names is no failure of its own', () => {
+  const cut = (app) =>
+    deployment(app).replace(
+      `name: ${app}`,
+      `name: {{ printf "%s-component-${app}" .Release.Name | trunc 63 | trimSuffix "-" }} `,
+    )
+  const judge = judgeFor('', { a: cut('a'), b: cut('b'), c: service('b', 'selector: {app: b}, ports: [{port: 80}]') })
+  expect(blame(judge, { settings: [], releaseName: 'r'.repeat(53) })).toEqual(['chart error duplicate-object'])
+})
+
 test('a new workload is simulated once, and not with --static', () => {
   const templates = { a: when(ON, deployment('web', 'busybox:1.36', 'command: [sh, -c, "exit 1"]')) }
   const judge = judgeFor('{a: {enabled: false}}', templates, false)
@@ -197,6 +338,11 @@ describe('a documented value', () => {
     expect(messages(values, { a: when(ON, configMap('a', '{c: "{{ .Values.c }}"}')) })).toEqual([
       '3 a.port is ignored: no template reads it',
     ])
+  })
+
+  test('for the version, for generated CRDs or for a missing dependency is not reported', () => {
+    const values = '{kubeVersionOverride: "", crds: {keep: true}, sdk-server: {enabled: false, port: 1}, size: 1}'
+    expect(messages(values, {})).toEqual(['1 size is ignored: no template reads it'])
   })
 
   test('that is tested while another is written is reported', () => {

@@ -10,7 +10,12 @@ export function oncePerLongName(findings: readonly Finding[], releaseName: strin
     (rule === 'invalid-manifest' && message.split('"').find((part) => part.includes(releaseName))) || ''
   const rankOf = ({ message }: Finding): number =>
     message.startsWith('metadata.name') ? 0 : message.includes('no more than') ? 1 : 2
-  return [...groupBy(findings, nameIn)].flatMap(([name, group]) => {
+  // An object whose name collides is left out, which breaks the selectors and references to it.
+  const hasCollision = findings.some(({ rule }) => rule === 'duplicate-object')
+  const causes = hasCollision
+    ? findings.filter(({ rule }) => rule === 'duplicate-object' || rule === 'invalid-manifest')
+    : findings
+  return [...groupBy(causes, nameIn)].flatMap(([name, group]) => {
     const first = group.toSorted((one, other) => rankOf(one) - rankOf(other))[0]!
     return name === '' || !group.some(({ message }) => message.includes('no more than'))
       ? group

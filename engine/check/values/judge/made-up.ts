@@ -1,12 +1,11 @@
 /** Recognises a failure that only a badly made-up value causes. */
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { fieldPath } from '../../manifests/manifest.ts'
-import { unknownFieldIn } from '../../manifests/unknown-field.ts'
 import type { Setting } from '../candidate.ts'
 import { subjectOf } from './failure.ts'
 import { isSameOutput } from './outputs.ts'
-import { isBlank, isRenaming, overlaps, partsOf, replacing, without } from './settings.ts'
-import { fieldIn, isCuredBy, type Trial } from './trial.ts'
+import { FEATURE_SWITCHES, isBlank, isRenaming, overlaps, partsOf, replacing, without } from './settings.ts'
+import { fieldIn, isCuredBy, type Trial, unknownFieldOf } from './trial.ts'
 
 const chosenIn = ({ candidate }: Trial): readonly Setting[] =>
   candidate.settings.filter((one) => typeof one.value !== 'boolean' && !isRenaming(one))
@@ -35,7 +34,7 @@ export function hasBetterValue(trial: Trial): boolean {
 }
 
 const TYPE_ERROR =
-  /nil pointer|can't evaluate field|wrong type for value|can't iterate|can't index|cannot index|incompatible types|invalid value; expected|interface conversion|of untyped nil|of nil|Cannot \w+ .*type/
+  /nil pointer|can't evaluate field|wrong type for value|can't iterate|can't index|cannot index|incompatible types|invalid value; expected|interface conversion|index out of range|of untyped nil|of nil|Cannot \w+ .*type/
 
 /** A template failed on the inside of a value that was generated without knowing its structure. */
 export function hasWrongStructure({ candidate, failure: { finding } }: Trial): boolean {
@@ -64,7 +63,7 @@ const isStructure = (value: JsonValue | undefined): boolean => typeof value === 
 const lacksQuotes = (message: string): boolean => /cannot unmarshal (?:number|bool) .*string$/.test(message)
 
 const CONFLICT =
-  /Forbidden|may not|may only|cannot be|can't be|must not|must be (?:less|greater)|only (?:one|allowed)|Required value/
+  /Forbidden|may not|may only|cannot (?:be|set)|can't be|must not|must be (?:less|greater)|only (?:one|allowed)|Required value/
 
 /** The field that the API server rejects holds a value of the candidate, unchanged, or conflicts with one beside it. */
 export function rejectsOwnValue(trial: Trial): boolean {
@@ -74,7 +73,7 @@ export function rejectsOwnValue(trial: Trial): boolean {
   const [value, parent] = [around.at(-1), around.at(-2)]
   const parts = chosenIn(trial).flatMap((one) => partsOf(one.value))
   if (around.some((one) => isStructure(one) && parts.some((part) => jsonEquals(part, one)))) return true
-  const unknown = unknownFieldIn(message)
+  const unknown = unknownFieldOf(failure.finding)
   if (unknown !== undefined) {
     // A block with too little indentation leaves the key before it empty.
     const isMisplaced = isMap(parent) && Object.values(parent).includes(null)
@@ -84,11 +83,13 @@ export function rejectsOwnValue(trial: Trial): boolean {
     return candidate.settings.some(
       (one) => partsOf(one.value).includes(value!) && typeof jsonAtPath(values, ...one.path) !== typeof one.value,
     )
-  if (parts.some((part) => String(part) === String(value) && typeof part !== 'object' && typeof part === typeof value))
-    return true
+  if (parts.some((part) => typeof part !== 'object' && part === value)) return true
   const holdsSetting = (map: JsonValue | undefined): boolean =>
     isMap(map) && candidate.settings.some((one) => jsonEquals(jsonAtPath(map, one.path.at(-1)!), one.value))
-  const isOwnField = chosenIn(trial).some(({ path }) => path.at(-1) === fieldIn(failure.finding).at(-1))
+  // If the message names another setting, the two conflict anywhere inside the field.
+  const namesSetting = candidate.settings.some(({ path }) => message.split(/['`]/).includes(path.at(-1)!))
+  const fields = fieldIn(failure.finding).slice(namesSetting ? 0 : -1)
+  const isOwnField = chosenIn(trial).some(({ path }) => fields.includes(path.at(-1)!))
   return CONFLICT.test(message) && (isOwnField || [parent, value].some(holdsSetting))
 }
 
@@ -125,20 +126,52 @@ export function removesDefault({ candidate, failure: { finding }, values }: Tria
     ({ path, value }) => isBlank(value) && !isBlank(jsonAtPath(values, ...path)),
   )
   if (finding.rule === 'helm-render') return removed.length > 0 && TYPE_ERROR.test(finding.message)
-  return removed.some(({ value }) => value === null || unknownFieldIn(finding.message) === undefined)
+  return removed.some(({ value }) => value === null || unknownFieldOf(finding) === undefined)
 }
+
+const isCuredByOneItem = (trial: Trial, setting: Setting): boolean =>
+  isList(setting.value) &&
+  setting.value.length > 1 &&
+  isCuredBy(trial, replacing(trial.candidate, setting, setting.value.slice(0, 1)))
 
 /** The entries that the API server takes for duplicates are two of the candidate's own. */
 export function repeatsOwnValue(trial: Trial): boolean {
   if (!/duplicate|hides previous|must be unique/i.test(trial.failure.finding.message)) return false
   const settings = chosenIn(trial)
   const numbers = settings.flatMap(({ value }) => partsOf(value)).filter((part) => typeof part === 'number' && part > 1)
-  const isCuredByOneItem = (setting: Setting): boolean =>
-    isList(setting.value) &&
-    setting.value.length > 1 &&
-    isCuredBy(trial, replacing(trial.candidate, setting, setting.value.slice(0, 1)))
-  return new Set(numbers).size < numbers.length || settings.some(isCuredByOneItem)
+  return new Set(numbers).size < numbers.length || settings.some((one) => isCuredByOneItem(trial, one))
 }
+
+/** A map of the candidate repeats a key that the template writes, or two settings are alternatives for one key. */
+export function repeatsKey(trial: Trial): boolean {
+  const key = /^duplicate key "([^"]*)"/.exec(trial.failure.finding.message)?.[1]
+  if (key === undefined) return false
+  const hasKey = ({ value }: Setting): boolean => partsOf(value).some((part) => isMap(part) && Object.hasOwn(part, key))
+  const { settings } = trial.candidate
+  const alternatives = settings.filter(({ path }) => path.at(-1) === key && !FEATURE_SWITCHES.includes(key))
+  // A loop that leaves out the dash repeats the keys of its items too.
+  return alternatives.length > 1 || settings.some((one) => hasKey(one) && !isCuredByOneItem(trial, one))
+}
+
+/** A made-up string is a part of a name that is too long, and a shorter one fits. */
+export const isTooLong = (trial: Trial): boolean =>
+  trial.failure.finding.message.includes('no more than') &&
+  trial.candidate.releaseName === undefined &&
+  chosenIn(trial)
+    .filter(({ origin, value }) => origin === 'generated' && typeof value === 'string' && value !== '')
+    .some((setting) => isCuredBy(trial, replacing(trial.candidate, setting, 'a')))
+
+/** A default of `false` stands for a number that is not set, so `true` is no valid value. */
+export const needsNumber = (trial: Trial): boolean =>
+  /of type (?:number|integer): "boolean"|unmarshal bool .*int\d*$/.test(trial.failure.finding.message) &&
+  trial.candidate.settings.some((one) => one.value === true && isCuredBy(trial, replacing(trial.candidate, one, 1)))
+
+/** The candidate points a probe at a made-up port. */
+export const choosesProbePort = (trial: Trial): boolean =>
+  chosenIn(trial)
+    .filter(({ path }) => /probe|liveness|readiness|startup|health/i.test(path.join()))
+    .flatMap(({ value }) => partsOf(value))
+    .some((part) => typeof part === 'number' && trial.failure.finding.message.includes(`uses port ${part},`))
 
 /** The candidate supplies whole manifests, as through `extraObjects`. */
 export const suppliesObjects = (trial: Trial): boolean =>

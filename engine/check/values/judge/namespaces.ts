@@ -18,7 +18,7 @@ interface Move {
   readonly names: ReadonlySet<string>
 }
 
-const isOverride = ({ path, value }: Setting): boolean =>
+export const isOverride = ({ path, value }: Setting): boolean =>
   /^(?:namespaceOverride|forceNamespace)$/.test(path.at(-1) ?? '') && typeof value === 'string' && value !== ''
 
 const isIn = (manifest: Manifest, namespace: string): boolean =>
@@ -45,7 +45,8 @@ function oldReferences(value: JsonValue, path: FieldPath, move: Move): readonly 
   }
   if (isList(value)) return value.flatMap((item, index) => oldReferences(item, [...path, index], move))
   if (!isMap(value)) return []
-  if (value.namespace === move.from && move.names.has(String(value.name))) return [[...path, 'namespace']]
+  if (value.namespace === move.from && typeof value.name === 'string' && move.names.has(value.name))
+    return [[...path, 'namespace']]
   return Object.entries(value).flatMap(([key, inner]) => oldReferences(inner, [...path, key], move))
 }
 

@@ -51,6 +51,14 @@ function isExplained(chart: Chart, path: ValuePath): boolean {
   })
 }
 
+/** Charts keep a value for the cluster's version between uses, and many add the templates of their CRDs only when they are packaged. */
+function isReserved({ templates }: Chart, [first = '']: ValuePath): boolean {
+  if (/^kube(?:Target)?Version(?:Override)?$/.test(first)) return true
+  const hasDefinitions = (): boolean =>
+    Object.values(templates).some((text) => /^kind: CustomResourceDefinition/m.test(text))
+  return /^(?:install)?crds?$/i.test(first) && !hasDefinitions()
+}
+
 const unread = (path: ValuePath): Suspect => ({
   path,
   cause: 'no template reads it',
@@ -111,7 +119,10 @@ export const suspectsOf: (chart: Chart) => readonly Suspect[] = memoize((chart: 
   const byFirstKey = groupBy([...analysis.uses, ...inTexts], ({ path }) => path[0] ?? ANY)
   const ofValue = ([path]: readonly [ValuePath, JsonValue]): readonly Suspect[] => {
     const readers = [path[0]!, ANY].flatMap((key) => byFirstKey.get(key)?.filter((use) => reads(use, path)) ?? [])
-    return readers.length > 0 ? forgottenByTwin(chart, analysis.uses, readers, path) : [unread(path)]
+    if (readers.length > 0) return forgottenByTwin(chart, analysis.uses, readers, path)
+    // A section with a switch, of which nothing is read, is for a dependency that is added later.
+    const isForDependency = !byFirstKey.has(path[0]!) && jsonAtPath(defaults, path[0]!, 'enabled') !== undefined
+    return isForDependency || isReserved(chart, path) ? [] : [unread(path)]
   }
   const suspects = [...leavesOf(defaults).flatMap(ofValue), ...mismatched(analysis.uses, defaults)]
   return suspects.filter(({ path }) => !isForOthers(chart, path) && !isExplained(chart, path))

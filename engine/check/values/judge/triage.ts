@@ -1,15 +1,30 @@
 /** Decides whether a maintainer would fix a failure, or would tell the user to choose other values. */
 import { ruleNameOf } from '../../accept/rules.ts'
-import { needsBlankValue, needsDnsPolicy, needsOtherSwitch, switchesOffRbac, switchesOffTarget } from './companions.ts'
+import { IF_NEWER } from '../../custom-resources/schemas.ts'
 import {
+  hasOwnNamespace,
+  leavesSecretToUser,
+  needsBlankValue,
+  needsDnsPolicy,
+  needsOtherSwitch,
+  removesWorkload,
+  servesOtherFeature,
+  switchesOffRbac,
+  switchesOffTarget,
+} from './companions.ts'
+import {
+  choosesProbePort,
   followsFromChoice,
   hasBetterValue,
   hasWrongStructure,
   isInconsistent,
   isInvalidInQuotes,
+  isTooLong,
   namesOwnValue,
+  needsNumber,
   rejectsOwnValue,
   removesDefault,
+  repeatsKey,
   repeatsOwnValue,
   suppliesObjects,
   suppliesPolicy,
@@ -21,6 +36,19 @@ type Excuse = (trial: Trial) => boolean
 /** A kind that was removed without a successor is behind a switch for the clusters that still have it. */
 const isForOlderClusters: Excuse = ({ failure }) => failure.finding.object?.startsWith('PodSecurityPolicy ') === true
 
+/** The candidate switches on a dependency that is absent, and a template calls one of its named templates. */
+const needsSubchart: Excuse = ({ candidate, chart, failure }) => {
+  const name = /no template "([^".]+)\./.exec(failure.finding.message)?.[1]
+  return (
+    candidate.settings.some(({ path, value }) => value === true && path.join('.') === `${name}.enabled`) &&
+    !chart.parts.some(({ metadata }) => metadata.name === name) &&
+    !Object.values(chart.templates).some((text) => text.includes(`define "${name}.`))
+  )
+}
+
+/** A bundled schema lacks the field, and has no similar one that could be meant. */
+const mayBeNewField: Excuse = ({ failure }) => failure.finding.fix === IF_NEWER
+
 const FOR_REJECTIONS: readonly Excuse[] = [
   suppliesObjects,
   removesDefault,
@@ -28,6 +56,8 @@ const FOR_REJECTIONS: readonly Excuse[] = [
   followsFromChoice,
   rejectsOwnValue,
   repeatsOwnValue,
+  isTooLong,
+  needsNumber,
   hasBetterValue,
   needsBlankValue,
 ]
@@ -37,6 +67,7 @@ const FOR_LINTS: readonly Excuse[] = [
   suppliesObjects,
   removesDefault,
   namesOwnValue,
+  choosesProbePort,
   switchesOffTarget,
   rejectsOwnValue,
   hasBetterValue,
@@ -53,33 +84,38 @@ const NEED_CONTENT = [
 ]
 
 /** The object is an addition to a feature that has its own switch. */
-const NEED_FEATURE = [
+const NEED_FEATURE = ['unknown-monitor-port', 'missing-ingress-backend', 'missing-route-backend']
+
+/** The object is such an addition too, and has no effect if it selects nothing. */
+const NEED_WORKLOAD = [
   'monitor-selects-nothing',
-  'unknown-monitor-port',
-  'missing-ingress-backend',
-  'missing-route-backend',
-  'missing-scale-target',
   'budget-selects-no-pods',
   'policy-selects-no-pods',
+  'missing-scale-target',
 ]
 
 /** By rule, the cheapest first. */
 const EXCUSES: ReadonlyMap<string, readonly Excuse[]> = new Map<string, readonly Excuse[]>([
-  ...NEED_CONTENT.map((rule) => [rule, [...FOR_LINTS, needsBlankValue]] as const),
+  ...NEED_CONTENT.map((rule) => [rule, [...FOR_LINTS, leavesSecretToUser, needsBlankValue]] as const),
   ...NEED_FEATURE.map((rule) => [rule, [...FOR_LINTS, needsOtherSwitch]] as const),
+  ...NEED_WORKLOAD.map((rule) => [rule, [...FOR_LINTS, removesWorkload, needsOtherSwitch]] as const),
+  ['unmounted-volume', [...FOR_LINTS, servesOtherFeature]],
   ['unreadable-custom-resources', [removesDefault, switchesOffRbac]],
   ['unknown-service-address', [...FOR_LINTS, needsDnsPolicy]],
-  ['helm-render', [removesDefault, hasWrongStructure, isInvalidInQuotes, hasBetterValue, needsBlankValue]],
+  [
+    'helm-render',
+    [needsSubchart, removesDefault, hasWrongStructure, isInvalidInQuotes, hasBetterValue, needsBlankValue],
+  ],
   ['invalid-manifest', FOR_REJECTIONS],
   ['not-in-version', FOR_REJECTIONS],
-  ['unknown-field', FOR_REJECTIONS],
+  ['unknown-field', [mayBeNewField, ...FOR_REJECTIONS]],
   ['unknown-value', FOR_REJECTIONS],
-  ['duplicate-key', [namesOwnValue, hasBetterValue]],
+  ['duplicate-key', [namesOwnValue, repeatsKey, hasBetterValue]],
   ['api-warning', FOR_REJECTIONS],
   ['unknown-kind', [isForOlderClusters, suppliesObjects, namesOwnValue]],
   ['duplicate-object', [removesDefault, suppliesObjects, hasBetterValue]],
   ['ignored-value', []],
-  ['namespace-override', [suppliesObjects]],
+  ['namespace-override', [isForOlderClusters, suppliesObjects, hasOwnNamespace]],
 ])
 
 export function isChartsFault(trial: Trial): boolean {

@@ -19,9 +19,13 @@ export interface Trial {
   readonly failuresOf: (candidate: Candidate) => readonly Failure[]
 }
 
+/** For a custom resource, the message goes on to name the schema. */
+export const unknownFieldOf = ({ message }: Finding): string | undefined =>
+  unknownFieldIn(message.replace(/", according to .*/, '"'))
+
 /** The field that the message of a rejection names. */
-export const fieldIn = ({ message }: Finding): readonly string[] =>
-  fieldPath(unknownFieldIn(message) ?? /^([\w.[\]/-]+):? /.exec(message)?.[1] ?? '')
+export const fieldIn = (finding: Finding): readonly string[] =>
+  fieldPath(unknownFieldOf(finding) ?? /^([\w.[\]/-]+):? /.exec(finding.message)?.[1] ?? '')
 
 /**
  * Whether another candidate avoids the failure. One that fails earlier, or in the same object, only hides it.

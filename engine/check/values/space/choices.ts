@@ -182,7 +182,7 @@ export function needsOf(node: ValueNode, value: JsonValue): readonly Condition[]
   if (rival) return [{ is: 'not', of: { is: 'truthy', path: rival.path } }]
   const type = sibling(node, 'type') ?? (node.parent && sibling(node.parent, 'type'))
   const isExposing = [nameOf(node), fieldOf(node).name].some((name) => NEEDS_LOAD_BALANCER.test(name))
-  if (!type || !isExposing || !SERVICE_TYPES.includes(String(type.current))) return []
+  if (!type || !isExposing || !SERVICE_TYPES.some((one) => one === type.current)) return []
   const types = /nodePort/i.test(node.path.join()) ? ['LoadBalancer', 'NodePort'] : ['LoadBalancer']
   return [{ is: 'or', of: types.map((one) => ({ is: 'equal', path: type.path, value: one })) }]
 }
