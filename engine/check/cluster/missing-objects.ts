@@ -12,7 +12,13 @@ import type { Entry, Inventory } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { type Reference, type ReferencedKind, referencesOf } from '../manifests/references.ts'
 import { similarName } from '../manifests/similar-name.ts'
-import { type GeneratedObject, generatedObjects, isGeneratedAs, PLATFORM_CONFIG_MAPS } from './generated-objects.ts'
+import {
+  type GeneratedObject,
+  generatedObjects,
+  isGeneratedAs,
+  isKnownProducer,
+  PLATFORM_CONFIG_MAPS,
+} from './generated-objects.ts'
 import { possibleCreator } from './operators.ts'
 import { addPlaceholder, assume, type Planning, substitute } from './planning.ts'
 import { hasVolumesOfClass, standInClass } from './storage.ts'
@@ -75,6 +81,35 @@ interface Lookup extends MissingObjectOptions {
 
 const HASH_SUFFIX = /^-[2456789bcdfghkmt]{10}$/
 
+/** Whether a text in the value has the name as a whole word, as an argument or a field of a custom resource may. */
+function mentions(value: unknown, name: string): boolean {
+  if (typeof value === 'string') return value.includes(name) && value.split(/[^\w.-]+/).includes(name)
+  return typeof value === 'object' && value !== null && Object.values(value).some((one) => mentions(one, name))
+}
+
+const stemOf = (name: string): string => name.replace(/-[^-]*$/, '')
+
+/** What an operator creates under a name with the same stem, if no other manifest mentions it and it can have the needed keys. */
+function unusedHint(
+  { known }: Planning,
+  reference: Reference,
+  { generated, peers, neighbours }: Lookup,
+): string | undefined {
+  const { kind, namespace, name, keys = [] } = reference
+  if (neighbours?.find(kind, namespace, name)) return undefined
+  const isUsed = (one: GeneratedObject): boolean =>
+    [known, peers?.inventory, neighbours]
+      .flatMap((inventory) => inventory?.manifests ?? [])
+      .filter((other) => titleOf(other) !== titleOf(one.from))
+      .some(({ object }) => mentions(object, one.name))
+  const meant = generated
+    .filter((one) => one.kind === kind && one.namespace === namespace)
+    .filter(({ from }) => isKnownProducer(from) && !builtInKindOf(from))
+    .filter((one) => stemOf(one.name) === stemOf(name) || one.name === stemOf(name) || stemOf(one.name) === name)
+    .find((one) => keys.every(({ key }) => one.keys?.includes(key) ?? true) && !isUsed(one))
+  return meant && `Did you mean "${meant.name}"? ${titleOf(meant.from)} creates that ${kind}, and nothing uses it.`
+}
+
 /** An object of the input that the reference may have meant: a similar name, or the same name in another namespace. */
 function hintFor(
   { known, input }: Planning,
@@ -109,7 +144,6 @@ function hintFor(
 
 /** An object whose name differs only in its last part, as after a rename. That alone is no sign of a mistake. */
 function relatedHint({ kind, namespace, name }: Reference, { peers }: Lookup): string | undefined {
-  const stemOf = (text: string): string => text.replace(/-[^-]*$/, '')
   const related = [
     ...(peers?.inventory.all(kind) ?? []),
     ...(peers?.generated ?? []).filter((one) => one.kind === kind),
@@ -142,7 +176,7 @@ function reportMissing(planning: Planning, references: readonly Reference[], opt
   const likely = excuseFor(planning, first, options)
   const creator = RESOURCES[first.kind] && options.peers?.creatorIn(first.namespace, RESOURCES[first.kind]!)
   const excuse = likely ?? (creator && `These objects are not in the input; ${creator} may create them.`)
-  const hint = hintFor(planning, first, options)
+  const hint = hintFor(planning, first, options) ?? unusedHint(planning, first, options)
   // An environment normally holds its own ConfigMaps and claims.
   const isUnusual = first.kind === 'PersistentVolumeClaim' || options.peers?.forgotten.has(referenceKey(first))
   const isDoubtful = !likely || (options.peers !== undefined && isUnusual)
