@@ -284,3 +284,33 @@ describe('NetworkPolicies', () => {
     })
   })
 })
+
+test('a wrong port is reported at the variable that holds it', () => {
+  const objects = [...SHOP, web({ API_HOST: 'shop-api', API_PORT: '8081' })]
+  const [{ message, place }] = examineApplication(application(objects), OPTIONS).result.findings.filter(
+    ({ lint }) => lint,
+  )
+  expect(message).toContain('variable API_PORT of container "main" sets the port of "shop-api:8081"')
+  expect(place.column).toBeGreaterThan(JSON.stringify(objects.at(-1)).indexOf('API_PORT'))
+})
+
+describe.each([
+  ['ingress', policy('wall', 'api', 'Ingress'), 'no ingress from this workload'],
+  ['DNS', policy('wall', 'web', 'Egress', [{ to: [{ podSelector: {} }] }]), 'no egress to DNS'],
+])('a policy that blocks %s', (_, wall, cause) => {
+  const command = ['sh', '-c', 'until nc -z shop-api 8080; do sleep 2; done']
+  const waiting = web({}, { initContainers: [{ name: 'wait', image: 'busybox:1.37', command }] })
+  const shop = application([...SHOP.slice(0, 2), waiting, wall])
+
+  test('is the cause of an init container that keeps waiting', () => {
+    const { findings } = examineApplication(shop, { ...OPTIONS, isStatic: false, timeout: 60_000 }).result
+    expect(findings).toMatchObject([{ severity: 'error', rule: 'not-ready', fix: expect.stringContaining('Add') }])
+    expect(findings[0].message).toContain(`NetworkPolicy default/wall allows ${cause}`)
+    expect(findings[0].isInconclusive).toBeUndefined()
+  })
+
+  test('marks the edge of the graph', () => {
+    const { graph } = withGraphs({ applications: [shop] }, [shop], []).applications[0]
+    expect(graph.edges.filter(({ isBlocked }) => isBlocked)).toMatchObject([{ to: 'Service default/shop-api' }])
+  })
+})

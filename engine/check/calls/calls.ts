@@ -1,5 +1,5 @@
 /** Infers the connections that a workload opens from the addresses in its configuration. */
-import { containersOf, type Workload } from '../manifests/inventory.ts'
+import { containersOf, type PlacedContainer, type Workload } from '../manifests/inventory.ts'
 import { type Address, addressesIn, isNotTarget, isQualified } from './addresses.ts'
 import { type Field, fieldsIn } from './fields.ts'
 import { type Setting, type Settings, settingsOf } from './settings.ts'
@@ -12,6 +12,8 @@ export interface Call extends Address {
   readonly isSecret: boolean
   /** For a text of several lines, the line of the address. */
   readonly line: number | undefined
+  /** Where the port is written, if that is apart from the host. */
+  readonly portSource?: Pick<Call, 'setting' | 'line'>
 }
 
 type SettingField = Field & { readonly setting: Setting }
@@ -23,13 +25,19 @@ const fieldsOf = (setting: Setting): readonly SettingField[] =>
 const definedNames = (text: string): readonly string[] =>
   [...text.matchAll(/\b(?:upstream|balancer:\/\/) ?([\w.-]+)/g)].map(([, name]) => name!)
 
+const sourceOf = ({ setting, line }: SettingField): Pick<Call, 'setting' | 'line'> => ({
+  setting,
+  line: setting.text.trim().includes('\n') ? line : undefined,
+})
+
 function callsIn(from: Workload, settings: readonly Setting[]): readonly Call[] {
-  return addressesIn(settings.flatMap(fieldsOf)).map(({ field: { setting, line }, portField, ...address }) => {
+  return addressesIn(settings.flatMap(fieldsOf)).map(({ field, portField, ...address }) => {
+    const { setting } = field
     const isPortSecret = portField !== undefined && !portField.setting.publicText.includes(portField.value)
     const hasOwnPort = address.port !== undefined && !portField && !address.defaultOf
     const parts = [address.host, ...(hasOwnPort ? [`${address.port}`] : [])]
     const isSecret = isPortSecret || !parts.every((part) => setting.publicText.includes(part))
-    return { ...address, from, setting, isSecret, line: setting.text.trim().includes('\n') ? line : undefined }
+    return { ...address, from, isSecret, ...sourceOf(field), ...(portField && { portSource: sourceOf(portField) }) }
   })
 }
 
@@ -46,9 +54,15 @@ function containerCalls(from: Workload, { variables, commandLine, files }: Setti
   return [...callsIn(from, variables.filter(isTarget)), ...callsIn(from, commandLine.filter(isTarget)), ...inFiles]
 }
 
+export const callsOfContainer = (
+  from: Workload,
+  placed: PlacedContainer,
+  surroundings: Surroundings,
+): readonly Call[] => containerCalls(from, settingsOf(from, placed, surroundings))
+
 /** One call for each host and port. A host without a port is left out if the workload also names it with one. */
 export function callsOf(from: Workload, surroundings: Surroundings): readonly Call[] {
-  const calls = containersOf(from).flatMap((placed) => containerCalls(from, settingsOf(from, placed, surroundings)))
+  const calls = containersOf(from).flatMap((placed) => callsOfContainer(from, placed, surroundings))
   const withPort = new Set(calls.filter(({ port }) => port !== undefined).map(({ host }) => host))
   const distinct = new Map<string, Call>()
   for (const call of calls) {

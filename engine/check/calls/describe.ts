@@ -24,14 +24,26 @@ export type Failure = Exclude<Outcome, { readonly is: 'open' | 'outside' | 'unkn
 const addressText = ({ host, port, defaultOf, isSecret }: Call): string =>
   isSecret ? 'an address from a Secret' : `"${host}${port === undefined || defaultOf ? '' : `:${port}`}"`
 
-function problemAt(call: Call, cause: string, fix: string | undefined, details: readonly string[] = []): CallProblem {
+function problemAt(
+  call: Call,
+  cause: string,
+  fix: string | undefined,
+  details: readonly string[] = [],
+  verb = 'names',
+): CallProblem {
   const { setting, line } = call
   return {
-    message: `${setting.subject} names ${addressText(call)}, ${cause}`,
+    message: `${setting.subject} ${verb} ${addressText(call)}, ${cause}`,
     place: setting.manifest.placeOf(setting.path.map(String)),
     details: [...(line === undefined ? [] : [`The address is on line ${line} of this value.`]), ...details],
     fix,
   }
+}
+
+/** Points to the port, which may be in another variable than the host. */
+function portProblemAt(call: Call, cause: string, fix: string): CallProblem {
+  const verb = (call.portSource ?? call).setting === call.setting ? 'names' : 'sets the port of'
+  return problemAt({ ...call, ...call.portSource }, cause, fix, [], verb)
 }
 
 export function unknownHost(
@@ -64,7 +76,7 @@ function unknownPort(call: Call, { manifest, object }: Entry<Service>): CallProb
   const fix = forwarding
     ? `Use port ${forwarding.port}. ${call.port} is the targetPort, on which only the Pods listen.`
     : 'Use a port of the Service, or add this port to it.'
-  return problemAt(
+  return portProblemAt(
     call,
     `but ${titleOf(manifest)} has no ${asked}${offered.length > 0 ? `, only ${joinNames(offered)}` : ''}`,
     fix,
@@ -107,7 +119,7 @@ export function describeFailure(call: Call, failure: Failure, surroundings: Surr
     case 'unknown-pod':
       return unknownPod(call, failure.service, failure.hostname, surroundings)
     case 'untranslated-port':
-      return problemAt(
+      return portProblemAt(
         call,
         `but that name resolves to the Pods of ${titleOf(failure.service.manifest)}, which listen on port ${failure.targetPort}`,
         `Use port ${failure.targetPort}. Only a cluster IP translates a port to its targetPort.`,

@@ -5,6 +5,7 @@ import { PRESETS } from '../../cluster/presets/presets.ts'
 import type { World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { type Millis, minutes } from '../../std/time.ts'
+import { blockedCallOf } from '../calls/blocked-container.ts'
 import { imageAssumptions } from '../images/assumptions.ts'
 import type { Applied } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
@@ -14,7 +15,7 @@ import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { claimsOf } from '../manifests/references.ts'
 import { builtImageFallbacks } from './built-images.ts'
-import { diagnose } from './diagnosis.ts'
+import { type BlockedCallOf, diagnose } from './diagnosis.ts'
 import { type Fallback, fallbacksFor } from './image-fallback.ts'
 import { inferNodePools } from './infer-nodes.ts'
 import { completeInstall, install, stallFindings } from './install.ts'
@@ -39,6 +40,8 @@ export interface DeployOptions extends PlanOptions {
   readonly files?: Readonly<Record<string, string>>
   /** Inferred nodes get enough spare capacity to lose one node or one zone. */
   readonly hasSpareCapacity?: boolean
+  /** The NetworkPolicies that set a namespace up for all applications in it. */
+  readonly namespacePolicies?: Inventory | undefined
   readonly onProgress?: (elapsed: Millis) => void
 }
 
@@ -122,6 +125,16 @@ const unjudgedAssumptions = ({ unjudged }: Simulated): readonly Assumption[] =>
     place: manifest.place,
   }))
 
+/** Input that was not read may hold the policy that allows the connection. */
+function blockedCallsIn({ known }: Planning, options: DeployOptions): BlockedCallOf {
+  const { neighbours, namespacePolicies, peers, isIncomplete } = options
+  const possible = [known, neighbours, namespacePolicies].filter((one) => one !== undefined)
+  return (workload, placed) =>
+    isIncomplete || peers?.unrenderedIn(workload.namespace).length
+      ? undefined
+      : blockedCallOf(workload, placed, [known], possible)
+}
+
 /** Each retry can uncover one more layer: an init container, then the container behind it. */
 const MAX_RETRIES = 8
 
@@ -141,7 +154,9 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
     fallbacks.push(...more)
     if (more.length > 0) continue
     const { world, readyAfter, verdicts, failures } = simulated
-    const diagnosed = failures.map((failure) => diagnose(failure, workloads.get(titleOf(failure.manifest)), images))
+    const diagnosed = failures.map((failure) =>
+      diagnose(failure, workloads.get(titleOf(failure.manifest)), images, blockedCallsIn(planning, options)),
+    )
     return {
       world,
       shared: sharedFrom({ ...installed.history, world }),

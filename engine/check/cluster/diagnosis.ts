@@ -2,6 +2,7 @@
 import type { ContainerStatus } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
+import type { CallProblem } from '../calls/describe.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type FieldPath, findingAt } from '../manifests/identity.ts'
@@ -218,9 +219,30 @@ function causeOf(workload: Workload, why: Why, images: ImageSettings): Cause | u
   return causes[0] ?? podCause(workload, why)
 }
 
-export function diagnose(failure: Failure, workload: Workload | undefined, images: ImageSettings): Finding {
+/** Why NetworkPolicies keep a container from an address in its command, if they do. */
+export type BlockedCallOf = (workload: Workload, placed: PlacedContainer) => CallProblem | undefined
+
+function blockedCall(workload: Workload, why: Why, blockedCallOf: BlockedCallOf): CallProblem | undefined {
+  const running = why.pods.flatMap(statusesOf).filter(({ ready, state }) => !ready && state?.running)
+  return containersOf(workload)
+    .filter(({ container }) => running.some(({ name }) => name === container.name))
+    .flatMap((placed) => blockedCallOf(workload, placed) ?? [])[0]
+}
+
+export function diagnose(
+  failure: Failure,
+  workload: Workload | undefined,
+  images: ImageSettings,
+  blockedCallOf?: BlockedCallOf,
+): Finding {
   const { manifest, summary, why } = failure
   const cause = workload && causeOf(workload, why, images)
+  const blocked = workload && !cause && blockedCallOf ? blockedCall(workload, why, blockedCallOf) : undefined
+  if (blocked) {
+    const { message, place, details, fix } = blocked
+    const problem = { rule: 'not-ready', message: `${message}; ${summary}`, because: [...why.because, ...details] }
+    return { ...findingAt(manifest, [], 'error', problem), place, ...(fix && { fix }) }
+  }
   const fix = cause?.fix ?? (why.isStuck ? undefined : 'Nothing is known to be wrong. Allow more time with --timeout.')
   return findingAt(manifest, cause?.path ?? [], 'error', {
     rule: 'not-ready',

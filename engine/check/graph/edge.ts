@@ -55,6 +55,8 @@ export interface NamedEdge {
   readonly keys?: readonly Part[]
   /** For a backend, the hosts and paths at which clients reach it: `shop.example.com/api`. */
   readonly entries?: readonly string[]
+  /** For a call: NetworkPolicies drop the connection or its DNS lookup. */
+  readonly isBlocked?: true
   /** The source works without the target. */
   readonly isOptional?: boolean | undefined
 }

@@ -47,12 +47,16 @@ interface Environment {
   readonly lookup: Lookup
   /** What is certain to share the cluster. */
   readonly inventory: Inventory
+  /** Also what may share it. */
+  readonly all: Inventory
 }
 
 function graphOf(manifests: readonly Manifest[], environment: Environment): ApplicationGraph {
   const inventory = inventoryOf(manifests)
   const own = lookupIn([inventory])
-  const calls = inventory.workloads.flatMap((workload) => callEdgesOf(workload, [inventory, environment.inventory]))
+  const calls = inventory.workloads.flatMap((workload) =>
+    callEdgesOf(workload, [inventory, environment.inventory], [inventory, environment.all]),
+  )
   const isAbsent = ({ target }: NamedEdge): boolean => own.find(target).length === 0
   const drawn = [...manifests.flatMap(edgesOf), ...calls].filter(
     (edge) => !isNamed(edge) || (isDrawn(edge.target) && !(isAbsent(edge) && isAlwaysPresent(edge.target))),
@@ -79,11 +83,20 @@ function graphOf(manifests: readonly Manifest[], environment: Environment): Appl
       }),
     )
   const edges = drawn.flatMap((edge) =>
-    endsOf(edge).map((to): GraphEdge => ({ from: titleOf(edge.from), to, relation: RELATIONS[edge.purpose] })),
+    endsOf(edge).map(
+      (to): GraphEdge => ({
+        from: titleOf(edge.from),
+        to,
+        relation: RELATIONS[edge.purpose],
+        ...(isNamed(edge) && edge.isBlocked && { isBlocked: true }),
+      }),
+    ),
   )
   return {
     nodes: [...declared, ...absent],
-    edges: [...new Map(edges.map((edge) => [`${edge.from}\0${edge.to}`, edge])).values()],
+    edges: [...groupBy(edges, ({ from, to }) => `${from}\0${to}`).values()].map(
+      (same) => same.find(({ isBlocked }) => isBlocked) ?? same.at(-1)!,
+    ),
   }
 }
 
@@ -115,7 +128,7 @@ export function withGraphs(
   const providers = new Map(
     [...groupBy(applications, ({ environment = '' }) => environment)].map(([environment, members]) => {
       const all = inventoryOf([...existing, ...members.flatMap(({ manifests }) => manifests)])
-      return [environment, { lookup: lookupIn([all]), inventory: environment ? all : inventoryOf(existing) }]
+      return [environment, { all, lookup: lookupIn([all]), inventory: environment ? all : inventoryOf(existing) }]
     }),
   )
   const withGraph = (result: ApplicationResult): ApplicationResult => {

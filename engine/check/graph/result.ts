@@ -36,6 +36,8 @@ export interface GraphEdge {
   readonly from: string
   readonly to: string
   readonly relation: Relation
+  /** NetworkPolicies drop the call or its DNS lookup. */
+  readonly isBlocked?: true
 }
 
 export interface ApplicationGraph {

@@ -46,7 +46,9 @@ function objectTable({ name, objects, findings, graph }: ApplicationResult, link
     return [
       [el('div', node.object), result && placeOf(result.place)],
       [stateOf(result), marksOf(node).map((mark) => [' ', badge(...mark)])],
-      references.map(([relation, same]) => el('div', `${relation} ${same.map(({ to }) => to).join(', ')}`)),
+      references.map(([relation, same]) =>
+        el('div', `${relation} ${same.map(({ to, isBlocked }) => (isBlocked ? `${to} (blocked)` : to)).join(', ')}`),
+      ),
       links(found.get(node.object) ?? []),
     ]
   })

@@ -1,6 +1,6 @@
 /** Draws the graph of an application. The table of its objects is the text form. */
 import { type ComponentChildren, h } from 'preact'
-import type { ApplicationGraph, GraphNode, Presence } from '../../../../engine/check/graph/result.ts'
+import type { ApplicationGraph, GraphEdge, GraphNode, Presence } from '../../../../engine/check/graph/result.ts'
 import { Legend } from '../../../../lessons/site/pictures/shared/chart.ts'
 import { ObjectCard, type Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
 import { Scroll } from '../../../../lessons/site/pictures/shared/table.ts'
@@ -33,8 +33,10 @@ function objectCard(node: GraphNode, name: string): ComponentChildren {
 const card = ({ node, label, ...box }: Card): ComponentChildren =>
   h('g', null, h('title', null, node.object), h('foreignObject', box, objectCard(node, label)))
 
-const wire = ({ relation, path }: GraphLayout['wires'][number]): ComponentChildren =>
-  h('path', { class: `wire ${WIRE_CLASSES[relation]}`, d: path })
+const styleOf = ({ relation, isBlocked }: GraphEdge): string => (isBlocked ? 'blocked-line' : WIRE_CLASSES[relation])
+
+const wire = (edge: GraphLayout['wires'][number]): ComponentChildren =>
+  h('path', { class: `wire ${styleOf(edge)}`, d: edge.path })
 
 const WIRE_CLASSES = {
   'attaches to': 'traffic-line',
@@ -50,6 +52,7 @@ const WIRE_CLASSES = {
 
 const LEGEND = [
   ['traffic-line', 'Sends requests to'],
+  ['blocked-line', 'Blocked by a NetworkPolicy'],
   ['uses-line', 'Uses'],
   ['policy-line', 'Scales or applies to'],
 ] as const
@@ -68,7 +71,7 @@ export const arrowDefinition = (): ComponentChildren =>
 
 function drawing(name: string, { width, height, cards, wires }: GraphLayout): ComponentChildren {
   const description = `The references between the objects of ${name}. The table of objects lists them.`
-  const entries = LEGEND.filter(([style]) => wires.some(({ relation }) => WIRE_CLASSES[relation] === style))
+  const entries = LEGEND.filter(([style]) => wires.some((edge) => styleOf(edge) === style))
   const image = { width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'aria-label': description }
   return el(
     'figure.graph',
