@@ -6,6 +6,7 @@ import { processDependencies } from '../../helm/chart/dependencies.ts'
 import { renderRelease } from '../../helm/render-release.ts'
 import { isFault, isRefusal, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
+import { toJson } from '../../lang/go-template/values.ts'
 import { lazy } from '../../std/cache.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { kindOf, nameOf } from '../manifests/identity.ts'
@@ -13,8 +14,10 @@ import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { isRemotePath } from '../remote/source.ts'
 import { withAdjustment } from '../values/render/adjust.ts'
 import { chartRenderer, type Variation } from '../values/render/chart-renderer.ts'
+import { chartReads } from '../values/unused/chart-reads.ts'
 import { forgottenValues } from '../values/unused/forgotten-values.ts'
 import { strandedObjects } from '../values/unused/namespace-override.ts'
+import { mayRead } from '../values/unused/read-tree.ts'
 import { checkValues, type GivenLayer, type ValuesReport } from '../values/unused/unread-values.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
@@ -292,7 +295,9 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
     chart = read.parsed().chart
     const [defaults, file] = [chart.values, read.files.get('values.yaml')]
     const own = file?.source ? [fileLayer(file.source, file.text, defaults)] : []
-    source = { ...source, given: lazy(() => givenValues([...own, ...layers], mergeMaps(defaults, values))) }
+    const reads = lazy(() => chartReads(read.parsed(), [toJson(values)]).root)
+    const isRead = (at: readonly string[]): boolean => mayRead(reads(), at)
+    source = { ...source, given: lazy(() => givenValues([...own, ...layers], mergeMaps(defaults, values), isRead)) }
     const rendered = renderFirst(files, source, read.parsed(), values, release)
     const flags: GivenLayer = {
       values: mergedValues(files, [], release.set),

@@ -21,6 +21,8 @@ export interface GivenValue {
   /** The words of the path, and the names of the list items on it. */
   readonly words: readonly string[]
   readonly layer: ValuesLayer
+  /** Whether a template may read it. The first call analyzes the chart. */
+  readonly isRead: () => boolean
 }
 
 const isScalar = (value: JsonValue | undefined): boolean => value !== undefined && !isMap(value) && !isList(value)
@@ -36,19 +38,24 @@ const wordsOf = memoizeByString((text: string): readonly string[] =>
 )
 
 /** Later layers come first. `merged` holds the result of all layers and of `--set`. */
-export function givenValues(layers: readonly ValuesLayer[], merged: ValueMap): readonly GivenValue[] {
+export function givenValues(
+  layers: readonly ValuesLayer[],
+  merged: ValueMap,
+  isRead: (path: readonly string[]) => boolean,
+): readonly GivenValue[] {
   const below = (above: GivenValue, final: JsonValue | undefined): readonly GivenValue[] =>
     Object.entries(isScalar(above.value) ? {} : (above.value as JsonObject)).flatMap(([key, value]) => {
       const now = jsonAtPath(final, isList(final) ? Number(key) : key)
       if (now === undefined || (isScalar(value) ? value !== now : isScalar(now))) return []
       const name = isList(above.value) ? String(jsonAtPath(value, 'name') ?? '') : key
-      const given = { ...above, path: [...above.path, key], value, words: [...above.words, ...wordsOf(name)] }
+      const path = [...above.path, key]
+      const given = { ...above, path, value, words: [...above.words, ...wordsOf(name)], isRead: () => isRead(path) }
       return [given, ...below(given, now)]
     })
   const final = toJson(merged)
   return layers
     .toReversed()
-    .flatMap((layer) => below({ path: [], value: toJson(layer.values), words: [], layer }, final))
+    .flatMap((layer) => below({ path: [], value: toJson(layer.values), words: [], layer, isRead: () => true }, final))
 }
 
 const placeOfValue = (given: GivenValue | undefined): Place | undefined => given?.layer.placeOf(given.path)
@@ -142,7 +149,11 @@ function closeness({ words }: GivenValue, context: ReadonlySet<string>): number 
 }
 
 function sourceOf(values: readonly GivenValue[], field: Field): GivenValue | undefined {
-  const match = (given: GivenValue): number => (isScalar(field.value) ? scalarMatch : collectionMatch)(given, field)
+  const match = (given: GivenValue): number => {
+    const score = (isScalar(field.value) ? scalarMatch : collectionMatch)(given, field)
+    // Anything but a full match may be a coincidence.
+    return score === 0 || score === 4 || given.isRead() ? score : 0
+  }
   const found = best(values, (given) => match(given) && match(given) + closeness(given, field.context))
   if (!found || match(found) > 1) return found
   const parent = found.path.slice(0, -1)

@@ -107,3 +107,8 @@ test.each([
     '--set broken=true',
   ])
 })
+
+test("an unread key in a HelmRelease's values is reported at its line", () => {
+  const found = findingsOf(load({ ...WEB, ...helmRelease('\n    host: a\n    sizes: 2') }))
+  expect(found).toEqual([expect.stringMatching(/^clusters\/prod\/site.yaml:12:5 warning .*sizes/)])
+})

@@ -59,6 +59,17 @@ export const below = (nodes: readonly ReadNode[], key: string | number): readonl
 export const readsAllBelow = (nodes: readonly ReadNode[]): boolean =>
   nodes.some(({ isWhole }) => isWhole) || nodes.every(({ children }) => children.size === 0)
 
+/** Whether the value at a path may be read. Helm copies `global` between charts, so it always may. */
+export function mayRead(root: ReadNode, path: readonly string[]): boolean {
+  let nodes: readonly ReadNode[] = [root]
+  for (const key of path) {
+    if (key === 'global' || readsAllBelow(nodes)) return true
+    nodes = below(nodes, key)
+    if (nodes.length === 0) return false
+  }
+  return true
+}
+
 /** Every path in the tree, shortest first. */
 export function pathsOf(root: ReadNode): readonly ValuePath[] {
   const queue: (readonly [ValuePath, ReadNode])[] = [[[], root]]
