@@ -1,6 +1,6 @@
 /** The findings about a kind, a field or a value that depends on the Kubernetes version. */
 import type { Finding } from '../manifests/finding.ts'
-import { findingAt, pathText } from '../manifests/identity.ts'
+import { type FieldPath, findingAt, pathText } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Difference } from './differences.ts'
 import { allKinds, type History, isAvailableIn, type KindHistory, minorsWith, stateIn } from './table.ts'
@@ -80,21 +80,40 @@ function availability({ history, gate }: Versioned, minor: number): string {
   return `it needs the feature gate ${gate}, which is off by default ${rangeText(history, 'g')}`
 }
 
-function fieldFix({ history, gate, what }: Versioned, minor: number): string {
-  const next = minorsWith(history, '+d').find((one) => one > minor)
+/** How the tool and other versions treat a manifest. */
+export interface Circumstances {
+  /** The tool that applies the manifest lets the API server drop unknown fields. */
+  readonly isLenient: boolean
+  /** Whether a version takes everything that the manifest has at and below a path. */
+  readonly worksIn: (minor: number, path: FieldPath) => boolean
+}
+
+function fieldFix({ history, gate, what, path }: Versioned, minor: number, { worksIn }: Circumstances): string {
+  const later = minorsWith(history, '+d').filter((one) => one > minor)
+  const next = later.find((one) => worksIn(one, path))
+  if (next !== later[0])
+    return next === undefined
+      ? 'Remove the field. No version accepts this value by default.'
+      : `Remove the field, or upgrade the cluster to ${minorText(next)}, the first version that accepts this value.`
   const upgrade = next === undefined ? '' : `, or upgrade the cluster to ${minorText(next)}`
   const enabled =
     stateIn(history, minor) === 'g' ? ` If your cluster enables ${gate}, ignore this rule for the object.` : ''
   return `${what ? 'Change the value' : 'Remove the field'}${upgrade}.${enabled}`
 }
 
-function versionedFinding(manifest: Manifest, one: Versioned, minor: number, isLenient: boolean): Finding | undefined {
+function versionedFinding(
+  manifest: Manifest,
+  one: Versioned,
+  minor: number,
+  circumstances: Circumstances,
+): Finding | undefined {
+  const { isLenient } = circumstances
   const [field, server] = [pathText(one.path), `Kubernetes ${minorText(minor)}`]
   const report = (severity: Finding['severity'], rule: string, text: string): Finding =>
     findingAt(manifest, one.path, severity, {
       rule,
       message: `${field}: ${server} ${text}; ${availability(one, minor)}`,
-      fix: fieldFix(one, minor),
+      fix: fieldFix(one, minor, circumstances),
     })
   switch (one.is) {
     case 'absent':
@@ -122,16 +141,15 @@ function versionedFinding(manifest: Manifest, one: Versioned, minor: number, isL
   }
 }
 
-/** @param isLenient The tool that applies the manifest lets the API server drop unknown fields. */
 export function differenceFinding(
   manifest: Manifest,
   one: Difference,
   minor: number,
-  isLenient: boolean,
+  circumstances: Circumstances,
 ): Finding | undefined {
-  if ('history' in one) return versionedFinding(manifest, one, minor, isLenient)
+  if ('history' in one) return versionedFinding(manifest, one, minor, circumstances)
   if (one.is === 'ignored') return undefined
-  const isDropped = one.is === 'unknown' && isLenient
+  const isDropped = one.is === 'unknown' && circumstances.isLenient
   return findingAt(manifest, one.path, isDropped ? 'warning' : 'error', {
     rule: isDropped ? 'unknown-field' : 'invalid-manifest',
     message: `${pathText(one.path)}: ${one.message}`,

@@ -62,6 +62,8 @@ const missingName = (manifest: Manifest): readonly Difference[] =>
     ? [{ is: 'invalid', path: ['metadata', 'name'], message: 'Required value' }]
     : []
 
+const NOT_TAKEN: readonly Difference['is'][] = ['absent', 'refused', 'dropped']
+
 export function verdictOn(manifest: Manifest, minor: number, isLenient: boolean): Verdict {
   const [{ object }, kind] = [manifest, kindHistoryOf(manifest)]
   if (!kind) return { findings: [], assumptions: [], simulated: object }
@@ -75,10 +77,14 @@ export function verdictOn(manifest: Manifest, minor: number, isLenient: boolean)
   const unsimulated = isSimulated ? differences.filter(({ is }) => is === 'unsimulated').map(({ path }) => path) : [[]]
   // The simulated API server warns of the deprecations up to its own version.
   const isWarnedOf = isSimulated && (kind.deprecated ?? 0) <= SIMULATED_MINOR
+  const worksIn = (other: number, path: FieldPath): boolean =>
+    !differencesOf(object, kind.type, other, false).some(
+      (one) => NOT_TAKEN.includes(one.is) && path.every((step, index) => step === one.path[index]),
+    )
   return {
     findings: [
       ...(isWarnedOf ? [] : deprecatedKindFindings(manifest, kind, minor)),
-      ...differences.flatMap((one) => differenceFinding(manifest, one, minor, isLenient) ?? []),
+      ...differences.flatMap((one) => differenceFinding(manifest, one, minor, { isLenient, worksIn }) ?? []),
     ],
     assumptions: unsimulated.map((path) => notSimulated(manifest, path, minor)),
     simulated: isSimulated ? simulatedForm(object, differences) : undefined,

@@ -216,3 +216,11 @@ describe('changes and Checks', () => {
     )
   })
 })
+
+test.each([
+  ['PreferClose', 'v1.31. If your cluster enables'],
+  ['PreferSameNode', 'v1.34, the first version that accepts this value.'],
+])('the upgrade for a dropped field is one that accepts its value %s', (value, fix) => {
+  const text = `{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{port: 80}], trafficDistribution: ${value}}}`
+  expect(one(text, '1.30').findings).toMatchObject([{ fix: expect.stringContaining(fix) }])
+})
