@@ -126,6 +126,16 @@ function planService(planning: Planning, service: Entry<Service>, options: Missi
   })
 }
 
+/** A workload with the name of an autoscaler's target, but of another kind or in another namespace. */
+function namesakeFix({ known }: Planning, kind: string, namespace: string, name: string): string | undefined {
+  const other = ['Deployment', 'StatefulSet', 'ReplicaSet'].find((one) => known.find(one, namespace, name))
+  if (other) return `The input has a ${other} of that name. Set spec.scaleTargetRef.kind to ${other}.`
+  const moved = known.all(kind).find((one) => one.name === name)
+  return (
+    moved && `The input has it in namespace "${moved.namespace}". An autoscaler must be in the namespace of its target.`
+  )
+}
+
 function planAutoscaler(
   planning: Planning,
   entry: Entry<HorizontalPodAutoscaler>,
@@ -152,7 +162,9 @@ function planAutoscaler(
     problem: {
       rule: 'missing-object',
       message: `spec.scaleTargetRef: ${kind} ${namespace}/${name} is not in the input`,
-      fix: meant ? `Did you mean "${meant}"?` : `Name a ${kind} of the same namespace.`,
+      fix: meant
+        ? `Did you mean "${meant}"?`
+        : (namesakeFix(planning, kind, namespace, name) ?? `Name a ${kind} of the same namespace.`),
     },
   })
 }

@@ -96,7 +96,8 @@ function outageLine({ duration, hasEnded }: NonNullable<Counterexample['outage']
   const time = formatDuration(duration)
   if ('within' in expectation)
     return hasEnded ? `The condition became true ${time} later.` : `The condition was still false ${time} later.`
-  const subject = expectation.is === 'never' ? 'The violation' : 'The outage'
+  const isAboutAccess = conditionsOf(expectation).some(({ text }) => /\bcan\s*\(/.test(text))
+  const subject = expectation.is === 'never' || isAboutAccess ? 'The violation' : 'The outage'
   return hasEnded ? `${subject} lasted ${time}.` : `${subject} had not ended ${time} later.`
 }
 

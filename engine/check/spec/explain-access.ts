@@ -29,11 +29,13 @@ function whyNot(store: Store, binding: BindingObject, attributes: Attributes): s
   return verbs.length > 0 ? `grants only ${joinNames([...new Set(verbs)])} on it` : 'has no rule for it'
 }
 
-function ruleText({ verb, group, resource, subresource, path }: Attributes): string {
+function ruleText({ verb, group, resource, subresource, name, path }: Attributes): string {
   const target = path
     ? `nonResourceURLs: ["${path}"]`
     : `apiGroups: ["${group}"], resources: ["${resource}${subresource && `/${subresource}`}"]`
-  return `{${target}, verbs: ["${verb}"]}`
+  // A request to create an object or to delete a collection has no name, so a rule with resourceNames would not match it.
+  const isNamed = name && !path && (subresource || !['create', 'deletecollection'].includes(verb))
+  return `{${target}${isNamed ? `, resourceNames: ["${name}"]` : ''}, verbs: ["${verb}"]}`
 }
 
 /** Every user has these bindings. */

@@ -72,7 +72,11 @@ function unknownContainerPort(workloads: readonly Workload[], { value, path }: S
   if (workloads.length === 0 || isInjected(value) || ports.some((one) => isPort(one, value))) return []
   const message = `${path.at(-1)} ${JSON.stringify(value)} is not a port that the Pods of ${joinNames(workloads.map(({ name }) => quote(name)))} declare`
   const details = [`They declare ${joinNames(unique(ports.map(portText))) || 'no ports'}.`]
-  return [problemAt(path, message, 'Use a port that a container declares, or declare this one.', details)]
+  const meant = ports.find(({ name, containerPort }) => name && `${containerPort}` === value)?.name
+  const fix = meant
+    ? `Use the name "${meant}". A string in this field is the name of a port, not its number.`
+    : 'Use a port that a container declares, or declare this one.'
+  return [problemAt(path, message, fix, details)]
 }
 
 /** A monitor for the whole cluster also selects objects that the input does not have, unless it names its own release. */
