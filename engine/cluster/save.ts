@@ -3,25 +3,28 @@
  * than once is written once and referred to by number. The envelope names the format, and older formats are migrated on loading.
  */
 import { memoize } from '../std/cache.ts'
+import { toFormat6 } from './migrations/format-6/migrate.ts'
 import type { World } from './world.ts'
 
-export const FORMAT = 'kubefold world 5'
+export const FORMAT = 'kubefold world 6'
 
 /** For each format that can be loaded, the migration of its worlds to the current one. */
-const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
+const MIGRATIONS: ReadonlyMap<string, (world: unknown) => unknown> = new Map([
   // Format 2 added optional fields to machines and processes: image settings, stand-in nodes and extended resources. Their
   // absence means what it meant in format 1.
-  ['kubefold world 1', (world: World): World => world],
+  ['kubefold world 1', toFormat6],
   // Format 3 added optional fields to shells, programs, logs and the Event store, and marked strings for integers above 2^53.
   // The programs whose state has a new shape also read the old one.
-  ['kubefold world 2', (world: World): World => world],
+  ['kubefold world 2', toFormat6],
   // Format 4 added optional fields to machines, their networks and their files. Their absence means containerd, Flannel with
   // VXLAN, no rules or limits of the user's, and no resource pressure.
-  ['kubefold world 3', (world: World): World => world],
+  ['kubefold world 3', toFormat6],
   // Format 5 added optional fields to processes, machine networks and held webhook calls. Their absence means no recent load,
   // an intact subnet file, and no ExternalName.
-  ['kubefold world 4', (world: World): World => world],
-  [FORMAT, (world: World): World => world],
+  ['kubefold world 4', toFormat6],
+  // Format 6 renamed keys.
+  ['kubefold world 5', toFormat6],
+  [FORMAT, (world: unknown): unknown => world],
 ])
 
 interface Saved {
@@ -156,6 +159,6 @@ export function worldFromNodes(format: string, nodes: readonly unknown[]): World
   const migrate = MIGRATIONS.get(format)
   if (!migrate) return `This world was saved as "${format}"; this version reads "${FORMAT}".`
   if (!isWellFormed(nodes)) return CHANGED
-  const world = restore(nodes) as Partial<World> | undefined
-  return isWorld(world) ? migrate(world) : NOT_A_WORLD
+  const world = migrate(restore(nodes)) as Partial<World> | undefined
+  return isWorld(world) ? world : NOT_A_WORLD
 }

@@ -1,0 +1,16 @@
+/** Migrates a world of formats 1 to 5 to format 6, which has the standard names. No other folder knows the old keys. */
+import { hasOwn } from '../../../std/own.ts'
+import { renameKeys } from '../rename-keys.ts'
+import { CONTROLLERS } from './controllers.ts'
+import { KUBELET } from './kubelet.ts'
+import { PROGRAMS } from './programs.ts'
+import { WORLD } from './world.ts'
+
+/** Keys that hold maps or documents whose keys a user chooses. */
+const USERS_DATA = new Set(['body', 'patch', 'values', 'variables', 'environment', 'env', 'labels', 'annotations'])
+
+const isUsersData = (node: Readonly<Record<string, unknown>>, holder: string): boolean =>
+  USERS_DATA.has(holder) || (hasOwn(node, 'apiVersion') && hasOwn(node, 'metadata'))
+
+export const toFormat6 = (world: unknown): unknown =>
+  renameKeys(world, [...WORLD, ...CONTROLLERS, ...KUBELET, ...PROGRAMS], isUsersData)

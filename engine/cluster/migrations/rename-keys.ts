@@ -1,0 +1,65 @@
+/**
+ * Renames keys in a saved world. Much of a world is the private state of programs and controllers, whose place does not tell its type.
+ * So an object is recognised by its keys, and users' data is left alone whatever keys it has.
+ */
+import { groupBy } from '../../std/group-by.ts'
+import { hasOwn, own } from '../../std/own.ts'
+
+/** The changes to one type of object. Every name and value that identifies it is that of the old format. */
+export interface Renaming {
+  /** Keys that each object of the type has. */
+  readonly has?: readonly string[]
+  /** Fields with a fixed value, such as a discriminant. */
+  readonly where?: Readonly<Record<string, string>>
+  /** The keys under which it may be held, directly or in a list. For types that their own keys do not identify. */
+  readonly under?: readonly string[]
+  /** The new key for each old one. */
+  readonly keys?: Readonly<Record<string, string>>
+  /** For an old key, the new string for each old one. */
+  readonly values?: Readonly<Record<string, Readonly<Record<string, string>>>>
+}
+
+type Fields = Readonly<Record<string, unknown>>
+
+const matches = ({ has = [], where = {}, under }: Renaming, node: Fields, holder: string): boolean =>
+  has.every((key) => hasOwn(node, key)) &&
+  Object.entries(where).every(([key, value]) => own(node, key) === value) &&
+  (under?.includes(holder) ?? true)
+
+/** @param isUsersData Whether an object, which is held under that key, is stored as a user gave it. */
+export function renameKeys(
+  root: unknown,
+  renamings: readonly Renaming[],
+  isUsersData: (node: Fields, holder: string) => boolean,
+): unknown {
+  const changes = renamings.flatMap((renaming) =>
+    Object.keys({ ...renaming.keys, ...renaming.values }).map((key) => ({ key, renaming })),
+  )
+  const byKey = groupBy(changes, ({ key }) => key)
+  const renamedEntry = (node: Fields, holder: string, key: string): readonly [string, unknown] => {
+    const value = visit(node[key], key)
+    const applying = (byKey.get(key) ?? []).map((one) => one.renaming).filter((one) => matches(one, node, holder))
+    const newKey = applying.map(({ keys = {} }) => own(keys, key)).find(Boolean)
+    const newValue = applying.map(({ values = {} }) => typeof value === 'string' && own(own(values, key) ?? {}, value))
+    return [newKey ?? key, newValue.find(Boolean) || value]
+  }
+  // Objects stay shared, because controllers compare versions by identity.
+  const results = new Map<object, unknown>()
+  const renamed = (node: object, holder: string): unknown => {
+    if (Array.isArray(node)) {
+      const items = node.map((item) => visit(item, holder))
+      return items.every((item, index) => item === node[index]) ? node : items
+    }
+    const fields = node as Fields
+    const entries = Object.keys(fields).map((key) => renamedEntry(fields, holder, key))
+    const isSame = entries.every(([key, value]) => hasOwn(fields, key) && fields[key] === value)
+    return isSame ? node : Object.fromEntries(entries)
+  }
+  const visit = (value: unknown, holder: string): unknown => {
+    if (typeof value !== 'object' || value === null) return value
+    if (!Array.isArray(value) && isUsersData(value as Fields, holder)) return value
+    if (!results.has(value)) results.set(value, renamed(value, holder))
+    return results.get(value)
+  }
+  return visit(root, '')
+}
