@@ -24,6 +24,7 @@ const LAYERS = [
   'node',
   'metrics',
   'cluster',
+  'search',
   'check',
   'parts',
   'library',

@@ -6,8 +6,8 @@ import { parse } from 'yaml'
 import { withFieldTables } from '../../engine/check/schema/field-table.ts'
 import { checkJsonSchema } from '../../engine/check/spec/aliases.ts'
 import { readCheckFile } from '../../engine/check/spec/check-file.ts'
-import { describeFault, FAULT_KINDS, targetTypeOf } from '../../engine/check/spec/faults.ts'
 import { checkSchema } from '../../engine/check/spec/schema.ts'
+import { describeFault, FAULT_KINDS, targetTypeOf } from '../../engine/search/faults/catalogue.ts'
 
 const faultRows = FAULT_KINDS.map((kind) => `| \`${kind}\` | ${targetTypeOf(kind)} | ${describeFault(kind)} |\n`)
 

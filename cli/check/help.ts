@@ -1,5 +1,5 @@
 /** The text of `kubefold check --help`. */
-import { describeFault, FAULT_KINDS } from '../../engine/check/spec/faults.ts'
+import { describeFault, FAULT_KINDS } from '../../engine/search/faults/catalogue.ts'
 import { columns } from '../command.ts'
 
 export const ABOUT =

@@ -1,12 +1,12 @@
 /** The named faults of a cluster. */
 import { keyFor } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
-import { type Fault, injectionFacts, recoveryFacts, targetsOf, targetTypeOf } from '../check/spec/faults.ts'
 import type { Fact } from '../cluster/fact.ts'
 import { act } from '../cluster/run.ts'
 import { linkName, machineOf, scheduleFact, type World } from '../cluster/world.ts'
 import { getObject } from '../etcd/store.ts'
 import { runningContainer } from '../node/session.ts'
+import { type Fault, injectionFacts, recoveryFacts, targetsOf, targetTypeOf } from '../search/faults/catalogue.ts'
 import { formatDuration } from '../std/duration.ts'
 import { hasSorted, sortedKeys } from '../std/sorted.ts'
 import { minutes } from '../std/time.ts'

@@ -5,11 +5,11 @@
 import { act, runUntil } from '../../cluster/run.ts'
 import { HOME, newTerminal } from '../../cluster/terminal/terminal.ts'
 import { atOf, terminalOf, type World, withTerminal } from '../../cluster/world.ts'
+import { injectionFacts, recoveryFacts } from '../../search/faults/catalogue.ts'
 import { isIdle } from '../../shell/state.ts'
 import { schedule } from '../../std/agenda.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { minutes, seconds } from '../../std/time.ts'
-import { injectionFacts, recoveryFacts } from '../spec/faults.ts'
 import type { BackgroundTraffic, Check, Incident } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
 

@@ -4,9 +4,10 @@
  *
  * Left out: per-user variables, forbidden commands, budgets.
  */
+
+import type { FaultKind } from '../../search/faults/catalogue.ts'
 import { hasOwn, own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import type { FaultKind } from '../spec/faults.ts'
 
 /** When a check must hold. */
 export type Mode =

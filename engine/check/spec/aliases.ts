@@ -1,9 +1,9 @@
 /** Earlier names of fields and fault kinds. They are still accepted, and replaced before a Check is validated. */
 
+import type { FaultKind } from '../../search/faults/catalogue.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 import { hasOwn, own } from '../../std/own.ts'
 import { type JsonSchema, jsonSchemaOf } from '../schema/json-schema.ts'
-import type { FaultKind } from './faults.ts'
 import { checkSchema } from './schema.ts'
 
 type Path = readonly string[]

@@ -1,6 +1,7 @@
 /** Reads `kind: Check`: validates it, fills in the defaults and compiles its conditions. */
 import { DEFAULT_PRESET } from '../../cluster/presets/presets.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
+import { DEFAULT_FAULT_KINDS, type Fault, type FaultKind, hasDuration } from '../../search/faults/catalogue.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { parseDuration } from '../../std/duration.ts'
 import type { JsonObject } from '../../std/json-value.ts'
@@ -11,7 +12,6 @@ import { didYouMean } from '../schema/did-you-mean.ts'
 import { type FieldProblem, validate } from '../schema/problems.ts'
 import { pathAsWritten, withStandardNames } from './aliases.ts'
 import { type Condition, compileCondition } from './expression.ts'
-import { DEFAULT_FAULT_KINDS, type Fault, type FaultKind, hasDuration } from './faults.ts'
 import type { Overload } from './overload.ts'
 import { checkSchema, DEFAULTS, type ExpectationFields, type SpecFields, type StepFields } from './schema.ts'
 

@@ -1,9 +1,9 @@
 /** Turns a failed run into steps that reproduce it, and replays those for the timeline and the length of the outage. */
 import type { Shared } from '../../cluster/history.ts'
+import { hasDuration } from '../../search/faults/catalogue.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import { type CheckFile, conditionsOf, durationOf, type Expectation, type Step } from './check-file.ts'
-import { hasDuration } from './faults.ts'
 import { isGoodState } from './monitor.ts'
 import type { Counterexample } from './result.ts'
 import { continueRun, mergeSteps, type Run, runOnce, sharedOf, type Violation } from './run.ts'

@@ -3,9 +3,9 @@ import type { World } from '../../cluster/world.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { cpuLimitOf, runningContainers, steadyDemand, sumOf } from '../../node/runtime/usage.ts'
+import type { Fault } from '../../search/faults/catalogue.ts'
 import { hasSorted, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import type { Fault } from './faults.ts'
 
 export interface Overload {
   /** In percent of the node's capacity. */

@@ -1,9 +1,9 @@
 /** Generates what the search varies between runs: the seed, the faults, and the start-up times of images. */
 import fc from 'fast-check'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
+import { type FaultKind, hasDuration, interruptsWrites, targetsOf } from '../../search/faults/catalogue.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { type CheckFile, durationOf, type FaultBudget } from './check-file.ts'
-import { type FaultKind, hasDuration, interruptsWrites, targetsOf } from './faults.ts'
 import type { InitialState, SearchedStep } from './run.ts'
 
 export interface PlannedFault {

@@ -8,6 +8,7 @@ import { act, stepWithFact } from '../../cluster/run.ts'
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
+import { type Fault, type FaultKind, injectionFacts, recoveryFacts, targetsOf } from '../../search/faults/catalogue.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
 import { type CheckFile, durationOf, GATES, type Step } from './check-file.ts'
@@ -27,7 +28,6 @@ import {
   unmatchedCommand,
   unmodelledCommand,
 } from './commands.ts'
-import { type Fault, type FaultKind, injectionFacts, recoveryFacts, targetsOf } from './faults.ts'
 import { deadlineOf, type Monitor, newMonitor, observe } from './monitor.ts'
 import type { Snapshot } from './objects.ts'
 import {

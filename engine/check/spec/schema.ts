@@ -2,12 +2,12 @@
 import { z } from 'zod'
 import { ADD_ON_NAMES } from '../../cluster/presets/add-ons.ts'
 import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/presets.ts'
+import { FAULT_KINDS } from '../../search/faults/catalogue.ts'
 import { imageRule } from '../config/images-schema.ts'
 import { nodePools } from '../config/nodes-schema.ts'
 import { lintChoice } from '../config/schema.ts'
 import { unnamedSource } from '../config/sources-schema.ts'
 import { duration as anyDuration } from '../schema/scalars.ts'
-import { FAULT_KINDS } from './faults.ts'
 
 export const CHECK_VERSION = 'kubefold/v1'
 

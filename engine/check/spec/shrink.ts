@@ -1,6 +1,7 @@
 /** Shrinks a failing plan: fewer faults, earlier and shorter ones, and the shortest start-up times that still fail. */
+
+import { hasDuration } from '../../search/faults/catalogue.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { hasDuration } from './faults.ts'
 import { MIN_DURATION, type Plan, type PlannedFault, type RangedRule } from './plans.ts'
 
 type Fails = (plan: Plan) => boolean

@@ -4,9 +4,9 @@ import { matchesLabels } from '../../api/selector.ts'
 import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
+import { type Fault, type FaultKind, targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
 import { hasSorted } from '../../std/sorted.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
-import { type Fault, type FaultKind, targetsOf, targetTypeOf } from './faults.ts'
 import type { Problem } from './problem.ts'
 
 function findPod(world: World, kind: FaultKind, target: string): string | undefined {

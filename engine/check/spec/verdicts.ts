@@ -1,9 +1,10 @@
 /** Turns the result of a search into verdicts and findings. An expectation holds only if the runs have really tested it. */
+
+import { targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type CheckFile, conditionsOf, type Expectation } from './check-file.ts'
 import { allStepsOf, counterexampleLines, reproduce, reproductionLines, stepsText } from './counterexample.ts'
 import { UNAVOIDABLE } from './explain-traffic.ts'
-import { targetsOf, targetTypeOf } from './faults.ts'
 import type { Problem } from './problem.ts'
 import type { CheckResult, ExpectationResult, Verdict } from './result.ts'
 import { type InitialState, sharedOf } from './run.ts'

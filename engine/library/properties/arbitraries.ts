@@ -3,7 +3,7 @@
  * their methods, so they combine with those of the user's copy. The published types refer to the user's copy.
  */
 import fc, { type Arbitrary } from 'fast-check'
-import { DEFAULT_FAULT_KINDS, FAULT_KINDS, targetTypeOf } from '../../check/spec/faults.ts'
+import { DEFAULT_FAULT_KINDS, FAULT_KINDS, targetTypeOf } from '../../search/faults/catalogue.ts'
 import { DURATION, fail, integer, millisOf, requireKnown, requireOptions, STRINGS, type } from '../arguments.ts'
 import type { Fault, FaultKind, FaultOptions, PlanOptions, PlanStep } from './fault-types.ts'
 

@@ -1,4 +1,8 @@
 /** Injects a `Fault`: validates it, chooses its target and schedules its end. */
+
+import { act } from '../../cluster/run.ts'
+import { scheduleFact, storeOf, type World } from '../../cluster/world.ts'
+import { getObject } from '../../etcd/store.ts'
 import {
   FAULT_KINDS,
   hasDuration,
@@ -7,10 +11,7 @@ import {
   recoveryFacts,
   targetsOf,
   targetTypeOf,
-} from '../../check/spec/faults.ts'
-import { act } from '../../cluster/run.ts'
-import { scheduleFact, storeOf, type World } from '../../cluster/world.ts'
-import { getObject } from '../../etcd/store.ts'
+} from '../../search/faults/catalogue.ts'
 import { formatDuration } from '../../std/duration.ts'
 import {
   DURATION,

@@ -1,7 +1,6 @@
 import { createRequire } from 'node:module'
 import bundled from 'fast-check'
 import { expect, test } from 'vitest'
-import { FAULT_KINDS } from '../../check/spec/faults.ts'
 import {
   always,
   builtInProperties,
@@ -16,6 +15,7 @@ import {
   sometimes,
   verify,
 } from '../../index.ts'
+import { FAULT_KINDS } from '../../search/faults/catalogue.ts'
 
 /** The CommonJS build has classes of its own, as a user's copy has. */
 const fc: typeof bundled = createRequire(import.meta.url)('fast-check')

@@ -7,8 +7,8 @@ import {
   type PropertyViolation,
 } from '../../check/properties/property.ts'
 import { runPlan } from '../../check/properties/search.ts'
-import { injectionFacts } from '../../check/spec/faults.ts'
 import type { World } from '../../cluster/world.ts'
+import { injectionFacts } from '../../search/faults/catalogue.ts'
 import { formatDuration } from '../../std/duration.ts'
 import type { Millis } from '../../std/time.ts'
 import {
