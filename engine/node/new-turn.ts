@@ -1,6 +1,6 @@
 /** Creates a turn, and connects it to the Pod worker's steps. */
 
-import { resumeAfterStopping } from './kubelet/after-stopping.ts'
+import { resumeAfterStopping } from './kubelet/kuberuntime/after-stopping.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { syncPod } from './kubelet/sync-pod.ts'
 import { syncTerminatedPod, syncTerminatingPod } from './kubelet/terminate-pod.ts'

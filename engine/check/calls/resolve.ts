@@ -4,7 +4,7 @@
  */
 import type { Pod, Service, StatefulSet } from '../../api/types.generated.ts'
 import { candidates, parseResolvConf } from '../../images/dns/resolver.ts'
-import { DEFAULT_DNS, resolvConfOn } from '../../node/kubelet/pod-dns.ts'
+import { DEFAULT_DNS, resolvConfOn } from '../../node/kubelet/network/pod-dns.ts'
 import { kindOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import { isQualified } from './addresses.ts'

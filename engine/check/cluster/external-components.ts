@@ -3,8 +3,8 @@
  * They are validated as written, and simulated without that dependency.
  */
 import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
-import { unsafeSysctlOf } from '../../node/kubelet/admission-predicates.ts'
-import { unmodelledSourceOf } from '../../node/kubelet/volume-source.ts'
+import { unsafeSysctlOf } from '../../node/kubelet/lifecycle/admission-predicates.ts'
+import { unmodelledSourceOf } from '../../node/kubelet/volumes/volume-source.ts'
 import { isList, isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/json-value.ts'
 import { type FieldPath, findingAt, titleOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'

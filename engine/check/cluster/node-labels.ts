@@ -1,6 +1,6 @@
 /** Finds node labels that satisfy a set of node selector requirements. */
 import type { NodeSelectorRequirement } from '../../api/types.generated.ts'
-import { matchesRequirement } from '../../node/kubelet/admission-predicates.ts'
+import { matchesRequirement } from '../../node/kubelet/lifecycle/admission-predicates.ts'
 import { groupBy } from '../../std/group-by.ts'
 
 /** The values that each constrained label may have. Undefined stands for a label that is absent. */

@@ -5,7 +5,7 @@
 
 import type { AggregatedResponse, ComponentRequest } from '../../apiserver/server.ts'
 import { recordIn } from '../../node/kubelet/compact-pod.ts'
-import { listenerOn } from '../../node/kubelet/local-request.ts'
+import { listenerOn } from '../../node/kubelet/prober/local-request.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { getSorted, hasSorted } from '../../std/sorted.ts'
 import type { Server } from '../routes.ts'

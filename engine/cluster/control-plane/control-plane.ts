@@ -18,7 +18,7 @@ import {
 } from '../../etcd/raft/group.ts'
 import { restarted } from '../../etcd/raft/member.ts'
 import { recordIn } from '../../node/kubelet/compact-pod.ts'
-import { resumeProbes } from '../../node/kubelet/probe-schedule.ts'
+import { resumeProbes } from '../../node/kubelet/prober/schedule.ts'
 import { withOutput } from '../../node/log.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { newTurn } from '../../node/new-turn.ts'

@@ -9,7 +9,7 @@
 import { equalJson } from '../../api/equal.ts'
 import { isList, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
-import { DEFAULT_DNS } from '../kubelet/pod-dns.ts'
+import { DEFAULT_DNS } from '../kubelet/network/pod-dns.ts'
 import { STATIC_POD_PATH } from '../kubelet/volumes/host-path.ts'
 import type { KubeletSettings, Machine } from '../machine-state.ts'
 import { filesBelow } from './files.ts'

@@ -15,13 +15,13 @@ import {
   recordOf,
   storeRecord,
 } from '../node-context.ts'
-import { accountRequests, admissionFailure } from './admission.ts'
+import { withUpdatedPod } from './allocation/resize.ts'
+import { accountRequests, admissionFailure } from './lifecycle/admission.ts'
 import { warnUnmodelledFields } from './not-modelled.ts'
 import { isFinished, newRecord, type PodRecord, withWorker } from './pod-record.ts'
 import { requestSync } from './pod-worker.ts'
-import { resumeProbes } from './probe-schedule.ts'
-import { withStoredReadiness } from './reconcile-readiness.ts'
-import { withUpdatedPod } from './resize.ts'
+import { resumeProbes } from './prober/schedule.ts'
+import { withStoredReadiness } from './status/reconcile-readiness.ts'
 import { deleteIfTerminated, setPodStatus } from './status/status-manager.ts'
 
 export function handlePodAddition(ctx: NodeContext, pod: Pod, initial = newRecord(pod)): PodRecord {

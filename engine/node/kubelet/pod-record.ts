@@ -11,7 +11,7 @@ import { own } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
 import { NO_PROCESSES, NO_RUNTIME, type PodRuntime, type Processes } from '../runtime/cri.ts'
 import type { Layers } from '../runtime/process.ts'
-import type { BackOff } from './back-off.ts'
+import type { BackOff } from './kuberuntime/back-off.ts'
 import type { ProbeWorkers } from './prober/worker.ts'
 
 /** The reason and message of a container's waiting state. */

@@ -2,7 +2,7 @@
 import { weakCache } from '../../std/cache.ts'
 import { visitSorted } from '../../std/sorted.ts'
 import { recordIn } from '../kubelet/compact-pod.ts'
-import { listenerOn } from '../kubelet/local-request.ts'
+import { listenerOn } from '../kubelet/prober/local-request.ts'
 import type { Machine } from '../machine-state.ts'
 import type { ProxyMode } from './mode.ts'
 import type { ProxyNode, ProxyView } from './objects.ts'

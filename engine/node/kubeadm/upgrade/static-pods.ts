@@ -7,7 +7,7 @@
  */
 import type { Pod } from '../../../api/types.generated.ts'
 import { minutes, seconds, timestamp } from '../../../std/time.ts'
-import { CONFIG_HASH } from '../../kubelet/static-pod-manifest.ts'
+import { CONFIG_HASH } from '../../kubelet/config/static-pod-manifest.ts'
 import { renewNamed } from '../certs.ts'
 import { clusterOptionsOf } from '../configuration.ts'
 import { localNodeOf } from '../control-plane.ts'

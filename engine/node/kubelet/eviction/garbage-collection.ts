@@ -17,9 +17,9 @@ import { nodeReference, scheduleNodeStatusUpdate } from '../../node-registration
 import { type ImageOnDisk, imageOf, imageOnDisk } from '../../runtime/image-store.ts'
 import { freeDisk } from '../../runtime/node-usage.ts'
 import { recordsIn } from '../compact-pod.ts'
-import { containersOf, initContainersOf } from '../container-kind.ts'
+import { containersOf, initContainersOf } from '../kuberuntime/container-kind.ts'
 import { isFinished, type PodRecord } from '../pod-record.ts'
-import { withoutContainers } from '../storage-eviction.ts'
+import { withoutContainers } from './local-storage.ts'
 import { type EvictionState, type ImageRecord, settingsOf, UNPACKED_RATIO } from './state.ts'
 
 export const IMAGE_GC_PERIOD: Millis = minutes(5)

@@ -20,7 +20,6 @@ import { nodeReference, updateNodeStatus } from '../../node-registration.ts'
 import { freeDisk, isFiniteNode } from '../../runtime/node-usage.ts'
 import { recordsIn } from '../compact-pod.ts'
 import { type Failure, isFinished } from '../pod-record.ts'
-import { isCritical } from '../storage-eviction.ts'
 import { evictablePods, evictOnePod, resourceOf } from './evict-pod.ts'
 import {
   canReclaimDisk,
@@ -30,6 +29,7 @@ import {
   imageGcDueAt,
   reclaimDisk,
 } from './garbage-collection.ts'
+import { isCritical } from './local-storage.ts'
 import { runOomKiller } from './oom-killer.ts'
 import { type EvictionState, type Pressure, pressureOn, settingsOf, type Threshold, UNPACKED_RATIO } from './state.ts'
 import { isMemory, keyOf, type Observations, observe, pressureTypeOf, thresholdsMet } from './thresholds.ts'

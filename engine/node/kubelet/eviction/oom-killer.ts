@@ -19,9 +19,9 @@ import {
   type RunningContainer,
   runningContainers,
 } from '../../runtime/usage.ts'
+import { oomScoreOf } from '../cm/oom-score.ts'
 import { recordsIn } from '../compact-pod.ts'
-import { containerExited } from '../container-process.ts'
-import { oomScoreOf } from '../oom-score.ts'
+import { containerExited } from '../kuberuntime/container-process.ts'
 import { settingsOf } from './state.ts'
 
 function kill(ctx: NodeContext, { record, container }: RunningContainer): void {

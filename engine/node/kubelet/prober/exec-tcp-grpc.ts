@@ -11,10 +11,11 @@ import { isFetchFailure } from '../../../images/program.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import type { NodeContext } from '../../node-context.ts'
 import type { ContainerRecord } from '../../runtime/cri.ts'
-import { portNumber } from '../container-ports.ts'
-import { askPod, execute } from '../container-process.ts'
-import { listenerOn } from '../local-request.ts'
+import { portNumber } from '../kuberuntime/container-ports.ts'
+import { askPod, execute } from '../kuberuntime/container-process.ts'
+import { probeOverload } from '../kuberuntime/process-budget.ts'
 import type { PodRecord } from '../pod-record.ts'
+import { listenerOn } from './local-request.ts'
 import {
   addressOf,
   EXEC_IN_EXITED,
@@ -28,8 +29,7 @@ import {
   timeoutOf,
   USER_AGENT,
   unknownResult,
-} from '../probe-answer.ts'
-import { probeOverload } from '../process-pace.ts'
+} from './results.ts'
 import type { ProbeKind } from './worker.ts'
 
 export const probeProcess = (container: string, kind: ProbeKind): string => `${container} ${kind} probe`

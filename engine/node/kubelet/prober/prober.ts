@@ -13,11 +13,16 @@ import { instantOf, type Millis, timestamp } from '../../../std/time.ts'
 import { type NodeContext, record as recordEvent } from '../../node-context.ts'
 import { type ContainerRecord, containerById, latestContainer, withoutProcess } from '../../runtime/cri.ts'
 import type { Process } from '../../runtime/process.ts'
-import { containerNamed, fieldPathOf, kindOf } from '../container-kind.ts'
-import { portNumber } from '../container-ports.ts'
-import { askPod } from '../container-process.ts'
+import { containerNamed, fieldPathOf, kindOf } from '../kuberuntime/container-kind.ts'
+import { portNumber } from '../kuberuntime/container-ports.ts'
+import { askPod } from '../kuberuntime/container-process.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { requestSync } from '../pod-worker.ts'
+import type { Phase } from '../status/phase.ts'
+import { containersReadyCondition, podReadyCondition, withCondition } from '../status/pod-conditions.ts'
+import { setPodStatus } from '../status/status-manager.ts'
+import { unmetNeedOf } from './dependencies.ts'
+import { probeProcess, runExecProbe, runSocketProbe } from './exec-tcp-grpc.ts'
 import {
   addressOf,
   failureResult,
@@ -29,13 +34,8 @@ import {
   sourceAddressOf,
   timeoutOf,
   USER_AGENT,
-} from '../probe-answer.ts'
-import { schedule, withWorker } from '../probe-schedule.ts'
-import type { Phase } from '../status/phase.ts'
-import { containersReadyCondition, podReadyCondition, withCondition } from '../status/pod-conditions.ts'
-import { setPodStatus } from '../status/status-manager.ts'
-import { unmetNeedOf } from '../unmet-needs.ts'
-import { probeProcess, runExecProbe, runSocketProbe } from './exec-tcp-grpc.ts'
+} from './results.ts'
+import { schedule, withWorker } from './schedule.ts'
 import { isReady, nextTick, type ProbeKind, type ProbeResult, probeKey, probeOf, recordResult } from './worker.ts'
 
 export function onProbeDue(

@@ -18,10 +18,10 @@ import {
   isSidecar,
   shouldRestart,
   succeeded,
-} from '../container-kind.ts'
+} from '../kuberuntime/container-kind.ts'
 import type { Failure, PodRecord } from '../pod-record.ts'
+import { unmetNeedOf } from '../prober/dependencies.ts'
 import { isReady, isStarted } from '../prober/worker.ts'
-import { unmetNeedOf } from '../unmet-needs.ts'
 
 const NO_STATE: ContainerState = {}
 

@@ -4,7 +4,13 @@
  * Upstream: pkg/kubelet/kubelet_pods.go (getPhase)
  */
 import type { Container, ContainerStatus, Pod } from '../../../api/types.generated.ts'
-import { containersOf, initContainersOf, isSidecar, RESTARTING_ALL, restartsAfter } from '../container-kind.ts'
+import {
+  containersOf,
+  initContainersOf,
+  isSidecar,
+  RESTARTING_ALL,
+  restartsAfter,
+} from '../kuberuntime/container-kind.ts'
 
 export type Phase = 'Pending' | 'Running' | 'Succeeded' | 'Failed'
 

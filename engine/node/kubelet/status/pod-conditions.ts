@@ -8,7 +8,7 @@
 import type { Container, ContainerStatus, Pod, PodCondition } from '../../../api/types.generated.ts'
 import { memoize, memoizeByString, weakCache } from '../../../std/cache.ts'
 import { replaced } from '../../../std/sorted.ts'
-import { containersOf, initContainersOf, isSidecar } from '../container-kind.ts'
+import { containersOf, initContainersOf, isSidecar } from '../kuberuntime/container-kind.ts'
 import type { Phase } from './phase.ts'
 import { unreadyGateMessages } from './readiness-gates.ts'
 

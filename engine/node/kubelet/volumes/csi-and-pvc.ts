@@ -18,7 +18,7 @@ import { attachmentName, DISK_DRIVER, directoryOf, uniqueVolumeName } from '../.
 import { noFiles, textFile } from '../../../images/file-tree.ts'
 import { deleteSorted, getSorted, setSorted, visitSorted } from '../../../std/sorted.ts'
 import type { NodeContext } from '../../node-context.ts'
-import type { MissingReference } from '../missing-reference.ts'
+import type { MissingReference } from '../envvars/missing-reference.ts'
 import { isOnHost } from './host-path.ts'
 
 /** The fields of a PersistentVolume spec that are not volume sources. */

@@ -1,6 +1,6 @@
 /** Decodes the base64 data of Secrets and the binaryData of ConfigMaps. */
 import { textOfBase64 } from '../../../std/base64.ts'
-import type { DataHolder } from '../environment.ts'
+import type { DataHolder } from '../envvars/environment.ts'
 
 type Texts = Readonly<Record<string, string>>
 

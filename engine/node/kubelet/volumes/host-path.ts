@@ -9,7 +9,7 @@ import { ancestors, directory, type FileNode, type Files, normalizePath, textFil
 import { setSorted } from '../../../std/sorted.ts'
 import { fileOn, filesBelow, KUBELET_CONFIG, replaceSubtree } from '../../host/files.ts'
 import { type NodeContext, scheduleAfter } from '../../node-context.ts'
-import type { MissingReference } from '../missing-reference.ts'
+import type { MissingReference } from '../envvars/missing-reference.ts'
 
 type HostPath = NonNullable<Volume['hostPath']>
 

@@ -3,8 +3,8 @@
 import { type Mount, noFiles } from '../../../images/file-tree.ts'
 import { own } from '../../../std/own.ts'
 import type { NodeContext } from '../../node-context.ts'
+import { scheduleDiskCheck } from '../eviction/local-storage.ts'
 import type { PodRecord } from '../pod-record.ts'
-import { scheduleDiskCheck } from '../storage-eviction.ts'
 import { persistHostFiles } from './host-path.ts'
 import { graftSubtree } from './sub-path.ts'
 

@@ -15,7 +15,7 @@ import { getProgram } from '../../programs/program-registry.ts'
 import type { Process } from '../../runtime/process.ts'
 import { recordIn, type StoredPod } from '../compact-pod.ts'
 import type { PodRecord } from '../pod-record.ts'
-import { resumeProbes } from '../probe-schedule.ts'
+import { resumeProbes } from '../prober/schedule.ts'
 import { subPathSnapshots } from './sub-path-snapshots.ts'
 import { isRendered, renderVolume } from './volume-manager.ts'
 

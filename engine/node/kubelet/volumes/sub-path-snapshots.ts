@@ -6,7 +6,7 @@
 import type { VolumeMount } from '../../../api/types.generated.ts'
 import type { Files } from '../../../images/file-tree.ts'
 import { own } from '../../../std/own.ts'
-import { containerNamed } from '../container-kind.ts'
+import { containerNamed } from '../kuberuntime/container-kind.ts'
 import type { PodRecord } from '../pod-record.ts'
 
 type Volumes = PodRecord['volumes']

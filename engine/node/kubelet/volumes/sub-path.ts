@@ -6,7 +6,7 @@
 import type { VolumeMount } from '../../../api/types.generated.ts'
 import { type Files, fileTree, type Mount, noFiles, normalizePath } from '../../../images/file-tree.ts'
 import { setSorted, visitSorted } from '../../../std/sorted.ts'
-import { expand } from '../environment.ts'
+import { expand } from '../envvars/environment.ts'
 
 /** Returns the subtree at `path` as a filesystem of its own. */
 export function subtreeAt(files: Files, path: string): Files {

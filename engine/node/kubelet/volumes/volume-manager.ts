@@ -13,13 +13,13 @@ import { setSorted } from '../../../std/sorted.ts'
 import { timestamp } from '../../../std/time.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { readySandbox } from '../../runtime/cri.ts'
-import { isMissing, type MissingReference } from '../missing-reference.ts'
+import { isMissing, type MissingReference } from '../envvars/missing-reference.ts'
 import type { PodRecord } from '../pod-record.ts'
-import { resolveVolume, unmodelledSourceOf } from '../volume-source.ts'
 import { applyFsGroup, READ_ONLY, READ_WRITE, withGroup } from './fs-group.ts'
 import { checkHostPathType, makeHostPath } from './host-path.ts'
 import { isSnapshotKey } from './sub-path-snapshots.ts'
 import { type Content, contentOf, fieldContextFor } from './volume-content.ts'
+import { resolveVolume, unmodelledSourceOf } from './volume-source.ts'
 
 export interface MountFailure {
   readonly volume: string

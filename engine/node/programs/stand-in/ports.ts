@@ -5,7 +5,7 @@ import type { View } from '../../../client/controller.ts'
 import { standInFor } from '../../../images/stand-in/choice.ts'
 import { boundedWeakCache } from '../../../std/cache.ts'
 import { own } from '../../../std/own.ts'
-import { portNumber } from '../../kubelet/container-ports.ts'
+import { portNumber } from '../../kubelet/kuberuntime/container-ports.ts'
 import { imageOf } from '../../runtime/image-store.ts'
 import type { Kernel } from '../node-host.ts'
 

@@ -16,8 +16,8 @@ import {
 } from '../../../shell/command.ts'
 import { parseArguments } from '../../../shell/commands/arguments.ts'
 import type { Millis } from '../../../std/time.ts'
+import { sizeOf } from '../../kubelet/eviction/local-storage.ts'
 import { noteUsage } from '../../kubelet/eviction/state.ts'
-import { sizeOf } from '../../kubelet/storage-eviction.ts'
 import { killForMemory, NO_SPACE, roomFor } from '../free-space.ts'
 import type { NodeHost } from '../node-host.ts'
 

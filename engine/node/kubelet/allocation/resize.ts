@@ -1,0 +1,146 @@
+/**
+ * In-place Pod resize. The kubelet allocates the new resources, or defers the resize until they fit, and then applies
+ * them to each container directly or by a restart, per its resizePolicy.
+ *
+ * `record.pod` has the allocated resources, `record.wanted` a deferred resize, and `record.had` the actual resources
+ * not yet changed.
+ *
+ * Upstream: pkg/kubelet/allocation, pkg/kubelet/kuberuntime/kuberuntime_manager.go (doPodResizeAction)
+ * Left out: resizing pod-level resources; priority among deferred resizes.
+ */
+
+import { equalJson } from '../../../api/equal.ts'
+import type { Container, Pod } from '../../../api/types.generated.ts'
+import { own } from '../../../std/own.ts'
+import { type NodeContext, record as recordEvent } from '../../node-context.ts'
+import { containersOf, initContainersOf } from '../kuberuntime/container-kind.ts'
+import { scheduleActiveDeadline } from '../lifecycle/active-deadline.ts'
+import { accountRequests, resourceFitFailure } from '../lifecycle/admission.ts'
+import { type Failure, type PodRecord, withEntry } from '../pod-record.ts'
+import { isResizing, resourcesOf } from './allocation.ts'
+
+const copyResources = (containers: readonly Container[], source: readonly Container[]): readonly Container[] =>
+  containers.map((container) => {
+    const old = source.find(({ name }) => name === container.name)
+    return old ? { ...container, resources: resourcesOf(old) } : container
+  })
+
+/** Returns `pod` with the container resources of `source`. */
+function withResourcesOf(pod: Pod, source: Pod): Pod {
+  const { initContainers } = pod.spec
+  const spec = { ...pod.spec, containers: copyResources(containersOf(pod), containersOf(source)) }
+  return {
+    ...pod,
+    spec: initContainers ? { ...spec, initContainers: copyResources(initContainers, initContainersOf(source)) } : spec,
+  }
+}
+
+/** Formats the resources for resize Events, in upstream's key order. */
+const resizeSummary = (pod: Pod, error?: string): string => {
+  const amounts = (list: object | undefined) => list && Object.fromEntries(Object.entries(list).sort())
+  const containerSummary = ({ name, resources }: Container) => ({
+    name,
+    resources: { limits: amounts(resources?.limits), requests: amounts(resources?.requests) },
+  })
+  const inits = initContainersOf(pod).filter(({ resources }) => resources?.requests ?? resources?.limits)
+  return JSON.stringify({
+    ...(inits.length > 0 && { initContainers: inits.map(containerSummary) }),
+    containers: containersOf(pod).map(containerSummary),
+    generation: pod.metadata.generation,
+    error,
+  })
+}
+
+/** Checks whether the resized Pod fits once its old allocation is released. */
+function resizeFitFailure(ctx: NodeContext, old: Pod, pod: Pod): Failure | undefined {
+  accountRequests(ctx, old, -1)
+  const problem = resourceFitFailure(ctx, pod)
+  accountRequests(ctx, old, 1)
+  return problem
+}
+
+function allocateResize(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecord {
+  accountRequests(ctx, record.pod, -1)
+  accountRequests(ctx, pod, 1)
+  recordEvent(ctx, pod, 'Normal', 'ResizeStarted', `Pod resize started: ${resizeSummary(pod)}`)
+  const before = [...containersOf(record.pod), ...initContainersOf(record.pod)]
+  const now = [...containersOf(pod), ...initContainersOf(pod)]
+  const changed = before.filter(({ name, resources }) =>
+    now.some((container) => container.name === name && !equalJson(container.resources, resources)),
+  )
+  const had = Object.fromEntries(changed.map((container) => [container.name, resourcesOf(container)]))
+  return { ...record, pod, wanted: null, had: { ...had, ...record.had } }
+}
+
+function deferResize(ctx: NodeContext, record: PodRecord, pod: Pod, why: Failure): PodRecord {
+  const allocated = withResourcesOf(pod, record.pod)
+  if (record.wanted?.why.message === why.message) return { ...record, pod: allocated, wanted: { pod, why } }
+  if (!record.wanted) {
+    const { reason } = why
+    recordEvent(ctx, pod, 'Warning', 'ResizeDeferred', `Pod resize ${reason}: ${resizeSummary(pod, why.message)}`)
+    ctx.machine = { ...ctx.machine, waitingForRoom: [...ctx.machine.waitingForRoom, pod.metadata.uid] }
+  }
+  return { ...record, pod: allocated, wanted: { pod, why } }
+}
+
+/** Handles a Pod update that changed container resources. */
+export function handleResize(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecord {
+  const why = resizeFitFailure(ctx, record.pod, pod)
+  return why ? deferResize(ctx, record, pod, why) : allocateResize(ctx, record, pod)
+}
+
+/** Whether the container's resizePolicy requires a restart for this resize. */
+export function needsRestart({ had }: PodRecord, container: Container): boolean {
+  const old = own(had, container.name)
+  if (!old) return false
+  const hasChanged = (name: string) =>
+    own(old.limits, name) !== own(container.resources?.limits, name) ||
+    own(old.requests, name) !== own(container.resources?.requests, name)
+  return (container.resizePolicy ?? []).some(
+    ({ resourceName, restartPolicy }) => restartPolicy === 'RestartContainer' && hasChanged(resourceName),
+  )
+}
+
+/** Marks a container's resize as applied. */
+export function completeResize(ctx: NodeContext, record: PodRecord, name: string): PodRecord {
+  if (!own(record.had, name)) return record
+  const updated = { ...record, had: withEntry(record.had, name, undefined) }
+  if (!isResizing(updated))
+    recordEvent(ctx, record.pod, 'Normal', 'ResizeCompleted', `Pod resize completed: ${resizeSummary(record.pod)}`)
+  return updated
+}
+
+/** Applies the resize to every container that needs no restart. */
+export function actuateResize(ctx: NodeContext, record: PodRecord): PodRecord {
+  if (!isResizing(record)) return record
+  return [...containersOf(record.pod), ...initContainersOf(record.pod)]
+    .filter((container) => own(record.had, container.name) && !needsRestart(record, container))
+    .reduce((next, { name }) => completeResize(ctx, next, name), record)
+}
+
+/** Returns the Pod with its containers' actual resources. */
+export const actualPod = ({ pod, had }: PodRecord): Pod =>
+  withResourcesOf(pod, {
+    ...pod,
+    spec: { ...pod.spec, containers: Object.entries(had).map(([name, resources]) => ({ name, resources })) },
+  } as Pod)
+
+const sameResources = (containerSummary: readonly Container[], other: readonly Container[]): boolean =>
+  containerSummary === other ||
+  containerSummary.every(
+    (container, at) => other[at] === undefined || equalJson(container.resources, other[at].resources),
+  )
+
+const hasSameResources = (containerSummary: Pod, other: Pod): boolean =>
+  sameResources(containersOf(containerSummary), containersOf(other)) &&
+  sameResources(initContainersOf(containerSummary), initContainersOf(other))
+
+/** Stores an updated Pod in the record, starting a resize if its resources changed. */
+export function withUpdatedPod(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecord {
+  const updated = hasSameResources(record.pod, pod) ? { ...record, pod, wanted: null } : handleResize(ctx, record, pod)
+  if (pod.spec.activeDeadlineSeconds !== record.pod.spec.activeDeadlineSeconds) scheduleActiveDeadline(ctx, updated)
+  return updated
+}
+
+export const onResizeRetried = (ctx: NodeContext, record: PodRecord): PodRecord =>
+  record.wanted ? withUpdatedPod(ctx, { ...record, wanted: null }, record.wanted.pod) : record

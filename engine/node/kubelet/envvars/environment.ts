@@ -1,0 +1,161 @@
+/**
+ * Builds a container's environment from the image, `envFrom`, `env` and Service variables, expanding `$(NAME)`
+ * references.
+ *
+ * Upstream: pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), third_party/forked/golang/expansion
+ */
+
+import type { KubeObject } from '../../../api/object.ts'
+import type { Container, EnvFromSource, Pod } from '../../../api/types.generated.ts'
+import { type Budget, isLimitError, type Limit, newBudget, spend } from '../../../std/budget.ts'
+import type { NodeContext } from '../../node-context.ts'
+import type { Environment, InitialEnvironment } from '../../runtime/process.ts'
+import { decodeData } from '../volumes/decode-data.ts'
+import type { FieldContext } from './downward-api.ts'
+import { resolveValueFrom } from './environment-reference.ts'
+import { isMissing, type MissingReference, missing } from './missing-reference.ts'
+import { linkedServices, serviceVariables } from './service-environment.ts'
+
+export interface DataHolder extends KubeObject {
+  readonly data?: Readonly<Record<string, string>>
+  readonly binaryData?: Readonly<Record<string, string>>
+}
+
+const EXPANDED_TEXT: Limit = {
+  what: "characters that $(VAR) references add to a container's env or args",
+  max: 4_000_000,
+}
+
+/** Expands `$(NAME)` if it is defined. `$$` is a literal dollar sign. */
+export function expand(
+  text: string,
+  variables: ReadonlyMap<string, string>,
+  added: Budget = newBudget(EXPANDED_TEXT),
+): string {
+  if (!text.includes('$')) return text
+  return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
+    if (name === undefined) return '$'
+    spend(added, variables.get(name)?.length ?? 0)
+    return variables.get(name) ?? whole
+  })
+}
+
+/** Runs expansions that share one budget. An exceeded limit is returned as a problem of `field`. */
+function withinLimit<Result>(field: string, run: (added: Budget) => Result): Result | MissingReference {
+  try {
+    return run(newBudget(EXPANDED_TEXT))
+  } catch (thrown) {
+    if (!isLimitError(thrown)) throw thrown
+    return missing(`${field}: ${thrown.message}`)
+  }
+}
+
+const expandedTexts = ({ command = [], args = [], volumeMounts = [] }: Container): readonly string[] => [
+  ...command,
+  ...args,
+  ...volumeMounts.flatMap(({ subPathExpr }) => subPathExpr ?? []),
+]
+
+/** Why the command line and the subPathExprs of a container cannot be expanded. */
+export function expansionProblem(container: Container, variables: ReadonlyMap<string, string>): string | undefined {
+  const expanded = withinLimit('command, args and subPathExpr', (added) =>
+    expandedTexts(container).map((text) => expand(text, variables, added)),
+  )
+  return isMissing(expanded) ? expanded.problem : undefined
+}
+
+export type ResolvedValue = string | undefined | MissingReference
+
+function resolveEnvFrom(
+  ctx: NodeContext,
+  pod: Pod,
+  source: EnvFromSource,
+): Readonly<Record<string, string>> | MissingReference {
+  const { configMapRef, secretRef } = source
+  const reference = configMapRef ?? secretRef
+  const resource = configMapRef ? 'configmaps' : 'secrets'
+  const object = ctx.at.view.get<DataHolder>(resource, `${pod.metadata.namespace}/${reference?.name}`)
+  if (object) return (configMapRef ? object.data : decodeData(object.data)) ?? {}
+  if (reference?.optional) return {}
+  return missing(`${configMapRef ? 'configmap' : 'secret'} "${reference?.name}" not found`)
+}
+
+/** Adds the `envFrom` sources in order. */
+function addEnvFrom(
+  ctx: NodeContext,
+  container: Container,
+  context: FieldContext,
+  into: Map<string, string>,
+): ResolvedValue {
+  for (const source of container.envFrom ?? []) {
+    const values = resolveEnvFrom(ctx, context.pod, source)
+    if (isMissing(values)) return values
+    for (const [key, value] of Object.entries(values)) into.set(`${source.prefix ?? ''}${key}`, value)
+  }
+  return undefined
+}
+
+function addVariables(
+  ctx: NodeContext,
+  container: Container,
+  context: FieldContext,
+  into: Map<string, string>,
+  added: Budget,
+): ResolvedValue {
+  const variables = new Map(serviceVariables(linkedServices(ctx, context.pod)))
+  for (const [name, value] of into) variables.set(name, value)
+  for (const variable of container.env ?? []) {
+    const value = variable.valueFrom
+      ? resolveValueFrom(ctx, container, variable, context)
+      : expand(variable.value ?? '', variables, added)
+    if (isMissing(value)) return value
+    if (value === undefined) continue
+    into.set(variable.name, value)
+    variables.set(variable.name, value)
+  }
+  return undefined
+}
+
+/** The variables that the container spec defines, or the first unresolved reference. */
+export function containerEnvironment(
+  ctx: NodeContext,
+  container: Container,
+  context: FieldContext,
+): ReadonlyMap<string, string> | MissingReference {
+  const values = new Map<string, string>()
+  const problem =
+    addEnvFrom(ctx, container, context, values) ??
+    withinLimit('env', (added) => addVariables(ctx, container, context, values, added))
+  return isMissing(problem) ? problem : values
+}
+
+/** Whether the container refers to other objects or to variables, and so can fail to resolve. */
+export const hasReferences = (container: Container): boolean =>
+  container.envFrom !== undefined ||
+  container.env?.some(({ value, valueFrom }) => valueFrom !== undefined || value?.includes('$(')) ||
+  expandedTexts(container).some((text) => text.includes('$('))
+
+/** Variables from the spec come first and override Service variables. */
+export function variablesOf({ own, services }: InitialEnvironment): ReadonlyMap<string, string> {
+  const ofServices = serviceVariables(services)
+  return own.length === 0 ? ofServices : new Map([...own, ...ofServices, ...own])
+}
+
+/** The complete environment of a process: runtime defaults, the image's variables and the spec's. */
+export function processEnvironment(
+  image: Environment,
+  hostname: string,
+  own: ReadonlyMap<string, string>,
+  home: string,
+  isAtTerminal?: boolean,
+): Environment {
+  const all = new Map<string, string>([
+    ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
+    ['HOSTNAME', hostname],
+    ...image,
+    ...own,
+  ])
+  if (isAtTerminal) all.set('TERM', 'xterm')
+  if (!all.has('HOME')) all.set('HOME', home)
+  return [...all]
+}

@@ -1,0 +1,142 @@
+/**
+ * The image manager: applies imagePullPolicy, pulls one image at a time, and backs off after failures.
+ *
+ * Upstream: pkg/kubelet/images/image_manager.go
+ * Left out: verifying a Pod's access to an image pulled with another Pod's credentials; parallel pulls.
+ */
+
+import type { Container, Pod } from '../../../api/types.generated.ts'
+import { type ImageReference, isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
+import { fetchConfigured, fetchImage, type PullResult, pullTime } from '../../../images/registry/registry.ts'
+import { memoizeByString } from '../../../std/cache.ts'
+import { own } from '../../../std/own.ts'
+import { replaced } from '../../../std/sorted.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { ImagePull } from '../../machine-state.ts'
+import { type NodeContext, randomLatency, record as recordEvent, recordOf, scheduleAfter } from '../../node-context.ts'
+import { standInOf } from '../../programs/program-registry.ts'
+import { type ImageOnDisk, imageOnDisk, withImage } from '../../runtime/image-store.ts'
+import { timeLeft } from '../kuberuntime/back-off.ts'
+import { fieldPathOf } from '../kuberuntime/container-kind.ts'
+import type { Failure, PodRecord } from '../pod-record.ts'
+import { pullCredentials } from './pull-credentials.ts'
+
+export type EnsureImageResult =
+  | { readonly is: 'here'; readonly image: ImageOnDisk }
+  | { readonly is: 'waiting'; readonly record: PodRecord }
+  | { readonly is: 'failed'; readonly record: PodRecord; readonly failure: Failure }
+
+type EventRecorder = (type: 'Normal' | 'Warning', reason: string, message: string, argument?: string) => void
+
+export const recorderFor =
+  (ctx: NodeContext, record: PodRecord, container: string): EventRecorder =>
+  (type, reason, message, argument) =>
+    recordEvent(ctx, record.pod, type, reason, message, fieldPathOf(record.pod, container), argument)
+
+/** Memoized, because this is a very frequent Event message. */
+const alreadyPresentMessage = memoizeByString(
+  (image) => `Container image "${image}" already present on machine and can be accessed by the pod`,
+)
+
+export function ensureImage(ctx: NodeContext, record: PodRecord, container: Container): EnsureImageResult {
+  const image = container.image ?? ''
+  const emit = recorderFor(ctx, record, container.name)
+  const reference = parseImage(image)
+  if (isInvalidReference(reference)) {
+    const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${reference.problem}`
+    emit('Warning', 'InspectFailed', message)
+    return { is: 'failed', record, failure: { reason: 'InvalidImageName', message } }
+  }
+  const policy = container.imagePullPolicy ?? 'IfNotPresent'
+  if (policy === 'Never') preload(ctx, record.pod, reference, container)
+  const present = imageOnDisk(ctx.machine.images, reference)
+  if (present && policy !== 'Always') {
+    emit('Normal', 'Pulled', alreadyPresentMessage(image))
+    return { is: 'here', image: present }
+  }
+  if (policy === 'Never') {
+    const message = `Container image "${image}" is not present with pull policy of Never`
+    emit('Warning', 'ErrImageNeverPull', message)
+    return { is: 'failed', record, failure: { reason: 'ErrImageNeverPull', message } }
+  }
+  return pull(ctx, record, container, image, emit)
+}
+
+/** With stand-ins, an image that must not be pulled is taken to be on the node. */
+function preload(ctx: NodeContext, pod: Pod, reference: ImageReference, container: Container): void {
+  const { machine } = ctx
+  if (machine.imageSettings?.unknownImages !== 'stand-in' && !standInOf(machine.imageSettings, pod, container)) return
+  const fetched = fetchConfigured(reference, machine, container)
+  if (fetched && 'image' in fetched && !imageOnDisk(machine.images, reference))
+    ctx.machine = { ...machine, images: withImage(machine.images, fetched.image, reference.name) }
+}
+
+function pull(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  image: string,
+  emit: EventRecorder,
+): EnsureImageResult {
+  const entry = own(record.pullBackOff, image)
+  if (entry && timeLeft(entry, entry.updatedAt, ctx.at.now) > 0) {
+    const text = `Back-off pulling image "${image}"`
+    emit('Normal', 'BackOff', text)
+    const message = `${text}: ErrImagePull: ${entry.cause ?? ''}`
+    return { is: 'failed', record, failure: { reason: 'ImagePullBackOff', message } }
+  }
+  emit('Normal', 'Pulling', `Pulling image "${image}"`)
+  const queued: ImagePull = {
+    image,
+    pod: record.pod.metadata.uid,
+    container: container.name,
+    askedAt: ctx.at.now,
+    startedAt: null,
+  }
+  ctx.machine = { ...ctx.machine, pulls: [...ctx.machine.pulls, queued] }
+  startNextPull(ctx, record)
+  return { is: 'waiting', record }
+}
+
+/** The duration of a pull that the registry rejects. */
+const REJECTED_PULL_TIME: Millis = 60
+
+/** The duration of a pull whose image is already present. */
+const CACHED_PULL_TIME: Millis = 20
+
+const credentialsOf = (ctx: NodeContext, requester: PodRecord | undefined, reference: ImageReference) =>
+  requester?.pod.spec.imagePullSecrets && pullCredentials(ctx, requester.pod, reference)
+
+export function fetchFor(
+  ctx: NodeContext,
+  requester: PodRecord | undefined,
+  { image, container }: ImagePull,
+): PullResult {
+  const reference = parseImage(image) as ImageReference
+  const { mirror, identity } = ctx.machine
+  return (
+    fetchConfigured(reference, ctx.machine, { name: container }) ??
+    fetchImage(reference, mirror, credentialsOf(ctx, requester, reference), identity.nameserver)
+  )
+}
+
+/** Starts the first queued pull if none is running. `record` is the Pod that just queued one, if any. */
+export function startNextPull(ctx: NodeContext, record?: PodRecord): void {
+  const { pulls } = ctx.machine
+  const first = pulls[0]
+  if (!first || first.startedAt !== null) return
+  ctx.machine = { ...ctx.machine, pulls: replaced(pulls, 0, { ...first, startedAt: ctx.at.now }) }
+  const requester = record?.pod.metadata.uid === first.pod ? record : recordOf(ctx, first.pod)
+  const reference = parseImage(first.image) as ImageReference
+  const { images } = ctx.machine
+  const fetched = fetchFor(ctx, requester, first)
+  const purpose = ['pull', first.image, first.pod, ctx.at.now] as const
+  if ('problem' in fetched) {
+    const delay = randomLatency(ctx, REJECTED_PULL_TIME, ...purpose)
+    scheduleAfter(ctx, delay, { type: 'image/pullFailed', image: first.image, message: fetched.problem })
+  } else {
+    const isPresent = imageOnDisk(images, { ...reference, digest: fetched.image.digest }) !== undefined
+    const time = isPresent ? CACHED_PULL_TIME : pullTime(fetched.image)
+    scheduleAfter(ctx, randomLatency(ctx, time, ...purpose), { type: 'image/pulled', image: first.image })
+  }
+}

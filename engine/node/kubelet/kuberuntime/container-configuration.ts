@@ -1,0 +1,90 @@
+/**
+ * The checks behind CreateContainerConfigError: unresolvable environment references, invalid subPaths and runAsNonRoot
+ * violations.
+ *
+ * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,security_context}.go
+ */
+
+import type { Container } from '../../../api/types.generated.ts'
+import type { NodeContext } from '../../node-context.ts'
+import { standInOf } from '../../programs/program-registry.ts'
+import { readySandbox } from '../../runtime/cri.ts'
+import type { ImageOnDisk } from '../../runtime/image-store.ts'
+import { containerEnvironment, expand, expansionProblem, hasReferences, variablesOf } from '../envvars/environment.ts'
+import { isMissing } from '../envvars/missing-reference.ts'
+import { linkedServices } from '../envvars/service-environment.ts'
+import type { Failure, PodRecord } from '../pod-record.ts'
+import { fieldContextFor } from '../volumes/volume-content.ts'
+import { missingProfileFailure } from './seccomp.ts'
+
+const configError = (message: string): Failure => ({ reason: 'CreateContainerConfigError', message })
+
+export function validateContainerConfig(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  image: ImageOnDisk,
+): Failure | undefined {
+  if (hasReferences(container) || container.volumeMounts?.some(({ subPathExpr }) => subPathExpr)) {
+    const context = fieldContextFor(ctx, record.pod, readySandbox(record.runtime)?.ip ?? '')
+    const environment = containerEnvironment(ctx, container, context)
+    if (isMissing(environment)) return configError(environment.problem)
+    const inheritance = { own: [...environment], services: linkedServices(ctx, record.pod) }
+    const variables = variablesOf(inheritance)
+    const invalid = expansionProblem(container, variables) ?? validateSubPaths(container, variables)
+    if (invalid) return configError(invalid)
+  }
+  const problem = verifyRunAsNonRoot(ctx, record, container, image)
+  return problem === undefined ? validateSeccompProfile(ctx, record, container) : configError(problem)
+}
+
+function validateSeccompProfile(
+  ctx: NodeContext,
+  { pod }: PodRecord,
+  { securityContext }: Container,
+): Failure | undefined {
+  const profile = securityContext?.seccompProfile ?? pod.spec.securityContext?.seccompProfile
+  return profile?.localhostProfile ? missingProfileFailure(ctx, profile.localhostProfile) : undefined
+}
+
+/** Validates subPathExpr, which can be expanded only once the environment is known. */
+function validateSubPaths(
+  { volumeMounts = [] }: Container,
+  variables: ReadonlyMap<string, string>,
+): string | undefined {
+  for (const { subPathExpr } of volumeMounts) {
+    const path = subPathExpr ? expand(subPathExpr, variables) : ''
+    if (path.startsWith('/')) return `error SubPath \`${path}\` must not be an absolute path`
+    if (path.split('/').includes('..')) return `unable to provision SubPath \`${path}\`: must not contain '..'`
+  }
+  return undefined
+}
+
+/** With stand-ins, only the users of the modelled Docker Official Images are trusted. */
+function isUserKnown({ machine }: NodeContext, { pod }: PodRecord, container: Container, image: ImageOnDisk): boolean {
+  const settings = machine.imageSettings
+  if (standInOf(settings, pod, container)) return false
+  return settings?.unknownImages !== 'stand-in' || image.repository.includes('/library/')
+}
+
+const DIGITS = /^\d+$/
+
+function verifyRunAsNonRoot(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  image: ImageOnDisk,
+): string | undefined {
+  const { metadata, spec } = record.pod
+  const mustNotBeRoot = container.securityContext?.runAsNonRoot ?? spec.securityContext?.runAsNonRoot
+  if (!mustNotBeRoot) return undefined
+  const suffix = `(pod: "${metadata.name}_${metadata.namespace}(${metadata.uid})", container: ${container.name})`
+  const runAsUser = container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser
+  if (runAsUser !== undefined)
+    return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${suffix}` : undefined
+  if (!isUserKnown(ctx, record, container, image)) return undefined
+  const user = (image.content.user ?? '').split(':', 1)[0]!
+  if (user === '' || user === '0') return `container has runAsNonRoot and image will run as root ${suffix}`
+  if (DIGITS.test(user)) return undefined
+  return `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${suffix}`
+}

@@ -1,0 +1,467 @@
+/**
+ * Container and process lifecycle: create, start, deliver input, signal and exit. All effects of a program (output,
+ * file changes, timers, exit) are applied here.
+ *
+ * Upstream: containerd, runc (messages of 2.4 and 1.1)
+ * Left out: cgroup enforcement other than the memory limit. PIDs and PID namespaces are not stored; tools such as `ps`
+ * derive them.
+ */
+
+import { amountOf } from '../../../api/quantity-units.ts'
+import type { Container, ContainerStatus } from '../../../api/types.generated.ts'
+import { ROOT_USER } from '../../../images/file-permissions.ts'
+import type { FileTree } from '../../../images/file-tree.ts'
+import type { FetchFailure } from '../../../images/program.ts'
+import { type ProgramInput, type ProgramOutput, SIGNAL_NUMBERS, type SignalName } from '../../../images/program.ts'
+import type { ImageContent } from '../../../images/registry/image-content.ts'
+import { isControlCommand } from '../../../images/web-server.ts'
+import { firstContainerId, statusOfContainer } from '../../../kinds/core/pod/derived-names.ts'
+import { withFailure } from '../../../shell/failed-commands.ts'
+import { isLimitError } from '../../../std/budget.ts'
+import { boundedWeakCache } from '../../../std/cache.ts'
+import { isForeignDataError } from '../../../std/foreign-data.ts'
+import { hexId } from '../../../std/hex-id.ts'
+import type { HttpRequest } from '../../../std/http.ts'
+import { isImageError } from '../../../std/image-error.ts'
+import { isMissingPart } from '../../../std/part.ts'
+import type { Millis } from '../../../std/time.ts'
+import { type NodeContext, record as recordEvent, scheduleAt } from '../../node-context.ts'
+import type { NodeHost, NodeProgram } from '../../programs/node-host.ts'
+import { getProgram, standInOf } from '../../programs/program-registry.ts'
+import {
+  type ContainerRecord,
+  containerById,
+  latestContainer,
+  type Processes,
+  processById,
+  withContainer,
+  withProcess,
+} from '../../runtime/cri.ts'
+import type { ImageOnDisk } from '../../runtime/image-store.ts'
+import { appendOutput, withTime } from '../../runtime/output.ts'
+import { type InitialEnvironment, isStandIn, type Process } from '../../runtime/process.ts'
+import { scheduleDiskCheck } from '../eviction/local-storage.ts'
+import { MEBIBYTE, noteProgramStart, noteUsage } from '../eviction/state.ts'
+import { failRunningHooks } from '../lifecycle/hook-outcome.ts'
+import { type PodRecord, withEntry } from '../pod-record.ts'
+import { scheduleRelist } from '../pod-worker.ts'
+import { fetchFromPod, listenerOn, type PodResponse } from '../prober/local-request.ts'
+import { resumeProbes } from '../prober/schedule.ts'
+import { hasSubPaths } from './container-files.ts'
+import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
+import { userOf } from './container-user.ts'
+import { chargeProbe, paced } from './process-budget.ts'
+import {
+  argumentsOf,
+  type ContainerContext,
+  contextOf,
+  hostnameIn,
+  initialEnvironmentOf,
+  persistChanges,
+  processOf,
+  programFor,
+  treeOf,
+} from './process-context.ts'
+import { terminationMessage } from './termination-message.ts'
+
+/**
+ * Derives the attempt from the Pod status when the runtime has no record. A restart by RestartAllContainers is already
+ * counted.
+ */
+const attemptAfter = (lastStatus: ContainerStatus | undefined): number =>
+  (lastStatus?.restartCount ?? 0) +
+  (lastStatus?.containerID && lastStatus.state?.waiting?.reason !== RESTARTING_ALL ? 1 : 0)
+
+export function newContainer(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  image: ImageOnDisk,
+): ContainerRecord {
+  const { pod } = record
+  const before = latestContainer(record.runtime, container.name)
+  const lastStatus = statusOfContainer(record.status, container.name)
+  const attempt = before ? before.attempt + 1 : attemptAfter(lastStatus)
+  const { uid, gid, groups } = userOf(pod, container, image.content)
+  const standIn = standInOf(ctx.machine.imageSettings, pod, container)
+  return {
+    id:
+      attempt === 0
+        ? firstContainerId(pod.metadata.uid, container.name)
+        : hexId(ctx.at.draw, 'container', pod.metadata.uid, container.name, attempt, ctx.at.now),
+    name: container.name,
+    kind: kindOf(pod, container.name),
+    attempt,
+    state: 'created',
+    image: container.image ?? '',
+    imageName: image.names[0]!,
+    imageDigest: image.imageId,
+    stopSignal: image.content.stopSignal ?? 'SIGTERM',
+    createdAt: ctx.at.now,
+    startedAt: -1,
+    finishedAt: -1,
+    exitCode: 0,
+    reason: '',
+    message: '',
+    uid,
+    gid,
+    groups,
+    ...(standIn && { standIn }),
+    ...(ctx.machine.runtime && ctx.machine.runtime !== 'containerd' && { runtime: ctx.machine.runtime }),
+  }
+}
+
+/** Returns runc's error for an invalid command or working directory. */
+export function containerStartError(context: ContainerContext): string | undefined {
+  const { workingDir } = context.container
+  const directory = workingDir && treeOf(context).stat(workingDir)
+  if (directory && directory.kind !== 'directory')
+    return `error during container init: mkdir ${workingDir}: not a directory`
+  const found = programFor(context, argumentsOf(context), 'main')
+  return 'problem' in found ? found.problem : undefined
+}
+
+const MAIN_PURPOSE: Process['purpose'] = { is: 'main' }
+
+const isMounted = ({ volumeMounts }: Container, below: string | undefined): boolean =>
+  below !== undefined && volumeMounts?.some(({ mountPath }) => mountPath.startsWith(below)) === true
+
+/** Starts the main process of a newly created container. */
+export function startProcess(context: ContainerContext): PodRecord {
+  const { ctx, record, container, running: created } = context
+  if (container.workingDir && !treeOf(context).stat(container.workingDir))
+    makeDirectories(treeOf(context).as(ROOT_USER), container.workingDir)
+  // Accessing the filesystem creates missing subPaths in the shared volume.
+  if (hasSubPaths(container)) treeOf(context).stat('')
+  const first = {
+    ...processOf(context, argumentsOf(context), created.id, MAIN_PURPOSE),
+    inheritance: initialEnvironmentOf(context),
+  }
+  noteProgramStart(ctx, first.program)
+  const { beginning, configDir } = getProgram(first.program)
+  const { readOnlyRootFilesystem, capabilities } = container.securityContext ?? {}
+  const isConfined = created.uid !== 0 || readOnlyRootFilesystem || capabilities?.drop
+  const needsFullStart = isConfined || isControlCommand(first.argv) || isMounted(container, configDir)
+  if (beginning && !needsFullStart && arePortsFree(record, beginning[1].listens))
+    return persistChanges(
+      context,
+      cacheStart(context, applyOutput(ctx, markRunning(context), first, ...beginning, false)),
+    )
+  const waiting = { ...markRunning(context), processes: withProcess(record.processes, first) }
+  return deliverInput(ctx, persistChanges(context, waiting), created.id, { type: 'start' })
+}
+
+function markRunning({ ctx, record, running: created }: ContainerContext, processes = record.processes): PodRecord {
+  const running: ContainerRecord = { ...created, state: 'running', startedAt: ctx.at.now }
+  return { ...record, runtime: withContainer(record.runtime, running), processes }
+}
+
+/** The initial state of the last main process started from a container template. */
+interface StartSnapshot {
+  readonly first: Process
+  readonly content: ImageContent
+  readonly inheritance: InitialEnvironment
+}
+
+const startCache = boundedWeakCache<Container, StartSnapshot>()
+
+/** Caches the initial process state, if it does not depend on the individual Pod. */
+function cacheStart({ container, content, running }: ContainerContext, record: PodRecord): PodRecord {
+  const first = processById(record.processes, running.id)!
+  const { inheritance, environment } = first
+  if (inheritance && environment.length === 0 && !container.workingDir && !hasSubPaths(container))
+    startCache.set(container, { first, content, inheritance })
+  return record
+}
+
+/** Fast path: starts the container from the cached state of its template. Returns undefined on a cache miss. */
+export function startFromCache(context: ContainerContext): PodRecord | undefined {
+  const { ctx, record, container, content, running } = context
+  const last = running.standIn ? undefined : startCache.get(container)
+  if (last?.content !== content || last.inheritance !== initialEnvironmentOf(context)) return undefined
+  if (!arePortsFree(record, last.first.ports)) return undefined
+  noteProgramStart(ctx, last.first.program)
+  const { id } = running
+  const first = { ...last.first, id, container: id, output: withTime(last.first.output, ctx.at.now) }
+  return resumeProbes(ctx, markRunning(context, withProcess(record.processes, first)))
+}
+
+/** A stand-in's ports are guesses, so they never keep a modelled server from binding. */
+const isBound = ({ processes }: PodRecord, port: number): boolean =>
+  processes.some((other) => other.ports.includes(port) && !isStandIn(other))
+
+const arePortsFree = (record: PodRecord, ports: readonly number[] = []): boolean =>
+  !ports.some((port) => isBound(record, port))
+
+function makeDirectories(tree: FileTree, path: string): void {
+  const parts = path.split('/').slice(1)
+  parts.forEach((_part, i) => {
+    const partial = `/${parts.slice(0, i + 1).join('/')}`
+    if (!tree.stat(partial)) tree.makeDirectory(partial)
+  })
+}
+
+/** The result of delivering an input to a process. */
+export interface DeliveryResult {
+  readonly record: PodRecord
+  readonly output: ProgramOutput
+  /** Whether repeating the input would give the same output. */
+  readonly steady: boolean
+}
+
+export const deliverInput = (ctx: NodeContext, record: PodRecord, id: string, input: ProgramInput): PodRecord =>
+  deliverWithOutput(ctx, record, id, input).record
+
+const EMPTY_OUTPUT: ProgramOutput = {}
+
+const failureLogger = (ctx: NodeContext): NodeHost['onFailure'] =>
+  ctx.machine.failedCommands &&
+  ((failure) => {
+    ctx.machine = { ...ctx.machine, failedCommands: withFailure(ctx.machine.failedCommands!, failure) }
+  })
+
+export function deliverWithOutput(
+  ctx: NodeContext,
+  record: PodRecord,
+  id: string,
+  input: ProgramInput,
+): DeliveryResult {
+  const instance = processById(record.processes, id)
+  const running = instance && containerById(record.runtime, instance.container)
+  const container = running && containerNamed(record.pod, running.name)
+  const dead = { record, output: EMPTY_OUTPUT, steady: true }
+  if (!instance || !running || !container || instance.exiting !== undefined || running.state !== 'running') return dead
+  let askedTime = false
+  let current = record
+  let mainStdout = ''
+  const context = contextOf(ctx, record, container, running)
+  const host: NodeHost = {
+    argv: instance.argv,
+    environment: instance.environment,
+    workingDirectory: instance.workingDirectory,
+    user: { uid: running.uid, gid: running.gid, groups: running.groups },
+    hostname: hostnameIn(context),
+    files: () => treeOf(context),
+    now: () => {
+      askedTime = true
+      return ctx.at.now
+    },
+    draw: ctx.at.draw,
+    hostKeys: ctx.at.hostKeys,
+    isFirst: instance.purpose.is === 'main',
+    hasInput: instance.purpose.is === 'main' ? container.stdin === true : instance.purpose.is === 'session',
+    isAtTerminal:
+      instance.purpose.is === 'main'
+        ? container.tty === true
+        : instance.purpose.is === 'session' && instance.purpose.terminal === true,
+    writeToInitStdout: (text) => {
+      mainStdout += text
+    },
+    fetch: (name, port, request) => {
+      const [next, response] = fetchFromPod(ctx, current, name, port, request, askPod)
+      current = next
+      return response
+    },
+    queryDns: (nameserver, query) =>
+      ctx.at.outside?.().resolve({ machine: ctx.machine.name, pod: current.pod.metadata.uid }, nameserver, query),
+    executable: (path) => imageProgram(context.content, path),
+    isListening: (port) => isBound(record, port),
+    container,
+    pod: record.pod,
+    nodeView: () => ctx.at.view,
+    watchedView: () => ctx.at.outside!().view(),
+    kernel: () => ({ ctx, pod: current, container, running }),
+    onFailure: instance.purpose.is === 'session' ? failureLogger(ctx) : undefined,
+  }
+  const [state, produced] = runProgram(instance, input, host)
+  const [loaded, output] = paced(instance, produced, ctx.at.now)
+  let next = persistChanges(
+    context,
+    applyOutput(ctx, current, loaded, state, withPendingTimer(instance, input, output), askedTime),
+  )
+  if (mainStdout) next = writeToMainProcess(ctx, next, running.id, mainStdout)
+  if (output.steps) next = chargeProbe(next, instance, output.steps, ctx.at.now)
+  return { record: next, output, steady: !askedTime && state === instance.state }
+}
+
+/**
+ * An exception while handling an HTTP request becomes a 500 response, and the program continues, except in a user's model.
+ * At other times, a limit or unreadable data ends the process.
+ */
+function runProgram(
+  { program, state }: Process,
+  input: ProgramInput,
+  host: NodeHost,
+): readonly [unknown, ProgramOutput] {
+  try {
+    return getProgram(program).run(state, input, host)
+  } catch (fault) {
+    if (input.type !== 'http' && (isLimitError(fault) || isForeignDataError(fault)))
+      return [state ?? null, { stderr: `${fault.message}\n`, exit: 1 }]
+    if (input.type !== 'http' || isImageError(fault) || !(fault instanceof Error) || isMissingPart(fault)) throw fault
+    return [state, { response: { code: 500, headers: [], body: `kubefold: ${fault.message}\n` } }]
+  }
+}
+
+function writeToMainProcess(ctx: NodeContext, record: PodRecord, id: string, text: string): PodRecord {
+  const first = processById(record.processes, id)
+  if (!first) return record
+  const logged = { ...first, output: appendOutput(first.output, ctx.at.now, 'stdout', text) }
+  return { ...record, processes: withProcess(record.processes, logged) }
+}
+
+/** Keeps a pending timer, unless this input is that timer firing. */
+const withPendingTimer = (instance: Process, input: ProgramInput, output: ProgramOutput): ProgramOutput =>
+  output.wakeAt === undefined && instance.wakeAt !== undefined && input.type !== 'woke'
+    ? { ...output, wakeAt: instance.wakeAt }
+    : output
+
+const EXIT_DELAY: Millis = 20
+
+function withoutTimer({ wakeAt: _woken, ...instance }: Process): Process {
+  return instance
+}
+
+/** Applies a program's output to its process: state, logs, ports, memory and timers. */
+function applyOutput(
+  ctx: NodeContext,
+  record: PodRecord,
+  instance: Process,
+  state: unknown,
+  output: ProgramOutput,
+  askedTime: boolean,
+): PodRecord {
+  const killed = output.memory !== undefined && exceedsMemoryLimit(record, instance, output.memory)
+  const silent =
+    !output.stdout && !output.stderr && !output.printed && output.listens === undefined && output.memory === undefined
+  if (silent && state === instance.state && output.exit === undefined && output.wakeAt === instance.wakeAt)
+    return record
+  const { now } = ctx.at
+  let logged = killed ? instance.output : appendOutput(instance.output, now, 'stdout', output.stdout)
+  if (!killed) logged = appendOutput(logged, now, 'stderr', output.stderr)
+  for (const { stream, text } of output.printed ?? []) logged = appendOutput(logged, now, stream, text)
+  let next: Process = {
+    ...(instance.wakeAt === undefined ? instance : withoutTimer(instance)),
+    state,
+    output: logged,
+    ports: output.listens ?? instance.ports,
+    memory: output.memory ?? instance.memory,
+  }
+  if (output.milliCpu !== undefined) next = { ...next, milliCpu: output.milliCpu }
+  if (output.unmetNeed !== undefined) next = { ...next, unmetNeed: output.unmetNeed }
+  if (output.unmetNeed && output.unmetNeed !== instance.unmetNeed)
+    reportUnmetNeed(ctx, record, instance, output.unmetNeed)
+  if (askedTime) next = { ...next, askedTime }
+  const exit = killed ? 137 : output.exit
+  const wakeAt = exit === undefined ? output.wakeAt : now + EXIT_DELAY
+  if (exit !== undefined) next = { ...next, exiting: exit, ...(killed && { killedBy: 'OOM' as const }) }
+  if (wakeAt !== undefined) next = { ...next, wakeAt }
+  if (wakeAt !== undefined && wakeAt !== instance.wakeAt) {
+    scheduleAt(ctx, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
+  }
+  const changed = { ...record, processes: withProcess(record.processes, next) }
+  noteGrowth(ctx, changed, instance, next)
+  return instance.purpose.is === 'probe' ? changed : resumeProbes(ctx, changed)
+}
+
+/** Has usage measured after a process allocated memory, or logged another mebibyte. */
+function noteGrowth(ctx: NodeContext, record: PodRecord, before: Process, after: Process): void {
+  if (after.memory > before.memory) noteUsage(ctx)
+  if (Math.floor(after.output.length / MEBIBYTE) > Math.floor(before.output.length / MEBIBYTE))
+    scheduleDiskCheck(ctx, record)
+}
+
+/** Whether the process exceeds its container's memory limit and is OOM-killed. */
+function exceedsMemoryLimit(record: PodRecord, instance: Process, memory: number): boolean {
+  const name = containerById(record.runtime, instance.container)?.name
+  const limit = name && containerNamed(record.pod, name)?.resources?.limits?.memory
+  const limitBytes = limit ? amountOf(limit as string) : 0
+  return limitBytes > 0 && memory > limitBytes
+}
+
+/** Finds an executable that the image provides. */
+export const imageProgram = ({ executables }: ImageContent, path: string): NodeProgram | undefined => {
+  const executable = executables?.find((candidate) => candidate.path === path || candidate.path.endsWith(`bin/${path}`))
+  return executable && getProgram(executable.program)
+}
+
+function reportUnmetNeed(ctx: NodeContext, { pod, runtime }: PodRecord, instance: Process, unmetNeed: string): void {
+  const container = containerNamed(pod, containerById(runtime, instance.container)!.name)!
+  if (container.readinessProbe) return
+  recordEvent(
+    ctx,
+    pod,
+    'Warning',
+    'Unhealthy',
+    `Container is not ready: ${unmetNeed}`,
+    fieldPathOf(pod, container.name),
+  )
+}
+
+export function signalContainer(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: ContainerRecord,
+  signal: SignalName,
+): PodRecord {
+  if (signal === 'SIGKILL') return containerExited(ctx, record, container, 128 + SIGNAL_NUMBERS.SIGKILL, 'Error')
+  return deliverInput(ctx, record, container.id, { type: 'signal', signal })
+}
+
+/** Drops all process state except container logs, for one container or for all. */
+export const logsOnly = (processes: Processes, container?: string): Processes =>
+  processes.flatMap((instance) => {
+    if (container !== undefined && instance.container !== container) return instance
+    return instance.id === instance.container ? { ...instance, state: null, ports: [], memory: 0, exiting: 0 } : []
+  })
+
+export function containerExited(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: ContainerRecord,
+  exitCode: number,
+  reason: string,
+): PodRecord {
+  const message = terminationMessage(ctx, record, container, exitCode)
+  const ended: ContainerRecord = { ...container, state: 'exited', finishedAt: ctx.at.now, exitCode, reason, message }
+  failRunningHooks(ctx, record, container)
+  // The kubelet waits for a preStop hook even if its container has exited.
+  const isStopped = record.stopping[container.id] !== undefined && record.stopping[container.id]!.stage !== 'hook'
+  const exited: PodRecord = {
+    ...record,
+    runtime: withContainer(record.runtime, ended),
+    processes: logsOnly(record.processes, container.id),
+    stopping: isStopped ? withEntry(record.stopping, container.id, undefined) : record.stopping,
+  }
+  const noticed = scheduleRelist(ctx, record.worker.step?.is === 'ending' ? resumeProbes(ctx, exited) : exited)
+  return isStopped ? ctx.podWorker.continueAfterStop(ctx, noticed) : noticed
+}
+
+/** Runs an additional process in a container: an exec probe, a lifecycle hook or a session. */
+export function execute(
+  ctx: NodeContext,
+  record: PodRecord,
+  running: ContainerRecord,
+  id: string,
+  purpose: Process['purpose'],
+  argv: readonly string[],
+): PodRecord | { readonly problem: string } {
+  const container = containerNamed(record.pod, running.name)
+  if (!container) return { problem: 'container not found' }
+  const context = contextOf(ctx, record, container, running)
+  const found = programFor(context, argv, purpose.is)
+  if ('problem' in found) return { problem: found.problem }
+  const instance = processOf(context, argv, id, purpose)
+  const markRunning = { ...record, processes: withProcess(record.processes, instance) }
+  return deliverInput(ctx, markRunning, id, { type: 'start' })
+}
+
+const REFUSED: FetchFailure = { error: 'refused' }
+
+/** Sends a request to the process that listens on the port. */
+export function askPod(ctx: NodeContext, record: PodRecord, port: number, request: HttpRequest): PodResponse {
+  const server = listenerOn(record, port)
+  if (!server) return { record, response: REFUSED, steady: true }
+  const given = deliverWithOutput(ctx, record, server.id, { type: 'http', port, request })
+  return { record: given.record, response: given.output.response ?? REFUSED, steady: given.steady }
+}

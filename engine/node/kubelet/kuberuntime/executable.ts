@@ -1,0 +1,43 @@
+/** Resolves a command to an executable of the image or a shell builtin, with runc's error messages. */
+import { EXECUTE } from '../../../images/file-permissions.ts'
+import type { FileTree } from '../../../images/file-tree.ts'
+import type { ImageContent } from '../../../images/registry/image-content.ts'
+import { installedCommands } from '../../../images/registry/image-files.ts'
+
+export type Executable = { readonly program: string } | { readonly problem: string }
+
+export const PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'] as const
+
+const execError = (name: string, cause: string): Executable => ({ problem: `exec: "${name}": ${cause}` })
+
+/** Whether the executable is a file on the PATH, such as a script in the image or one installed at runtime. */
+const isAdded = (name: string, { shell }: ImageContent, tree: () => FileTree): boolean =>
+  Boolean(shell) && PATH.some((directory) => tree().stat(`${directory}/${name}`))
+
+function lookPath(name: string, content: ImageContent, tree: () => FileTree): Executable {
+  for (const directory of PATH) {
+    const executable = content.executables?.find(({ path }) => path === `${directory}/${name}`)
+    if (executable) return { program: executable.program }
+  }
+  return installedCommands(content).includes(name) || isAdded(name, content, tree)
+    ? { program: 'shell' }
+    : execError(name, 'executable file not found in $PATH')
+}
+
+export function executableFor(argv: readonly string[], content: ImageContent, tree: () => FileTree): Executable {
+  const found = executableNamed(argv[0] ?? '', content, tree)
+  return 'problem' in found && content.otherwise ? { program: content.otherwise } : found
+}
+
+function executableNamed(name: string, content: ImageContent, tree: () => FileTree): Executable {
+  if (!name.includes('/')) return lookPath(name, content, tree)
+  const executable = content.executables?.find(({ path }) => path === name)
+  if (executable) return { program: executable.program }
+  const base = name.slice(name.lastIndexOf('/') + 1)
+  if (/^\/(usr\/)?s?bin\//.test(name) && installedCommands(content).includes(base)) return { program: 'shell' }
+  const node = tree().stat(name)
+  const denied = tree().access(name, EXECUTE)?.problem === 'EACCES'
+  if (!node) return execError(name, `stat ${name}: ${denied ? 'permission denied' : 'no such file or directory'}`)
+  if (node.kind === 'file' && !denied && content.shell) return { program: 'shell' }
+  return execError(name, 'permission denied')
+}

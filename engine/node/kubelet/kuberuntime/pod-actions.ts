@@ -1,0 +1,194 @@
+/**
+ * Computes what a sync must do, from the last observed runtime state: create a sandbox, kill changed or unhealthy
+ * containers, and start the next init container or the regular ones.
+ *
+ * Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go (computePodActions)
+ */
+
+import type { Container } from '../../../api/types.generated.ts'
+import { memoize, optimizationsEnabled } from '../../../std/cache.ts'
+import type { ContainerRecord } from '../../runtime/cri.ts'
+import { inCurrentSandbox, latestContainer, readySandbox, statusContainerId } from '../../runtime/cri.ts'
+import { needsRestart } from '../allocation/resize.ts'
+import type { PodRecord } from '../pod-record.ts'
+import { failedProbeOf, isStarted } from '../prober/worker.ts'
+import {
+  containersOf,
+  ephemeralContainersOf,
+  initContainersOf,
+  isSidecar,
+  restartsAfter,
+  shouldRestart,
+  succeeded,
+} from './container-kind.ts'
+
+export interface ContainerToKill {
+  readonly container: ContainerRecord
+  readonly message: string
+  /** The probe that failed, which may have its own grace period. */
+  readonly probe?: 'liveness' | 'startup'
+}
+
+export interface PodActions {
+  readonly sandbox: 'none' | 'create'
+  readonly kill: readonly ContainerToKill[]
+  readonly start: readonly string[]
+  /** No container will run again, so the remaining ones and the sandbox are stopped. */
+  readonly killPod: boolean
+}
+
+export const NO_ACTIONS: PodActions = { sandbox: 'none', kill: [], start: [], killPod: false }
+
+const hasRegular = (record: PodRecord): boolean =>
+  record.seen.containers.some(({ kind, state }) => kind === 'regular' && state !== 'created')
+
+const restartable = (container: Container, record: PodRecord): boolean => {
+  const latest = latestContainer(record.seen, container.name)
+  return latest?.state !== 'exited' || restartsAfter(record.pod, container, latest.exitCode)
+}
+
+/** Creates a sandbox, unless no container will be restarted. */
+function newSandboxActions(record: PodRecord): PodActions {
+  const { pod, seen } = record
+  if (pod.spec.restartPolicy === 'Never' && seen.sandboxes.length > 0 && seen.containers.length > 0)
+    return { ...NO_ACTIONS, killPod: true }
+  const regular = containersOf(pod).filter((container) => restartable(container, record))
+  if (regular.length === 0) return NO_ACTIONS
+  const inits = initContainersOf(pod)
+  const start = inits.length > 0 ? [inits[0]!.name] : regular.map(({ name }) => name)
+  return { ...NO_ACTIONS, sandbox: 'create', start }
+}
+
+interface InitActions {
+  readonly start: string[]
+  readonly kill: ContainerToKill[]
+  /** `done` means that the regular containers may start. */
+  progress: 'pending' | 'done' | 'failed'
+}
+
+/** Adds the actions for a sidecar, and returns whether it has started. */
+function checkSidecar(record: PodRecord, container: Container, actions: InitActions): boolean {
+  const latest = latestContainer(record.seen, container.name)
+  const isRunning = latest?.state === 'running'
+  const toKill = isRunning ? killOf(record, container, latest) : undefined
+  if (toKill) actions.kill.push(toKill)
+  if (toKill || !isRunning) actions.start.push(container.name)
+  return isRunning && isStarted(record.probes, container, statusContainerId(latest))
+}
+
+/** Adds the actions for an init container, and returns whether it has completed. */
+function checkInit(record: PodRecord, container: Container, actions: InitActions): boolean {
+  const latest = latestContainer(record.seen, container.name)
+  if (succeeded(latest)) return true
+  if (latest?.state === 'running') return false
+  if (shouldRestart(record.pod, container, record.seen)) actions.start.push(container.name)
+  else actions.progress = 'failed'
+  return false
+}
+
+/**
+ * Only the last init container that was created decides whether the next one starts. Earlier sidecars are kept running
+ * without holding it back. A new sandbox is initialized from the start.
+ */
+function initActions(whole: PodRecord): InitActions {
+  const record = { ...whole, seen: inCurrentSandbox(whole.seen) }
+  const { pod, seen } = record
+  const inits = initContainersOf(pod)
+  const actions: InitActions = { start: [], kill: [], progress: 'pending' }
+  const wasInitialized = hasRegular(record)
+  const current = wasInitialized ? inits.length - 1 : inits.findLastIndex(({ name }) => latestContainer(seen, name))
+  let isPassed = true
+  for (const [i, container] of inits.slice(0, current + 1).entries()) {
+    if (isSidecar(container)) isPassed = checkSidecar(record, container, actions)
+    else isPassed = i < current || wasInitialized || checkInit(record, container, actions)
+  }
+  const next = inits[current + 1]
+  if (isPassed && next) actions.start.push(next.name)
+  else if (isPassed || seen.containers.some(({ kind, state }) => kind === 'regular' && state === 'running'))
+    actions.progress = 'done'
+  return actions
+}
+
+const changedImage = (container: Container, latest: ContainerRecord): boolean => latest.image !== container.image
+
+/** Returns the reason to kill a running container, if there is one. */
+function killOf(record: PodRecord, container: Container, latest: ContainerRecord): ContainerToKill | undefined {
+  const isInit = latest.kind === 'init'
+  const subject = `${isInit ? 'Init container' : 'Container'} ${container.name}`
+  if (changedImage(container, latest))
+    return { container: latest, message: `${subject} definition changed${isInit ? '' : ', will be restarted'}` }
+  if (needsRestart(record, container))
+    return { container: latest, message: `Container ${container.name} resize requires restart` }
+  const probe = failedProbeOf(record.probes, container, statusContainerId(latest))
+  if (!probe) return undefined
+  const restart = !isInit && restartsAfter(record.pod, container, 1) ? ', will be restarted' : ''
+  return { container: latest, message: `${subject} failed ${probe} probe${restart}`, probe }
+}
+
+const isRestarted = (record: PodRecord, container: Container, kill: ContainerToKill): boolean =>
+  kill.probe === undefined || restartsAfter(record.pod, container, 1)
+
+/** Ephemeral containers that have never been started. */
+const newEphemeralContainers = ({ pod, seen }: PodRecord): readonly string[] =>
+  ephemeralContainersOf(pod)
+    .filter(({ name }) => !latestContainer(seen, name))
+    .map(({ name }) => name)
+
+/** Fast path: all containers are running as desired. */
+function isInDesiredState(record: PodRecord): boolean {
+  const { pod, seen } = record
+  if (pod.spec.initContainers || pod.spec.ephemeralContainers || !readySandbox(seen)) return false
+  for (const container of containersOf(pod)) {
+    const latest = latestContainer(seen, container.name)
+    if (latest?.state !== 'running' || killOf(record, container, latest)) return false
+  }
+  return true
+}
+
+export function computePodActions(record: PodRecord): PodActions {
+  if (optimizationsEnabled() && isInDesiredState(record)) return NO_ACTIONS
+  const actions = containerActions(record)
+  if (!record.pod.spec.ephemeralContainers || actions.sandbox === 'create' || actions.killPod) return actions
+  return { ...actions, start: [...newEphemeralContainers(record), ...actions.start] }
+}
+
+/** Whether the Pod has no containers yet and no init containers. */
+const isNew = ({ pod: { spec, metadata }, seen }: PodRecord): boolean =>
+  seen.containers.length === 0 && !spec.initContainers && metadata.deletionTimestamp === undefined
+
+const namesOf = memoize((containers: readonly Container[]): readonly string[] => containers.map(({ name }) => name))
+
+/** The containers to start in a newly created sandbox. */
+export function containersToStart(record: PodRecord): readonly string[] {
+  const { pod, seen, runtime } = record
+  if (optimizationsEnabled() && isNew(record) && !pod.spec.ephemeralContainers) return namesOf(containersOf(pod))
+  return computePodActions({ ...record, seen: { ...seen, sandboxes: runtime.sandboxes } }).start
+}
+
+/** The actions for init and regular containers. */
+function containerActions(record: PodRecord): PodActions {
+  const { pod, seen } = record
+  const sandbox = readySandbox(seen) ? 'none' : 'create'
+  if (isNew(record)) return { ...NO_ACTIONS, sandbox, start: namesOf(containersOf(pod)) }
+  if (sandbox === 'create') return newSandboxActions(record)
+  const { start, kill, progress } = initActions(record)
+  if (progress === 'failed') return { ...NO_ACTIONS, killPod: true }
+  if (progress === 'pending') return { ...NO_ACTIONS, kill, start }
+  let keepCount = 0
+  for (const container of containersOf(pod)) {
+    const latest = latestContainer(seen, container.name)
+    if (latest?.state !== 'running') {
+      if (shouldRestart(pod, container, seen)) start.push(container.name)
+      continue
+    }
+    const toKill = killOf(record, container, latest)
+    if (!toKill) keepCount++
+    else {
+      kill.push(toKill)
+      if (isRestarted(record, container, toKill)) start.push(container.name)
+    }
+  }
+  const regular = start.some((name) => !initContainersOf(pod).some((init) => init.name === name))
+  if (keepCount === 0 && !regular) return { ...NO_ACTIONS, kill, killPod: true }
+  return { ...NO_ACTIONS, kill, start }
+}

@@ -1,0 +1,170 @@
+/**
+ * The arguments, environment, working directory and filesystem of a container's process. Each is computed lazily,
+ * because most inputs, such as probes, need none of them.
+ */
+import type { Container } from '../../../api/types.generated.ts'
+import type { FileTree } from '../../../images/file-tree.ts'
+import { type ImageContent, resolveCommandLine } from '../../../images/registry/image-content.ts'
+import { memoize, weakCache } from '../../../std/cache.ts'
+import type { NodeContext } from '../../node-context.ts'
+import { getProgram } from '../../programs/program-registry.ts'
+import { type ContainerRecord, processById, readySandbox } from '../../runtime/cri.ts'
+import { imageOf } from '../../runtime/image-store.ts'
+import { NO_OUTPUT } from '../../runtime/output.ts'
+import type { Environment, InitialEnvironment, Process } from '../../runtime/process.ts'
+import { containerEnvironment, expand, processEnvironment, variablesOf } from '../envvars/environment.ts'
+import { isMissing } from '../envvars/missing-reference.ts'
+import { linkedServices } from '../envvars/service-environment.ts'
+import { hostnameOf } from '../network/pod-dns.ts'
+import type { PodRecord } from '../pod-record.ts'
+import { fieldContextFor } from '../volumes/volume-content.ts'
+import { type ContainerTree, containerTree, persistFiles } from './container-files.ts'
+import { homeOf } from './container-user.ts'
+import { type Executable, executableFor } from './executable.ts'
+
+export interface ContainerContext {
+  readonly ctx: NodeContext
+  readonly record: PodRecord
+  readonly container: Container
+  readonly running: ContainerRecord
+  readonly content: ImageContent
+  /** This and the following fields are lazily computed caches. */
+  inheritance: InitialEnvironment | undefined
+  variables: ReadonlyMap<string, string> | undefined
+  files: ContainerTree | undefined
+}
+
+const EMPTY_IMAGE: ImageContent = { shell: false }
+
+const contentOf = ({ machine }: NodeContext, container: ContainerRecord): ImageContent =>
+  imageOf(machine.images, container.imageDigest)?.content ?? EMPTY_IMAGE
+
+export const contextOf = (
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  running: ContainerRecord,
+): ContainerContext => ({
+  ctx,
+  record,
+  container,
+  running,
+  content: contentOf(ctx, running),
+  inheritance: undefined,
+  variables: undefined,
+  files: undefined,
+})
+
+const NO_ENVIRONMENT: Environment = []
+
+/** Containers without variables of their own share one initial environment per Service list. */
+const ofServicesOnly = memoize(
+  (services: InitialEnvironment['services']): InitialEnvironment => ({ own: NO_ENVIRONMENT, services }),
+)
+
+function computeInitialEnvironment({ ctx, record, container, running }: ContainerContext): InitialEnvironment {
+  const stored = processById(record.processes, running.id)?.inheritance
+  if (stored) return stored
+  const services = linkedServices(ctx, record.pod)
+  if (!container.env && !container.envFrom) return ofServicesOnly(services)
+  const podIp = readySandbox(record.runtime)?.ip || ctx.machine.identity.address
+  const own = containerEnvironment(ctx, container, fieldContextFor(ctx, record.pod, podIp))
+  return isMissing(own) ? ofServicesOnly(services) : { own: [...own], services }
+}
+
+/** The initial environment from the spec and the Services, fixed when the container started. */
+export const initialEnvironmentOf = (context: ContainerContext): InitialEnvironment =>
+  (context.inheritance ??= computeInitialEnvironment(context))
+
+const variablesIn = (context: ContainerContext): ReadonlyMap<string, string> =>
+  (context.variables ??= variablesOf(initialEnvironmentOf(context)))
+
+const findFiles = (context: ContainerContext): ContainerTree =>
+  containerTree(context.ctx, context.record, context.container, context.running, variablesIn(context))
+
+export const treeOf = (context: ContainerContext): FileTree => (context.files ??= findFiles(context)).tree
+
+/** Stores any filesystem changes in the record. */
+export const persistChanges = ({ ctx, files }: ContainerContext, record: PodRecord): PodRecord =>
+  files ? persistFiles(ctx, record, files) : record
+
+export const hostnameIn = ({ record, ctx }: ContainerContext): string => hostnameOf(record.pod, ctx.machine.name)
+
+const environmentIn = (context: ContainerContext, isAtTerminal: boolean | undefined): Environment =>
+  processEnvironment(
+    context.content.environment ?? [],
+    hostnameIn(context),
+    variablesIn(context),
+    homeOf(context.running.uid, context.content),
+    isAtTerminal,
+  )
+
+/** Avoids computing the environment for commands that reference no variable. */
+const mentionsVariable = (text: string): boolean => text.includes('$')
+
+const argumentsByImage = weakCache<ImageContent, readonly string[]>()
+
+/** The image's default command line, shared by all its containers. */
+function imageArguments(content: ImageContent): readonly string[] {
+  let argv = argumentsByImage.get(content)
+  if (!argv) {
+    argv = resolveCommandLine(content, content.command ?? [])
+    argumentsByImage.set(content, argv)
+  }
+  return argv
+}
+
+/** The command line of the container's main process. */
+export function argumentsOf(context: ContainerContext): readonly string[] {
+  const { container, content } = context
+  if (!container.command && !container.args) return imageArguments(content)
+  const own = (list: readonly string[] | undefined) =>
+    list?.map((text) => (mentionsVariable(text) ? expand(text, variablesIn(context)) : text))
+  const command = own(container.command)
+  const args = own(container.args)
+  if (command) return [...command, ...(args ?? [])]
+  if (args && content.handsOver && !args[0]?.startsWith('-')) return args
+  return [...(content.entrypoint ?? []), ...(args ?? content.command ?? [])]
+}
+
+/** In a stand-in container, only `kubectl exec` runs the requested command. A user's model runs what it defines. */
+export function programFor(
+  context: ContainerContext,
+  argv: readonly string[],
+  purpose: Process['purpose']['is'],
+): Executable {
+  const { standIn } = context.running
+  const defined = standIn?.rule?.defined
+  if (defined && (purpose === 'main' || defined.commands.includes(argv[0]!))) return { program: 'defined' }
+  if (standIn && !defined && purpose !== 'session') return { program: `stand-in-${purpose}` }
+  const content = defined ? { ...context.content, otherwise: undefined } : context.content
+  return executableFor(argv, content as ImageContent, () => treeOf(context))
+}
+
+const NO_PORTS: readonly number[] = []
+
+export function processOf(
+  context: ContainerContext,
+  argv: readonly string[],
+  id: string,
+  purpose: Process['purpose'],
+): Process {
+  const { container, content, running } = context
+  const found = programFor(context, argv, purpose.is)
+  const program = 'program' in found ? found.program : 'shell'
+  return {
+    id,
+    container: running.id,
+    purpose,
+    program,
+    argv,
+    environment: getProgram(program).ignoresEnvironment
+      ? NO_ENVIRONMENT
+      : environmentIn(context, purpose.is === 'session' ? purpose.terminal : container.tty),
+    workingDirectory: container.workingDir || content.workingDirectory || '/',
+    state: null,
+    ports: NO_PORTS,
+    memory: 0,
+    output: NO_OUTPUT,
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * Graceful container termination: the preStop hook, SIGTERM, then SIGKILL after the grace period. When a Pod
+ * terminates, sidecars stop after the regular containers, in reverse start order.
+ *
+ * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,kuberuntime_termination_order}.go
+ */
+
+import type { Container, Pod } from '../../../api/types.generated.ts'
+import { type Millis, seconds, wrappedSeconds } from '../../../std/time.ts'
+import { type NodeContext, record as recordEvent, scheduleAt } from '../../node-context.ts'
+import { type ContainerRecord, containerById } from '../../runtime/cri.ts'
+import { runHook } from '../lifecycle/hooks.ts'
+import { type PodRecord, type Stopping, withEntry } from '../pod-record.ts'
+import { containerNamed, fieldPathOf, initContainersOf, isSidecar } from './container-kind.ts'
+import { containerExited, signalContainer } from './container-process.ts'
+import type { ContainerToKill } from './pod-actions.ts'
+
+/** The minimum grace period, which avoids unnecessary SIGKILLs. */
+const MIN_GRACE_SECONDS = 2
+
+const graceOf = (pod: Pod, record: PodRecord): number =>
+  record.worker.graceSeconds ?? pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
+
+function graceFor(record: PodRecord, container: Container | undefined, kill: ContainerToKill): number {
+  const probe = kill.probe === 'startup' ? container?.startupProbe : kill.probe && container?.livenessProbe
+  return probe?.terminationGracePeriodSeconds ?? graceOf(record.pod, record)
+}
+
+const withStopping = (record: PodRecord, id: string, stopping: Stopping | undefined): PodRecord => ({
+  ...record,
+  stopping: withEntry(record.stopping, id, stopping),
+})
+
+/** Starts stopping the containers. The worker resumes when all have exited. */
+export function stopContainers(ctx: NodeContext, record: PodRecord, kills: readonly ContainerToKill[]): PodRecord {
+  let next = record
+  for (const kill of kills) next = beginStopping(ctx, next, kill)
+  return ctx.podWorker.continueAfterStop(ctx, next)
+}
+
+function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKill): PodRecord {
+  const { id, name } = kill.container
+  if (record.stopping[id]) return record
+  recordEvent(ctx, record.pod, 'Normal', 'Killing', kill.message, fieldPathOf(record.pod, name))
+  const container = containerNamed(record.pod, name)
+  const graceSeconds = graceFor(record, container, kill)
+  const deadline = ctx.at.now + Math.max(0, wrappedSeconds(graceSeconds))
+  const hook = graceSeconds > 0 ? container?.lifecycle?.preStop : undefined
+  const stopping: Stopping = { since: ctx.at.now, graceSeconds, stage: hook ? 'hook' : 'waiting', deadline }
+  const updated = withStopping(record, id, stopping)
+  // The container may have exited since the last relist.
+  const current = containerById(record.runtime, id) ?? kill.container
+  if (hook || !mayStop(updated, current)) scheduleStageDeadline(ctx, updated, id, deadline)
+  return hook ? runHook(ctx, updated, current, 'preStop', hook) : signalInOrder(ctx, updated, current)
+}
+
+const scheduleStageDeadline = (ctx: NodeContext, record: PodRecord, container: string, when: Millis): void =>
+  scheduleAt(ctx, when, { type: 'grace/ended', pod: record.pod.metadata.uid, container })
+
+/** A sidecar may stop once the regular containers and all later sidecars have stopped, and their hooks have ended. */
+function mayStop(record: PodRecord, { name, kind }: ContainerRecord): boolean {
+  if (kind === 'regular' || record.worker.step?.is !== 'ending') return true
+  const sidecars = initContainersOf(record.pod).filter(isSidecar)
+  const index = sidecars.findIndex((sidecar) => sidecar.name === name)
+  if (index < 0) return true
+  const later = new Set(sidecars.slice(index + 1).map((sidecar) => sidecar.name))
+  return !record.runtime.containers.some(
+    (other) =>
+      (other.state === 'running' || record.stopping[other.id]) && (other.kind === 'regular' || later.has(other.name)),
+  )
+}
+
+/** Sends the stop signal. A sidecar first waits for its turn, at most until the grace period ends. */
+function signalInOrder(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
+  if (container.state !== 'running') return withStopping(record, container.id, undefined)
+  const stopping = record.stopping[container.id]!
+  if (ctx.at.now < stopping.deadline && !mayStop(record, container))
+    return withStopping(record, container.id, { ...stopping, stage: 'waiting' })
+  const spent = Math.floor((ctx.at.now - stopping.since) / 1000)
+  const remaining = Math.max(MIN_GRACE_SECONDS, Math.trunc(wrappedSeconds(stopping.graceSeconds) / 1000) - spent)
+  const deadline = ctx.at.now + seconds(remaining)
+  scheduleStageDeadline(ctx, record, container.id, deadline)
+  const signalled = withStopping(record, container.id, { ...stopping, stage: 'signalled', deadline })
+  return signalContainer(ctx, signalled, container, container.stopSignal)
+}
+
+/** Signals the waiting containers that may now stop. */
+export function signalWaiting(ctx: NodeContext, record: PodRecord): PodRecord {
+  let next = record
+  for (const container of record.runtime.containers)
+    if (next.stopping[container.id]?.stage === 'waiting' && container.state === 'running')
+      next = signalInOrder(ctx, next, container)
+  return next
+}
+
+export function onPreStopFinished(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
+  if (record.stopping[container.id]?.stage !== 'hook') return record
+  return ctx.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
+}
+
+/** Stops waiting for a preStop hook, which keeps running, or for a sidecar's turn. After the stop signal, sends SIGKILL. */
+export function onGraceEnded(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
+  const stopping = record.stopping[container.id]
+  if (!stopping || stopping.deadline > ctx.at.now) return record
+  if (stopping.stage !== 'signalled') return ctx.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
+  return container.state === 'running' ? containerExited(ctx, record, container, 137, 'Error') : record
+}
+
+export const recordPreStopFailure = (ctx: NodeContext, record: PodRecord, { name }: ContainerRecord): void =>
+  recordEvent(ctx, record.pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', fieldPathOf(record.pod, name))

@@ -1,0 +1,79 @@
+/**
+ * Kubelet admission: checks that a Pod fits the node before running it, because the scheduler may have had stale data
+ * or been bypassed. A rejected Pod fails with the scheduler's reason.
+ *
+ * Upstream: pkg/kubelet/lifecycle/{predicate,handlers}.go, pkg/kubelet/sysctl
+ * Left out: preemption for critical Pods, the topology manager, NoExecute taints, extended resources.
+ */
+
+import type { Pod } from '../../../api/types.generated.ts'
+import { own } from '../../../std/own.ts'
+import type { NodeContext } from '../../node-context.ts'
+import { allocatableEphemeral, allocatableMemory, allocatableMilliCpu } from '../../node-status.ts'
+import { podRequests } from '../cm/pod-resources.ts'
+import { evictionManager } from '../eviction/state.ts'
+import { hostPortsOf } from '../kuberuntime/container-ports.ts'
+import type { Failure } from '../pod-record.ts'
+import {
+  hostPortFailure,
+  matchesNodeSelectorTerms,
+  outOfResource,
+  podOsFailure,
+  sysctlFailure,
+} from './admission-predicates.ts'
+
+export function admissionFailure(ctx: NodeContext, pod: Pod): Failure | undefined {
+  return (
+    (ctx.machine.eviction && evictionManager().pressureFailure(ctx.machine, pod)) ??
+    (pod.spec.os && podOsFailure(ctx, pod)) ??
+    (pod.spec.securityContext?.sysctls && sysctlFailure(ctx, pod)) ??
+    resourceFitFailure(ctx, pod) ??
+    nodeAffinityFailure(ctx, pod) ??
+    (hostPortsOf(pod).length > 0 ? hostPortFailure(ctx, pod) : undefined)
+  )
+}
+
+const insufficient = (resource: string, requested: number, used: number, capacity: number): Failure | undefined =>
+  requested > 0 && requested > capacity - used ? outOfResource(resource, requested, used, capacity) : undefined
+
+/** Checks the Pod count and then each resource, in upstream's order. */
+export function resourceFitFailure({ machine }: NodeContext, pod: Pod): Failure | undefined {
+  const { held, capacity } = machine
+  const requests = podRequests(pod)
+  return (
+    insufficient('pods', 1, held.pods, capacity.pods) ??
+    insufficient('cpu', requests.milliCpu, held.milliCpu, allocatableMilliCpu(machine)) ??
+    insufficient('memory', requests.memoryBytes, held.memoryBytes, allocatableMemory(machine)) ??
+    insufficient('ephemeral-storage', requests.ephemeralBytes, held.ephemeralBytes, allocatableEphemeral(machine))
+  )
+}
+
+/** Adds the Pod's requests to the node's allocated resources (`sign` 1), or releases them (-1). */
+export function accountRequests(ctx: NodeContext, pod: Pod, sign: 1 | -1): void {
+  const { held } = ctx.machine
+  const claim = podRequests(pod)
+  ctx.machine = {
+    ...ctx.machine,
+    held: {
+      milliCpu: held.milliCpu + sign * claim.milliCpu,
+      memoryBytes: held.memoryBytes + sign * claim.memoryBytes,
+      ephemeralBytes: held.ephemeralBytes + sign * claim.ephemeralBytes,
+      pods: held.pods + sign,
+    },
+  }
+}
+
+const NODE_AFFINITY: Failure = {
+  reason: 'NodeAffinity',
+  message: "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
+}
+
+function nodeAffinityFailure(ctx: NodeContext, { spec }: Pod): Failure | undefined {
+  const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms
+  if (!spec.nodeSelector && !terms) return undefined
+  const node = ctx.at.view.get('nodes', ctx.machine.name)
+  const labels = node?.metadata.labels ?? ctx.machine.labels
+  const selected = Object.entries(spec.nodeSelector ?? {}).every(([key, value]) => own(labels, key) === value)
+  const affine = !terms || matchesNodeSelectorTerms(terms, labels, ctx.machine.name)
+  return selected && affine ? undefined : NODE_AFFINITY
+}

@@ -1,0 +1,25 @@
+/** Continues starting or stopping a container when its lifecycle hook has finished. */
+import type { HookName } from '../../fact.ts'
+import type { NodeContext } from '../../node-context.ts'
+import type { ContainerRecord } from '../../runtime/cri.ts'
+import { onPostStartFinished, postStartFailed } from '../kuberuntime/start-containers.ts'
+import { onPreStopFinished, recordPreStopFailure } from '../kuberuntime/stop-container.ts'
+import type { PodRecord } from '../pod-record.ts'
+
+export function onHookFinished(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: ContainerRecord,
+  hook: HookName,
+  problem: string | undefined,
+): PodRecord {
+  if (hook === 'preStop') {
+    if (problem !== undefined) recordPreStopFailure(ctx, record, container)
+    return onPreStopFinished(ctx, record, container)
+  }
+  const { step } = record.worker
+  // A kubelet that has restarted no longer waits for this hook.
+  if (step?.is !== 'starting' || step.queue[0] !== container.name) return record
+  if (problem !== undefined) return postStartFailed(ctx, record, container, problem)
+  return onPostStartFinished(ctx, record)
+}

@@ -1,0 +1,100 @@
+/**
+ * The postStart and preStop lifecycle hooks, with exec, httpGet and sleep handlers.
+ *
+ * Upstream: pkg/kubelet/lifecycle/handlers.go
+ * Left out: TLS, redirects and the `host` field of httpGet handlers.
+ */
+import type { LifecycleHandler } from '../../../api/types.generated.ts'
+import { isFetchFailure } from '../../../images/program.ts'
+import { seconds } from '../../../std/time.ts'
+import type { HookName } from '../../fact.ts'
+import type { NodeContext } from '../../node-context.ts'
+import { type ContainerRecord, readySandbox } from '../../runtime/cri.ts'
+import { containerNamed } from '../kuberuntime/container-kind.ts'
+import { portNumber } from '../kuberuntime/container-ports.ts'
+import { askPod, execute } from '../kuberuntime/container-process.ts'
+import { type PodRecord, withEntry } from '../pod-record.ts'
+import { listenerOn } from '../prober/local-request.ts'
+import { EXEC_IN_EXITED, execStartError, requestHeaders, sourceAddressOf } from '../prober/results.ts'
+import { type FinishHook, hookFinisher } from './hook-outcome.ts'
+
+const hookProcess = (container: ContainerRecord, hook: HookName): string => `${container.id} ${hook}`
+
+export function runHook(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: ContainerRecord,
+  hook: HookName,
+  handler: LifecycleHandler,
+): PodRecord {
+  const finish = hookFinisher(ctx, record, container, hook)
+  if (handler.exec) return runExecHandler(ctx, record, container, hook, handler.exec.command ?? [], finish)
+  if (handler.httpGet) return runHttpHandler(ctx, record, container, handler.httpGet, finish)
+  // The API accepts tcpSocket, but the kubelet cannot run it.
+  if (handler.sleep) finish(seconds(Number(handler.sleep.seconds)))
+  else
+    finish(
+      0,
+      `invalid handler: &LifecycleHandler{Exec:nil,HTTPGet:nil,TCPSocket:${formatTcpSocket(handler)},Sleep:nil,}`,
+    )
+  return record
+}
+
+/** The action as Go prints it. */
+function formatTcpSocket({ tcpSocket }: LifecycleHandler): string {
+  const { port = 0, host = '' } = tcpSocket ?? {}
+  return `&TCPSocketAction{Port:{${typeof port === 'number' ? `0 ${port} ` : `1 0 ${port}`}},Host:${host},}`
+}
+
+function runExecHandler(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: ContainerRecord,
+  hook: HookName,
+  command: readonly string[],
+  finish: FinishHook,
+): PodRecord {
+  if (container.state === 'exited') {
+    finish(0, EXEC_IN_EXITED)
+    return record
+  }
+  const result = execute(ctx, record, container, hookProcess(container, hook), { is: 'hook', hook }, command)
+  if (!('problem' in result)) return result
+  finish(50, execStartError(ctx, container.id, result.problem))
+  return record
+}
+
+type HttpGet = NonNullable<LifecycleHandler['httpGet']>
+
+function runHttpHandler(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: ContainerRecord,
+  { host, port, path, scheme, httpHeaders }: HttpGet,
+  finish: FinishHook,
+): PodRecord {
+  const spec = containerNamed(record.pod, container.name)
+  const number = spec && portNumber(spec, port)
+  if (number === undefined) {
+    finish(0, `strconv.Atoi: parsing "${port}": invalid syntax`)
+    return record
+  }
+  const ip = readySandbox(record.runtime)?.ip || ctx.machine.identity.address
+  const request = {
+    method: 'GET',
+    path: path ?? '/',
+    headers: requestHeaders(httpHeaders, 'kube-lifecycle/1.36', ['Accept-Encoding', 'gzip']),
+    body: '',
+    remote: `${sourceAddressOf(ctx, record)}:40000`,
+    local: `${ip}:${number}`,
+  }
+  const { record: updated, response } = askPod(ctx, record, number, request)
+  const url = `${(scheme ?? 'HTTP').toLowerCase()}://${host || ip}:${number}${path ?? '/'}`
+  if (isFetchFailure(response)) finish(5, `Get "${url}": dial tcp ${ip}:${number}: connect: connection refused`)
+  else finish(response.after ?? 5)
+  const stopping = updated.stopping[container.id]
+  if (!stopping || isFetchFailure(response) || !response.after) return updated
+  if (listenerOn(record, number)?.container !== container.id) return updated
+  const respondsAt = ctx.at.now + response.after
+  return { ...updated, stopping: withEntry(updated.stopping, container.id, { ...stopping, respondsAt }) }
+}

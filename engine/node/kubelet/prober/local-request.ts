@@ -1,0 +1,49 @@
+/**
+ * Delivers HTTP requests to servers in Pods, from probes, from other containers of the Pod, or from the network. State
+ * changes in the server persist.
+ */
+import type { FetchFailure } from '../../../images/program.ts'
+import type { HttpRequest, HttpResponse } from '../../../std/http.ts'
+import type { NodeContext } from '../../node-context.ts'
+import { containerById, readySandbox } from '../../runtime/cri.ts'
+import { isStandIn, type Process } from '../../runtime/process.ts'
+import type { PodRecord } from '../pod-record.ts'
+
+/** The process of a pod that serves a port. A modelled server takes precedence over a stand-in. */
+export function listenerOn(record: PodRecord, port: number): Process | undefined {
+  let standIn: Process | undefined
+  for (const instance of record.processes) {
+    if (!instance.ports.includes(port) || instance.exiting !== undefined) continue
+    if (containerById(record.runtime, instance.container)?.state !== 'running') continue
+    if (!isStandIn(instance)) return instance
+    standIn ??= instance
+  }
+  return standIn
+}
+
+export interface PodResponse {
+  readonly record: PodRecord
+  readonly response: HttpResponse | FetchFailure
+  readonly steady: boolean
+}
+
+const isLocal = (record: PodRecord, host: string): boolean =>
+  host === 'localhost' || host.startsWith('127.') || host === readySandbox(record.runtime)?.ip
+
+/** Sends a request from a process in the Pod. Nonlocal destinations go through the cluster network. */
+export function fetchFromPod(
+  ctx: NodeContext,
+  record: PodRecord,
+  host: string,
+  port: number,
+  request: HttpRequest,
+  sendToPod: (ctx: NodeContext, record: PodRecord, port: number, request: HttpRequest) => PodResponse,
+): readonly [PodRecord, HttpResponse | FetchFailure] {
+  const isHostService = record.pod.spec.hostNetwork && !listenerOn(record, port)
+  if (isLocal(record, host) && !isHostService) {
+    const { record: updated, response } = sendToPod(ctx, record, port, request)
+    return [updated, response]
+  }
+  const from = { machine: ctx.machine.name, pod: record.pod.metadata.uid }
+  return [record, ctx.at.outside?.().dial(from, host, port, request, ctx) ?? { error: 'unreachable' }]
+}

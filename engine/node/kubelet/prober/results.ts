@@ -1,0 +1,79 @@
+/** Probe results, and the helpers that the HTTP, TCP, gRPC and exec probes share. */
+import type { HTTPHeader, Probe } from '../../../api/types.generated.ts'
+import { hexId } from '../../../std/hex-id.ts'
+import type { Millis } from '../../../std/time.ts'
+import { gatewayOf } from '../../network/cni/flannel.ts'
+import { type NodeContext, scheduleAt } from '../../node-context.ts'
+import { readySandbox } from '../../runtime/cri.ts'
+import type { PodRecord } from '../pod-record.ts'
+import type { ProbeKind, ProbeResult } from './worker.ts'
+
+export const timeoutOf = (probe: Probe): Millis => (probe.timeoutSeconds ?? 1) * 1000
+
+export interface ProbeAttempt {
+  readonly record: PodRecord
+  /** Undefined if the result arrives later. */
+  readonly result: ProbeResult | undefined
+  readonly steady: boolean
+}
+
+export const addressOf = (ctx: NodeContext, record: PodRecord): string =>
+  readySandbox(record.runtime)?.ip || ctx.machine.identity.address
+
+/** The address from which the kubelet connects to a Pod: that of the Pod's bridge, or else the node's. */
+export function sourceAddressOf({ machine: { network, identity } }: NodeContext, { pod }: PodRecord): string {
+  const { podCidr, calico } = network
+  return podCidr === undefined || calico || pod.spec.hostNetwork ? identity.address : gatewayOf(podCidr)
+}
+
+export const unknownResult = (output: string): ProbeResult => ({ result: 'unknown', output })
+export const failureResult = (output: string): ProbeResult => ({ result: 'failure', output })
+export const SUCCESS: ProbeResult = { result: 'success', output: '' }
+
+export function scheduleProbeResult(
+  ctx: NodeContext,
+  record: PodRecord,
+  name: string,
+  kind: ProbeKind,
+  when: Millis,
+  answer: ProbeResult,
+): void {
+  const { uid } = record.pod.metadata
+  scheduleAt(ctx, when, {
+    type: 'probe/answered',
+    pod: uid,
+    container: name,
+    probe: kind,
+    askedAt: ctx.at.now,
+    answer,
+  })
+}
+
+export const USER_AGENT = ['User-Agent', 'kube-probe/1.36'] as const
+
+type Header = readonly [name: string, value: string]
+
+/** The headers of an httpGet probe or hook. Those in the spec replace the defaults, and an empty Accept is not sent. */
+export function requestHeaders(
+  given: readonly HTTPHeader[] | undefined,
+  userAgent: string,
+  transport: Header,
+): readonly Header[] {
+  const defaults: readonly Header[] = [['User-Agent', userAgent], ['Accept', '*/*'], transport]
+  if (!given) return defaults
+  const own = given.map(({ name, value }): Header => [name, value])
+  return [
+    ...own.filter(([name, value]) => value !== '' || name.toLowerCase() !== 'accept'),
+    ...defaults.filter(([header]) => !own.some(([name]) => name.toLowerCase() === header.toLowerCase())),
+  ]
+}
+
+export const EXEC_IN_EXITED =
+  'rpc error: code = Unknown desc = failed to exec in container: container is in CONTAINER_EXITED state'
+
+/** containerd's error for a command that cannot be started in a container. */
+export const execStartError = (ctx: NodeContext, container: string, problem: string): string =>
+  `rpc error: code = Unknown desc = failed to exec in container: failed to start exec "${hexId(ctx.at.draw, 'exec', container, ctx.at.now)}": OCI runtime exec failed: exec failed: unable to start container process: ${problem}`
+
+export const invalidPortResult = (port: string | number): ProbeResult =>
+  unknownResult(`strconv.Atoi: parsing "${port}": invalid syntax`)
